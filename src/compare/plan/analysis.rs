@@ -12,6 +12,7 @@ use super::pairs::recreated::RecreatedShoots;
 use super::pairs::shoots::ReferencedProfiles;
 use super::pairs::stored_shoots::{SimulatedShoots, StoredShoots, index_shoots};
 use super::pairs::{added_profiles, deletions, shadows};
+use super::provider_lists::examine_provider_lists;
 use super::rejections::findings::{self, ComparisonExtent};
 use super::rejections::repeated_errors;
 use super::results::diagnostics::{Diagnostic, Diagnostics};
@@ -136,6 +137,8 @@ pub(super) fn analyze_pairs<'a>(
             gaps.unknown.push(Diagnostic::gap(CoverageGap::NoDryRun, failure));
         }
     }
+    let neighbor_hazards =
+        examine_provider_lists(&mut objects, &mut details, compared, &rejected, &mut gaps.notes);
 
     gaps.append(paired.pairing_gaps);
     let missing = stored_coverage::find_missing_shoots(pairs, exports, shared, sources);
@@ -177,7 +180,7 @@ pub(super) fn analyze_pairs<'a>(
         coverage: Some(ShootCounts::for_change(sources, new, shared, exports)),
         details,
         nodes,
-        neighbor_hazards: Vec::new(),
+        neighbor_hazards,
     };
     comparison.locate_in_sources(sources);
     (comparison, simulated.existing)

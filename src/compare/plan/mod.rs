@@ -11,6 +11,7 @@ mod neighbors;
 mod node_planner;
 mod pairing;
 mod pairs;
+mod provider_lists;
 mod rejections;
 mod results;
 mod units;

@@ -15,6 +15,7 @@ pub mod mapping;
 pub mod merge;
 pub mod part;
 pub mod pattern;
+pub(crate) mod setting_lists;
 pub mod settings;
 pub mod shoots;
 

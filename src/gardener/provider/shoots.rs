@@ -8,9 +8,6 @@ use crate::base::model::path::{FieldPath, Path};
 use crate::base::model::shoot::{Shoot, Worker};
 use crate::base::source::Span;
 
-/// The kind of value in a rejection of an OpenStack floating pool.
-pub(crate) const FLOATING_POOL: &str = "floating pool";
-
 /// Validates a Shoot that has workers.
 pub type ShootWebhook = for<'t> fn(&ShootWebhookRequest<'_, 't>, &mut ShootWebhookErrors<'t>);
 

@@ -11,11 +11,10 @@ use crate::base::pairing::{PairedMember, pair_by_key};
 use crate::base::revisions::{Revisions, Side};
 use crate::base::source::{FileId, Place};
 use crate::base::yaml::NodeValue;
-use crate::compare::impact::{Change, ImpactEntryKind, ImpactKind};
+use crate::compare::impact::{Change, ImpactKind};
 use crate::compare::plan::fields::field_classes::is_routine;
 use crate::compare::plan::{FieldEdit, ObjectDetails};
 use crate::gardener::apply::field_at;
-use crate::gardener::provider::shoots::FLOATING_POOL;
 
 /// How the report accounts for a changed field. `[]` marks a list of named entries, whose
 /// additions and removals are described. Any other field is not analyzed.
@@ -114,14 +113,9 @@ pub(crate) fn add_field_edits(
     finder.find_shadowed_sysctls(items);
     finder.mark_unknown_fields(items);
     let fields = std::mem::take(&mut finder.fields).into_iter();
-    let mut entries = details.risks.iter().flat_map(|risk| &risk.entries);
-    let loses_floating_pool =
-        entries.any(|entry| (entry.list, entry.of) == (ImpactEntryKind::Setting, FLOATING_POOL));
     (details.other_edits, details.unanalyzed) = fields.partition(|field| {
         !field.is_unknown_field
-            && (finder.is_listed(&field.section)
-                || (profile.is_none() && is_routine(field))
-                || (loses_floating_pool && selects_floating_pools(field)))
+            && (finder.is_listed(&field.section) || (profile.is_none() && is_routine(field)))
     });
     let mut kinds = details.changes.iter().map(Change::kind);
     if kinds.any(|kind| kind == ImpactKind::Format) {
@@ -136,13 +130,6 @@ pub(crate) fn add_field_edits(
         finder.fields.retain(|edit| !unanalyzed.contains(&edit.path));
         details.other_edits = finder.fields;
     }
-}
-
-/// Whether an edit concerns only which floating pools a Shoot may use, and not their settings.
-fn selects_floating_pools(edit: &FieldEdit) -> bool {
-    let entry = edit.path.strip_prefix("spec.providerConfig.constraints.floatingPools[");
-    let field = entry.and_then(|entry| entry.split_once(']'));
-    field.is_some_and(|(_, field)| matches!(field, "" | ".region" | ".domain" | ".nonConstraining"))
 }
 
 /// Lists every value that differs between two manifests.

@@ -126,7 +126,11 @@ pub(crate) fn select_release_impacts<'a>(
     }
 }
 
-fn report_partial_fleet(profile: &DecodedObject<'_>, message: String, help: &str) -> Diagnostic {
+pub(crate) fn report_partial_fleet(
+    profile: &DecodedObject<'_>,
+    message: String,
+    help: &str,
+) -> Diagnostic {
     Diagnostic::gap(
         CoverageGap::PartialFleet,
         report_gap(PARTIAL_FLEET.name, profile, message, help),
@@ -161,10 +165,17 @@ fn changes_node_settings(pair: &ObjectPair<'_>) -> bool {
     })
 }
 
-/// Whether a Shoot uses the profile, directly or through a NamespacedCloudProfile.
 fn has_users<'a>(profile: &DecodedObject<'a>, revisions: &ComparedRevisions<'a>) -> bool {
+    list_users(profile, revisions).next().is_some()
+}
+
+/// The Shoots that use a profile, directly or through a NamespacedCloudProfile.
+pub(crate) fn list_users<'a>(
+    profile: &DecodedObject<'a>,
+    revisions: &ComparedRevisions<'a>,
+) -> impl Iterator<Item = &'a DecodedObject<'a>> {
     let after = &revisions.snapshots.new;
-    after.objects().iter().any(|shoot| {
+    after.objects().iter().copied().filter(move |shoot| {
         let first = revisions.referenced_profile(shoot);
         let parent = first.and_then(|child| revisions.referenced_profile(child));
         let mut profiles = first.into_iter().chain(parent);

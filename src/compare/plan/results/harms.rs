@@ -7,6 +7,7 @@ use crate::base::finding::Subject;
 use crate::base::revisions::Revisions;
 use crate::base::source::Place;
 use crate::gardener::nodes::NodeRange;
+use crate::gardener::provider::setting_lists::EntryRole;
 use crate::gardener::shoot::validation::HazardKind;
 
 /// What an edit does to a Shoot, most harmful first.
@@ -28,6 +29,8 @@ pub(crate) enum Harm {
     },
     /// A lint rule reports the setting.
     Setting(HazardKind),
+    /// The profile's `providerConfig` no longer has an entry that the Shoot reads.
+    EntryLost(EntryRole),
     ProtectionRemoved,
     AllPoolsTainted,
     AccessOpened,
@@ -52,7 +55,10 @@ impl Harm {
             Self::PoolStops { .. } => Some(RiskKind::PoolOutage),
             Self::Setting(HazardKind::FailingNodes) => Some(RiskKind::NodesFail),
             Self::ProtectionRemoved => Some(RiskKind::ProtectionRemoved),
-            Self::Setting(_) | Self::AllPoolsTainted | Self::MonitoringRemoved => None,
+            Self::Setting(_)
+            | Self::EntryLost(_)
+            | Self::AllPoolsTainted
+            | Self::MonitoringRemoved => None,
         }
     }
 }

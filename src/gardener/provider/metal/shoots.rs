@@ -16,8 +16,8 @@ static INFRASTRUCTURE: Path<'static> = PROVIDER.field("infrastructureConfig");
 pub(crate) struct Partition<'t> {
     pub name: &'t str,
     pub control_plane_name: &'t str,
-    settings: Cursor<'t>,
-    control_plane: Cursor<'t>,
+    pub settings: Cursor<'t>,
+    pub control_plane: Cursor<'t>,
 }
 
 impl<'t> Partition<'t> {

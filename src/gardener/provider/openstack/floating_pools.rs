@@ -5,9 +5,10 @@ use crate::base::model::cursor::{Cursor, Spanned};
 
 /// An entry of `constraints.floatingPools`.
 #[derive(Clone, Copy)]
-pub(super) struct FloatingPool<'t> {
+pub(crate) struct FloatingPool<'t> {
     pub pattern: &'t str,
     pub classes: Cursor<'t>,
+    pub default_subnet: Option<&'t str>,
     region: Option<&'t str>,
     domain: Option<&'t str>,
     is_constraining: bool,
@@ -19,6 +20,7 @@ impl<'t> FloatingPool<'t> {
         let mut pools = constraints.field("floatingPools").list(|entry| Self {
             pattern: *entry.field("name").string(),
             classes: entry.field("loadBalancerClasses"),
+            default_subnet: *entry.field("defaultFloatingSubnet").optional_string(),
             region: *entry.field("region").optional_string(),
             domain: *entry.field("domain").optional_string(),
             is_constraining: *entry.field("nonConstraining").boolean() != Some(true),
@@ -90,7 +92,7 @@ fn list_domains<'t>(pools: &[FloatingPool<'t>]) -> Vec<Option<&'t str>> {
 
 /// The entry that `name` selects in each domain that allows it. The domain comes from the Shoot's
 /// credentials, so it may be any in the profile, or one that the profile does not list.
-pub(super) fn select_pools<'t>(pools: &[FloatingPool<'t>], name: &str) -> Vec<FloatingPool<'t>> {
+pub(crate) fn select_pools<'t>(pools: &[FloatingPool<'t>], name: &str) -> Vec<FloatingPool<'t>> {
     let select = |domain| {
         rank_groups(pools, domain, name).into_iter().find_map(|group| {
             // `max_by_key` prefers the last of equal entries.

@@ -3,7 +3,7 @@
 //! profile fields, and `shoots` validates Shoots. stackit reuses everything except `shoots`.
 
 mod constraints;
-mod floating_pools;
+pub(super) mod floating_pools;
 mod settings;
 pub(crate) mod shoots;
 

@@ -12,7 +12,7 @@ use crate::gardener::provider::openstack::PROVIDER;
 use crate::gardener::provider::openstack::floating_pools::{self, FloatingPool};
 use crate::gardener::provider::schema;
 use crate::gardener::provider::shoots::{
-    self, FLOATING_POOL, ShootWebhookErrorKind, ShootWebhookErrors, ShootWebhookRequest,
+    self, ShootWebhookErrorKind, ShootWebhookErrors, ShootWebhookRequest,
 };
 
 /// The policy that co-locates the machines of a server group.
@@ -90,7 +90,7 @@ fn find_pool_error<'t>(
         return None;
     }
     Some(ShootWebhookErrorKind::NotAllowed {
-        what: FLOATING_POOL,
+        what: "floating pool",
         allowed: floating_pools::list_usable_patterns(&pools),
         in_region: true,
         at: pools.span,

@@ -70,6 +70,7 @@ fn describe_harm(harm: &Harm, names: &BTreeSet<String>, max_values: usize) -> St
         Harm::Setting(HazardKind::SkippedRotation) => {
             format!("the etcd encryption key of {shoots} is never rotated")
         }
+        Harm::EntryLost(role) => format!("{shoots} {loses} {} {}", role.noun, role.name),
         Harm::ProtectionRemoved => format!("{shoots} {loses} protection under `check.protect`"),
         Harm::AllPoolsTainted => format!(
             "every pool of {shoots} is tainted, so pods without a toleration cannot be scheduled"
@@ -99,6 +100,7 @@ pub(super) fn summarize_cause<'a>(hazard: &'a AssessedHazard<'_>) -> &'a str {
         Harm::PoolStops { .. } => "`maxUnavailable` and `maxSurge` permit that",
         Harm::Setting(_) => hazard.reason.as_ref().map_or("a setting changes", Message::summary),
         Harm::ProtectionRemoved | Harm::MonitoringRemoved => "`spec.purpose` changes",
+        Harm::EntryLost(_) => "the profile's `providerConfig` drops the entry",
         Harm::AllPoolsTainted => "the last pool without a taint gets one",
     }
 }
@@ -111,6 +113,7 @@ fn suggest_remedy(harm: &Harm) -> Option<&'static str> {
         Harm::PoolStops { .. } => {
             Some("lower `maxUnavailable`, and set `maxSurge` to at least the number of zones")
         }
+        Harm::EntryLost(_) => Some("keep the entry in `providerConfig` while a Shoot needs it"),
         Harm::MonitoringRemoved => Some("every purpose but `testing` keeps them"),
         _ => None,
     }
@@ -168,6 +171,7 @@ fn build_anchor(harm: &Harm) -> String {
         Harm::IssuersDropped(_) => "issuers",
         Harm::PoolStops { pool, .. } => return format!("outage {pool}"),
         Harm::AllPoolsTainted => "taints",
+        Harm::EntryLost(role) => return format!("entry {} {}", role.noun, role.name),
         Harm::Setting(_) => "setting",
         Harm::ProtectionRemoved => "protection",
         Harm::MonitoringRemoved => "monitoring",

@@ -20,6 +20,7 @@ mod mutation;
 mod other_tools;
 #[cfg(unix)]
 mod path_spellings;
+mod provider_lists;
 mod reference_mutation;
 mod removals;
 mod render_counts;
