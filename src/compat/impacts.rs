@@ -107,6 +107,8 @@ impl<'a> From<Impact<'a>> for Change<'a> {
             forced_targets: Vec::new(),
             past_expiration: None,
             version_step: VersionStep::default(),
+            flavor: None,
+            is_out_of_service: false,
         }
     }
 }

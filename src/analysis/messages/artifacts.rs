@@ -1,6 +1,5 @@
 //! Describes provider images (such as AMIs) and why a lookup failed.
 
-use crate::analysis::messages::join_with_and;
 use crate::analysis::resolution::effective_profile::{EffectiveProfile, IMAGE_REFERENCE_FIELDS};
 use crate::base::model::path::FieldPath;
 use crate::base::model::spelling::near;
@@ -99,36 +98,13 @@ pub(crate) fn provider_image_cell(lookup: Option<&Result<String, MissingArtifact
     }
 }
 
-/// A table cell with the index of the selected flavor, or `tie` if the selection is ambiguous.
+/// A CSV field with the index of the selected flavor, or `tie` if the selection is ambiguous.
 pub(crate) fn flavor_cell(selected: Option<&SelectionOutcome>) -> String {
     match selected {
         None | Some(SelectionOutcome::Nothing) => String::new(),
         Some(SelectionOutcome::One(index)) => index.to_string(),
         Some(SelectionOutcome::Ambiguous(_)) => "tie".to_owned(),
     }
-}
-
-/// `flavor 0`, `flavors 0 and 2`.
-pub(crate) fn format_flavor_indices(indices: &[usize]) -> String {
-    let numbers: Vec<String> = indices.iter().map(ToString::to_string).collect();
-    if let [index] = &numbers[..] {
-        format!("flavor {index}")
-    } else {
-        format!("flavors {}", join_with_and(&numbers))
-    }
-}
-
-/// Explains why a compatible flavor is never selected. The preferred flavors may themselves be
-/// ambiguous.
-pub(crate) const NEVER_PREFERRED: &str = "every compatible machine type prefers a different flavor";
-
-/// Describes the consequence of ambiguous flavors.
-pub(crate) fn describe_ambiguity(tied: &[usize]) -> String {
-    let flavors = format_flavor_indices(tied);
-    format!(
-        "{flavors} are ambiguous: admission accepts this, but machine creation fails (\"invalid \
-         CloudProfile\")"
-    )
 }
 
 /// Explains why the provider images of a profile cannot be determined, if that is the case.

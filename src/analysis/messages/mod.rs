@@ -3,6 +3,8 @@
 pub mod artifacts;
 pub mod bastion;
 pub(crate) mod codes;
+pub(crate) mod flavors;
+pub(crate) mod machine_types;
 pub(crate) mod maintenance;
 pub(crate) mod rejections;
 pub(crate) mod suggestion;
@@ -21,9 +23,7 @@ use crate::base::model::cloudprofile::{Capabilities, Capability};
 use crate::base::model::object::qualified_name;
 use crate::base::model::spelling;
 use crate::base::model::time::Time;
-use crate::base::sort::StableSort;
 use crate::base::source::{FileId, Place, Sources};
-use crate::gardener::capability::ARCHITECTURE;
 
 pub(crate) use crate::base::grouping::group_by_key;
 
@@ -75,29 +75,13 @@ impl QuoteStyle {
     }
 }
 
-/// Capabilities in one line: `architecture: [amd64], boot: [uefi, bios]`.
+/// Capabilities in one line, for JSON: `architecture: [amd64], boot: [uefi, bios]`.
 pub(crate) fn format_capabilities(capabilities: &Capabilities<'_>) -> String {
     let format_capability = |capability: &Capability<'_>| {
         let values: Vec<&str> = capability.values.iter().map(|value| value.value).collect();
         format!("{}: [{}]", *capability.name, values.join(", "))
     };
     capabilities.iter().map(format_capability).collect::<Vec<_>>().join(", ")
-}
-
-/// Returns `amd64/gen2`: the architecture, and then the other capabilities by name, so that a flavor
-/// has one name however its keys are ordered.
-pub(crate) fn name_flavor(capabilities: &[(&str, Vec<&str>)]) -> String {
-    if capabilities.is_empty() {
-        return "without capabilities".to_owned();
-    }
-    let mut sorted: Vec<_> = capabilities.iter().collect();
-    sorted.stable_sort_by_key(|(name, _)| (*name != ARCHITECTURE, *name));
-    sorted.iter().map(|(_, values)| values.join("+")).collect::<Vec<_>>().join("/")
-}
-
-/// Like [`name_flavor`], for the capabilities in a manifest.
-pub(crate) fn name_capabilities(capabilities: &Capabilities<'_>) -> String {
-    name_flavor(&list_capabilities(capabilities))
 }
 
 /// Lists capabilities and their values as written.

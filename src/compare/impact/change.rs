@@ -3,8 +3,8 @@
 use std::fmt;
 
 use super::{
-    AffectedPool, ArtifactReplacement, ImpactCause, ImpactDetail, ImpactEntry, ImpactEntryKind,
-    ImpactKind, MissingUpgradePath, RejectionScope,
+    AffectedPool, ArtifactReplacement, FlavorEffect, ImpactCause, ImpactDetail, ImpactEntry,
+    ImpactEntryKind, ImpactKind, MissingUpgradePath, RejectionScope,
 };
 use crate::analysis::forecast::FlavorValues;
 use crate::base::config::risk::RiskKind;
@@ -40,6 +40,9 @@ pub(crate) struct Change<'a> {
     /// The date by which a version is expired, if that has passed.
     pub past_expiration: Option<Time>,
     pub version_step: VersionStep,
+    pub flavor: Option<FlavorEffect>,
+    /// Whether the flavor effect concerns only expired versions or unusable machine types.
+    pub is_out_of_service: bool,
 }
 
 /// What the diff of a Shoot does not show about its new Kubernetes or image version.
@@ -128,6 +131,8 @@ impl<'a> Change<'a> {
             forced_targets: Vec::new(),
             past_expiration: None,
             version_step: VersionStep::default(),
+            flavor: None,
+            is_out_of_service: false,
         }
     }
 
@@ -180,6 +185,12 @@ impl<'a> Change<'a> {
 
     pub(crate) fn fails_updates(&self) -> bool {
         self.what.fails_updates(self.list())
+    }
+
+    /// Whether a machine type and an image version of `other` are both named by this change.
+    pub(crate) fn overlaps(&self, other: &Self) -> bool {
+        self.images.iter().any(|image| other.images.contains(image))
+            && self.machine_types.iter().any(|name| other.machine_types.contains(name))
     }
 
     /// Whether the maintenance window fails after the change.

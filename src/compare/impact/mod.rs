@@ -2,24 +2,31 @@
 //! (`docs/gardener/changes.md`). Entries are matched by name, never by position.
 
 mod artifacts;
+mod capability_edits;
 mod causes;
 mod change;
 mod codes;
 mod compatibility;
 mod entries;
+mod flavor_edits;
+mod flavor_effect;
 mod forecasts;
 mod invalid_pools;
 mod machine_releases;
 mod merging;
+mod new_versions;
 mod pools;
 mod profile_entries;
 mod properties;
+mod release_overlaps;
 mod released;
 mod releases;
+mod reused_images;
 mod revision;
 mod risk;
 mod risk_messages;
 mod schedule;
+mod selections;
 mod shared;
 mod shoots;
 mod unknown_users;
@@ -32,11 +39,15 @@ use std::fmt;
 
 use crate::analysis::forecast::ProfileEdits;
 
+pub(crate) use capability_edits::{CapabilityEdit, list_capability_edits};
 pub use change::Risk;
 pub(crate) use change::{Change, ChangeValue, Lifecycle, VersionStep};
 pub(crate) use entries::format_lifecycle;
+pub(crate) use flavor_edits::FlavorEdit;
+pub(crate) use flavor_effect::{FlavorEffect, FlavorMove};
 pub(crate) use forecasts::forecast_edited_shoot;
 pub(crate) use merging::ChangeMerger;
+pub(crate) use release_overlaps::settle_version_comparisons;
 pub use released::{Impact, ImpactMerger, compare_profiles, compare_shoots};
 pub(crate) use releases::{
     ReleaseEffect, ReleaseEffectKind, ReleaseImpact, format_value_changes, merge_release_impacts,
@@ -45,6 +56,7 @@ pub(crate) use releases::{
 pub use revision::ProfileRevision;
 pub(crate) use risk::{ShootRisk, merge_risks};
 pub(crate) use schedule::ShootUpdate;
+pub(crate) use selections::find_unchanged_selection;
 pub(crate) use shared::{ImageResults, ProviderResults, SharedResults, SpecResults};
 pub use shoots::ShootRevision;
 pub(crate) use shoots::shoot_changes;
@@ -357,6 +369,7 @@ pub(crate) struct ObjectImpact<'a> {
     pub risks: Vec<ShootRisk<'a>>,
     pub updates: Vec<ShootUpdate<'a>>,
     pub releases: Vec<ReleaseImpact<'a>>,
+    pub flavor_edits: Vec<FlavorEdit<'a>>,
 }
 
 /// Compares two revisions of a profile at `now`. `users` are the Shoots that reference it in both.
@@ -389,19 +402,29 @@ pub(crate) fn profile_changes<'a>(
         changes.extend_from_slice(
             images.upgrade_paths.get_or_init(|| upgrade_paths::compare_image_paths(comparison)),
         );
-        changes
+        selections::add_flavor_effects(comparison, &mut changes);
+        let versions = new_versions::compare_new_versions(comparison, &mut changes);
+        (changes, versions)
     };
-    let mut changes = spec.changes.get_or_init(compare_specs).clone();
+    let (mut changes, versions) = spec.changes.get_or_init(compare_specs).clone();
     let ObjectImpact { risks, updates, mut releases, .. } =
         pools::compare_pools(comparison, users, shared.provider, &mut changes);
     let machines = compatibility.map_or(&[][..], |(machines, _)| machines);
     releases.extend_from_slice(
         spec.releases.get_or_init(|| machine_releases::compare_releases(comparison, machines)),
     );
+    releases.extend(versions);
     entries::report_reordering(old, new, &vocabulary, &mut changes);
+    selections::mark_unchanged_selection(new, &mut changes);
     merging::merge_removals(&mut changes);
     merging::sort_changes(&mut changes);
-    ObjectImpact { changes, risks, updates, releases: merge_release_impacts(releases) }
+    ObjectImpact {
+        changes,
+        risks,
+        updates,
+        releases: merge_release_impacts(releases),
+        flavor_edits: flavor_edits::list_flavor_edits(comparison),
+    }
 }
 
 // Names from earlier releases.

@@ -237,7 +237,7 @@ pub(super) fn compare_pools<'a>(
     drop_stated_by_risks(&mut releases, &risks);
     releases
         .extend(scheduled.iter().filter_map(|update| report_early_update(update, comparison.new)));
-    ObjectImpact { changes: Vec::new(), risks, updates: scheduled, releases }
+    ObjectImpact { risks, updates: scheduled, releases, ..ObjectImpact::default() }
 }
 
 /// Returns one impact for each pool of a Shoot that cannot follow a release.

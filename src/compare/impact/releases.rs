@@ -5,16 +5,16 @@ use std::collections::BTreeSet;
 use super::profile_entries::{find_version, version_entry};
 use super::{AffectedPool, ImpactEntry, ProfileRevision};
 use crate::analysis::forecast::{FlavorChange, ValueChange};
+use crate::analysis::messages::machine_types::MachineTypeList;
 use crate::analysis::messages::rejections::format_version;
-use crate::analysis::messages::{group_by_key, join_truncated, join_with_and, name_flavor};
+use crate::analysis::messages::{group_by_key, join_with_and};
 use crate::base::config::risk::RiskKind;
+use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::lifecycle::Classification;
 use crate::base::revisions::Revisions;
 use crate::base::source::Place;
 use crate::gardener::maintenance::MaintainedPool;
 use crate::gardener::shoot::ImageVersion;
-
-const MAX_MACHINE_TYPES: usize = 3;
 
 /// Something that a version does to the pools that maintenance would update to it.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -23,6 +23,7 @@ pub(crate) struct ReleaseEffect {
     /// Empty for Kubernetes.
     pub image: String,
     pub version: String,
+    pub is_preview: bool,
 }
 
 /// Most important first.
@@ -33,8 +34,20 @@ pub(crate) enum ReleaseEffectKind {
     WorseFlavor(RiskKind, Vec<ValueChange>),
     /// Maintenance selects the version before it is available.
     Unavailable,
+    /// The flavors with these names begin to share a provider image.
+    SharedImage(Vec<String>),
+    /// The version gets a provider image of this other one.
+    ReusedImage(String),
     NoFlavor,
     OtherFlavor(Vec<ValueChange>),
+    /// Machine types get another flavor than in the preceding version.
+    MovedFlavor {
+        /// `None` if they cannot run that version.
+        from: Option<String>,
+        to: String,
+        /// The capability that the flavor no longer sets, so that it claims them.
+        omitted: Option<String>,
+    },
 }
 
 /// An effect with the pools or machine types that it reaches.
@@ -43,6 +56,9 @@ pub(crate) struct ReleaseImpact<'a> {
     pub effect: ReleaseEffect,
     pub place: Option<Place>,
     pub machine_types: BTreeSet<&'a str>,
+    pub(super) profile: &'a CloudProfile<'a>,
+    /// The version that this one was compared with, if the impact holds whichever Shoots exist.
+    pub baseline: Option<&'a str>,
     /// Empty if the impact is derived from the profile alone, or belongs to a risk.
     pub pools: Vec<AffectedPool<'a>>,
 }
@@ -60,7 +76,7 @@ impl ReleaseEffectKind {
 
 impl ReleaseEffect {
     pub(crate) fn new(kind: ReleaseEffectKind, (image, version): ImageVersion<'_>) -> Self {
-        Self { kind, image: image.to_owned(), version: version.to_owned() }
+        Self { kind, image: image.to_owned(), version: version.to_owned(), is_preview: false }
     }
 
     pub(crate) fn entry(&self) -> ImpactEntry<'_> {
@@ -81,7 +97,10 @@ impl ReleaseEffect {
 
     /// Returns a clause about `users`, which names pools or machine types.
     pub(crate) fn describe(&self, users: &str) -> String {
-        let version = format_version((&self.image, &self.version));
+        let mut version = format_version((&self.image, &self.version));
+        if self.is_preview {
+            version.insert_str(0, "the preview ");
+        }
         match &self.kind {
             ReleaseEffectKind::UnmappedFlavor(flavor) => {
                 format!("`providerConfig` has no image for flavor {flavor} of {version}")
@@ -102,11 +121,27 @@ impl ReleaseEffect {
                 format!("maintenance selects {version} for {users} while it is still unavailable")
             }
             ReleaseEffectKind::NoFlavor => format!("{version} has no flavor for {users}"),
+            ReleaseEffectKind::SharedImage(flavors) => {
+                let flavors = join_with_and(flavors);
+                format!("{version} has the same provider image for the flavors {flavors}")
+            }
+            ReleaseEffectKind::ReusedImage(other) => {
+                format!("{version} reuses a provider image of {other}")
+            }
+            ReleaseEffectKind::MovedFlavor { from: Some(from), to, .. } => {
+                format!("{version} gives {users} the flavor {to} instead of {from}")
+            }
+            ReleaseEffectKind::MovedFlavor { from: None, to, .. } => {
+                format!("{version} extends the flavor {to} to {users}")
+            }
         }
     }
 
     /// Explains a risk that the description does not make obvious.
     pub(crate) fn explain(&self) -> Option<String> {
+        if let ReleaseEffectKind::MovedFlavor { omitted: Some(capability), .. } = &self.kind {
+            return Some(format!("the flavor omits `{capability}`, so it claims every value"));
+        }
         let ReleaseEffectKind::WorseFlavor(RiskKind::CapabilityOmitted, values) = &self.kind else {
             return None;
         };
@@ -131,13 +166,8 @@ pub(crate) fn format_value_changes(changes: &[ValueChange]) -> String {
 }
 
 /// Names the users of a version if their Shoots are not known.
-pub(crate) fn name_machine_types(names: &BTreeSet<impl AsRef<str>>) -> String {
-    let list = join_truncated(names, MAX_MACHINE_TYPES - 1, MAX_MACHINE_TYPES);
-    match names.len() {
-        0 => "automatic updates".to_owned(),
-        1 => format!("machine type {list}"),
-        _ => format!("machine types {list}"),
-    }
+pub(crate) fn name_machine_types(list: &MachineTypeList) -> String {
+    if list.names.is_empty() { "automatic updates".to_owned() } else { list.describe() }
 }
 
 impl<'a> ReleaseImpact<'a> {
@@ -146,12 +176,32 @@ impl<'a> ReleaseImpact<'a> {
         version: ImageVersion<'a>,
         profile: &ProfileRevision<'a>,
     ) -> Self {
+        let now = profile.offer.now;
+        let is_preview = profile.versions.get(&version).is_some_and(|index| {
+            profile.matcher.current(*index, now) == Classification::Preview
+                && !profile.maintenance.is_released(*index, now)
+        });
         Self {
-            effect: ReleaseEffect::new(kind, version),
+            effect: ReleaseEffect { is_preview, ..ReleaseEffect::new(kind, version) },
             place: find_version(profile, &version_entry(version)),
             machine_types: BTreeSet::new(),
+            profile: profile.spec(),
+            baseline: None,
             pools: Vec::new(),
         }
+    }
+
+    /// Marks the result of comparing the version with `baseline`.
+    pub(super) fn compared_with(self, baseline: &'a str) -> Self {
+        Self { baseline: Some(baseline), ..self }
+    }
+
+    pub(crate) fn list_machine_types(&self) -> MachineTypeList {
+        MachineTypeList::new(self.profile, self.machine_types.iter().copied())
+    }
+
+    pub(super) fn has_same_version(&self, other: &Self) -> bool {
+        self.effect.image == other.effect.image && self.effect.version == other.effect.version
     }
 
     /// Says why a version lacks the flavor that a machine type needs.
@@ -164,7 +214,8 @@ impl<'a> ReleaseImpact<'a> {
         impact.machine_types.insert(machine_type);
         let forecaster = profile.forecaster(profile.offer.now);
         if let Some((flavor, place)) = forecaster.find_unmapped_flavor(machine_type, version) {
-            impact.effect.kind = ReleaseEffectKind::UnmappedFlavor(name_flavor(&flavor));
+            impact.effect.kind =
+                ReleaseEffectKind::UnmappedFlavor(profile.matcher.name_values(&flavor));
             impact.place = Some(place);
         }
         impact
@@ -198,7 +249,7 @@ impl<'a> ReleaseImpact<'a> {
 pub(crate) fn merge_release_impacts(impacts: Vec<ReleaseImpact<'_>>) -> Vec<ReleaseImpact<'_>> {
     let keyed = impacts
         .into_iter()
-        .map(|impact| ((impact.effect.clone(), impact.pools.is_empty()), impact));
+        .map(|impact| ((impact.effect.clone(), impact.pools.is_empty(), impact.baseline), impact));
     let merged = group_by_key(keyed).into_iter().filter_map(|(_, group)| {
         group.into_iter().reduce(|mut merged, impact| {
             merged.merge(impact);

@@ -43,7 +43,7 @@ impl<'a> ShootRisk<'a> {
         Some(Self {
             kind: release.effect.risk()?,
             date: None,
-            effect: release.effect.describe(&name_machine_types(&release.machine_types)),
+            effect: release.effect.describe(&name_machine_types(&release.list_machine_types())),
             reason: release.effect.explain(),
             short_reason: None,
             entries: Vec::new(),

@@ -3,14 +3,13 @@
 use super::profile_entries::{find_rejected_entry, find_version, version_entry};
 use super::releases::{ReleaseImpact, format_value_changes};
 use super::risk::PoolRegression;
-use super::{ChangeValue, ImpactEntry, ProfileRevision, ShootRisk};
+use super::{ImpactEntry, ProfileRevision, ShootRisk};
 use crate::analysis::forecast::{Component, FlavorValues, Harm, ImageArchitecture, VersionMove};
 use crate::analysis::messages::QuoteStyle;
 use crate::analysis::messages::artifacts::{
     describe_consequence, describe_lookup_failure, format_fields,
 };
 use crate::analysis::messages::maintenance::explain_missing_upgrade_path;
-use crate::analysis::messages::name_flavor;
 use crate::analysis::messages::rejections::{describe_rejection, format_version};
 use crate::base::revisions::Revisions;
 use crate::gardener::maintenance::{
@@ -27,7 +26,7 @@ pub(super) fn describe_regression<'a>(
     let mut risk = ShootRisk {
         kind: located.regression.harm.kind(),
         date: located.regression.date,
-        effect: describe_effect(located),
+        effect: describe_effect(located, profile),
         reason: describe_reason(located, profile),
         short_reason: summarize_reason(located, profile),
         place: entries.first().and_then(|entry| find_version(profile, entry)),
@@ -67,7 +66,7 @@ fn find_release_impact<'a>(
     }
 }
 
-fn describe_effect(located: &PoolRegression<'_>) -> String {
+fn describe_effect<'a>(located: &PoolRegression<'a>, profile: &ProfileRevision<'a>) -> String {
     match &located.regression.harm {
         Harm::Blocked(cause) => format!("every update is rejected: {}", describe_rejection(cause)),
         Harm::Unavailable(cause @ RejectionCause::DisallowedValue(..)) => format!(
@@ -125,7 +124,7 @@ fn describe_effect(located: &PoolRegression<'_>) -> String {
             format!(
                 "flavor changed for {}: {}",
                 format_version(*version),
-                describe_flavor_change(flavors)
+                describe_flavor_change(flavors, profile)
             )
         }
         Harm::ArtifactChanged(version, ..) => {
@@ -137,20 +136,16 @@ fn describe_effect(located: &PoolRegression<'_>) -> String {
     }
 }
 
-fn describe_flavor_change(Revisions { old, new }: &Revisions<Vec<FlavorValues<'_>>>) -> String {
-    format!("{} → {}", describe_flavors(old, new), describe_flavors(new, old))
-}
-
-/// Omits the capabilities that a single flavor shares with the `other` one.
-fn describe_flavors(flavors: &[FlavorValues<'_>], other: &[FlavorValues<'_>]) -> ChangeValue {
-    if let ([flavor], [other]) = (flavors, other) {
-        let mut differing = flavor.clone();
-        differing.retain(|capability| !other.contains(capability));
-        if !differing.is_empty() {
-            return ChangeValue::from_flavors(&[differing]);
-        }
-    }
-    ChangeValue::from_flavors(flavors)
+fn describe_flavor_change<'a>(
+    flavors: &Revisions<Vec<FlavorValues<'a>>>,
+    profile: &ProfileRevision<'a>,
+) -> String {
+    let Revisions { old, new } = flavors.as_ref().map(|tied| match &tied[..] {
+        [] => "none".to_owned(),
+        [flavor] => profile.matcher.name_values(flavor),
+        [first, ..] => format!("{} (ambiguous)", profile.matcher.name_values(first)),
+    });
+    format!("{old} → {new}")
 }
 
 fn summarize_reason<'a>(
@@ -162,9 +157,8 @@ fn summarize_reason<'a>(
         Harm::WrongArchitecture(_, fields, ImageArchitecture::Shared(other)) => {
             Some(format!("`{}` is mapped for {other} too", format_fields(fields)))
         }
-        Harm::FlavorChanged(_, flavors) => {
-            describe_reason(located, profile).or_else(|| Some(describe_flavor_change(flavors)))
-        }
+        Harm::FlavorChanged(_, flavors) => describe_reason(located, profile)
+            .or_else(|| Some(describe_flavor_change(flavors, profile))),
         Harm::WrongArchitecture(..) | Harm::ArtifactChanged(..) | Harm::ArtifactSwapped(..) => {
             describe_reason(located, profile)
         }
@@ -235,7 +229,10 @@ fn describe_regional_gap<'a>(
     let region = located.affected.region;
     let forecaster = profile.forecaster(profile.offer.now);
     let flavor = forecaster.find_missing_flavor(located.pool()?, version, region)?;
-    Some(format!("flavor {} has no provider image in {region}", name_flavor(&flavor)))
+    Some(format!(
+        "flavor {} has no provider image in {region}",
+        profile.matcher.name_values(&flavor)
+    ))
 }
 
 fn find_excluded_targets<'a>(

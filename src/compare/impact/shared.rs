@@ -19,7 +19,8 @@ pub(crate) struct ImageResults<'a> {
 /// The results that do not depend on the Shoots. Profiles that share a merge can use the same instance.
 #[derive(Default)]
 pub(crate) struct SpecResults<'a> {
-    pub(super) changes: OnceLock<Vec<Change<'a>>>,
+    /// The changes, and how the new versions differ from their predecessors.
+    pub(super) changes: OnceLock<(Vec<Change<'a>>, Vec<ReleaseImpact<'a>>)>,
     pub(super) releases: OnceLock<Vec<ReleaseImpact<'a>>>,
 }
 

@@ -12,6 +12,7 @@ mod hazards;
 mod mistakes;
 mod nodes;
 mod policy;
+mod profile_edits;
 mod protection;
 mod releases;
 mod removals;
@@ -47,6 +48,7 @@ pub(crate) use hazards::{AssessedHazard, HazardTotals};
 pub(crate) use mistakes::{LikelyMistake, SkippedStage};
 pub(crate) use nodes::AssessedNodeRisk;
 pub(crate) use policy::{DeniedKind, ExitPolicy, LandscapePolicy, RiskDecision};
+pub(crate) use profile_edits::{EditScope, EditedProfiles, ProfileEdit};
 pub(crate) use releases::ReleaseScope;
 pub(crate) use risks::{AssessedRisk, unite_pools};
 pub(crate) use shoot_edits::{EditedNeighbor, EditedShoot, ShootEdit, ShootEdits};
@@ -227,6 +229,7 @@ impl<'a> Assessment<'a> {
         assessment.add_releases();
         assessment.summary.coverage = Some(Coverage::new(&assessment, sources));
         assessment.summary.shoots = ShootEdits::new(&assessment);
+        assessment.summary.profiles = EditedProfiles::new(&assessment);
         assessment
     }
 

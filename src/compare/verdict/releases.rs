@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::analysis::messages::machine_types::MachineTypeList;
 use crate::base::model::object::qualified_name;
 use crate::compare::impact::{AffectedPool, ReleaseEffect, ReleaseImpact};
 
@@ -12,7 +13,7 @@ pub(crate) struct ReleaseTotals(pub BTreeMap<ReleaseEffect, ReleaseScope>);
 /// What an effect reaches.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct ReleaseScope {
-    pub machine_types: BTreeSet<String>,
+    pub machine_types: MachineTypeList,
     /// The changed capabilities that one of the pools' machine types omits.
     pub omitted_by_machines: BTreeSet<String>,
     /// The names of the pools, by landscape and Shoot.
@@ -27,7 +28,7 @@ impl ReleaseTotals {
         pools: &[AffectedPool<'_>],
     ) {
         let scope = self.add(landscape, impact.effect.clone(), pools);
-        scope.machine_types.extend(impact.machine_types.iter().map(|name| (*name).to_owned()));
+        scope.machine_types.merge(impact.list_machine_types());
     }
 
     pub(super) fn add(
@@ -47,7 +48,7 @@ impl ReleaseTotals {
     pub(super) fn merge(&mut self, other: Self) {
         for (effect, added) in other.0 {
             let scope = self.0.entry(effect).or_default();
-            scope.machine_types.extend(added.machine_types);
+            scope.machine_types.merge(added.machine_types);
             scope.omitted_by_machines.extend(added.omitted_by_machines);
             for (shoot, pools) in added.shoots {
                 scope.shoots.entry(shoot).or_default().extend(pools);

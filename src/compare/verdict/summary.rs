@@ -3,8 +3,8 @@
 use std::collections::{BTreeMap, HashSet};
 
 use super::{
-    AssessedRisk, Category, CompleteCoverage, Coverage, ExitPolicy, HazardTotals, LikelyMistake,
-    RecordedGap, RiskDecision, ShootEdits, Timeline,
+    AssessedRisk, Category, CompleteCoverage, Coverage, EditedProfiles, ExitPolicy, HazardTotals,
+    LikelyMistake, RecordedGap, RiskDecision, ShootEdits, Timeline,
 };
 use crate::base::config::risk::RiskKind;
 use crate::base::coverage::CoverageGap;
@@ -60,6 +60,7 @@ pub(crate) struct Summary {
     pub needs_order: bool,
     pub changed_objects: usize,
     pub shoots: ShootEdits,
+    pub profiles: EditedProfiles,
     /// Whether the input is known to have no Shoots, which makes an all-clear meaningless.
     pub lacks_shoots: bool,
     pub nodes: NodeTotals,
@@ -164,6 +165,7 @@ impl Summary {
         self.needs_order |= other.needs_order;
         self.changed_objects += other.changed_objects;
         self.shoots.merge(&other.shoots);
+        self.profiles.merge(&other.profiles);
         self.lacks_shoots |= other.lacks_shoots && other.changed_objects > 0;
         self.nodes.merge(&other.nodes);
         self.timeline.merge(&other.timeline);
@@ -205,6 +207,7 @@ impl Summary {
             || !self.hazards.0.is_empty()
             || self.side_effect.is_some()
             || !self.mistakes.is_empty()
+            || !self.profiles.moves.is_empty()
     }
 
     pub(crate) fn exit_code(&self) -> u8 {

@@ -249,6 +249,38 @@ impl<'t> BitLayout<'t> {
         (0..self.columns.len()).filter(differs).collect()
     }
 
+    /// Returns the values of one capability in a row, most preferred first and undefined ones last.
+    pub(crate) fn values(&self, row: &CapabilityRow<'t>, capability: usize) -> Vec<&'t str> {
+        let column = &self.columns[capability];
+        let defined = (column.first_bit..).zip(&column.values).filter(|(bit, _)| row.has(*bit));
+        let undefined = row.unknown.iter().filter(|(index, _)| *index == capability);
+        defined.map(|(_, value)| *value).chain(undefined.map(|(_, value)| *value)).collect()
+    }
+
+    /// Returns the defined values of one capability, most preferred first.
+    pub(crate) fn defined_values(&self, capability: usize) -> &[&'t str] {
+        &self.columns[capability].values
+    }
+
+    /// Returns the index of a capability.
+    pub(crate) fn position(&self, name: &str) -> Option<usize> {
+        self.positions.get(name).copied()
+    }
+
+    /// Returns `row` with the values that `other` has for one capability.
+    pub(crate) fn replace(
+        &self,
+        row: &CapabilityRow<'t>,
+        capability: usize,
+        other: &CapabilityRow<'t>,
+    ) -> CapabilityRow<'t> {
+        let mut row = row.clone();
+        for (word, mask) in &self.columns[capability].masks {
+            row.known[*word] = row.known[*word] & !mask | other.known[*word] & mask;
+        }
+        row
+    }
+
     /// Returns the most preferred value that `winner` has and `loser` lacks.
     #[must_use]
     pub fn deciding(

@@ -42,6 +42,23 @@ const TRAITS: [&str; 33] = [
 const STAGES: [&str; 10] =
     ["alpha", "beta", "rc", "pre", "preview", "dev", "test", "stable", "supported", "deprecated"];
 
+/// The values of a yes/no flag, as pairs.
+const BOOLEANS: [(&str, &str); 4] =
+    [("true", "false"), ("yes", "no"), ("enabled", "disabled"), ("on", "off")];
+
+/// Whether a value is one side of a yes/no flag.
+pub(crate) fn is_boolean(value: &str) -> bool {
+    BOOLEANS
+        .iter()
+        .any(|(yes, no)| value.eq_ignore_ascii_case(yes) || value.eq_ignore_ascii_case(no))
+}
+
+/// Whether a value says that a feature is absent.
+pub(crate) fn is_absence(value: &str) -> bool {
+    value.eq_ignore_ascii_case("none")
+        || BOOLEANS.iter().any(|(_, no)| value.eq_ignore_ascii_case(no))
+}
+
 /// A well-known capability that can be inferred from keywords in names and versions.
 #[derive(Debug)]
 pub struct WellKnownCapability {

@@ -4,9 +4,15 @@
 //! `matching` groups machine types and versions into classes, and knows the flavor that a class
 //! prefers. This module adds the regions, in which a provider extension can only select a flavor that
 //! has a provider image. Everything is computed when it is first needed, and once per class.
+//!
+//! Most mistakes that the API server accepts are a difference between two slices of the map: a version
+//! and its predecessor (`succession`, `shared_images`), or a machine type and its `families`.
 
 mod availability;
+pub(crate) mod families;
+pub(crate) mod shared_images;
 mod slice;
+pub(crate) mod succession;
 
 use std::cell::OnceCell;
 

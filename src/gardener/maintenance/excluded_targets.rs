@@ -1,5 +1,7 @@
 //! Explains a missing upgrade path: which newer versions the profile has, and what rules them out.
 
+use std::cmp::Reverse;
+
 use crate::base::model::constraint::Operator;
 use crate::base::model::lifecycle::Classification;
 use crate::base::model::normalised::NormalisedComparison;
@@ -50,12 +52,16 @@ impl<'t> Maintenance<'_, '_, 't> {
                 Some((self.numbers[index].filter(|number| *number > current)?, index))
             })
             .collect();
-        newer.stable_sort_by(|a, b| b.0.cmp(&a.0));
+        // The next major version comes before later ones, which are further from the pool.
+        newer.stable_sort_by_key(|(number, _)| (number.major, Reverse(*number)));
         let exclude = |(number, index): (Version<'t>, usize)| {
             let state = self.matcher.current(index, time);
             // A forced update goes one step beyond its strategy.
             let exclusion = if strategy == Strategy::Patch && number.major != current.major {
                 CandidateExclusion::Aside(CandidateSkipReason::Beyond(UpdateScope::Major))
+            } else if state == Classification::Preview {
+                // Whatever else a preview lacks, maintenance would not select it.
+                CandidateExclusion::Aside(CandidateSkipReason::Preview)
             } else if let Some(filter) = self.find_excluding_filter(
                 index,
                 machine,
@@ -64,8 +70,6 @@ impl<'t> Maintenance<'_, '_, 't> {
                 kubelet.as_ref(),
             ) {
                 CandidateExclusion::By(filter)
-            } else if state == Classification::Preview {
-                CandidateExclusion::Aside(CandidateSkipReason::Preview)
             } else if state == Classification::Expired {
                 CandidateExclusion::Aside(CandidateSkipReason::Expired)
             } else {

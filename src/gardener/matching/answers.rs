@@ -111,6 +111,14 @@ impl<'a, 't> Matcher<'a, 't> {
         self.versions()[version].version.expirable.classification_at(now)
     }
 
+    /// Sorts an image's version indices newest first, with invalid versions last.
+    pub(crate) fn sort_newest_first(&self, versions: &mut [usize]) {
+        // An invalid version is `None`, which is less than any other.
+        versions.sort_by_cached_key(|index| {
+            Reverse(version::Version::parse(*self.versions()[*index].version.version()))
+        });
+    }
+
     /// Returns the admission result for a pair, ignoring the version's lifecycle.
     #[must_use]
     pub fn verdict(
@@ -285,7 +293,7 @@ fn group_versions<'a, 't>(
         flavors.iter().map(|flavor| flavor.iter().map(|side| side.origin).collect()).collect()
     };
     let sorted = by_image.into_iter().map(|(image, mut all)| {
-        sort_newest_first(matcher, &mut all);
+        matcher.sort_newest_first(&mut all);
         let classes = matcher.classify_versions(all.iter().copied(), list_origins);
         let groups: Vec<_> = classes.into_iter().map(|class| class.indices).collect();
         let group_indices: BTreeMap<usize, usize> = groups
@@ -298,13 +306,4 @@ fn group_versions<'a, 't>(
         (image, ImageVersions { all, groups })
     });
     sorted.collect()
-}
-
-/// Sorts an image's version indices newest first, with invalid versions last.
-fn sort_newest_first(matcher: &Matcher<'_, '_>, versions: &mut [usize]) {
-    // An invalid version is `None`, which is less than any other.
-    versions.sort_by_cached_key(|index| {
-        let text = *matcher.versions()[*index].version.version();
-        Reverse(version::Version::parse(text))
-    });
 }

@@ -3,6 +3,7 @@
 
 use super::{IndexedImageVersion, IndexedMachineType, Matcher};
 use crate::base::grouping::group_by_key;
+use crate::gardener::capability::CapabilityRow;
 
 /// Machine types with equal effective capabilities, or image versions with equal flavors.
 pub(crate) struct Class<'m, T> {
@@ -69,6 +70,11 @@ impl<'a, 't> Matcher<'a, 't> {
     /// Returns the classes of the machine types that new worker pools can use, ordered by ID.
     pub(crate) fn list_usable_classes(&self) -> Vec<MachineClass<'_, 't>> {
         self.list_machine_classes(IndexedMachineType::is_usable)
+    }
+
+    /// Returns the flavors of one version of each class.
+    pub(crate) fn list_distinct_flavors(&self) -> impl Iterator<Item = &CapabilityRow<'t>> {
+        self.version_classes.iter().flat_map(|index| &self.versions[*index].flavors)
     }
 
     /// Returns the first machine type of a class.

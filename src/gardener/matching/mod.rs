@@ -6,7 +6,9 @@ mod bastion;
 mod classes;
 mod comparison;
 mod default_image;
+mod flavor_names;
 mod flavors;
+mod incompatibility;
 mod names;
 mod query;
 mod regions;
@@ -41,6 +43,7 @@ pub use default_image::{
     DefaultFault, DefaultImageVersion, ImageRequest, VersionPrefix, default_image,
 };
 pub use flavors::{FlavorUse, OutrankedFlavor};
+pub(crate) use incompatibility::Incompatibility;
 pub use names::{NamePattern, VersionPattern};
 pub use query::{QueriedKind, Query, ResolvedQuery, UnmatchedName};
 pub use regions::regions_without_machine_type;
@@ -65,6 +68,7 @@ pub struct Matcher<'a, 't> {
     worker_results: Vec<Vec<OnceLock<Vec<PairCompatibility>>>>,
     /// The worker pool requirements applied to all queries, if any.
     demand: Option<WorkerRequirements>,
+    flavor_names: Arc<OnceLock<flavor_names::FlavorNames>>,
 }
 
 /// A machine type of a profile, prepared for comparison.
@@ -254,6 +258,7 @@ impl<'a, 't> Matcher<'a, 't> {
             results: answers.into(),
             worker_results: Vec::new(),
             demand: None,
+            flavor_names: Arc::default(),
         }
     }
 
@@ -270,6 +275,7 @@ impl<'a, 't> Matcher<'a, 't> {
             results: Arc::clone(&self.results),
             worker_results: self.worker_results.clone(),
             demand: self.demand,
+            flavor_names: Arc::clone(&self.flavor_names),
         }
     }
 

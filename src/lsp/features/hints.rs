@@ -5,16 +5,14 @@ use lsp_types::{InlayHint, InlayHintLabel, InlayHintTooltip, Range};
 use super::positions::touches_cursor;
 use super::{DocumentAnalysis, HintOptions, pools};
 use crate::analysis::landscape::{DecodedObject, ObjectSpec};
-use crate::analysis::messages::{self, artifacts, pluralize};
-use crate::analysis::resolution::effective_profile::EffectiveProfile;
+use crate::analysis::messages::pluralize;
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::shoot::{Shoot, Worker};
 use crate::base::model::time::Time;
 use crate::base::sanitize::escape_line as clean;
 use crate::base::sort::StableSort as _;
 use crate::base::source::Span;
-use crate::gardener::capability::SelectionOutcome;
-use crate::ops::resolve::{ResolvedPool, ResolvedShoot, ResolvedValue};
+use crate::ops::resolve::{PoolFlavor, ResolvedShoot, ResolvedValue};
 use crate::output::views::resolve::describe_default;
 
 /// A hint to show after an offset.
@@ -98,7 +96,7 @@ fn shoot_hints<'v>(
     };
     let hints = analysis.with_profile(item, |profile| {
         pools::with_resolved_shoot(analysis, item, profile, false, |resolved| {
-            default_hints(&shoot, profile, resolved, options)
+            default_hints(&shoot, resolved, options)
         })
     });
     hints.flatten().unwrap_or_default()
@@ -106,7 +104,6 @@ fn shoot_hints<'v>(
 
 fn default_hints(
     shoot: &Shoot<'_>,
-    profile: &EffectiveProfile<'_>,
     resolved: &ResolvedShoot<'_>,
     options: HintOptions,
 ) -> Vec<PendingHint> {
@@ -138,10 +135,12 @@ fn default_hints(
         fill(version.unwrap_or_default(), span, "version", pool.version);
     }
     if options.flavors {
-        let pools = shoot.workers.iter().zip(&resolved.pools).enumerate();
-        hints.extend(pools.filter_map(|(index, (worker, pool))| {
-            build_flavor_hint(profile, worker, pool, &resolved.used_flavor(index)?)
-        }));
+        let workers = shoot.workers.iter().enumerate();
+        hints.extend(
+            workers.filter_map(|(index, worker)| {
+                build_flavor_hint(worker, resolved.pool_flavor(index)?)
+            }),
+        );
     }
     hints
 }
@@ -155,31 +154,12 @@ fn find_image_span(worker: &Worker<'_>) -> Span {
     }
 }
 
-/// The selected flavor, with its capabilities as the tooltip.
-fn build_flavor_hint(
-    profile: &EffectiveProfile<'_>,
-    worker: &Worker<'_>,
-    pool: &ResolvedPool<'_>,
-    outcome: &SelectionOutcome,
-) -> Option<PendingHint> {
-    let (label, tooltip) = match outcome {
-        SelectionOutcome::Nothing => return None,
-        SelectionOutcome::One(index) => {
-            let versions = profile
-                .profile
-                .machine_images
-                .iter()
-                .find(|image| *image.name == pool.image.value)?;
-            let version =
-                versions.versions.iter().find(|entry| *entry.version() == pool.version.value)?;
-            let flavor = version.capability_flavors.get(*index)?;
-            let capabilities = messages::format_capabilities(&flavor.capabilities);
-            (artifacts::format_flavor_indices(&[*index]), capabilities)
-        }
-        SelectionOutcome::Ambiguous(tied) => {
-            let label = format!("{} (ambiguous)", artifacts::format_flavor_indices(tied));
-            (label, artifacts::describe_ambiguity(tied))
-        }
-    };
-    Some(PendingHint { offset: find_image_span(worker).end, label, tooltip: Some(tooltip) })
+/// The name of the selected flavor, with a fallback or a tie as the tooltip.
+fn build_flavor_hint(worker: &Worker<'_>, flavor: &PoolFlavor) -> Option<PendingHint> {
+    let label = format!("flavor {}", flavor.name.as_ref()?);
+    Some(PendingHint {
+        offset: find_image_span(worker).end,
+        label,
+        tooltip: flavor.warning.clone(),
+    })
 }

@@ -1,14 +1,18 @@
 //! Groups machine types by the flavor that a new version selects for them.
 
+use std::collections::BTreeMap;
+
+use super::new_flavors::{FlavorKey, NewFlavors};
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages;
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::analysis::resolution::parents::ParentIndex;
 use crate::analysis::uses::EntryKey;
+use crate::base::model::cloudprofile::{Capabilities, Capability};
 use crate::base::sort::StableSort as _;
 use crate::base::source::Sources;
 use crate::gardener::capability::SelectionOutcome;
-use crate::gardener::matching::{Matcher, PairVerdict};
+use crate::gardener::matching::{IndexedImageVersion, Matcher, PairVerdict};
 
 /// The machine types that select the same flavor.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -22,21 +26,64 @@ pub struct FlavorGroup {
     pub machine_types: Vec<String>,
 }
 
-pub(super) fn group_by_selected_flavor(
+/// What the machine types get in a new version.
+#[derive(Default)]
+pub(super) struct AddedFlavors {
+    pub groups: Vec<FlavorGroup>,
+    /// The name of each flavor, by the capabilities that JSON has for it.
+    pub names: BTreeMap<String, String>,
+    /// The names of the `new` flavors.
+    pub new_names: Vec<String>,
+}
+
+pub(super) fn describe_added_flavors(
     item: &DecodedObject<'_>,
     parents: &ParentIndex<'_>,
     entry: EntryKey<'_>,
+    new: &NewFlavors,
     sources: &Sources,
-) -> Vec<FlavorGroup> {
+) -> AddedFlavors {
     let Some(Ok(effective)) = EffectiveProfile::new(item, parents, sources) else {
-        return Vec::new();
+        return AddedFlavors::default();
     };
     let matcher = Matcher::new(&effective.profile);
     let Some(version) = matcher.versions().iter().find(|candidate| {
         *candidate.image.name == entry.image && *candidate.version.version() == entry.name
     }) else {
-        return Vec::new();
+        return AddedFlavors::default();
     };
+    let entries = effective.artifacts.iter().flat_map(|artifacts| artifacts.config.entries());
+    let mapped = entries
+        .filter(|(_, image, mapped)| *image.name == entry.image && *mapped.version == entry.name)
+        .flat_map(|(_, _, mapped)| mapped.flavors.iter().map(|flavor| &flavor.capabilities.value));
+    let declared = version.version.capability_flavors.iter().map(|flavor| &flavor.capabilities);
+    let flavors: Vec<_> = declared.chain(mapped).collect();
+    let names = flavors
+        .iter()
+        .map(|flavor| (messages::format_capabilities(flavor), matcher.name_capabilities(flavor)));
+    let new_names = new.keys().filter_map(|key| {
+        let flavor = flavors.iter().find(|flavor| build_flavor_key(flavor) == *key)?;
+        Some(matcher.name_capabilities(flavor))
+    });
+    AddedFlavors {
+        groups: group_by_selected_flavor(&matcher, version),
+        names: names.collect(),
+        new_names: new_names.collect(),
+    }
+}
+
+fn build_flavor_key(capabilities: &Capabilities<'_>) -> FlavorKey {
+    let convert = |capability: &Capability<'_>| {
+        let values = capability.values.iter().map(|value| value.value.to_owned());
+        (capability.name.value.to_owned(), values.collect())
+    };
+    capabilities.iter().map(convert).collect()
+}
+
+fn group_by_selected_flavor(
+    matcher: &Matcher<'_, '_>,
+    version: &IndexedImageVersion<'_, '_>,
+) -> Vec<FlavorGroup> {
     let selections = matcher.list_machine_classes(|_| true).into_iter().map(|class| {
         let machine = class.first;
         let compatible = matcher.verdict(machine, version) == PairVerdict::Fits;

@@ -159,6 +159,8 @@ pub(crate) struct RelatedChanges {
     pub source_landscape: Option<String>,
     /// The flavors that the copied version lacks.
     pub new_flavors: Vec<String>,
+    /// The name of each flavor, by the capabilities that JSON has for it.
+    pub flavor_names: std::collections::BTreeMap<String, String>,
     /// What was ignored in the artifact table.
     pub artifact_notes: Vec<String>,
     /// The deprecated versions, each with its new expiration date, if it gets one.
@@ -168,6 +170,13 @@ pub(crate) struct RelatedChanges {
     pub deprecation_helps: bool,
     /// The edited file, with the copied references in place of the blank ones.
     pub completed_text: String,
+}
+
+impl RelatedChanges {
+    /// Returns the name of the flavor with these capabilities. An architecture names itself.
+    pub(crate) fn name_flavor<'a>(&'a self, capabilities: &'a str) -> &'a str {
+        self.flavor_names.get(capabilities).map_or(capabilities, String::as_str)
+    }
 }
 
 #[derive(Debug)]
@@ -312,13 +321,21 @@ fn copy_version<'a, T>(
         let blank = EditedFiles::new(sources, [(item.file, text.as_str())]);
         introduced_errors(&errors, blank.new_errors(files, settings)).len() >= blanks.len()
     };
+    let flavors = flavors::describe_added_flavors(
+        new_item,
+        new_snapshot.parents(),
+        entry,
+        &matched.new_flavors,
+        &edited.sources,
+    );
     let related = RelatedChanges {
         action: VersionAction::Add,
         stays_in_preview: request.classification.is_none()
             && copier.classification == Classification::Preview,
         filled_references: known_references.len() + matched.new_flavors.count_references(),
         source_landscape: options.previous_stage.map(|stage| stage.name.to_owned()),
-        new_flavors: matched.new_flavors.describe(),
+        new_flavors: flavors.new_names,
+        flavor_names: flavors.names,
         artifact_notes: matched.notes,
         deprecated: copier.deprecations.versions.clone(),
         expiration: options.expiration,
@@ -340,12 +357,7 @@ fn copy_version<'a, T>(
         artifacts: &blanks,
         are_reported,
         is_part_unknown: copier.is_provider_unsupported(),
-        winners: &flavors::group_by_selected_flavor(
-            new_item,
-            new_snapshot.parents(),
-            entry,
-            &edited.sources,
-        ),
+        winners: &flavors.groups,
         errors: &edited.describe_errors(&errors),
         preview_helps: resolves_errors(Some(Classification::Preview), deprecate),
         diff: &assessment.comparison.diff,

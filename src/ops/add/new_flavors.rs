@@ -23,17 +23,6 @@ pub(super) fn has_flavors(slots: &[ImageReferenceField<'_>]) -> bool {
     slots.iter().flat_map(|slot| slot.path.steps()).any(|step| step.name() == Some(FLAVORS))
 }
 
-/// `architecture=amd64, bootMode=uefi`
-pub(super) fn describe_flavor(flavor: &FlavorKey) -> String {
-    let parts: Vec<String> = flavor
-        .iter()
-        .map(|(name, values)| {
-            format!("{name}={}", values.iter().map(String::as_str).collect::<Vec<_>>().join(" "))
-        })
-        .collect();
-    parts.join(", ")
-}
-
 impl NewFlavors {
     /// Adds an image reference. Returns `false` if it was already set.
     pub(super) fn insert(
@@ -55,8 +44,8 @@ impl NewFlavors {
         self.0.values().map(BTreeMap::len).sum()
     }
 
-    pub(super) fn describe(&self) -> Vec<String> {
-        self.0.keys().map(describe_flavor).collect()
+    pub(super) fn keys(&self) -> impl Iterator<Item = &FlavorKey> {
+        self.0.keys()
     }
 
     /// Extends a version in `spec.machineImages`. The provider's webhook derives omitted lists.

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet, HashSet};
 use super::AddRequest;
 use super::artifact_matching::{MatchedArtifacts, read_flavor_key};
 use super::artifacts::find_reference_slots;
-use super::new_flavors::{FlavorKey, describe_flavor, has_flavors};
+use super::new_flavors::{FlavorKey, has_flavors};
 use crate::analysis::landscape::{DecodedObject, ObjectSpec};
 use crate::analysis::resolution::image_locations::ImageReferenceField;
 use crate::base::model::cloudprofile::CloudProfile;
@@ -73,12 +73,12 @@ impl<'a> PreviousStage<'a> {
             if accepts_flavors && defines_values(profile, flavor) {
                 matched.new_flavors.insert(flavor, *region, field, value);
             } else {
-                skipped.insert(describe_flavor(flavor));
+                skipped.insert(format_values(flavor));
             }
         }
         for flavor in skipped {
             matched.notes.push(format!(
-                "skipped the new flavor {flavor} of landscape `{}`: `{}` must define these values, \
+                "skipped a new flavor with {flavor} of landscape `{}`: `{}` must define these values, \
                  and {} must use `capabilityFlavors`",
                 self.name, *item.object.meta.name, request.like
             ));
@@ -136,4 +136,12 @@ fn defines_values(profile: &CloudProfile<'_>, flavor: &FlavorKey) -> bool {
                     .all(|value| definition.values.iter().any(|defined| defined.value == value))
         })
     })
+}
+
+/// `architecture=amd64, bootMode=uefi`. A flavor whose values the profile does not define has no name.
+fn format_values(flavor: &FlavorKey) -> String {
+    let parts = flavor.iter().map(|(name, values)| {
+        format!("{name}={}", values.iter().map(String::as_str).collect::<Vec<_>>().join(" "))
+    });
+    parts.collect::<Vec<_>>().join(", ")
 }

@@ -1,12 +1,15 @@
 //! Indexes what a comparison reports, so that no lint finding repeats it.
 
 use std::collections::HashSet;
+use std::sync::Arc;
 
 use crate::base::coverage::CoverageGap;
-use crate::base::finding::{Finding, Origin};
+use crate::base::finding::{Finding, Origin, Subject};
 use crate::base::model::object::{ObjectKind, qualified_name};
 use crate::base::source::{FileId, Place};
 use crate::compare::plan::{ChangeState, Comparison};
+use crate::linter::rules::provider::flavors_share_image;
+use crate::linter::rules::selection::dropped_flavor;
 use crate::linter::rules::yaml::unrendered_template;
 use crate::linter::rules::{self, RuleRole};
 
@@ -16,6 +19,8 @@ pub(super) struct ReportedFindings {
     problems: HashSet<(&'static str, Place)>,
     notes: HashSet<(&'static str, Place)>,
     files_with_placeholders: HashSet<FileId>,
+    /// The profiles whose versions were compared with those of the base.
+    compared_profiles: HashSet<Arc<Subject>>,
 }
 
 impl ReportedFindings {
@@ -29,6 +34,11 @@ impl ReportedFindings {
             problems: problems.into_iter().flatten().map(identify).collect(),
             notes: diff.notes.iter().map(identify).collect(),
             files_with_placeholders: placeholders.map(|note| note.place.file).collect(),
+            compared_profiles: comparison
+                .objects()
+                .filter(|object| object.profiles.is_some())
+                .map(|object| Arc::clone(object.item.subject()))
+                .collect(),
         }
     }
 
@@ -38,6 +48,13 @@ impl ReportedFindings {
             || rules::role(finding.rule) == Some(RuleRole::Unchecked))
             && finding.subject.kind() == ObjectKind::Shoot.as_str()
             && self.assessed_shoots.contains(&(finding.place.file, finding.subject.qualified()))
+    }
+
+    /// Whether a warning compares neighboring versions of an edited profile. The comparison says the
+    /// same about the versions that the change touches, and blames no other.
+    pub(super) fn compares_versions(&self, finding: &Finding) -> bool {
+        [dropped_flavor::RULE.name, flavors_share_image::RULE.name].contains(&finding.rule)
+            && self.compared_profiles.contains(&finding.subject)
     }
 
     /// `finding` must have been traced to its source.

@@ -1,7 +1,7 @@
 //! Shoot defaulting and admission: the default values, and each worker pool's version, flavor and
 //! image reference.
 
-mod fallback;
+mod flavors;
 mod shoots;
 mod write;
 
@@ -24,7 +24,7 @@ use crate::gardener::provider::lookup::MissingArtifact;
 use crate::gardener::shoot::{AdmittedShoot, DefaultSource, DefaultedField, PoolSkipReason};
 use crate::ops::maintain::{DocumentLocation, find_pool_reference};
 
-pub(crate) use fallback::FlavorFallback;
+pub(crate) use flavors::PoolFlavor;
 pub(crate) use shoots::resolve_single_shoot;
 pub use shoots::{ResolvedShoots, resolve, resolve_snapshot};
 pub use write::WriteDefaultsError;
@@ -64,7 +64,7 @@ pub struct ResolvedShoot<'v> {
     /// Indices into `refusals`, by pool.
     by_pool: BTreeMap<Option<usize>, Vec<usize>>,
     /// One entry per pool.
-    fallbacks: Vec<Option<FlavorFallback>>,
+    flavors: Vec<PoolFlavor>,
 }
 
 /// A value and, if it is a default, the rule that selected it.
@@ -275,14 +275,14 @@ impl<'v> ResolvedShoot<'v> {
     /// [`ResolvedPool::flavor`] if the preferred flavor has no artifact there.
     #[must_use]
     pub fn used_flavor(&self, pool: usize) -> Option<SelectionOutcome> {
-        match self.flavor_fallback(pool) {
+        match self.pool_flavor(pool).and_then(|flavor| flavor.fallback) {
             Some(fallback) => Some(SelectionOutcome::One(fallback.used)),
             None => self.pools.get(pool)?.flavor.cloned(),
         }
     }
 
-    pub(crate) fn flavor_fallback(&self, pool: usize) -> Option<&FlavorFallback> {
-        self.fallbacks.get(pool)?.as_ref()
+    pub(crate) fn pool_flavor(&self, pool: usize) -> Option<&PoolFlavor> {
+        self.flavors.get(pool)
     }
 
     /// The errors of one pool or, for `None`, those outside any pool.

@@ -227,7 +227,7 @@ fn resolve_shoot<'v>(
         region: *shoot.region,
         kubernetes: rules.annotate(None, KUBERNETES, *stored.kubernetes_version),
         admitted,
-        fallbacks: super::FlavorFallback::for_pools(profile, &stored, &pools),
+        flavors: super::PoolFlavor::for_pools(profile, &stored, &pools),
         pools,
         by_pool: group_by_pool(&rejections),
         filled,

@@ -10,9 +10,8 @@ use crate::gardener::matching::{Matcher, NamePattern, regions_without_machine_ty
 use crate::gardener::provider::lookup::Catalog;
 use crate::ops::table::cells::CellBuilder;
 use crate::ops::table::{
-    Distinctions, EmptyTable, ProfileTable, TableError, TableFilters, TableKind, TableOptions,
-    TableRegion, TableStyle, TableSubject, availability, compatibility, filter, images, regions,
-    summary,
+    EmptyTable, ProfileTable, TableError, TableFilters, TableKind, TableOptions, TableRegion,
+    TableStyle, TableSubject, availability, compatibility, filter, images, regions, summary,
 };
 
 /// Everything that determines a table, apart from the profile.
@@ -80,14 +79,14 @@ impl<'t> TableRequest<'_, 't> {
         tables
     }
 
-    fn build_across_regions(
+    pub(crate) fn build_across_regions(
         self,
         profile: &EffectiveProfile<'t>,
         core: &CloudProfile<'t>,
     ) -> Result<ProfileTable<'t>, TableError> {
         let catalog = match self.style {
             _ if self.options.kind == TableKind::Regions => Some(index_images(profile, core)?),
-            TableStyle::Summary => index_images(profile, core).ok(),
+            TableStyle::Summary | TableStyle::Page => index_images(profile, core).ok(),
             TableStyle::Data => None,
         };
         self.build(core, catalog.as_ref()).map_err(TableError::Empty)
@@ -117,8 +116,8 @@ impl<'t> TableRequest<'_, 't> {
         offered.machine_types.value.retain(|machine| is_offered(*machine.name));
         let catalog = index_images(profile, &offered);
         let mut table = self.build(&offered, catalog.as_ref().ok())?;
-        if self.style == TableStyle::Summary {
-            summary::find_families(&mut table, &matcher);
+        if self.style != TableStyle::Data {
+            summary::abbreviate_rows(&mut table, &matcher);
         }
         let unknown_images = catalog.err().map(|error| error.to_string());
         table.region = Some(TableRegion { name, unavailable_types, unknown_images });
@@ -146,19 +145,15 @@ impl<'t> TableRequest<'_, 't> {
             }
             TableKind::Regions => {
                 let catalog = catalog.ok_or_else(|| EmptyTable::new("provider image"))?;
-                return regions(catalog, subject, filters, options);
+                return regions::build(catalog, subject, filters, options, style);
             }
         };
         table.subject = subject;
-        if options.kind.is_compatibility() {
-            match style {
-                TableStyle::Data => table.distinctions = Distinctions::new(matcher, &table),
-                TableStyle::Summary => summary::merge_equivalent_rows(&mut table, &builder),
-            }
+        if style != TableStyle::Data && options.kind.is_compatibility() {
+            summary::merge_equivalent_rows(&mut table);
         }
-        if style == TableStyle::Summary && options.kind != TableKind::VolumeTypes {
-            summary::find_families(&mut table, matcher);
-            table.shared_values = summary::find_shared_values(matcher);
+        if style != TableStyle::Data && options.kind != TableKind::VolumeTypes {
+            summary::abbreviate_rows(&mut table, matcher);
         }
         Ok(table)
     }

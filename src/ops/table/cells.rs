@@ -3,37 +3,35 @@
 use crate::gardener::capability::SelectionOutcome;
 use crate::gardener::flavor_map::{FlavorMap, RegionalResult};
 use crate::gardener::matching::{
-    IndexedImageVersion, IndexedMachineType, Matcher, PairCompatibility,
+    Incompatibility, IndexedImageVersion, IndexedMachineType, Matcher, PairCompatibility,
 };
-use crate::ops::table::flavor_names::{FlavorNames, find_missing_values};
-use crate::ops::table::{CellValue, FlavorText, TableStyle};
+use crate::ops::table::{CellValue, TableStyle};
 
 /// Explains a [`CellValue`] in the terms of the profile.
-#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) struct CellDetails<'t> {
     pub label: CellLabel<'t>,
     /// The regions in which the result is different.
     pub exceptions: Vec<RegionalException<'t>>,
 }
 
-#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) enum CellLabel<'t> {
     #[default]
     None,
-    /// The values that distinguish the selected flavor.
-    Flavor(FlavorText<'t>),
-    /// The values of the machine type that no flavor supports.
-    Missing(FlavorText<'t>),
+    /// The name of the selected flavor, or of those that tie.
+    Flavor(String),
+    Incompatible(Incompatibility<'t>),
     /// The version is compatible, but has no provider image.
     NoImage,
 }
 
 /// Regions that have no provider image for the selected flavor.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) struct RegionalException<'t> {
     pub regions: Vec<&'t str>,
     /// The flavor that is used instead, if there is one.
-    pub fallback: Option<FlavorText<'t>>,
+    pub fallback: Option<String>,
 }
 
 pub(super) type Cell<'t> = (CellValue<'t>, CellDetails<'t>);
@@ -41,15 +39,12 @@ pub(super) type Cell<'t> = (CellValue<'t>, CellDetails<'t>);
 pub(super) struct CellBuilder<'m, 't> {
     pub matcher: &'m Matcher<'m, 't>,
     pub map: FlavorMap<'m, 't>,
-    /// `None` if cells need no labels.
-    names: Option<FlavorNames<'m, 't>>,
+    pub style: TableStyle,
 }
 
 impl<'m, 't> CellBuilder<'m, 't> {
     pub(super) fn new(map: FlavorMap<'m, 't>, style: TableStyle) -> Self {
-        let matcher = map.matcher;
-        let names = (style == TableStyle::Summary).then(|| FlavorNames::new(matcher));
-        Self { matcher, map, names }
+        Self { matcher: map.matcher, map, style }
     }
 
     /// Builds the cell of a version. An outcome that all regions share replaces the preferred one.
@@ -67,13 +62,16 @@ impl<'m, 't> CellBuilder<'m, 't> {
             }
             _ => convert_to_cell(self.matcher.answer(machine, version)),
         };
-        let Some(names) = &self.names else {
+        if self.style == TableStyle::Data {
             return (value, CellDetails::default());
-        };
-        let label = match value {
-            CellValue::Flavor { taken, .. } => CellLabel::Flavor(names.name(version, taken)),
+        }
+        let matcher = self.matcher;
+        let name = |flavor: usize| matcher.flavor_name(version, flavor).to_owned();
+        let label = match &value {
+            CellValue::Flavor { taken, .. } => CellLabel::Flavor(name(*taken)),
+            CellValue::Ambiguous(tied) => CellLabel::Flavor(name(tied[0])),
             CellValue::Unfit => {
-                CellLabel::Missing(find_missing_values(self.matcher, machine, version))
+                CellLabel::Incompatible(matcher.explain_incompatibility(machine, version))
             }
             _ => CellLabel::None,
         };
@@ -81,7 +79,7 @@ impl<'m, 't> CellBuilder<'m, 't> {
         for (outcome, regions) in outcomes.iter().filter(|_| outcomes.len() > 1) {
             let fallback = match outcome {
                 RegionalResult::Preferred => continue,
-                RegionalResult::Fallback(fallback) => Some(names.name(version, fallback.used)),
+                RegionalResult::Fallback(fallback) => Some(name(fallback.used)),
                 RegionalResult::NoImage => None,
             };
             exceptions.push(RegionalException { regions: regions.clone(), fallback });
@@ -104,7 +102,7 @@ impl<'m, 't> CellBuilder<'m, 't> {
             _ if !self.matcher.layout().compatible(&machine.row, row) => plain(CellValue::Unfit),
             _ if details.label == CellLabel::NoImage => build_missing_image(),
             CellValue::Flavor { taken, .. } if *taken == index => {
-                (CellValue::Taken, CellDetails { label: CellLabel::None, ..details.clone() })
+                (CellValue::Taken, details.clone())
             }
             // A more preferred flavor loses only if it has no provider image.
             CellValue::Flavor { taken, .. }

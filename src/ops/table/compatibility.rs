@@ -1,13 +1,13 @@
 //! The compatibility matrix: machine types by image versions, or by the flavors of image versions.
 
-use crate::base::model::version::Version;
 use crate::gardener::matching::{IndexedMachineType, Matcher, VersionClass};
 use crate::ops::table::cells::CellBuilder;
 use crate::ops::table::filter::is_usable;
 use crate::ops::table::grouping::{Interner, merge_equal};
+use crate::ops::table::ranks::{find_range, rank_versions};
 use crate::ops::table::{
     EmptyTable, ProfileTable, TableColumn, TableFilters, TableKind, TableOptions, TableRow,
-    empty_table, list_capabilities, merge_rows,
+    TableStyle, columns, empty_table, list_capabilities, merge_rows,
 };
 
 /// Builds the table of machine types by image versions, or by their flavors.
@@ -24,10 +24,13 @@ pub(super) fn build_compatibility_table<'t>(
     for (key, class) in classes.iter().enumerate() {
         class.indices.iter().for_each(|position| keys[*position] = key);
     }
-    let columns = version_columns(matcher, &positions, &keys, options);
+    let is_by_flavor = options.kind == TableKind::Flavors;
+    // A summary merges its columns once their cells are known.
+    let expand = options.expand || builder.style != TableStyle::Data;
+    let columns = version_columns(matcher, &positions, &keys, TableOptions { expand, ..options });
     let mut table = empty_table(matcher, options, rows, columns);
     table.column_keys = classes.len();
-    let is_by_flavor = options.kind == TableKind::Flavors;
+    table.version_count = positions.len();
     if is_by_flavor {
         split_by_flavor(&mut table, &classes);
     }
@@ -42,6 +45,9 @@ pub(super) fn build_compatibility_table<'t>(
         }
     }
     (table.cells, table.details) = cells.into_iter().unzip();
+    if builder.style != TableStyle::Data {
+        columns::merge_columns(&mut table, builder, &positions);
+    }
     Ok(table)
 }
 
@@ -113,35 +119,4 @@ fn version_columns<'t>(
         .into_iter()
         .map(|(column, members)| TableColumn { range: find_range(&members, &ranks), ..column })
         .collect()
-}
-
-/// Returns each version's sort position within its image, or `None` if the image has an invalid
-/// version.
-pub(super) fn rank_versions(matcher: &Matcher<'_, '_>) -> Vec<Option<usize>> {
-    let mut ranks = Vec::new();
-    let images = matcher.versions().chunk_by(|left, right| left.image_index == right.image_index);
-    for versions in images {
-        let start = ranks.len();
-        ranks.resize(start + versions.len(), None);
-        let parsed: Option<Vec<_>> = versions
-            .iter()
-            .zip(start..)
-            .map(|(listed, index)| Some((Version::parse(*listed.version.version())?, index)))
-            .collect();
-        let mut parsed = parsed.unwrap_or_default();
-        parsed.sort();
-        for (rank, (_, index)) in parsed.into_iter().enumerate() {
-            ranks[index] = Some(rank);
-        }
-    }
-    ranks
-}
-
-/// Returns the lowest and highest member, if the members are consecutive versions.
-pub(super) fn find_range(members: &[usize], ranks: &[Option<usize>]) -> Option<(usize, usize)> {
-    let rank = |member: usize| ranks[members[member]];
-    let lowest = (0..members.len()).min_by_key(|member| rank(*member))?;
-    let highest = (0..members.len()).max_by_key(|member| rank(*member))?;
-    let span = rank(highest)?.checked_sub(rank(lowest)?)?;
-    (members.len() > 1 && span + 1 == members.len()).then_some((lowest, highest))
 }

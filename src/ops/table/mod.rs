@@ -5,18 +5,18 @@
 mod availability;
 mod build;
 mod cells;
+mod columns;
 mod compatibility;
-mod distinctions;
 mod filter;
-mod flavor_names;
 mod grouping;
 mod images;
 mod kubernetes_versions;
 mod machine_types;
+mod ranks;
 mod regions;
 mod summary;
 
-use std::collections::{BTreeSet, HashSet};
+use std::collections::BTreeSet;
 use std::fmt;
 
 use crate::analysis::messages::list_capabilities;
@@ -28,7 +28,6 @@ use crate::gardener::matching::Matcher;
 pub(crate) use build::TableRequest;
 pub use build::{build_core_table, build_table};
 pub(crate) use cells::{CellDetails, CellLabel, RegionalException};
-pub(crate) use distinctions::Distinctions;
 pub use filter::{EmptyTable, TableFilters, unmatched_patterns};
 pub(crate) use kubernetes_versions::KubernetesVersionDetails;
 pub(crate) use machine_types::MachineTypeDetails;
@@ -62,8 +61,10 @@ impl TableKind {
 pub(crate) enum TableStyle {
     /// One row per set of capabilities, and flavors by index.
     Data,
-    /// Merges the rows that have the same cells, names the flavors, and marks regional gaps.
+    /// Names the flavors, marks regional gaps, and merges whatever has the same cells.
     Summary,
+    /// A summary that never merges different classifications, because the HTML page filters by them.
+    Page,
 }
 
 /// The region that a compatibility table is limited to.
@@ -130,7 +131,6 @@ pub struct ProfileTable<'t> {
     pub columns: Vec<TableColumn<'t>>,
     /// The distinct flavors of the columns. Used only by [`TableKind::Flavors`].
     pub flavors: Vec<FlavorText<'t>>,
-    pub(crate) distinctions: Distinctions<'t>,
     /// The machine types in profile order. Used only by [`TableKind::MachineTypes`].
     pub(crate) machine_types: Vec<MachineTypeDetails<'t>>,
     /// Used only by [`TableKind::MachineTypes`].
@@ -139,8 +139,8 @@ pub struct ProfileTable<'t> {
     pub(crate) cells: Vec<CellValue<'t>>,
     /// Parallel to `cells` in a compatibility table, and otherwise empty.
     pub(crate) details: Vec<CellDetails<'t>>,
-    /// The values that several capabilities define.
-    pub(crate) shared_values: HashSet<&'t str>,
+    /// The number of image versions, if the rows or columns show any.
+    pub(crate) version_count: usize,
     pub(crate) region: Option<TableRegion<'t>>,
     pub(crate) is_expanded: bool,
     /// The number of column keys.
@@ -161,10 +161,12 @@ pub struct TableRow<'t> {
     pub architecture: Option<&'t str>,
     /// The image and flavor. Used only by [`TableKind::Regions`], where the names are versions.
     pub listed: Option<Box<RegionRowDetails<'t>>>,
-    /// In a summary, the capabilities that decide the row's cells.
-    pub(crate) capabilities: FlavorText<'t>,
-    /// In a summary, the prefix of each name if the row has all machine types with that prefix.
-    pub(crate) families: Vec<Option<&'t str>>,
+    /// In a summary, the flavor that the row gets in most versions, or the one that it lists.
+    pub(crate) flavor: Option<String>,
+    /// In a summary, the names with whole families replaced by a pattern.
+    pub(crate) patterns: Vec<String>,
+    /// Whether the row's versions have different classifications.
+    pub(crate) is_mixed: bool,
     key: usize,
 }
 
@@ -188,7 +190,30 @@ pub struct TableColumn<'t> {
     pub classification: Option<CurrentClassification<'t>>,
     /// The flavor's index in the version, and its index in [`ProfileTable::flavors`].
     pub flavor: Option<(usize, usize)>,
+    pub(crate) heading: VersionHeading,
     key: usize,
+}
+
+/// How a column's heading stands for its versions.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum VersionHeading {
+    /// The heading names all of them. They have the same classification.
+    All,
+    /// The heading names the first one, to which the column's classification belongs.
+    First {
+        /// Whether most machine types get that version by default.
+        is_default: bool,
+        /// Whether the others are the versions that directly precede it.
+        precedes_others: bool,
+        /// The indices of the others that have expired.
+        expired: Vec<usize>,
+    },
+    /// The heading names a flavor that all of them have.
+    Flavor {
+        name: String,
+        /// The number of the image's versions in the table.
+        total: usize,
+    },
 }
 
 /// The flavor's capabilities as written. An omitted capability supports all values.
@@ -266,12 +291,11 @@ fn empty_table<'t>(
         rows,
         columns,
         flavors: Vec::new(),
-        distinctions: Distinctions::default(),
         machine_types: Vec::new(),
         kubernetes_versions: Vec::new(),
         cells: Vec::new(),
         details: Vec::new(),
-        shared_values: HashSet::new(),
+        version_count: 0,
         region: None,
         is_expanded: options.expand,
         column_keys: 0,
@@ -285,6 +309,11 @@ fn merge_rows<'t>(unmerged: impl Iterator<Item = TableRow<'t>>, expand: bool) ->
 }
 
 impl<'t> TableColumn<'t> {
+    /// Whether the names are versions, rather than zones or regions.
+    pub(crate) fn has_versions(&self) -> bool {
+        self.classification.is_some() || self.heading != VersionHeading::All
+    }
+
     /// Creates a column with one name and its occurrence, or with none.
     fn new(group: &'t str, name: Option<(&'t str, usize)>, key: usize) -> Self {
         let (names, nth) = name.into_iter().unzip();
@@ -296,6 +325,7 @@ impl<'t> TableColumn<'t> {
             range: None,
             classification: None,
             flavor: None,
+            heading: VersionHeading::All,
             key,
         }
     }
@@ -314,8 +344,9 @@ impl<'t> TableRow<'t> {
             usable: true,
             architecture: None,
             listed: None,
-            capabilities: Vec::new(),
-            families: Vec::new(),
+            flavor: None,
+            patterns: Vec::new(),
+            is_mixed: false,
             key,
         }
     }

@@ -1,17 +1,20 @@
 //! Builds the table of provider images by version, flavor and region.
 
-use std::collections::HashSet;
+use std::cmp::Reverse;
+use std::collections::{BTreeMap, HashSet};
 
 use crate::analysis::messages::codes::codes;
+use crate::base::grouping::group_by_key;
 use crate::base::model::lifecycle::CurrentClassification;
-use crate::gardener::matching::{IndexedImageVersion, Matcher};
+use crate::base::sort::StableSort as _;
+use crate::gardener::matching::{IndexedImageVersion, Matcher, count_occurrence};
 use crate::gardener::provider::listing::FlavorListing;
 use crate::gardener::provider::lookup::{Artifact, Catalog};
-use crate::ops::table::compatibility::{find_range, rank_versions};
 use crate::ops::table::grouping::{Interner, merge_equal};
+use crate::ops::table::ranks::{find_range, rank_versions};
 use crate::ops::table::{
     CellValue, EmptyTable, FlavorText, ProfileTable, TableColumn, TableFilters, TableOptions,
-    TableRow, TableSubject, empty_table, list_capabilities,
+    TableRow, TableStyle, TableSubject, empty_table, list_capabilities,
 };
 
 /// The image, flavor and artifacts of a row in a region table.
@@ -58,6 +61,9 @@ pub enum ArtifactAvailability {
 
 codes!(ArtifactAvailability { Self::None => "none", Self::Artifact => "artifact", Self::Global => "global", Self::Nameless => "nameless" });
 
+/// With more rows than this, a summary lists each flavor once for all versions that have the same cells.
+const MAX_DETAILED_ROWS: usize = 12;
+
 /// The non-empty cells of a row, by region index.
 type RegionPattern = Vec<(usize, ArtifactAvailability)>;
 
@@ -71,6 +77,16 @@ pub fn build_region_table<'t>(
     filters: &TableFilters,
     options: TableOptions,
 ) -> Result<ProfileTable<'t>, EmptyTable> {
+    build(catalog, subject, filters, options, TableStyle::Data)
+}
+
+pub(super) fn build<'t>(
+    catalog: &Catalog<'_, 't>,
+    subject: TableSubject<'t>,
+    filters: &TableFilters,
+    options: TableOptions,
+    style: TableStyle,
+) -> Result<ProfileTable<'t>, EmptyTable> {
     let matcher = Matcher::new(catalog.core());
     let positions = filters.select_versions(&matcher, options.now)?;
     let regions = list_regions(catalog);
@@ -79,42 +95,27 @@ pub fn build_region_table<'t>(
     }
     let mut patterns = Interner::new();
     let architecture = filters.architecture.as_deref();
-    let versions = positions.into_iter().map(|position| {
+    let list_rows = |position: usize| {
         let version = &matcher.versions()[position];
         let image = *version.image.name;
         let name = *version.version.version();
-        let rows: Vec<TableRow<'t>> = catalog
+        let rows = catalog
             .listing(image, name, &version.architectures, &regions)
             .into_iter()
             .filter(|listing| architecture.is_none_or(|name| catalog.is_for(listing, name)))
-            .map(|listing| build_row(catalog, version, &listing, &regions, &mut patterns, options))
-            .collect();
-        // Versions are merged if all their rows have the same flavor and pattern.
-        let contents: Vec<_> = rows
-            .iter()
-            .filter_map(|row| {
-                let listed = row.listed.as_ref()?;
-                Some((listed.flavor, listed.says.clone(), row.key))
-            })
-            .collect();
-        let classification = version.version.expirable.classification_at(options.now);
-        let key = (version.image_index, classification.as_str(), contents);
-        (key, (rows, vec![position]))
-    });
-    let groups = merge_equal(versions, options.expand, |(rows, members), other| {
-        for (row, other) in rows.iter_mut().zip(other.0) {
-            row.append(other);
-        }
-        members.extend(other.1);
-    });
-    let ranks = rank_versions(&matcher);
-    let mut rows = Vec::new();
-    for (mut group, members) in groups {
-        let range = find_range(&members, &ranks);
-        for listed in group.iter_mut().flat_map(|row| &mut row.listed) {
-            listed.range = range;
-        }
-        rows.extend(group);
+            .map(|listing| TableRow {
+                flavor: Some(name_listing(&matcher, &listing)),
+                ..build_row(catalog, version, &listing, &regions, &mut patterns, options)
+            });
+        (position, rows.collect())
+    };
+    let mut versions: Vec<VersionRows<'t>> = positions.into_iter().map(list_rows).collect();
+    versions.retain(|(_, rows)| !rows.is_empty());
+    let version_count = versions.len();
+    let for_summary = (style == TableStyle::Summary && !options.expand).then(|| versions.clone());
+    let mut rows = merge_versions(&matcher, versions, options);
+    if let Some(versions) = for_summary.filter(|_| rows.len() > MAX_DETAILED_ROWS) {
+        rows = merge_flavors(&matcher, versions);
     }
     if rows.is_empty() {
         return Err(EmptyTable {
@@ -124,9 +125,88 @@ pub fn build_region_table<'t>(
     }
     let mut table = empty_table(&matcher, options, rows, Vec::new());
     table.subject = subject;
+    table.version_count = version_count;
     let regions: &[&str] = if catalog.is_regional() { &regions } else { &[] };
     fill_cells(&mut table, regions, &patterns.into_values(), options.expand);
     Ok(table)
+}
+
+/// The index of a version, and a row for each of its flavors.
+type VersionRows<'t> = (usize, Vec<TableRow<'t>>);
+
+/// Merges the versions of one classification whose rows all have the same flavor and pattern.
+fn merge_versions<'t>(
+    matcher: &Matcher<'_, 't>,
+    versions: Vec<VersionRows<'t>>,
+    options: TableOptions,
+) -> Vec<TableRow<'t>> {
+    let keyed = versions.into_iter().map(|(position, rows)| {
+        let contents: Vec<_> = rows
+            .iter()
+            .filter_map(|row| {
+                let listed = row.listed.as_ref()?;
+                Some((listed.flavor, listed.says.clone(), row.key))
+            })
+            .collect();
+        let classification = matcher.current(position, options.now).as_str();
+        let key = (matcher.versions()[position].image_index, classification, contents);
+        (key, (rows, vec![position]))
+    });
+    let groups = merge_equal(keyed, options.expand, |(rows, members), other| {
+        for (row, other) in rows.iter_mut().zip(other.0) {
+            row.append(other);
+        }
+        members.extend(other.1);
+    });
+    let ranks = rank_versions(matcher);
+    let mut rows = Vec::new();
+    for (mut group, members) in groups {
+        let range = find_range(&members, &ranks);
+        for listed in group.iter_mut().flat_map(|row| &mut row.listed) {
+            listed.range = range;
+        }
+        rows.extend(group);
+    }
+    rows
+}
+
+/// Merges the rows of an image that have the same flavor and pattern, whatever their classification.
+fn merge_flavors<'t>(
+    matcher: &Matcher<'_, 't>,
+    versions: Vec<VersionRows<'t>>,
+) -> Vec<TableRow<'t>> {
+    let keyed = versions.into_iter().flat_map(|(position, rows)| {
+        let image = matcher.versions()[position].image_index;
+        // Flavors that tie have one name, but stay apart.
+        let mut occurrences = BTreeMap::new();
+        rows.into_iter().map(move |row| {
+            let nth = count_occurrence(&mut occurrences, row.flavor.clone());
+            ((image, row.flavor.clone(), nth, row.key), (position, row))
+        })
+    });
+    let ranks = rank_versions(matcher);
+    let merged = group_by_key(keyed).into_iter().filter_map(|((image, ..), members)| {
+        let (positions, rows): (Vec<usize>, Vec<TableRow<'t>>) = members.into_iter().unzip();
+        let classify = |row: &TableRow<'t>| row.listed.as_ref().map(|listed| listed.classification);
+        let mut merged = rows.into_iter().reduce(|mut merged, row| {
+            merged.is_mixed |= classify(&merged) != classify(&row);
+            merged.append(row);
+            merged
+        })?;
+        merged.listed.as_mut()?.range = find_range(&positions, &ranks);
+        Some(((image, positions), merged))
+    });
+    let mut groups = group_by_key(merged);
+    groups.stable_sort_by_key(|((image, positions), _)| (*image, Reverse(positions.len())));
+    groups.into_iter().flat_map(|(_, rows)| rows).collect()
+}
+
+/// Names the flavor of a row. An entry in the legacy format is named by the values that it implies.
+fn name_listing<'t>(matcher: &Matcher<'_, 't>, listing: &FlavorListing<'t>) -> String {
+    match &listing.capabilities {
+        Some(capabilities) if listing.flavor.is_some() => matcher.name_capabilities(capabilities),
+        implied => Matcher::name_implied(implied.as_deref().unwrap_or_default()),
+    }
 }
 
 /// Creates the columns, and one row of cells for each distinct pattern.

@@ -10,6 +10,7 @@ use crate::base::model::time::Time;
 use crate::base::sanitize::escape_name;
 use crate::base::sort::StableSort as _;
 use crate::base::source::Sources;
+use crate::gardener::matching::Matcher;
 use crate::ops::maintain::{ShootForecast, UpdateOutcome, VersionCalendar};
 use crate::output::pages::{PageSection, calendar, fleet_chart, render_page};
 use crate::output::profile_order::order_parents_first;
@@ -21,6 +22,8 @@ use crate::output::{Document, add_landscape_to_title};
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct MaintainPageOptions<'a> {
     pub summary: &'a MaintenanceSummary<'a>,
+    /// The profile of each Shoot.
+    pub matchers: &'a [&'a Matcher<'a, 'a>],
     /// Whether to show the windows of each Shoot.
     pub lists_shoots: bool,
     /// List all names, and explain why each version is not a target.
@@ -55,7 +58,7 @@ pub(crate) fn render_maintain_page(
         sections.push(PageSection::new("projects", "Projects", body));
     }
     if options.lists_shoots && !report.shoots.is_empty() {
-        let body = render_shoots(&report.shoots, explain, quiet);
+        let body = render_shoots(&report.shoots, options);
         sections.push(PageSection::new("shoots", "Shoots", body));
     }
     let ordered = order_parents_first(calendars, |calendar| calendar.profile.name.into());
@@ -92,25 +95,26 @@ pub(crate) fn render_maintain_page(
 }
 
 /// Lists the Shoots with failing maintenance first, then forced updates, each sorted by name.
-fn render_shoots(forecasts: &[ShootForecast<'_>], explain: bool, quiet: bool) -> Markup {
-    let mut sorted: Vec<(UpdateOutcome, &ShootForecast<'_>)> =
-        forecasts.iter().map(|shoot| (shoot.worst_outcome(), shoot)).collect();
-    sorted.stable_sort_by(|(a, left), (b, right)| {
+fn render_shoots(forecasts: &[ShootForecast<'_>], options: MaintainPageOptions<'_>) -> Markup {
+    let shoots = forecasts.iter().zip(options.matchers);
+    let mut sorted: Vec<_> =
+        shoots.map(|(shoot, matcher)| (shoot.worst_outcome(), shoot, *matcher)).collect();
+    sorted.stable_sort_by(|(a, left, _), (b, right, _)| {
         let [left, right] =
             [left, right].map(|shoot| [shoot.namespace.unwrap_or_default(), shoot.name]);
         b.cmp(a).then_with(|| natural_all(left, right))
     });
-    let text = |shoot: &ShootForecast<'_>| {
+    let text = |shoot: &ShootForecast<'_>, matcher: &Matcher<'_, '_>| {
         let mut out = Document::default();
-        shoot.text(explain, &mut out);
-        out.quiet(quiet).html()
+        shoot.text(matcher, options.explain, &mut out);
+        out.quiet(options.quiet).html()
     };
     html! {
         div.shoots {
-            @for (worst, shoot) in &sorted {
+            @for (worst, shoot, matcher) in &sorted {
                 details.shoot open[forecasts.len() == 1] {
                     summary { (describe_shoot(shoot, *worst)) }
-                    (text(shoot))
+                    (text(shoot, matcher))
                 }
             }
         }

@@ -5,14 +5,12 @@ use maud::{Markup, html};
 use crate::base::model::lifecycle::{Classification, CurrentClassification};
 use crate::base::sanitize::escape_name;
 use crate::ops::table::{
-    ArtifactAvailability, CellLabel, CellValue, FlavorText, ProfileTable, TableColumn, TableKind,
-    TableRow,
+    ArtifactAvailability, CellValue, ProfileTable, TableColumn, TableKind, TableRow,
 };
 use crate::output::Document;
 use crate::output::html::render_prose;
 use crate::output::views::table::{
-    CellTone, TableNotation, cell_tone_at, column_group, label_lines, list_flavor_labels,
-    list_footnotes,
+    CellTone, ColumnHeading, TableNotation, TableTexts, cell_tone_at, column_group,
 };
 
 /// Renders a table with its caption and legend. `position` is its index on the page.
@@ -22,13 +20,20 @@ pub(super) fn render_matrix(
     notation: &TableNotation,
     quiet: bool,
 ) -> Markup {
+    let texts = TableTexts::new(profile_table, notation);
+    let table = render_table(profile_table, position, notation, &texts);
+    let mut entries = texts.exceptions;
+    if !quiet {
+        entries.extend(texts.legend.into_iter().chain(texts.footnotes));
+    }
+    let has_legend = !entries.is_empty();
     let mut legend = Document::default();
-    legend.list(notation.legend(profile_table).into_iter().chain(list_footnotes(profile_table)));
+    legend.list(entries);
     html! {
         div.scroll.sheet-box tabindex="0" role="group" aria-label=(notation.subtitle(profile_table)) {
-            (render_table(profile_table, position, notation))
+            (table)
         }
-        @if !quiet { div.legend { (legend.html()) } }
+        @if has_legend { div.legend { (legend.html()) } }
     }
 }
 
@@ -36,18 +41,16 @@ fn render_table(
     profile_table: &ProfileTable<'_>,
     position: usize,
     notation: &TableNotation,
+    texts: &TableTexts,
 ) -> Markup {
-    let second = TableNotation::second_row_heading(profile_table).or_else(|| {
-        let known = profile_table.rows.iter().any(|row| row.architecture.is_some());
-        known.then_some("Architecture")
-    });
+    let (second, labels) =
+        texts.row_labels.as_ref().map(|(heading, labels)| (heading, labels)).unzip();
     let groups: Vec<&[TableColumn<'_>]> = profile_table
         .columns
         .chunk_by(|a, b| a.group == b.group && a.group_nth == b.group_nth)
         .collect();
     let grouped = !matches!(profile_table.kind, TableKind::Images | TableKind::Regions);
     let depth = if grouped { "2" } else { "1" };
-    let mut listed = list_flavor_labels(profile_table).into_iter();
     html! {
         table.sheet data-sheet=(position) data-kind=(kind_code(profile_table.kind)) {
             caption { (render_prose(&notation.subtitle(profile_table))) }
@@ -73,12 +76,12 @@ fn render_table(
             tbody {
                 @for (index, row) in profile_table.rows.iter().enumerate() {
                     tr {
-                        (render_row_heading(notation, row, profile_table.distinctions.rows.get(index)))
-                        @if second.is_some() {
-                            td.arch { (second_cell(row, listed.next())) }
+                        (render_row_heading(notation, row))
+                        @if let Some(labels) = labels {
+                            td.arch { (render_prose(&labels[index])) }
                         }
                         (render_count(count_row_matches(profile_table, row)))
-                        @for column in 0..profile_table.columns.len() { (render_cell(profile_table, notation, row, column)) }
+                        @for column in 0..profile_table.columns.len() { (render_cell(profile_table, texts, row, column)) }
                     }
                 }
             }
@@ -94,53 +97,26 @@ fn render_table(
     }
 }
 
-/// The capabilities that distinguish a flavor from the others of its column's versions.
-fn flavor_label(table: &ProfileTable<'_>, column: usize, flavor: usize) -> Option<Markup> {
-    let capabilities = table.distinctions.flavors.get(column)?.get(flavor)?;
-    (!capabilities.is_empty()).then(|| {
-        html! {
-            span.flavor {
-                @for (index, line) in label_lines(capabilities).iter().enumerate() {
-                    @if index > 0 { br; }
-                    (line)
-                }
-            }
-        }
-    })
-}
-
 fn render_column_heading(
     table: &ProfileTable<'_>,
     notation: &TableNotation,
     index: usize,
 ) -> Markup {
     let column = &table.columns[index];
-    let label = column.flavor.and_then(|(flavor, _)| flavor_label(table, index, flavor));
-    let names = match table.kind {
-        TableKind::Images => vec![column_group(column)],
-        TableKind::Regions => notation.regions(table, column),
-        _ if column.names.is_empty() => vec!["(no zones)".to_owned()],
-        _ => notation.names(column),
-    };
+    let heading = ColumnHeading::new(table, notation, column);
     html! {
         th scope="col" {
-            span.names { (render_prose(&names.join(" "))) }
-            @if let Some(classification) = TableNotation::classification(column) {
+            span.names { (render_prose(&heading.names.join(" "))) }
+            @if let Some(classification) = heading.state {
                 " " small class=(note_class(column.classification)) { (render_prose(&classification)) }
             }
-            @if let Some(label) = label { " " (label) }
-            @if let Some(flavor) = TableNotation::flavor(column) { " " small { (flavor) } }
+            @if let Some(flavor) = heading.detail { " " span.flavor { (render_prose(&flavor)) } }
         }
     }
 }
 
-fn render_row_heading(
-    notation: &TableNotation,
-    row: &TableRow<'_>,
-    capabilities: Option<&FlavorText<'_>>,
-) -> Markup {
+fn render_row_heading(notation: &TableNotation, row: &TableRow<'_>) -> Markup {
     let note = TableNotation::note(row);
-    let label = capabilities.map(|capabilities| label_lines(capabilities).join("; "));
     html! {
         th scope="row" {
             @if let Some(listed) = &row.listed {
@@ -150,9 +126,6 @@ fn render_row_heading(
             @if !note.is_empty() {
                 @let classification = row.listed.as_ref().map(|listed| listed.classification);
                 " " small class=(note_class(classification)) { (render_prose(&note)) }
-            }
-            @if let Some(label) = label.filter(|label| !label.is_empty()) {
-                " " small.capabilities { (label) }
             }
         }
     }
@@ -168,47 +141,28 @@ fn note_class(classification: Option<CurrentClassification<'_>>) -> &'static str
     }
 }
 
-fn second_cell(row: &TableRow<'_>, listed: Option<String>) -> Markup {
-    match listed {
-        Some(text) => render_prose(&text),
-        None => render_prose(&escape_name(row.architecture.unwrap_or("unknown"))),
-    }
-}
-
 fn render_cell(
     table: &ProfileTable<'_>,
-    notation: &TableNotation,
+    texts: &TableTexts,
     row: &TableRow<'_>,
     column: usize,
 ) -> Markup {
     let value = table.mark(row, &table.columns[column]);
-    let labeled = match value {
-        CellValue::Flavor { taken, documented } => flavor_label(table, column, *taken)
-            .map(|label| (label, notation.selected_flavor(*taken, documented))),
-        _ => None,
-    };
-    let lacks_image = table
-        .details
-        .get(table.cell_index(row, &table.columns[column]))
-        .is_some_and(|details| details.label == CellLabel::NoImage);
-    let lines = notation.cell(value, lacks_image.then_some("no image"));
+    let lines = &texts.cells[table.cell_index(row, &table.columns[column])];
     let class = match cell_tone_at(table, row, &table.columns[column]) {
         _ if *value == CellValue::Unavailable => "hole",
         CellTone::Good => "yes",
         CellTone::Expired => "expired",
         CellTone::Mixed => "mixed",
         CellTone::No => "no",
+        CellTone::Gap => "gap",
         CellTone::Wrong => "wrong",
     };
     html! {
         td class=(class) data-counts=[(!counts_as_match(value)).then_some("0")] {
-            @if let Some((label, flavor)) = labeled {
-                (notation.yes) " " (label) " " small { (flavor) }
-            } @else {
-                @for (index, line) in lines.iter().enumerate() {
-                    @if index > 0 { br; }
-                    (line)
-                }
+            @for (index, line) in lines.iter().enumerate() {
+                @if index > 0 { br; }
+                (line)
             }
         }
     }

@@ -34,6 +34,20 @@ pub(crate) struct ProfilePageOptions<'f> {
     pub quiet: bool,
 }
 
+impl ProfilePageOptions<'_> {
+    pub(crate) fn build_table<'t>(
+        self,
+        profile: &EffectiveProfile<'t>,
+        subject: TableSubject<'t>,
+        kind: TableKind,
+    ) -> Result<ProfileTable<'t>, TableError> {
+        let options = table::TableOptions { kind, expand: false, now: self.now };
+        let style = table::TableStyle::Page;
+        table::TableRequest { subject, filters: self.filters, options, style }
+            .build_across_regions(profile, &profile.profile)
+    }
+}
+
 /// The tables of one profile.
 pub(crate) struct ProfilePage<'t> {
     name: String,
@@ -71,11 +85,7 @@ impl<'t> ProfilePage<'t> {
             TableKind::MachineTypes | TableKind::VolumeTypes | TableKind::Regions => &[],
             _ => &[TableKind::MachineTypes, TableKind::Regions],
         };
-        let table = |kind: TableKind| {
-            let by_kind = table::TableOptions { kind, expand: false, now: options.now };
-            let profile_table = table::build_table(profile, subject, options.filters, by_kind);
-            (kind, profile_table)
-        };
+        let table = |kind: TableKind| (kind, options.build_table(profile, subject, kind));
         let explained = first.as_ref().ok().filter(|_| has_explanations(options.kind));
         let reasons = explained.map(|first| explain_cells(profile, written, first));
         let mut tables = vec![(options.kind, first)];
@@ -171,7 +181,7 @@ pub(crate) fn render_profiles_page(
     sources: &Sources,
     options: ProfilePageOptions<'_>,
 ) -> String {
-    let notation = TableNotation::unabridged(false);
+    let notation = TableNotation::new(false);
     let several = pages.len() > 1;
     let title = match &pages[..] {
         [page] => page.name.clone(),

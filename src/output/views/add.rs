@@ -241,13 +241,17 @@ impl<'a> AddReport<'a> {
     /// Returns one line for each blank image reference.
     #[must_use]
     pub fn to_fill(&self) -> Vec<String> {
-        self.describe_blanks(true)
+        self.describe_blanks(&RelatedChanges::default(), true)
     }
 
-    pub(crate) fn describe_blanks(&self, with_positions: bool) -> Vec<String> {
+    pub(crate) fn describe_blanks(
+        &self,
+        related: &RelatedChanges,
+        with_positions: bool,
+    ) -> Vec<String> {
         let file = self.profile.place.file;
         let line = |artifact: &BlankReferenceJson<'_>| {
-            let scope = match describe_reference(artifact) {
+            let scope = match describe_reference(artifact, related) {
                 scope if scope.is_empty() => scope,
                 scope => format!(" for {scope}"),
             };
@@ -295,11 +299,11 @@ impl<'a> AddReport<'a> {
                 0,
                 format!("Fill in {references} in `providerConfig`, or use --artifacts{reported}:"),
             );
-            out.push(DocumentBlock::Table(self.artifact_table()));
+            out.push(DocumentBlock::Table(self.artifact_table(related)));
         }
         if !self.flavors.is_empty() {
             out.blank();
-            out.push(DocumentBlock::Table(self.flavor_table()));
+            out.push(DocumentBlock::Table(self.flavor_table(related)));
         }
         out
     }
@@ -359,25 +363,25 @@ impl<'a> AddReport<'a> {
         text
     }
 
-    fn artifact_table(&self) -> DocumentTable {
+    fn artifact_table(&self, related: &RelatedChanges) -> DocumentTable {
         let like = format!("Value in {}", self.like);
         let mut table = DocumentTable::new(["Field", "Applies to", &like], ColumnWidths::Within);
         for blank in &self.artifacts {
             let field = format!("{} (line {})", blank.field, blank.line);
-            table.row([field, describe_reference(blank), blank.like.to_owned()]);
+            table.row([field, describe_reference(blank, related), blank.like.to_owned()]);
         }
         table
     }
 
-    fn flavor_table(&self) -> DocumentTable {
+    fn flavor_table(&self, related: &RelatedChanges) -> DocumentTable {
         let mut table =
             DocumentTable::new(["Selected flavor", "Machine types"], ColumnWidths::Within);
         for group in &self.flavors {
             let flavor = match (group.fits, group.of) {
                 (false, _) => "— (incompatible)".to_owned(),
                 (true, []) => "—".to_owned(),
-                (true, [label]) => label.clone(),
-                (true, several) => format!("ambiguous: {}", several.join(" | ")),
+                (true, [label]) => related.name_flavor(label).to_owned(),
+                (true, [label, ..]) => format!("{} (ambiguous)", related.name_flavor(label)),
             };
             table.row([
                 flavor,
@@ -402,9 +406,9 @@ fn describe_deprecations(related: &RelatedChanges) -> impl Iterator<Item = Strin
 }
 
 /// Describes the region and flavor of an image reference.
-fn describe_reference(artifact: &BlankReferenceJson<'_>) -> String {
-    let parts: Vec<&str> = artifact.region.into_iter().chain(artifact.of).collect();
-    parts.join(", ")
+fn describe_reference(artifact: &BlankReferenceJson<'_>, related: &RelatedChanges) -> String {
+    let flavor = artifact.of.map(|capabilities| related.name_flavor(capabilities));
+    artifact.region.into_iter().chain(flavor).collect::<Vec<_>>().join(", ")
 }
 
 // Names from earlier releases.

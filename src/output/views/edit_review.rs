@@ -58,6 +58,7 @@ impl EditReview {
             entries: &report.entries,
             touches_objects: true,
             ignores_templates: false,
+            has_described_edit: true,
         };
         let passed = if is_partial {
             "For this edit of the named files, `cpcap check` would pass"

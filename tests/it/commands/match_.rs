@@ -37,13 +37,14 @@ fn json(text: &str) -> Value {
 /// See "How this is interpreted" in Gardener's operator guide.
 #[test]
 fn the_complete_example_of_the_guide() {
-    for (machine_type, flavor) in [("general-medium", 0), ("metal-medium", 1), ("arm-medium", 2)] {
+    for (machine_type, flavor) in [
+        ("general-medium", "amd64 virtual"),
+        ("metal-medium", "amd64 metal"),
+        ("arm-medium", "arm64"),
+    ] {
         let args = ["-m", machine_type, "-i", "local", "-p", "testdata/examples/valid.yaml"];
         let text = assert_golden(machine_type, &args);
-        assert!(
-            text.contains(&format!("Gardener selects flavor {flavor}, the only compatible one.")),
-            "{text}"
-        );
+        assert!(text.contains(&format!("{flavor} is the only compatible flavor.")), "{text}");
     }
     assert_golden(
         "guide-explained",
@@ -65,19 +66,19 @@ fn the_tie_breaking_example_of_the_guide() {
             "testdata/fixtures/match/tie-break.yaml",
         ],
     );
-    assert!(
-        text.contains("storageAccess: flavor 0 lists NVMe, flavor 1 does not and is eliminated"),
-        "{text}"
-    );
-    assert!(text.contains("Gardener selects flavor 0."), "{text}");
+    assert!(text.contains("storageAccess: amd64 NVMe lists NVMe; amd64 SCSI does not"), "{text}");
+    assert!(text.contains("Gardener selects amd64 NVMe."), "{text}");
 }
 
 #[test]
 fn selection_where_the_operator_guide_differs() {
     let rules = "testdata/fixtures/match/rules.yaml";
     let text = assert_golden("breadth", &["-m", "any", "-i", "breadth", "--explain", "-p", rules]);
-    assert!(text.contains("flavor 1 also lists SCSI"), "{text}");
-    assert!(text.contains("According to the operator guide, flavor 0 would be selected"), "{text}");
+    assert!(text.contains("amd64 slow also lists SCSI"), "{text}");
+    assert!(
+        text.contains("According to the operator guide, amd64 NVMe fast would be selected"),
+        "{text}"
+    );
     assert_golden(
         "foreign-preference",
         &["-m", "scsi-only", "-i", "foreign-preference", "-p", rules],
@@ -113,7 +114,7 @@ fn legacy_profiles_match_by_architecture() {
         "converted",
         &["-m", "arm-medium", "-i", "*", "-p", "testdata/fixtures/match/converted.yaml"],
     );
-    assert!(text.contains("[amd64]† ✗"), "{text}");
+    assert!(text.contains("arm64†"), "{text}");
 }
 
 #[test]
@@ -121,10 +122,11 @@ fn versions_are_collapsed_unless_expanded() {
     let args =
         ["-m", "m5.large", "-i", "gardenlinux", "-p", "testdata/fixtures/match/lifecycle.yaml"];
     let folded = assert_golden("lifecycle", &args);
-    assert!(folded.contains("… and 3 more, same flavors"), "{folded}");
+    assert!(folded.contains("4 deprecated") && !folded.contains("1443.3.0"), "{folded}");
     let expanded = assert_golden("lifecycle-expanded", &[&args[..], &["--expand"]].concat());
     assert!(!expanded.contains('…') && expanded.contains("1443.3.0"), "{expanded}");
-    let then = matched(&[&args[..], &["--now", "2027-01-01T00:00:01Z"]].concat(), None).stdout;
+    let then =
+        matched(&[&args[..], &["--now", "2027-01-01T00:00:01Z", "--expand"]].concat(), None).stdout;
     assert!(then.contains("deprecated since 2027-01-01, expires 2027-06-01"), "{then}");
 }
 
@@ -431,10 +433,7 @@ fn provider_images_per_region() {
         text.contains("available in 5 regions, such as ami-30n1 in eu-west-1; use --region"),
         "{text}"
     );
-    assert!(
-        text.contains("1.0.0 in all regions: no provider image: the version is missing from"),
-        "{text}"
-    );
+    assert!(text.contains("1.0.0 (deprecated): no provider image"), "{text}");
     let expanded = assert_golden(
         "regions-expanded",
         &["-m", "m7i.large", "-i", "gardenlinux", "--version", "3.0.0", "--expand", "-p", AWS],

@@ -66,11 +66,11 @@ fn a_machine_type_that_no_zone_offers_does_not_match() {
     let dir = Dir::with(&[("asia.yaml", &elsewhere())]);
     for (machine, regions, code, message) in [
         ("m5.large", &["eu"][..], 1, "in eu: no zone offers the machine type"),
-        ("m5.large", &["us"], 0, "✓ compatible"),
+        ("m5.large", &["us"], 0, "✓ gets the flavor"),
         ("m5.large", &["eu", "us"], 0, "The machine type is not available in any zone of eu."),
-        ("m4.large", &["us"], 0, "✓ compatible"),
-        ("m4.large", &["eu"], 0, "✓ compatible"),
-        ("m5.large", &[], 0, "✓ compatible"),
+        ("m4.large", &["us"], 0, "✓ gets the flavor"),
+        ("m4.large", &["eu"], 0, "✓ gets the flavor"),
+        ("m5.large", &[], 0, "✓ gets the flavor"),
     ] {
         let mut args = vec!["-m", machine, "-i", "gardenlinux", "-p", "asia.yaml"];
         regions.iter().for_each(|region| args.extend(["-r", region]));

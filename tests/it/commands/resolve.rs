@@ -232,9 +232,7 @@ fn short_words_are_never_broken() {
             "{width:?}:\n{}",
             ran.stdout
         );
-        for word in
-            ["Kubernetes", "Architecture", "Admitted", "gardenlinux", "1592.1.0", "m5.large"]
-        {
+        for word in ["Kubernetes", "Arch", "Admitted", "gardenlinux", "1592.1.0", "m5.large"] {
             assert!(ran.stdout.contains(word), "{width:?}: {word}\n{}", ran.stdout);
         }
         let pieces: Vec<&str> = long.split_inclusive('/').collect();

@@ -298,7 +298,7 @@ fn queries_about_unreadable_parts_have_no_result() {
         let ran = requested([ARTIFACTS, LISTS], line, command);
         assert_eq!(ran.exit.code(), 0, "{}", ran.stderr);
         assert!(
-            ran.stdout.contains("✓ compatible") && !ran.stdout.contains("ami"),
+            ran.stdout.contains("✓ gets the flavor amd64") && !ran.stdout.contains("ami"),
             "{}",
             ran.stdout
         );

@@ -167,7 +167,7 @@ fn a_flavor_that_loses_to_ambiguous_ones_is_never_selected() {
     let dir = Dir::with(&[("p.yaml", text)]);
     let mut client = Client::new(dir.path(), &json!({}));
     let uri = client.open(&dir.path().join("p.yaml"), text);
-    let tie = "flavors 0 and 1 are ambiguous";
+    let tie = "2 flavors (amd64 fast) are ambiguous";
     let findings = joined(&hovered(&mut client, &uri, text, "- {disk: [slo", false));
     assert!(
         findings.contains(&format!("compatible with any, but other flavors are preferred: {tie}"))

@@ -183,10 +183,7 @@ fn the_fleet_page_starts_with_the_summary_and_a_chart() {
 #[test]
 fn a_table_page_shows_what_distinguishes_flavors_and_rows() {
     let page = text(&fleet_page("table"));
-    for row in [
-        "m5.large amd64 2 of 2 ✓ amd64 bootMode uefi flavor 0",
-        "m4.large bootMode bios amd64 2 of 2 ✓ amd64 bootMode bios flavor 1",
-    ] {
+    for row in ["m5.large amd64 uefi 2 of 2 ✓ ✓", "m4.large amd64 bios 2 of 2 ✓ ✓"] {
         assert!(page.contains(row), "{row}: {page}");
     }
 }

@@ -206,7 +206,7 @@ fn overwritten_flavors_show_where_they_differ() {
             "architectur",
             "(it has `architecture`)",
         ),
-        (bad.to_owned(), "architecture", "has no flavor for"),
+        (bad.to_owned(), "architecture", "does not have this flavor"),
     ] {
         let dir = Dir::with(&[("x.yaml", &text)]);
         let report: Value =

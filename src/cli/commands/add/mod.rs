@@ -259,7 +259,7 @@ fn record_edit(
     if args.edit.diff || args.force || addition.errors.is_empty() {
         // Positions in rendered output would not match the source file.
         let with_positions = addition.profile.source.rendered_from().is_none();
-        for blank in report.describe_blanks(with_positions) {
+        for blank in report.describe_blanks(related, with_positions) {
             edits.warn(blank);
         }
     }

@@ -11,6 +11,7 @@ use crate::analysis::resolution::prepared::{PreparedProfile, UnresolvedShoot};
 use crate::base::model::time::Time;
 use crate::cli::problems::{AnalysisCommand, ProblemReporter};
 use crate::cli::shoots;
+use crate::gardener::matching::Matcher;
 use crate::host::{CliError, CliResult, Exit, Io};
 use crate::input::input_errors;
 use crate::input::runner::{CommandSubject, InputRequest};
@@ -103,7 +104,15 @@ impl MaintainCommand<'_, '_> {
         for reason in &forecast.unanswered {
             problems.report(&reason.clone().into());
         }
-        let exit = self.report_shoots(&forecast, io)?;
+        let used = forecast.shoots.iter().filter_map(|(item, _)| {
+            Some(
+                PreparedProfile::of(item, (&profiles, snapshot.ties()), &prepared)
+                    .ok()?
+                    .offer
+                    .matcher,
+            )
+        });
+        let exit = self.report_shoots(&forecast, &used.collect::<Vec<_>>(), io)?;
         notes::warn_about_pending_manifests(snapshot.input, io);
         notes::warn_about_unmatched_shoots(snapshot, io);
         Ok(exit)
@@ -127,7 +136,12 @@ impl MaintainCommand<'_, '_> {
         self.report_profiles(&forecast, io)
     }
 
-    fn report_shoots(&self, forecast: &MaintenanceForecast<'_>, io: &mut Io<'_>) -> CliResult {
+    fn report_shoots(
+        &self,
+        forecast: &MaintenanceForecast<'_>,
+        matchers: &[&Matcher<'_, '_>],
+        io: &mut Io<'_>,
+    ) -> CliResult {
         if forecast.shoots.is_empty() && forecast.unanswered.is_empty() {
             return Err(CliError::input(
                 "no Shoot found in the input; pass a Shoot, or only a profile",
@@ -144,7 +158,7 @@ impl MaintainCommand<'_, '_> {
         if forecast.shoots.is_empty() {
             return Ok(Exit::Failure);
         }
-        self.print(forecast, io)?;
+        self.print(forecast, matchers, io)?;
         notes::warn_about_retained_auto_update(forecast, io);
         let fails = forecast.report.shoots.iter().any(ShootForecast::fails);
         Ok(shoots::exit_code(true, fails))
@@ -161,7 +175,7 @@ impl MaintainCommand<'_, '_> {
         if forecast.profiles.is_empty() {
             return Ok(Exit::Failure);
         }
-        self.print(forecast, io)?;
+        self.print(forecast, &[], io)?;
         let has_missing_path =
             forecast.report.profiles.iter().any(|profile| !profile.stuck.is_empty());
         Ok(shoots::exit_code(true, has_missing_path))

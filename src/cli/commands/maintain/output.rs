@@ -8,6 +8,7 @@ use crate::analysis::landscape::Landscape;
 use crate::analysis::projects::Projects;
 use crate::analysis::uses::collect_in_full;
 use crate::cli::commands::retire::args::GroupBy;
+use crate::gardener::matching::Matcher;
 use crate::host::Io;
 use crate::input::flags::DisplayArgs;
 use crate::ops::maintain::{MaintenanceForecast, build_calendar};
@@ -16,7 +17,11 @@ use crate::output::views::maintain::{self as view, MaintenanceSummary, ProjectUp
 
 impl MaintainCommand<'_, '_> {
     /// Renders the HTML report, with a calendar for each profile.
-    fn render_page(&self, forecast: &MaintenanceForecast<'_>) -> String {
+    fn render_page(
+        &self,
+        forecast: &MaintenanceForecast<'_>,
+        matchers: &[&Matcher<'_, '_>],
+    ) -> String {
         let mut uses = collect_in_full(
             self.snapshot.input,
             self.snapshot.context,
@@ -35,6 +40,7 @@ impl MaintainCommand<'_, '_> {
         let calendars: Vec<_> = calendars.collect();
         let extent = MaintainPageOptions {
             summary: &self.summary(forecast),
+            matchers,
             lists_shoots: !self.args.is_summary(),
             explain: self.args.explain,
             quiet: self.args.display.quiet,
@@ -62,9 +68,11 @@ impl MaintainCommand<'_, '_> {
         ProjectUpdates::new(forecast, &Projects::new(files.copied()))
     }
 
+    /// `matchers` has the profile of each Shoot.
     pub(super) fn print(
         &self,
         forecast: &MaintenanceForecast<'_>,
+        matchers: &[&Matcher<'_, '_>],
         io: &mut Io<'_>,
     ) -> io::Result<()> {
         let args = self.args;
@@ -82,10 +90,10 @@ impl MaintainCommand<'_, '_> {
                 .markdown(),
             MaintainFormat::Json if args.is_summary() => return io.print_json(&summary()),
             MaintainFormat::Csv if args.is_summary() => self.projects(forecast).csv(),
-            MaintainFormat::Table => io.render(report.text(args.explain), quiet, color),
-            MaintainFormat::Html => self.render_page(forecast),
+            MaintainFormat::Table => io.render(report.text(matchers, args.explain), quiet, color),
+            MaintainFormat::Html => self.render_page(forecast, matchers),
             MaintainFormat::Markdown => {
-                report.markdown().in_landscape(self.snapshot.sources).markdown()
+                report.markdown(matchers).in_landscape(self.snapshot.sources).markdown()
             }
             MaintainFormat::Csv if forecast.shoots.is_empty() => {
                 view::profiles_csv(&report.profiles)

@@ -21,7 +21,7 @@ use crate::input::runner::{CommandSubject, InputRequest, LoadedInputs};
 use crate::input::settings;
 use crate::linter::lint::describe_uncertainty;
 use crate::ops::maintain::build_calendar;
-use crate::ops::table::{self, TableFilters, TableKind, TableSubject};
+use crate::ops::table::{TableFilters, TableKind, TableSubject};
 use crate::output::findings::summary;
 use crate::output::pages::{self, ProfilePage, ProfilePageOptions, ReportedProfile, SiteContents};
 
@@ -134,9 +134,7 @@ fn build_entry<'a>(
         (None, Ok(profile)) => {
             let subject = subject(profile.name());
             let written = profile.written(parents, sources);
-            let table_options =
-                table::TableOptions { kind: options.kind, expand: false, now: options.now };
-            let matrix = table::build_table(profile, subject, options.filters, table_options);
+            let matrix = options.build_table(profile, subject, options.kind);
             let page = ProfilePage::new(profile, &written, subject, matrix, options);
             let calendar = build_calendar(profile, options.now, (Time::MIN, Time::MAX), sources);
             (page, Some(calendar))

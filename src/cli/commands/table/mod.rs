@@ -128,7 +128,8 @@ fn tabulate_landscape(
     };
     let style = match args.format {
         MatrixFormat::Table | MatrixFormat::Markdown => TableStyle::Summary,
-        MatrixFormat::Csv | MatrixFormat::Json | MatrixFormat::Html => TableStyle::Data,
+        MatrixFormat::Html => TableStyle::Page,
+        MatrixFormat::Csv | MatrixFormat::Json => TableStyle::Data,
     };
     let mut tables = Vec::new();
     for (profile, written) in profiles.iter().copied().zip(&written) {

@@ -2,6 +2,7 @@
 
 use crate::analysis::forecast::list_artifact_fields;
 use crate::analysis::messages::artifacts::format_fields;
+use crate::analysis::messages::flavors::name_selection;
 use crate::base::model::shoot::{Shoot, Worker};
 use crate::compare::impact::revision::describe_selection;
 use crate::compare::impact::{ChangeValue, ProfileRevision};
@@ -13,6 +14,7 @@ use crate::gardener::provider::lookup::MissingArtifact;
 pub(super) struct PoolImageSelection {
     pub is_compatible: bool,
     pub flavor: Option<ChangeValue>,
+    pub flavor_name: String,
     pub artifact: Option<String>,
     /// Why there is no provider image, if that is certain.
     pub missing: Option<MissingArtifact>,
@@ -41,6 +43,8 @@ pub(super) fn select_pool_image<'a>(
         return PoolImageSelection::default();
     }
     let flavor = describe_selection(version, &image.flavor);
+    let flavor_name = name_selection(matcher, version, &image.flavor)
+        .unwrap_or_else(|| pool.architecture.to_owned());
     let (artifact, missing) = match image.artifact {
         None => (None, None),
         Some(Ok(artifact)) => {
@@ -53,5 +57,5 @@ pub(super) fn select_pool_image<'a>(
         }
         Some(Err(missing)) => (None, Some(missing).filter(MissingArtifact::is_certain)),
     };
-    PoolImageSelection { is_compatible: true, flavor, artifact, missing }
+    PoolImageSelection { is_compatible: true, flavor, flavor_name, artifact, missing }
 }

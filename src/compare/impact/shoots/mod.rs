@@ -19,8 +19,8 @@ use crate::base::revisions::{Revisions, Side};
 use crate::base::source::{Place, Span};
 use crate::compare::impact::users::AffectedPool;
 use crate::compare::impact::{
-    ArtifactReplacement, Change, ChangeValue, ImpactCause, ImpactDetail, ImpactEntry,
-    ImpactEntryKind, ProfileRevision, RejectionScope,
+    ArtifactReplacement, Change, ChangeValue, FlavorEffect, FlavorMove, ImpactCause, ImpactDetail,
+    ImpactEntry, ImpactEntryKind, ImpactKind, ProfileRevision, RejectionScope,
 };
 use crate::gardener::maintenance::Cluster;
 use crate::gardener::shoot::{
@@ -445,6 +445,14 @@ impl<'a> ShootComparison<'_, 'a> {
             let change = self.add(detail, causes, values, places);
             change.machine_types.push(*workers.new.machine_type);
             change.images.extend(image);
+            if change.kind() == ImpactKind::Flavor {
+                let names = Revisions::new(&was.flavor_name, &is.flavor_name).map(String::clone);
+                change.flavor = Some(if names.is_changed() {
+                    FlavorEffect::Moved(FlavorMove::Flavor(names))
+                } else {
+                    FlavorEffect::Relabeled(names)
+                });
+            }
             if !change.moves().is_empty() {
                 change.regions.push(region);
             }

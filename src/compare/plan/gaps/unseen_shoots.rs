@@ -14,7 +14,9 @@ use crate::base::model::object::ObjectKind;
 use crate::base::model::time::Time;
 use crate::base::model::version::Version;
 use crate::base::revisions::Revisions;
-use crate::compare::impact::{Change, ImpactEntryKind, ImpactKind, find_potential_risk};
+use crate::compare::impact::{
+    Change, ImpactEntryKind, ImpactKind, find_potential_risk, settle_version_comparisons,
+};
 use crate::compare::plan::gaps::stored_coverage::report_gap;
 use crate::compare::plan::pairs::objects::{ComparedRevisions, ObjectPair, removes_entries};
 use crate::compare::plan::results::diagnostics::{Diagnostic, Diagnostics};
@@ -102,7 +104,7 @@ pub(crate) fn find_unseen_users<'a>(
 }
 
 /// Keeps the effects of a release by machine type only if the Shoots in the input cannot stand for
-/// all users. A rejected profile releases nothing.
+/// all users, or if they come from comparing a new version. A rejected profile releases nothing.
 pub(crate) fn select_release_impacts<'a>(
     pairs: &[ObjectPair<'a>],
     object: &ChangedObject<'_>,
@@ -122,8 +124,9 @@ pub(crate) fn select_release_impacts<'a>(
         has_users(profile, revisions)
             && describe_partial_fleet(profile, revisions.sources).is_none()
     }) {
-        details.releases.retain(|release| !release.pools.is_empty());
+        details.releases.retain(|release| !release.pools.is_empty() || release.baseline.is_some());
     }
+    settle_version_comparisons(&mut details.releases, &details.risks);
 }
 
 pub(crate) fn report_partial_fleet(

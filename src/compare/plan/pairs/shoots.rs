@@ -67,7 +67,7 @@ impl<'s, 'm> ShootComparer<'s, 'm> {
             changes: impact::shoot_changes(old, new, forecasters),
             risks,
             updates,
-            releases: Vec::new(),
+            ..ObjectImpact::default()
         }
     }
 }

@@ -4,6 +4,7 @@ use serde_json::Value;
 
 use crate::base::revisions::Revisions;
 use crate::base::source::Place;
+use crate::compare::impact::ImpactEntryKind;
 
 /// A changed value.
 #[derive(Clone, Debug)]
@@ -26,6 +27,18 @@ impl FieldEdit {
         let (entry, suffix) = self.path.rsplit_once("].")?;
         let (list, name) = entry.rsplit_once('[')?;
         Some((list, name, suffix))
+    }
+
+    /// Returns the machine type or image version whose capabilities the edit changes.
+    pub(crate) fn find_selection_entry(&self) -> Option<(ImpactEntryKind, String)> {
+        let (list, name, field) = self.split_at_entry().filter(|_| !self.is_unknown_field)?;
+        if list == "spec.machineTypes" {
+            let is_selection = is_within_any(field, &["capabilities", "architecture"]);
+            return is_selection.then(|| (ImpactEntryKind::MachineType, name.to_owned()));
+        }
+        let image = list.strip_prefix("spec.machineImages[")?.strip_suffix("].versions")?;
+        is_within_any(field, &["capabilityFlavors", "architectures"])
+            .then(|| (ImpactEntryKind::ImageVersion, format!("{image} {name}")))
     }
 
     /// Whether only the order of a list changes.

@@ -23,6 +23,11 @@ pub(crate) struct ReferenceUse<'t> {
 impl ReferenceUse<'_> {
     /// Whether the reference always stands for the same build, unlike a name or an alias.
     pub(crate) fn is_pinned(&self, fields: &ProviderFieldNames) -> bool {
+        fields.of_one_architecture.contains(&self.field) && !self.is_alias()
+    }
+
+    /// Whether the reference is meant to stand for one build after another.
+    pub(crate) fn is_alias(&self) -> bool {
         let reference = *self.artifact;
         let tail = reference.rsplit([':', '/']).next().unwrap_or_default();
         // A gallery image without a version stands for the latest one.
@@ -30,11 +35,10 @@ impl ReferenceUse<'_> {
             let path = reference.to_ascii_lowercase();
             path.contains("galleries/") && !path.contains("/versions/")
         };
-        fields.of_one_architecture.contains(&self.field)
-            && !tail.eq_ignore_ascii_case("latest")
-            && !reference.contains("/family/")
-            && !is_gallery_image
-            && template(reference).is_none()
+        tail.eq_ignore_ascii_case("latest")
+            || reference.contains("/family/")
+            || is_gallery_image
+            || template(reference).is_some()
     }
 
     /// Whether the ID exists in only one region: an AMI, or a custom image on Alibaba Cloud. Regions

@@ -25,6 +25,7 @@ pub(crate) mod removed_in_use;
 pub(crate) mod repeated_merge_key;
 pub(crate) mod resized_machine_type;
 pub(crate) mod unknown_stored_state;
+pub(crate) mod unusual_machine_type;
 mod users;
 pub(crate) mod version_drift;
 
@@ -44,6 +45,7 @@ rules! {
     limit_below_nodes,
     machine_type_in_use,
     resized_machine_type,
+    unusual_machine_type,
     landscape_mismatch,
     dropped_vocabulary,
     first_migration,
@@ -77,6 +79,7 @@ pub(super) static ROLES: &[(RuleRole, &[&Rule])] = &[
             &claimed_image::RULE,
             &limit_below_nodes::RULE,
             &resized_machine_type::RULE,
+            &unusual_machine_type::RULE,
             &landscape_mismatch::RULE,
             &dropped_vocabulary::RULE,
             &first_migration::RULE,

@@ -1,6 +1,6 @@
 use crate::base::message::Message;
 use crate::base::model::path::Path;
-use crate::gardener::capability::Definition;
+use crate::gardener::capability::{Definition, traits};
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
 
 rule! {
@@ -15,8 +15,6 @@ rule! {
     scope: Part,
 }
 
-/// Boolean-like values.
-const BOOLEANS: [&str; 8] = ["true", "false", "yes", "no", "enabled", "disabled", "on", "off"];
 /// Name prefixes that suggest a flag.
 const FLAG_PREFIXES: [&str; 4] = ["supports", "has", "is", "no"];
 /// Value prefixes that express a negation.
@@ -33,7 +31,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
 fn report(definition: &Definition<'_>, path: &Path<'_>) -> Option<FindingBuilder> {
     let name = messages::quoted(*definition.name);
     let is_boolean = !definition.values.is_empty()
-        && definition.values.iter().all(|value| is_boolean_value(value.value));
+        && definition.values.iter().all(|value| traits::is_boolean(value.value));
     let consequence = "An image or machine type that works either way must list both \
         values, and a third option cannot be added";
     let (span, field, message) = if is_boolean {
@@ -70,10 +68,6 @@ fn report(definition: &Definition<'_>, path: &Path<'_>) -> Option<FindingBuilder
         example, write `storageAccess: [NVMe, SCSI]` rather than `supportsNVMe: [true, false]`";
     let report = FindingBuilder::new(span, path.field(field), message).value(*definition.name);
     Some(report.help(help))
-}
-
-fn is_boolean_value(value: &str) -> bool {
-    BOOLEANS.iter().any(|boolean| value.eq_ignore_ascii_case(boolean))
 }
 
 /// `no-nvme` and `withoutTPM`, but neither `normal` nor `nonce`.

@@ -41,7 +41,7 @@ fn report_flavor<'a>(
     let message = format!(
         "`providerConfig` has {} for {}, which `spec.machineImages` does not list: {} rejects \
          the {}",
-        names::describe_flavor(flavor),
+        names::describe_flavor(context.view, flavor),
         names::describe_version(key),
         context.extension(),
         names::object_kind(context.view)

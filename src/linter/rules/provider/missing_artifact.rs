@@ -74,7 +74,7 @@ fn describe_entry(context: &ErrorContext<'_, '_>) -> String {
     let entries = context.entries();
     match (entries.flavor, entries.name()) {
         (Some(flavor), Some(name)) => {
-            format!("flavor {} of {name}", names::format_capabilities(&flavor.capabilities))
+            format!("{} of {name}", names::describe_flavor(context.view, &flavor.capabilities))
         }
         (_, Some(name)) => name,
         (_, None) => "an entry".to_owned(),

@@ -33,7 +33,7 @@ pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
             .map_or("", |value| value.value);
         format!("architecture {}", messages::quoted(architecture))
     } else {
-        names::describe_flavor(flavor)
+        names::describe_flavor(context.view, flavor)
     };
     let region = regions.first.first()?;
     let several = regions.count() > 1;

@@ -10,6 +10,7 @@ mod error_context;
 pub mod errors;
 pub(super) mod excess_flavor;
 mod flavor_without_architecture;
+pub(crate) mod flavors_share_image;
 pub(super) mod flavors_without_vocabulary;
 mod ignored_architecture;
 pub(super) mod incomplete_entry;
@@ -108,6 +109,7 @@ rules! {
     no_bastion_artifact,
     ambiguous_artifacts,
     shared_artifact,
+    flavors_share_image,
     misnamed_artifact,
     flavor_without_architecture,
     regional_fallback,

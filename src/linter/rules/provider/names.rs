@@ -1,14 +1,11 @@
 //! Message fragments for provider findings, and lookups of `providerConfig` entries by path.
 
-use crate::base::model::cloudprofile::{Capabilities, Capability};
+use crate::base::model::cloudprofile::Capabilities;
 use crate::base::model::path::{FieldPath, PathStep, element};
 use crate::gardener::provider::config::{ProviderFlavor, ProviderImage, ProviderVersion};
 use crate::gardener::provider::fault::ImageVersionName;
 use crate::linter::rules::walk::VersionOwner;
 use crate::linter::rules::{ProviderConfigView, messages};
-
-/// Maximum number of capabilities per flavor, and values per capability, in a message.
-const SHOWN: usize = 8;
 
 /// Describes an image or image version.
 pub(super) fn describe_version(key: ImageVersionName<'_>) -> String {
@@ -37,31 +34,12 @@ pub(super) fn quote_parent(view: &ProviderConfigView<'_>) -> String {
     messages::quoted(view.parent.map_or("", |parent| *parent.item.object.meta.name))
 }
 
-/// A capability map as it would be written on one line.
-pub(super) fn format_capabilities(map: &Capabilities<'_>) -> String {
-    let format_capability = |capability: &Capability<'_>| {
-        format!(
-            "{}: [{}]",
-            *capability.name,
-            join_with_ellipsis(capability.values.iter().map(|value| value.value))
-        )
-    };
-    format!("`{{{}}}`", join_with_ellipsis(map.iter().map(format_capability)))
-}
-
-/// Joins the first few parts. Unlike a list of names, YAML in a message ends with an ellipsis.
-fn join_with_ellipsis<T: AsRef<str>>(mut parts: impl Iterator<Item = T>) -> String {
-    let shown: Vec<T> = parts.by_ref().take(SHOWN).collect();
-    let ellipsis = if parts.next().is_some() { ", …" } else { "" };
-    format!("{}{ellipsis}", messages::join_with_commas(&shown))
-}
-
-/// Describes a flavor. An empty one also represents a version without flavors.
-pub(super) fn describe_flavor(map: &Capabilities<'_>) -> String {
+/// ``flavor `amd64 uefi` ``. An empty flavor also represents a version without flavors.
+pub(super) fn describe_flavor<'a>(view: &ProviderConfigView<'a>, map: &Capabilities<'a>) -> String {
     if map.is_empty() {
         "the flavor with all values of every capability".to_owned()
     } else {
-        format!("flavor {}", format_capabilities(map))
+        format!("flavor {}", messages::quoted(&view.matcher.name_capabilities(map)))
     }
 }
 

@@ -154,7 +154,7 @@ fn report<'a>(
     let reason = match flavor {
         Some(flavor) if cause == LookupFailureKind::Incompatible => format!(
             "flavor {} has no provider image there",
-            messages::name_capabilities(&flavor.capabilities)
+            messages::quoted(&view.matcher.name_capabilities(&flavor.capabilities))
         ),
         _ => describe_cause(view, cause, versions.len() == 1),
     };

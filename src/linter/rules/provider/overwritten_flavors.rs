@@ -4,7 +4,6 @@ use crate::base::model::cursor::Spanned;
 use crate::base::model::path::Path;
 use crate::base::source::Span;
 use crate::gardener::capability::{BitLayout, CapabilityRow};
-use crate::linter::rules::provider::names;
 use crate::linter::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
 
 rule! {
@@ -42,10 +41,9 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
                 continue;
             }
             let path = versions.index(index);
-            let flavors = after
-                .capability_flavors
-                .iter()
-                .map(|flavor| names::format_capabilities(&flavor.capabilities));
+            let flavors = after.capability_flavors.iter().map(|flavor| {
+                messages::quoted(&view.matcher.name_capabilities(&flavor.capabilities))
+            });
             let (verb, effective) = if after.capability_flavors.is_empty() {
                 ("removes", ", since its entry in `providerConfig` has none".to_owned())
             } else {
@@ -97,23 +95,22 @@ fn label_differences(
 ) -> Vec<(Span, String)> {
     let mut remaining: Vec<&Flavor<'_>> = after.capability_flavors.iter().collect();
     let mut unmatched = Vec::new();
-    for (index, flavor) in before.capability_flavors.iter().enumerate() {
+    for flavor in before.capability_flavors.iter() {
         let row = layout.row(&flavor.capabilities);
         match remaining.iter().position(|other| layout.row(&other.capabilities) == row) {
             Some(position) => drop(remaining.remove(position)),
-            None => unmatched.push((index, flavor)),
+            None => unmatched.push(flavor),
         }
     }
     let mut labels = Vec::new();
-    for (index, flavor) in unmatched {
+    for flavor in unmatched {
         let nearest = (0..remaining.len())
-            .min_by_key(|position| compare_flavors(index, flavor, remaining[*position]).len());
+            .min_by_key(|position| compare_flavors(flavor, remaining[*position]).len());
         match nearest.map(|position| remaining.remove(position)) {
-            Some(other) => labels.append(&mut compare_flavors(index, flavor, other)),
-            None => labels.push((
-                flavor.at,
-                format!("`providerConfig` has no flavor for `capabilityFlavors[{index}]`"),
-            )),
+            Some(other) => labels.append(&mut compare_flavors(flavor, other)),
+            None => {
+                labels.push((flavor.at, "`providerConfig` does not have this flavor".to_owned()));
+            }
         }
     }
     labels.extend(
@@ -126,9 +123,9 @@ fn label_differences(
 }
 
 /// Labels the capabilities and values that only one of two flavors has, with suggestions.
-fn compare_flavors(index: usize, flavor: &Flavor<'_>, other: &Flavor<'_>) -> Vec<(Span, String)> {
+fn compare_flavors(flavor: &Flavor<'_>, other: &Flavor<'_>) -> Vec<(Span, String)> {
     let mut labels = Vec::new();
-    let own = format!("`capabilityFlavors[{index}]` of the profile");
+    let own = "the flavor in `spec.machineImages`";
     for capability in &flavor.capabilities {
         let name = capability.name;
         let Some(same) = other.capabilities.iter().find(|other| *other.name == *name) else {

@@ -91,9 +91,7 @@ fn report<'a>(
 ) -> Option<FindingBuilder> {
     let (path, flavor) =
         region_gaps::find_flavor(view, version, &version.flavors[fallback.preferred])?;
-    let name = |index: usize| {
-        messages::name_capabilities(&version.version.capability_flavors[index].capabilities)
-    };
+    let name = |index: usize| messages::quoted(view.matcher.flavor_name(version, index));
     let machines = view.matcher.list_usable_members(&users.classes);
     let machines = machines.iter().map(|machine| *machine.machine_type.name);
     let regions = Vec::from_iter(users.regions.iter().copied());

@@ -49,7 +49,7 @@ fn report_flavor<'a>(
         if lists_flavors { "" } else { " (implied because the version lists no flavors)" };
     let message = Message::new(format!(
         "{} of {} has no exact match in `providerConfig`{implied}",
-        names::describe_flavor(flavor),
+        names::describe_flavor(context.view, flavor),
         names::describe_version(key)
     ))
     .append(context.index_note());

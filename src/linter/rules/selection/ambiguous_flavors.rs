@@ -2,7 +2,7 @@ use std::collections::BTreeMap;
 
 use crate::base::sort::StableSort as _;
 use crate::gardener::capability::CapabilityRow;
-use crate::gardener::matching::{IndexedImageVersion, IndexedMachineType};
+use crate::gardener::matching::{IndexedImageVersion, IndexedMachineType, Matcher};
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter};
 
 use super::classes::ProfileClasses;
@@ -45,12 +45,13 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         };
         let machines = classes.machines_of(&machine_classes);
         let versions: Vec<_> = ties.iter().map(|(version, _)| *version).collect();
-        reporter.report(report(view, version, group, &versions, &machines));
+        reporter.report(report(view, classes.matcher, version, group, &versions, &machines));
     }
 }
 
 fn report(
     view: &ProfileView<'_>,
+    matcher: &Matcher<'_, '_>,
     version: &IndexedImageVersion<'_, '_>,
     group: &[usize],
     versions: &[&IndexedImageVersion<'_, '_>],
@@ -59,7 +60,7 @@ fn report(
     let message = format!(
         "{} of {} have the same values and are equally compatible with {}. The API server \
          accepts this, but Gardener cannot choose between the flavors, so machine creation fails",
-        names::format_flavors(group),
+        names::format_tied_flavors(matcher, version, group),
         names::format_versions(versions),
         names::format_machine_types(machines),
     );

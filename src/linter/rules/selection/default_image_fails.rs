@@ -1,11 +1,12 @@
 use std::collections::BTreeMap;
 
+use crate::base::message::Message;
 use crate::base::model::lifecycle::Classification;
 use crate::base::model::path::FieldPath;
 use crate::gardener::capability::ARCHITECTURES;
 use crate::gardener::matching::{
     DefaultFault, DefaultImageVersion, ImageRequest, IndexedImageVersion, IndexedMachineType,
-    default_image,
+    PairVerdict, default_image,
 };
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages};
 
@@ -147,27 +148,19 @@ fn report<'a>(
         DefaultingFailure::Inactive(version) => {
             let version = image_versions().find(|other| other.version_index == version)?;
             let state = classify_version(view, version);
-            let best = image_versions()
-                .filter(|other| classify_version(view, other) == Classification::Supported);
-            let other = best.rev().find(|version| matcher.answer(machine, version).compatible);
-            let other = other.map_or_else(String::new, |other| {
-                format!(
-                    ", and Gardener skips lower versions such as {}",
-                    messages::quoted(*other.version.version())
-                )
-            });
             format!(
-                "Gardener selects version {} of image {name}, the highest that is not in preview. \
-                 That version is {state} as of {}{other}",
+                "Gardener selects version {} of image {name}, which is {state} as of {}{}",
                 messages::quoted(*version.version.version()),
-                view.settings.now
+                view.settings.now,
+                explain_skipped_versions(view, machine, version)?
             )
         }
     };
-    let message = format!(
-        "the API server rejects a Shoot that uses {} without specifying an image. {explanation}",
+    let message = Message::new(format!(
+        "the API server rejects a Shoot that uses {} without specifying an image",
         names::format_machine_types(machines)
-    );
+    ))
+    .explain(explanation);
     let alternatives = images
         .iter()
         .filter(|other| has_default_version(view, machine, *other.name))
@@ -188,6 +181,35 @@ fn report<'a>(
             report.also(version.version.expirable.because(), "this makes the version inactive");
     }
     Some(report)
+}
+
+/// Says why Gardener passes over the active versions, in sentences that continue a message.
+fn explain_skipped_versions<'a>(
+    view: &ProfileView<'a>,
+    machine: &IndexedMachineType<'a, 'a>,
+    selected: &IndexedImageVersion<'a, 'a>,
+) -> Option<String> {
+    let matcher = view.matcher?;
+    let mut indices: Vec<usize> = matcher.range_of(selected.image_index).collect();
+    matcher.sort_newest_first(&mut indices);
+    let find = |classification: Classification, is_compatible: bool| {
+        let version = indices.iter().map(|index| &matcher.versions()[*index]).find(|version| {
+            classify_version(view, version) == classification
+                && (matcher.verdict(machine, version) == PairVerdict::Fits) == is_compatible
+        })?;
+        Some(messages::quoted(*version.version.version()))
+    };
+    let mut text =
+        ". Gardener takes the highest compatible version that is neither deprecated nor in \
+        preview, even if it is not active"
+            .to_owned();
+    if let Some(lower) = find(Classification::Supported, true) {
+        text += &format!(", and skips lower versions such as {lower}");
+    } else if let Some(supported) = find(Classification::Supported, false) {
+        let machine = messages::quoted(*machine.machine_type.name);
+        text += &format!(". The supported version {supported} has no flavor for {machine}");
+    }
+    Some(text)
 }
 
 /// Whether version defaulting succeeds for a pool that specifies this image.

@@ -58,8 +58,8 @@ fn report<'a>(classes: &ProfileClasses<'a>, group: &SelectionGroup<'a>) -> Findi
     };
     let message = format!(
         "{}, but the operator guide predicts {}{explanation}",
-        group.describe_selection(),
-        names::format_flavor(group.selection.loser)
+        group.describe_selection(classes),
+        names::format_flavor(classes.matcher, group.selection.version, group.selection.loser)
     );
     group.report(classes, message, "the operator guide predicts this flavor").help(help)
 }

@@ -2,7 +2,7 @@ use std::collections::BTreeMap;
 
 use crate::base::sort::StableSort as _;
 use crate::gardener::capability::CapabilityRow;
-use crate::gardener::matching::IndexedImageVersion;
+use crate::gardener::matching::{IndexedImageVersion, Matcher};
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter};
 
 use super::classes::ProfileClasses;
@@ -50,13 +50,14 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         duplicates.stable_sort_by_key(|(version, _)| version.version.at());
         let versions: Vec<_> = duplicates.iter().map(|(version, _)| *version).collect();
         if let Some((version, group)) = duplicates.first() {
-            reporter.report(report(view, version, group, &versions));
+            reporter.report(report(view, classes.matcher, version, group, &versions));
         }
     }
 }
 
 fn report(
     view: &ProfileView<'_>,
+    matcher: &Matcher<'_, '_>,
     version: &IndexedImageVersion<'_, '_>,
     group: &[usize],
     versions: &[&IndexedImageVersion<'_, '_>],
@@ -64,7 +65,7 @@ fn report(
     let message = format!(
         "{} of {} have the same values. Nothing fails yet, but if these flavors become the best \
          match for a machine type, its machines cannot be created",
-        names::format_flavors(group),
+        names::format_tied_flavors(matcher, version, group),
         names::format_versions(versions),
     );
     ties::report_tie(view, version, group, None, message).help(

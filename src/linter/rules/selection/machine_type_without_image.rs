@@ -70,7 +70,7 @@ fn report(
          uses {}. The closest match is {} of {}: {}",
         names::format_machine_types(machines),
         if machines.len() == 1 { "it" } else { "them" },
-        names::format_flavor(nearest.flavor),
+        names::format_flavor(classes.matcher, nearest.version, nearest.flavor),
         names::format_versions(&[nearest.version]),
         names::describe_conflicts(&nearest.conflicts),
     );

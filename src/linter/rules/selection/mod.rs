@@ -6,12 +6,14 @@ mod classes;
 mod dead_vocabulary;
 mod default_image_fails;
 mod documented_tie_break_differs;
+pub(crate) mod dropped_flavor;
 mod indistinguishable_flavors;
 mod machine_type_without_image;
 mod machine_type_without_supported_image;
 mod named_values;
 pub(super) mod names;
 mod nearest;
+mod omitted_capability;
 mod preference_of_absent_value;
 mod preference_only_value;
 mod ties;
@@ -34,6 +36,8 @@ rules! {
     ambiguous_flavors,
     indistinguishable_flavors,
     unreachable_flavor,
+    dropped_flavor,
+    omitted_capability,
     machine_type_without_image,
     machine_type_without_supported_image,
     version_without_machine_type,

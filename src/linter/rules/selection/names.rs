@@ -1,9 +1,11 @@
 //! Formats machine types, versions, flavors and incompatibilities for selection findings.
 
+use crate::base::message::Message;
 use crate::base::model::path::FieldPath;
 use crate::base::source::Span;
 use crate::gardener::matching::{
-    CapabilityConflict, CapabilityValues, IndexedImageVersion, IndexedMachineType, ValuesOrigin,
+    CapabilityConflict, CapabilityValues, IndexedImageVersion, IndexedMachineType, Matcher,
+    ValuesOrigin,
 };
 use crate::linter::rules::{FindingBuilder, messages, paths};
 
@@ -72,7 +74,7 @@ pub(in crate::linter::rules) fn version_path(version: &IndexedImageVersion<'_, '
 pub(super) fn report_flavor(
     version: &IndexedImageVersion<'_, '_>,
     flavor: usize,
-    message: String,
+    message: impl Into<Message>,
 ) -> FindingBuilder {
     let path = version_path(version).field("capabilityFlavors").index(flavor);
     FindingBuilder::new(flavor_span(version, flavor), path, message)
@@ -92,15 +94,24 @@ pub(super) fn report_machine_type(
     FindingBuilder::new(name.span, paths::MACHINE_TYPES.index(index), message)
 }
 
-/// Formats a flavor by its index.
-pub(in crate::linter::rules) fn format_flavor(index: usize) -> String {
-    format!("`capabilityFlavors[{index}]`")
+/// ``flavor `amd64 uefi` ``
+pub(in crate::linter::rules) fn format_flavor(
+    matcher: &Matcher<'_, '_>,
+    version: &IndexedImageVersion<'_, '_>,
+    index: usize,
+) -> String {
+    format!("flavor {}", messages::quoted(matcher.flavor_name(version, index)))
 }
 
-pub(in crate::linter::rules) fn format_flavors(indexes: &[usize]) -> String {
-    let names: Vec<String> =
-        indexes.iter().map(|index| format!("capabilityFlavors[{index}]")).collect();
-    messages::quoted_list(names.iter().map(String::as_str))
+/// ``2 flavors (`amd64 uefi`)``, for flavors that tie.
+pub(super) fn format_tied_flavors(
+    matcher: &Matcher<'_, '_>,
+    version: &IndexedImageVersion<'_, '_>,
+    indices: &[usize],
+) -> String {
+    let names =
+        messages::quoted_list(messages::flavors::list_flavor_names(matcher, version, indices));
+    format!("{} ({names})", messages::pluralize(indices.len(), "flavor"))
 }
 
 /// The span of a flavor.

@@ -69,8 +69,8 @@ fn report<'a>(classes: &ProfileClasses<'a>, group: &SelectionGroup<'a>) -> Findi
     });
     let message = format!(
         "{} instead of {}{explanation}",
-        group.describe_selection(),
-        names::format_flavor(group.selection.loser)
+        group.describe_selection(classes),
+        names::format_flavor(classes.matcher, group.selection.version, group.selection.loser)
     );
     let report = group.report(classes, message, "this flavor is also compatible");
     report.help(

@@ -62,13 +62,13 @@ pub(super) fn group_selections<'a>(
 
 impl<'a> SelectionGroup<'a> {
     /// `for version ..., machine type ... gets ...`
-    pub(super) fn describe_selection(&self) -> String {
+    pub(super) fn describe_selection(&self, classes: &ProfileClasses<'a>) -> String {
         format!(
             "for {}, {} get{} {}",
             names::format_versions(&self.versions),
             names::format_machine_types(&self.machines),
             names::verb_suffix(&self.machines),
-            names::format_flavor(self.selection.winner)
+            names::format_flavor(classes.matcher, self.selection.version, self.selection.winner)
         )
     }
 

@@ -1,6 +1,7 @@
 use std::collections::BTreeMap;
 
 use crate::base::finding::Severity;
+use crate::base::message::Message;
 use crate::base::sort::StableSort as _;
 use crate::gardener::matching::{IndexedMachineType, ValuesOrigin};
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages};
@@ -52,7 +53,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                     report_incompatible(&classes, first, &unselected, Some((capability, &values)))
                 }
                 UnselectedReason::OnlyUnusable(machine) => {
-                    report_only_unusable(first, &unselected, machine)
+                    report_only_unusable(&classes, first, &unselected, machine)
                 }
                 UnselectedReason::Combination(_) => {
                     report_incompatible(&classes, first, &unselected, None)
@@ -62,13 +63,13 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     }
 }
 
-fn describe_flavors(unselected: &[UnselectedFlavor<'_>]) -> String {
+fn describe_flavors(classes: &ProfileClasses<'_>, unselected: &[UnselectedFlavor<'_>]) -> String {
     let Some((first, rest)) = unselected.split_first() else {
         return String::new();
     };
     let name = format!(
         "{} of {}",
-        names::format_flavor(first.flavor),
+        names::format_flavor(classes.matcher, first.version, first.flavor),
         names::format_versions(&[first.version])
     );
     if rest.is_empty() {
@@ -79,13 +80,14 @@ fn describe_flavors(unselected: &[UnselectedFlavor<'_>]) -> String {
 }
 
 fn report_only_unusable(
+    classes: &ProfileClasses<'_>,
     first: UnselectedFlavor<'_>,
     unselected: &[UnselectedFlavor<'_>],
     machine: &str,
 ) -> FindingBuilder {
     let message = format!(
         "{} {} selected only for unusable machine types such as {}",
-        describe_flavors(unselected),
+        describe_flavors(classes, unselected),
         if unselected.len() == 1 { "is" } else { "are" },
         messages::quoted(machine)
     );
@@ -111,7 +113,7 @@ fn report_incompatible(
         classes.machines().iter().map(|class| class.first),
         &std::iter::once((version, flavor)),
     );
-    let subject = describe_flavors(unselected);
+    let subject = describe_flavors(classes, unselected);
     let verb = if unselected.len() == 1 { "is" } else { "are" };
     let mut message = match value {
         Some((capability, values)) => {
@@ -169,13 +171,16 @@ fn report_never_preferred(
             messages::quoted(bit.value),
         )
     });
-    let message = format!(
-        "{} {} never selected: {}. For example, {} ranks higher{explanation}",
-        describe_flavors(unselected),
+    let message = Message::new(format!(
+        "{} {} never selected",
+        describe_flavors(classes, unselected),
         if unselected.len() == 1 { "is" } else { "are" },
-        messages::artifacts::NEVER_PREFERRED,
-        names::format_flavor(winner),
-    );
+    ))
+    .append(format!(
+        ": {}. For example, {} ranks higher{explanation}",
+        messages::flavors::NEVER_PREFERRED,
+        names::format_flavor(classes.matcher, version, winner),
+    ));
     let help = suggest_omitted_value(classes, first, deciding.map(|bit| bit.capability))
         .unwrap_or_else(|| REMOVE_OR_RESTRICT.to_owned());
     let mut report = names::report_flavor(version, flavor, message)
@@ -216,7 +221,7 @@ fn suggest_omitted_value(
                  capability, so it claims every value. Remove the unused flavor only if the \
                  preferred image supports all of them",
                 messages::quoted(name),
-                names::format_flavor(winner),
+                names::format_flavor(classes.matcher, unused.version, winner),
                 messages::quoted(claimed.values[0])
             )
         })

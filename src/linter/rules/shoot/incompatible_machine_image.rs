@@ -32,11 +32,12 @@ pub(crate) fn report(
     let requirements = WorkerRequirements::of(worker, *view.judged.shoot.provider.provider_type);
     let reasons = catalog.matcher.reasons_for(machine, version, requirements);
     let flavors = reasons.flavors.iter().enumerate().map(|(index, clashes)| {
-        format!(
-            "{} does not match ({})",
-            names::format_flavor(index),
-            names::describe_conflicts(clashes)
-        )
+        let flavor = if index < version.flavors.len() {
+            names::format_flavor(catalog.matcher, version, index)
+        } else {
+            "the version".to_owned()
+        };
+        format!("{flavor} does not match ({})", names::describe_conflicts(clashes))
     });
     let message = Message::new(format!(
         "{} uses machine type {}, whose capabilities are incompatible with version {} of image {}",

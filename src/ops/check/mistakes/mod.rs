@@ -41,6 +41,10 @@ impl LandscapeMistakes {
         let reported: HashSet<_> = linted.map(identify).collect();
         let mut mistakes = Vec::new();
         let mut warnings = profiles::find_resized_machine_types(assessment.comparison);
+        warnings.extend(profiles::find_unusual_machine_types(
+            assessment.comparison,
+            request.settings.now,
+        ));
         warnings.extend(self.warnings);
         warnings.extend(profiles::find_empty_regions(assessment, &mut mistakes));
         // `lint` does not run the rules about updates.

@@ -9,16 +9,19 @@ use crate::base::finding::{Finding, Severity};
 use crate::base::model::cloudprofile::MachineType;
 use crate::base::model::object::{ObjectKind, qualified_name};
 use crate::base::model::path::FieldPath;
+use crate::base::model::time::Time;
 use crate::compare::impact::{ImpactEntryKind, ImpactKind};
-use crate::compare::plan::Comparison;
+use crate::compare::plan::{ChangeState, Comparison};
 use crate::compare::verdict::{Assessment, ItemContent, LikelyMistake};
 use crate::gardener::capability::{ARCHITECTURE, declared_values};
+use crate::gardener::matching::Matcher;
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
 use crate::gardener::provider::config::ProviderVersion;
 use crate::gardener::provider::lookup::references::list_global_references;
 use crate::gardener::provider::machine_names::find_family;
 use crate::linter::rules::FindingBuilder;
 use crate::linter::rules::change::resized_machine_type::{self, UsedMachineType};
+use crate::linter::rules::change::unusual_machine_type;
 use crate::linter::rules::design::implausible_machine_type;
 use crate::linter::rules::provider::no_artifact;
 
@@ -61,6 +64,29 @@ pub(super) fn find_resized_machine_types(comparison: &Comparison<'_>) -> Vec<Fin
                 warnings.extend(build_warning(rule, object.item, report));
             }
         }
+    }
+    warnings
+}
+
+pub(super) fn find_unusual_machine_types(comparison: &Comparison<'_>, now: Time) -> Vec<Finding> {
+    let mut warnings = Vec::new();
+    for object in comparison.objects().filter(|object| object.state != ChangeState::Same) {
+        let (Some([_, new]), Some(written)) = (object.profiles, object.item.body.profile()) else {
+            continue;
+        };
+        let additions = object.details.changes.iter().filter(|change| {
+            (change.kind(), change.list())
+                == (ImpactKind::Added, Some(ImpactEntryKind::MachineType))
+        });
+        let added: HashSet<&str> =
+            additions.flat_map(|change| change.machine_types.clone()).collect();
+        if added.is_empty() {
+            continue;
+        }
+        let reports =
+            unusual_machine_type::check(&Matcher::new(&new.profile), written, &added, now);
+        let warn = |report| build_warning(&unusual_machine_type::RULE, object.item, report);
+        warnings.extend(reports.into_iter().filter_map(warn));
     }
     warnings
 }

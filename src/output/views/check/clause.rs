@@ -8,6 +8,8 @@ pub(super) enum Topic {
     /// An existing error that blocks the deployment.
     Blocker,
     AcceptedRisk,
+    /// Machine types get another build of an existing version.
+    Move,
     Mistake,
     /// An edit that somebody has to read.
     Review,

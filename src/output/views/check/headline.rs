@@ -29,6 +29,8 @@ pub(crate) struct CheckOutcome<'a> {
     pub touches_objects: bool,
     /// Whether a changed file counts as unrelated only because the settings allow templates.
     pub ignores_templates: bool,
+    /// Whether the command has already said what it does to the profiles.
+    pub has_described_edit: bool,
 }
 
 impl CheckOutcome<'_> {
@@ -98,6 +100,7 @@ impl CheckOutcome<'_> {
         let line = PassingLine {
             summary,
             entries: self.entries,
+            names_profile_edits: !self.has_described_edit,
             all_clear: (self.status() == ReportStatus::Passed).then(|| self.describe_all_clear()),
         };
         line.describe(lead, clauses)

@@ -7,6 +7,7 @@ mod files;
 mod headline;
 mod json;
 mod passing_line;
+mod profile_edits;
 mod shoot_edits;
 mod summary;
 
@@ -78,6 +79,7 @@ impl CheckReport {
                 failures: &failures,
                 touches_objects: false,
                 ignores_templates: false,
+                has_described_edit: false,
                 entries: &diff::merge_entries(entries.clone(), &summary.timeline, &[], self.expand),
             };
             let changed = pluralize(summary.changed_objects, "object");

@@ -3,6 +3,7 @@
 use std::collections::HashSet;
 
 use super::clause::{Clauses, Topic};
+use super::profile_edits::{describe_moves, describe_profiles};
 use super::shoot_edits::{describe_neighbors, describe_reviews, describe_shoots};
 use crate::analysis::messages::{join_with_and, pluralize};
 use crate::base::coverage::CoverageGap;
@@ -15,6 +16,7 @@ use crate::output::views::diff::{
 pub(super) struct PassingLine<'a> {
     pub summary: &'a Summary,
     pub entries: &'a [ReportEntry],
+    pub names_profile_edits: bool,
     /// What a green check says if there is nothing else.
     pub all_clear: Option<&'static str>,
 }
@@ -32,6 +34,7 @@ impl PassingLine<'_> {
         let shoots = &summary.shoots;
         clauses.add(Topic::Review, describe_neighbors(&shoots.neighbors));
         clauses.add(Topic::Review, describe_reviews(&shoots.for_review, &shoots.draining));
+        clauses.add(Topic::Move, describe_moves(summary));
         self.add_consequences(&mut clauses);
         if clauses.has_only(Topic::Drift) {
             clauses.add(Topic::Routine, self.describe_routine_edits());
@@ -45,7 +48,9 @@ impl PassingLine<'_> {
             Some("with a hazard")
         } else if !shoots.neighbors.is_empty() || !shoots.for_review.is_empty() {
             Some("review by hand")
-        } else if is_partial && shoots.has_manifests() && !clauses.is_empty() {
+        } else if is_partial
+            && (shoots.has_manifests() && !clauses.is_empty() || clauses.has(Topic::Routine))
+        {
             Some("partly checked")
         } else {
             None
@@ -105,12 +110,17 @@ impl PassingLine<'_> {
             .collect();
         let restarts_all = restarted.len() == shoots.len()
             && shoots.iter().all(|shoot| restarted.binary_search(&&shoot.id).is_ok());
+        let profiles = if self.names_profile_edits {
+            describe_profiles(&summary.profiles)
+        } else {
+            Vec::new()
+        };
         match clauses.as_mut_slice() {
-            [] => {}
+            [] if profiles.is_empty() => {}
             [clause] if restarts_all => *clause += ", which restarts kubelet",
             _ => clauses.extend(describe_restarts(&summary.timeline)),
         }
-        clauses
+        [profiles, clauses].concat()
     }
 
     /// Selects the gaps that neither another clause nor the footer states.
@@ -125,6 +135,15 @@ impl PassingLine<'_> {
         }
         move |gap| match gap.kind {
             CoverageGap::NoShoots if summary.may_harm_others => false,
+            // The clause about the missing Shoots says it already.
+            CoverageGap::PartialFleet
+                if !summary.may_harm_others
+                    && summary.gaps().iter().any(|other| {
+                        other.kind == CoverageGap::NoShoots && other.subject == gap.subject
+                    }) =>
+            {
+                false
+            }
             CoverageGap::UnanalyzedField => !reviewed.contains(&gap.subject),
             _ => !belongs_in_footer(summary, gap),
         }

@@ -32,6 +32,7 @@ impl CheckReport {
             summary: &self.summary,
             failures: &self.failures,
             entries: &entries,
+            has_described_edit: false,
             ignores_templates: self
                 .files
                 .iter()

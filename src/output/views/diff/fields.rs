@@ -5,7 +5,7 @@ use serde_json::Value;
 use super::ReportEntry;
 use super::context::ReportContext;
 use super::entry::EntrySubject;
-use super::flavor_edits::{describe_flavor_edit, name_edited_version};
+use super::flavors::describe_flavor_edits;
 use super::messages::{MAX_NAMES, object_title};
 use super::secrets::redact_values;
 use super::value_diff::{ValueDiffLine, diff_values};
@@ -23,6 +23,13 @@ pub(super) fn list_entries(context: ReportContext<'_>) -> Vec<ReportEntry> {
         let ItemContent::Field(object, field) = item.content else {
             return None;
         };
+        if !context.expand
+            && item.category == Category::Routine
+            && field.find_selection_entry().is_some()
+            && object.details.redefines_capabilities()
+        {
+            return None;
+        }
         let key = match field.split_at_entry().filter(|_| !context.expand) {
             Some((list, _, suffix)) => Ok((
                 list,
@@ -41,10 +48,8 @@ pub(super) fn list_entries(context: ReportContext<'_>) -> Vec<ReportEntry> {
             let fields: Vec<&FieldEdit> = group.iter().map(|(_, field)| *field).collect();
             let path = combine_paths(&fields);
             let mut diff = Vec::new();
-            let text = if let Some((version, edit)) =
-                name_edited_version(&path).zip(describe_flavor_edit(first))
-            {
-                format!("{version}: {edit}")
+            let text = if let Some(edits) = describe_flavor_edits(object, &fields) {
+                edits
             } else if let Some(values) = describe_values(first, object.is_shoot()) {
                 format!("{path}{values}")
             } else if let Some(lengths) =

@@ -1,19 +1,22 @@
 //! Describes one change: what differs, its effect and its cause.
 
+use super::flavors::{describe_flavor_effect, describe_flavor_transition};
 use super::messages::{
     MAX_NAMES, artifact_transition, format_transition, name_list, remaining_references,
     value_transition,
 };
 use super::siblings::CombinedChange;
 use crate::analysis::messages::artifacts::{describe_consequence, describe_lookup_failure};
+use crate::analysis::messages::machine_types::MachineTypeList;
 use crate::analysis::messages::maintenance::describe_missing_upgrade_path;
 use crate::analysis::messages::rejections::format_version;
 use crate::analysis::messages::{self, QuoteStyle, format_date};
 use crate::base::model::lifecycle::Classification;
 use crate::base::model::time::Time;
 use crate::compare::impact::{
-    Change, ChangeValue, ImpactCause, ImpactDetail, ImpactEntry, ImpactEntryKind, ImpactKind,
-    Lifecycle, MissingUpgradePath, RejectionScope,
+    CapabilityEdit, Change, ChangeValue, FlavorEffect, FlavorMove, ImpactCause, ImpactDetail,
+    ImpactEntry, ImpactEntryKind, ImpactKind, Lifecycle, MissingUpgradePath, RejectionScope,
+    list_capability_edits,
 };
 use crate::compare::plan::{ChangeState, ComparedObject};
 use crate::compare::verdict::is_general_default;
@@ -100,9 +103,20 @@ impl<'a> ChangeDescription<'a> {
             }
             ImpactDetail::Impossible { .. } => self.restriction(),
             ImpactDetail::Incompatible => format!("no longer compatible: {machines} with {images}"),
-            ImpactDetail::Compatible => format!("now compatible: {machines} with {images}"),
+            ImpactDetail::Compatible => match &change.flavor {
+                Some(
+                    FlavorEffect::Supported(name) | FlavorEffect::Moved(FlavorMove::Gained(name)),
+                ) => {
+                    format!("now compatible: {machines} with {images} ({name})")
+                }
+                _ => format!("now compatible: {machines} with {images}"),
+            },
+            ImpactDetail::Flavor if matches!(change.flavor, Some(FlavorEffect::Relabeled(_))) => {
+                format!("the same flavor is written differently for {machines} with {images}")
+            }
             ImpactDetail::Flavor => {
-                format!("flavor changed for {machines} with {images}: {}", self.flavor_difference())
+                let flavors = describe_flavor_transition(change);
+                format!("flavor changed for {machines} with {images}: {flavors}")
             }
             ImpactDetail::Artifact(_) => {
                 format!("provider image changed for {}", self.artifact_changes())
@@ -125,12 +139,8 @@ impl<'a> ChangeDescription<'a> {
             }
             ImpactDetail::Stuck(missing_path) => self.upgrade_path(missing_path),
             ImpactDetail::Maintenance(_) => self.maintenance(),
-            ImpactDetail::Vocabulary if change.causes == [ImpactCause::ReorderedVocabulary] => {
-                format!("`machineCapabilities` reordered: {}", self.capability_difference())
-            }
-            ImpactDetail::Format | ImpactDetail::Vocabulary => {
-                format!("`machineCapabilities`: {}", self.capability_difference())
-            }
+            ImpactDetail::Vocabulary => self.capability_edits(),
+            ImpactDetail::Format => format!("`machineCapabilities`: {}", self.definitions()),
             ImpactDetail::Added => match &change.after {
                 Some(stages) => format!("added {entry} as {}", describe_lifecycle(stages)),
                 None => format!("added {entry}"),
@@ -351,21 +361,25 @@ impl<'a> ChangeDescription<'a> {
     fn capability_effect(&self) -> Option<String> {
         let mut entries = vec![self.machine_types(), self.images()];
         entries.retain(|names| !names.is_empty());
-        let is_reordered = self.change.causes == [ImpactCause::ReorderedVocabulary];
-        match (is_reordered, entries.is_empty()) {
-            (true, true) => {
-                Some("none at present; every machine type keeps its flavors".to_owned())
-            }
-            (true, false) => Some(format!(
-                "the new order of preference changes the selection for {}",
-                entries.join(" with ")
-            )),
-            (false, true) => None,
-            (false, false) => Some(format!(
-                "entries that omit the capability implicitly support the new values: {}",
-                entries.join(" and ")
-            )),
+        let unchanged = self.change.flavor.as_ref().and_then(describe_flavor_effect);
+        if entries.is_empty() {
+            return unchanged;
         }
+        if self.change.causes == [ImpactCause::ReorderedVocabulary] {
+            return unchanged.or_else(|| {
+                let entries = entries.join(" with ");
+                Some(format!("the new order of preference changes the selection for {entries}"))
+            });
+        }
+        let edits = list_capability_edits(self.change);
+        if !edits.iter().any(|edit| matches!(edit, CapabilityEdit::AddedValues(..))) {
+            return unchanged;
+        }
+        let implicit = format!(
+            "entries that omit the capability implicitly support the new values: {}",
+            entries.join(" and ")
+        );
+        Some(unchanged.map(|unchanged| format!("{unchanged}, but {implicit}")).unwrap_or(implicit))
     }
 
     /// Returns the cause of an indirect change. An edit to the entry itself needs none.
@@ -427,45 +441,29 @@ impl<'a> ChangeDescription<'a> {
         format_transition(before, after)
     }
 
-    /// Returns `boot=uefi → boot=bios`, omitting the capabilities that both flavors share.
-    fn flavor_difference(&self) -> String {
-        let (Some(ChangeValue::Flavors(before)), Some(ChangeValue::Flavors(after))) =
-            (&self.change.before, &self.change.after)
-        else {
-            return self.values();
-        };
-        let ([before], [after]) = (&before[..], &after[..]) else {
-            return self.values();
-        };
-        let only_in = |flavor: &[String], other: &[String]| {
-            let differing = flavor.iter().filter(|part| !other.contains(part));
-            differing.cloned().collect::<Vec<_>>().join(" ")
-        };
-        match (only_in(before, after), only_in(after, before)) {
-            (old, new) if old.is_empty() || new.is_empty() => self.values(),
-            (old, new) => format_transition(Some(old), Some(new)),
-        }
+    /// Returns `none → boot [uefi, bios]`.
+    fn definitions(&self) -> String {
+        let [before, after] = [&self.change.before, &self.change.after].map(|value| match value {
+            Some(ChangeValue::Capabilities(definitions)) => {
+                let definitions = definitions.iter();
+                let definitions =
+                    definitions.map(|(name, values)| format!("{name} [{}]", values.join(", ")));
+                Some(definitions.collect::<Vec<_>>().join(", "))
+            }
+            other => other.as_ref().map(ToString::to_string),
+        });
+        format_transition(before, after)
     }
 
-    /// Returns `boot [uefi, bios] → boot [bios, uefi]`, omitting the unchanged capabilities.
-    fn capability_difference(&self) -> String {
-        let [before, after] = [&self.change.before, &self.change.after].map(|value| match value {
-            Some(ChangeValue::Capabilities(definitions)) => definitions
-                .iter()
-                .map(|(name, values)| format!("{name} [{}]", values.join(", ")))
-                .collect(),
-            other => other.iter().map(ToString::to_string).collect::<Vec<_>>(),
-        });
-        let describe = |side: &[String], other: &[String]| {
-            let changed: Vec<_> = side
-                .iter()
-                .enumerate()
-                .filter(|(index, entry)| side.len() != other.len() || other[*index] != **entry)
-                .map(|(_, entry)| entry.as_str())
-                .collect();
-            (!changed.is_empty()).then(|| changed.join(", "))
-        };
-        format_transition(describe(&before, &after), describe(&after, &before))
+    /// A reordering is a change of its own.
+    fn capability_edits(&self) -> String {
+        let is_reordering = self.change.causes == [ImpactCause::ReorderedVocabulary];
+        let mut edits = list_capability_edits(self.change);
+        edits.retain(|edit| edit.is_reordering() == is_reordering);
+        if edits.is_empty() {
+            return format!("`machineCapabilities`: {}", self.definitions());
+        }
+        edits.iter().map(ToString::to_string).collect::<Vec<_>>().join("; ")
     }
 
     /// The machine types with a noun, because a name such as `small` is unclear on its own.
@@ -506,8 +504,17 @@ impl<'a> ChangeDescription<'a> {
         text
     }
 
+    /// Returns `a, b`, or `17 machine types (a2-*, g2-*)`.
     fn machine_types(&self) -> String {
-        name_list(&self.change.machine_types, "machine type", self.expand)
+        let names = &self.change.machine_types;
+        match self.object.profiles {
+            Some([_, new]) if !self.expand && names.len() > MAX_NAMES => {
+                let list = MachineTypeList::new(&new.profile, names.iter().copied());
+                let count = messages::pluralize(names.len(), "machine type");
+                format!("{count} ({})", list.format_patterns())
+            }
+            _ => name_list(names, "machine type", self.expand),
+        }
     }
 
     fn types(&self) -> String {
@@ -544,7 +551,7 @@ fn describe_lifecycle(value: &ChangeValue) -> String {
 }
 
 /// Returns `deprecated after 2026-12-01, expires 2027-01-15`.
-fn describe_stages(stages: &[(Time, String)]) -> String {
+pub(crate) fn describe_stages(stages: &[(Time, String)]) -> String {
     let stages = stages.iter().map(|(date, stage)| match format_date(*date) {
         date if stage == Classification::Expired.as_str() => format!("expires {date}"),
         date => format!("{stage} after {date}"),
@@ -565,7 +572,7 @@ pub(crate) fn describe_entry(entry: &ImpactEntry<'_>, count: usize) -> String {
     }
 }
 
-fn entry_noun(list: ImpactEntryKind) -> &'static str {
+pub(crate) fn entry_noun(list: ImpactEntryKind) -> &'static str {
     match list {
         ImpactEntryKind::KubernetesVersion => "Kubernetes version",
         ImpactEntryKind::MachineImage => "machine image",

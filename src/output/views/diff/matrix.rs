@@ -2,9 +2,10 @@
 
 use std::collections::HashMap;
 
-use super::messages::{artifact_transition, value_transition};
+use super::flavors::describe_flavor_transition;
+use super::messages::artifact_transition;
 use crate::analysis::messages::{group_by_key, image_version};
-use crate::compare::impact::{Change, ImpactKind};
+use crate::compare::impact::{Change, FlavorEffect, ImpactKind};
 
 /// The combinations of machine type and image version that a change affects.
 #[derive(Clone, Debug)]
@@ -33,7 +34,9 @@ impl ChangeMatrix {
         let mut changes = Vec::new();
         let mut machines = Vec::new();
         let mut column_indexes = HashMap::new();
-        for impact in impacts {
+        let is_shown =
+            |impact: &&Change<'_>| !matches!(impact.flavor, Some(FlavorEffect::Relabeled(_)));
+        for impact in impacts.iter().filter(is_shown) {
             let kind = impact.kind();
             let Some(label) = cell_label(kind).filter(|_| !impact.machine_types.is_empty()) else {
                 continue;
@@ -87,7 +90,7 @@ fn cell_label(kind: ImpactKind) -> Option<&'static str> {
 
 /// Returns the old and new values for each of `impact.images`.
 fn values_by_image(impact: &Change<'_>) -> Vec<Vec<String>> {
-    let flavors = (impact.kind() == ImpactKind::Flavor).then(|| value_transition(impact));
+    let flavors = (impact.kind() == ImpactKind::Flavor).then(|| describe_flavor_transition(impact));
     let mut values = vec![Vec::from_iter(flavors); impact.images.len()];
     for replacement in impact.moves() {
         let change =

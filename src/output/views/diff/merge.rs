@@ -65,14 +65,19 @@ fn merge_group(mut entries: Vec<ReportEntry>, landscapes: &[String]) -> ReportEn
 
 fn absorb_entries(merged: &mut ReportEntry, others: Vec<ReportEntry>) {
     let has_common_text = merged.merged_text.is_some();
-    if let Some(text) = merged.merged_text.take() {
+    // The flavors of an addition are worth keeping if all profiles agree on them.
+    let keeps_text = matches!(merged.edits.first(), Some(EditKey::Change(_)))
+        && others.iter().all(|other| other.text == merged.text);
+    if let Some(text) = merged.merged_text.take().filter(|_| !keeps_text) {
         merged.text = text;
     }
     let mut locations = vec![merged.location.clone()];
     for other in others {
         locations.push(other.location);
-        let effect = (!has_common_text && other.text != merged.text)
-            .then(|| EntryDetail { label: "also", ..EntryDetail::from(other.text) });
+        let effect = (!has_common_text
+            && other.text != merged.text
+            && other.merged_text.as_ref() != Some(&merged.text))
+        .then(|| EntryDetail { label: "also", ..EntryDetail::from(other.text) });
         for detail in effect.into_iter().chain(other.details) {
             absorb_detail(&mut merged.details, detail);
         }

@@ -192,7 +192,7 @@ pub(super) fn name_list(
 }
 
 /// Returns `old → new`.
-pub(super) fn format_transition<T: Display>(before: Option<T>, after: Option<T>) -> String {
+pub(crate) fn format_transition<T: Display>(before: Option<T>, after: Option<T>) -> String {
     let describe =
         |value: Option<T>| value.map_or_else(|| "none".into(), |value| value.to_string());
     format!("{} → {}", describe(before), describe(after))

@@ -54,7 +54,12 @@ pub(super) fn describe_impact(
         impact.effect.kind,
         ReleaseEffectKind::OtherFlavor(_) | ReleaseEffectKind::WorseFlavor(..)
     );
-    if changes_flavor && impact.pools.is_empty() {
+    let is_reuse = matches!(impact.effect.kind, ReleaseEffectKind::ReusedImage(_));
+    if let Some(baseline) =
+        impact.baseline.filter(|version| *version != impact.effect.version && !is_reuse)
+    {
+        entry.add_detail("compared with", Some(format!("{baseline}, which it follows")));
+    } else if changes_flavor && impact.pools.is_empty() {
         let origin = "the highest earlier version that these machine types can run";
         entry.add_detail("compared with", Some(origin.to_owned()));
     }
@@ -70,9 +75,12 @@ pub(super) fn describe_impact(
 
 pub(super) fn build_finding(object: ComparedObject<'_>, impact: &ReleaseImpact<'_>) -> Finding {
     let effect = &impact.effect;
-    let machines = name_machine_types(&impact.machine_types);
+    let machines = name_machine_types(&impact.list_machine_types());
     let mut message = effect.describe(&machines);
     let help = match effect.kind {
+        ReleaseEffectKind::NoFlavor if effect.is_preview => {
+            Some("add the flavor before you release the version, unless support ends on purpose")
+        }
         ReleaseEffectKind::NoFlavor => {
             message += ", so those pools stay on an older version";
             Some("add the flavor, or move the pools to another machine type")
@@ -84,7 +92,11 @@ pub(super) fn build_finding(object: ComparedObject<'_>, impact: &ReleaseImpact<'
         ReleaseEffectKind::Unavailable => {
             Some("start its `lifecycle` with a `preview` stage, which maintenance skips")
         }
-        ReleaseEffectKind::WorseFlavor(..) | ReleaseEffectKind::OtherFlavor(_) => None,
+        ReleaseEffectKind::SharedImage(_) => Some("use the image built for each flavor"),
+        ReleaseEffectKind::ReusedImage(_) => Some("use the image built for each version"),
+        ReleaseEffectKind::WorseFlavor(..)
+        | ReleaseEffectKind::OtherFlavor(_)
+        | ReleaseEffectKind::MovedFlavor { .. } => None,
     };
     Finding {
         help: help.map(str::to_owned),

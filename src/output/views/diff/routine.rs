@@ -5,13 +5,15 @@ use std::collections::HashSet;
 use super::availability::changes_availability;
 use super::context::ReportContext;
 use super::entry::EntrySubject;
+use super::flavors::describe_flavor_effect;
 use super::impacts::ChangeDescription;
 use super::siblings::{CombinedChange, MAX_UNGROUPED, SiblingKey};
 use super::{EntryMarker, ReportEntry, messages};
 use crate::analysis::messages::group_by_key;
-use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::base::finding::Subject;
-use crate::compare::impact::{Change, ChangeValue, ImpactCause, ImpactEntryKind, ImpactKind};
+use crate::compare::impact::{
+    Change, ChangeValue, FlavorEffect, ImpactCause, ImpactEntryKind, ImpactKind,
+};
 use crate::compare::plan::{ChangeState, ComparedObject};
 use crate::compare::verdict::{Category, EditKey, ItemContent, unite_pools};
 
@@ -24,6 +26,8 @@ enum GroupKey<'a> {
     Siblings(SiblingKey<'a>),
     /// The same effect on different combinations of machine types and images.
     Similar(ImpactKind, &'a [ImpactCause]),
+    /// The same machine types get the same other flavor, in different image versions.
+    Selection(ImpactKind, Option<&'a FlavorEffect>, &'a [&'a str]),
     Availability,
     /// The effects on machine types and images, in a profile that fails the command.
     Consequences,
@@ -54,6 +58,9 @@ pub(super) fn list_entries(context: ReportContext<'_>) -> Vec<ReportEntry> {
                 GroupKey::Consequences
             }
             (Some(key), _) => GroupKey::Siblings(key),
+            (None, ImpactKind::Flavor | ImpactKind::Compatible | ImpactKind::Incompatible) => {
+                GroupKey::Selection(change.kind(), change.flavor.as_ref(), &change.machine_types)
+            }
             (None, ImpactKind::Default | ImpactKind::Changed) => GroupKey::Alone(index),
             (None, kind) => GroupKey::Similar(kind, &change.causes),
         };
@@ -67,7 +74,7 @@ pub(super) fn list_entries(context: ReportContext<'_>) -> Vec<ReportEntry> {
         let limit = if count_edits(object) > MAX_SEPARATE_EDITS { 1 } else { MAX_UNGROUPED };
         let is_update = changes[0].kind() == ImpactKind::Maintenance;
         match key {
-            GroupKey::Availability => entries.push(describe(&changes)),
+            GroupKey::Availability | GroupKey::Selection(..) => entries.push(describe(&changes)),
             GroupKey::Consequences if changes.len() > 1 => {
                 let title = messages::object_title(&object, context.sources);
                 let text = "further effects on machine types and images (use --expand)";
@@ -125,19 +132,21 @@ fn count_edits(object: ComparedObject<'_>) -> usize {
 }
 
 /// Whether the timeline or a parent profile states a change, or it only names the provider image
-/// that a Shoot's edit, or another flavor, selects.
+/// that a Shoot's edit, or another flavor, selects, or only the notation of a flavor differs.
 fn is_detail(context: ReportContext<'_>, object: ComparedObject<'_>, change: &Change<'_>) -> bool {
     match change.kind() {
         ImpactKind::Maintenance => {
             matches!(change.after, Some(ChangeValue::Target(_))) && change.missing().is_none()
         }
+        ImpactKind::Flavor => matches!(change.flavor, Some(FlavorEffect::Relabeled(_))),
         ImpactKind::Artifact => {
-            let is_cause = |other: &Change<'_>| {
+            let causes = object.details.changes.iter().filter(|other| {
                 other.kind() == ImpactKind::Flavor
-                    && change.images.iter().all(|image| other.images.contains(image))
-                    && change.machine_types.iter().all(|name| other.machine_types.contains(name))
-            };
-            object.is_shoot() || object.details.changes.iter().any(is_cause)
+                    && !matches!(other.flavor, Some(FlavorEffect::Relabeled(_)))
+                    && other.overlaps(change)
+            });
+            let versions: HashSet<_> = causes.flat_map(|other| &other.images).collect();
+            object.is_shoot() || change.images.iter().all(|image| versions.contains(image))
         }
         ImpactKind::Default if object.state == ChangeState::Same => {
             let objects = context.assessment.comparison.objects();
@@ -159,17 +168,6 @@ fn repeats_default_image(object: ComparedObject<'_>, change: &Change<'_>) -> boo
     !change.images.is_empty() && object.details.changes.iter().any(is_same)
 }
 
-/// Whether a different flavor is known to select the same provider images.
-fn keeps_provider_images(object: ComparedObject<'_>, change: &Change<'_>) -> bool {
-    let are_known = |profiles: [&EffectiveProfile<'_>; 2]| {
-        profiles.iter().all(|profile| profile.artifacts.is_some())
-    };
-    change.kind() == ImpactKind::Flavor
-        && !change.pools.is_empty()
-        && object.profiles.is_some_and(are_known)
-        && object.details.changes.iter().all(|other| other.moves().is_empty())
-}
-
 /// Describes one change, or several siblings.
 pub(super) fn describe_changes<'a>(
     context: ReportContext<'a>,
@@ -187,6 +185,12 @@ pub(super) fn describe_changes<'a>(
         subject: EntrySubject::if_unique(object),
         ..ReportEntry::new(category, title, description.text())
     };
+    if change.kind() == ImpactKind::Added
+        && let Some(flavors) = change.flavor.as_ref().and_then(describe_flavor_effect)
+    {
+        entry.merged_text = Some(entry.text.clone());
+        entry.text += &format!(", {flavors}");
+    }
     if category == Category::Routine {
         entry.marker = match change.kind() {
             ImpactKind::Added | ImpactKind::Compatible => EntryMarker::Added,
@@ -196,9 +200,7 @@ pub(super) fn describe_changes<'a>(
             _ => EntryMarker::Changed,
         };
     }
-    let is_relabeled = keeps_provider_images(object, change);
-    let unchanged = is_relabeled.then(|| "the provider images stay the same".to_owned());
-    entry.add_detail("effect", description.effect().or(unchanged));
+    entry.add_detail("effect", description.effect());
     // The edit that moves a default is usually the entry above it.
     let is_version_edit = |other: &Change<'_>| {
         matches!(other.kind(), ImpactKind::Added | ImpactKind::Removed | ImpactKind::Classification)

@@ -9,8 +9,8 @@ use crate::base::model::natural::compare_naturally;
 use crate::base::revisions::Revisions;
 use crate::base::sort::StableSort as _;
 use crate::compare::impact::{
-    ArtifactReplacement, Change, ChangeValue, ImpactCause, ImpactDetail, ImpactEntryKind,
-    ImpactKind, RejectionScope,
+    ArtifactReplacement, Change, ChangeValue, FlavorEffect, ImpactCause, ImpactDetail,
+    ImpactEntryKind, ImpactKind, RejectionScope,
 };
 
 /// Up to this many edits of the same kind are listed individually.
@@ -26,6 +26,7 @@ pub(super) struct SiblingKey<'a> {
     rejection_scope: Option<RejectionScope>,
     missing: Option<&'static str>,
     is_used: bool,
+    flavor: Option<&'a FlavorEffect>,
     /// The machine types and regions, if the siblings differ in their image versions instead.
     scope: [BTreeSet<&'a str>; 2],
 }
@@ -62,6 +63,7 @@ impl<'a> SiblingKey<'a> {
             missing: change.missing().map(|missing| missing.why.code()),
             // A classification reads the same whether or not Shoots use the version.
             is_used: !change.pools.is_empty() && change.kind() != ImpactKind::Classification,
+            flavor: change.flavor.as_ref(),
             scope,
         })
     }

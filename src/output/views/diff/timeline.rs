@@ -10,7 +10,7 @@ use crate::analysis::messages::rejections::format_version;
 use crate::analysis::messages::{group_by_key, join_with_and, pluralize};
 use crate::base::model::natural::compare_naturally;
 use crate::base::sort::StableSort as _;
-use crate::compare::impact::format_value_changes;
+use crate::compare::impact::{ReleaseEffect, ReleaseEffectKind, format_value_changes};
 use crate::compare::verdict::{EventKind, EventTime, ShootId, ShootNodes, Timeline, TimelineEvent};
 use crate::gardener::nodes::{NodeRange, NodeTiming};
 
@@ -202,7 +202,17 @@ fn name_shoots<'s>(shoots: impl IntoIterator<Item = &'s ShootId>) -> String {
 
 /// Returns the most important effects of the released versions, and then the updates.
 pub(crate) fn describe_maintenance(timeline: &Timeline) -> Option<String> {
-    let releases = timeline.releases.0.iter().take(MAX_RELEASE_CLAUSES);
+    let effects = &timeline.releases.0;
+    // The clause about the pools that get another flavor stands for their machine types.
+    let is_repeated = |effect: &ReleaseEffect| {
+        matches!(effect.kind, ReleaseEffectKind::MovedFlavor { .. })
+            && effects.keys().any(|other| {
+                matches!(other.kind, ReleaseEffectKind::OtherFlavor(_))
+                    && other.entry() == effect.entry()
+            })
+    };
+    let releases =
+        effects.iter().filter(|(effect, _)| !is_repeated(effect)).take(MAX_RELEASE_CLAUSES);
     let mut clauses: Vec<_> =
         releases.map(|(effect, scope)| describe_release(effect, scope)).collect();
     if clauses.is_empty() || timeline.events().into_iter().any(TimelineEvent::is_disturbing) {

@@ -1,10 +1,13 @@
 //! Renders the maintenance report as terminal text and Markdown.
 
+use crate::analysis::messages::flavors::name_selection;
 use crate::analysis::messages::{self, QuoteStyle, join_truncated};
 use crate::base::model::lifecycle::Classification;
 use crate::base::model::time::Time;
-use crate::base::sanitize::escape_name;
+use crate::base::sanitize::{escape_line, escape_name};
+use crate::gardener::capability::SelectionOutcome;
 use crate::gardener::maintenance::Transition;
+use crate::gardener::matching::Matcher;
 use crate::ops::maintain::{
     MaintainReport, MissingUpgradePath, ProfileForecast, ShootForecast, SimulationMode,
     UPDATE_REJECTED, UpdateOutcome, VersionDetails, VersionForecast, WindowForecast,
@@ -29,13 +32,14 @@ type WindowRow<'v> = (&'v WindowForecast<'v>, &'v VersionForecast<'v>);
 
 impl MaintainReport<'_> {
     /// Renders the report for a terminal. `explain` disables the abbreviation of lists.
-    pub(crate) fn text(&self, explain: bool) -> Document {
+    /// `matchers` has the profile of each Shoot.
+    pub(crate) fn text(&self, matchers: &[&Matcher<'_, '_>], explain: bool) -> Document {
         let mut out = Document::default();
-        for (index, shoot) in self.shoots.iter().enumerate() {
+        for (index, (shoot, matcher)) in self.shoots.iter().zip(matchers).enumerate() {
             if index > 0 {
                 out.blank();
             }
-            shoot.text(explain, &mut out);
+            shoot.text(matcher, explain, &mut out);
         }
         for (index, profile) in self.ordered_profiles().into_iter().enumerate() {
             if index > 0 {
@@ -50,9 +54,11 @@ impl MaintainReport<'_> {
         order_parents_first(&self.profiles, |profile| profile.name.into())
     }
 
-    pub(crate) fn markdown(&self) -> Document {
+    pub(crate) fn markdown(&self, matchers: &[&Matcher<'_, '_>]) -> Document {
         let mut out = Document::default();
-        self.shoots.iter().for_each(|shoot| shoot.markdown(&mut out));
+        for (shoot, matcher) in self.shoots.iter().zip(matchers) {
+            shoot.markdown(matcher, &mut out);
+        }
         self.ordered_profiles().into_iter().for_each(|profile| profile.markdown(&mut out));
         out.blank();
         out
@@ -60,7 +66,7 @@ impl MaintainReport<'_> {
 }
 
 impl ShootForecast<'_> {
-    pub(crate) fn text(&self, explain: bool, out: &mut Document) {
+    pub(crate) fn text(&self, matcher: &Matcher<'_, '_>, explain: bool, out: &mut Document) {
         let [title, introduction] = self.describe_heading();
         out.heading(title);
         out.wrapped(0, introduction);
@@ -76,7 +82,7 @@ impl ShootForecast<'_> {
             if several && last.replace(window.at) != Some(window.at) {
                 rows.push(GridRow::Between(DocumentBlock::Heading(window.describe_time())));
             }
-            rows.push(GridRow::Cells(version.cells()));
+            rows.push(GridRow::Cells(version.cells(matcher)));
             let text = version.reason.as_str().into();
             let remark = Paragraph {
                 text,
@@ -116,7 +122,7 @@ impl ShootForecast<'_> {
         }
     }
 
-    fn markdown(&self, out: &mut Document) {
+    fn markdown(&self, matcher: &Matcher<'_, '_>, out: &mut Document) {
         let [title, introduction] = self.describe_heading();
         out.heading(title);
         out.paragraph(0, introduction);
@@ -145,9 +151,9 @@ impl ShootForecast<'_> {
                     .into_owned(),
                 version.component_label(),
                 version.before.version_label(),
-                version.before.flavor_cell(),
+                version.name_flavor(matcher, &version.before),
                 after.map_or_else(String::new, VersionDetails::version_label),
-                after.map_or_else(String::new, VersionDetails::flavor_cell),
+                after.map_or_else(String::new, |after| version.name_flavor(matcher, after)),
                 version.outcome_label().to_owned(),
                 version.reason.clone(),
             ]);
@@ -245,6 +251,23 @@ impl VersionForecast<'_> {
         }
     }
 
+    /// Names the flavor of the row's version before or after the window.
+    fn name_flavor(&self, matcher: &Matcher<'_, '_>, side: &VersionDetails<'_>) -> String {
+        let selection = match side.flavor {
+            Some(index) => SelectionOutcome::One(index),
+            None if side.tied_flavors.is_empty() => return String::new(),
+            None => SelectionOutcome::Ambiguous(side.tied_flavors.clone()),
+        };
+        let (selected, tied) = selection.parts();
+        let version = matcher.versions().iter().find(|version| {
+            self.image.is_some_and(|image| image.eq_ignore_ascii_case(*version.image.name))
+                && *version.version.version() == side.version
+                && selected.iter().chain(tied).all(|index| *index < version.flavors.len())
+        });
+        let name = version.and_then(|version| name_selection(matcher, version, &selection));
+        escape_line(&name.unwrap_or_default()).into_owned()
+    }
+
     fn component_label(&self) -> String {
         match (self.image, self.strategy) {
             (None, _) => "Kubernetes".to_owned(),
@@ -253,12 +276,13 @@ impl VersionForecast<'_> {
         }
     }
 
-    fn cells(&self) -> Vec<StyledText> {
+    fn cells(&self, matcher: &Matcher<'_, '_>) -> Vec<StyledText> {
         let after = self.after.as_ref();
         let change = |before: String, after: Option<String>| match after {
             Some(after) if before != after => format!("{before} → {after}"),
             _ => before,
         };
+        let flavor = |side: &VersionDetails<'_>| self.name_flavor(matcher, side);
         let artifact =
             |side: &VersionDetails<'_>| short_artifact_name(&side.artifact_cell()).to_owned();
         let style = match self.outcome {
@@ -278,7 +302,7 @@ impl VersionForecast<'_> {
             self.component_label().into(),
             self.before.version_label().into(),
             after.map_or_else(String::new, VersionDetails::version_label).into(),
-            change(self.before.flavor_cell(), after.map(VersionDetails::flavor_cell)).into(),
+            change(flavor(&self.before), after.map(flavor)).into(),
             change(artifact(&self.before), after.map(artifact)).into(),
             StyledText::new(self.outcome_label(), style),
         ]
@@ -321,7 +345,7 @@ impl VersionDetails<'_> {
         }
     }
 
-    /// The index of the selected flavor, or `tie` if ambiguous.
+    /// A CSV field with the index of the selected flavor, or `tie` if ambiguous.
     pub(super) fn flavor_cell(&self) -> String {
         let tie = if self.tied_flavors.is_empty() { "" } else { "tie" };
         self.flavor.map_or_else(|| tie.to_owned(), |one| one.to_string())

@@ -1,12 +1,13 @@
 //! Shows the provider image (artifact) that workers get in each requested region.
 
+use crate::analysis::messages::flavors::describe_fallback;
 use crate::analysis::messages::{artifacts, group_by_key};
 use crate::base::sort::StableSort as _;
 use crate::gardener::flavor_map::{MapCell, RegionalOutcome};
+use crate::gardener::image_selection::Fallback;
 use crate::gardener::matching::PairVerdict;
 use crate::gardener::provider::lookup::{Catalog, InRegions, NoArtifact};
 use crate::gardener::provider::part::Undecodable;
-use crate::ops::resolve::FlavorFallback;
 use crate::output::views::match_::printer::{
     MatchStatus, machine_name, version_name, write_status_line,
 };
@@ -150,9 +151,9 @@ pub(super) fn find_fallback<'t>(
     view: &MappedView<'t>,
     (machine, version): (usize, usize),
     regional: &InRegions<'_, 't>,
-) -> Option<FlavorFallback> {
-    let fallback = view.cell(machine, version)?.find_fallback(regional.regions.first().copied())?;
-    Some(FlavorFallback::for_artifact(fallback, regional.found.as_ref().ok()?))
+) -> Option<Fallback> {
+    regional.found.as_ref().ok()?;
+    view.cell(machine, version)?.find_fallback(regional.regions.first().copied())
 }
 
 /// Returns whether a requested region lacks the preferred flavor of any of the versions.
@@ -175,7 +176,11 @@ pub(super) fn describe_lookup<'t>(
         Ok(artifact) => {
             let name = short_artifact_name(&artifacts::format_reference(artifact)).to_owned();
             match find_fallback(view, pair, regional) {
-                Some(fallback) => (MatchStatus::Caveat, format!("{name}; {fallback}")),
+                Some(fallback) => {
+                    let version = &view.matcher.versions()[pair.1];
+                    let reason = describe_fallback(view.matcher, version, fallback);
+                    (MatchStatus::Caveat, format!("{name}; {reason}"))
+                }
                 None => (MatchStatus::Yes, name),
             }
         }

@@ -1,8 +1,10 @@
 //! The bit table of `--explain`: one column per capability value, one row for the machine type and
 //! each flavor.
 
+use crate::base::sanitize::escape_line;
 use crate::gardener::capability::{Bit, CapabilityRow, FlavorSelection};
 use crate::output::Document;
+use crate::output::views::match_::comparison::list_row_names;
 use crate::output::views::match_::printer::{MatchStatus, write_line};
 use crate::output::views::match_::{MappedView, MatchDisplayOptions};
 use crate::output::wrap::{display_width, pad_to_width};
@@ -30,10 +32,11 @@ pub(super) fn write(
     }
     let mut rows: Vec<(String, &CapabilityRow<'_>)> =
         vec![("machine type".to_owned(), &matcher.machines()[machine].row)];
+    let names = list_row_names(matcher, &matcher.versions()[version]);
     rows.extend(flavors.iter().enumerate().map(|(index, row)| {
         let status =
             if selection.compatible.contains(&index) { MatchStatus::Yes } else { MatchStatus::No };
-        (format!("flavor {index} {}", status.symbol()), row)
+        (format!("{} {}", status.symbol(), escape_line(&names[index])), row)
     }));
     let label_width = rows.iter().map(|(label, _)| display_width(label)).max().unwrap_or(0);
     let text = "As bits: ✓ marks flavors that share a 1 with the machine type in every \

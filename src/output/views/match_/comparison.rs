@@ -1,12 +1,15 @@
 //! The table that compares a machine type's capabilities with each flavor of a version.
 
-use std::collections::HashSet;
+use std::collections::{BTreeMap, HashSet};
 
-use crate::analysis::messages::join_with_and;
+use crate::analysis::messages::{join_with_and, numbered_name};
 use crate::gardener::capability::SelectionOutcome;
-use crate::gardener::matching::{CapabilityComparison, ComparedValues, ValuesOrigin};
+use crate::gardener::matching::{
+    CapabilityComparison, ComparedValues, FlavorSide, IndexedImageVersion, Matcher, ValuesOrigin,
+    count_occurrence,
+};
+use crate::output::views::match_::MatchDisplayOptions;
 use crate::output::views::match_::printer::MatchStatus;
-use crate::output::views::match_::{MatchDisplayOptions, messages};
 use crate::output::wrap::display_width;
 use crate::output::{
     Color, ColumnWidths, Document, DocumentBlock, DocumentTable, StyledText, TableCell, TextStyle,
@@ -14,43 +17,108 @@ use crate::output::{
 
 /// Wider columns wrap.
 const MAX_COLUMN_WIDTH: usize = 30;
-/// Longer lists of defaulted values are replaced by their count.
-const LONG_DEFAULT: usize = 20;
 const INDENT: usize = 4;
+
+/// The rows of the table.
+pub(super) struct ComparisonTable<'c, 't> {
+    comparison: &'c CapabilityComparison<'t>,
+    /// The name of each flavor. Empty in the legacy format.
+    names: Vec<String>,
+    /// The indices of the flavors to show.
+    flavors: Vec<usize>,
+    /// Whether some region lacks the preferred flavor.
+    has_fallback: bool,
+    is_complete: bool,
+}
+
+impl<'c, 't> ComparisonTable<'c, 't> {
+    pub(super) fn new(
+        matcher: &Matcher<'_, '_>,
+        version: &IndexedImageVersion<'_, '_>,
+        comparison: &'c CapabilityComparison<'t>,
+        has_fallback: bool,
+    ) -> Self {
+        let names = if matcher.vocabulary().is_empty() {
+            Vec::new()
+        } else {
+            list_row_names(matcher, version)
+        };
+        let flavors = (0..comparison.flavors.len()).collect();
+        Self { comparison, names, flavors, has_fallback, is_complete: true }
+    }
+
+    pub(super) fn limit_to(self, flavors: Vec<usize>) -> Self {
+        Self { flavors, is_complete: false, ..self }
+    }
+
+    fn sides(&self) -> impl Iterator<Item = &'c FlavorSide<'t>> + Clone {
+        self.flavors.iter().map(|index| &self.comparison.flavors[*index])
+    }
+
+    fn is_legacy(&self) -> bool {
+        self.names.is_empty()
+    }
+
+    /// Whether a capability keeps its column in a table that is too wide.
+    fn is_essential(&self, index: usize) -> bool {
+        let comparison = self.comparison;
+        let mut flavors = self.sides().map(|flavor| &flavor.values[index]);
+        if !self.is_complete {
+            let first = flavors.next().map(|side| &side.values);
+            return self.sides().any(|flavor| flavor.clashes[index])
+                || flavors.any(|side| Some(&side.values) != first);
+        }
+        let request = |requested: &Vec<Option<&str>>| requested[index].is_some();
+        comparison.worker.as_ref().is_some_and(request)
+            || std::iter::once(&comparison.machine[index])
+                .chain(flavors)
+                .any(|side| side.origin != ValuesOrigin::Defaulted)
+    }
+}
+
+/// Returns the names of a version's flavors. Those that tie are numbered.
+pub(super) fn list_row_names(
+    matcher: &Matcher<'_, '_>,
+    version: &IndexedImageVersion<'_, '_>,
+) -> Vec<String> {
+    let mut occurrences = BTreeMap::new();
+    let names = (0..version.flavors.len()).map(|index| matcher.flavor_name(version, index));
+    names
+        .map(|name| numbered_name(name, count_occurrence(&mut occurrences, name)).into_owned())
+        .collect()
+}
 
 /// Writes the table, split into several blocks if it is wider than the terminal.
 pub(super) fn write(
-    comparison: &CapabilityComparison<'_>,
-    legacy: bool,
-    has_fallback: bool,
+    table: &ComparisonTable<'_, '_>,
     options: MatchDisplayOptions,
     out: &mut Document,
 ) {
-    let labels = row_labels(comparison, legacy, has_fallback);
+    let comparison = table.comparison;
+    let labels = row_labels(table);
     let label_width = labels.iter().map(|(label, _)| display_width(label)).max().unwrap_or(0);
     let available = options.width.saturating_sub(INDENT + label_width + 2).max(20);
     let all_columns: Vec<CapabilityColumn> = (0..comparison.capabilities.len())
-        .map(|index| CapabilityColumn { index, width: natural_width(comparison, index) })
+        .map(|index| CapabilityColumn { index, width: natural_width(table, index) })
         .collect();
-    // To save space, omit the capabilities that neither side restricts.
-    let (shown, unrestricted): (Vec<CapabilityColumn>, Vec<CapabilityColumn>) =
+    let (shown, omitted): (Vec<CapabilityColumn>, Vec<CapabilityColumn>) =
         if total_width(&all_columns) <= available {
             (all_columns, Vec::new())
         } else {
-            all_columns.into_iter().partition(|column| is_restricted(comparison, column.index))
+            all_columns.into_iter().partition(|column| table.is_essential(column.index))
         };
     for (number, columns) in split_into_blocks(&shown, available).into_iter().enumerate() {
         if number > 0 {
             out.blank();
         }
-        write_block(comparison, &labels, label_width, columns, out);
+        write_block(table, &labels, label_width, columns, out);
     }
-    if !unrestricted.is_empty() {
+    if !omitted.is_empty() && table.is_complete {
         let names: Vec<&str> =
-            unrestricted.iter().map(|column| comparison.capabilities[column.index]).collect();
+            omitted.iter().map(|column| comparison.capabilities[column.index]).collect();
         out.paragraph(INDENT, format!("Not restricted by either side: {}", join_with_and(&names)));
     }
-    write_legend(comparison, legacy, out);
+    write_legend(table, out);
 }
 
 /// A capability as a column.
@@ -62,15 +130,6 @@ struct CapabilityColumn {
 
 fn total_width(columns: &[CapabilityColumn]) -> usize {
     columns.iter().map(|column| column.width + 2).sum::<usize>().saturating_sub(2)
-}
-
-fn is_restricted(comparison: &CapabilityComparison<'_>, index: usize) -> bool {
-    let flavors = comparison.flavors.iter().map(|flavor| &flavor.values[index]);
-    let request = |requested: &Vec<Option<&str>>| requested[index].is_some();
-    comparison.worker.as_ref().is_some_and(request)
-        || std::iter::once(&comparison.machine[index])
-            .chain(flavors)
-            .any(|side| side.origin != ValuesOrigin::Defaulted)
 }
 
 /// Splits the columns into blocks that fit the available width.
@@ -89,13 +148,12 @@ fn split_into_blocks(columns: &[CapabilityColumn], available: usize) -> Vec<&[Ca
     blocks
 }
 
-fn natural_width(comparison: &CapabilityComparison<'_>, index: usize) -> usize {
-    let flavors = comparison
-        .flavors
-        .iter()
-        .map(|flavor| cell_text(&flavor.values[index], flavor.clashes[index]));
+fn natural_width(table: &ComparisonTable<'_, '_>, index: usize) -> usize {
+    let comparison = table.comparison;
+    let flavors =
+        table.sides().map(|flavor| cell_text(table, &flavor.values[index], flavor.clashes[index]));
     let cells = flavors
-        .chain([cell_text(&comparison.machine[index], false)])
+        .chain([cell_text(table, &comparison.machine[index], false)])
         .chain(comparison.worker.iter().map(|requested| requirement_text(requested[index])))
         .map(|text| display_width(&text));
     let name = display_width(comparison.capabilities[index]);
@@ -103,40 +161,37 @@ fn natural_width(comparison: &CapabilityComparison<'_>, index: usize) -> usize {
 }
 
 /// Returns the row labels: the machine type, the worker pool's requirements, then the flavors.
-fn row_labels(
-    comparison: &CapabilityComparison<'_>,
-    legacy: bool,
-    has_fallback: bool,
-) -> Vec<(String, Option<MatchStatus>)> {
+fn row_labels(table: &ComparisonTable<'_, '_>) -> Vec<(String, Option<MatchStatus>)> {
+    let comparison = table.comparison;
     let mut labels = vec![("machine type".to_owned(), None)];
     if comparison.worker.is_some() {
         labels.push(("worker pool".to_owned(), None));
     }
-    for (index, flavor) in comparison.flavors.iter().enumerate() {
-        let (status, suffix) = match &comparison.selection.selected {
-            _ if !flavor.fits() => (MatchStatus::No, ""),
-            SelectionOutcome::One(chosen) if *chosen == index && has_fallback => {
-                (MatchStatus::Yes, " preferred")
-            }
-            SelectionOutcome::One(chosen) if *chosen == index => (MatchStatus::Yes, " selected"),
-            SelectionOutcome::Ambiguous(ties) if ties.contains(&index) => {
-                (MatchStatus::Caveat, " ambiguous")
-            }
-            _ => (MatchStatus::Yes, ""),
+    for &index in &table.flavors {
+        let status = match &comparison.selection.selected {
+            _ if !comparison.flavors[index].fits() => Some(MatchStatus::No),
+            SelectionOutcome::One(chosen) if *chosen == index => Some(MatchStatus::Yes),
+            SelectionOutcome::Ambiguous(ties) if ties.contains(&index) => Some(MatchStatus::Caveat),
+            _ if table.is_legacy() => Some(MatchStatus::Yes),
+            _ => None,
         };
-        let name = if legacy { "version".to_owned() } else { format!("flavor {index}") };
-        labels.push((format!("{name} {}{suffix}", status.symbol()), Some(status)));
+        let symbol = status.map_or("o", MatchStatus::symbol);
+        let name = table.names.get(index).map_or("version", String::as_str);
+        let is_preferred = table.has_fallback && status == Some(MatchStatus::Yes);
+        let suffix = if is_preferred { " (preferred)" } else { "" };
+        labels.push((format!("{symbol} {name}{suffix}"), status));
     }
     labels
 }
 
 fn write_block(
-    comparison: &CapabilityComparison<'_>,
+    rows: &ComparisonTable<'_, '_>,
     labels: &[(String, Option<MatchStatus>)],
     label_width: usize,
     columns: &[CapabilityColumn],
     out: &mut Document,
 ) {
+    let comparison = rows.comparison;
     let widths = std::iter::once(label_width).chain(columns.iter().map(|column| column.width));
     let header = columns.iter().map(|column| comparison.capabilities[column.index]);
     let widths = ColumnWidths::Fixed(widths.map(Some).collect());
@@ -149,11 +204,12 @@ fn write_block(
         let cells = columns.iter().map(|column| {
             let index = column.index;
             match (row, &comparison.worker) {
-                (0, _) => build_cell(&comparison.machine[index], false),
+                (0, _) => build_cell(rows, &comparison.machine[index], false),
                 (1, Some(requested)) => TableCell::from(requirement_text(requested[index])),
                 (row, requested) => {
-                    let flavor = &comparison.flavors[row - 1 - usize::from(requested.is_some())];
-                    build_cell(&flavor.values[index], flavor.clashes[index])
+                    let flavor = &comparison.flavors
+                        [rows.flavors[row - 1 - usize::from(requested.is_some())]];
+                    build_cell(rows, &flavor.values[index], flavor.clashes[index])
                 }
             }
         });
@@ -167,30 +223,31 @@ fn write_block(
 
 /// Formats a worker pool's requirement for one capability.
 fn requirement_text(requested: Option<&str>) -> String {
-    requested.map_or_else(|| "any".to_owned(), |value| messages::format_values(&[value]))
+    requested.unwrap_or("any").to_owned()
 }
 
-fn cell_text(side: &ComparedValues<'_>, clash: bool) -> String {
-    let sign = messages::origin_symbol(side.origin);
-    let values = match side.origin {
-        ValuesOrigin::Defaulted
-            if side.values.len() > 2
-                && display_width(&messages::format_values(&side.values)) > LONG_DEFAULT =>
-        {
-            format!("all {}", side.values.len())
-        }
-        _ => messages::format_values(&side.values),
+fn cell_text(table: &ComparisonTable<'_, '_>, side: &ComparedValues<'_>, clash: bool) -> String {
+    let values = match (side.origin, side.values.as_slice()) {
+        (ValuesOrigin::Defaulted, values) if table.is_legacy() => format!("{}*", values.join(", ")),
+        (ValuesOrigin::Defaulted, [_, _, ..]) => "any".to_owned(),
+        (_, []) => "[]".to_owned(),
+        (ValuesOrigin::Converted, values) => format!("{}†", values.join(", ")),
+        (_, values) => values.join(", "),
     };
-    format!("{values}{sign}{}", if clash { " ✗" } else { "" })
+    format!("{values}{}", if clash { " ✗" } else { "" })
 }
 
-fn build_cell(side: &ComparedValues<'_>, clash: bool) -> TableCell {
+fn build_cell(
+    table: &ComparisonTable<'_, '_>,
+    side: &ComparedValues<'_>,
+    clash: bool,
+) -> TableCell {
     let style = match side.origin {
         _ if clash => status_style(MatchStatus::No),
         ValuesOrigin::Defaulted | ValuesOrigin::Converted => TextStyle::new(Color::Grey),
         ValuesOrigin::Written => TextStyle::PLAIN,
     };
-    TableCell::new(cell_text(side, clash), style)
+    TableCell::new(cell_text(table, side, clash), style)
 }
 
 fn status_style(status: MatchStatus) -> TextStyle {
@@ -203,17 +260,12 @@ fn status_style(status: MatchStatus) -> TextStyle {
 }
 
 /// Explains the symbols that appear in the table.
-fn write_legend(comparison: &CapabilityComparison<'_>, legacy: bool, out: &mut Document) {
-    let flavors = comparison.flavors.iter().flat_map(|flavor| &flavor.values);
+fn write_legend(table: &ComparisonTable<'_, '_>, out: &mut Document) {
+    let flavors = table.sides().flat_map(|flavor| &flavor.values);
     let origins: HashSet<ValuesOrigin> =
-        comparison.machine.iter().chain(flavors).map(|side| side.origin).collect();
-    if origins.contains(&ValuesOrigin::Defaulted) {
-        let text = if legacy {
-            "* not set; defaults to amd64"
-        } else {
-            "* not set; defaults to all values in machineCapabilities"
-        };
-        out.paragraph(INDENT, StyledText::new(text, TextStyle::DIMMED));
+        table.comparison.machine.iter().chain(flavors).map(|side| side.origin).collect();
+    if table.is_legacy() && origins.contains(&ValuesOrigin::Defaulted) {
+        out.paragraph(INDENT, StyledText::new("* not set; defaults to amd64", TextStyle::DIMMED));
     }
     if origins.contains(&ValuesOrigin::Converted) {
         let text = "† converted from the legacy architectures by the API server when machineCapabilities \

@@ -1,6 +1,6 @@
 //! The editor hover for one flavor of an image version.
 
-use crate::analysis::messages::{artifacts, format_capabilities};
+use crate::analysis::messages::flavors::{NEVER_PREFERRED, describe_ambiguity};
 use crate::gardener::matching::Matcher;
 use crate::output::views::match_::MatchDisplayOptions;
 use crate::output::views::match_::printer::{
@@ -17,12 +17,11 @@ pub(crate) fn render_flavor(
 ) -> Document {
     let mut out = Document::default();
     let image_version = &matcher.versions()[version];
-    let written = image_version.version.capability_flavors.get(flavor);
     let heading = format!(
-        "Flavor {flavor} of {} {}: {}",
+        "Flavor {} of {} {}",
+        matcher.flavor_name(image_version, flavor),
         *image_version.image.name,
         version_name(matcher, version),
-        written.map_or_else(String::new, |written| format_capabilities(&written.capabilities))
     );
     out.paragraph(0, StyledText::new(heading, TextStyle::BOLD));
     let names = |machines: &[usize]| {
@@ -36,7 +35,7 @@ pub(crate) fn render_flavor(
     }
     for (tied, machines) in &usage.ties {
         let names = names(machines);
-        let tie = artifacts::describe_ambiguity(tied);
+        let tie = describe_ambiguity(matcher, image_version, tied);
         if tied.contains(&flavor) {
             let text = format!("for {names}: {tie}");
             write_status_line(&mut out, 2, MatchStatus::Caveat, &text);
@@ -52,7 +51,7 @@ pub(crate) fn render_flavor(
         let text = format!(
             "compatible with {}, but flavor {} is selected{because}",
             names(&loss.machines),
-            loss.winner
+            matcher.flavor_name(image_version, loss.winner)
         );
         write_status_line(&mut out, 2, MatchStatus::Inactive, &text);
     }
@@ -61,7 +60,7 @@ pub(crate) fn render_flavor(
         let reason = if usage.loses.is_empty() && usage.ties.is_empty() {
             "it is not compatible with any usable machine type"
         } else {
-            artifacts::NEVER_PREFERRED
+            NEVER_PREFERRED
         };
         let text = format!("is never selected: {reason}");
         write_status_line(&mut out, 2, MatchStatus::No, &text);

@@ -9,7 +9,7 @@ use crate::gardener::matching::{ImageAnswer, MachineGroup, PairVerdict, VersionG
 use crate::output::views::match_::printer::{MatchStatus, machine_name, write_status_line};
 use crate::output::views::match_::versions::{self, VersionList, default_index};
 use crate::output::views::match_::{
-    MappedView, MatchDisplayOptions, artifacts, messages, pairs, regions,
+    MappedView, MatchDisplayOptions, artifacts, messages, pairs, regions, selection,
 };
 use crate::output::{Document, StyledText, TextStyle};
 
@@ -78,7 +78,8 @@ fn merge_identical_groups<'v>(
                 .iter()
                 .map(|version| (*version, is_available(view, group, *version)))
                 .collect();
-            (versions, default_index(matcher, &image.default), description)
+            let flavor = find_default_flavor(view, group, image);
+            (versions, default_index(matcher, &image.default), flavor, description)
         };
         let default = if any_image {
             messages::describe_default(view, group, None, &group.default)
@@ -100,6 +101,21 @@ fn merge_identical_groups<'v>(
         (groups[0], names.collect())
     });
     merged.collect()
+}
+
+/// Returns the name of the flavor that a group prefers in its default version.
+fn find_default_flavor<'v>(
+    view: &MappedView<'v>,
+    group: &MachineGroup<'_, '_, '_>,
+    image: &ImageAnswer<'_, '_, '_>,
+) -> Option<&'v str> {
+    let matcher = view.matcher;
+    let default =
+        default_index(matcher, &image.default).filter(|index| image.fitting.contains(index))?;
+    let version = &matcher.versions()[default];
+    let (flavor, _) =
+        matcher.answer(&matcher.machines()[group.machines[0]], version).selected.parts();
+    Some(matcher.flavor_name(version, flavor?))
 }
 
 /// Returns the status symbols of the versions, for use in the grouping key.
@@ -157,7 +173,9 @@ fn write_entry(
     if servable.is_empty() {
         return write_status_line(out, 2, status, &format!("{name}: {description}"));
     }
-    write_status_line(out, 2, status, name);
+    let flavor = find_default_flavor(view, group, image);
+    let flavor = flavor.map_or_else(String::new, |flavor| format!(": flavor {flavor} by default"));
+    write_status_line(out, 2, status, &format!("{name}{flavor}"));
     let (unclear, clear): (Vec<usize>, Vec<usize>) =
         servable.iter().partition(|version| unclear.contains(version));
     let default = default_index(matcher, &image.default);
@@ -210,15 +228,8 @@ fn exclusion_reason(
         let state = matcher.current(version, view.answers.now);
         return format!("only inactive versions are compatible, such as {name}, which is {state}");
     }
-    let compared = matcher.compare(view.origins, group.machines[0], newest.versions[0]);
-    let reason = if newest.verdict == PairVerdict::OtherArchitecture {
-        format!(
-            "the flavors support only {}",
-            messages::format_values(&matcher.versions()[newest.versions[0]].architectures)
-        )
-    } else {
-        messages::describe_incompatibility(&compared, matcher.vocabulary().is_empty())
-    };
+    let reason = selection::describe_rejection(view, group.machines[0], newest.versions[0]);
+    let reason = reason.unwrap_or_default();
     if image.groups.len() == 1 && count == 1 {
         reason
     } else if image.groups.len() == 1 {

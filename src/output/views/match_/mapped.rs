@@ -8,7 +8,7 @@ use crate::gardener::flavor_map::{FlavorMap, MapCell};
 /// A [`MatchView`] and the provider images in its regions.
 pub(crate) struct MappedView<'v> {
     pub(super) view: &'v MatchView<'v, 'v, 'v>,
-    map: FlavorMap<'v, 'v>,
+    pub(super) map: FlavorMap<'v, 'v>,
 }
 
 impl<'v> Deref for MappedView<'v> {

@@ -1,14 +1,12 @@
 //! The messages of `match` output.
 
-use crate::analysis::messages::artifacts::{describe_ambiguity, format_flavor_indices};
 use crate::analysis::messages::{format_document, join_with_and};
 use crate::base::model::lifecycle::Classification;
-use crate::gardener::capability::{EliminationStep, FlavorSelection, SelectionOutcome};
+use crate::gardener::capability::SelectionOutcome;
 use crate::gardener::matching::{
-    CapabilityComparison, DefaultFault, DefaultImageVersion, FlavorSide, MachineGroup, TieBreak,
-    ValuesOrigin,
+    CapabilityComparison, DefaultFault, DefaultImageVersion, FlavorSide, MachineGroup,
 };
-use crate::output::views::match_::printer::{MatchStatus, machine_name, write_status_line};
+use crate::output::views::match_::printer::{MatchStatus, machine_name};
 use crate::output::views::match_::versions::default_index;
 use crate::output::views::match_::{MappedView, artifacts, regions};
 use crate::output::{Document, StyledText, TextStyle};
@@ -52,67 +50,6 @@ pub(super) fn machine_names(
     group.machines.iter().map(|index| machine_name(view.matcher, *index)).collect()
 }
 
-/// Formats values as a YAML flow sequence.
-pub(super) fn format_values(values: &[&str]) -> String {
-    format!("[{}]", values.join(", "))
-}
-
-fn capitalize_first(text: &str) -> String {
-    let mut chars = text.chars();
-    chars.next().map_or_else(String::new, |first| first.to_uppercase().chain(chars).collect())
-}
-
-/// Explains in one clause why no flavor is compatible.
-pub(super) fn describe_incompatibility(
-    comparison: &CapabilityComparison<'_>,
-    legacy: bool,
-) -> String {
-    if comparison.flavors.is_empty() && comparison.worker.is_some() {
-        return "the version has no flavors, so it has only the default worker capabilities"
-            .to_owned();
-    }
-    let everywhere = |index: &usize| comparison.flavors.iter().all(|flavor| flavor.clashes[*index]);
-    let common: Vec<String> = (0..comparison.capabilities.len())
-        .filter(everywhere)
-        .map(|index| {
-            let name = comparison.capabilities[index];
-            let machine = &comparison.machine[index].values;
-            let requested = comparison.worker.as_ref().and_then(|requested| requested[index]);
-            if let Some(requested) = requested {
-                if machine.contains(&requested) {
-                    format!("no flavor has {name} {requested}, which the worker pool requires")
-                } else {
-                    format!(
-                        "the machine type has no {name} {requested}, which the worker pool requires"
-                    )
-                }
-            } else if machine.is_empty() && legacy {
-                "the machine type has no architecture".to_owned()
-            } else if machine.is_empty() {
-                format!("the machine type's {name} is an empty list, which matches nothing")
-            } else if legacy {
-                let version = comparison
-                    .flavors
-                    .first()
-                    .map_or(&[][..], |flavor| &flavor.values[index].values);
-                format!("{name} {} is not in {}", machine.join(", "), format_values(version))
-            } else {
-                format!("no flavor has {name} {}", format_values(machine))
-            }
-        })
-        .collect();
-    if !common.is_empty() {
-        return join_with_and(&common);
-    }
-    let describe = |(index, flavor)| {
-        let names = join_with_and(&clashing_capabilities(comparison, flavor));
-        format!("flavor {index} differs in {names}")
-    };
-    let flavors = comparison.flavors.iter().enumerate();
-    let differences: Vec<_> = flavors.map(describe).collect();
-    format!("no flavor matches: {}", join_with_and(&differences))
-}
-
 /// Returns the capabilities in which a flavor has no value in common with the machine type.
 pub(super) fn clashing_capabilities<'t>(
     comparison: &CapabilityComparison<'t>,
@@ -121,121 +58,6 @@ pub(super) fn clashing_capabilities<'t>(
     let names = comparison.capabilities.iter().zip(&flavor.clashes);
     let clashing = names.filter(|(_, clashes)| **clashes);
     clashing.map(|(name, _)| *name).collect()
-}
-
-/// Explains flavor selection step by step, and warns if the operator guide predicts a different
-/// result.
-pub(super) fn write_selection(
-    view: &MappedView<'_>,
-    machine: usize,
-    version: usize,
-    comparison: &CapabilityComparison<'_>,
-    has_fallback: bool,
-    out: &mut Document,
-) {
-    let selection = &comparison.selection;
-    match &selection.compatible[..] {
-        [] => {}
-        [index] => {
-            out.paragraph(2, format!("Gardener selects flavor {index}, the only compatible one."));
-        }
-        _ if selection.steps.is_empty() => write_outcome(&selection.selected, has_fallback, out),
-        several => {
-            let text = format!(
-                "{} are compatible; their values are compared in the order of \
-                 machineCapabilities:",
-                capitalize_first(&format_flavor_indices(several))
-            );
-            out.paragraph(2, text);
-            for (number, step) in selection.steps.iter().enumerate() {
-                let text = self::describe_step(view, machine, version, step);
-                out.paragraph(4, format!("{}. {text}", number + 1));
-            }
-            write_outcome(&selection.selected, has_fallback, out);
-        }
-    }
-    if let Some(documented) = &comparison.documented {
-        write_guide_difference(selection, documented, out);
-    }
-}
-
-fn write_outcome(selected: &SelectionOutcome, has_fallback: bool, out: &mut Document) {
-    match selected {
-        SelectionOutcome::Nothing => {}
-        SelectionOutcome::One(index) if has_fallback => out.paragraph(
-            2,
-            format!(
-                "Gardener prefers flavor {index}, but uses another where it has no provider image."
-            ),
-        ),
-        SelectionOutcome::One(index) => {
-            out.paragraph(2, format!("Gardener selects flavor {index}."));
-        }
-        SelectionOutcome::Ambiguous(ties) => {
-            let text = capitalize_first(&describe_ambiguity(ties)) + ".";
-            write_status_line(out, 2, MatchStatus::Caveat, &text);
-        }
-    }
-}
-
-fn describe_step(
-    view: &MappedView<'_>,
-    machine: usize,
-    version: usize,
-    step: &EliminationStep<'_>,
-) -> String {
-    let matcher = view.matcher;
-    let capability = step.bit.capability;
-    let value = step.bit.value;
-    let lists = if step.kept.len() == 1 { "lists" } else { "list" };
-    let not = match step.dropped.len() {
-        1 => "does not and is eliminated",
-        _ => "do not and are eliminated",
-    };
-    let also = match matcher.tie_break(version, step) {
-        TieBreak::Preferred => "",
-        TieBreak::Breadth => "also ",
-    };
-    let mut text = format!(
-        "{capability}: {} {also}{lists} {value}, {} {not}",
-        format_flavor_indices(&step.kept),
-        format_flavor_indices(&step.dropped)
-    );
-    let column = matcher.layout().bits().find(|(_, bit)| *bit == step.bit);
-    if column.is_some_and(|(index, _)| !matcher.machines()[machine].row.has(index)) {
-        text +=
-            &format!(" (only flavors are compared here: the machine type itself has no {value})");
-    }
-    text
-}
-
-fn write_guide_difference(
-    actual: &FlavorSelection<'_>,
-    documented: &FlavorSelection<'_>,
-    out: &mut Document,
-) {
-    let name = |selected: &SelectionOutcome| match selected {
-        SelectionOutcome::Nothing => "nothing".to_owned(),
-        SelectionOutcome::One(index) => format!("flavor {index}"),
-        SelectionOutcome::Ambiguous(ties) => format!("none of {}", format_flavor_indices(ties)),
-    };
-    let reason = documented.steps.last().map_or_else(String::new, |step| {
-        let lists = if step.kept.len() == 1 { "lists" } else { "list" };
-        format!(
-            " ({}: {} {lists} {})",
-            step.bit.capability,
-            format_flavor_indices(&step.kept),
-            step.bit.value
-        )
-    });
-    let text = format!(
-        "According to the operator guide, {} would be selected{reason}, because it compares only \
-         each flavor's most preferred value per capability. Gardener actually compares all \
-         values and selects {}.",
-        name(&documented.selected),
-        name(&actual.selected)
-    );
-    write_status_line(out, 2, MatchStatus::Caveat, &text);
 }
 
 /// Describes how a pool's image or version is defaulted. `image` is the name in the Shoot, if any.
@@ -340,14 +162,5 @@ fn describe_rejection(problem: &DefaultFault, has_image: bool) -> String {
              explicitly"
             )
         }
-    }
-}
-
-/// Returns the footnote symbol for defaulted or converted values.
-pub(super) fn origin_symbol(origin: ValuesOrigin) -> &'static str {
-    match origin {
-        ValuesOrigin::Written => "",
-        ValuesOrigin::Defaulted => "*",
-        ValuesOrigin::Converted => "†",
     }
 }

@@ -1,6 +1,7 @@
 //! Renders the results of `cpcap match` as text, `--quiet` lines and JSON. `ops::match_`
 //! computes them.
 
+mod answer;
 mod artifacts;
 mod bastion;
 mod bit_table;
@@ -15,6 +16,7 @@ mod pairs;
 mod printer;
 mod query;
 mod regions;
+mod selection;
 mod versions;
 
 use std::collections::HashSet;
@@ -162,9 +164,9 @@ pub(crate) fn render_text(
         let machines = view.answers.machines.len();
         let images = view.image_count();
         match view.answers.asked {
-            _ if options.explain => pairs::write(view, options, &mut out),
+            _ if options.explain => pairs::write(view, options, pairs::write_pair, &mut out),
             QueriedSide::Pairs if machines * images <= MAX_DETAILED_PAIRS => {
-                pairs::write(view, options, &mut out);
+                pairs::write(view, options, answer::write, &mut out);
             }
             QueriedSide::MachineType => listing::write_images(view, options, &mut out),
             QueriedSide::Pairs if images > machines => {

@@ -5,16 +5,31 @@ use crate::gardener::capability::SelectionOutcome;
 use crate::gardener::matching::{
     DefaultFault, DefaultImageVersion, ImageAnswer, MachineGroup, PairVerdict, VersionGroup,
 };
+use crate::output::views::match_::comparison::{self, ComparisonTable};
 use crate::output::views::match_::printer::{MatchStatus, write_status_line};
 use crate::output::views::match_::versions::{self, VersionList, default_index};
 use crate::output::views::match_::{
-    MappedView, MatchDisplayOptions, artifacts, bit_table, comparison, messages, regions,
+    MappedView, MatchDisplayOptions, artifacts, bit_table, messages, regions, selection,
 };
 use crate::output::{Document, StyledText};
 
 pub(super) const UNUSABLE: &str = "not usable (usable: false), so new worker pools are rejected";
 
-pub(super) fn write(view: &MappedView<'_>, options: MatchDisplayOptions, out: &mut Document) {
+/// Writes the result for one machine type group and one image.
+type PairWriter<'v> = fn(
+    &MappedView<'v>,
+    &MachineGroup<'v, 'v, 'v>,
+    &ImageAnswer<'v, 'v, 'v>,
+    MatchDisplayOptions,
+    &mut Document,
+);
+
+pub(super) fn write<'v>(
+    view: &MappedView<'v>,
+    options: MatchDisplayOptions,
+    write_pair: PairWriter<'v>,
+    out: &mut Document,
+) {
     for group in &view.answers.machines {
         if !group.usable {
             out.blank();
@@ -34,7 +49,8 @@ pub(super) fn write(view: &MappedView<'_>, options: MatchDisplayOptions, out: &m
     }
 }
 
-fn write_pair(
+/// Compares the machine type with every flavor of every version.
+pub(super) fn write_pair(
     view: &MappedView<'_>,
     group: &MachineGroup<'_, '_, '_>,
     image: &ImageAnswer<'_, '_, '_>,
@@ -159,38 +175,17 @@ pub(super) fn write_comparison(
     let has_fallback = compared.selection.compatible.len() > 1
         && artifacts::has_fallback_flavor(view, machine, &versions.versions);
     if !compared.flavors.is_empty() {
-        comparison::write(&compared, legacy, has_fallback, options, out);
+        let table =
+            ComparisonTable::new(matcher, &matcher.versions()[version], &compared, has_fallback);
+        comparison::write(&table, options, out);
     }
-    match versions.verdict {
-        PairVerdict::Incompatible => {
-            let reason = messages::describe_incompatibility(&compared, legacy);
-            write_status_line(out, 2, MatchStatus::No, &format!("Incompatible: {reason}."));
-        }
-        PairVerdict::UnknownArchitecture => {
-            let text = "The capabilities match, but the API server rejects worker pools whose machine type \
-             does not have exactly one architecture.";
-            write_status_line(out, 2, MatchStatus::No, text);
-        }
-        PairVerdict::OtherArchitecture => {
-            let image_version = &matcher.versions()[version];
-            let text = format!(
-                "The capabilities match, but the API server also checks the flavors' \
-                 architectures, and {} does not include {}.",
-                messages::format_values(&image_version.architectures),
-                matcher.machines()[machine].architecture.unwrap_or_default()
-            );
-            write_status_line(out, 2, MatchStatus::No, &text);
-        }
-        PairVerdict::Fits if compared.flavors.is_empty() => {
-            out.paragraph(
-                2,
-                "The version has no flavors, so it is compatible with every machine type.",
-            );
-        }
-        PairVerdict::Fits => {}
+    if let Some(reason) = selection::describe_rejection(view, machine, version) {
+        write_status_line(out, 2, MatchStatus::No, &format!("Incompatible: {reason}."));
+    } else if compared.flavors.is_empty() {
+        out.paragraph(2, selection::NO_FLAVORS);
     }
     if !legacy {
-        messages::write_selection(view, machine, version, &compared, has_fallback, out);
+        selection::write_steps(view, (machine, version), &compared, has_fallback, out);
         if options.explain {
             bit_table::write(view, (machine, version), &compared.selection, options, out);
         }

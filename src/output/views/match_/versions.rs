@@ -7,7 +7,7 @@ use crate::base::model::lifecycle::{Classification, CurrentClassification};
 use crate::base::model::time::Time;
 use crate::base::sanitize::escape_line;
 use crate::base::sort::StableSort as _;
-use crate::gardener::matching::{DefaultFault, DefaultImageVersion, IndexedImageVersion, Matcher};
+use crate::gardener::matching::{DefaultFault, DefaultImageVersion, Matcher};
 use crate::output::views::match_::printer::{MatchStatus, version_name};
 use crate::output::views::match_::{MappedView, MatchDisplayOptions};
 use crate::output::wrap::display_width;
@@ -140,7 +140,7 @@ fn summary_line(
 }
 
 /// Returns the display order of a classification.
-fn display_rank(state: CurrentClassification<'_>) -> usize {
+pub(super) fn display_rank(state: CurrentClassification<'_>) -> usize {
     match state {
         CurrentClassification::Known(Classification::Supported) => 0,
         CurrentClassification::Unknown(_) => 1,
@@ -198,11 +198,8 @@ pub(super) fn default_index(
     matcher: &Matcher<'_, '_>,
     default: &Result<DefaultImageVersion<'_, '_, '_>, DefaultFault>,
 ) -> Option<usize> {
-    let Ok(DefaultImageVersion::Chosen { version, .. }) = default else {
-        return None;
-    };
-    let same = |other: &IndexedImageVersion<'_, '_>| {
-        (other.image_index, other.version_index) == (version.image_index, version.version_index)
-    };
-    matcher.versions().iter().position(same)
+    match default {
+        Ok(DefaultImageVersion::Chosen { version, .. }) => Some(matcher.position_of(version)),
+        Ok(DefaultImageVersion::Kept) | Err(_) => None,
+    }
 }

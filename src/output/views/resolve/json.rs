@@ -108,6 +108,9 @@ struct JsonPool<'a> {
     /// or they are ambiguous.
     #[serde(skip_serializing_if = "Option::is_none")]
     flavor: Option<usize>,
+    /// The name of that flavor.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    flavor_name: Option<&'a str>,
     /// The preferred flavor, if it is not used because it has no provider image in the region.
     #[serde(skip_serializing_if = "Option::is_none")]
     preferred_flavor: Option<usize>,
@@ -192,7 +195,7 @@ fn convert_shoot<'v>(shoot: &'v ResolvedShoot<'_>) -> JsonShoot<'v> {
 
 fn convert_pool<'v>(shoot: &'v ResolvedShoot<'_>, index: usize) -> JsonPool<'v> {
     let pool = &shoot.pools[index];
-    let fallback = shoot.flavor_fallback(index);
+    let fallback = shoot.pool_flavor(index).and_then(|flavor| flavor.fallback);
     let (flavor, tied_flavors) = pool.flavor.map_or((None, &[][..]), SelectionOutcome::parts);
     JsonPool {
         name: pool.name,
@@ -206,6 +209,7 @@ fn convert_pool<'v>(shoot: &'v ResolvedShoot<'_>, index: usize) -> JsonPool<'v> 
         version: pool.version,
         classification: pool.classification.map(CurrentClassification::as_str),
         flavor: fallback.map(|fallback| fallback.used).or(flavor),
+        flavor_name: shoot.pool_flavor(index).and_then(|flavor| flavor.name.as_deref()),
         preferred_flavor: fallback.and(flavor),
         tied_flavors,
         artifact: pool.artifact.as_ref().and_then(|lookup| lookup.as_deref().ok()),

@@ -2,7 +2,7 @@
 
 use crate::analysis::messages::{self, artifacts};
 use crate::base::model::lifecycle::{Classification, CurrentClassification};
-use crate::base::sanitize::escape_name;
+use crate::base::sanitize::{escape_line, escape_name};
 use crate::gardener::shoot::{DefaultSource, DefaultedValue, PoolSkipReason};
 use crate::ops::resolve::{
     AdmissionResult, ResolvedPool, ResolvedShoot, ResolvedValue, ShootRejection, UnknownAdmission,
@@ -85,6 +85,7 @@ pub(super) fn format_cells(shoot: &ResolvedShoot<'_>, index: usize) -> [String; 
         None | Some(CurrentClassification::Known(Classification::Supported)) => {}
         Some(state) => version.push_str(&format!(" ({})", escape_name(state.as_str()))),
     }
+    let flavor = shoot.pool_flavor(index).and_then(|flavor| flavor.name.as_deref());
     let before = shoot.pools.iter().take(index);
     let nth = 1 + before.filter(|other| other.name == pool.name).count();
     [
@@ -94,7 +95,7 @@ pub(super) fn format_cells(shoot: &ResolvedShoot<'_>, index: usize) -> [String; 
         mark_defaulted(pool.architecture),
         mark_defaulted(pool.image),
         version,
-        artifacts::flavor_cell(shoot.used_flavor(index).as_ref()),
+        escape_line(flavor.unwrap_or_default()).into_owned(),
         short_artifact_name(&format_artifact(pool)).to_owned(),
         pool.admitted.code().to_owned(),
     ]
@@ -105,7 +106,7 @@ pub(super) const HEADING: [&str; 9] = [
     "Pool",
     "Kubernetes",
     "Machine type",
-    "Architecture",
+    "Arch",
     "Image",
     "Version",
     "Flavor",
@@ -198,11 +199,9 @@ pub(super) fn describe_rejection(error: &ShootRejection) -> String {
 /// Returns the warnings for a pool.
 pub(super) fn pool_warnings(shoot: &ResolvedShoot<'_>, index: usize) -> Vec<String> {
     let pool = &shoot.pools[index];
-    let tied = pool.flavor.map_or(&[][..], |flavor| flavor.parts().1);
     describe_unknown(pool.admitted)
         .map(str::to_owned)
         .into_iter()
-        .chain((!tied.is_empty()).then(|| artifacts::describe_ambiguity(tied)))
-        .chain(shoot.flavor_fallback(index).map(ToString::to_string))
+        .chain(shoot.pool_flavor(index).and_then(|flavor| flavor.warning.clone()))
         .collect()
 }

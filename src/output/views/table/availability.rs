@@ -12,8 +12,6 @@ use crate::output::{DefinitionEntry, Document};
 const MAX_COLUMNS: usize = 6;
 /// The sizes of more machine types are printed only on request.
 const MAX_SIZES: usize = 50;
-/// The number of names and families in a list entry.
-const MAX_NAMES: usize = 6;
 
 /// Whether [`write_list`] replaces the matrix.
 pub(super) fn is_list(table: &ProfileTable<'_>) -> bool {
@@ -25,9 +23,12 @@ pub(super) fn is_list(table: &ProfileTable<'_>) -> bool {
 /// Writes one entry for the types that are available in the same zones.
 pub(super) fn write_list(table: &ProfileTable<'_>, notation: &TableNotation, out: &mut Document) {
     out.blank();
-    out.list(table.rows.iter().map(|row| {
-        DefinitionEntry::name(notation.short_row(row, MAX_NAMES), describe_zones(table, row))
-    }));
+    out.list(
+        table
+            .rows
+            .iter()
+            .map(|row| DefinitionEntry::name(notation.short_row(row), describe_zones(table, row))),
+    );
 }
 
 /// Names the zones that have the types, or those that lack them if that is shorter.

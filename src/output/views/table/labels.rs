@@ -1,14 +1,18 @@
-//! Labels the rows and cells of a text or Markdown table with capability values.
+//! The texts of a table's cells, and the notes that they refer to.
 
 use std::collections::BTreeMap;
 
-use crate::analysis::messages::{join_truncated, join_with_and};
-use crate::base::sanitize::escape_name;
-use crate::gardener::capability::ARCHITECTURE;
-use crate::ops::table::{CellLabel, ProfileTable, RegionalException};
+use crate::analysis::messages::flavors::describe_incompatibility;
+use crate::analysis::messages::{join_truncated, numbered_name};
+use crate::base::sanitize::{escape_line, escape_name};
+use crate::gardener::matching::{Incompatibility, count_occurrence};
+use crate::ops::table::{
+    CellLabel, CellValue, ProfileTable, RegionalException, TableKind, TableRow, VersionHeading,
+};
 use crate::output::DefinitionEntry;
-use crate::output::views::table::names::{list_flavor_labels, list_footnotes};
-use crate::output::views::table::notation::TableNotation;
+use crate::output::views::table::headings::list_footnotes;
+use crate::output::views::table::names::{column_group, column_names};
+use crate::output::views::table::notation::{TableNotation, is_other_flavor};
 
 /// With more names than this, a row cannot show them all.
 const LARGE_ROW: usize = 40;
@@ -16,38 +20,40 @@ const LARGE_ROW: usize = 40;
 const MAX_NAMES: usize = 6;
 
 /// The texts of a table, apart from the names of its rows and columns.
-pub(super) struct TableTexts {
+pub(crate) struct TableTexts {
     /// The lines of each visible cell, by cell index.
     pub cells: Vec<Vec<String>>,
     /// The heading and the cells of the second label column, if there is one.
     pub row_labels: Option<(&'static str, Vec<String>)>,
-    /// The regional exceptions. They are results, so `--quiet` keeps them.
+    /// The reasons and regional exceptions. They are results, so `--quiet` keeps them.
     pub exceptions: Vec<DefinitionEntry>,
     pub legend: Vec<DefinitionEntry>,
     /// The names that the headings abbreviate.
     pub footnotes: Vec<DefinitionEntry>,
 }
 
+/// The notes below a table, in the order of their first use.
+#[derive(Default)]
+struct Notes<'p, 't> {
+    reasons: BTreeMap<&'p Incompatibility<'t>, String>,
+    regions: BTreeMap<&'p RegionalException<'t>, String>,
+    reason_entries: Vec<DefinitionEntry>,
+    region_entries: Vec<DefinitionEntry>,
+}
+
 impl TableTexts {
-    pub(super) fn new(table: &ProfileTable<'_>, notation: &TableNotation) -> Self {
+    pub(crate) fn new(table: &ProfileTable<'_>, notation: &TableNotation) -> Self {
         let mut cells = vec![Vec::new(); table.cells.len()];
-        let mut exceptions = Vec::new();
-        let mut markers = BTreeMap::new();
-        for index in table.visible_cells() {
-            let details = table.details.get(index);
-            let label = details.and_then(|details| format_label(table, &details.label));
-            let mut lines = notation.cell(&table.cells[index], label.as_deref());
-            for exception in details.iter().flat_map(|details| &details.exceptions) {
-                let marker = markers.entry(exception).or_insert_with(|| {
-                    let marker = format!("[{}]", exceptions.len() + 1);
-                    let text = describe_exception(table, exception);
-                    exceptions.push(DefinitionEntry::symbol(&marker, text));
-                    marker
-                });
-                lines[0] += &format!(" {marker}");
+        let mut notes = Notes::default();
+        for row in &table.rows {
+            for index in table.columns.iter().map(|column| table.cell_index(row, column)) {
+                if cells[index].is_empty() {
+                    cells[index] = notes.format_cell(table, notation, row, index);
+                }
             }
-            cells[index] = lines;
         }
+        let mut exceptions = notes.reason_entries;
+        exceptions.extend(notes.region_entries);
         if let Some(region) = &table.region
             && !region.unavailable_types.is_empty()
         {
@@ -55,52 +61,78 @@ impl TableTexts {
             exceptions
                 .push(DefinitionEntry::name(term, join_names(table, &region.unavailable_types)));
         }
-        let mut legend = notation.legend(table);
-        legend.extend(explain_row_labels(table));
-        if table.rows.iter().any(|row| row.names.len() > LARGE_ROW) {
-            let text = "the number of entries in a row; to find one, use --expand or a filter such as --machine-type";
-            legend.push(DefinitionEntry::symbol("(N)", text));
-        }
+        let mut footnotes = list_footnotes(table, notation);
+        footnotes.extend(list_expired(table));
         Self {
             cells,
             row_labels: list_row_labels(table),
             exceptions,
-            legend,
-            footnotes: list_footnotes(table),
+            legend: notation.legend(table),
+            footnotes,
         }
+    }
+
+    /// Says how to find a name in a row that cannot show them all.
+    pub(super) fn explain_large_rows(mut self, table: &ProfileTable<'_>) -> Self {
+        if table.rows.iter().any(|row| row.names.len() > LARGE_ROW) {
+            let text = "the number of entries; to find one, use --expand or a filter such as --machine-type";
+            self.legend.push(DefinitionEntry::symbol("(N)", text));
+        }
+        self
     }
 }
 
-fn format_label(table: &ProfileTable<'_>, label: &CellLabel<'_>) -> Option<String> {
-    match label {
-        CellLabel::None => None,
-        CellLabel::Missing(values) if values.is_empty() => None,
-        CellLabel::Missing(values) => {
-            Some(format!("no {}", format_values(table, values, " or ").join(" with ")))
+impl<'p, 't> Notes<'p, 't> {
+    fn format_cell(
+        &mut self,
+        table: &'p ProfileTable<'t>,
+        notation: &TableNotation,
+        row: &TableRow<'_>,
+        index: usize,
+    ) -> Vec<String> {
+        let cell = &table.cells[index];
+        let Some(details) = table.details.get(index) else {
+            return notation.cell(cell, None);
+        };
+        let label = match &details.label {
+            CellLabel::None | CellLabel::Incompatible(Incompatibility::Architecture(None)) => None,
+            CellLabel::Flavor(_) if *cell == CellValue::Taken => None,
+            CellLabel::Flavor(name) => {
+                is_other_flavor(row, details).then(|| escape_line(name).into_owned())
+            }
+            CellLabel::Incompatible(Incompatibility::Architecture(Some(name))) => {
+                Some(format!("no {}", escape_name(name)))
+            }
+            CellLabel::Incompatible(reason) => Some(self.refer_to_reason(reason, notation)),
+            CellLabel::NoImage => Some("no image".to_owned()),
+        };
+        let mut lines = notation.cell(cell, label.as_deref());
+        for exception in &details.exceptions {
+            let marker = self.regions.entry(exception).or_insert_with(|| {
+                let marker = format!("[{}]", self.region_entries.len() + 1);
+                let text = describe_exception(table, exception);
+                self.region_entries.push(DefinitionEntry::symbol(&marker, text));
+                marker
+            });
+            lines[0] += &format!(" {marker}");
         }
-        CellLabel::Flavor(values) => Some(format_values(table, values, ", ").join("; ")),
-        CellLabel::NoImage => Some("no image".to_owned()),
+        lines
     }
-}
 
-/// Joins the values of each capability. Its name is added if another one has such a value too.
-fn format_values(
-    table: &ProfileTable<'_>,
-    capabilities: &[(&str, Vec<&str>)],
-    separator: &str,
-) -> Vec<String> {
-    let format = |(name, values): &(&str, Vec<&str>)| {
-        let text =
-            values.iter().map(|value| escape_name(value)).collect::<Vec<_>>().join(separator);
-        if values.is_empty() {
-            format!("{} []", escape_name(name))
-        } else if values.iter().any(|value| table.shared_values.contains(value)) {
-            format!("{} {text}", escape_name(name))
-        } else {
-            text
-        }
-    };
-    capabilities.iter().map(format).collect()
+    fn refer_to_reason(
+        &mut self,
+        reason: &'p Incompatibility<'t>,
+        notation: &TableNotation,
+    ) -> String {
+        let letter = self.reasons.entry(reason).or_insert_with(|| {
+            let letter = format_letter(self.reason_entries.len());
+            let text = escape_line(&describe_incompatibility(reason)).into_owned();
+            self.reason_entries
+                .push(DefinitionEntry::symbol(format!("{} {letter}", notation.no), text));
+            letter
+        });
+        letter.clone()
+    }
 }
 
 fn describe_exception(table: &ProfileTable<'_>, exception: &RegionalException<'_>) -> String {
@@ -108,7 +140,7 @@ fn describe_exception(table: &ProfileTable<'_>, exception: &RegionalException<'_
     match &exception.fallback {
         Some(flavor) => format!(
             "{} in {regions}, where the preferred flavor has no provider image",
-            format_values(table, flavor, ", ").join("; ")
+            escape_line(flavor)
         ),
         None => format!("no provider image in {regions}"),
     }
@@ -119,38 +151,68 @@ fn join_names(table: &ProfileTable<'_>, names: &[&str]) -> String {
     join_truncated(names.iter().map(|name| escape_name(name)), MAX_NAMES - 1, limit)
 }
 
-fn has_several_architectures(table: &ProfileTable<'_>) -> bool {
-    table.rows.windows(2).any(|pair| pair[0].architecture != pair[1].architecture)
+/// Names the expired versions that share a column with others.
+fn list_expired(table: &ProfileTable<'_>) -> Option<DefinitionEntry> {
+    let mut versions = Vec::new();
+    for column in &table.columns {
+        if let VersionHeading::First { expired, .. } = &column.heading {
+            let names = column_names(column);
+            let group = column_group(column);
+            versions.extend(expired.iter().map(|index| format!("{group} {}", names[*index])));
+        }
+    }
+    let list = join_truncated(&versions, MAX_NAMES / 2, MAX_NAMES / 2 + 1);
+    (!versions.is_empty()).then(|| DefinitionEntry::name("Expired", list))
 }
 
 fn list_row_labels(table: &ProfileTable<'_>) -> Option<(&'static str, Vec<String>)> {
-    if let Some(heading) = TableNotation::second_row_heading(table) {
-        return Some((heading, list_flavor_labels(table)));
-    }
-    let shows_architecture = has_several_architectures(table);
-    let heading = if table.rows.first()?.capabilities.is_empty() {
-        shows_architecture.then_some("Arch")?
-    } else {
-        "Supports"
-    };
-    let labels = table.rows.iter().map(|row| {
-        let mut parts = format_values(table, &row.capabilities, ", ");
-        if shows_architecture {
-            parts.insert(0, escape_name(row.architecture.unwrap_or("unknown")).into_owned());
+    let heading = if table.legacy { "Arch" } else { "Flavor" };
+    if table.kind == TableKind::Regions {
+        let mut labels = Vec::new();
+        for rows in table.rows.chunk_by(|before, row| row.continues(before)) {
+            let mut occurrences = BTreeMap::new();
+            for name in rows.iter().map(|row| row.flavor.as_deref().unwrap_or_default()) {
+                let nth = count_occurrence(&mut occurrences, name);
+                labels.push(escape_line(&numbered_name(name, nth)).into_owned());
+            }
         }
-        parts.join("; ")
-    });
-    Some((heading, labels.collect()))
+        return Some((heading, labels));
+    }
+    let has_flavors = table.rows.iter().any(|row| row.flavor.is_some());
+    // By flavor, the columns already name them.
+    if has_flavors && table.kind != TableKind::Flavors {
+        let label = |row: &TableRow<'_>| {
+            escape_line(row.flavor.as_deref().unwrap_or("(none)")).into_owned()
+        };
+        return Some((heading, table.rows.iter().map(label).collect()));
+    }
+    let differ = table.rows.windows(2).any(|pair| pair[0].architecture != pair[1].architecture);
+    let label =
+        |row: &TableRow<'_>| escape_name(row.architecture.unwrap_or("unknown")).into_owned();
+    (differ && !has_flavors).then(|| ("Arch", table.rows.iter().map(label).collect()))
 }
 
-fn explain_row_labels(table: &ProfileTable<'_>) -> Option<DefinitionEntry> {
-    let row = table.rows.first().filter(|row| !row.capabilities.is_empty())?;
-    let names: Vec<_> = has_several_architectures(table)
-        .then_some(ARCHITECTURE)
-        .into_iter()
-        .chain(row.capabilities.iter().map(|(name, _)| *name))
-        .map(escape_name)
-        .collect();
-    let text = format!("the machine types' values of {}", join_with_and(&names));
-    Some(DefinitionEntry::symbol("Supports", text))
+/// Returns a spreadsheet-style label: `a` to `z`, then `aa`.
+fn format_letter(mut index: usize) -> String {
+    let mut letters = Vec::new();
+    loop {
+        letters.push(char::from(b'a' + u8::try_from(index % 26).unwrap_or(0)));
+        if index < 26 {
+            return letters.iter().rev().collect();
+        }
+        index = index / 26 - 1;
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::format_letter;
+
+    #[test]
+    fn letters_go_on() {
+        assert_eq!(
+            [0, 25, 26, 27, 701, 702].map(format_letter),
+            ["a", "z", "aa", "ab", "zz", "aaa"]
+        );
+    }
 }

@@ -2,9 +2,10 @@
 
 use crate::ops::table::{ProfileTable, TableColumn, TableKind};
 use crate::output::views::table::availability;
+use crate::output::views::table::headings::ColumnHeading;
 use crate::output::views::table::labels::TableTexts;
 use crate::output::views::table::names::column_group;
-use crate::output::views::table::notation::{NAMES, TableNotation};
+use crate::output::views::table::notation::TableNotation;
 use crate::output::{ColumnWidths, Document, DocumentBlock, DocumentTable, TableCell, TextStyle};
 
 pub(crate) fn render_markdown(tables: &[ProfileTable<'_>], ascii: bool) -> Document {
@@ -26,7 +27,7 @@ fn write_table(profile_table: &ProfileTable<'_>, ascii: bool, out: &mut Document
 }
 
 fn write_matrix(profile_table: &ProfileTable<'_>, notation: &TableNotation, out: &mut Document) {
-    let texts = TableTexts::new(profile_table, notation);
+    let texts = TableTexts::new(profile_table, notation).explain_large_rows(profile_table);
     let (heading, labels) = texts.row_labels.unzip();
     let before = std::iter::once(TableNotation::row_heading(profile_table))
         .chain(heading)
@@ -41,7 +42,7 @@ fn write_matrix(profile_table: &ProfileTable<'_>, notation: &TableNotation, out:
         texts.cells.iter().map(|cell| TableCell::lines(cell, TextStyle::PLAIN)).collect();
     let mut listed = labels.into_iter().flatten();
     for row in &profile_table.rows {
-        let before = std::iter::once(notation.short_row(row, NAMES)).chain(listed.next());
+        let before = std::iter::once(notation.short_row(row)).chain(listed.next());
         table.row(
             before.map(TableCell::from).chain(
                 profile_table
@@ -62,23 +63,10 @@ fn format_heading(
     table: &ProfileTable<'_>,
     column: &TableColumn<'_>,
 ) -> String {
-    if table.kind == TableKind::Regions {
-        return notation.regions(table, column).join(" ");
-    }
-    let mut text = column_group(column);
-    let names = notation.names(column);
-    if names.is_empty() && table.kind != TableKind::Images {
-        text.push_str(" (no zones)");
-    }
-    for name in names {
-        text.push(' ');
-        text.push_str(&name);
-    }
-    if let Some(classification) = TableNotation::classification(column) {
-        text.push_str(&format!(" ({classification})"));
-    }
-    if let Some(flavor) = TableNotation::flavor(column) {
-        text.push_str(&format!(" {flavor}"));
-    }
-    text
+    let heading = ColumnHeading::new(table, notation, column);
+    let is_grouped = !matches!(table.kind, TableKind::Images | TableKind::Regions);
+    let group = is_grouped.then(|| column_group(column));
+    let state = heading.state.map(|state| format!("({state})"));
+    let parts = group.into_iter().chain(heading.names).chain(state).chain(heading.detail);
+    parts.collect::<Vec<_>>().join(" ")
 }

@@ -2,6 +2,7 @@
 
 mod availability;
 mod csv;
+mod headings;
 mod json;
 mod kubernetes_versions;
 mod labels;
@@ -11,11 +12,11 @@ mod notation;
 mod text;
 
 pub use csv::write as write_csv;
+pub(crate) use headings::ColumnHeading;
 pub use json::{SCHEMA_VERSION, Tables, json};
+pub(crate) use labels::TableTexts;
 pub(crate) use markdown::render_markdown as markdown;
-pub(crate) use names::{
-    column_group, column_names, label_lines, list_flavor_labels, list_footnotes,
-};
+pub(crate) use names::{column_group, column_names};
 pub(crate) use notation::{CellTone, TableNotation, cell_tone_at};
 pub(crate) use text::render_text as text;
 

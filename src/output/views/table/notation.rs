@@ -1,29 +1,28 @@
 //! Symbols, titles and legends for the text, Markdown and HTML tables.
 
-use std::collections::{BTreeSet, HashSet};
+use std::collections::BTreeSet;
 use std::fmt::Write as _;
 
-use crate::analysis::messages::{
-    format_document, join_with_and, numbered_name, pluralize, truncate_list,
-};
+use crate::analysis::messages::machine_types::MAX_UNABBREVIATED;
+use crate::analysis::messages::{format_document, numbered_name, pluralize, truncate_list};
 use crate::base::model::lifecycle::{Classification, CurrentClassification};
 use crate::base::sanitize::escape_name;
+use crate::gardener::matching::Incompatibility;
 use crate::ops::table::{
-    ArtifactAvailability, CellLabel, CellValue, ProfileTable, TableColumn, TableKind, TableRow,
+    ArtifactAvailability, CellDetails, CellLabel, CellValue, ProfileTable, TableColumn, TableKind,
+    TableRow,
 };
 use crate::output::DefinitionEntry;
-use crate::output::views::table::names::{column_names, flavor_text, format_letter, lists_all};
+use crate::output::views::table::names::{column_names, lists_all};
 
 /// The number of names shown in an abbreviated row label.
-pub(super) const NAMES: usize = 3;
-/// The maximum number of ambiguous flavors listed in a cell.
-const FLAVORS: usize = 4;
+const NAMES: usize = 3;
 
 /// A Unicode or ASCII symbol set. The symbols are readable without colour.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct TableNotation {
     pub(crate) yes: &'static str,
-    no: &'static str,
+    pub(super) no: &'static str,
     selected: &'static str,
     instead_of: &'static str,
     /// The separator in a version range.
@@ -32,8 +31,6 @@ pub(crate) struct TableNotation {
     by: &'static str,
     /// The character for horizontal rules.
     pub(crate) rule: &'static str,
-    /// The maximum number of ambiguous flavors listed in a cell.
-    flavors: usize,
 }
 
 const UNICODE: TableNotation = TableNotation {
@@ -45,7 +42,6 @@ const UNICODE: TableNotation = TableNotation {
     ellipsis: "…",
     by: "×",
     rule: "─",
-    flavors: FLAVORS,
 };
 const ASCII: TableNotation = TableNotation {
     yes: "+",
@@ -56,7 +52,6 @@ const ASCII: TableNotation = TableNotation {
     ellipsis: "...",
     by: "x",
     rule: "-",
-    flavors: FLAVORS,
 };
 
 /// The colour category of a cell.
@@ -68,6 +63,8 @@ pub(crate) enum CellTone {
     /// Compatible, with a caveat.
     Mixed,
     No,
+    /// Machine types cannot run the version.
+    Gap,
     /// A mistake in the profile.
     Wrong,
 }
@@ -77,70 +74,35 @@ impl TableNotation {
         if ascii { ASCII } else { UNICODE }
     }
 
-    /// Like [`Self::new`], but lists all ambiguous flavors.
-    pub(crate) fn unabridged(ascii: bool) -> Self {
-        Self { flavors: usize::MAX, ..Self::new(ascii) }
-    }
-
-    /// Formats a cell. A `label` names its flavor, or says why it is incompatible.
+    /// Formats a cell. A `label` names another flavor than the row's, or says why there is none.
     pub(crate) fn cell(&self, cell: &CellValue<'_>, label: Option<&str>) -> Vec<String> {
-        match (cell, label) {
-            (CellValue::Unfit, Some(label)) => return vec![format!("{} {label}", self.no)],
-            (CellValue::Flavor { documented, .. }, Some(label)) => {
-                let mut text = format!("{} {label}", self.yes);
-                if !documented.is_empty() {
-                    text += &format!(" {}", self.instead_of);
-                }
-                return vec![text];
-            }
-            _ => {}
-        }
-        match cell {
-            CellValue::Fits
-            | CellValue::Available
-            | CellValue::Listed(ArtifactAvailability::Artifact) => {
-                vec![self.yes.to_owned()]
-            }
-            CellValue::Unfit
-            | CellValue::Unavailable
-            | CellValue::Listed(ArtifactAvailability::None) => vec![self.no.to_owned()],
-            CellValue::Listed(ArtifactAvailability::Global) => vec!["global".to_owned()],
-            CellValue::Listed(ArtifactAvailability::Nameless) => vec!["?".to_owned()],
-            CellValue::Flavor { taken, documented } => {
-                vec![format!("{} {}", self.yes, self.selected_flavor(*taken, documented))]
-            }
-            CellValue::Ambiguous(flavors) => {
-                vec![format!("? flavors {}", self.format_flavors(flavors))]
-            }
-            CellValue::Taken => vec![self.selected.to_owned()],
-            CellValue::Passed | CellValue::NoDefault => vec!["o".to_owned()],
-            CellValue::Tied => vec!["?".to_owned()],
+        let symbol = match cell {
             CellValue::Default { version, classification, fit } => {
                 let mut lines =
                     vec![format!("{} {}", escape_name(version), self.cell(fit, label).concat())];
                 if *classification != Classification::Supported {
                     lines.push(escape_name(classification.as_str()).into_owned());
                 }
-                lines
+                return lines;
             }
-        }
-    }
-
-    /// Names the selected flavor, and those that the operator guide predicts instead.
-    pub(crate) fn selected_flavor(&self, taken: usize, documented: &[usize]) -> String {
-        match documented {
-            [] => format!("flavor {taken}"),
-            others => format!("flavor {taken}{}{}", self.instead_of, self.format_flavors(others)),
-        }
-    }
-
-    fn format_flavors(&self, flavors: &[usize]) -> String {
-        let shown = flavors.iter().take(self.flavors).map(ToString::to_string);
-        let mut text = shown.collect::<Vec<_>>().join(",");
-        if flavors.len() > self.flavors {
-            text.push_str(self.ellipsis);
-        }
-        text
+            CellValue::Fits
+            | CellValue::Flavor { .. }
+            | CellValue::Available
+            | CellValue::Listed(ArtifactAvailability::Artifact) => self.yes,
+            CellValue::Unfit
+            | CellValue::Unavailable
+            | CellValue::Listed(ArtifactAvailability::None) => self.no,
+            CellValue::Listed(ArtifactAvailability::Global) => "global",
+            CellValue::Taken => self.selected,
+            CellValue::Passed | CellValue::NoDefault => "o",
+            CellValue::Ambiguous(_)
+            | CellValue::Tied
+            | CellValue::Listed(ArtifactAvailability::Nameless) => "?",
+        };
+        let differs_from_guide =
+            matches!(cell, CellValue::Flavor { documented, .. } if !documented.is_empty());
+        let parts = [Some(symbol), label, differs_from_guide.then_some(self.instead_of)];
+        vec![parts.into_iter().flatten().collect::<Vec<_>>().join(" ")]
     }
 
     /// Formats the heading of a region column.
@@ -156,22 +118,34 @@ impl TableNotation {
         }
     }
 
-    /// Formats a row label with its note. A long list is cut after `limit` names.
-    pub(super) fn short_row(&self, row: &TableRow<'_>, limit: usize) -> String {
-        if let Some(listed) = &row.listed {
-            let names = self.list_names(row, limit);
-            return format!("{} {names} ({})", escape_name(listed.image), Self::note(row));
+    /// Returns the labels of a row, from the most detailed to the shortest.
+    pub(super) fn list_row_labels(&self, row: &TableRow<'_>) -> impl Iterator<Item = String> {
+        let abbreviated = (1..=2 * NAMES).rev().map(|limit| self.abbreviate_names(row, limit));
+        let may_abbreviate = row.names.len() > MAX_UNABBREVIATED
+            || (1..row.names.len()).contains(&row.patterns.len());
+        let complete = self.list_all_names(row);
+        let may_abbreviate = complete.is_none() || may_abbreviate && row.listed.is_none();
+        let lists = complete.into_iter().chain(abbreviated.filter(move |_| may_abbreviate));
+        lists.map(|names| Self::add_note(row, &names))
+    }
+
+    /// Formats a row label with its note.
+    pub(super) fn short_row(&self, row: &TableRow<'_>) -> String {
+        Self::add_note(row, &self.row_names(row))
+    }
+
+    fn add_note(row: &TableRow<'_>, names: &str) -> String {
+        match &row.listed {
+            Some(listed) => format!("{} {names} ({})", escape_name(listed.image), Self::note(row)),
+            None if row.usable => names.to_owned(),
+            None => format!("{names} ({})", Self::note(row)),
         }
-        let mut text = self.list_names(row, limit);
-        if !row.usable {
-            let _ = write!(text, " ({})", Self::note(row));
-        }
-        text
     }
 
     /// Returns the row's classification, `not usable`, or an empty string.
     pub(crate) fn note(row: &TableRow<'_>) -> String {
         match &row.listed {
+            Some(_) if row.is_mixed => pluralize(row.names.len(), "version"),
             Some(listed) => format_classification(listed.classification, row.names.len()),
             None if row.usable => String::new(),
             None => "not usable".to_owned(),
@@ -180,27 +154,29 @@ impl TableNotation {
 
     /// Formats the names in a row as an abbreviated list or a version range.
     pub(crate) fn row_names(&self, row: &TableRow<'_>) -> String {
-        self.list_names(row, NAMES)
+        self.list_all_names(row).unwrap_or_else(|| self.abbreviate_names(row, NAMES))
     }
 
-    fn list_names(&self, row: &TableRow<'_>, limit: usize) -> String {
-        let name = |index: usize| {
-            escape_name(&numbered_name(row.names[index], row.nth[index])).into_owned()
-        };
-        if let Some((lowest, highest)) = row.listed.as_ref().and_then(|listed| listed.range) {
-            return format!("{} {} {}", name(lowest), self.to, name(highest));
-        }
-        // "and 1 more" is not shorter than the name.
-        if row.names.len() <= NAMES + 1 {
-            return (0..row.names.len()).map(name).collect::<Vec<_>>().join(", ");
-        }
-        let mut families = HashSet::new();
-        let mut names = (0..row.names.len()).filter_map(|index| match row.families.get(index) {
-            Some(Some(prefix)) => {
-                families.insert(prefix).then(|| format!("{}*", escape_name(prefix)))
+    /// Returns a range or a short list. "and 1 more" would not be shorter than the name.
+    fn list_all_names(&self, row: &TableRow<'_>) -> Option<String> {
+        let name = |index: usize| format_row_name(row, index);
+        match row.listed.as_ref().and_then(|listed| listed.range) {
+            Some((lowest, highest)) => {
+                Some(format!("{} {} {}", name(lowest), self.to, name(highest)))
             }
-            _ => Some(name(index)),
-        });
+            None if row.names.len() > MAX_UNABBREVIATED => None,
+            None => Some((0..row.names.len()).map(name).collect::<Vec<_>>().join(", ")),
+        }
+    }
+
+    /// Lists up to `limit` names or patterns.
+    fn abbreviate_names(&self, row: &TableRow<'_>, limit: usize) -> String {
+        let name = |index: usize| format_row_name(row, index);
+        let mut names: Box<dyn Iterator<Item = String>> = if row.patterns.is_empty() {
+            Box::new((0..row.names.len()).map(name))
+        } else {
+            Box::new(row.patterns.iter().map(|pattern| escape_name(pattern).into_owned()))
+        };
         let mut text = names.by_ref().take(limit).collect::<Vec<_>>().join(", ");
         if names.next().is_some() {
             let _ = write!(text, ", {}", self.ellipsis);
@@ -234,13 +210,6 @@ impl TableNotation {
         Some(format_classification(column.classification?, column.names.len()))
     }
 
-    /// Returns the column's flavor index with its legend letter.
-    pub(crate) fn flavor(column: &TableColumn<'_>) -> Option<String> {
-        column.flavor.map(|(flavor, flavor_values)| {
-            format!("flavor {} ({})", flavor, format_letter(flavor_values))
-        })
-    }
-
     /// Returns the heading of the row labels.
     pub(crate) fn row_heading(table: &ProfileTable<'_>) -> &'static str {
         match table.kind {
@@ -248,18 +217,6 @@ impl TableNotation {
             TableKind::Regions => "Image version",
             _ => "Machine type",
         }
-    }
-
-    /// Returns the heading of the second label column in a region table.
-    pub(crate) fn second_row_heading(table: &ProfileTable<'_>) -> Option<&'static str> {
-        let by_architecture = |row: &TableRow<'_>| {
-            row.listed
-                .as_ref()
-                .and_then(|listed| listed.says.as_ref())
-                .is_none_or(|flavor_values| flavor_values.len() == 1)
-        };
-        let architectures = table.legacy && table.rows.iter().all(by_architecture);
-        (table.kind == TableKind::Regions).then_some(if architectures { "Arch" } else { "Flavor" })
     }
 
     pub(crate) fn title(table: &ProfileTable<'_>) -> String {
@@ -272,26 +229,18 @@ impl TableNotation {
 
     /// Describes the table's dimensions.
     pub(crate) fn subtitle(&self, table: &ProfileTable<'_>) -> String {
-        let rows = table.rows.chunk_by(|previous, row| row.continues(previous));
-        let rows: usize = rows.map(|flavors| flavors[0].names.len()).sum();
-        // The flavors of a version repeat its name.
-        let columns: usize = table
-            .columns
-            .iter()
-            .filter(|column| column.flavor.is_none_or(|(index, _)| index == 0))
-            .map(|column| column.names.len())
-            .sum();
+        let rows: usize = table.rows.iter().map(|row| row.names.len()).sum();
+        let columns: usize = table.columns.iter().map(|column| column.names.len()).sum();
+        let versions = pluralize(table.version_count, "image version");
         let rows = match table.kind {
-            TableKind::Regions => {
-                format!("Provider images of {}", pluralize(rows, "image version"))
-            }
+            TableKind::Regions => format!("Provider images of {versions}"),
             TableKind::VolumeTypes => pluralize(rows, "volume type"),
             _ => pluralize(rows, "machine type"),
         };
         let by = self.by;
         let columns = match table.kind {
-            TableKind::Versions => pluralize(columns, "image version"),
-            TableKind::Flavors => format!("the flavors of {}", pluralize(columns, "image version")),
+            TableKind::Versions => versions,
+            TableKind::Flavors => format!("the flavors of {versions}"),
             TableKind::Images => {
                 format!("the default version of {}", pluralize(table.columns.len(), "image"))
             }
@@ -334,13 +283,6 @@ impl TableNotation {
             let text = "the nth occurrence of a duplicate name";
             legend.push(DefinitionEntry::symbol("#n", text));
         }
-        let flavor_values = table.flavors.iter().enumerate();
-        legend.extend(flavor_values.map(|(index, flavor_values)| {
-            DefinitionEntry::symbol(
-                format!("({})", format_letter(index)),
-                flavor_text(flavor_values),
-            )
-        }));
         legend
     }
 
@@ -348,49 +290,25 @@ impl TableNotation {
         let yes = self.yes;
         let no = self.no;
         let taken = self.selected;
-        let selected = format!("{yes} flavor n");
         let no_image = format!("{no} no image");
-        let differs = format!("{selected}{}m", self.instead_of);
-        let differs_tied = format!("{differs},k");
         let (symbol, text): (&str, _) = match meaning {
             LegendItem::Default => {
                 ("version", "the default for a pool that specifies only the image name")
             }
-            LegendItem::NamedFlavor => {
-                return DefinitionEntry::symbol(
-                    format!("{yes} {}", self.ellipsis),
-                    explain_flavor_names(table),
-                );
-            }
-            LegendItem::NamedFlavorDiffers => (
+            LegendItem::Flavor => (yes, "gets the row's flavor, unless the cell names another one"),
+            LegendItem::Differs => (
                 self.instead_of,
                 "the operator guide predicts a different selection; see `cpcap match`",
             ),
             LegendItem::NoImage => {
                 (&no_image, "compatible, but `providerConfig` has no image for it")
             }
-            LegendItem::Flavor => {
-                (&selected, "compatible; Gardener selects `capabilityFlavors[n]`")
-            }
-            LegendItem::DiffersTied => (
-                &differs_tied,
-                "compatible; Gardener selects flavor n, but by the operator guide m and k \
-                     would be ambiguous",
-            ),
-            LegendItem::Differs => (
-                &differs,
-                "compatible; Gardener selects flavor n, but the operator guide predicts m",
-            ),
             LegendItem::Compatible if table.legacy => {
                 (yes, "compatible architecture (the profile has no machineCapabilities)")
             }
             LegendItem::Compatible => (yes, "compatible (the version has no flavors)"),
             LegendItem::Selected => (taken, "compatible and selected"),
             LegendItem::NotSelected => ("o", "compatible, but Gardener prefers a different flavor"),
-            LegendItem::Ambiguous => (
-                "? flavors n,m",
-                "ambiguous: flavors n and m are equally preferred, so machine creation fails",
-            ),
             LegendItem::Tied => {
                 ("?", "ambiguous: another flavor is equally preferred, so machine creation fails")
             }
@@ -417,18 +335,8 @@ impl TableNotation {
     }
 }
 
-/// Names the capabilities whose values label the flavors.
-fn explain_flavor_names(table: &ProfileTable<'_>) -> String {
-    let mut names = BTreeSet::new();
-    for index in table.visible_cells() {
-        if let CellLabel::Flavor(capabilities) = &table.details[index].label {
-            names.extend(capabilities.iter().map(|(name, _)| escape_name(name)));
-        }
-    }
-    format!(
-        "compatible; the selected flavor has these values of {}. Of several compatible flavors, the order in machineCapabilities selects one",
-        join_with_and(&Vec::from_iter(names))
-    )
+fn format_row_name(row: &TableRow<'_>, index: usize) -> String {
+    escape_name(&numbered_name(row.names[index], row.nth[index])).into_owned()
 }
 
 /// `5 deprecated`, `deprecated`
@@ -441,15 +349,11 @@ fn format_classification(classification: CurrentClassification<'_>, names: usize
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum LegendItem {
     Default,
-    NamedFlavor,
-    NamedFlavorDiffers,
     Flavor,
     Differs,
-    DiffersTied,
     Selected,
     Compatible,
     NotSelected,
-    Ambiguous,
     Tied,
     NoDefault,
     Incompatible,
@@ -466,9 +370,12 @@ enum LegendItem {
 impl LegendItem {
     fn for_labelled_cell(cell: &CellValue<'_>, label: Option<&CellLabel<'_>>) -> Vec<Self> {
         match (Self::for_cell(cell), label) {
-            (Self::Flavor, Some(CellLabel::Flavor(_))) => vec![Self::NamedFlavor],
-            (Self::Differs | Self::DiffersTied, Some(CellLabel::Flavor(_))) => {
-                vec![Self::NamedFlavor, Self::NamedFlavorDiffers]
+            (Self::Differs, _) => vec![Self::Flavor, Self::Differs],
+            // The cell or its note has the reason.
+            (Self::Incompatible, Some(CellLabel::Incompatible(reason)))
+                if *reason != Incompatibility::Architecture(None) =>
+            {
+                Vec::new()
             }
             (Self::Incompatible, Some(CellLabel::NoImage)) => vec![Self::NoImage],
             (item, _) => vec![item],
@@ -480,12 +387,10 @@ impl LegendItem {
             CellValue::Unfit => Self::Incompatible,
             CellValue::Fits => Self::Compatible,
             CellValue::Flavor { documented, .. } if documented.is_empty() => Self::Flavor,
-            CellValue::Flavor { documented, .. } if documented.len() > 1 => Self::DiffersTied,
             CellValue::Flavor { .. } => Self::Differs,
-            CellValue::Ambiguous(_) => Self::Ambiguous,
             CellValue::Taken => Self::Selected,
             CellValue::Passed => Self::NotSelected,
-            CellValue::Tied => Self::Tied,
+            CellValue::Ambiguous(_) | CellValue::Tied => Self::Tied,
             CellValue::Default { .. } => Self::Default,
             CellValue::NoDefault => Self::NoDefault,
             CellValue::Available => Self::Available,
@@ -504,14 +409,29 @@ pub(crate) fn cell_tone_at(
     row: &TableRow<'_>,
     column: &TableColumn<'_>,
 ) -> CellTone {
-    let listed = row.listed.as_ref().map(|listed| listed.classification);
+    let listed = row.listed.as_ref().filter(|_| !row.is_mixed).map(|listed| listed.classification);
     let expired = Some(CurrentClassification::Known(Classification::Expired));
+    let details = table.details.get(table.cell_index(row, column));
+    let is_exception = |details: &CellDetails<'_>| {
+        !details.exceptions.is_empty()
+            || table.kind != TableKind::Flavors && is_other_flavor(row, details)
+    };
     match cell_tone(table.mark(row, column)) {
         CellTone::Good if column.classification == expired || listed == expired => {
             CellTone::Expired
         }
+        CellTone::Good if details.is_some_and(is_exception) => CellTone::Mixed,
+        // By flavor, most cells are incompatible.
+        CellTone::No if matches!(table.kind, TableKind::Versions | TableKind::Images) => {
+            CellTone::Gap
+        }
         tone => tone,
     }
+}
+
+/// Whether a cell has another flavor than its row.
+pub(super) fn is_other_flavor(row: &TableRow<'_>, details: &CellDetails<'_>) -> bool {
+    matches!(&details.label, CellLabel::Flavor(name) if row.flavor.as_ref() != Some(name))
 }
 
 /// Returns the colour category of a cell.

@@ -8,9 +8,10 @@ use crate::base::sanitize::escape_name;
 use crate::ops::table::{ProfileTable, TableColumn, TableKind, TableRow};
 use crate::output::views::table::TableDisplayOptions;
 use crate::output::views::table::availability;
+use crate::output::views::table::headings::ColumnHeading;
 use crate::output::views::table::labels::TableTexts;
 use crate::output::views::table::names::column_group;
-use crate::output::views::table::notation::{CellTone, NAMES, TableNotation, cell_tone_at};
+use crate::output::views::table::notation::{CellTone, TableNotation, cell_tone_at};
 use crate::output::wrap::{LongWordPolicy, display_width};
 use crate::output::{
     Color, ColumnWidths, Document, DocumentBlock, DocumentTable, TableCell, TextStyle,
@@ -52,7 +53,7 @@ fn write_matrix(
     width: usize,
     out: &mut Document,
 ) {
-    let texts = TableTexts::new(table, notation);
+    let texts = TableTexts::new(table, notation).explain_large_rows(table);
     let layout = TableLayout::new(table, notation, &texts, width);
     for block in layout.blocks() {
         out.blank();
@@ -84,9 +85,15 @@ struct WrapLimits {
     cells: usize,
     /// Words up to this width are never split, even if they exceed another limit.
     word: usize,
+    /// Whether the name of an image or region may rely on the width of all its columns.
+    keeps_groups: bool,
 }
 
 impl WrapLimits {
+    fn splits_word(self, label: &str) -> bool {
+        label.split(' ').any(|word| display_width(word) > self.word.max(self.names))
+    }
+
     fn wrap(self, text: &str, limit: usize) -> Vec<String> {
         let longest = text.split(' ').map(display_width).max().unwrap_or(0);
         wrap_text(text, limit.max(longest.min(self.word)))
@@ -105,13 +112,15 @@ struct TableLayout<'p, 't> {
     second_labels: Option<(&'static str, Vec<String>)>,
     /// The wrapped text of each distinct cell.
     cells: Vec<String>,
-    columns: Vec<ColumnHeading>,
+    columns: Vec<WrappedHeading>,
     /// The total width of the label columns.
     label_width: usize,
+    /// Whether the name of a row is broken across lines.
+    splits_names: bool,
 }
 
 /// The heading of a column.
-struct ColumnHeading {
+struct WrappedHeading {
     names: Vec<String>,
     details: Vec<String>,
     /// Width of the whole column without padding.
@@ -129,19 +138,33 @@ impl<'p, 't> TableLayout<'p, 't> {
         let lay_out = |limits| Self::with_limits(table, notation, texts, width, limits);
         let wide = width * 2 / 5;
         let medium = width * 3 / 10;
-        let word = medium;
-        let mut best =
-            lay_out(WrapLimits { names: wide, labels: wide, cells: wide, word: width / 2 });
+        let narrow = width / 6;
+        let generous = WrapLimits {
+            names: if table.kind == TableKind::Regions { width * 3 / 5 } else { wide },
+            labels: wide,
+            cells: wide,
+            word: width / 2,
+            keeps_groups: false,
+        };
+        let moderate = WrapLimits { names: medium, labels: medium, word: medium, ..generous };
+        let compact = WrapLimits { cells: HEADING, ..moderate };
+        let mut best = lay_out(generous);
         for limits in [
-            WrapLimits { names: medium, labels: medium, cells: wide, word },
-            WrapLimits { names: medium, labels: medium, cells: HEADING, word },
-            WrapLimits { names: medium, labels: NARROW, cells: HEADING, word },
-            WrapLimits { names: HEADING, labels: NARROW, cells: NARROW, word },
+            moderate,
+            compact,
+            WrapLimits { keeps_groups: true, ..compact },
+            WrapLimits { names: width / 5, word: width / 5, keeps_groups: true, ..compact },
+            WrapLimits { names: narrow, word: narrow, keeps_groups: true, ..compact },
+            WrapLimits { labels: NARROW, ..compact },
+            WrapLimits { names: HEADING, labels: NARROW, cells: NARROW, ..compact },
         ] {
             if best.count_blocks() == 1 {
                 break;
             }
             let layout = lay_out(limits);
+            if limits.keeps_groups && (layout.count_blocks() > 1 || layout.splits_names) {
+                continue;
+            }
             if layout.count_blocks() < best.count_blocks() || best.count_blocks() == usize::MAX {
                 best = layout;
             }
@@ -153,7 +176,7 @@ impl<'p, 't> TableLayout<'p, 't> {
     /// Returns the number of blocks, or `usize::MAX` if a column does not fit even on its own.
     fn count_blocks(&self) -> usize {
         let fits =
-            |column: &ColumnHeading| self.label_width + column.width + PADDING <= self.max_width;
+            |column: &WrappedHeading| self.label_width + column.width + PADDING <= self.max_width;
         if self.columns.iter().all(fits) { self.blocks().len() } else { usize::MAX }
     }
 
@@ -165,7 +188,7 @@ impl<'p, 't> TableLayout<'p, 't> {
         limits: WrapLimits,
     ) -> Self {
         let seconds = texts.row_labels.as_ref().map(|(heading, labels)| {
-            let wrap = |label: &String| wrap_label(label, limits).join("\n");
+            let wrap = |label: &String| limits.wrap(label, limits.labels).join("\n");
             (*heading, labels.iter().map(wrap).collect::<Vec<_>>())
         });
         let starts =
@@ -178,6 +201,10 @@ impl<'p, 't> TableLayout<'p, 't> {
             }
         };
         let names: Vec<String> = table.rows.iter().enumerate().map(name).collect();
+        let splits_names = table
+            .rows
+            .iter()
+            .any(|row| notation.list_row_labels(row).all(|label| limits.splits_word(&label)));
         let mut left = max_line_width(names.iter().map(String::as_str))
             .max(display_width(TableNotation::row_heading(table)))
             + PADDING;
@@ -196,10 +223,10 @@ impl<'p, 't> TableLayout<'p, 't> {
         let widths: Vec<usize> = cells.iter().map(|cell| max_line_width(cell.lines())).collect();
         let mut columns = Vec::new();
         for group in table.columns.chunk_by(|left, right| left.group == right.group) {
-            let minimum = measure_group(group).min(limits.word);
+            let minimum = measure_group(group, limits.keeps_groups).min(limits.word);
             columns.extend(group.iter().map(|column| {
                 let heading = lay_out_heading(table, notation, column, &widths, limits);
-                ColumnHeading { width: heading.width.max(minimum), ..heading }
+                WrappedHeading { width: heading.width.max(minimum), ..heading }
             }));
         }
         Self {
@@ -211,6 +238,7 @@ impl<'p, 't> TableLayout<'p, 't> {
             cells,
             columns,
             label_width: left,
+            splits_names,
         }
     }
 
@@ -357,11 +385,11 @@ impl<'p, 't> TableLayout<'p, 't> {
 
 /// Returns the width that each column of a group needs for the group's name. If a block has only
 /// some of the columns, the name may wrap, but not inside a word.
-fn measure_group(columns: &[TableColumn<'_>]) -> usize {
+fn measure_group(columns: &[TableColumn<'_>], is_whole: bool) -> usize {
     let name = escape_name(columns[0].group);
     let longest_word = name.split_inclusive(['-', '.', '/', '_', ' ']).map(display_width).max();
     let share = (display_width(&name) + PADDING).div_ceil(columns.len()).saturating_sub(PADDING);
-    share.max(longest_word.unwrap_or(0))
+    share.max(longest_word.filter(|_| !is_whole).unwrap_or(0))
 }
 
 /// Lays out a column heading.
@@ -371,44 +399,35 @@ fn lay_out_heading(
     column: &TableColumn<'_>,
     widths: &[usize],
     limits: WrapLimits,
-) -> ColumnHeading {
-    let wrapped = |lines: Vec<String>| {
-        lines.iter().flat_map(|line| limits.wrap(line, HEADING)).collect::<Vec<String>>()
+) -> WrappedHeading {
+    let wrap = |lines: Vec<String>, limit: usize| {
+        lines.iter().flat_map(|line| limits.wrap(line, limit)).collect::<Vec<String>>()
     };
-    let names = match table.kind {
-        TableKind::Images => vec![column_group(column)],
-        TableKind::Regions => notation.regions(table, column),
-        _ if column.names.is_empty() => vec!["(no zones)".to_owned()],
-        _ => notation.names(column),
-    };
-    let names = wrapped(names);
-    let rest = wrapped(
-        TableNotation::classification(column)
-            .into_iter()
-            .chain(TableNotation::flavor(column))
-            .collect(),
-    );
+    let heading = ColumnHeading::new(table, notation, column);
+    // A flavor's name has several words, and its cells only one symbol.
+    let limit = if table.kind == TableKind::Flavors { limits.labels.min(HEADING) } else { HEADING };
+    let names = wrap(heading.names, limit);
+    let mut rest = wrap(Vec::from_iter(heading.state), HEADING);
+    rest.extend(wrap(Vec::from_iter(heading.detail), limit));
     let headings = max_line_width(names.iter().chain(&rest).map(String::as_str));
     let cells =
         table.rows.iter().map(|row| widths[table.cell_index(row, column)]).max().unwrap_or(0);
-    ColumnHeading { names, details: rest, width: headings.max(cells) }
+    WrappedHeading { names, details: rest, width: headings.max(cells) }
 }
 
-/// Shows as many names as fit on two lines.
+/// Shows as many names as fit on two lines, without splitting one.
 fn wrap_row_names(notation: &TableNotation, row: &TableRow<'_>, limits: WrapLimits) -> Vec<String> {
-    let wrap = |count| limits.wrap(&notation.short_row(row, count), limits.names);
-    (2..=2 * NAMES).rev().map(wrap).find(|lines| lines.len() <= 2).unwrap_or_else(|| wrap(1))
-}
-
-/// Gives each capability its own line, unless all fit on one.
-fn wrap_label(label: &str, limits: WrapLimits) -> Vec<String> {
-    if display_width(label) <= limits.labels {
-        return vec![label.to_owned()];
+    let mut lines = Vec::new();
+    for label in notation.list_row_labels(row) {
+        lines = limits.wrap(&label, limits.names);
+        // A second line is not worth the count alone.
+        let is_orphan =
+            matches!(&lines[..], [_, last] if !last.contains(' ') && last.starts_with('('));
+        if lines.len() <= 2 && !limits.splits_word(&label) && !is_orphan {
+            break;
+        }
     }
-    label
-        .split_inclusive("; ")
-        .flat_map(|part| limits.wrap(part.trim_end(), limits.labels))
-        .collect()
+    lines
 }
 
 fn max_line_width<'a>(lines: impl Iterator<Item = &'a str>) -> usize {
@@ -420,6 +439,7 @@ fn tone_style(tone: CellTone) -> TextStyle {
         CellTone::Good => TextStyle::new(Color::Green),
         CellTone::Mixed => TextStyle::new(Color::Yellow),
         CellTone::No | CellTone::Expired => TextStyle::new(Color::Grey),
+        CellTone::Gap => TextStyle::new(Color::Red),
         CellTone::Wrong => TextStyle::new(Color::Red).bold(),
     }
 }

@@ -577,8 +577,8 @@ fn harmless_reordering_is_reported_in_one_line() {
     let text = text.split_whitespace().collect::<Vec<_>>().join(" ");
     assert!(
         text.contains(
-            "reordered: boot [uefi, bios] → boot [bios, uefi] (new.yaml:14:11) effect: \
-        none at present"
+            "reordered (uefi, bios → bios, uefi) (new.yaml:14:11) effect: every machine type keeps \
+             its image"
         ),
         "{text}"
     );

@@ -88,6 +88,9 @@ fn locate_details(details: &mut ObjectDetails<'_>, reach: Reach, map: &SourceMap
         change.new = change.new.map(|new| map.locate_edit(new, fields, reach));
     }
     locate_risks(&mut details.risks, reach, map);
+    for place in details.releases.iter_mut().flat_map(|release| &mut release.place) {
+        *place = map.locate_edit(*place, &[], reach);
+    }
     if let Some((risks, question)) = &mut details.orphan_risks {
         locate_risks(risks, reach, map);
         locate_question(question, map);

@@ -8,7 +8,10 @@ use crate::analysis::landscape::shoot_counts::ShootCounts;
 use crate::apply::Decisions;
 use crate::base::model::object::ObjectKind;
 use crate::base::source::Place;
-use crate::compare::impact::{Change, ObjectImpact, ReleaseImpact, ShootRisk, ShootUpdate};
+use crate::compare::impact::{
+    Change, FlavorEdit, ImpactCause, ImpactKind, ObjectImpact, ReleaseImpact, ShootRisk,
+    ShootUpdate,
+};
 use crate::compare::plan::NeighborHazard;
 use crate::compare::plan::results::diagnostics::Diagnostics;
 use crate::compare::plan::results::edited_value::FieldEdit;
@@ -41,6 +44,8 @@ pub(crate) struct ObjectDetails<'a> {
     pub updates: Vec<ShootUpdate<'a>>,
     /// What the released versions do besides, unless a risk or the timeline states it.
     pub releases: Vec<ReleaseImpact<'a>>,
+    /// The names of the flavors in the edits of `capabilityFlavors`.
+    pub flavor_edits: Vec<FlavorEdit<'a>>,
     /// The harm to Shoots whose missing NamespacedCloudProfile may inherit from this profile, and
     /// the question that it raises unless the policy accepts it.
     pub orphan_risks: Option<(Vec<ShootRisk<'a>>, OpenQuestion)>,
@@ -63,12 +68,21 @@ impl<'a> From<ObjectImpact<'a>> for ObjectDetails<'a> {
             risks: impact.risks,
             updates: impact.updates,
             releases: impact.releases,
+            flavor_edits: impact.flavor_edits,
             ..Self::default()
         }
     }
 }
 
 impl ObjectDetails<'_> {
+    /// Whether `machineCapabilities` gains or loses something, which explains edits all over a profile.
+    pub(crate) fn redefines_capabilities(&self) -> bool {
+        self.changes.iter().any(|change| {
+            change.kind() == ImpactKind::Vocabulary
+                && change.causes != [ImpactCause::ReorderedVocabulary]
+        })
+    }
+
     pub(crate) fn has_impact(&self) -> bool {
         !(self.changes.is_empty()
             && self.risks.is_empty()

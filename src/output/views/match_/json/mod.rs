@@ -192,6 +192,9 @@ struct JsonSide<'a> {
 /// A flavor compared with the machine types.
 #[derive(Debug, Serialize, JsonSchema)]
 struct JsonFlavor<'a> {
+    /// Its name in the text output. Omitted in the legacy format.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    name: Option<&'a str>,
     /// The zero-based index in `capabilityFlavors`.
     index: usize,
     /// Whether the flavor is compatible.
@@ -386,7 +389,7 @@ fn convert_result<'v>(
             Vec::new()
         },
         machine_type: convert_values(&compared, &compared.machine),
-        flavors: convert_flavors(&compared),
+        flavors: convert_flavors(view, first, &compared),
         selection: (!matcher.vocabulary().is_empty()).then(|| selection(&compared.selection)),
         documented: compared.documented.as_ref().map(selection),
         rows: (options.explain && !matcher.vocabulary().is_empty())
@@ -448,9 +451,16 @@ fn convert_values<'t>(
     compared.capabilities.iter().zip(sides).map(side).collect()
 }
 
-fn convert_flavors<'t>(compared: &CapabilityComparison<'t>) -> Vec<JsonFlavor<'t>> {
+fn convert_flavors<'t>(
+    view: &MappedView<'t>,
+    version: usize,
+    compared: &CapabilityComparison<'t>,
+) -> Vec<JsonFlavor<'t>> {
+    let matcher = view.matcher;
+    let has_names = !matcher.vocabulary().is_empty();
     let flavors = compared.flavors.iter().enumerate();
     let flavors = flavors.map(|(index, flavor)| JsonFlavor {
+        name: has_names.then(|| matcher.flavor_name(&matcher.versions()[version], index)),
         index,
         compatible: flavor.fits(),
         capabilities: convert_values(compared, &flavor.values),

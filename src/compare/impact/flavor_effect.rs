@@ -1,0 +1,55 @@
+//! What a change to a profile means in terms of flavors.
+
+use crate::base::revisions::Revisions;
+
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum FlavorEffect {
+    /// Machine types get a flavor that is written differently, but is the same build.
+    Relabeled(Revisions<String>),
+    /// Machine types get another build of an existing version, or none.
+    Moved(FlavorMove),
+    /// Machine types can run a version because it gains this flavor for them.
+    Supported(String),
+    /// The flavor that a new machine type gets in its default version.
+    Selected(String),
+    /// A new version has the flavors of its predecessor, and perhaps further ones.
+    Inherited { predecessor: String, added: Vec<String> },
+    /// An edit to capabilities changes no selection.
+    Unchanged { are_images_known: bool },
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum FlavorMove {
+    /// The names of both flavors. In the legacy format, they are architectures.
+    Flavor(Revisions<String>),
+    Lost,
+    /// The machine types get a flavor that was not meant for them.
+    Gained(String),
+    /// They get the provider image that other machine types had.
+    Swapped,
+}
+
+impl FlavorEffect {
+    pub(crate) fn flavor_names(&self) -> Option<&Revisions<String>> {
+        match self {
+            Self::Relabeled(names) | Self::Moved(FlavorMove::Flavor(names)) => Some(names),
+            _ => None,
+        }
+    }
+}
+
+impl FlavorMove {
+    /// Continues a subject that names machine types. `suffix` conjugates the verb.
+    pub(crate) fn describe(&self, suffix: &str, versions: &str) -> String {
+        match self {
+            Self::Flavor(Revisions { old, new }) => {
+                format!("get{suffix} the flavor {new} instead of {old} in {versions}")
+            }
+            Self::Lost => format!("can no longer run {versions}"),
+            Self::Gained(name) => format!("now get{suffix} the flavor {name} in {versions}"),
+            Self::Swapped => {
+                format!("get{suffix} the provider image that other machine types had in {versions}")
+            }
+        }
+    }
+}

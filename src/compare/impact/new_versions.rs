@@ -1,0 +1,163 @@
+//! Compares each new image version with the one that it follows, whatever its classification and
+//! whichever Shoots exist.
+
+use std::collections::HashMap;
+
+use super::causes::ProfileComparison;
+use super::compatibility::is_defined_locally;
+use super::releases::{ReleaseEffectKind, ReleaseImpact};
+use super::reused_images::find_reused_image;
+use super::{Change, FlavorEffect, ImpactCause, ImpactEntryKind, ImpactKind, ProfileRevision};
+use crate::base::model::lifecycle::Classification;
+use crate::gardener::flavor_map::shared_images::{MappedVersion, find_newly_shared_images};
+use crate::gardener::flavor_map::succession::{
+    FlavorPairing, Succession, TransitionCause, compare_with_predecessor,
+};
+use crate::gardener::matching::IndexedImageVersion;
+use crate::gardener::shoot::ImageVersion;
+
+/// A version, and the revision that it is taken from.
+#[derive(Clone, Copy)]
+struct Baseline<'c, 'a> {
+    profile: &'c ProfileRevision<'a>,
+    version: &'a IndexedImageVersion<'a, 'a>,
+}
+
+/// Returns the differences that a reviewer must see, and sets the flavor effect of the versions that
+/// have none. An existing version whose provider images change is compared with its old revision.
+pub(super) fn compare_new_versions<'a>(
+    comparison: ProfileComparison<'_, 'a>,
+    changes: &mut [Change<'a>],
+) -> Vec<ReleaseImpact<'a>> {
+    let ProfileComparison { old, new, vocabulary, now, .. } = comparison;
+    let is_addition = |change: &Change<'_>| {
+        (change.kind(), change.list()) == (ImpactKind::Added, Some(ImpactEntryKind::ImageVersion))
+    };
+    let is_relevant = |change: &&Change<'_>| {
+        is_addition(change)
+            || matches!(change.kind(), ImpactKind::Artifact | ImpactKind::Compatible)
+    };
+    let names = changes.iter().filter(is_relevant).flat_map(|change| &change.images);
+    let mut indices: Vec<usize> =
+        names.filter_map(|name| new.versions.get(name).copied()).collect();
+    indices.sort_unstable();
+    indices.dedup();
+    indices.retain(|index| {
+        is_defined_locally(new.image_version(*index))
+            && new.matcher.current(*index, now) != Classification::Expired
+    });
+    if indices.is_empty() {
+        return Vec::new();
+    }
+    let succession = Succession::new(new.matcher, list_predecessors(comparison));
+    let mut impacts = Vec::new();
+    let mut effects = HashMap::new();
+    for version in indices.into_iter().map(|index| &new.matcher.versions()[index]) {
+        let name = name_version(version);
+        impacts.extend(find_reused_image(comparison, name));
+        if let Some(index) = old.versions.get(&name) {
+            // A migration labels the provider images that the machine types shared before.
+            if !vocabulary.contains(&ImpactCause::FirstMigration) {
+                let baseline = Baseline { profile: old, version: &old.matcher.versions()[*index] };
+                impacts.extend(find_shared_images(new, baseline, version));
+            }
+        } else if let Some(predecessor) = succession.find_predecessor(version) {
+            let is_kept = new.versions.contains_key(&name_version(predecessor));
+            let baseline =
+                Baseline { profile: if is_kept { new } else { old }, version: predecessor };
+            impacts.extend(find_shared_images(new, baseline, version));
+            impacts.extend(compare_flavors(comparison, predecessor, version));
+            effects.insert(name, find_inherited_flavors(new, predecessor, version));
+        }
+    }
+    for change in changes.iter_mut().filter(|change| is_addition(change)) {
+        change.flavor = change.images.first().and_then(|name| effects.remove(name)?);
+    }
+    impacts
+}
+
+fn name_version<'a>(version: &IndexedImageVersion<'_, 'a>) -> ImageVersion<'a> {
+    (*version.image.name, *version.version.version())
+}
+
+/// Returns the versions that the base has. A removed one counts only if its flavors can still be read.
+fn list_predecessors<'a>(
+    ProfileComparison { old, new, vocabulary, .. }: ProfileComparison<'_, 'a>,
+) -> impl Iterator<Item = &'a IndexedImageVersion<'a, 'a>> {
+    old.versions.iter().filter_map(move |(name, index)| match new.versions.get(name) {
+        Some(kept) => Some(&new.matcher.versions()[*kept]),
+        None => vocabulary.is_empty().then(|| &old.matcher.versions()[*index]),
+    })
+}
+
+fn compare_flavors<'a>(
+    ProfileComparison { old, new, .. }: ProfileComparison<'_, 'a>,
+    predecessor: &IndexedImageVersion<'a, 'a>,
+    version: &IndexedImageVersion<'a, 'a>,
+) -> Vec<ReleaseImpact<'a>> {
+    let name = name_version(version);
+    let mut impacts = Vec::new();
+    for (transition, classes) in compare_with_predecessor(new.matcher, predecessor, version) {
+        let machines = new.matcher.list_usable_members(&classes).into_iter();
+        let mut machines: Vec<&str> = machines.map(|machine| *machine.machine_type.name).collect();
+        // A flavor may be added together with the machine types that it is built for.
+        if transition.cause == TransitionCause::NewFlavor {
+            machines.retain(|machine| old.machines.contains_key(machine));
+        }
+        let Some(first) = machines.first() else {
+            continue;
+        };
+        let mut impact = match transition.to {
+            None => ReleaseImpact::for_missing_flavor(name, first, new),
+            Some(to) => {
+                let omitted = match transition.cause {
+                    TransitionCause::OmittedCapability(_, capability) => Some(capability),
+                    _ => None,
+                };
+                let kind = ReleaseEffectKind::MovedFlavor { from: transition.from, to, omitted };
+                ReleaseImpact::new(kind, name, new)
+            }
+        };
+        impact.machine_types.extend(machines);
+        impacts.push(impact.compared_with(*predecessor.version.version()));
+    }
+    impacts
+}
+
+fn find_shared_images<'a>(
+    profile: &ProfileRevision<'a>,
+    baseline: Baseline<'_, 'a>,
+    version: &IndexedImageVersion<'a, 'a>,
+) -> Option<ReleaseImpact<'a>> {
+    let earlier =
+        MappedVersion { version: baseline.version, catalog: baseline.profile.catalog.as_ref()? };
+    let later = MappedVersion { version, catalog: profile.catalog.as_ref()? };
+    let shared = find_newly_shared_images(profile.matcher, earlier, later);
+    let mut names = Vec::new();
+    for (flavor, _) in shared.iter().flat_map(|image| [&image.first, &image.second]) {
+        let name = profile.matcher.name_row(flavor);
+        if !names.contains(&name) {
+            names.push(name);
+        }
+    }
+    let place = profile.place(shared.first()?.second.1.span);
+    let impact =
+        ReleaseImpact::new(ReleaseEffectKind::SharedImage(names), name_version(version), profile);
+    Some(ReleaseImpact { place, ..impact }.compared_with(*baseline.version.version.version()))
+}
+
+fn find_inherited_flavors<'a>(
+    profile: &ProfileRevision<'a>,
+    predecessor: &IndexedImageVersion<'a, 'a>,
+    version: &IndexedImageVersion<'a, 'a>,
+) -> Option<FlavorEffect> {
+    let matcher = profile.matcher;
+    let inherited = FlavorPairing::new(matcher, predecessor, version, &[]).rows;
+    let has_all =
+        !inherited.is_empty() && inherited.iter().all(|row| version.flavors.contains(row));
+    let added = version.flavors.iter().filter(|row| !inherited.contains(row));
+    (has_all && !matcher.vocabulary().is_empty()).then(|| FlavorEffect::Inherited {
+        predecessor: (*predecessor.version.version()).to_owned(),
+        added: added.map(|row| matcher.name_row(row)).collect(),
+    })
+}

@@ -1,0 +1,255 @@
+//! Works out what the changes to a profile mean for the flavor that each machine type gets.
+
+use std::collections::{HashMap, HashSet};
+
+use super::causes::ProfileComparison;
+use super::{
+    Change, FlavorEffect, FlavorMove, ImpactCause, ImpactEntryKind, ImpactKind, ProfileRevision,
+};
+use crate::analysis::messages::flavors::name_selection;
+use crate::base::model::lifecycle::Classification;
+use crate::base::revisions::Revisions;
+use crate::gardener::capability::SelectionOutcome;
+use crate::gardener::flavor_map::FlavorMap;
+use crate::gardener::flavor_map::succession::FlavorPairing;
+use crate::gardener::matching::{
+    DefaultImageVersion, ImageRequest, IndexedImageVersion, IndexedMachineType, default_image,
+};
+use crate::gardener::merge::DEFAULT_ARCHITECTURE;
+use crate::gardener::shoot::ImageVersion;
+
+/// A machine type and an image version in one revision.
+#[derive(Clone, Copy)]
+struct Pair<'c, 'a> {
+    profile: &'c ProfileRevision<'a>,
+    machine: &'a IndexedMachineType<'a, 'a>,
+    version: &'a IndexedImageVersion<'a, 'a>,
+}
+
+impl<'c, 'a> Pair<'c, 'a> {
+    /// Returns the first combination that a change names. All of them have the same selection.
+    fn find(profile: &'c ProfileRevision<'a>, change: &Change<'a>) -> Option<Self> {
+        let machine = profile.machines.get(change.machine_types.first()?)?;
+        let version = profile.versions.get(change.images.first()?)?;
+        let matcher = profile.matcher;
+        Some(Self {
+            profile,
+            machine: &matcher.machines()[*machine],
+            version: &matcher.versions()[*version],
+        })
+    }
+
+    fn selection(self) -> &'a SelectionOutcome {
+        &self.profile.matcher.answer(self.machine, self.version).selected
+    }
+
+    fn flavor(self) -> Option<usize> {
+        self.selection().parts().0
+    }
+
+    /// Names the selected flavor, or the architecture if the version has no flavors.
+    fn name(self) -> String {
+        name_selection(self.profile.matcher, self.version, self.selection())
+            .unwrap_or_else(|| self.machine.architecture.unwrap_or(DEFAULT_ARCHITECTURE).to_owned())
+    }
+}
+
+struct EffectFinder<'c, 'a> {
+    comparison: ProfileComparison<'c, 'a>,
+    map: FlavorMap<'c, 'a>,
+    /// The capabilities that are new or have lost values, so that old flavors cannot be read in them.
+    redefined: Vec<usize>,
+    /// The machine types whose provider image changes, by version.
+    replaced: HashMap<ImageVersion<'a>, HashSet<&'a str>>,
+    /// The provider images that an edit to `providerConfig` takes from machine types, and the position
+    /// of that change.
+    previous_users: HashMap<(ImageVersion<'a>, String), usize>,
+}
+
+/// Sets the flavor effect of the changes that have one, apart from new versions.
+pub(super) fn add_flavor_effects<'a>(
+    comparison: ProfileComparison<'_, 'a>,
+    changes: &mut [Change<'a>],
+) {
+    let finder = EffectFinder::new(comparison, changes);
+    for (position, change) in changes.iter_mut().enumerate() {
+        change.flavor = match change.kind() {
+            ImpactKind::Added if change.list() == Some(ImpactEntryKind::MachineType) => {
+                finder.find_default_flavor(change).map(FlavorEffect::Selected)
+            }
+            ImpactKind::Incompatible => Some(FlavorEffect::Moved(FlavorMove::Lost)),
+            ImpactKind::Compatible => finder.explain_gain(change),
+            ImpactKind::Flavor => finder.compare_flavors(change),
+            ImpactKind::Artifact => finder.explain_replacement(position, change),
+            _ => None,
+        };
+        change.is_out_of_service = change.flavor.is_some() && finder.is_out_of_service(change);
+    }
+}
+
+/// Returns [`FlavorEffect::Unchanged`] if none of a profile's `changes` alters what a machine type gets.
+pub(crate) fn find_unchanged_selection(
+    changes: &[Change<'_>],
+    are_images_known: bool,
+) -> Option<FlavorEffect> {
+    let keeps_images = changes.iter().all(|change| match change.kind() {
+        ImpactKind::Flavor => matches!(change.flavor, Some(FlavorEffect::Relabeled(_))),
+        ImpactKind::Compatible
+        | ImpactKind::Incompatible
+        | ImpactKind::Artifact
+        | ImpactKind::NoArtifact => false,
+        _ => true,
+    });
+    keeps_images.then_some(FlavorEffect::Unchanged { are_images_known })
+}
+
+/// Marks the edits to `machineCapabilities` if every machine type keeps what it gets.
+pub(super) fn mark_unchanged_selection(profile: &ProfileRevision<'_>, changes: &mut [Change<'_>]) {
+    let effect = find_unchanged_selection(changes, profile.catalog.is_some());
+    for change in changes.iter_mut().filter(|change| change.kind() == ImpactKind::Vocabulary) {
+        change.flavor.clone_from(&effect);
+    }
+}
+
+impl<'c, 'a> EffectFinder<'c, 'a> {
+    fn new(comparison: ProfileComparison<'c, 'a>, changes: &[Change<'a>]) -> Self {
+        let ProfileComparison { old, new, .. } = comparison;
+        let layouts = Revisions::new(old, new).map(|profile| profile.matcher.layout());
+        let redefined = (0..layouts.new.capabilities()).filter(|index| {
+            let values = layouts.new.defined_values(*index);
+            layouts.old.position(layouts.new.name(*index)).is_none_or(|old| {
+                layouts.old.defined_values(old).iter().any(|value| !values.contains(value))
+            })
+        });
+        let mut replaced: HashMap<_, HashSet<_>> = HashMap::new();
+        let mut previous_users = HashMap::new();
+        for (position, change) in changes.iter().enumerate() {
+            if !change.moves().is_empty() {
+                for version in &change.images {
+                    replaced.entry(*version).or_default().extend(&change.machine_types);
+                }
+            }
+            for replacement in change.moves() {
+                if let Some(image) = &replacement.before {
+                    previous_users
+                        .insert((change.images[replacement.image], image.clone()), position);
+                }
+            }
+        }
+        let catalog = new.catalog.as_ref().filter(|_| old.catalog.is_some());
+        let map = FlavorMap::new(new.matcher, catalog);
+        Self { comparison, map, redefined: redefined.collect(), replaced, previous_users }
+    }
+
+    fn is_out_of_service(&self, change: &Change<'a>) -> bool {
+        let ProfileComparison { new, now, .. } = self.comparison;
+        let mut machines = change.machine_types.iter().filter_map(|name| new.machines.get(name));
+        let mut versions = change.images.iter().filter_map(|version| new.versions.get(version));
+        machines.all(|index| !new.matcher.machines()[*index].is_usable())
+            || versions.all(|index| new.matcher.current(*index, now) == Classification::Expired)
+    }
+
+    fn find_pairs(&self, change: &Change<'a>) -> Option<Revisions<Pair<'c, 'a>>> {
+        let profiles = Revisions::new(self.comparison.old, self.comparison.new);
+        profiles.map(|profile| Pair::find(profile, change)).transpose()
+    }
+
+    fn pair_flavors(&self, pairs: Revisions<Pair<'_, 'a>>) -> FlavorPairing<'a> {
+        let matcher = self.comparison.new.matcher;
+        FlavorPairing::new(matcher, pairs.old.version, pairs.new.version, &self.redefined)
+    }
+
+    fn find_default_flavor(&self, change: &Change<'a>) -> Option<String> {
+        let profile = self.comparison.new;
+        let matcher = profile.matcher;
+        let machine = &matcher.machines()[*profile.machines.get(change.machine_types.first()?)?];
+        let request = ImageRequest {
+            image: None,
+            version: None,
+            architecture: machine.architecture?,
+            in_place: false,
+            demand: None,
+        };
+        let name =
+            |version| name_selection(matcher, version, &matcher.answer(machine, version).selected);
+        match default_image(matcher, Some(machine), request, self.comparison.now) {
+            Ok(DefaultImageVersion::Chosen { version, .. }) => name(version),
+            Ok(DefaultImageVersion::Kept) | Err(_) => matcher.versions().iter().find_map(name),
+        }
+    }
+
+    fn explain_gain(&self, change: &Change<'a>) -> Option<FlavorEffect> {
+        let pairs = self.find_pairs(change)?;
+        let name = pairs.new.name();
+        let is_new_flavor = match pairs.new.flavor() {
+            Some(flavor) => self.pair_flavors(pairs).find_origin(flavor).is_none(),
+            None => !change.causes.contains(&ImpactCause::ChangedMachineType),
+        };
+        Some(if is_new_flavor {
+            FlavorEffect::Supported(name)
+        } else {
+            FlavorEffect::Moved(FlavorMove::Gained(name))
+        })
+    }
+
+    fn compare_flavors(&self, change: &Change<'a>) -> Option<FlavorEffect> {
+        let pairs = self.find_pairs(change)?;
+        let matcher = self.comparison.new.matcher;
+        let pairing = self.pair_flavors(pairs);
+        let flavors = pairs.old.flavor().zip(pairs.new.flavor());
+        let is_same_build = flavors.is_some_and(|flavors| {
+            pairing.is_same_build(
+                matcher.layout(),
+                &pairs.new.machine.row,
+                flavors,
+                pairs.new.version,
+            )
+        });
+        let mut names = pairs.map(Pair::name);
+        // A new sibling can lengthen the name of a flavor, or take its old name.
+        if let Some(row) = flavors.map(|(old, _)| &pairing.rows[old])
+            && (!names.is_changed() || matcher.list_distinct_flavors().any(|known| known == row))
+        {
+            names.old = matcher.name_row(row);
+        }
+        Some(if is_same_build || self.keeps_provider_images(change, pairs.new) {
+            FlavorEffect::Relabeled(names)
+        } else {
+            FlavorEffect::Moved(FlavorMove::Flavor(names))
+        })
+    }
+
+    fn keeps_provider_images(&self, change: &Change<'a>, pair: Pair<'_, 'a>) -> bool {
+        change.images.iter().all(|version| {
+            let is_replaced = self.replaced.get(version).is_some_and(|replaced| {
+                change.machine_types.iter().any(|name| replaced.contains(name))
+            });
+            let cell = self.map.cell(pair.machine.class, pair.profile.versions[version]);
+            !is_replaced
+                && cell
+                    .is_some_and(|cell| cell.outcomes().any(|(_, found)| found.missing().is_none()))
+        })
+    }
+
+    /// Replacing a provider image with a new one is an ordinary edit, and has no flavor effect.
+    fn explain_replacement(&self, position: usize, change: &Change<'a>) -> Option<FlavorEffect> {
+        let pairs = self.find_pairs(change)?;
+        let architectures =
+            pairs.map(|pair| pair.machine.architecture.unwrap_or(DEFAULT_ARCHITECTURE));
+        if architectures.is_changed() && pairs.new.flavor().is_none() {
+            return Some(FlavorEffect::Moved(FlavorMove::Flavor(architectures.map(str::to_owned))));
+        }
+        let is_swapped = change.moves().iter().any(|replacement| {
+            let key =
+                replacement.after.clone().map(|image| (change.images[replacement.image], image));
+            key.and_then(|key| self.previous_users.get(&key))
+                .is_some_and(|other| *other != position)
+        });
+        let is_same_flavor = pairs
+            .old
+            .flavor()
+            .zip(pairs.new.flavor())
+            .is_none_or(|(old, new)| self.pair_flavors(pairs).counterparts[old] == Some(new));
+        (is_swapped && is_same_flavor).then_some(FlavorEffect::Moved(FlavorMove::Swapped))
+    }
+}

@@ -1,0 +1,234 @@
+//! What a change does to each profile, for the first line of a report.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::{Assessment, Category, ItemContent, name_subject};
+use crate::analysis::messages::machine_types::MachineTypeList;
+use crate::base::grouping::group_by_key;
+use crate::base::revisions::Revisions;
+use crate::compare::impact::{
+    CapabilityEdit, Change, ChangeValue, FlavorEffect, FlavorMove, ImpactCause, ImpactEntryKind,
+    ImpactKind, Lifecycle, find_unchanged_selection, list_capability_edits,
+};
+use crate::compare::plan::{ChangeState, ComparedObject};
+
+/// The edited profiles of one or more landscapes.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct EditedProfiles {
+    /// Machine types that get another build of an existing version. They rule out a green verdict.
+    pub moves: BTreeMap<FlavorMove, EditScope>,
+    /// The other edits, most important first.
+    pub routine: BTreeMap<ProfileEdit, EditScope>,
+}
+
+/// What an edit applies to.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct EditScope {
+    /// Versions, other entries of a profile, objects or fields, depending on the edit.
+    pub names: Vec<String>,
+    pub machine_types: MachineTypeList,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum ProfileEdit {
+    Object(ChangeState),
+    /// Whether the profile uses capabilities afterwards.
+    Format(bool),
+    Capabilities(CapabilityEdit, Option<FlavorEffect>),
+    /// The classification of the versions, and what they have in terms of flavors.
+    AddedVersion(String, Option<FlavorEffect>),
+    Reclassified(Revisions<Lifecycle>),
+    /// The flavor that the machine types get.
+    AddedMachineType(Option<String>),
+    AddedEntry(ImpactEntryKind),
+    RemovedEntry(ImpactEntryKind),
+    /// Versions gain this flavor.
+    AddedFlavor(String),
+    ProviderImage,
+    Property(ImpactEntryKind, Revisions<Option<ChangeValue>>),
+    /// Whether types become available in some zones, or unavailable.
+    Availability(bool),
+    /// The capabilities or the architecture of machine types, or the flavors of versions.
+    SelectionField(ImpactEntryKind, Option<FlavorEffect>),
+    Field,
+}
+
+impl EditScope {
+    fn merge(&mut self, other: Self) {
+        let mut known: BTreeSet<String> = self.names.iter().cloned().collect();
+        self.names.extend(other.names.into_iter().filter(|name| known.insert(name.clone())));
+        self.machine_types.merge(other.machine_types);
+    }
+}
+
+/// An edit to one profile, with the names and the machine types that it applies to.
+type Scopes<'a, K> = BTreeMap<K, (Vec<String>, BTreeSet<&'a str>)>;
+
+impl EditedProfiles {
+    pub(super) fn new(assessment: &Assessment<'_>) -> Self {
+        let mut result = Self::default();
+        let items = assessment.items.iter().filter(|item| item.category == Category::Routine);
+        let items = items.filter_map(|item| match item.content {
+            ItemContent::Change(object, _)
+            | ItemContent::Field(object, _)
+            | ItemContent::Object(object)
+                if !object.is_shoot() =>
+            {
+                Some((object.item.name_at(), (object, &item.content)))
+            }
+            _ => None,
+        });
+        for (_, items) in group_by_key(items) {
+            result.add_profile(items[0].0, items.into_iter().map(|(_, content)| content));
+        }
+        result
+    }
+
+    fn add_profile<'i, 'a: 'i>(
+        &mut self,
+        object: ComparedObject<'a>,
+        items: impl Iterator<Item = &'i ItemContent<'a>>,
+    ) {
+        let mut moves: Scopes<'a, FlavorMove> = BTreeMap::new();
+        let mut routine: Scopes<'a, ProfileEdit> = BTreeMap::new();
+        let redefines_capabilities = object.details.redefines_capabilities();
+        let unchanged = object.profiles.and_then(|[_, new]| {
+            find_unchanged_selection(
+                &object.details.changes,
+                new.artifacts.is_some() && new.has_readable_provider_config(),
+            )
+        });
+        for content in items {
+            match content {
+                ItemContent::Change(_, change) => match &change.flavor {
+                    Some(FlavorEffect::Moved(effect)) if !change.is_out_of_service => {
+                        add_to_scope(moves.entry(effect.clone()).or_default(), change);
+                    }
+                    // A child only inherits the edits of its parent.
+                    _ if object.state == ChangeState::Same => {}
+                    _ => {
+                        for edit in ProfileEdit::from_change(change) {
+                            add_to_scope(routine.entry(edit).or_default(), change);
+                        }
+                    }
+                },
+                ItemContent::Field(..) if object.state == ChangeState::Added => {}
+                ItemContent::Field(_, field) => {
+                    let (edit, name) = match field.find_selection_entry() {
+                        Some(_) if redefines_capabilities => continue,
+                        Some((kind, name)) => {
+                            (ProfileEdit::SelectionField(kind, unchanged.clone()), name)
+                        }
+                        None => (ProfileEdit::Field, field.path.clone()),
+                    };
+                    routine.entry(edit).or_default().0.push(name);
+                }
+                _ => {
+                    let name = name_subject(object.item.subject());
+                    routine.entry(ProfileEdit::Object(object.state)).or_default().0.push(name);
+                }
+            }
+        }
+        // The flavors that a version gains are the effect of editing them.
+        if routine.keys().any(|edit| matches!(edit, ProfileEdit::AddedFlavor(_))) {
+            routine.remove(&ProfileEdit::SelectionField(ImpactEntryKind::ImageVersion, None));
+        }
+        let build = |(names, machine_types): (Vec<String>, BTreeSet<&'a str>)| EditScope {
+            names,
+            machine_types: object.profiles.map_or_else(MachineTypeList::default, |[_, new]| {
+                MachineTypeList::new(&new.profile, machine_types)
+            }),
+        };
+        for (effect, scope) in moves {
+            self.moves.entry(effect).or_default().merge(build(scope));
+        }
+        for (edit, scope) in routine {
+            self.add_routine(edit, build(scope));
+        }
+    }
+
+    /// A version that has other flavors, or another predecessor, in each profile is named once.
+    fn add_routine(&mut self, mut edit: ProfileEdit, mut scope: EditScope) {
+        if let ProfileEdit::AddedVersion(classification, _) = &edit {
+            let is_variant = |(other, known): &(&ProfileEdit, &EditScope)| {
+                matches!(other, ProfileEdit::AddedVersion(name, _) if name == classification)
+                    && **other != edit
+                    && known.names.iter().any(|name| scope.names.contains(name))
+            };
+            let variant = self.routine.iter().find(is_variant).map(|(other, _)| other.clone());
+            if let Some(known) = variant.and_then(|other| self.routine.remove(&other)) {
+                edit = ProfileEdit::AddedVersion(classification.clone(), None);
+                scope.merge(known);
+            }
+        }
+        self.routine.entry(edit).or_default().merge(scope);
+    }
+
+    pub(super) fn merge(&mut self, other: &Self) {
+        for (effect, scope) in &other.moves {
+            self.moves.entry(effect.clone()).or_default().merge(scope.clone());
+        }
+        for (edit, scope) in &other.routine {
+            self.add_routine(edit.clone(), scope.clone());
+        }
+    }
+}
+
+fn add_to_scope<'a>(
+    (names, machine_types): &mut (Vec<String>, BTreeSet<&'a str>),
+    change: &Change<'a>,
+) {
+    machine_types.extend(&change.machine_types);
+    match &change.entry {
+        Some(entry) if entry.list == ImpactEntryKind::KubernetesVersion => {
+            names.push(format!("Kubernetes {entry}"));
+        }
+        Some(entry) if entry.list == ImpactEntryKind::Zone => names.push(entry.name.to_string()),
+        Some(entry) => names.push(entry.to_string()),
+        None => {
+            names.extend(change.images.iter().map(|(image, version)| format!("{image} {version}")));
+        }
+    }
+}
+
+impl ProfileEdit {
+    /// Returns nothing for a consequence of other edits.
+    fn from_change(change: &Change<'_>) -> Vec<Self> {
+        let values = Revisions::new(&change.before, &change.after);
+        let lifecycles = values.map(|value| match value {
+            Some(ChangeValue::Lifecycle(lifecycle)) => Some(lifecycle.clone()),
+            _ => None,
+        });
+        let edit = match (change.kind(), change.list(), &change.flavor) {
+            (ImpactKind::Vocabulary, _, flavor) => {
+                let edits = list_capability_edits(change).into_iter();
+                return edits.map(|edit| Self::Capabilities(edit, flavor.clone())).collect();
+            }
+            (ImpactKind::Format, ..) => Some(Self::Format(change.after.is_some())),
+            (ImpactKind::Added, Some(ImpactEntryKind::MachineType), flavor) => {
+                Some(Self::AddedMachineType(match flavor {
+                    Some(FlavorEffect::Selected(name)) => Some(name.clone()),
+                    _ => None,
+                }))
+            }
+            (ImpactKind::Added, Some(kind), flavor) => Some(match lifecycles.new {
+                Some(lifecycle) => Self::AddedVersion(lifecycle.current, flavor.clone()),
+                None => Self::AddedEntry(kind),
+            }),
+            (ImpactKind::Removed, Some(kind), _) => Some(Self::RemovedEntry(kind)),
+            (ImpactKind::Classification, ..) => lifecycles.transpose().map(Self::Reclassified),
+            (ImpactKind::Compatible, _, Some(FlavorEffect::Supported(name))) => {
+                Some(Self::AddedFlavor(name.clone()))
+            }
+            (ImpactKind::Artifact, ..) => Some(Self::ProviderImage),
+            (ImpactKind::Changed, Some(ImpactEntryKind::Zone), _) => {
+                Some(Self::Availability(!change.causes.contains(&ImpactCause::UnavailableInZone)))
+            }
+            (ImpactKind::Changed, Some(kind), _) => {
+                Some(Self::Property(kind, values.map(Clone::clone)))
+            }
+            _ => None,
+        };
+        Vec::from_iter(edit)
+    }
+}

@@ -1,0 +1,186 @@
+//! Finds the relatives of a machine type by its name, and compares what they get.
+//!
+//! A family has the same name apart from numbers. Some numbers are sizes and others generations, which
+//! may well need another image, so the closest relatives are those that differ only in size.
+
+use std::collections::{BTreeSet, HashMap};
+
+use crate::gardener::capability::{CapabilityRow, SelectionOutcome, choose_flavor, traits};
+use crate::gardener::matching::{IndexedImageVersion, IndexedMachineType, Matcher, PairVerdict};
+
+const SEPARATORS: [char; 3] = ['.', '-', '_'];
+
+/// How the machine types of a group are related, most closely first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub(crate) enum Kinship {
+    /// One number differs, and so do the CPUs: `Standard_D4s_v5` and `Standard_D8s_v5`.
+    Sizes,
+    /// Only numbers differ, but not in the first word: `g2-standard-4` and `g2-standard-8`.
+    Generation,
+    /// The first word is the same, and so are the words for hardware: `m5.large` and `m5.xlarge`.
+    Series,
+    /// Only numbers differ: `m5.large` and `m6.large`.
+    Family,
+}
+
+/// The groups of related machine types in a profile.
+pub(crate) struct Families {
+    /// Indices into the matcher's machine types.
+    groups: Vec<Vec<usize>>,
+    /// The groups of each machine type, most closely related first.
+    memberships: Vec<Vec<(Kinship, usize)>>,
+}
+
+impl Families {
+    pub(crate) fn new(matcher: &Matcher<'_, '_>) -> Self {
+        let machines = matcher.machines();
+        let values =
+            matcher.layout().bits().map(|(_, bit)| bit.value.to_ascii_lowercase()).collect();
+        let mut ids = HashMap::new();
+        let mut groups: Vec<Vec<usize>> = Vec::new();
+        let mut kinships = Vec::new();
+        let mut memberships = Vec::new();
+        for (index, machine) in machines.iter().enumerate() {
+            let own = list_keys(machine, &values).into_iter().map(|key| {
+                let kinship = key.0;
+                let id = *ids.entry(key).or_insert_with(|| {
+                    groups.push(Vec::new());
+                    kinships.push(kinship);
+                    groups.len() - 1
+                });
+                groups[id].push(index);
+                (kinship, id)
+            });
+            memberships.push(own.collect::<Vec<_>>());
+        }
+        let is_meaningful = |(members, kinship): (&Vec<usize>, Kinship)| {
+            let first = machines[members[0]].machine_type;
+            match kinship {
+                _ if members.len() < 2 => false,
+                Kinship::Sizes => members
+                    .iter()
+                    .any(|index| !have_same_cpus(&machines[*index], &machines[members[0]])),
+                // A word without a number that most names start with is the vendor's, such as `Standard`.
+                Kinship::Series => {
+                    split_first_word(*first.name).0.contains(is_digit)
+                        || 2 * members.len() <= machines.len()
+                }
+                Kinship::Generation | Kinship::Family => true,
+            }
+        };
+        let is_meaningful: Vec<bool> = groups.iter().zip(kinships).map(is_meaningful).collect();
+        for own in &mut memberships {
+            own.retain(|(_, id)| is_meaningful[*id]);
+        }
+        Self { groups, memberships }
+    }
+
+    /// Returns the groups of a machine type, most closely related first. Each has an ID, and its members
+    /// include the machine type itself.
+    pub(crate) fn list_groups(
+        &self,
+        machine: usize,
+    ) -> impl Iterator<Item = (Kinship, usize, &[usize])> {
+        self.memberships[machine].iter().map(|(kinship, id)| (*kinship, *id, &self.groups[*id][..]))
+    }
+}
+
+fn is_digit(character: char) -> bool {
+    character.is_ascii_digit()
+}
+
+fn split_first_word(name: &str) -> (&str, &str) {
+    name.split_at(name.find(SEPARATORS).unwrap_or(name.len()))
+}
+
+fn have_same_cpus(a: &IndexedMachineType<'_, '_>, b: &IndexedMachineType<'_, '_>) -> bool {
+    let count =
+        |machine: &IndexedMachineType<'_, '_>| machine.machine_type.cpu.as_ref()?.nano_units();
+    count(a) == count(b)
+}
+
+/// Whether a machine type has at least one GPU.
+pub(crate) fn has_gpus(machine: &IndexedMachineType<'_, '_>) -> bool {
+    machine.machine_type.gpu.as_ref().is_some_and(|count| count.sign() > 0)
+}
+
+/// Returns the keys of the groups that a machine type belongs to.
+fn list_keys(
+    machine: &IndexedMachineType<'_, '_>,
+    values: &BTreeSet<String>,
+) -> Vec<(Kinship, String)> {
+    let name = *machine.machine_type.name;
+    let (first, rest) = split_first_word(name);
+    let mut keys = Vec::new();
+    let mut start = first.len();
+    while let Some(offset) = name[start..].find(is_digit) {
+        let (before, after) = name.split_at(start + offset);
+        let after = after.trim_start_matches(is_digit);
+        keys.push((Kinship::Sizes, format!("{before}{after}")));
+        start = name.len() - after.len();
+    }
+    // `m5.xlarge` is a size of `m5.2xlarge`.
+    keys.push((Kinship::Sizes, name.to_owned()));
+    keys.push((Kinship::Generation, first.to_owned() + &rest.replace(is_digit, "")));
+    let hardware: BTreeSet<String> =
+        traits::words(rest).filter(|word| traits::is_trait(word, values)).collect();
+    keys.push((Kinship::Series, format!("{first} {hardware:?} {}", has_gpus(machine))));
+    keys.push((Kinship::Family, name.replace(is_digit, "")));
+    keys
+}
+
+/// What a machine type gets in a version. Equal results of one version mean the same image.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct MachineResult<'t> {
+    /// `None` if the version is incompatible.
+    architecture: Option<&'t str>,
+    selection: SelectionOutcome,
+}
+
+impl<'t> MachineResult<'t> {
+    pub(crate) fn new(
+        matcher: &Matcher<'_, 't>,
+        machine: &IndexedMachineType<'_, 't>,
+        version: &IndexedImageVersion<'_, 't>,
+    ) -> Self {
+        if matcher.verdict(machine, version) == PairVerdict::Fits {
+            let selection = matcher.answer(machine, version).selected.clone();
+            Self { architecture: machine.architecture, selection }
+        } else {
+            Self { architecture: None, selection: SelectionOutcome::Nothing }
+        }
+    }
+
+    /// The result that a machine type would have with the capabilities in `row`.
+    pub(crate) fn for_capabilities(
+        matcher: &Matcher<'_, 't>,
+        machine: &IndexedMachineType<'_, 't>,
+        row: &CapabilityRow<'t>,
+        version: &IndexedImageVersion<'_, 't>,
+    ) -> Self {
+        if version.flavors.is_empty() {
+            return Self::new(matcher, machine, version);
+        }
+        let selection = choose_flavor(matcher.layout(), row, &version.flavors);
+        let architecture = machine.architecture.filter(|_| selection != SelectionOutcome::Nothing);
+        Self { architecture, selection }
+    }
+
+    pub(crate) fn is_compatible(&self) -> bool {
+        self.architecture.is_some()
+    }
+
+    /// Names the flavor, or the architecture if the version has no flavors. Returns `None` if the
+    /// version is incompatible.
+    pub(crate) fn name<'m>(
+        &self,
+        matcher: &'m Matcher<'_, 't>,
+        version: &IndexedImageVersion<'_, 't>,
+    ) -> Option<&'m str> {
+        let (selected, tied) = self.selection.parts();
+        match selected.or(tied.first().copied()) {
+            Some(index) => Some(matcher.flavor_name(version, index)),
+            None => self.architecture,
+        }
+    }
+}

@@ -1,0 +1,88 @@
+//! Finds the values that keep a machine type from running an image version.
+
+use std::cmp::Reverse;
+
+use super::{IndexedImageVersion, IndexedMachineType, Matcher};
+use crate::gardener::capability::ARCHITECTURE;
+
+/// Why no flavor of a version is compatible with a machine type. Flavors for other architectures play
+/// no part.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub(crate) enum Incompatibility<'t> {
+    /// The version has no flavor for the architecture, or the machine type has no architecture.
+    Architecture(Option<&'t str>),
+    /// One capability rules out every flavor.
+    Value { architecture: Option<&'t str>, capability: &'t str, values: Vec<&'t str> },
+    /// Each value has some flavor, but no flavor has all of them.
+    Combination { nearest: String, conflicts: Vec<ValueConflict<'t>> },
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub(crate) struct ValueConflict<'t> {
+    pub capability: &'t str,
+    pub flavor: Vec<&'t str>,
+    pub machine: Vec<&'t str>,
+}
+
+impl<'t> Matcher<'_, 't> {
+    /// Explains an incompatible pair.
+    pub(crate) fn explain_incompatibility(
+        &self,
+        machine: &IndexedMachineType<'_, 't>,
+        version: &IndexedImageVersion<'_, 't>,
+    ) -> Incompatibility<'t> {
+        let layout = &self.layout;
+        let candidates = self.list_conflicts(machine, version);
+        let Some((nearest, conflicts)) = find_nearest(&candidates) else {
+            return Incompatibility::Architecture(machine.architecture);
+        };
+        let is_common = |index: &&usize| candidates.iter().all(|(_, other)| other.contains(*index));
+        if let Some(&capability) = conflicts.iter().find(is_common) {
+            return Incompatibility::Value {
+                architecture: machine.architecture,
+                capability: layout.name(capability),
+                values: layout.values(&machine.row, capability),
+            };
+        }
+        let describe = |capability: &usize| ValueConflict {
+            capability: layout.name(*capability),
+            flavor: layout.values(&version.flavors[*nearest], *capability),
+            machine: layout.values(&machine.row, *capability),
+        };
+        Incompatibility::Combination {
+            nearest: self.flavor_name(version, *nearest).to_owned(),
+            conflicts: conflicts.iter().map(describe).collect(),
+        }
+    }
+
+    /// Returns the flavor for the machine type's architecture that comes closest to being compatible.
+    pub(crate) fn find_nearest_flavor(
+        &self,
+        machine: &IndexedMachineType<'_, 't>,
+        version: &IndexedImageVersion<'_, 't>,
+    ) -> Option<usize> {
+        find_nearest(&self.list_conflicts(machine, version)).map(|(index, _)| *index)
+    }
+
+    /// Returns the flavors for the machine type's architecture, each with its conflicting capabilities.
+    fn list_conflicts(
+        &self,
+        machine: &IndexedMachineType<'_, 't>,
+        version: &IndexedImageVersion<'_, 't>,
+    ) -> Vec<(usize, Vec<usize>)> {
+        if self.vocabulary.is_empty() {
+            return Vec::new();
+        }
+        let architecture = self.layout.position(ARCHITECTURE);
+        let conflicts = version.flavors.iter().map(|row| self.layout.clashes(&[&machine.row, row]));
+        conflicts
+            .enumerate()
+            .filter(|(_, conflicts)| architecture.is_none_or(|index| !conflicts.contains(&index)))
+            .collect()
+    }
+}
+
+/// Of the flavors with the fewest conflicts, takes the one whose conflicts have the lowest priority.
+fn find_nearest(candidates: &[(usize, Vec<usize>)]) -> Option<&(usize, Vec<usize>)> {
+    candidates.iter().min_by_key(|(_, conflicts)| (conflicts.len(), Reverse(conflicts)))
+}

@@ -1,0 +1,219 @@
+use std::collections::{HashMap, HashSet};
+
+use crate::analysis::messages::machine_types::MachineTypeList;
+use crate::analysis::messages::{group_by_key, image_version, pluralize, quoted};
+use crate::base::message::Message;
+use crate::base::model::cloudprofile::CloudProfile;
+use crate::base::model::lifecycle::Classification;
+use crate::base::model::path::FieldPath;
+use crate::base::model::time::Time;
+use crate::base::sort::StableSort as _;
+use crate::gardener::flavor_map::families::{Families, Kinship, MachineResult};
+use crate::gardener::matching::{IndexedImageVersion, IndexedMachineType, Matcher};
+use crate::linter::rules::FindingBuilder;
+
+rule! {
+    name: "change/unusual-machine-type",
+    summary: "A new machine type gets a flavor that none of its relatives gets.",
+    since: "1.1.0",
+    origin: Change,
+    severity: Warning,
+    verdict: Mistake(WrongImage),
+    check: Apply,
+}
+
+/// Machine types that a new one is compared with.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
+struct Relatives {
+    /// Indices into the matcher's machine types. Never empty.
+    members: Vec<usize>,
+    /// Whether they may be of another generation, which need not support the same versions.
+    are_distant: bool,
+}
+
+struct FamilyComparison<'c, 't> {
+    matcher: &'c Matcher<'c, 't>,
+    families: Families,
+    added: &'c HashSet<&'c str>,
+    /// One version of each class that has not expired. Supported versions come first.
+    versions: Vec<&'c IndexedImageVersion<'c, 't>>,
+}
+
+/// Checks the `added` machine types that the manifest, `written`, defines.
+pub(crate) fn check<'t>(
+    matcher: &Matcher<'_, 't>,
+    written: &CloudProfile<'_>,
+    added: &HashSet<&str>,
+    now: Time,
+) -> Vec<FindingBuilder> {
+    let mut current: Vec<usize> = (0..matcher.versions().len()).collect();
+    current.retain(|index| matcher.current(*index, now) != Classification::Expired);
+    current.stable_sort_by_key(|index| matcher.current(*index, now) != Classification::Supported);
+    let classes = matcher.classify_versions(current, |index| matcher.versions()[index].image_index);
+    let versions = classes.iter().map(|class| class.first).collect();
+    let comparison =
+        FamilyComparison { matcher, families: Families::new(matcher), added, versions };
+    let positions: HashMap<&str, usize> =
+        written.machine_types.iter().map(|machine| *machine.name).zip(0..).collect();
+    let candidates = matcher.machines().iter().enumerate().filter_map(|(index, machine)| {
+        let name = *machine.machine_type.name;
+        let position =
+            positions.get(name).filter(|_| added.contains(name) && machine.is_usable())?;
+        Some(((machine.class, comparison.find_relatives(index)?), (*position, machine)))
+    });
+    let reports = group_by_key(candidates).into_iter().filter_map(|((_, relatives), machines)| {
+        let (position, first) = machines[0];
+        let names = machines.iter().map(|(_, machine)| *machine.machine_type.name);
+        let version = comparison.find_difference(first, &relatives)?;
+        let message = comparison.describe(first, names, &relatives, version);
+        let path = FieldPath::from("spec.machineTypes").index(position);
+        let relative = matcher.machines()[relatives.members[0]].machine_type.name;
+        let report = FindingBuilder::new(written.machine_types[position].name.span, path, message);
+        Some(
+            report
+                .value(*first.machine_type.name)
+                .also(relative.span, "a related machine type")
+                .help(comparison.advise(first, &relatives)),
+        )
+    });
+    reports.collect()
+}
+
+impl<'c, 't> FamilyComparison<'c, 't> {
+    fn machine(&self, index: usize) -> &'c IndexedMachineType<'c, 't> {
+        &self.matcher.machines()[index]
+    }
+
+    fn is_added(&self, index: usize) -> bool {
+        self.added.contains(*self.machine(index).machine_type.name)
+    }
+
+    /// Prefers the existing machine types of the same generation, then those that are added with it.
+    fn find_relatives(&self, index: usize) -> Option<Relatives> {
+        let list_existing = |members: &[usize]| -> Vec<usize> {
+            members.iter().copied().filter(|member| !self.is_added(*member)).collect()
+        };
+        let (close, distant): (Vec<_>, Vec<_>) = self
+            .families
+            .list_groups(index)
+            .partition(|(kinship, ..)| *kinship <= Kinship::Generation);
+        for (_, _, members) in &close {
+            let members = list_existing(members);
+            if !members.is_empty() {
+                return Some(Relatives { members, are_distant: false });
+            }
+        }
+        let class = self.machine(index).class;
+        if let Some((_, _, siblings)) = close.iter().find(|(_, _, members)| members.len() > 2) {
+            let mut members = siblings.to_vec();
+            members.retain(|member| self.machine(*member).class != class);
+            if members.len() + 1 == siblings.len() {
+                return Some(Relatives { members, are_distant: false });
+            }
+        }
+        let find_existing = |wanted: Kinship| {
+            let group = distant.iter().find(|(kinship, ..)| *kinship == wanted);
+            group.map(|(_, _, members)| list_existing(members)).unwrap_or_default()
+        };
+        let mut members = find_existing(Kinship::Family);
+        let series = find_existing(Kinship::Series);
+        if members.is_empty() && !self.is_typical_of(index, &series) {
+            return None;
+        }
+        members.extend(series);
+        members.sort_unstable();
+        members.dedup();
+        Some(Relatives { members, are_distant: true })
+    }
+
+    /// Whether a series alone says what a new member should get: its members agree, and no other
+    /// machine type with the new one's last word has the new one's capabilities.
+    fn is_typical_of(&self, index: usize, series: &[usize]) -> bool {
+        let machine = self.machine(index);
+        let last_word =
+            |index: usize| self.machine(index).machine_type.name.rsplit(['.', '-', '_']).next();
+        let has_precedent = (0..self.matcher.machines().len()).any(|other| {
+            self.machine(other).class == machine.class
+                && !self.is_added(other)
+                && last_word(other) == last_word(index)
+        });
+        let agree = self.versions.iter().all(|version| {
+            let mut results =
+                series.iter().map(|member| self.result(self.machine(*member), version));
+            results.next().is_some_and(|first| results.all(|result| result == first))
+        });
+        series.len() > 1 && agree && !has_precedent
+    }
+
+    fn result(
+        &self,
+        machine: &IndexedMachineType<'_, 't>,
+        version: &IndexedImageVersion<'_, 't>,
+    ) -> MachineResult<'t> {
+        MachineResult::new(self.matcher, machine, version)
+    }
+
+    /// Finds a version in which the machine type gets what none of its relatives gets.
+    fn find_difference(
+        &self,
+        machine: &IndexedMachineType<'_, 't>,
+        relatives: &Relatives,
+    ) -> Option<&'c IndexedImageVersion<'c, 't>> {
+        let members = relatives.members.iter().map(|index| self.machine(*index));
+        let classes = group_by_key(members.map(|member| (member.class, member)));
+        let mut versions = self.versions.iter().copied().enumerate();
+        let found = versions.find(|(position, version)| {
+            let own = self.result(machine, version);
+            let results = || classes.iter().map(|(_, members)| self.result(members[0], version));
+            let is_comparable = !relatives.are_distant
+                || *position == 0
+                || own.is_compatible() && results().any(|result| result.is_compatible());
+            is_comparable && results().all(|result| result != own)
+        });
+        found.map(|(_, version)| version)
+    }
+
+    fn describe(
+        &self,
+        machine: &IndexedMachineType<'_, 't>,
+        names: impl Iterator<Item = &'t str>,
+        relatives: &Relatives,
+        version: &IndexedImageVersion<'_, 't>,
+    ) -> Message {
+        let matcher = self.matcher;
+        let own = MachineTypeList::new(matcher.profile(), names);
+        let first = self.machine(relatives.members[0]);
+        let expected = self.result(first, version);
+        let members = relatives.members.iter().map(|index| self.machine(*index));
+        let alike = members.filter(|member| self.result(member, version) == expected).count();
+        let example = *first.machine_type.name;
+        let others = match alike {
+            1 => format!("{example} gets"),
+            _ => format!("{example} and {} get", pluralize(alike - 1, "other relative")),
+        };
+        let noun = if matcher.vocabulary().is_empty() { "the image for" } else { "the flavor" };
+        let name = |result: MachineResult<'t>| {
+            let name = result.name(matcher, version);
+            name.map_or_else(|| "no image".to_owned(), |name| format!("{noun} {name}"))
+        };
+        Message::new(format!(
+            "the new {} get{} {} in {}, but {others} {}",
+            own.describe(),
+            own.verb_suffix(),
+            name(self.result(machine, version)),
+            image_version(*version.image.name, *version.version.version()),
+            name(expected),
+        ))
+    }
+
+    fn advise(&self, machine: &IndexedMachineType<'_, 't>, relatives: &Relatives) -> String {
+        let layout = self.matcher.layout();
+        let differing = layout.differing(&machine.row, &self.machine(relatives.members[0]).row);
+        let mut fields: Vec<String> =
+            differing.into_iter().map(|index| quoted(layout.name(index))).collect();
+        if fields.is_empty() {
+            fields.push(quoted("architecture"));
+        }
+        format!("check {} against the provider's catalog", fields.join(" and "))
+    }
+}

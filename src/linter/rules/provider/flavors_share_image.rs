@@ -1,0 +1,86 @@
+use crate::base::model::lifecycle::Classification;
+use crate::gardener::flavor_map::shared_images::{
+    MappedVersion, SharedImage, find_newly_shared_images,
+};
+use crate::gardener::flavor_map::succession::{Succession, have_same_major};
+use crate::gardener::matching::IndexedImageVersion;
+use crate::gardener::provider::config::ProviderVersion;
+use crate::gardener::provider::lookup::references::list_global_references;
+use crate::linter::rules::provider::entry_path;
+use crate::linter::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
+
+rule! {
+    name: "provider/flavors-share-image",
+    summary: "Two flavors have the same provider image, although they differ in the preceding version.",
+    since: "1.1.0",
+    origin: Design,
+    severity: Warning,
+    verdict: Mistake(WrongImage),
+    check: Provided(check),
+}
+
+fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
+    let suspects: Vec<_> =
+        view.entries().filter(|(_, _, entry)| may_repeat_reference(entry)).collect();
+    if suspects.is_empty() || view.undecodable.is_some() {
+        return;
+    }
+    let matcher = view.matcher;
+    let catalog = &view.artifacts.catalog(view.whole);
+    let succession = Succession::new(matcher, matcher.versions().iter());
+    for (position, image, entry) in suspects {
+        let Some(version) = matcher.versions().iter().find(|version| {
+            *version.image.name == *image.name && *version.version.version() == *entry.version
+        }) else {
+            continue;
+        };
+        let state = version.version.expirable.classification_at(view.settings.now);
+        let Some(predecessor) = succession.find_predecessor(version).filter(|predecessor| {
+            have_same_major(predecessor, version) && state != Classification::Expired
+        }) else {
+            continue;
+        };
+        let earlier = MappedVersion { version: predecessor, catalog };
+        let shared = find_newly_shared_images(matcher, earlier, MappedVersion { version, catalog });
+        if let Some(shared) = shared.iter().find(|shared| shared.were_distinct) {
+            reporter.report(report(view, position, (predecessor, version), shared));
+        }
+    }
+}
+
+/// Compares only the length and the last bytes, which rules out most entries without hashing.
+fn may_repeat_reference(entry: &ProviderVersion<'_>) -> bool {
+    if entry.flavors.len() < 2 {
+        return false;
+    }
+    let global = list_global_references(entry).map(|reference| *reference.value);
+    let references = global.chain(entry.mappings().map(|mapping| *mapping.reference));
+    let digest = |reference: &str| {
+        let tail = reference.bytes().rev().take(7);
+        tail.fold(reference.len() as u64, |digest, byte| digest << 8 | u64::from(byte))
+    };
+    let mut digests: Vec<u64> = references.map(digest).collect();
+    digests.sort_unstable();
+    digests.windows(2).any(|pair| pair[0] == pair[1])
+}
+
+fn report<'a>(
+    view: &ProviderConfigView<'a>,
+    position: (usize, usize),
+    (predecessor, version): (&IndexedImageVersion<'_, 'a>, &IndexedImageVersion<'_, 'a>),
+    SharedImage { first, second, .. }: &SharedImage<'a>,
+) -> FindingBuilder {
+    let first_name = messages::quoted(&view.matcher.name_row(&first.0));
+    let message = format!(
+        "the flavors {first_name} and {} of {} have the same provider image, {}, although they differ \
+         in {}",
+        messages::quoted(&view.matcher.name_row(&second.0)),
+        messages::image_version(*version.image.name, *version.version.version()),
+        messages::quoted(*second.1),
+        *predecessor.version.version(),
+    );
+    FindingBuilder::new(second.1.span, entry_path(position), message)
+        .value(*version.version.version())
+        .also(first.1.span, format!("the same image is used for {first_name} here"))
+        .help("use the image built for each flavor, or merge the flavors if one image now serves both")
+}

@@ -1,0 +1,310 @@
+//! The short answer for a machine type and an image: the flavor and provider image of one version,
+//! why that flavor wins, and the versions whose answer differs.
+
+use crate::analysis::messages::flavors::describe_ambiguity;
+use crate::analysis::messages::{group_by_key, join_with_and, pluralize};
+use crate::base::model::lifecycle::Classification;
+use crate::base::sort::StableSort as _;
+use crate::gardener::capability::SelectionOutcome;
+use crate::gardener::flavor_map::RegionalResult;
+use crate::gardener::matching::{ImageAnswer, MachineGroup, PairVerdict};
+use crate::output::views::match_::comparison::{self, ComparisonTable};
+use crate::output::views::match_::printer::{MatchStatus, version_name, write_status_line};
+use crate::output::views::match_::versions::{
+    self, VersionList, default_index, describe_lifecycle,
+};
+use crate::output::views::match_::{
+    MappedView, MatchDisplayOptions, artifacts, messages, pairs, regions, selection,
+};
+use crate::output::{Document, StyledText};
+
+/// More versions of one classification are counted instead of named.
+const MAX_NAMED: usize = 3;
+
+/// What a machine type gets in one version.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+enum VersionAnswer<'v> {
+    /// The name of the flavor, if the version has any, and the regions that do not get it.
+    Compatible(Option<&'v str>, Vec<RegionalGap<'v>>),
+    NoImage,
+    /// The description of the tie.
+    Ambiguous(String),
+    /// The reason.
+    Incompatible(String),
+}
+
+/// Regions without the preferred flavor, and the flavor that they get instead.
+type RegionalGap<'v> = (Option<&'v str>, Vec<&'v str>);
+
+struct PairAnswer<'p, 'v> {
+    view: &'p MappedView<'v>,
+    group: &'p MachineGroup<'v, 'v, 'v>,
+    image: &'p ImageAnswer<'v, 'v, 'v>,
+    options: MatchDisplayOptions,
+    /// Indices into the matcher's lists.
+    machine: usize,
+    default: Option<usize>,
+}
+
+pub(super) fn write<'v>(
+    view: &MappedView<'v>,
+    group: &MachineGroup<'v, 'v, 'v>,
+    image: &ImageAnswer<'v, 'v, 'v>,
+    options: MatchDisplayOptions,
+    out: &mut Document,
+) {
+    let default = default_index(view.matcher, &image.default);
+    PairAnswer { view, group, image, options, machine: group.machines[0], default }.write(out);
+}
+
+impl<'v> PairAnswer<'_, 'v> {
+    fn write(&self, out: &mut Document) {
+        let versions = self.list_versions();
+        let lead = self.select_lead(&versions);
+        self.write_heading(lead, out);
+        regions::write_unavailable(self.view, self.machine, 2, self.options, out);
+        let Some(lead) = lead else {
+            return;
+        };
+        let answer = self.answer(lead);
+        self.write_lead(lead, &answer, out);
+        let others = versions.into_iter().filter(|version| *version != lead);
+        let mut groups = group_by_key(others.map(|version| (self.answer(version), version)));
+        groups.stable_sort_by_key(|(other, _)| *other == answer);
+        if !groups.is_empty() {
+            out.blank();
+        }
+        for (other, versions) in &groups {
+            self.write_others(other, other == &answer, versions, out);
+        }
+        let name = self.view.image_name(self.image.image);
+        let default =
+            messages::describe_default(self.view, self.group, Some(name), &self.image.default);
+        if let Some((status, text)) = default
+            && (status != MatchStatus::Yes || self.default != Some(lead))
+        {
+            write_status_line(out, 2, status, &text);
+        }
+    }
+
+    /// Returns the requested versions, newest first.
+    fn list_versions(&self) -> Vec<usize> {
+        let groups = self.image.groups.iter();
+        let mut versions: Vec<usize> = groups.flat_map(|group| &group.versions).copied().collect();
+        self.view.matcher.sort_newest_first(&mut versions);
+        versions
+    }
+
+    /// Prefers a version that works, and of those the default.
+    fn select_lead(&self, versions: &[usize]) -> Option<usize> {
+        versions.iter().copied().min_by_key(|version| {
+            let state = self.view.matcher.current(*version, self.view.answers.now);
+            let is_compatible = self.verdict(*version) == PairVerdict::Fits;
+            (
+                !self.works(*version),
+                !self.image.fitting.contains(version),
+                !is_compatible,
+                self.default != Some(*version),
+                versions::display_rank(state),
+            )
+        })
+    }
+
+    fn verdict(&self, version: usize) -> PairVerdict {
+        let matcher = self.view.matcher;
+        matcher.verdict(&matcher.machines()[self.machine], &matcher.versions()[version])
+    }
+
+    /// Whether a new worker pool can start with a version.
+    fn works(&self, version: usize) -> bool {
+        self.image.fitting.contains(&version)
+            && self.view.can_start(self.machine, version)
+            && matches!(self.answer(version), VersionAnswer::Compatible(..))
+    }
+
+    fn answer(&self, version: usize) -> VersionAnswer<'v> {
+        let view = self.view;
+        let matcher = view.matcher;
+        let machine = &matcher.machines()[self.machine];
+        let entry = &matcher.versions()[version];
+        if let Some(reason) = selection::describe_rejection(view, self.machine, version) {
+            return VersionAnswer::Incompatible(reason);
+        }
+        let selected = &matcher.answer(machine, entry).selected;
+        if let SelectionOutcome::Ambiguous(tied) = selected {
+            return VersionAnswer::Ambiguous(describe_ambiguity(matcher, entry, tied));
+        }
+        if artifacts::is_missing(view, self.machine, version) {
+            return VersionAnswer::NoImage;
+        }
+        let name = |flavor: usize| matcher.flavor_name(entry, flavor);
+        let results = view.map.list_regional_results(machine.class, version);
+        if let [(RegionalResult::Fallback(fallback), _)] = results[..] {
+            return VersionAnswer::Compatible(Some(name(fallback.used)), Vec::new());
+        }
+        let gaps = results.into_iter().filter_map(|(result, regions)| match result {
+            RegionalResult::Preferred => None,
+            RegionalResult::Fallback(fallback) => Some((Some(name(fallback.used)), regions)),
+            RegionalResult::NoImage => Some((None, regions)),
+        });
+        VersionAnswer::Compatible(selected.parts().0.map(name), gaps.collect())
+    }
+
+    /// Returns `1877.9.0 (default; supported)`.
+    fn describe_version(&self, version: usize) -> String {
+        let matcher = self.view.matcher;
+        let lifecycle = describe_lifecycle(
+            &matcher.versions()[version].version.expirable,
+            self.view.answers.now,
+        );
+        let default = if self.default == Some(version) { "default; " } else { "" };
+        format!("{} ({default}{lifecycle})", version_name(matcher, version))
+    }
+
+    fn write_heading(&self, lead: Option<usize>, out: &mut Document) {
+        let (status, mut description) = pairs::image_status(self.view, self.group, self.image);
+        if let Some(lead) = lead.filter(|lead| self.works(*lead)) {
+            let version = self.describe_version(lead);
+            description = match self.answer(lead) {
+                VersionAnswer::Compatible(Some(flavor), _) => {
+                    format!("gets the flavor {flavor} of {version}")
+                }
+                _ => format!("compatible with {version}"),
+            };
+        }
+        let heading = format!(
+            "{} × {}: {} {description}",
+            self.options.join_names(&messages::machine_names(self.view, self.group)),
+            self.view.image_name(self.image.image),
+            status.symbol()
+        );
+        out.paragraph(0, StyledText::new(heading, status.style()));
+    }
+
+    fn write_lead(&self, lead: usize, answer: &VersionAnswer<'v>, out: &mut Document) {
+        let view = self.view;
+        let version = self.describe_version(lead);
+        match answer {
+            VersionAnswer::Incompatible(text) | VersionAnswer::Ambiguous(text) => {
+                write_status_line(out, 2, answer.status(), &format!("{version}: {text}."));
+            }
+            VersionAnswer::Compatible(flavor, _) if !self.works(lead) => {
+                let is_active = view.matcher.current(lead, view.answers.now).is_active();
+                let status = if is_active { MatchStatus::Yes } else { MatchStatus::Inactive };
+                let flavor =
+                    flavor.map_or("compatible".to_owned(), |name| format!("flavor {name}"));
+                write_status_line(out, 2, status, &format!("{version}: {flavor}."));
+            }
+            VersionAnswer::Compatible(..) | VersionAnswer::NoImage => {}
+        }
+        if self.verdict(lead) == PairVerdict::Fits && !matches!(answer, VersionAnswer::Ambiguous(_))
+        {
+            artifacts::write(view, self.machine, &[lead], self.options, out);
+        }
+        let matcher = view.matcher;
+        let compared = matcher.compare(view.origins, self.machine, lead);
+        // In the legacy format, the reason has said everything.
+        if matcher.vocabulary().is_empty() {
+            return;
+        }
+        let entry = &matcher.versions()[lead];
+        let mut flavors = compared.selection.compatible.clone();
+        if flavors.is_empty() {
+            flavors.extend(matcher.find_nearest_flavor(&matcher.machines()[self.machine], entry));
+        }
+        flavors.stable_sort_by_key(|flavor| std::cmp::Reverse(&entry.flavors[*flavor]));
+        let has_fallback = artifacts::has_fallback_flavor(view, self.machine, &[lead]);
+        if !flavors.is_empty() {
+            out.blank();
+            let table = ComparisonTable::new(matcher, entry, &compared, has_fallback);
+            comparison::write(&table.limit_to(flavors), self.options, out);
+        }
+        if self.verdict(lead) == PairVerdict::Fits {
+            selection::write_summary(view, (self.machine, lead), &compared, has_fallback, out);
+        }
+    }
+
+    fn write_others(
+        &self,
+        answer: &VersionAnswer<'v>,
+        is_same: bool,
+        versions: &[usize],
+        out: &mut Document,
+    ) {
+        let view = self.view;
+        let list = self.summarize_versions(versions);
+        let text = match answer {
+            VersionAnswer::Compatible(None, gaps) if gaps.is_empty() => {
+                format!("Also compatible: {list}.")
+            }
+            VersionAnswer::Compatible(..) if is_same => format!("The same flavor in {list}."),
+            _ if is_same => format!("The same for {list}."),
+            VersionAnswer::Compatible(flavor, gaps) => {
+                let flavor =
+                    flavor.map_or("compatible".to_owned(), |name| format!("flavor {name}"));
+                let gaps = gaps.iter().map(|(flavor, regions)| {
+                    let regions = self.options.join_names(regions);
+                    format!("{} in {regions}", flavor.unwrap_or("no provider image"))
+                });
+                match join_with_and(&gaps.collect::<Vec<_>>()) {
+                    gaps if gaps.is_empty() => format!("{list}: {flavor}."),
+                    gaps => format!("{list}: {flavor}, but {gaps}."),
+                }
+            }
+            VersionAnswer::NoImage => format!("{list}: no provider image."),
+            VersionAnswer::Ambiguous(text) | VersionAnswer::Incompatible(text) => {
+                format!("{list}: {text}.")
+            }
+        };
+        let is_active =
+            |version: &usize| view.matcher.current(*version, view.answers.now).is_active();
+        let status = match answer.status() {
+            MatchStatus::Yes if !versions.iter().any(is_active) => MatchStatus::Inactive,
+            status => status,
+        };
+        write_status_line(out, 2, status, &text);
+        if self.options.expand {
+            let list = VersionList {
+                versions,
+                status: answer.status(),
+                default: self.default,
+                shared_property: None,
+            };
+            versions::write(view, &list, self.options, 4, out);
+            if !matches!(answer, VersionAnswer::Incompatible(_)) {
+                artifacts::write(view, self.machine, versions, self.options, out);
+            }
+        }
+    }
+
+    /// Returns `2.1.0 and 2.0.0 (preview), 1.9.0 (supported), 4 deprecated versions`.
+    fn summarize_versions(&self, versions: &[usize]) -> String {
+        let matcher = self.view.matcher;
+        let classify = |version: usize| matcher.current(version, self.view.answers.now);
+        let groups =
+            group_by_key(versions.iter().map(|version| (classify(*version).as_str(), *version)));
+        let parts = groups.into_iter().map(|(classification, members)| {
+            let state = classify(members[0]);
+            let is_old = state == Classification::Deprecated || state == Classification::Expired;
+            if members.len() > MAX_NAMED
+                || is_old && members.len() > 1 && versions.len() > MAX_NAMED
+            {
+                return pluralize(members.len(), format_args!("{classification} version"));
+            }
+            let names: Vec<String> =
+                members.iter().map(|version| version_name(matcher, *version)).collect();
+            format!("{} ({classification})", join_with_and(&names))
+        });
+        parts.collect::<Vec<_>>().join(", ")
+    }
+}
+
+impl VersionAnswer<'_> {
+    fn status(&self) -> MatchStatus {
+        match self {
+            Self::Compatible(_, gaps) if gaps.is_empty() => MatchStatus::Yes,
+            Self::Compatible(..) | Self::Ambiguous(_) => MatchStatus::Caveat,
+            Self::NoImage | Self::Incompatible(_) => MatchStatus::No,
+        }
+    }
+}

@@ -1,0 +1,109 @@
+//! The headings of a table's columns, and the footnotes that spell them out.
+
+use crate::analysis::messages::{pluralize, truncate_list};
+use crate::base::sanitize::{escape_line, escape_name};
+use crate::ops::table::{ProfileTable, TableColumn, TableKind, VersionHeading};
+use crate::output::DefinitionEntry;
+use crate::output::views::table::names::{column_group, column_names, lists_all};
+use crate::output::views::table::notation::TableNotation;
+
+/// The lines of a column's heading, without the image or region that spans several columns.
+#[derive(Default)]
+pub(crate) struct ColumnHeading {
+    pub names: Vec<String>,
+    /// The classification, or which versions have the flavor.
+    pub state: Option<String>,
+    /// The flavor, or how many further versions there are.
+    pub detail: Option<String>,
+}
+
+impl ColumnHeading {
+    pub(crate) fn new(
+        table: &ProfileTable<'_>,
+        notation: &TableNotation,
+        column: &TableColumn<'_>,
+    ) -> Self {
+        let names = match table.kind {
+            TableKind::Images => vec![column_group(column)],
+            TableKind::Regions => notation.regions(table, column),
+            _ if column.names.is_empty() => vec!["(no zones)".to_owned()],
+            _ => notation.names(column),
+        };
+        let state = TableNotation::classification(column);
+        let count = column.names.len();
+        match &column.heading {
+            VersionHeading::All => Self { names, state, detail: None },
+            VersionHeading::Flavor { name, .. } if state.is_some() => {
+                Self { names, state, detail: Some(escape_line(name).into_owned()) }
+            }
+            VersionHeading::Flavor { name, total } => {
+                let versions =
+                    if count == *total { format!("in all {total}") } else { format!("in {count}") };
+                Self {
+                    names: vec![escape_line(name).into_owned()],
+                    state: Some(versions),
+                    detail: None,
+                }
+            }
+            VersionHeading::First { is_default, precedes_others, .. } => {
+                let classification = column.classification.map(|state| escape_name(state.as_str()));
+                let others = if *precedes_others { "older" } else { "more" };
+                Self {
+                    names: column_names(column).into_iter().take(1).collect(),
+                    state: is_default
+                        .then(|| "default".to_owned())
+                        .or(classification.map(String::from)),
+                    detail: (count > 1).then(|| format!("+{} {others}", count - 1)),
+                }
+            }
+        }
+    }
+}
+
+/// Returns footnotes that spell out the abbreviated headings.
+pub(super) fn list_footnotes(
+    table: &ProfileTable<'_>,
+    notation: &TableNotation,
+) -> Vec<DefinitionEntry> {
+    if table.kind == TableKind::Regions && table.columns.len() == 1 {
+        return Vec::new();
+    }
+    let mut notes = Vec::new();
+    let mut last: Option<(&str, &[&str])> = None;
+    for column in &table.columns {
+        let names = column_names(column);
+        let group = if table.kind == TableKind::Regions {
+            String::new()
+        } else {
+            format!("{} ", column_group(column))
+        };
+        match &column.heading {
+            VersionHeading::Flavor { name, total } if column.classification.is_none() => {
+                if names.len() < *total {
+                    let versions = match column.range {
+                        Some(_) => notation.names(column).join(" "),
+                        None => names.join(", "),
+                    };
+                    let count = pluralize(names.len(), "version");
+                    let term = format!("{group}{}", escape_line(name));
+                    notes.push(DefinitionEntry::name(term, format!("in {count}: {versions}")));
+                }
+            }
+            VersionHeading::First { precedes_others, .. } => {
+                if names.len() > 1 && !precedes_others {
+                    let term = format!("{group}{} +{} more", names[0], names.len() - 1);
+                    notes.push(DefinitionEntry::name(term, names[1..].join(", ")));
+                }
+            }
+            // Adjacent flavor columns of the same versions share one footnote.
+            _ if last == Some((column.group, &column.names)) => {}
+            _ if names.len() <= 2 || column.range.is_some() || lists_all(column) => {}
+            VersionHeading::All | VersionHeading::Flavor { .. } => {
+                last = Some((column.group, &column.names));
+                let term = format!("{group}{}", truncate_list(&names, 1, "+ ").join(" "));
+                notes.push(DefinitionEntry::name(term, names.join(", ")));
+            }
+        }
+    }
+    notes
+}
