@@ -22,7 +22,8 @@ pub(crate) enum FlavorEffect {
 pub(crate) enum FlavorMove {
     /// The names of both flavors. In the legacy format, they are architectures.
     Flavor(Revisions<String>),
-    Lost,
+    /// They get none, for this reason.
+    Lost(Option<String>),
     /// The machine types get a flavor that was not meant for them.
     Gained(String),
     /// They get the provider image that other machine types had.
@@ -45,7 +46,7 @@ impl FlavorMove {
             Self::Flavor(Revisions { old, new }) => {
                 format!("get{suffix} the flavor {new} instead of {old} in {versions}")
             }
-            Self::Lost => format!("can no longer run {versions}"),
+            Self::Lost(_) => format!("can no longer run {versions}"),
             Self::Gained(name) => format!("now get{suffix} the flavor {name} in {versions}"),
             Self::Swapped => {
                 format!("get{suffix} the provider image that other machine types had in {versions}")

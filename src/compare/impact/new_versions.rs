@@ -46,11 +46,11 @@ pub(super) fn compare_new_versions<'a>(
         is_defined_locally(new.image_version(*index))
             && new.matcher.current(*index, now) != Classification::Expired
     });
+    let mut impacts = compare_releases(comparison, changes);
     if indices.is_empty() {
-        return Vec::new();
+        return impacts;
     }
     let succession = Succession::new(new.matcher, list_predecessors(comparison));
-    let mut impacts = Vec::new();
     let mut effects = HashMap::new();
     for version in indices.into_iter().map(|index| &new.matcher.versions()[index]) {
         let name = name_version(version);
@@ -66,13 +66,59 @@ pub(super) fn compare_new_versions<'a>(
             let baseline =
                 Baseline { profile: if is_kept { new } else { old }, version: predecessor };
             impacts.extend(find_shared_images(new, baseline, version));
-            impacts.extend(compare_flavors(comparison, predecessor, version));
+            let mut found = compare_flavors(comparison, predecessor, version);
+            found.retain(|impact| {
+                !impacts.iter().any(|known| {
+                    known.effect == impact.effect
+                        && impact.machine_types.is_subset(&known.machine_types)
+                })
+            });
+            impacts.extend(found);
             effects.insert(name, find_inherited_flavors(new, predecessor, version));
         }
     }
     for change in changes.iter_mut().filter(|change| is_addition(change)) {
         change.flavor = change.images.first().and_then(|name| effects.remove(name)?);
     }
+    impacts
+}
+
+/// Finds the machine types that a new or promoted release leaves behind. It may follow a preview that
+/// already lacks their flavor, so it is compared with the last version that was no preview.
+fn compare_releases<'a>(
+    comparison: ProfileComparison<'_, 'a>,
+    changes: &[Change<'a>],
+) -> Vec<ReleaseImpact<'a>> {
+    let ProfileComparison { old, new, now, .. } = comparison;
+    let was_preview = |name: &ImageVersion<'a>| {
+        old.versions
+            .get(name)
+            .is_none_or(|index| old.matcher.current(*index, now) == Classification::Preview)
+    };
+    let edits = changes
+        .iter()
+        .filter(|change| matches!(change.kind(), ImpactKind::Added | ImpactKind::Classification));
+    let releases: Vec<_> = edits
+        .flat_map(|change| &change.images)
+        .filter(|name| was_preview(name))
+        .filter_map(|name| new.versions.get(name))
+        .filter(|index| new.matcher.current(**index, now) == Classification::Supported)
+        .map(|index| &new.matcher.versions()[*index])
+        .filter(|version| is_defined_locally(version.version))
+        .collect();
+    if releases.is_empty() {
+        return Vec::new();
+    }
+    let released =
+        list_predecessors(comparison).filter(|version| !was_preview(&name_version(version)));
+    let succession = Succession::new(new.matcher, released);
+    let mut impacts = Vec::new();
+    for version in releases {
+        if let Some(predecessor) = succession.find_predecessor(version) {
+            impacts.extend(compare_flavors(comparison, predecessor, version));
+        }
+    }
+    impacts.retain(|impact| impact.effect.lacks_flavor());
     impacts
 }
 
@@ -108,7 +154,10 @@ fn compare_flavors<'a>(
             continue;
         };
         let mut impact = match transition.to {
-            None => ReleaseImpact::for_missing_flavor(name, first, new),
+            None => ReleaseImpact {
+                reason: new.explain_incompatibility(machines.iter().copied(), name),
+                ..ReleaseImpact::for_missing_flavor(name, first, new)
+            },
             Some(to) => {
                 let omitted = match transition.cause {
                     TransitionCause::OmittedCapability(_, capability) => Some(capability),

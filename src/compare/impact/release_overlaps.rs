@@ -25,6 +25,9 @@ pub(crate) fn settle_version_comparisons<'a>(
     for comparison in comparisons {
         let others = &mut impacts[..count];
         if let Some(same) = others.iter_mut().find(|other| other.effect == comparison.effect) {
+            same.reason = comparison
+                .reason
+                .filter(|_| same.machine_types.is_subset(&comparison.machine_types));
             same.machine_types.extend(comparison.machine_types);
             continue;
         }

@@ -59,6 +59,8 @@ pub(crate) struct ReleaseImpact<'a> {
     pub(super) profile: &'a CloudProfile<'a>,
     /// The version that this one was compared with, if the impact holds whichever Shoots exist.
     pub baseline: Option<&'a str>,
+    /// Why the machine types cannot run the version.
+    pub reason: Option<String>,
     /// Empty if the impact is derived from the profile alone, or belongs to a risk.
     pub pools: Vec<AffectedPool<'a>>,
 }
@@ -88,6 +90,16 @@ impl ReleaseEffect {
             ReleaseEffectKind::WorseFlavor(risk, _) => Some(risk),
             _ => None,
         }
+    }
+
+    /// Whether some machine types get another flavor, or none.
+    pub(crate) fn changes_selection(&self) -> bool {
+        !matches!(
+            self.kind,
+            ReleaseEffectKind::Unavailable
+                | ReleaseEffectKind::SharedImage(_)
+                | ReleaseEffectKind::ReusedImage(_)
+        )
     }
 
     /// Whether the version lacks the flavor that the pools need.
@@ -187,6 +199,7 @@ impl<'a> ReleaseImpact<'a> {
             machine_types: BTreeSet::new(),
             profile: profile.spec(),
             baseline: None,
+            reason: None,
             pools: Vec::new(),
         }
     }
@@ -240,6 +253,7 @@ impl<'a> ReleaseImpact<'a> {
     }
 
     pub(super) fn merge(&mut self, other: Self) {
+        self.reason.take_if(|reason| other.reason.as_ref() != Some(reason));
         self.machine_types.extend(other.machine_types);
         self.pools.extend(other.pools);
     }

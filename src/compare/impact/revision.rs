@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::analysis::forecast::{FlavorValues, sort_capabilities};
+use crate::analysis::messages::flavors::describe_incompatibility;
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::base::model::cloudprofile::{
     CloudProfile, ExpirableVersion, MachineImageVersion, MachineType,
@@ -12,7 +13,7 @@ use crate::base::source::{Place, Span};
 use crate::compare::impact::{ChangeValue, ImpactCause};
 use crate::gardener::capability::SelectionOutcome;
 use crate::gardener::maintenance::Maintenance;
-use crate::gardener::matching::{IndexedImageVersion, Matcher};
+use crate::gardener::matching::{Incompatibility, IndexedImageVersion, Matcher};
 use crate::gardener::provider::lookup::Catalog;
 use crate::gardener::shoot::ProfileCatalog;
 
@@ -78,6 +79,25 @@ impl<'a> ProfileRevision<'a> {
     pub(super) fn is_compatible(&self, machine: usize, version: usize) -> bool {
         let matcher = self.matcher;
         matcher.answer(&matcher.machines()[machine], &matcher.versions()[version]).compatible
+    }
+
+    /// Says why machine types cannot run a version, if the reason is the same for all of them.
+    pub(super) fn explain_incompatibility<'n>(
+        &self,
+        machine_types: impl IntoIterator<Item = &'n str>,
+        version: (&'a str, &'a str),
+    ) -> Option<String> {
+        let matcher = self.matcher;
+        let version = &matcher.versions()[*self.versions.get(&version)?];
+        let indices = machine_types.into_iter().filter_map(|name| self.machines.get(name));
+        let classes: BTreeSet<_> = indices.map(|index| matcher.machines()[*index].class).collect();
+        let explain =
+            |class| matcher.explain_incompatibility(matcher.representative(class), version);
+        let reasons: BTreeSet<_> = classes.into_iter().map(explain).collect();
+        // A missing architecture needs no explanation.
+        let reason =
+            reasons.first().filter(|reason| !matches!(reason, Incompatibility::Architecture(_)));
+        reason.filter(|_| reasons.len() == 1).map(describe_incompatibility)
     }
 
     /// If a webhook derives flavors from `providerConfig`, locates the first flavor that `other`

@@ -77,7 +77,14 @@ pub(super) fn add_flavor_effects<'a>(
             ImpactKind::Added if change.list() == Some(ImpactEntryKind::MachineType) => {
                 finder.find_default_flavor(change).map(FlavorEffect::Selected)
             }
-            ImpactKind::Incompatible => Some(FlavorEffect::Moved(FlavorMove::Lost)),
+            ImpactKind::Incompatible => {
+                let machine_types = change.machine_types.iter().copied();
+                let version = change.images.first();
+                let reason = version.and_then(|version| {
+                    comparison.new.explain_incompatibility(machine_types, *version)
+                });
+                Some(FlavorEffect::Moved(FlavorMove::Lost(reason)))
+            }
             ImpactKind::Compatible => finder.explain_gain(change),
             ImpactKind::Flavor => finder.compare_flavors(change),
             ImpactKind::Artifact => finder.explain_replacement(position, change),

@@ -3,9 +3,10 @@
 use super::{Assessment, Category, ItemContent, RiskDecision, name_subject};
 use crate::base::config::risk::RiskKind;
 use crate::base::diagnostic::{DiagnosticKind, MistakeKind};
-use crate::base::finding::{Finding, Severity};
+use crate::base::finding::{Finding, Origin, Severity};
 use crate::base::model::object::ObjectKind;
 use crate::linter::rules::find_diagnostic_kind;
+use crate::linter::rules::selection::omitted_capability;
 
 /// Something that rules out a green verdict, although nothing rejects it.
 #[derive(Clone, Debug)]
@@ -13,6 +14,8 @@ pub(crate) struct LikelyMistake {
     pub kind: MistakeKind,
     /// A clause for the first line of the report. It names its subject.
     pub summary: String,
+    /// Whether it follows from the selection of flavors, rather than naming its cause.
+    pub follows_from_selection: bool,
 }
 
 impl LikelyMistake {
@@ -29,7 +32,13 @@ impl LikelyMistake {
             } else {
                 format!("in {}, {}", name_subject(subject), finding.summary())
             };
-        (finding.severity > Severity::Note).then_some(Self { kind, summary })
+        let follows_from_selection =
+            finding.origin == Origin::Selection && finding.rule != omitted_capability::RULE.name;
+        (finding.severity > Severity::Note).then_some(Self {
+            kind,
+            summary,
+            follows_from_selection,
+        })
     }
 }
 

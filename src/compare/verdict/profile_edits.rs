@@ -102,7 +102,12 @@ impl EditedProfiles {
             match content {
                 ItemContent::Change(_, change) => match &change.flavor {
                     Some(FlavorEffect::Moved(effect)) if !change.is_out_of_service => {
-                        add_to_scope(moves.entry(effect.clone()).or_default(), change);
+                        // The first line has no room for reasons.
+                        let effect = match effect {
+                            FlavorMove::Lost(_) => FlavorMove::Lost(None),
+                            other => other.clone(),
+                        };
+                        add_to_scope(moves.entry(effect).or_default(), change);
                     }
                     // A child only inherits the edits of its parent.
                     _ if object.state == ChangeState::Same => {}

@@ -178,6 +178,11 @@ impl<'t> BitLayout<'t> {
         self.encode(&self.flavor_defaults, capabilities)
     }
 
+    /// Whether a capability is an optional feature: one of its values, such as `none`, means its absence.
+    pub(crate) fn is_feature(&self, capability: usize) -> bool {
+        self.defined_values(capability).iter().any(|value| super::traits::is_absence(value))
+    }
+
     /// Encodes a machine type or worker pool. Omitted capabilities are unrestricted.
     #[must_use]
     pub fn machine_row(&self, capabilities: &Capabilities<'t>) -> CapabilityRow<'t> {

@@ -2,7 +2,8 @@
 //!
 //! A flavor is identified by its effective capabilities, so it has the same name in every version.
 //! The name starts with the architecture. The flavors of an architecture are then split by one
-//! capability after another, in the order of `machineCapabilities`, until each stands alone. Every
+//! capability after another until each stands alone. Optional features, such as an accelerator, come
+//! first, and then the other capabilities in the order of `machineCapabilities`. Every
 //! split adds the flavor's values to its name, except in the one group that is the ordinary case.
 //! Two flavors part at some split, so their names differ.
 
@@ -167,10 +168,12 @@ impl<'t> FlavorTree<'_, 't> {
     /// of a split is always the ordinary one, so n flavors need at most log₂ n besides the architecture.
     fn select_capabilities(&self, prefers_neutral: bool) -> Vec<Vec<usize>> {
         let architecture = self.layout.position(ARCHITECTURE);
-        let others = (0..self.layout.capabilities()).filter(|index| Some(*index) != architecture);
+        let (features, others): (Vec<_>, Vec<_>) = (0..self.layout.capabilities())
+            .filter(|index| Some(*index) != architecture)
+            .partition(|index| self.layout.is_feature(*index));
         let mut selections = vec![Vec::new(); self.rows.len()];
         let mut groups = vec![Vec::from_iter(0..self.rows.len())];
-        for capability in architecture.into_iter().chain(others) {
+        for capability in architecture.into_iter().chain(features).chain(others) {
             let is_architecture = Some(capability) == architecture;
             for flavors in std::mem::take(&mut groups) {
                 let values = |flavor: usize| self.layout.values(self.rows[flavor], capability);
@@ -191,6 +194,7 @@ impl<'t> FlavorTree<'_, 't> {
                 }
             }
         }
+        selections.iter_mut().for_each(|capabilities| capabilities.sort_unstable());
         selections
     }
 

@@ -33,7 +33,7 @@ impl<'t> Matcher<'_, 't> {
     ) -> Incompatibility<'t> {
         let layout = &self.layout;
         let candidates = self.list_conflicts(machine, version);
-        let Some((nearest, conflicts)) = find_nearest(&candidates) else {
+        let Some((nearest, conflicts)) = self.find_nearest(&candidates) else {
             return Incompatibility::Architecture(machine.architecture);
         };
         let is_common = |index: &&usize| candidates.iter().all(|(_, other)| other.contains(*index));
@@ -61,7 +61,7 @@ impl<'t> Matcher<'_, 't> {
         machine: &IndexedMachineType<'_, 't>,
         version: &IndexedImageVersion<'_, 't>,
     ) -> Option<usize> {
-        find_nearest(&self.list_conflicts(machine, version)).map(|(index, _)| *index)
+        self.find_nearest(&self.list_conflicts(machine, version)).map(|(index, _)| *index)
     }
 
     /// Returns the flavors for the machine type's architecture, each with its conflicting capabilities.
@@ -80,9 +80,16 @@ impl<'t> Matcher<'_, 't> {
             .filter(|(_, conflicts)| architecture.is_none_or(|index| !conflicts.contains(&index)))
             .collect()
     }
-}
 
-/// Of the flavors with the fewest conflicts, takes the one whose conflicts have the lowest priority.
-fn find_nearest(candidates: &[(usize, Vec<usize>)]) -> Option<&(usize, Vec<usize>)> {
-    candidates.iter().min_by_key(|(_, conflicts)| (conflicts.len(), Reverse(conflicts)))
+    /// Of the flavors with the fewest conflicts, takes one for the same optional features, and then the
+    /// one whose conflicts have the lowest priority.
+    fn find_nearest<'c>(
+        &self,
+        candidates: &'c [(usize, Vec<usize>)],
+    ) -> Option<&'c (usize, Vec<usize>)> {
+        candidates.iter().min_by_key(|(_, conflicts)| {
+            let features = conflicts.iter().filter(|index| self.layout.is_feature(**index));
+            (conflicts.len(), features.count(), Reverse(conflicts))
+        })
+    }
 }

@@ -1,14 +1,14 @@
 use std::collections::{HashMap, HashSet};
 
 use crate::analysis::messages::machine_types::MachineTypeList;
-use crate::analysis::messages::{group_by_key, image_version, pluralize, quoted};
+use crate::analysis::messages::{group_by_key, image_version, join_with_and, pluralize, quoted};
 use crate::base::message::Message;
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::lifecycle::Classification;
 use crate::base::model::path::FieldPath;
 use crate::base::model::time::Time;
 use crate::base::sort::StableSort as _;
-use crate::gardener::flavor_map::families::{Families, Kinship, MachineResult};
+use crate::gardener::flavor_map::families::{Families, Kinship, MachineResult, has_gpus};
 use crate::gardener::matching::{IndexedImageVersion, IndexedMachineType, Matcher};
 use crate::linter::rules::FindingBuilder;
 
@@ -27,8 +27,16 @@ rule! {
 struct Relatives {
     /// Indices into the matcher's machine types. Never empty.
     members: Vec<usize>,
-    /// Whether they may be of another generation, which need not support the same versions.
-    are_distant: bool,
+    relation: Relation,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+enum Relation {
+    SameGeneration,
+    /// Another generation need not support the same versions.
+    OtherGeneration,
+    /// They have the same architecture, and like the new type do or do not have GPUs.
+    SameHardware,
 }
 
 struct FamilyComparison<'c, 't> {
@@ -59,7 +67,11 @@ pub(crate) fn check<'t>(
         let name = *machine.machine_type.name;
         let position =
             positions.get(name).filter(|_| added.contains(name) && machine.is_usable())?;
-        Some(((machine.class, comparison.find_relatives(index)?), (*position, machine)))
+        let relatives = comparison.find_relatives(index).or_else(|| {
+            let members = comparison.list_existing_hardware(machine, has_gpus(machine));
+            (members.len() > 1).then_some(Relatives { members, relation: Relation::SameHardware })
+        });
+        Some(((machine.class, relatives?), (*position, machine)))
     });
     let reports = group_by_key(candidates).into_iter().filter_map(|((_, relatives), machines)| {
         let (position, first) = machines[0];
@@ -67,13 +79,13 @@ pub(crate) fn check<'t>(
         let version = comparison.find_difference(first, &relatives)?;
         let message = comparison.describe(first, names, &relatives, version);
         let path = FieldPath::from("spec.machineTypes").index(position);
-        let relative = matcher.machines()[relatives.members[0]].machine_type.name;
+        let example = comparison.choose_example(&relatives, version);
         let report = FindingBuilder::new(written.machine_types[position].name.span, path, message);
         Some(
             report
                 .value(*first.machine_type.name)
-                .also(relative.span, "a related machine type")
-                .help(comparison.advise(first, &relatives)),
+                .also(example.machine_type.name.span, "a comparable machine type")
+                .help(comparison.advise(first, example)),
         )
     });
     reports.collect()
@@ -100,7 +112,7 @@ impl<'c, 't> FamilyComparison<'c, 't> {
         for (_, _, members) in &close {
             let members = list_existing(members);
             if !members.is_empty() {
-                return Some(Relatives { members, are_distant: false });
+                return Some(Relatives { members, relation: Relation::SameGeneration });
             }
         }
         let class = self.machine(index).class;
@@ -108,7 +120,7 @@ impl<'c, 't> FamilyComparison<'c, 't> {
             let mut members = siblings.to_vec();
             members.retain(|member| self.machine(*member).class != class);
             if members.len() + 1 == siblings.len() {
-                return Some(Relatives { members, are_distant: false });
+                return Some(Relatives { members, relation: Relation::SameGeneration });
             }
         }
         let find_existing = |wanted: Kinship| {
@@ -123,7 +135,21 @@ impl<'c, 't> FamilyComparison<'c, 't> {
         members.extend(series);
         members.sort_unstable();
         members.dedup();
-        Some(Relatives { members, are_distant: true })
+        Some(Relatives { members, relation: Relation::OtherGeneration })
+    }
+
+    fn list_existing_hardware(
+        &self,
+        machine: &IndexedMachineType<'_, 't>,
+        with_gpus: bool,
+    ) -> Vec<usize> {
+        let is_alike = |index: &usize| {
+            let other = self.machine(*index);
+            other.architecture == machine.architecture
+                && has_gpus(other) == with_gpus
+                && !self.is_added(*index)
+        };
+        (0..self.matcher.machines().len()).filter(is_alike).collect()
     }
 
     /// Whether a series alone says what a new member should get: its members agree, and no other
@@ -161,16 +187,44 @@ impl<'c, 't> FamilyComparison<'c, 't> {
     ) -> Option<&'c IndexedImageVersion<'c, 't>> {
         let members = relatives.members.iter().map(|index| self.machine(*index));
         let classes = group_by_key(members.map(|member| (member.class, member)));
+        let opposite = self.list_existing_hardware(machine, !has_gpus(machine));
         let mut versions = self.versions.iter().copied().enumerate();
         let found = versions.find(|(position, version)| {
             let own = self.result(machine, version);
             let results = || classes.iter().map(|(_, members)| self.result(members[0], version));
-            let is_comparable = !relatives.are_distant
-                || *position == 0
-                || own.is_compatible() && results().any(|result| result.is_compatible());
+            let is_comparable = match relatives.relation {
+                Relation::SameGeneration => true,
+                Relation::OtherGeneration => {
+                    *position == 0
+                        || own.is_compatible() && results().any(|result| result.is_compatible())
+                }
+                // Only the flavor of the opposite hardware is suspicious.
+                Relation::SameHardware => {
+                    own.is_compatible()
+                        && results().any(|result| result.is_compatible())
+                        && opposite
+                            .iter()
+                            .any(|index| self.result(self.machine(*index), version) == own)
+                }
+            };
             is_comparable && results().all(|result| result != own)
         });
         found.map(|(_, version)| version)
+    }
+
+    /// Returns a relative that gets the most common result.
+    fn choose_example(
+        &self,
+        relatives: &Relatives,
+        version: &IndexedImageVersion<'_, 't>,
+    ) -> &'c IndexedMachineType<'c, 't> {
+        let members = relatives.members.iter().map(|index| self.machine(*index));
+        let groups = group_by_key(
+            members
+                .map(|member| (self.result(member, version).name(self.matcher, version), member)),
+        );
+        let largest = groups.iter().rev().max_by_key(|(_, members)| members.len());
+        largest.map_or_else(|| self.machine(relatives.members[0]), |(_, members)| members[0])
     }
 
     fn describe(
@@ -182,13 +236,17 @@ impl<'c, 't> FamilyComparison<'c, 't> {
     ) -> Message {
         let matcher = self.matcher;
         let own = MachineTypeList::new(matcher.profile(), names);
-        let first = self.machine(relatives.members[0]);
+        let first = self.choose_example(relatives, version);
         let expected = self.result(first, version);
         let members = relatives.members.iter().map(|index| self.machine(*index));
         let alike = members.filter(|member| self.result(member, version) == expected).count();
         let example = *first.machine_type.name;
         let others = match alike {
             1 => format!("{example} gets"),
+            _ if relatives.relation == Relation::SameHardware => {
+                let with = if has_gpus(first) { "with" } else { "without" };
+                format!("{example} and {} {with} GPUs get", pluralize(alike - 1, "other type"))
+            }
             _ => format!("{example} and {} get", pluralize(alike - 1, "other relative")),
         };
         let noun = if matcher.vocabulary().is_empty() { "the image for" } else { "the flavor" };
@@ -206,14 +264,18 @@ impl<'c, 't> FamilyComparison<'c, 't> {
         ))
     }
 
-    fn advise(&self, machine: &IndexedMachineType<'_, 't>, relatives: &Relatives) -> String {
+    fn advise(
+        &self,
+        machine: &IndexedMachineType<'_, 't>,
+        example: &IndexedMachineType<'_, 't>,
+    ) -> String {
         let layout = self.matcher.layout();
-        let differing = layout.differing(&machine.row, &self.machine(relatives.members[0]).row);
+        let differing = layout.differing(&machine.row, &example.row);
         let mut fields: Vec<String> =
             differing.into_iter().map(|index| quoted(layout.name(index))).collect();
         if fields.is_empty() {
             fields.push(quoted("architecture"));
         }
-        format!("check {} against the provider's catalog", fields.join(" and "))
+        format!("check {} against the provider's catalog", join_with_and(&fields))
     }
 }

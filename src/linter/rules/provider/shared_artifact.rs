@@ -190,7 +190,9 @@ impl Reuse<'_> {
             "is used for both {own} and {other}, so new nodes of one of them boot the wrong \
              operating system version"
         );
-        self.report(position, count, &problem, &other).help("use the image built for each version")
+        self.report(position, count, &problem, &other)
+            .summary(format!("{own} reuses a provider image of {other}"))
+            .help("use the image built for each version")
     }
 
     fn report_region(&self, position: (usize, usize), count: usize) -> FindingBuilder {

@@ -65,7 +65,12 @@ fn report(
         names::format_machine_types(machines),
     );
     let machine = machines.first().map(|machine| machine.machine_type.name.span);
-    ties::report_tie(view, version, group, machine, message).help(
+    let summary = format!(
+        "{} of {} are ambiguous",
+        names::format_tied_flavors(matcher, version, group),
+        names::format_versions(versions),
+    );
+    ties::report_tie(view, version, group, machine, message).summary(summary).help(
         "add the capability that distinguishes the provider images (define it in \
          `spec.machineCapabilities` if needed), or keep only one flavor. Reordering the flavors \
          does not help",

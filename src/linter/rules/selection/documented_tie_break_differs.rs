@@ -11,7 +11,7 @@ rule! {
     since: "0.1.0",
     origin: Selection,
     severity: Warning,
-    verdict: Mistake(WrongImage),
+    verdict: Mistake(WrongValue),
     check: Effective(check),
 }
 
@@ -61,5 +61,12 @@ fn report<'a>(classes: &ProfileClasses<'a>, group: &SelectionGroup<'a>) -> Findi
         group.describe_selection(classes),
         names::format_flavor(classes.matcher, group.selection.version, group.selection.loser)
     );
-    group.report(classes, message, "the operator guide predicts this flavor").help(help)
+    let summary = format!(
+        "{}, although the operator guide predicts another",
+        group.describe_selection(classes)
+    );
+    group
+        .report(classes, message, "the operator guide predicts this flavor")
+        .summary(summary)
+        .help(help)
 }

@@ -74,11 +74,15 @@ fn report(
         names::format_versions(&[nearest.version]),
         names::describe_conflicts(&nearest.conflicts),
     );
-    let mut report = names::report_machine_type(machine, classes.matcher.machines(), message).help(
-        "add a compatible flavor to an image, correct the machine type's capabilities, or set \
+    let summary =
+        format!("no image version is compatible with {}", names::format_machine_types(machines));
+    let mut report = names::report_machine_type(machine, classes.matcher.machines(), message)
+        .summary(summary)
+        .help(
+            "add a compatible flavor to an image, correct the machine type's capabilities, or set \
          `usable: false` until an image exists. Omitting a capability is the same as listing all \
          of its values",
-    );
+        );
     if let Some(clash) = nearest.conflicts.first() {
         report = report
             .also(

@@ -13,7 +13,7 @@ mod machine_type_without_supported_image;
 mod named_values;
 pub(super) mod names;
 mod nearest;
-mod omitted_capability;
+pub(crate) mod omitted_capability;
 mod preference_of_absent_value;
 mod preference_only_value;
 mod ties;

@@ -74,7 +74,14 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let mut known = HashMap::new();
     let omissions = candidates.into_iter().filter_map(|(index, capability)| {
         let machine = &matcher.machines()[index];
-        let relatives = families.list_groups(index).next();
+        // A family that is alone in omitting a capability is compared with the other types.
+        let family = families.list_groups(index).next();
+        let is_alone = family.is_some_and(|(_, _, members)| {
+            let name = matcher.layout().name(capability);
+            members.len() >= omitters[&capability]
+                && members.iter().all(|member| omits(&matcher.machines()[*member], name))
+        });
+        let relatives = family.filter(|_| !is_alone);
         // Older generations often restrict a capability that newer ones rightly omit.
         if relatives.is_some_and(|(kinship, ..)| kinship == Kinship::Family)
             && omitters[&capability] * SETTERS_PER_OMISSION > matcher.machines().len()
@@ -88,7 +95,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         let key = (peers, machine.class, capability);
         let omission = known.entry(key).or_insert_with(|| {
             let members = relatives.map(|(_, _, members)| members);
-            find_omission(&classes, &versions, machine, capability, members)
+            find_omission(&classes, &versions, machine, capability, members, is_alone)
         });
         let omission = omission.as_ref()?;
         let first_example = *omission.examples[0].machine_type.name;
@@ -142,6 +149,7 @@ fn find_omission<'a>(
     machine: &IndexedMachineType<'a, 'a>,
     capability: usize,
     relatives: Option<&[usize]>,
+    is_alone: bool,
 ) -> Option<Omission<'a>> {
     let matcher = classes.matcher;
     let layout = matcher.layout();
@@ -157,7 +165,11 @@ fn find_omission<'a>(
     };
     let (omitters, setters): (Vec<_>, Vec<_>) =
         peers.iter().copied().partition(|other| omits(other, layout.name(capability)));
-    let needed = omitters.len() * if relatives.is_some() { 1 } else { SETTERS_PER_OMISSION };
+    let needed = match relatives {
+        Some(_) => omitters.len(),
+        None if is_alone => omitters.len().max(SETTERS_PER_OMISSION),
+        None => omitters.len() * SETTERS_PER_OMISSION,
+    };
     // A misspelled capability or value is an error of its own.
     let is_valid =
         |other: &IndexedMachineType<'_, '_>| classes.is_valid(&other.machine_type.capabilities);

@@ -185,7 +185,11 @@ pub(super) fn find_empty_regions(
         for (index, region) in added {
             let summary = format!("the new region {} has no provider images", *region.name);
             if let Some(severity) = reported {
-                let mistake = LikelyMistake { kind: MistakeKind::Unusable, summary };
+                let mistake = LikelyMistake {
+                    kind: MistakeKind::Unusable,
+                    summary,
+                    follows_from_selection: false,
+                };
                 mistakes.extend((severity > Severity::Note).then_some(mistake));
                 continue;
             }

@@ -5,7 +5,7 @@ use super::failure_line::{FailureLine, add_location, elide};
 use super::passing_line::PassingLine;
 use crate::analysis::messages::pluralize;
 use crate::base::config::risk::RiskKind;
-use crate::compare::impact::name_machine_types;
+use crate::compare::impact::{ReleaseEffect, name_machine_types};
 use crate::compare::verdict::{Category, FailureKind, FailureScope, Failures, Summary, Verdict};
 use crate::output::views::diff::{
     EntryMarker, ReportEntry, ReportStatus, describe_entry, describe_gaps, describe_harms,
@@ -94,7 +94,13 @@ impl CheckOutcome<'_> {
         if let Some((kind, scope)) = self.failures.most_important_accepted() {
             clauses.add(Topic::AcceptedRisk, [self.format_consequence(kind, scope, "")]);
         }
-        if let Some(mistake) = summary.mistakes.iter().min_by_key(|mistake| mistake.kind) {
+        // Naming the machine types that get another flavor says more than a warning that follows from it.
+        let names_selection = !summary.profiles.moves.is_empty()
+            || summary.timeline.releases.0.keys().any(ReleaseEffect::changes_selection);
+        let mistakes = summary.mistakes.iter();
+        let mistakes =
+            mistakes.filter(|mistake| !(names_selection && mistake.follows_from_selection));
+        if let Some(mistake) = mistakes.min_by_key(|mistake| mistake.kind) {
             clauses.add(Topic::Mistake, [elide(&mistake.summary, MAX_MISTAKE_CHARS)]);
         }
         let line = PassingLine {

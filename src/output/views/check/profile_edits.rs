@@ -14,6 +14,7 @@ use crate::output::views::diff::{
 /// Further clauses are only counted.
 const MAX_CLAUSES: usize = 2;
 const MAX_NAMES: usize = 3;
+const MAX_FLAVORS: usize = 6;
 
 /// Returns clauses such as `machine type g2-standard-8 gets the flavor amd64 instead of amd64 nvidia`,
 /// without those that the clause about a release states.
@@ -76,7 +77,7 @@ fn limit_clauses(mut clauses: Vec<String>, noun: &str, suffix: &str) -> Vec<Stri
 }
 
 fn describe_edit(edit: &ProfileEdit, scope: &EditScope) -> Option<String> {
-    let names = list_names(&scope.names);
+    let names = list_names(&scope.names, MAX_NAMES);
     let is_plural = scope.names.len() > 1;
     let (is, suffix) = if is_plural { ("are", "") } else { ("is", "s") };
     let with_noun = |kind: ImpactEntryKind| match kind {
@@ -144,11 +145,11 @@ fn describe_edit(edit: &ProfileEdit, scope: &EditScope) -> Option<String> {
     })
 }
 
-fn list_names(names: &[String]) -> String {
-    if names.len() <= MAX_NAMES {
+fn list_names(names: &[impl AsRef<str>], limit: usize) -> String {
+    if names.len() <= limit {
         join_with_and(names)
     } else {
-        join_truncated(names, MAX_NAMES - 1, MAX_NAMES)
+        join_truncated(names, limit - 1, limit)
     }
 }
 
@@ -180,11 +181,19 @@ fn describe_added_types(groups: &[(Option<&str>, &MachineTypeList)]) -> String {
         [(flavor, _)] if groups.len() == 1 => {
             format!("{} {is} added, with the flavor {flavor}", all.describe())
         }
+        named if named.len() > MAX_CLAUSES => {
+            let flavors: Vec<_> = named.iter().map(|(flavor, _)| *flavor).collect();
+            let flavors = list_names(&flavors, MAX_FLAVORS);
+            format!(
+                "{} are added, with the flavors {flavors}",
+                pluralize(all.names.len(), "machine type")
+            )
+        }
         named => {
             let clauses = named.iter().map(|(flavor, types)| {
                 format!("{} get{} the flavor {flavor}", types.format(), types.verb_suffix())
             });
-            let clauses = limit_clauses(clauses.collect(), "other flavor", "").join(", and ");
+            let clauses = clauses.collect::<Vec<_>>().join(", and ");
             format!("{} are added; {clauses}", pluralize(all.names.len(), "machine type"))
         }
     }

@@ -49,7 +49,7 @@ pub(super) fn describe_impact(
         subject: EntrySubject::if_unique(object),
         ..ReportEntry::new(category, object_title(&object, context.sources), finding.message)
     };
-    entry.add_detail("reason", impact.effect.explain());
+    entry.add_detail("reason", impact.effect.explain().or_else(|| impact.reason.clone()));
     let changes_flavor = matches!(
         impact.effect.kind,
         ReleaseEffectKind::OtherFlavor(_) | ReleaseEffectKind::WorseFlavor(..)

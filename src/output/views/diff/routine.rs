@@ -12,7 +12,7 @@ use super::{EntryMarker, ReportEntry, messages};
 use crate::analysis::messages::group_by_key;
 use crate::base::finding::Subject;
 use crate::compare::impact::{
-    Change, ChangeValue, FlavorEffect, ImpactCause, ImpactEntryKind, ImpactKind,
+    Change, ChangeValue, FlavorEffect, FlavorMove, ImpactCause, ImpactEntryKind, ImpactKind,
 };
 use crate::compare::plan::{ChangeState, ComparedObject};
 use crate::compare::verdict::{Category, EditKey, ItemContent, unite_pools};
@@ -201,6 +201,9 @@ pub(super) fn describe_changes<'a>(
         };
     }
     entry.add_detail("effect", description.effect());
+    if let Some(FlavorEffect::Moved(FlavorMove::Lost(reason))) = &change.flavor {
+        entry.add_detail("reason", reason.clone());
+    }
     // The edit that moves a default is usually the entry above it.
     let is_version_edit = |other: &Change<'_>| {
         matches!(other.kind(), ImpactKind::Added | ImpactKind::Removed | ImpactKind::Classification)
