@@ -50,7 +50,8 @@ pub(crate) enum ProfileEdit {
     Availability(bool),
     /// The capabilities or the architecture of machine types, or the flavors of versions.
     SelectionField(ImpactEntryKind, Option<FlavorEffect>),
-    Field,
+    /// Whether the field is set.
+    Field(Revisions<bool>),
 }
 
 impl EditScope {
@@ -124,7 +125,10 @@ impl EditedProfiles {
                         Some((kind, name)) => {
                             (ProfileEdit::SelectionField(kind, unchanged.clone()), name)
                         }
-                        None => (ProfileEdit::Field, field.path.clone()),
+                        None => (
+                            ProfileEdit::Field(field.values.as_ref().map(Option::is_some)),
+                            field.path.clone(),
+                        ),
                     };
                     routine.entry(edit).or_default().0.push(name);
                 }

@@ -82,7 +82,7 @@ impl LintComparison {
                 result.existing.push(finding);
             } else if finding.severity >= request.deny {
                 result.errors.push(finding);
-            } else if !reported.compares_versions(&finding) {
+            } else if !reported.supersedes(&finding) {
                 // A value that only new Shoots cannot use is how a profile phases something out.
                 if condition != Some(Condition::CreateOnly) {
                     result.mistakes.extend(LikelyMistake::from_finding(&finding));

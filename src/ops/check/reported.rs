@@ -1,15 +1,16 @@
 //! Indexes what a comparison reports, so that no lint finding repeats it.
 
-use std::collections::HashSet;
+use std::collections::{HashMap, HashSet};
 use std::sync::Arc;
 
 use crate::base::coverage::CoverageGap;
 use crate::base::finding::{Finding, Origin, Subject};
 use crate::base::model::object::{ObjectKind, qualified_name};
 use crate::base::source::{FileId, Place};
-use crate::compare::plan::{ChangeState, Comparison};
+use crate::compare::impact::ImpactKind;
+use crate::compare::plan::{ChangeState, ComparedObject, Comparison, FieldEdit};
 use crate::linter::rules::provider::flavors_share_image;
-use crate::linter::rules::selection::dropped_flavor;
+use crate::linter::rules::selection::{dropped_flavor, omitted_capability};
 use crate::linter::rules::yaml::unrendered_template;
 use crate::linter::rules::{self, RuleRole};
 
@@ -19,8 +20,8 @@ pub(super) struct ReportedFindings {
     problems: HashSet<(&'static str, Place)>,
     notes: HashSet<(&'static str, Place)>,
     files_with_placeholders: HashSet<FileId>,
-    /// The profiles whose versions were compared with those of the base.
-    compared_profiles: HashSet<Arc<Subject>>,
+    /// The profiles that were compared with the base, each with its new and edited machine types.
+    compared_profiles: HashMap<Arc<Subject>, HashSet<String>>,
 }
 
 impl ReportedFindings {
@@ -37,7 +38,9 @@ impl ReportedFindings {
             compared_profiles: comparison
                 .objects()
                 .filter(|object| object.profiles.is_some())
-                .map(|object| Arc::clone(object.item.subject()))
+                .map(|object| {
+                    (Arc::clone(object.item.subject()), list_touched_machine_types(object))
+                })
                 .collect(),
         }
     }
@@ -50,11 +53,15 @@ impl ReportedFindings {
             && self.assessed_shoots.contains(&(finding.place.file, finding.subject.qualified()))
     }
 
-    /// Whether a warning compares neighboring versions of an edited profile. The comparison says the
-    /// same about the versions that the change touches, and blames no other.
-    pub(super) fn compares_versions(&self, finding: &Finding) -> bool {
+    /// Whether a warning compares the entries of an edited profile with each other, and the comparison
+    /// with the base says more. It covers the versions that the change touches, and blames no other entry.
+    pub(super) fn supersedes(&self, finding: &Finding) -> bool {
+        let Some(touched) = self.compared_profiles.get(&finding.subject) else {
+            return false;
+        };
         [dropped_flavor::RULE.name, flavors_share_image::RULE.name].contains(&finding.rule)
-            && self.compared_profiles.contains(&finding.subject)
+            || finding.rule == omitted_capability::RULE.name
+                && finding.value.as_ref().is_some_and(|name| !touched.contains(name))
     }
 
     /// `finding` must have been traced to its source.
@@ -68,6 +75,14 @@ impl ReportedFindings {
             || finding.rule == unrendered_template::RULE.name
                 && self.files_with_placeholders.contains(&finding.place.file)
     }
+}
+
+fn list_touched_machine_types(object: ComparedObject<'_>) -> HashSet<String> {
+    let additions =
+        object.details.changes.iter().filter(|change| change.kind() == ImpactKind::Added);
+    let added = additions.flat_map(|change| &change.machine_types).map(|name| (*name).to_owned());
+    let edited = object.details.other_edits.iter().filter_map(FieldEdit::find_selection_entry);
+    added.chain(edited.map(|(_, name)| name)).collect()
 }
 
 fn identify(finding: &Finding) -> (&'static str, Place) {

@@ -190,8 +190,10 @@ fn find_omission<'a>(
     versions.iter().copied().find_map(|version| {
         let actual = MachineResult::new(matcher, machine, version);
         let result = |row| MachineResult::for_capabilities(matcher, machine, row, version);
-        let differs =
-            actual.is_compatible() && alternatives.iter().all(|(row, _)| result(row) != actual);
+        let differs = actual.is_compatible()
+            // Unrelated types prove nothing if their values lead to no flavor.
+            && (relatives.is_some() || result(first).is_compatible())
+            && alternatives.iter().all(|(row, _)| result(row) != actual);
         differs.then(|| Omission {
             examples: examples.clone(),
             version,

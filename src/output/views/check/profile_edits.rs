@@ -138,10 +138,18 @@ fn describe_edit(edit: &ProfileEdit, scope: &EditScope) -> Option<String> {
         ProfileEdit::SelectionField(kind, _) => {
             format!("the capabilities of {} are edited", with_noun(*kind))
         }
-        ProfileEdit::Field if is_plural => {
-            format!("{} of a profile are edited", pluralize(scope.names.len(), "field"))
+        ProfileEdit::Field(is_set) => {
+            let verb = match (is_set.old, is_set.new) {
+                (false, true) => "added",
+                (true, false) => "removed",
+                _ => "edited",
+            };
+            if is_plural {
+                format!("{} of a profile are {verb}", pluralize(scope.names.len(), "field"))
+            } else {
+                format!("{names} is {verb}")
+            }
         }
-        ProfileEdit::Field => format!("{names} is edited"),
     })
 }
 

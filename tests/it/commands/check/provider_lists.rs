@@ -261,7 +261,11 @@ fn the_shoots_of_a_child_need_the_entries_of_its_parent() {
 #[test]
 fn only_a_removal_needs_the_shoots() {
     let removal = IRONCORE_METAL.check("", LARGE, "");
-    assert_eq!(removal, "! Passed, but not all Shoots of CloudProfile demo could be checked");
+    assert_eq!(
+        removal,
+        "! Passed, partly checked: spec.providerConfig.machineTypes[large] is removed; not all Shoots of \
+         CloudProfile demo could be checked"
+    );
     let addition = OPENSTACK.check("", "{name: spare}", "{name: spare}, {name: new}");
     assert!(addition.starts_with(ROUTINE), "{addition}");
 }
