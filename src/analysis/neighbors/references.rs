@@ -21,8 +21,8 @@ pub(crate) struct ShootReference {
     pub role: &'static str,
     /// The key of a ConfigMap whose format is known, and has no credentials.
     pub parsed_key: Option<&'static str>,
-    /// Text that identifies such an object in a file that was not rendered.
-    pub marker: Option<&'static str>,
+    /// A key and the start of its value, which identify such an object in a file that was not rendered.
+    pub marker: Option<(&'static str, &'static str)>,
 }
 
 impl ShootReference {
@@ -32,7 +32,7 @@ impl ShootReference {
         kinds: &[CREDENTIALS_BINDING],
         role: "binding",
         parsed_key: None,
-        marker: Some("kind: CredentialsBinding"),
+        marker: Some(("kind", "CredentialsBinding")),
     };
     pub(crate) const SECRET_BINDING: Self = Self {
         owner: SHOOT,
@@ -40,7 +40,7 @@ impl ShootReference {
         kinds: &[SECRET_BINDING],
         role: "binding",
         parsed_key: None,
-        marker: Some("kind: SecretBinding"),
+        marker: Some(("kind", "SecretBinding")),
     };
     pub(crate) const AUDIT_POLICY: Self = Self {
         owner: SHOOT,
@@ -48,7 +48,7 @@ impl ShootReference {
         kinds: &[CONFIG_MAP],
         role: "audit policy",
         parsed_key: Some("policy"),
-        marker: Some("apiVersion: audit.k8s.io/"),
+        marker: Some(("apiVersion", "audit.k8s.io/")),
     };
     pub(crate) const AUTHENTICATION: Self = Self {
         owner: SHOOT,
@@ -56,7 +56,7 @@ impl ShootReference {
         kinds: &[CONFIG_MAP],
         role: "authentication configuration",
         parsed_key: Some("config.yaml"),
-        marker: Some("kind: AuthenticationConfiguration"),
+        marker: Some(("kind", "AuthenticationConfiguration")),
     };
 
     /// Every reference. Gardener rejects a request that adds one to an object which does not exist.
@@ -71,7 +71,7 @@ impl ShootReference {
             kinds: &[CONFIG_MAP],
             role: "authorization configuration",
             parsed_key: Some("config.yaml"),
-            marker: Some("kind: AuthorizationConfiguration"),
+            marker: Some(("kind", "AuthorizationConfiguration")),
         },
         Self {
             owner: SHOOT,

@@ -7,8 +7,7 @@ use crate::host::CliResult;
 use crate::host::paths::{matches_patterns, normalize_path};
 use crate::input::landscapes::files::content::names_gardener_kind;
 use crate::input::landscapes::rendering::kustomize::Kustomization;
-use crate::input::landscapes::scanning::inventory::SourceInventory;
-use crate::input::landscapes::scanning::summary::SummaryCache;
+use crate::input::landscapes::scanning::inventory::Scanner;
 use crate::input::landscapes::workspace::open_work_tree;
 use crate::input::reader::InputReader;
 use crate::input::repository::is_hidden;
@@ -25,14 +24,9 @@ pub(crate) fn find_unevaluated_mentions(
     let is_excluded = |path: &str| {
         !reader.exclude().is_empty() && matches_patterns(reader.exclude(), &tree.root.join(path))
     };
-    let inventory = SourceInventory::scan(
-        &tree,
-        &tree.origin,
-        &directory,
-        &is_excluded,
-        &mut SummaryCache::new(),
-        None,
-    );
+    let scanner =
+        Scanner { origin: &tree.origin, renderer: None, is_excluded: &is_excluded, listed: &[] };
+    let inventory = scanner.scan(&tree, &directory);
     let mentions_name = |text: &str| {
         text.split(|character: char| character.is_whitespace() || "\"':,[]{}".contains(character))
             .any(|word| word == name)

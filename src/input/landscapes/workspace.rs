@@ -5,7 +5,9 @@ use std::path::{Path, PathBuf};
 
 use crate::analysis::landscape::InputFile;
 use crate::analysis::messages::pluralize;
-use crate::base::config::file::{Configuration, LandscapeConfig, ManifestSource, NAME};
+use crate::base::config::file::{
+    Configuration, HelmRelease, LandscapeConfig, ManifestSource, NAME,
+};
 use crate::base::coverage::GapCode;
 use crate::base::revisions::Revisions;
 use crate::base::source::{GapEffect, InputGap, Source, Sources};
@@ -16,8 +18,9 @@ use crate::input::flags::InputArgs;
 use crate::input::landscapes::assembly::discovery::discover;
 use crate::input::landscapes::assembly::removed::{RemainingLandscape, load_removed};
 use crate::input::landscapes::assembly::revisions::assemble;
+use crate::input::landscapes::coverage::gaps::find_gaps;
 use crate::input::landscapes::coverage::gaps::unlisted_patches::note_unlisted_patches;
-use crate::input::landscapes::coverage::gaps::{find_former_values_gaps, find_gaps};
+use crate::input::landscapes::coverage::gaps::unlisted_values::find_former_values_gaps;
 use crate::input::landscapes::coverage::reach::{CheckScope, trace_changed_paths};
 use crate::input::landscapes::coverage::review::{find_added_suppressions, find_nested_configs};
 use crate::input::landscapes::coverage::unrendered_edits::note_unrendered_edits;
@@ -25,6 +28,7 @@ use crate::input::landscapes::deployers::{self, Deployer};
 use crate::input::landscapes::files::content::{
     contains_gardener_objects, names_gardener_kind, object_identities,
 };
+use crate::input::landscapes::files::data_tree::list_types;
 use crate::input::landscapes::loading::destinations::find_unselected_destinations;
 use crate::input::landscapes::loading::failures::resolve_failures;
 use crate::input::landscapes::loading::loaded::LoadedSources;
@@ -34,6 +38,7 @@ use crate::input::landscapes::loading::manifests::LandscapeManifests;
 use crate::input::landscapes::loading::search::{GapSearch, LoadMode};
 use crate::input::landscapes::loading::sources::load_landscape;
 use crate::input::landscapes::rendering::render::RenderOptions;
+use crate::input::landscapes::scanning::mirrors::resolve_release;
 use crate::input::landscapes::unit_changes::deployer_gaps::find_deployer_gaps;
 use crate::input::landscapes::unit_changes::destination_aliases::find_destination_aliases;
 use crate::input::landscapes::unit_changes::undeployed_sources::find_unlisted_sources;
@@ -106,6 +111,11 @@ impl<'a> Workspace<'a> {
             allow_remote: args.landscapes.allow_remote,
             ..RenderOptions::new(args.landscapes.render_timeout, args.max_file_size, io)
         };
+        let config_directory = config
+            .and_then(|config| head.relative_path(&normalize_path(&config.dir)))
+            .unwrap_or_default();
+        let mut cache = LoaderCache::default();
+        cache.configured_releases = list_releases(reader.landscapes(), &config_directory).collect();
         Self {
             loader: ManifestLoader {
                 head,
@@ -115,13 +125,11 @@ impl<'a> Workspace<'a> {
                 exclude: reader.exclude(),
                 ignored: exports.filter_map(|path| head.relative_path(path)).collect(),
                 options,
-                cache: LoaderCache::default(),
+                cache,
             },
             args,
             landscapes: reader.landscapes(),
-            config_directory: config
-                .and_then(|config| head.relative_path(&normalize_path(&config.dir)))
-                .unwrap_or_default(),
+            config_directory,
             base_config: base
                 .zip(base_file.as_ref().or(config_file.as_ref()))
                 .map(|(base, path)| parse_config(base.read_lossy(path))),
@@ -305,12 +313,11 @@ impl<'a> Workspace<'a> {
     pub(crate) fn read_contents(&mut self, path: &str) -> Option<Revisions<UnreadContent>> {
         let revisions = Revisions::new(self.loader.base_revision()?, self.loader.head_revision());
         Some(revisions.map(|revision| {
+            let text =
+                if is_manifest_name(path) { revision.tree.read_lossy(path) } else { String::new() };
             UnreadContent {
-                text: if is_manifest_name(path) {
-                    revision.tree.read_lossy(path)
-                } else {
-                    String::new()
-                },
+                types: list_types(&text),
+                text,
                 objects: self
                     .loader
                     .inventory(revision, "")
@@ -521,16 +528,8 @@ impl<'a> Workspace<'a> {
 
     /// Returns the values files that the landscapes of the base pass to Helm.
     fn list_base_values_files(&self) -> HashSet<String> {
-        let directory = self.base_config_directory();
-        self.base_landscapes()
-            .iter()
-            .flat_map(|landscape| &landscape.sources)
-            .flat_map(|source| match source {
-                ManifestSource::Helm(release) => release.values.as_slice(),
-                _ => &[],
-            })
-            .filter_map(|path| join_path(directory, path))
-            .collect()
+        let releases = list_releases(self.base_landscapes(), self.base_config_directory());
+        releases.flat_map(|release| release.values).collect()
     }
 
     /// Notes that the target branch has moved. Call it before the landscapes are loaded.
@@ -592,6 +591,19 @@ impl<'a> Workspace<'a> {
         }
         Ok(context)
     }
+}
+
+/// Lists the `helm` sources of a configuration file in `directory`, with paths from the root.
+fn list_releases(
+    landscapes: &[LandscapeConfig],
+    directory: &str,
+) -> impl Iterator<Item = HelmRelease> {
+    landscapes.iter().flat_map(|landscape| &landscape.sources).filter_map(
+        move |source| match source {
+            ManifestSource::Helm(release) => Some(resolve_release(directory, release)),
+            _ => None,
+        },
+    )
 }
 
 /// Returns the configuration file that applies in `directory`.

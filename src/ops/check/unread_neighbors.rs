@@ -9,13 +9,19 @@ use crate::base::revisions::Revisions;
 pub(crate) struct UnreadContent {
     /// Empty unless the file is YAML or JSON.
     pub text: String,
+    /// Each `apiVersion` and `kind` in the text with its value, at any depth.
+    pub types: Vec<(&'static str, String)>,
     /// The kind and name of each object that the file defines, or whose data it supplies.
     pub objects: Vec<(&'static str, String)>,
 }
 
 impl UnreadContent {
+    fn has_type(&self, key: &str, start: &str) -> bool {
+        self.types.iter().any(|(own, value)| *own == key && value.starts_with(start))
+    }
+
     fn has_marker(&self, reference: ShootReference) -> bool {
-        reference.marker.is_some_and(|marker| self.text.contains(marker))
+        reference.marker.is_some_and(|(key, start)| self.has_type(key, start))
     }
 
     fn has_any_marker(&self) -> bool {
@@ -24,7 +30,7 @@ impl UnreadContent {
 
     fn may_define(&self, target: ReferenceTarget<'_>) -> bool {
         // The name of a generated ConfigMap is in another file.
-        let is_manifest = || self.text.contains(&format!("kind: {}", target.kind));
+        let is_manifest = || self.has_type("kind", target.kind);
         self.objects
             .iter()
             .any(|(kind, name)| *kind == target.kind && may_be_deployed_as(name, target.name))

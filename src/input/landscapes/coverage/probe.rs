@@ -9,13 +9,15 @@ use crate::base::config::file::LandscapeConfig;
 use crate::base::source::{FileId, Sources};
 use crate::input::landscapes::assembly::discovery::discover;
 use crate::input::landscapes::error::RenderError;
+use crate::input::landscapes::files::content::is_documentation;
 use crate::input::landscapes::files::hunks::{CodeLines, words};
 use crate::input::landscapes::files::markers::Markers;
-use crate::input::landscapes::files::value_lines::Scalars;
+use crate::input::landscapes::files::scalars::Scalars;
 use crate::input::landscapes::loading::loader::ManifestLoader;
 use crate::input::landscapes::loading::loader::cache::LoaderCache;
 use crate::input::landscapes::loading::probe_monitor::{ProbeMonitor, ProbeOutcome};
 use crate::input::landscapes::loading::sources::load_landscape;
+use crate::input::landscapes::rendering::archives::{Member, is_archive, list_members, pack};
 use crate::input::landscapes::scanning::object_filter::ObjectFilter;
 use crate::input::repository::{FileTree, split_path};
 
@@ -37,7 +39,22 @@ const VOLATILE_FUNCTIONS: [&str; 11] = [
 /// Other contents for a file of the newer revision.
 pub(crate) struct ProbedFile<'p> {
     pub path: &'p str,
+    /// The file in that archive.
+    pub member: Option<&'p str>,
     pub text: String,
+}
+
+impl ProbedFile<'_> {
+    fn to_bytes(&self, tree: &FileTree) -> Vec<u8> {
+        let contents = self.text.clone().into_bytes();
+        let Some(path) = self.member else {
+            return contents;
+        };
+        let mut members = list_members(tree, self.path);
+        members.retain(|member| member.path != path);
+        members.push(Member { path: path.to_owned(), contents });
+        pack(&members).unwrap_or_default()
+    }
 }
 
 /// A part of the repository that can be loaded on its own.
@@ -129,9 +146,9 @@ impl<'p, 'a> Prober<'p, 'a> {
         }
         let head = self.original.head;
         let mut tree: Option<FileTree> = None;
-        for ProbedFile { path, text } in files {
+        for file in files {
             let current = tree.as_ref().unwrap_or(head);
-            tree = Some(current.with_contents(path, text.clone().into_bytes()));
+            tree = Some(current.with_contents(file.path, file.to_bytes(current)));
         }
         let is_probed = |path: &str| files.iter().any(|file| file.path == head.real_path(path));
         let changes_references =
@@ -186,6 +203,12 @@ impl<'p, 'a> Prober<'p, 'a> {
             values
         };
         read(&self.difference.unmodified).without(&read(&self.difference.probed))
+    }
+
+    /// Returns a value that is equal for two probes with the same effect.
+    pub(crate) fn summarize_probed(&self) -> Vec<String> {
+        let texts = self.difference.probed.iter().map(|file| self.sources.get(*file).text());
+        self.monitor.filter.summarize(texts)
     }
 
     fn find_difference(&self, unmodified: &UnitContents, probed: &UnitContents) -> ProbeDifference {
@@ -319,10 +342,10 @@ impl<'p, 'a> Prober<'p, 'a> {
     }
 }
 
-/// A packaged chart cannot be inspected.
+/// An archive counts without a look, since that only costs one more render.
 fn has_volatile_function(tree: &FileTree, path: &str) -> bool {
     let is_volatile = |word: &str| VOLATILE_FUNCTIONS.iter().any(|name| word.starts_with(name));
-    path.ends_with(".tgz")
-        || path.split('/').any(|part| part == "templates")
-            && words(&tree.read_lossy(path)).any(is_volatile)
+    let text = tree.read_lossy(path);
+    is_archive(path)
+        || !is_documentation(path) && text.contains("{{") && words(&text).any(is_volatile)
 }

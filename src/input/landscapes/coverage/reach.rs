@@ -24,7 +24,6 @@ use crate::input::landscapes::files::hunks::{YTT_CODE, list_names};
 use crate::input::landscapes::loading::inline_objects::has_inline_objects;
 use crate::input::landscapes::loading::loader::ManifestLoader;
 use crate::input::landscapes::loading::manifests::LandscapeManifests;
-use crate::input::landscapes::rendering::helm::GardenerChart;
 use crate::input::landscapes::scanning::inventory::SourceInventory;
 use crate::input::repository::{FileTree, is_manifest_name, is_within, split_path};
 
@@ -223,8 +222,11 @@ impl PathTracer<'_, '_> {
             return None;
         }
         let names: HashSet<&str> = list_names(text).collect();
-        let charts =
-            inventory.charts.iter().filter(|_| text.contains("helm")).map(GardenerChart::directory);
+        let charts = inventory
+            .charts
+            .iter()
+            .filter(|_| text.contains("helm"))
+            .map(|chart| chart.directory.as_str());
         let mut sources = inventory.object_files.iter().map(String::as_str).chain(charts);
         sources.find(|source| names.contains(split_path(source).1))
     }

@@ -1,11 +1,13 @@
 //! What a deployer's object deploys, as far as its file shows without a render.
 
+use std::rc::Rc;
+
 use serde_json::Value;
 
 use crate::base::config::file::HelmRelease;
 use crate::input::landscapes::deployers::objects::ObjectReference;
 use crate::input::landscapes::files::content::{
-    has_gardener_name, has_gardener_values, names_gardener_kind,
+    has_gardener_name, has_gardener_values, refers_to_gardener_kind,
 };
 use crate::input::repository::{is_manifest_name, join_path, split_path};
 
@@ -26,6 +28,10 @@ pub(crate) struct Definition {
     pub name: String,
     /// Whether Helm rendered it from `file`.
     pub is_from_chart: bool,
+    /// Whether it has the targets of another definition, which it patches.
+    pub is_patch: bool,
+    /// The Kubernetes object that it was read from, or null.
+    pub object: Rc<Value>,
     /// Why it is unknown what it is meant to deploy. Completes a sentence that starts with its name.
     pub obstacle: Option<String>,
     /// The paths that it reads from a repository which is certainly not this one.
@@ -63,6 +69,8 @@ impl Definition {
             file: file.to_owned(),
             name: name.to_owned(),
             is_from_chart: false,
+            is_patch: false,
+            object: Rc::default(),
             obstacle: None,
             foreign_targets: Vec::new(),
             targets: Vec::new(),
@@ -136,9 +144,14 @@ impl Definition {
         self.targets.is_empty() && self.remotes.is_empty()
     }
 
+    /// Returns whether it is a patch for a deployer's object, or a template for one.
+    pub(crate) fn is_fragment(&self) -> bool {
+        self.is_patch || self.kind.group.is_some() && self.object.is_null()
+    }
+
     /// Returns whether the overrides contain a Gardener object, or a patch for one.
-    pub(crate) fn names_gardener_kind(&self) -> bool {
-        names_gardener_kind(&self.overrides.to_string())
+    pub(crate) fn refers_to_gardener_kind(&self) -> bool {
+        refers_to_gardener_kind(&self.overrides.to_string())
     }
 
     /// Returns whether names or values suggest that something remote has Gardener objects.

@@ -23,7 +23,7 @@ impl Deployer for Helmfile {
     }
 
     fn markers(&self) -> &'static [&'static str] {
-        &["releases:"]
+        &["releases:", "releases\":"]
     }
 
     fn find_definitions(&self, file: &str, documents: &[Value]) -> Vec<Definition> {

@@ -8,7 +8,7 @@ use crate::base::source::units::ApplyUnit;
 use crate::input::landscapes::deployers::definition::{Definition, DeployerKind};
 use crate::input::landscapes::deployers::objects::{ObjectReference, ObjectStore};
 use crate::input::landscapes::deployers::unit::{DeploymentUnit, SourceRevision};
-use crate::input::landscapes::rendering::helm_queries::HelmQueries;
+use crate::input::landscapes::rendering::queries::RenderQueries;
 use crate::input::landscapes::rendering::render::{RenderJob, RenderOptions};
 use crate::input::repository::{FileTree, Origin};
 
@@ -55,12 +55,13 @@ pub(crate) trait Deployer: Sync {
     /// the targets in other repositories to `remotes`.
     fn resolve(&self, _definition: &mut Definition, _context: &SourceContext<'_>) {}
 
-    /// Lists the renders of `chart` that a definition asks for, before it is resolved. Returns `None`
-    /// if they depend on more than the files of this revision.
+    /// Lists the renders of `chart` that a definition asks for. `values` has the ConfigMaps and
+    /// Secrets that it reads. Returns `None` if they depend on more than the files of this revision.
     fn list_chart_jobs(
         &self,
         _definition: &Definition,
         _chart: &str,
+        _values: &ObjectStore,
         _context: &SourceContext<'_>,
     ) -> Option<Vec<RenderJob>> {
         None
@@ -121,7 +122,7 @@ pub(crate) struct SourceContext<'c> {
     /// The source objects and, during a translation, the ConfigMaps and Secrets of the cluster.
     pub objects: &'c ObjectStore,
     /// `None` if the command runs no renderer.
-    pub helm: Option<HelmQueries<'c>>,
+    pub renderer: Option<RenderQueries<'c>>,
 }
 
 /// What the translation of an object depends on.

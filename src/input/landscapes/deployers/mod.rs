@@ -13,6 +13,8 @@ mod kustomize_charts;
 mod objects;
 mod unit;
 
+use std::rc::Rc;
+
 use serde_json::Value;
 
 use crate::base::config::file::ManifestSource;
@@ -111,6 +113,7 @@ impl Definition {
     pub(crate) fn from_object(file: &str, object: &Value) -> Option<Self> {
         let kind = DeployerKind::from_object(object)?;
         let mut definition = Self::new(kind, file, string_at(object, "/metadata/name"));
+        definition.object = Rc::new(object.clone());
         kind.deployer().read_object(object, &mut definition);
         Some(definition)
     }
@@ -126,6 +129,11 @@ impl Definition {
         definition.add_values_file(split_path(file).0, string_at(patch, "/path"));
         definition.overrides = patch.clone();
         Some(definition)
+    }
+
+    /// Returns whether a chart renders it, and its deployer follows such objects from anywhere.
+    pub(crate) fn is_application_from_chart(&self) -> bool {
+        self.is_from_chart && self.kind.deployer().has_destinations()
     }
 
     /// Completes the definition, and moves the targets that are not in this repository to `remotes`.

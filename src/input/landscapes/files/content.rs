@@ -2,13 +2,20 @@
 
 use serde_json::Value;
 
-use crate::analysis::embedded::{MANAGED_PROFILE, extract_manifests, string_field};
+use crate::analysis::embedded::{extract_manifests, string_field};
 use crate::analysis::landscape::InputFile;
 use crate::base::config::baseline::is_baseline;
 use crate::base::model::object::{DocumentContent, GROUP, ObjectKind, classify_document};
 use crate::base::source::{Source, Sources, Substitution};
 use crate::base::yaml::{self, YamlDocument};
+use crate::input::landscapes::files::hunks::first_word;
+use crate::input::landscapes::files::mentions::{
+    Mentions, has_gardener_kind_name, is_gardener_kind,
+};
 use crate::input::repository::split_path;
+
+/// How many levels of YAML inside strings are parsed.
+pub(crate) const MAX_NESTING: usize = 3;
 
 /// The kind, namespace and name of a Gardener object.
 pub(crate) type ObjectIdentity = (ObjectKind, String, String);
@@ -72,6 +79,7 @@ pub(crate) fn object_identities(text: &str) -> Vec<ObjectIdentity> {
 
 /// Returns whether any document of a manifest is, embeds or is meant to be a Gardener object.
 pub(crate) fn contains_gardener_objects(text: &str) -> bool {
+    // This only saves parsing a large profile.
     let is_kind_line = |line: &str| {
         line.strip_prefix("kind: ").is_some_and(|kind| ObjectKind::from_name(kind).is_some())
     };
@@ -139,20 +147,49 @@ fn has_object_value(value: &Value) -> bool {
     }
 }
 
-/// Returns whether a template, patch or patch target has a `kind` that cpcap validates. Comments do
-/// not count.
-pub(crate) fn names_gardener_kind(text: &str) -> bool {
-    kinds_in(text).any(|kind| kind == MANAGED_PROFILE || ObjectKind::from_name(kind).is_some())
-        || text.contains("core.gardener.cloud/v") && text.contains("kind: {{")
+/// Returns whether a patch or values have a Gardener object, or select one by its kind.
+pub(crate) fn refers_to_gardener_kind(text: &str) -> bool {
+    has_gardener_kind_name(text)
+        && (Mentions::read(text).gardener.suggest_object()
+            || parse_documents(text).iter().any(|document| has_gardener_kind(document, 0)))
 }
 
-/// Returns the values of all keys named `kind`, without parsing the text.
+/// `depth` is the number of strings that enclose `value`.
+fn has_gardener_kind(value: &Value, depth: usize) -> bool {
+    match value {
+        Value::Array(items) => items.iter().any(|item| has_gardener_kind(item, depth)),
+        Value::Object(entries) => {
+            is_gardener_kind(string_at(value, "/kind"))
+                || entries.values().any(|item| has_gardener_kind(item, depth))
+        }
+        Value::String(text) if depth < MAX_NESTING && has_gardener_kind_name(text) => {
+            parse_documents(text).iter().any(|document| has_gardener_kind(document, depth + 1))
+        }
+        _ => false,
+    }
+}
+
+/// Returns whether a kustomization file is a component, which cannot be built on its own.
+pub(crate) fn is_component(text: &str) -> bool {
+    text.contains("Component") && parse_documents(text).iter().any(|own| own["kind"] == "Component")
+}
+
+/// Returns whether a script or the template of another tool, which cannot be parsed or rendered, has
+/// a `kind` that cpcap validates, or computes one for Gardener's API group. Comments do not count.
+pub(crate) fn names_gardener_kind(text: &str) -> bool {
+    let has_group = text.contains("core.gardener.cloud/v");
+    kinds_in(text).any(|kind| is_gardener_kind(kind) || has_group && kind.is_empty())
+}
+
+/// Returns the values of all keys named `kind`, without parsing the text. A computed one is empty.
 pub(crate) fn kinds_in(text: &str) -> impl Iterator<Item = &str> {
     const PADDING: [char; 4] = ['"', '\'', ' ', '\\'];
     code_lines(text)
         .flat_map(|line| line.split("kind").skip(1))
         .filter_map(|rest| rest.trim_start_matches(PADDING).strip_prefix([':', '=']))
-        .map(|value| first_word(value.trim_start_matches(PADDING)))
+        .map(|value| value.trim_start_matches(PADDING))
+        .filter(|value| !value.is_empty())
+        .map(first_word)
 }
 
 fn code_lines(text: &str) -> impl Iterator<Item = &str> {
@@ -178,7 +215,7 @@ pub(crate) fn has_gardener_values(text: &str) -> bool {
             .flat_map(|key| line.split(key).skip(1))
             .any(|rest| rest.trim_start_matches('"').starts_with(':'))
     };
-    code_lines(text).any(has_key) && !text.contains("kind: CustomResourceDefinition")
+    code_lines(text).any(has_key)
 }
 
 /// Returns whether the name of a remote chart or base, which cannot be inspected, suggests Gardener
@@ -233,12 +270,6 @@ pub(crate) fn has_only_kubernetes_objects(text: &str) -> bool {
     !documents.is_empty()
         && documents.iter().all(is_object)
         && yaml::read(text).iter().all(YamlDocument::readable)
-}
-
-pub(crate) fn first_word(text: &str) -> &str {
-    text.split(|character: char| !character.is_alphanumeric() && character != '_')
-        .next()
-        .unwrap_or_default()
 }
 
 /// Returns the value of the first line that starts with `key`, without parsing the text.

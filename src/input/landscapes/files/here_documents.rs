@@ -4,8 +4,9 @@ use std::ops::Range;
 
 use crate::base::yaml;
 use crate::input::landscapes::files::content::{
-    first_word, has_only_objects, is_partial_object, parse_documents,
+    has_only_objects, is_partial_object, parse_documents,
 };
+use crate::input::landscapes::files::hunks::first_word;
 
 /// Returns the here-documents that hold the lines of `objects`, at their positions in the script.
 /// All other lines are blank. Returns `None` unless every object can be read that way.

@@ -6,7 +6,6 @@ use similar::ChangeTag;
 
 use crate::analysis::messages::join_truncated;
 use crate::base::line_diff::diff_lines;
-use crate::input::landscapes::files::content::first_word;
 
 /// Starts the code of a ytt template, which YAML takes for a comment.
 pub(crate) const YTT_CODE: &str = "#@";
@@ -211,10 +210,24 @@ pub(crate) fn indentation(line: &str) -> usize {
     line.len() - line.trim_start().len()
 }
 
+pub(crate) fn first_word(text: &str) -> &str {
+    text.split(|character: char| !character.is_alphanumeric() && character != '_')
+        .next()
+        .unwrap_or_default()
+}
+
 /// Splits code into identifiers.
 pub(crate) fn words(text: &str) -> impl Iterator<Item = &str> {
     text.split(|character: char| !character.is_alphanumeric() && character != '_')
         .filter(|word| !word.is_empty())
+}
+
+/// Returns whether `word` occurs in `text`, other than as a part of a longer identifier.
+pub(crate) fn contains_word(text: &str, word: &str) -> bool {
+    let is_letter = |character: char| character.is_alphanumeric() || character == '_';
+    text.match_indices(word).any(|(start, _)| {
+        !text[..start].ends_with(is_letter) && !text[start + word.len()..].starts_with(is_letter)
+    })
 }
 
 /// Formats sorted ranges of line indices, as in `lines 3-5 and 9`. An empty range is a deletion, and

@@ -1,10 +1,7 @@
-//! The lines of a values file, patch or ConfigMap that set a value.
+//! The values in text that is not YAML, such as a file of variables.
 
-use std::collections::BTreeMap;
+use serde_json::{Value, json};
 
-use serde_json::Value;
-
-use crate::base::yaml;
 use crate::input::landscapes::files::content::parse_documents;
 
 /// A line of the form `key: value`, `- value` or `KEY=value`.
@@ -28,93 +25,47 @@ impl<'l> ValueLine<'l> {
         };
         let key = key.trim_matches(['"', '\'']);
         let value = value.trim_start();
-        let is_value = !value.is_empty() && !value.starts_with(['|', '>', '&']);
-        (is_value && !matches!(key, "apiVersion" | "kind")).then(|| Self {
+        // The padding of Base64 text looks like an assignment.
+        let is_value = !value.is_empty() && !value.starts_with(['|', '>', '&', '=']);
+        (is_value && !line.contains('\n')).then(|| Self {
             key,
             value,
             prefix: &line[..line.len() - value.len()],
         })
     }
 
-    /// Returns the value, unless it is incomplete or uses a variable.
-    pub(crate) fn read_value(&self) -> Option<Value> {
-        let is_plain = !self.value.contains("${")
-            && !self.value.ends_with(',')
-            && yaml::read(self.value).iter().all(|document| document.problems.is_empty());
-        parse_documents(self.value).pop().filter(|_| is_plain)
+    /// Returns the value as YAML reads it, or else as it is written.
+    pub(crate) fn read_value(&self) -> Value {
+        parse_documents(self.value).pop().unwrap_or_else(|| self.value.into())
     }
 
     pub(crate) fn with_value(&self, value: &Value) -> String {
-        format!("{}{value}\n", self.prefix)
-    }
-
-    /// Returns the line with another value of the same type.
-    pub(crate) fn with_other_value(&self) -> String {
-        let text = self.value.trim_matches(['"', '\'']);
-        let other = match text {
-            "true" => "false".to_owned(),
-            "false" => "true".to_owned(),
-            "[]" => "[other]".to_owned(),
-            "{}" => "{other: other}".to_owned(),
-            _ if self.value.starts_with(['[', '{']) => "null".to_owned(),
-            _ => format!("1{text}"),
-        };
-        let value = self.value.replacen(text, &other, 1);
-        format!("{}{value}\n", self.prefix)
+        let is_assignment = self.prefix.trim_end().ends_with('=');
+        match value.as_str().filter(|_| is_assignment) {
+            Some(text) => format!("{}{text}\n", self.prefix),
+            None => format!("{}{value}\n", self.prefix),
+        }
     }
 }
 
-/// How often each scalar occurs in some objects, by value and key.
-#[derive(Default)]
-pub(crate) struct Scalars(BTreeMap<String, BTreeMap<String, usize>>);
-
-impl Scalars {
-    pub(crate) fn add(&mut self, key: &str, value: &Value) {
-        for (key, value) in list_scalars(key, value) {
-            let keys = self.0.entry(value).or_default();
-            *keys.entry(key.to_owned()).or_default() += 1;
-        }
-    }
-
-    pub(crate) fn add_line(&mut self, line: &ValueLine<'_>) {
-        for value in parse_documents(line.value.trim_end_matches(',')) {
-            self.add(line.key, &value);
-        }
-    }
-
-    /// Keeps the scalars that occur more often than in `other`.
-    pub(crate) fn without(mut self, other: &Self) -> Self {
-        self.0.retain(|value, keys| {
-            let others = other.0.get(value);
-            keys.retain(|key, count| others.and_then(|keys| keys.get(key)) < Some(&*count));
-            !keys.is_empty()
-        });
-        self
-    }
-
-    /// Returns whether each value that a line adds to the `replaced` ones is among these scalars. A
-    /// template may rename its key, but then no other key in the `hunk` may account for the value.
-    pub(crate) fn confirm(&self, line: &ValueLine<'_>, hunk: &Self, replaced: &Self) -> bool {
-        let mut own = Self::default();
-        own.add_line(line);
-        let own = own.without(replaced);
-        !own.0.is_empty()
-            && own.0.iter().all(|(value, keys)| {
-                self.0.get(value).is_some_and(|found| {
-                    keys.keys().all(|key| found.contains_key(key))
-                        || hunk.0.get(value).is_some_and(|all| all.keys().eq(keys.keys()))
-                })
-            })
-    }
-}
-
-fn list_scalars<'v>(key: &'v str, value: &'v Value) -> Vec<(&'v str, String)> {
+/// Returns a value of the same type in which every scalar is different.
+pub(crate) fn change_value(value: &Value) -> Value {
     match value {
-        Value::Array(items) => items.iter().flat_map(|item| list_scalars(key, item)).collect(),
-        Value::Object(entries) => {
-            entries.iter().flat_map(|(key, item)| list_scalars(key, item)).collect()
+        Value::Null => "other".into(),
+        Value::Bool(value) => (!value).into(),
+        Value::Number(number) => {
+            format!("1{}", number.to_string().trim_start_matches('-')).parse().unwrap_or_default()
         }
-        Value::String(text) => vec![(key, text.clone())],
-        scalar => vec![(key, scalar.to_string())],
+        Value::String(text) => match text.as_str() {
+            "true" => "false".into(),
+            "false" => "true".into(),
+            _ => format!("1{text}").into(),
+        },
+        Value::Array(items) if items.is_empty() => json!(["other"]),
+        Value::Array(items) => items.iter().map(change_value).collect(),
+        Value::Object(entries) if entries.is_empty() => json!({"other": "other"}),
+        Value::Object(entries) => {
+            entries.iter().map(|(key, item)| (key, change_value(item))).collect()
+        }
     }
 }

@@ -35,9 +35,10 @@ use crate::input::landscapes::loading::naming::landscape_name;
 use crate::input::landscapes::loading::placeholders::{is_plain_template, load_here_documents};
 use crate::input::landscapes::loading::roots::{DeployerRoot, find_roots};
 use crate::input::landscapes::loading::sources::load_landscape;
-use crate::input::landscapes::rendering::helm::GardenerChart;
 use crate::input::landscapes::rendering::render::RenderOptions;
+use crate::input::landscapes::scanning::charts::Chart;
 use crate::input::landscapes::scanning::inventory::{SourceInventory, values_files};
+use crate::input::landscapes::scanning::values_files::{ValuesFile, ValuesTrials};
 use crate::input::landscapes::unit_changes::undeployed_sources::list_undeployed_sources;
 use crate::input::repository::{FileTree, is_within, split_path};
 
@@ -329,11 +330,11 @@ impl<'a> Proposer<'a> {
     }
 
     /// Tries the values files that deployers pass to the chart, and those that look like its values.
-    fn try_chart(&mut self, inventory: &SourceInventory, chart: &GardenerChart) {
+    fn try_chart(&mut self, inventory: &SourceInventory, chart: &Chart) {
         let tree = self.loader.head;
         let helm = |values: &[&str]| {
             ManifestSource::Helm(HelmRelease {
-                chart: chart.directory().to_owned(),
+                chart: chart.directory.clone(),
                 values: values.iter().map(|path| (*path).to_owned()).collect(),
                 ..HelmRelease::default()
             })
@@ -342,7 +343,7 @@ impl<'a> Proposer<'a> {
         for deployer in &inventory.deployers {
             let files = values_files(tree, deployer);
             let is_exact = deployer.values_files.iter().all(|pattern| !pattern.contains('*'));
-            if deployer.targets == [chart.directory()]
+            if deployer.targets == [chart.directory.as_str()]
                 && is_exact
                 && !files.is_empty()
                 && !candidates.contains(&files)
@@ -352,10 +353,14 @@ impl<'a> Proposer<'a> {
         }
         let referenced: HashSet<&str> = candidates.iter().flatten().copied().collect();
         let mut files = tree.manifests_in("");
+        let trials = ValuesTrials::new(tree, self.loader.renderer());
         files.retain(|path| {
             !referenced.contains(path)
                 && inventory.may_be_values(chart, path)
-                && chart.reads_values(path, &tree.read_lossy(path))
+                && ValuesFile::parse(path, &tree.read_lossy(path)).is_some_and(|file| {
+                    inventory.find_namesake_chart(&file).is_none()
+                        && trials.is_read_by(&file, chart, &[])
+                })
         });
         candidates.extend(files.into_iter().map(|path| vec![path]));
         if candidates.len() > MAX_VALUES_FILES {
@@ -367,7 +372,7 @@ impl<'a> Proposer<'a> {
             self.untried.extend(skipped.iter().cloned());
             self.remarks.push(format!(
                 "too many values files for `{}`; not tried: {}",
-                chart.directory(),
+                chart.directory,
                 join_truncated(&skipped, 3, 3)
             ));
         }
@@ -378,7 +383,7 @@ impl<'a> Proposer<'a> {
             let source = helm(&values);
             let last = values[values.len() - 1];
             let trial = self.render(&source);
-            let is_own = is_within(last, chart.directory()) || referenced.contains(last);
+            let is_own = is_within(last, &chart.directory) || referenced.contains(last);
             let is_useful = match &trial {
                 TrialOutcome::Objects(..) => is_own || trial != defaults,
                 TrialOutcome::RendererMissing => true,
@@ -409,7 +414,7 @@ impl<'a> Proposer<'a> {
             }
             self.record(&landscape_name(""), helm(&[]), defaults);
         }
-        self.warnings.extend(release_use.describe(tree, chart));
+        self.warnings.extend(release_use.describe(chart));
     }
 
     /// Names a release after its values file, if its Shoots take their names from it.

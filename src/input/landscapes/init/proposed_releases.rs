@@ -6,8 +6,7 @@ use std::collections::BTreeSet;
 use crate::base::config::file::ManifestSource;
 use crate::base::model::object::ObjectKind;
 use crate::input::landscapes::files::content::ObjectIdentity;
-use crate::input::landscapes::rendering::helm::GardenerChart;
-use crate::input::repository::FileTree;
+use crate::input::landscapes::scanning::charts::Chart;
 
 /// What Helm renders for a source without `release`.
 const DEFAULT_RELEASE: &str = "release-name";
@@ -51,12 +50,11 @@ impl ReleaseUse {
     }
 
     /// Returns a warning for each setting that has to be added or verified.
-    pub(crate) fn describe(&self, tree: &FileTree, chart: &GardenerChart) -> Vec<String> {
-        let label = match chart.directory() {
+    pub(crate) fn describe(&self, chart: &Chart) -> Vec<String> {
+        let label = match chart.directory.as_str() {
             "" => ".",
             directory => directory,
         };
-        let reads_namespace = |path: &String| tree.read_lossy(path).contains(".Release.Namespace");
         let mut warnings = Vec::new();
         if self.has_guessed_name {
             warnings.push(format!(
@@ -70,7 +68,7 @@ impl ReleaseUse {
                  `{DEFAULT_RELEASE}`; set `release` in each of its `helm` sources"
             ));
         }
-        if self.has_default_namespace && chart.inputs.iter().any(reads_namespace) {
+        if self.has_default_namespace && chart.has_word("Release.Namespace") {
             warnings.push(format!(
                 "chart `{label}` uses `.Release.Namespace`, so its objects are in the namespace \
                  `default`; add `namespace: garden-PROJECT` to each of its `helm` sources"

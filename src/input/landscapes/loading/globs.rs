@@ -7,7 +7,7 @@ use glob::{MatchOptions, Pattern};
 use crate::analysis::landscape::kustomize::KUSTOMIZATION_FILE_NAMES;
 use crate::base::config::file::{HelmRelease, ManifestSource};
 use crate::input::landscapes::error::RenderError;
-use crate::input::landscapes::files::content::top_level_value;
+use crate::input::landscapes::files::content::is_component;
 use crate::input::landscapes::loading::loader::ManifestLoader;
 use crate::input::repository::{
     FileTree, is_manifest_name, is_pattern, join_path, list_parents, split_path,
@@ -128,9 +128,9 @@ fn expand_path(
         let matches =
             tree.files_in(&root).into_iter().filter(|file| *file != root).filter_map(|file| {
                 let found = pattern.select(file[root.len()..].trim_start_matches('/'), target)?;
-                let is_component = matches!(target, PatternTarget::Kustomization)
-                    && top_level_value(&tree.read_lossy(file), "kind") == Some("Component");
-                (!is_component && !loader.is_excluded(file))
+                let is_skipped = matches!(target, PatternTarget::Kustomization)
+                    && is_component(&tree.read_lossy(file));
+                (!is_skipped && !loader.is_excluded(file))
                     .then(|| format!("{}{found}", pattern.prefix))
             });
         matches.collect()

@@ -8,11 +8,12 @@ use crate::analysis::embedded::is_seed_resource;
 use crate::base::model::object::GROUP;
 use crate::base::yaml::{self, YamlDocument};
 use crate::input::landscapes::files::content::{
-    is_documentation, names_gardener_kind, top_level_value,
+    has_nested_object, is_documentation, names_gardener_kind, top_level_value,
 };
 use crate::input::landscapes::files::here_documents::extract_here_documents;
 use crate::input::landscapes::files::hunks::{CodeLines, indentation, words};
 use crate::input::landscapes::files::inline_files::{InlineFiles, InlineForm};
+use crate::input::landscapes::files::mentions::is_gardener_kind;
 use crate::input::landscapes::loading::loader::ManifestLoader;
 use crate::input::landscapes::scanning::inventory::SourceInventory;
 use crate::input::repository::{FileTree, is_manifest_name, is_within};
@@ -85,8 +86,9 @@ fn find_inline_form(
     if objects.is_empty() || is_template_of_other_kinds(&text) {
         None
     } else if is_manifest_name(path) {
-        // In YAML, anything but a block of text is a reference, such as an owner or a policy's target.
-        objects.iter().any(|lines| lines.len() > 1).then_some(InlineForm::Program)
+        // In YAML, anything else is a reference, such as an owner or a policy's target.
+        (objects.iter().any(|lines| lines.len() > 1) || has_nested_object(&text))
+            .then_some(InlineForm::Program)
     } else if QUOTING_EXTENSIONS.contains(&extension.as_str()) || is_inactive_copy(&text) {
         Some(InlineForm::Quotation)
     } else if extract_here_documents(&text, &objects).is_some() {
@@ -106,7 +108,7 @@ pub(crate) fn is_template_of_other_kinds(text: &str) -> bool {
         is_seed_resource(top_level_value(document, "apiVersion").unwrap_or_default(), kind)
             || kind.chars().all(char::is_alphanumeric)
                 && !kind.ends_with("List")
-                && !names_gardener_kind(&format!("kind: {kind}"))
+                && !is_gardener_kind(kind)
                 && find_object_lines(&CodeLines::new(document)).is_empty()
     })
 }

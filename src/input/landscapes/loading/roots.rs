@@ -42,8 +42,7 @@ pub(crate) fn find_roots(
             deployed.extend(inputs);
         }
     }
-    for chart in
-        inventory.application_charts.roots.iter().filter(|chart| inventory.is_relevant(chart))
+    for chart in inventory.deployer_charts.roots.iter().filter(|chart| inventory.is_relevant(chart))
     {
         roots.extend([whole(chart, ARGO_CD)]);
     }

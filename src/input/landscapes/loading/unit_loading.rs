@@ -164,8 +164,8 @@ fn try_build(
     if loader.base.is_none() || loader.cache.probe.is_some() || !is_affected {
         return None;
     }
-    let error = job.run(revision.tree, &loader.options).err()?;
-    error.is_defect().then(|| error.to_string())
+    let answer = loader.renderer()?.run(&mut job, revision.tree);
+    answer.as_ref().as_ref().err().filter(|error| error.is_defect()).map(ToString::to_string)
 }
 
 fn find_defects(

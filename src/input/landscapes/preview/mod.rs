@@ -14,9 +14,9 @@ use crate::input::landscapes::deployers::Definition;
 use crate::input::landscapes::loading::loader::cache::{LoaderCache, OutputKey};
 use crate::input::landscapes::loading::manifests::LandscapeManifests;
 use crate::input::landscapes::loading::preview_monitor::{PreviewMonitor, RecordedJob};
-use crate::input::landscapes::rendering::helm_queries::{HelmAnswers, HelmQueries};
+use crate::input::landscapes::rendering::queries::{RenderAnswers, RenderQueries};
 use crate::input::landscapes::rendering::render::RenderOptions;
-use crate::input::landscapes::scanning::inventory::SourceInventory;
+use crate::input::landscapes::scanning::inventory::{Scanner, SourceInventory};
 use crate::input::landscapes::scanning::object_filter::ObjectFilter;
 use crate::input::landscapes::workspace::{Workspace, open_work_tree};
 use crate::input::reader::InputReader;
@@ -127,7 +127,7 @@ pub(crate) struct LandscapePreview<'a> {
     focus: Option<Rc<HashSet<String>>>,
     /// A job runs again only if one of its inputs has other contents.
     outputs: RefCell<HashMap<OutputKey, Rc<str>>>,
-    helm_answers: Rc<HelmAnswers>,
+    answers: Rc<RenderAnswers>,
 }
 
 impl<'a> LandscapePreview<'a> {
@@ -143,13 +143,7 @@ impl<'a> LandscapePreview<'a> {
             directory.or(Path::new(manifest.path()).parent()).filter(|path| !path.starts_with(cwd));
         let start = config.map(|config| config.dir.as_path()).or(elsewhere).unwrap_or(cwd);
         let tree = Rc::new(open_work_tree(start, reader.options().max_file_size)?);
-        Ok(Self {
-            reader,
-            tree,
-            focus: None,
-            outputs: RefCell::default(),
-            helm_answers: Rc::default(),
-        })
+        Ok(Self { reader, tree, focus: None, outputs: RefCell::default(), answers: Rc::default() })
     }
 
     /// Returns the names of all landscapes, whichever the command line selects.
@@ -173,16 +167,12 @@ impl<'a> LandscapePreview<'a> {
     ) -> CliResult<FileUsers> {
         let args = self.reader.options();
         let options = RenderOptions::new(args.landscapes.render_timeout, args.max_file_size, io);
-        let helm = HelmQueries { options: &options, answers: &self.helm_answers };
+        let queries = RenderQueries { options: &options, answers: &self.answers };
+        let renderer = self.reader.renders().then_some(queries);
         // An excluded overlay is not checked, but it still changes with its base.
-        let inventory = SourceInventory::scan(
-            &self.tree,
-            &self.tree.origin,
-            "",
-            &|_| false,
-            &mut HashMap::new(),
-            self.reader.renders().then_some(helm),
-        );
+        let scanner =
+            Scanner { origin: &self.tree.origin, renderer, is_excluded: &|_| false, listed: &[] };
+        let inventory = scanner.scan(&self.tree, "");
         // With deployers, the output of one job can define another.
         if inventory.deployers.is_empty() {
             let paths = files.iter().filter_map(|file| self.real_path(file)).collect();
@@ -223,7 +213,7 @@ impl<'a> LandscapePreview<'a> {
         let mut sources = Sources::default();
         let mut workspace = Workspace::new(None, tree, &io.cwd, &reader, &mut sources, io);
         workspace.loader.cache.outputs = self.outputs.take();
-        workspace.loader.cache.helm_answers = Rc::clone(&self.helm_answers);
+        workspace.loader.cache.answers = Rc::clone(&self.answers);
         workspace.loader.cache.preview = Some(PreviewMonitor {
             unedited: Rc::clone(&self.tree),
             focus: self.focus.clone(),

@@ -17,10 +17,12 @@ use crate::input::landscapes::loading::loader::ManifestLoader;
 use crate::input::landscapes::loading::preview_monitor::RecordedJob;
 use crate::input::landscapes::loading::roots::list_target_inputs;
 use crate::input::landscapes::preview::{FileUsers, LandscapePreview, RenderedLandscape};
-use crate::input::landscapes::rendering::helm::{ChartFiles, GardenerChart};
+use crate::input::landscapes::rendering::helm::ChartFiles;
 use crate::input::landscapes::rendering::kustomize::Kustomization;
 use crate::input::landscapes::rendering::render::RenderJob;
+use crate::input::landscapes::scanning::charts::Chart;
 use crate::input::landscapes::scanning::inventory::{SourceInventory, values_files};
+use crate::input::landscapes::scanning::values_files::ValuesFile;
 use crate::input::landscapes::workspace::Workspace;
 use crate::input::repository::{FileTree, is_hidden, is_within, join_path, split_path};
 
@@ -179,14 +181,14 @@ impl UserSearch<'_> {
 
     /// A script can pass any file to Helm, so each unused file that shares a key with the values of
     /// `chart` counts as a release. It may build on all files but the last of each known release.
-    fn find_releases(&mut self, chart: &GardenerChart) {
+    fn find_releases(&mut self, chart: &Chart) {
         if !self.job_inputs.contains(chart.file.as_str()) && !self.is_followed(&chart.file) {
             self.add(&chart.file, &chart.inputs);
             return;
         }
-        let defaults = join_path(chart.directory(), "values.yaml").unwrap_or_default();
+        let defaults = join_path(&chart.directory, "values.yaml").unwrap_or_default();
         let mut keys: HashSet<String> = self.list_keys(&defaults).into_iter().collect();
-        let mut shared = self.list_chart_files(chart.directory());
+        let mut shared = self.list_chart_files(&chart.directory);
         for job in self.jobs.iter().filter(|job| job.inputs.contains(&chart.file)) {
             keys.extend(job.values_files.iter().flat_map(|path| self.list_keys(path)));
             shared.extend(job.values_files.iter().rev().skip(1).cloned());
@@ -203,7 +205,10 @@ impl UserSearch<'_> {
             let shares_key = !is_hidden(path)
                 && own_keys.iter().all(|key| key != "apiVersion")
                 && own_keys.iter().any(|key| keys.contains(key));
-            shares_key || chart.reads_values(path, &self.tree.read_lossy(path))
+            ValuesFile::parse(path, &self.tree.read_lossy(path)).is_some_and(|file| {
+                (shares_key || file.shares_key(chart))
+                    && self.inventory.find_namesake_chart(&file).is_none()
+            })
         };
         if let Some(path) = self.tree.manifests_in("").into_iter().find(is_release) {
             self.add(path, shared);

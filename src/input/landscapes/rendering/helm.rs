@@ -1,19 +1,13 @@
 //! Collects the files of a Helm chart and its dependencies.
 
-use std::collections::HashSet;
 use std::fs;
 
 use serde_json::Value;
 
-use crate::analysis::embedded::MANAGED_PROFILE;
 use crate::base::model::constraint::Constraint;
-use crate::base::model::object::GROUP;
 use crate::base::model::version::Version;
 use crate::input::landscapes::error::RenderError;
-use crate::input::landscapes::files::content::{
-    first_word, has_gardener_name, has_gardener_values, list_at, names_gardener_kind,
-    parse_documents, string_at, top_level_value,
-};
+use crate::input::landscapes::files::content::{list_at, parse_documents, string_at};
 use crate::input::repository::{FileTree, join_path, split_path};
 
 pub(crate) const CHART_FILE: &str = "Chart.yaml";
@@ -38,10 +32,8 @@ impl RenderInput {
 #[derive(Default)]
 pub(crate) struct ChartFiles {
     pub inputs: Vec<RenderInput>,
-    /// The dependencies that come from a chart repository.
-    remote_dependencies: Vec<String>,
-    /// One of them for which no archive was found.
-    pub missing_dependency: Option<String>,
+    /// The name and version of each dependency for which no archive was found.
+    pub missing_dependencies: Vec<String>,
     pub problem: Option<RenderError>,
 }
 
@@ -95,9 +87,6 @@ impl ChartFiles {
         for [name, range, repository] in read_dependencies(tree, &join(path, manifest)?) {
             let tracked = tree.files_in(&charts).into_iter().map(|file| split_path(file).1);
             let local = repository.strip_prefix("file://");
-            if local.is_none() {
-                self.remote_dependencies.push(name.clone());
-            }
             if newest_archive(tracked, &name, &range).is_some()
                 || tree.has_files_in(&join(&charts, &name)?)
             {
@@ -127,7 +116,7 @@ impl ChartFiles {
                     path: join(&charts, archive)?,
                     destination: join(destination, &format!("charts/{archive}"))?,
                 }),
-                None => self.missing_dependency = Some(format!("{name} {version}")),
+                None => self.missing_dependencies.push(format!("{name} {version}")),
             }
         }
         Ok(())
@@ -226,101 +215,4 @@ pub(crate) fn is_self_contained_schema(text: &str) -> bool {
         }
     }
     !(has_reference && has_base)
-}
-
-/// A chart that may produce Gardener objects.
-pub(crate) struct GardenerChart {
-    pub file: String,
-    pub inputs: Vec<String>,
-    /// The values that its Gardener templates and helpers read, as `KEY` or `global.KEY`.
-    value_keys: HashSet<String>,
-    /// The top-level values that any of its templates read.
-    all_value_keys: HashSet<String>,
-    /// Whether a template can read any file of the chart.
-    pub reads_files: bool,
-}
-
-impl GardenerChart {
-    pub(crate) fn scan(tree: &FileTree, file: &str) -> Option<Self> {
-        let files = ChartFiles::collect(tree, split_path(file).0);
-        let mut chart = Self {
-            file: file.to_owned(),
-            inputs: files.inputs.into_iter().map(|input| input.path).collect(),
-            value_keys: HashSet::new(),
-            all_value_keys: HashSet::new(),
-            reads_files: false,
-        };
-        let mut has_kind = false;
-        let mut has_group = false;
-        let mut is_suggestive =
-            files.remote_dependencies.iter().any(|name| has_gardener_name(name));
-        let is_code = |path: &&String| !path.ends_with(".md") && !path.ends_with(".tgz");
-        for path in chart.inputs.iter().filter(is_code) {
-            let text = tree.read_lossy(path);
-            let has_objects =
-                names_gardener_kind(&text) && !text.contains("kind: CustomResourceDefinition");
-            has_kind |= has_objects;
-            has_group |= text.contains(GROUP) || text.contains(MANAGED_PROFILE);
-            is_suggestive |= !files.remote_dependencies.is_empty() && has_gardener_values(&text);
-            chart.reads_files |= text.contains(".Files");
-            let keys = text.split(".Values.").skip(1).map(first_word);
-            chart.all_value_keys.extend(keys.map(str::to_owned));
-            if has_objects || path.ends_with(".tpl") {
-                let keys =
-                    text.split(".Values.").skip(1).map(|rest| match rest.strip_prefix("global.") {
-                        Some(rest) => format!("global.{}", first_word(rest)),
-                        None => first_word(rest).to_owned(),
-                    });
-                chart.value_keys.extend(keys);
-            }
-        }
-        // The values of a dependency are nested under its name.
-        let dependencies = read_dependencies(tree, file).into_iter().map(|[name, ..]| name);
-        let subcharts = chart.inputs.iter().filter(|path| *path != file);
-        let subcharts = subcharts.filter_map(|path| path.strip_suffix("/Chart.yaml"));
-        let names = dependencies.chain(subcharts.map(|path| split_path(path).1.to_owned()));
-        chart.value_keys.extend(names.collect::<Vec<_>>());
-        (has_kind && has_group || is_suggestive).then_some(chart)
-    }
-
-    pub(crate) fn directory(&self) -> &str {
-        split_path(&self.file).0
-    }
-
-    /// Returns whether a file that nothing refers to looks like values for this chart.
-    pub(crate) fn reads_values(&self, path: &str, text: &str) -> bool {
-        if top_level_value(text, "apiVersion").is_some() {
-            return false;
-        }
-        // Workflows and the settings of other tools have these keys too.
-        let is_common = |key: &str| {
-            matches!(key, "name" | "version" | "env" | "image") && !path.contains("values")
-        };
-        let mut parent = "";
-        let mut has_common_key = false;
-        let has_own_key = text.lines().any(|line| {
-            let key = line.trim_start().split(':').next().unwrap_or_default().trim_matches('"');
-            if line.starts_with([' ', '#']) || line.is_empty() {
-                return parent == "global" && self.value_keys.contains(&format!("global.{key}"));
-            }
-            parent = key;
-            has_common_key |= self.value_keys.contains(key);
-            let is_inline_global = |value_key: &String| {
-                value_key.strip_prefix("global.").is_some_and(|name| line.contains(name))
-            };
-            !is_common(key) && self.value_keys.contains(key)
-                || key == "global" && self.value_keys.iter().any(is_inline_global)
-        });
-        has_own_key || has_common_key && self.reads_all_keys(path, text)
-    }
-
-    /// A file such as `version.yaml`, which is named after its key, is not taken for values.
-    fn reads_all_keys(&self, path: &str, text: &str) -> bool {
-        let stem = split_path(path).1.split('.').next().unwrap_or_default();
-        let is_read = |key: &String| key != stem && self.all_value_keys.contains(key);
-        match &parse_documents(text)[..] {
-            [Value::Object(entries)] => !path.starts_with('.') && entries.keys().all(is_read),
-            _ => false,
-        }
-    }
 }

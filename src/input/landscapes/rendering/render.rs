@@ -20,14 +20,16 @@ use crate::host::signals;
 use crate::host::{Io, disk};
 use crate::input::landscapes::error::RenderError;
 use crate::input::landscapes::files::content::{
-    has_gardener_name, names_gardener_kind, parse_documents,
+    has_gardener_name, parse_documents, refers_to_gardener_kind,
 };
+use crate::input::landscapes::files::hunks::contains_word;
+use crate::input::landscapes::files::mentions::Mentions;
 use crate::input::landscapes::rendering::helm::{
     CHART_FILE, ChartFiles, RenderInput, is_self_contained_schema, supported_kube_version,
 };
 use crate::input::landscapes::rendering::kustomize::{Kustomization, is_remote_reference};
 use crate::input::landscapes::rendering::secrets::{SecretWords, may_hold_secrets};
-use crate::input::repository::{FileTree, is_manifest_name, join_path, split_path};
+use crate::input::repository::{FileTree, is_manifest_name, is_within, join_path, split_path};
 
 /// Starts the names of the temporary files with values.
 const INLINE_VALUES: &str = ".cpcap-values-";
@@ -178,9 +180,7 @@ impl RenderJob {
         let job = Self::kustomize(tree, target, generated, options);
         // The patches in a deployer's object name Gardener kinds too, but do not apply to this build.
         let is_gardener = |text: String| {
-            names_gardener_kind(&text)
-                && !text.contains("fluxcd.io/")
-                && !text.contains("argoproj.io/")
+            refers_to_gardener_kind(&text) && !Mentions::read_groups(&text).has_deployer_group
         };
         let has_objects = || {
             let inputs = job.inputs.iter().map(|input| tree.read_lossy(&input.path));
@@ -238,10 +238,10 @@ impl RenderJob {
         release: &HelmRelease,
     ) -> Result<(), RenderError> {
         self.target = resolve_path(directory, &release.chart)?;
-        let files = ChartFiles::collect(tree, &self.target);
+        let mut files = ChartFiles::collect(tree, &self.target);
         self.inputs = files.inputs;
         self.problem = files.problem;
-        self.missing_dependency = files.missing_dependency;
+        self.missing_dependency = files.missing_dependencies.pop();
         self.entry_file = if tree.contains(&self.target) {
             self.target.clone()
         } else {
@@ -313,6 +313,40 @@ impl RenderJob {
         let has_schema = |input: &RenderInput| input.destination.ends_with("values.schema.json");
         if self.inputs.iter().any(has_schema) && self.inputs.iter().all(is_safe) {
             self.flags.retain(|flag| flag != SKIP_SCHEMA);
+        }
+    }
+
+    /// Makes Helm accept values that the schemas of the chart reject.
+    pub(crate) fn skip_validation(&mut self) {
+        if !self.flags.iter().any(|flag| flag == SKIP_SCHEMA) {
+            self.flags.push(SKIP_SCHEMA.to_owned());
+        }
+    }
+
+    /// Returns the texts of the values that the job passes to Helm from outside the chart.
+    pub(crate) fn list_values(&self, tree: &FileTree) -> Vec<String> {
+        let files = self.values_files.iter().filter(|path| !is_within(path, &self.target));
+        let generated = self.generated.iter().filter(|(path, _)| path.starts_with(".cpcap-value"));
+        let assignments = self.flags.iter().filter(|flag| flag.starts_with("--set"));
+        let texts = generated.map(|(_, text)| text).chain(assignments).cloned();
+        files.map(|path| tree.read_lossy(path)).chain(texts).collect()
+    }
+
+    /// Copies a job that has no problem.
+    pub(crate) fn duplicate(&self) -> Self {
+        Self {
+            target: self.target.clone(),
+            entry_file: self.entry_file.clone(),
+            inputs: self.inputs.clone(),
+            values_files: self.values_files.clone(),
+            definitions: self.definitions.clone(),
+            generated: self.generated.clone(),
+            namespace: self.namespace.clone(),
+            post_renderers: self.post_renderers.clone(),
+            problem: None,
+            missing_dependency: self.missing_dependency.clone(),
+            flags: self.flags.clone(),
+            ..*self
         }
     }
 
@@ -479,7 +513,7 @@ impl RenderJob {
             };
             if !is_public {
                 words.add_file(&text);
-            } else if text.contains("kind: Secret") {
+            } else if contains_word(&text, "Secret") {
                 // The template of a Secret can spell out a value.
                 let lines = text.lines().filter(|line| !line.contains("{{"));
                 lines.for_each(|line| words.add_file(line));

@@ -7,7 +7,8 @@ use serde_json::Value;
 use crate::analysis::embedded::string_field;
 use crate::base::sort::StableSort as _;
 use crate::base::yaml::{self, NodeValue, Tree};
-use crate::input::landscapes::files::content::{first_word, parse_documents};
+use crate::input::landscapes::files::content::parse_documents;
+use crate::input::landscapes::files::hunks::first_word;
 use crate::input::landscapes::rendering::expressions::{Environment, expand};
 
 /// The label or annotation that turns substitution off for an object.

@@ -17,12 +17,7 @@ pub(crate) struct ListedReleases(Revisions<Vec<HelmRelease>>);
 impl ListedReleases {
     /// `directory` has the configuration file.
     pub(crate) fn add(&mut self, side: Side, directory: &str, release: &HelmRelease) {
-        let resolve = |path: &String| join_path(directory, path).unwrap_or_default();
-        self.0[side].push(HelmRelease {
-            chart: resolve(&release.chart),
-            values: release.values.iter().map(resolve).collect(),
-            ..release.clone()
-        });
+        self.0[side].push(resolve_release(directory, release));
     }
 
     /// Returns whether `helm` sources render everything that a definition deploys. For one of the
@@ -50,6 +45,16 @@ impl ListedReleases {
                 Side::New => is_in(new, own),
                 Side::Old => is_in(old, own) && (!is_in(new, own) || is_deployed(own)),
             })
+    }
+}
+
+/// Makes the paths of a release relative to the root instead of `directory`.
+pub(crate) fn resolve_release(directory: &str, release: &HelmRelease) -> HelmRelease {
+    let resolve = |path: &String| join_path(directory, path).unwrap_or_default();
+    HelmRelease {
+        chart: resolve(&release.chart),
+        values: release.values.iter().map(resolve).collect(),
+        ..release.clone()
     }
 }
 

@@ -1,7 +1,8 @@
 //! Finds the sources in a tree, and what each of them defines.
 
-pub(super) mod application_charts;
+pub(super) mod charts;
 pub(super) mod inventory;
 pub(super) mod mirrors;
 pub(super) mod object_filter;
 pub(super) mod summary;
+pub(super) mod values_files;

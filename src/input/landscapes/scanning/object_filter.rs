@@ -5,9 +5,10 @@ use std::collections::HashSet;
 use serde_json::Value;
 
 use crate::base::yaml;
-use crate::input::landscapes::deployers::Definition;
-use crate::input::landscapes::deployers::{DeployerKind, remove_field};
-use crate::input::landscapes::files::content::{parse_documents, string_at, top_level_value};
+use crate::input::landscapes::deployers::{
+    Definition, DeployerKind, ObjectReference, ObjectStore, remove_field,
+};
+use crate::input::landscapes::files::content::{parse_documents, string_at};
 use crate::input::landscapes::scanning::inventory::SourceInventory;
 
 const VALUE_OBJECT_INPUTS: [&str; 3] = ["/data", "/stringData", "/binaryData"];
@@ -16,8 +17,8 @@ const VALUE_OBJECT_INPUTS: [&str; 3] = ["/data", "/stringData", "/binaryData"];
 pub(crate) struct ObjectFilter {
     /// The deployer objects that lead to Gardener objects, by kind and name.
     deployers: HashSet<(DeployerKind, String)>,
-    /// The names of the ConfigMaps and Secrets that those read.
-    value_objects: HashSet<String>,
+    /// The ConfigMaps and Secrets that those read, by kind and name.
+    value_objects: HashSet<(String, String)>,
     volatile: Vec<VolatileField>,
 }
 
@@ -34,8 +35,7 @@ impl ObjectFilter {
         for deployer in &inventory.deployers {
             let key = (deployer.kind, deployer.name.clone());
             filter.deployers.insert(key);
-            let names = deployer.value_objects.iter().cloned();
-            filter.value_objects.extend(names);
+            filter.value_objects.extend(list_value_objects(deployer));
         }
         filter
     }
@@ -43,15 +43,16 @@ impl ObjectFilter {
     /// Keeps the inputs of a deployer whose output is not compared.
     pub(crate) fn keep_inputs(&mut self, deployer: &Definition) {
         self.deployers.remove(&(deployer.kind, deployer.name.clone()));
-        for name in &deployer.value_objects {
-            self.value_objects.remove(name);
+        for key in list_value_objects(deployer) {
+            self.value_objects.remove(&key);
         }
     }
 
     /// Returns whether the text of a rendered object can differ between two renders.
     pub(crate) fn is_volatile(&self, text: &str) -> bool {
-        let kind = top_level_value(text, "kind").unwrap_or_default();
-        self.volatile.iter().any(|field| field.kind == kind)
+        let has_field =
+            |object: &Value| self.volatile.iter().any(|field| object["kind"] == field.kind);
+        !self.volatile.is_empty() && parse_documents(text).iter().any(has_field)
     }
 
     /// Ignores the fields in which two renders of the same input differ.
@@ -101,8 +102,9 @@ impl ObjectFilter {
         if matches!(kind.as_str(), "ConfigMap" | "Secret") {
             // Generators append a hash of the data to the name.
             let stem = name.rsplit_once('-').map_or("", |(stem, _)| stem);
-            if let Some(name) =
-                [name.as_str(), stem].into_iter().find(|name| self.value_objects.contains(*name))
+            if let Some(name) = [name.as_str(), stem]
+                .into_iter()
+                .find(|name| self.value_objects.contains(&(kind.clone(), (*name).to_owned())))
             {
                 object["metadata"]["name"] = name.into();
                 for pointer in VALUE_OBJECT_INPUTS {
@@ -115,6 +117,12 @@ impl ObjectFilter {
             kind.deployer().remove_render_inputs(object);
         }
     }
+}
+
+fn list_value_objects(deployer: &Definition) -> impl Iterator<Item = (String, String)> + use<> {
+    let references =
+        deployer.kind.deployer().list_references(&deployer.object, &ObjectStore::default());
+    references.into_iter().filter(ObjectReference::is_value_object).map(|own| (own.kind, own.name))
 }
 
 fn find_differences(first: &Value, second: &Value, pointer: &str, found: &mut Vec<String>) {

@@ -9,9 +9,10 @@ use crate::analysis::neighbors::object::{CONFIG_MAP, SECRET, generates_secret};
 use crate::analysis::neighbors::references::{ShootReference, find_referenced_kind};
 use crate::input::landscapes::deployers::{Definition, has_deployer_marker, is_source_object};
 use crate::input::landscapes::files::content::{
-    contains_gardener_objects, is_spiff_template, kinds_in, list_at, names_gardener_kind,
-    parse_documents, string_at, strings_in,
+    contains_gardener_objects, is_spiff_template, list_at, names_gardener_kind, parse_documents,
+    string_at, strings_in,
 };
+use crate::input::landscapes::files::mentions::Mentions;
 use crate::input::repository::{FileTree, is_manifest_name, join_path, split_path};
 
 /// What one file defines.
@@ -20,6 +21,9 @@ pub(crate) struct FileSummary {
     pub has_objects: bool,
     pub is_spiff_template: bool,
     pub has_garden: bool,
+    pub has_gardener_group: bool,
+    /// Whether it can be values for a chart, and mentions an API group of Gardener or a deployer.
+    pub has_mentioning_values: bool,
     pub deployers: Vec<Definition>,
     /// The names of ConfigMaps and Secrets, each with a file that supplies its data.
     pub value_objects: Vec<(String, String)>,
@@ -44,28 +48,33 @@ pub(crate) type SummaryCache = HashMap<(String, String), Rc<FileSummary>>;
 impl FileSummary {
     pub(crate) fn read(tree: &FileTree, path: &str) -> Self {
         let text = tree.read_lossy(path);
+        let mentions = Mentions::read_groups(&text);
         let mut summary = Self {
             has_objects: if is_manifest_name(path) {
                 contains_gardener_objects(&text)
             } else {
                 names_gardener_kind(&text)
             },
-            has_garden: text.contains("Garden") && kinds_in(&text).any(|kind| kind == "Garden"),
+            has_gardener_group: mentions.has_gardener_group,
             ..Self::default()
         };
         summary.is_spiff_template = summary.has_objects && is_spiff_template(&text);
         let may_be_kustomization = text.contains("Generator") || text.contains("patches");
-        let has_neighbors = ShootReference::ALL
-            .iter()
-            .flat_map(|reference| reference.kinds)
-            .any(|kind| text.contains(kind))
-            && kinds_in(&text)
-                .any(|kind| find_referenced_kind(kind).is_some() || generates_secret(kind));
-        if !has_neighbors && !may_be_kustomization && !has_deployer_marker(&text) {
+        let mut kinds = ShootReference::ALL.iter().flat_map(|reference| reference.kinds);
+        let has_neighbors = kinds.any(|kind| text.contains(kind));
+        let has_other_objects = mentions.has_gardener_group && !summary.has_objects;
+        if !(has_neighbors
+            || has_other_objects
+            || may_be_kustomization
+            || has_deployer_marker(&text))
+        {
             return summary;
         }
         let documents = parse_documents(&text);
         summary.deployers = Definition::find_all(path, &text, &documents);
+        summary.has_garden = documents.iter().any(|document| document["kind"] == "Garden");
+        summary.has_mentioning_values =
+            mentions.has_group() && documents.iter().all(|document| document["metadata"].is_null());
         for document in &documents {
             let name = string_at(document, "/metadata/name").to_owned();
             if let Some(kind) = find_referenced_kind(string_at(document, "/kind")) {

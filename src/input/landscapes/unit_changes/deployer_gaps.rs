@@ -31,7 +31,8 @@ pub(crate) fn find_deployer_gaps(
         let other = other.map(|(other, inventory)| (other.tree, inventory));
         for deployer in &inventory.deployers {
             // One template yields other objects with other values.
-            let values = deployer.source_files.iter().filter(|_| deployer.is_from_chart);
+            let values =
+                deployer.source_files.iter().filter(|_| deployer.is_application_from_chart());
             let is_read = values
                 .chain([&deployer.file])
                 .all(|file| loader.cache.deployer_paths.contains(file));
@@ -53,7 +54,7 @@ pub(crate) fn find_deployer_gaps(
             if listed.mirror(deployer, revision.side(), &head_inventory) {
                 continue;
             }
-            let has_unit = deployer.is_from_chart || !deployer.targets.is_empty();
+            let has_unit = deployer.is_application_from_chart() || !deployer.targets.is_empty();
             if !(is_read && deployer.kind.is_rendered() && has_unit) {
                 add_deployer_gaps(loader, deployer, (revision, inventory), other, search);
             } else if search.mode != LoadMode::Selected {
@@ -124,7 +125,7 @@ fn find_undetermined_charts(
     inventory: &SourceInventory,
     search: GapSearch<'_>,
 ) {
-    for chart in &inventory.application_charts.undetermined {
+    for chart in &inventory.deployer_charts.undetermined {
         if is_within(chart, search.directory)
             && join_path(chart, CHART_FILE).is_some_and(|file| loader.is_unrendered(&file))
             && let Some(file) = find_edit(loader, std::slice::from_ref(chart))
@@ -311,7 +312,7 @@ fn format_help(
         _ if deployer.kind.is_rendered() && search.mode == LoadMode::Plain => {
             "use --render or `cpcap check`".to_owned()
         }
-        _ if deployer.is_from_chart && !inventory.application_charts.roots.contains(directory) => {
+        _ if deployer.is_application_from_chart() && !inventory.deployer_charts.roots.contains(directory) => {
             format!(
                 "commit an Application with `path: {directory}` and the chart's values files in `helm.valueFiles`; \
                  if a script installs the chart, you do not have to apply it. With `landscapes`, an `argo-cd` source must lead to it"

@@ -171,7 +171,7 @@ fn patches_and_variables_without_effect_are_named() {
         &sample("kustomize"),
         &[("live/kustomization.yaml", "patches:\n", entry), ("live/purpose.yaml", "", patch)],
         &[
-            "the edit to line 5 of live/kustomization.yaml",
+            "the edit to line 5 of live/kustomization.yaml (`path`, `target`)",
             "the edit to lines 1-4 of live/purpose.yaml (`metadata`, `spec`)",
         ],
     );

@@ -26,6 +26,7 @@ mod removals;
 mod render_counts;
 #[cfg(unix)]
 mod renderers;
+mod respelling;
 mod sibling_profiles;
 mod size_limit;
 mod sources;

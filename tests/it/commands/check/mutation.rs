@@ -17,7 +17,8 @@ use crate::common::recorded::step;
 use crate::common::{Dir, files_below, root};
 
 /// How a part of a repository is deployed.
-enum Deployment {
+#[derive(Clone, Copy)]
+pub(super) enum Deployment {
     File(&'static str),
     Kustomize(&'static str),
     /// A chart and its values file.
@@ -32,13 +33,16 @@ enum Deployment {
 
 use Deployment::{ApplicationChart, ArgoCd, File, Flux, Helm, Kustomize};
 
-const LAYOUTS: [(&str, &[Deployment]); 5] = [
+pub(super) const LAYOUTS: [(&str, &[Deployment]); 5] = [
     ("plain", &[File("profile.yaml"), File("web.yaml")]),
     ("kustomize", &[Kustomize("live")]),
     ("helm", &[File("profile.yaml"), Helm("chart", "live.yaml")]),
     ("flux", &[Flux("cluster/flux.yaml")]),
     ("argo-cd", &[ArgoCd("argocd/garden.yaml", "clusters/api/config.yaml")]),
 ];
+
+pub(super) const APPLICATION_CHART: (&str, &[Deployment]) =
+    ("application-chart", &[File("profile.yaml"), ApplicationChart("root.yaml")]);
 
 pub(super) const BRANCH: [&str; 2] = ["--base", "main"];
 
@@ -156,7 +160,7 @@ fn add_fields(path: &str, value: &Value, fields: &mut Fields) {
     }
 }
 
-fn render_fields(dir: &Dir, deployments: &[Deployment]) -> Option<Fields> {
+pub(super) fn render_fields(dir: &Dir, deployments: &[Deployment]) -> Option<Fields> {
     let mut objects = Vec::new();
     for deployment in deployments {
         objects.extend(parse(&render(dir.path(), deployment)?));
@@ -269,10 +273,7 @@ fn each_changed_value_is_reported_or_rules_out_a_green_verdict() {
 #[test]
 #[ignore = "requires helm"]
 fn each_changed_value_of_a_chart_of_applications_is_accounted_for() {
-    check_mutations(&[(
-        "application-chart",
-        &[File("profile.yaml"), ApplicationChart("root.yaml")],
-    )]);
+    check_mutations(&[APPLICATION_CHART]);
 }
 
 fn check_mutations(layouts: &[(&str, &[Deployment])]) {

@@ -81,7 +81,7 @@ fn an_overridden_edit_is_not_confirmed_by_equal_values() {
     dir.write("live/a.yaml", set_label("a", "old") + &set_label("c", "same"));
     let (report, _) = check(&dir);
     assert!(report.starts_with('!'), "{report}");
-    assert!(report.contains("live/a.yaml does not change the rendered output"), "{report}");
+    assert!(report.contains("the edit to lines 4-6 of live/a.yaml"), "{report}");
 }
 
 /// Checks with a stand-in for Helm that runs `command`, and returns how often that was started.
@@ -107,12 +107,15 @@ fn write_chart(dir: &Dir, name: &str, template: &str) {
 
 #[test]
 fn a_chart_is_not_rendered_with_the_values_of_others() {
-    for (kind, expected) in [("Addon", 0), ("Application", 1)] {
+    for (kind, group, expected) in [("Addon", "example.com", 0), ("Application", "argoproj.io", 1)]
+    {
         let dir = Dir::with(&[("profile.yaml", &fixture("profile.yaml"))]);
         write_chart(
             &dir,
             "addons",
-            &format!("kind: {kind}\nspec:\n  repoURL: {{{{ .Values.global.region }}}}\n"),
+            &format!(
+                "apiVersion: {group}/v1\nkind: {kind}\nspec:\n  repoURL: {{{{ .Values.global.region }}}}\n"
+            ),
         );
         for number in 0..10 {
             write_chart(&dir, &format!("app{number}"), "kind: Service\n");

@@ -1,26 +1,26 @@
 //! Finds files that could affect a Gardener object but were not rendered or read.
 
 pub(crate) mod unlisted_patches;
+pub(crate) mod unlisted_values;
 
-use std::collections::HashSet;
-
-use crate::base::config::file::NAME;
+use crate::base::coverage::UNREAD_EDIT;
 use crate::base::model::object::ObjectKind;
 use crate::host::paths::is_finder_metadata;
 use crate::input::inputs;
 use crate::input::landscapes::coverage::gaps::unlisted_patches::suggest_patching;
-use crate::input::landscapes::coverage::templates::{add_template_values_gap, find_template_gaps};
+use crate::input::landscapes::coverage::gaps::unlisted_values::find_values_gaps;
+use crate::input::landscapes::coverage::templates::find_template_gaps;
 use crate::input::landscapes::files::content::{
-    contains_gardener_objects, has_gardener_values, names_gardener_kind, object_identities,
-    top_level_value,
+    contains_gardener_objects, object_identities, parse_documents, refers_to_gardener_kind,
 };
 use crate::input::landscapes::loading::loader::{ManifestLoader, Revision, UNRENDERED};
 use crate::input::landscapes::loading::search::{GapSearch, LoadMode};
-use crate::input::landscapes::rendering::helm::GardenerChart;
 use crate::input::landscapes::rendering::kustomize::Kustomization;
-use crate::input::landscapes::scanning::inventory::{SourceInventory, values_files};
+use crate::input::landscapes::scanning::charts::Chart;
+use crate::input::landscapes::scanning::inventory::SourceInventory;
 use crate::input::landscapes::unit_changes::deployer_gaps::suggest_listing;
-use crate::input::repository::{FileTree, is_within, split_path};
+use crate::input::landscapes::unit_changes::queries::find_edit;
+use crate::input::repository::{FileTree, is_within};
 
 pub(crate) const NOT_RENDERED: &str = "can affect Gardener objects, but was not rendered";
 const CONFIGURE_HELM: &str = "add the chart and its values files to the `landscapes` setting";
@@ -42,7 +42,8 @@ pub(crate) fn find_gaps(
     for chart in &inventory.charts {
         find_chart_gaps(loader, tree, chart, search);
     }
-    find_values_gaps(loader, tree, &inventory, search, &|_| true);
+    find_values_gaps(loader, revision, search, &|_| true);
+    note_unrendered_sources(loader, &inventory, search);
     if search.mode == LoadMode::Configured {
         for path in &inventory.object_files {
             let is_changed = loader.is_changed(path);
@@ -123,10 +124,14 @@ fn find_kustomize_gaps(
             continue;
         }
         let text = tree.read_lossy(path);
-        let targets_gardener = names_gardener_kind(&text);
-        let targets_other_kind = !targets_gardener
-            && top_level_value(&text, "apiVersion")
-                .is_some_and(|version| version != "builtin" && !version.starts_with("kustomize."));
+        let targets_gardener = refers_to_gardener_kind(&text);
+        let is_other_kind = |document: &serde_json::Value| {
+            let version = document["apiVersion"].as_str();
+            version
+                .is_some_and(|version| version != "builtin" && !version.starts_with("kustomize."))
+        };
+        let targets_other_kind =
+            !targets_gardener && parse_documents(&text).iter().any(is_other_kind);
         let is_changed = !targets_other_kind && loader.has_changed_data(path);
         if !is_changed && !targets_gardener {
             continue;
@@ -145,7 +150,7 @@ fn find_kustomize_gaps(
 fn find_chart_gaps(
     loader: &mut ManifestLoader<'_>,
     tree: &FileTree,
-    chart: &GardenerChart,
+    chart: &Chart,
     search: GapSearch<'_>,
 ) {
     let mut changed: Vec<&String> = chart.inputs.iter().collect();
@@ -169,7 +174,7 @@ fn find_chart_gaps(
     }
     let help = format!(
         "add `- helm: {{chart: {}}}` to the sources of a landscape, with the `values` files that it is deployed with",
-        search.config_path(tree, chart.directory())
+        search.config_path(tree, &chart.directory)
     );
     let problem = "defines a chart that may produce Gardener objects, but no landscape renders it";
     loader.add_gap(&chart.file, problem, &help, !changed.is_empty());
@@ -181,90 +186,25 @@ fn find_chart_gaps(
     }
 }
 
-/// Finds changed files that were values in the base, but are deleted or have lost their keys.
-/// `configured` holds the values files of the base's landscapes.
-pub(crate) fn find_former_values_gaps(
+/// Notes the edits to sources of which only a render could show that they make no Gardener object.
+fn note_unrendered_sources(
     loader: &mut ManifestLoader<'_>,
-    base: Revision<'_>,
-    search: GapSearch<'_>,
-    configured: &HashSet<String>,
-) {
-    let head = loader.head;
-    let inventory = loader.inventory(base, search.directory);
-    // The removal of a landscape, a release or a chart is reported on its own.
-    let deployed: HashSet<&str> =
-        inventory.deployers.iter().flat_map(|deployer| values_files(base.tree, deployer)).collect();
-    let mut removed_charts: Vec<&GardenerChart> = inventory.charts.iter().collect();
-    removed_charts.retain(|chart| !head.contains(&chart.file));
-    let is_candidate = |path: &str| {
-        !configured.contains(path)
-            && !deployed.contains(path)
-            && !removed_charts.iter().any(|chart| {
-                inventory.may_be_values(chart, path)
-                    && chart.reads_values(path, &base.tree.read_lossy(path))
-            })
-    };
-    find_values_gaps(loader, base.tree, &inventory, search, &is_candidate);
-}
-
-/// A script can pass any file to Helm, so files that nothing refers to are matched by their keys.
-fn find_values_gaps(
-    loader: &mut ManifestLoader<'_>,
-    tree: &FileTree,
     inventory: &SourceInventory,
     search: GapSearch<'_>,
-    is_candidate: &dyn Fn(&str) -> bool,
 ) {
-    for path in tree.manifests_in(search.directory) {
-        if !loader.is_changed(path)
-            || loader.is_excluded(path)
-            || loader.cache.values_paths.contains(path)
-            || inventory.object_files.contains(path)
-            || loader.cache.unchecked.contains_key(path)
-            || !is_candidate(path)
+    for source in &inventory.unrendered {
+        if loader.is_unrendered(&source.file)
+            && let Some(path) = find_edit(loader, &source.inputs)
+            && search.selects(&path)
+            && !loader.cache.unchecked.contains_key(&path)
         {
-            continue;
-        }
-        let text = tree.read_lossy(path);
-        let chart = inventory.charts.iter().find(|chart| {
-            // The file of a rendered chart can still reach its templates.
-            let is_rendered = loader.cache.rendered_paths.contains(path)
-                && (chart.reads_files
-                    || loader.base.is_none()
-                    || split_path(path).0.ends_with("/ci"));
-            !is_rendered && inventory.may_be_values(chart, path) && chart.reads_values(path, &text)
-        });
-        let help = match chart {
-            Some(chart)
-                if search.mode == LoadMode::Configured
-                    && !loader.is_unrendered(&chart.file)
-                    && !loader.cache.deployer_paths.contains(&chart.file) =>
-            {
-                format!(
-                    "add `{file}` to `values` of the `helm` source for `{chart}` in {NAME}. \
-                 For a separate release, add the source `- helm: {{chart: {chart}, values: [{file}]}}`",
-                    chart = search.config_path(tree, chart.directory()),
-                    file = search.config_path(tree, path)
-                )
-            }
-            Some(chart) if search.mode != LoadMode::Plain => format!(
-                "add `- helm: {{chart: {}, values: [{}]}}` to the sources of a landscape in {NAME}",
-                search.config_path(tree, chart.directory()),
-                search.config_path(tree, path)
-            ),
-            _ => CONFIGURE_HELM.to_owned(),
-        };
-        let is_unclaimed_values = path.contains("values")
-            && loader.is_unrendered(path)
-            && !inventory.fragments.contains(path)
-            && !inventory.unrelated_values.contains(path)
-            && top_level_value(&text, "kind").is_none()
-            && (has_gardener_values(&text) || names_gardener_kind(&text));
-        if (chart.is_some() || is_unclaimed_values) && loader.has_changed_data(path) {
-            let may_feed_template = chart.is_none() && search.mode != LoadMode::Plain;
-            if !(may_feed_template && add_template_values_gap(loader, path, search.directory)) {
-                loader.add_gap(path, NOT_RENDERED, &help, search.selects(path));
-            }
+            let problem = format!(
+                "is an input of {}, which mentions an API group of Gardener or a deployer, and was not rendered: {}",
+                loader.display_name(&source.file),
+                source.reason
+            );
+            let help = "make it render, or add it to `exclude` if it has no Gardener objects";
+            loader.note_unreached(&path, 1, UNREAD_EDIT, &problem, help);
         }
     }
 }

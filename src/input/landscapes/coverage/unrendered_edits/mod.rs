@@ -1,59 +1,45 @@
 //! Finds the edits to templates, values, patches and variables that reach no rendered object.
 //!
-//! A hunk has reached an object if reverting it changes that object. The renderers decide, so no
-//! knowledge of their precedence rules or template languages is needed.
+//! An edit has reached an object if undoing it changes that object. A template is undone by line,
+//! and any other file by key. The renderers decide, so no knowledge of their precedence rules or
+//! template languages is needed.
 
-mod equivalence;
+mod edit;
+mod keys;
+mod notes;
+mod templates;
 mod tracing;
 
 use std::cell::OnceCell;
 use std::collections::HashSet;
-use std::ops::Range;
+use std::rc::Rc;
 
-use crate::analysis::messages::{join_truncated, quoted};
+use edit::{Edit, EditScope, Patch};
+
 use crate::base::config::file::LandscapeConfig;
-use crate::base::coverage::UNRENDERED_EDIT;
-use crate::base::sort::StableSort as _;
 use crate::input::landscapes::coverage::edited_inputs::{
-    EditedInput, has_same_data, has_same_entries, is_object_input, list_edited_inputs,
+    EditedInput, InputChange, list_edited_inputs,
 };
 use crate::input::landscapes::coverage::probe::{ProbedFile, Prober};
-use crate::input::landscapes::files::content::first_word;
-use crate::input::landscapes::files::hunks::{
-    Hunk, Replacement, TextChange, describe_lines, is_control_line, words,
-};
-use crate::input::landscapes::files::value_lines::{Scalars, ValueLine};
 use crate::input::landscapes::loading::loader::ManifestLoader;
-use crate::input::landscapes::loading::probe_monitor::{MAX_RENDERS, ProbeOutcome};
+use crate::input::landscapes::loading::probe_monitor::ProbeOutcome;
 use crate::input::landscapes::scanning::inventory::SourceInventory;
 use crate::input::landscapes::scanning::object_filter::ObjectFilter;
 
-/// Limits the branches that are tested separately in a hunk that has an effect.
-const MAX_PARTS: usize = 20;
+/// Limits the other edits with which one that has no effect is tried as a refactoring.
+const MAX_PARTNERS: usize = 10;
 
-/// Hunks of one input that are reverted together.
-#[derive(Clone)]
-struct Edit {
-    input: usize,
-    hunks: Vec<Hunk>,
-}
-
-impl Edit {
-    fn of_lines(input: usize, lines: Range<usize>) -> Self {
-        let hunk = Hunk { old: 0..0, new: lines };
-        Self { input, hunks: vec![hunk] }
-    }
-}
-
-/// The edits by the result of reverting each.
+/// The edits by the result of undoing each.
 #[derive(Default)]
-struct ClassifiedEdits {
+struct ClassifiedEdits<'i> {
     /// An object changes.
-    effective: Vec<Edit>,
+    effective: Vec<Edit<'i>>,
     /// A source no longer renders.
-    required: Vec<Edit>,
-    ineffective: Vec<Edit>,
-    undetermined: Vec<Edit>,
+    required: Vec<Edit<'i>>,
+    ineffective: Vec<Edit<'i>>,
+    undetermined: Vec<Edit<'i>>,
+    /// These were not undone, because all their values were seen in an object.
+    confirmed: Vec<Edit<'i>>,
 }
 
 struct EditAnalysis<'p, 'a> {
@@ -85,162 +71,101 @@ pub(crate) fn note_unrendered_edits(
         prober: Prober::new(loader, configured, config_directory, filter),
         foreign_variables: OnceCell::new(),
     };
-    let edits = analysis.run();
-    for (index, input) in inputs.iter().enumerate() {
-        let name = loader.display_name(&input.path);
-        if let Some((line, subject)) = describe_edits(&edits.ineffective, index, input, &name) {
-            let message = format!("{subject} changes no rendered object, and was not checked");
-            let help = if input.is_template {
-                "if these lines are in a branch, add a source with values that take it"
-            } else {
-                "look for a misspelled or overridden key, a patch that matches nothing, or \
-                     an unused variable"
-            };
-            loader.add_note_at(&input.path, line, UNRENDERED_EDIT, message, help);
-        }
-        if let Some((line, subject)) = describe_edits(&edits.undetermined, index, input, &name) {
-            let message = format!("it was not determined whether {subject} changes an object");
-            let help =
-                format!("cpcap renders at most {MAX_RENDERS} times to find out; split the change");
-            loader.add_note_at(&input.path, line, UNRENDERED_EDIT, message, &help);
-        }
+    let edits = analysis.run(&list_edits(&inputs));
+    notes::add_notes(loader, &inputs, &edits);
+}
+
+fn list_edits(inputs: &[EditedInput]) -> Vec<Edit<'_>> {
+    let mut edits = Vec::new();
+    for (input, file) in inputs.iter().enumerate() {
+        let scopes: Vec<EditScope<'_>> = match &file.change {
+            InputChange::Template(change) => change
+                .hunks
+                .iter()
+                .map(|hunk| EditScope::Lines(change, vec![hunk.clone()]))
+                .collect(),
+            InputChange::Data(change) => change
+                .edits
+                .iter()
+                .map(|edit| EditScope::Key(change, Rc::new(edit.clone())))
+                .collect(),
+        };
+        edits.extend(scopes.into_iter().map(|scope| Edit { input, scope }));
     }
+    edits
 }
 
-/// Returns the first line of the edits to one input, and a phrase that names all of them.
-fn describe_edits(
-    edits: &[Edit],
-    input: usize,
-    file: &EditedInput,
-    name: &str,
-) -> Option<(usize, String)> {
-    let edits = edits.iter().filter(|edit| edit.input == input);
-    let hunks = edits.flat_map(|edit| &edit.hunks);
-    let mut lines: Vec<Range<usize>> = hunks.map(|hunk| hunk.new.clone()).collect();
-    lines.stable_sort_by_key(|range| range.start);
-    let first = lines.first()?.start + 1;
-    let noun = if lines.iter().all(Range::is_empty) {
-        "removal at"
-    } else if !file.is_template && lines.iter().all(|lines| replaces_key(&file.change, lines)) {
-        // Losing the old key may well have an effect.
-        "new key in"
-    } else {
-        "edit to"
-    };
-    let keys = if file.is_template { String::new() } else { name_keys(&file.change, &lines) };
-    let lines = describe_lines(&lines);
-    Some((first, format!("the {noun} {lines} of {name}{keys}")))
-}
-
-/// Lists the keys that the lines set, in parentheses. Their values may be secret.
-fn name_keys(change: &TextChange, lines: &[Range<usize>]) -> String {
-    let mut keys: Vec<_> = lines
-        .iter()
-        .flat_map(|range| &change.new.code[range.clone()])
-        .filter_map(|line| match line.trim().strip_suffix(':') {
-            Some(section) => Some(section),
-            // The padding of Base64 text looks like an assignment.
-            None if line.ends_with('=') => None,
-            None => Some(ValueLine::parse(line)?.key),
-        })
-        .filter(|key| !key.is_empty() && !key.contains(' '))
-        .map(quoted)
-        .collect();
-    keys.dedup();
-    if keys.is_empty() { String::new() } else { format!(" ({})", join_truncated(&keys, 2, 3)) }
-}
-
-/// Whether a single line has a new key, in a hunk that also drops one.
-fn replaces_key(change: &TextChange, lines: &Range<usize>) -> bool {
-    fn list_keys(code: &[String]) -> HashSet<&str> {
-        code.iter().filter_map(|line| Some(ValueLine::parse(line)?.key)).collect()
-    }
-    let hunk = change.hunks.iter().find(|hunk| hunk.new.contains(&lines.start));
-    lines.len() == 1
-        && hunk.is_some_and(|hunk| {
-            let old = list_keys(&change.old.code[hunk.old.clone()]);
-            !list_keys(&change.new.code[lines.clone()]).is_subset(&old)
-                && !old.is_subset(&list_keys(&change.new.code[hunk.new.clone()]))
-        })
+fn has_effect(outcome: ProbeOutcome) -> bool {
+    matches!(outcome, ProbeOutcome::Different | ProbeOutcome::Broken)
 }
 
 impl<'p> EditAnalysis<'p, '_> {
-    fn run(&mut self) -> ClassifiedEdits {
-        let traced = self.trace_hunks();
+    fn run<'i>(&mut self, all: &[Edit<'i>]) -> ClassifiedEdits<'i> {
         let mut edits = ClassifiedEdits::default();
-        for (input, file) in self.inputs.iter().enumerate() {
-            let mut hunks = file.change.hunks.clone();
-            hunks.retain(|hunk| {
-                !traced.iter().any(|edit| edit.input == input && edit.hunks[0].new == hunk.new)
-            });
-            self.classify_hunks(input, &hunks, &mut edits);
+        let remaining = self.trace_edits(all.to_vec(), &mut edits.confirmed);
+        for same_input in remaining.chunk_by(|first, second| first.input == second.input) {
+            let same_input = self.confirm_in_bulk(same_input.to_vec(), &mut edits.confirmed);
+            self.classify(same_input, &mut edits);
         }
-        // A hunk without an effect may be one half of a refactoring, and a traced one the other.
-        if !edits.ineffective.is_empty() {
-            for edit in &traced {
-                self.classify_hunks(edit.input, &edit.hunks, &mut edits);
-            }
-        }
+        self.classify_related(&mut edits);
         self.remove_redundant(&mut edits.ineffective);
         edits.ineffective.retain(|edit| !self.is_harmless(edit));
         self.remove_refactorings(&mut edits);
-        edits.ineffective.retain(|edit| !self.is_equivalent(edit));
+        edits.ineffective.retain(|edit| !self.is_equivalent(edit, all));
         for edit in edits.effective.iter().chain(&edits.required) {
-            if self.inputs[edit.input].is_template {
-                edits.ineffective.extend(self.find_unused_branches(edit));
-            } else {
-                let mut lines = self.classify_values(edit);
-                edits.ineffective.append(&mut lines.ineffective);
-                edits.undetermined.append(&mut lines.undetermined);
+            match &edit.scope {
+                EditScope::Lines(change, hunks) => {
+                    edits.ineffective.extend(self.find_unused_branches(edit.input, change, hunks));
+                }
+                EditScope::Key(..) => {
+                    let mut parts = self.classify_leaves(edit);
+                    edits.ineffective.append(&mut parts.ineffective);
+                    edits.undetermined.append(&mut parts.undetermined);
+                }
             }
         }
         edits
     }
 
-    fn apply_replacements(&self, replacements: &[(usize, Replacement)]) -> Vec<ProbedFile<'p>> {
+    fn apply_patches(&self, patches: &[(usize, Patch)]) -> Vec<ProbedFile<'p>> {
         let mut files = Vec::new();
-        for (index, EditedInput { path, change, .. }) in self.inputs.iter().enumerate() {
-            let own = replacements.iter().filter(|(input, _)| *input == index);
-            let own: Vec<&Replacement> = own.map(|(_, replacement)| replacement).collect();
-            if !own.is_empty() {
-                let text = change.apply(&own);
-                files.push(ProbedFile { path, text });
+        for (index, EditedInput { path, member, change }) in self.inputs.iter().enumerate() {
+            let mut replacements = Vec::new();
+            let mut nodes = Vec::new();
+            for (_, patch) in patches.iter().filter(|(input, _)| *input == index) {
+                match patch {
+                    Patch::Lines(replacement) => replacements.push(replacement),
+                    Patch::Node(patch) => nodes.push(patch),
+                }
             }
+            let text = match change {
+                _ if replacements.is_empty() && nodes.is_empty() => continue,
+                InputChange::Template(change) => change.apply(&replacements),
+                InputChange::Data(change) => change.apply(&nodes),
+            };
+            files.push(ProbedFile { path, member: member.as_deref(), text });
         }
         files
     }
 
-    fn replace(&mut self, replacements: &[(usize, Replacement)]) -> ProbeOutcome {
-        match self.prober.probe(&self.apply_replacements(replacements)) {
+    fn probe(&mut self, patches: &[(usize, Patch)]) -> ProbeOutcome {
+        match self.prober.probe(&self.apply_patches(patches)) {
             // Only the text of a template is copied into the output.
-            ProbeOutcome::Reformatted => match replacements {
-                [(input, _)] if self.inputs[*input].is_template => ProbeOutcome::Reformatted,
-                _ => ProbeOutcome::Same,
-            },
+            ProbeOutcome::Reformatted if !matches!(patches, [(_, Patch::Lines(_))]) => {
+                ProbeOutcome::Same
+            }
             outcome => outcome,
         }
     }
 
-    fn replace_line(&mut self, input: usize, line: usize, text: String) -> ProbeOutcome {
-        let lines = line..line + 1;
-        self.replace(&[(input, Replacement { lines, text })])
+    fn revert(&mut self, edits: &[&Edit<'_>]) -> ProbeOutcome {
+        self.probe(&edits.iter().flat_map(|edit| edit.undo()).collect::<Vec<_>>())
     }
 
-    fn revert(&mut self, edits: &[&Edit]) -> ProbeOutcome {
-        let mut replacements = Vec::new();
-        for Edit { input, hunks } in edits {
-            let change = &self.inputs[*input].change;
-            replacements.extend(hunks.iter().map(|hunk| (*input, change.revert(hunk))));
-        }
-        self.replace(&replacements)
-    }
-
-    fn classify_hunks(&mut self, input: usize, hunks: &[Hunk], edits: &mut ClassifiedEdits) {
-        let file = &self.inputs[input];
+    /// Undoes each of the edits to one input.
+    fn classify<'i>(&mut self, own: Vec<Edit<'i>>, edits: &mut ClassifiedEdits<'i>) {
         let mut required = Vec::new();
-        for hunk in hunks {
-            let hunks = vec![hunk.clone()];
-            let edit = Edit { input, hunks };
+        for edit in own {
             match self.revert(&[&edit]) {
                 ProbeOutcome::Different | ProbeOutcome::Reformatted => edits.effective.push(edit),
                 ProbeOutcome::Broken => required.push(edit),
@@ -248,107 +173,60 @@ impl<'p> EditAnalysis<'p, '_> {
                 ProbeOutcome::Undetermined => edits.undetermined.push(edit),
             }
         }
-        // The two ends of a block can only be reverted together.
-        if file.is_template
-            && required.len() > 1
-            && self.revert(&Vec::from_iter(&required)) == ProbeOutcome::Same
-        {
-            let hunks = required.into_iter().flat_map(|edit| edit.hunks).collect();
-            edits.ineffective.push(Edit { input, hunks });
-        } else {
-            edits.required.append(&mut required);
+        match self.join_unused_block(&required) {
+            Some(block) => edits.ineffective.push(block),
+            None => edits.required.append(&mut required),
         }
     }
 
-    /// Returns whether an edit without effect is formatting, moves a key, sets the variable of another
-    /// workload, or only spells out values that the objects already have.
-    fn is_harmless(&mut self, edit: &Edit) -> bool {
-        let input = &self.inputs[edit.input];
-        let ([hunk], false) = (&edit.hunks[..], input.is_template) else {
-            return false;
-        };
-        let change = &input.change;
-        let reverted = change.apply(&[&change.revert(hunk)]);
-        if has_same_data(&input.path, &reverted, &change.new.raw.concat()) {
-            return true;
+    /// Undoes the confirmed edits that may belong to one without effect. Their values can reach an
+    /// object that would have them anyway.
+    fn classify_related(&mut self, edits: &mut ClassifiedEdits<'_>) {
+        let names: HashSet<&str> = edits.ineffective.iter().flat_map(Edit::words).collect();
+        let related = edits.confirmed.extract_if(.., |edit| !edit.words().is_disjoint(&names));
+        let related: Vec<_> = related.take(MAX_PARTNERS * edits.ineffective.len()).collect();
+        for edit in related {
+            self.classify(vec![edit], edits);
         }
-        if hunk.new.is_empty() && has_same_entries(&input.path, &reverted, &change.new.raw.concat())
-        {
-            return true;
-        }
-        let is_container = |line: &&str| line.ends_with(':');
-        let mut lines = change.code(hunk).filter(|line| !is_container(line)).peekable();
-        if lines.peek().is_none() {
-            return false;
-        }
-        if lines
-            .all(|line| ValueLine::parse(line).is_some_and(|line| self.is_foreign(input, &line)))
-        {
-            return true;
-        }
-        let values = change.new.indices(hunk.new.clone());
-        let mut values = values
-            .filter_map(|index| Some((index, ValueLine::parse(&change.new.code[index])?)))
-            .peekable();
-        hunk.old.is_empty()
-            && values.peek().is_some()
-            && values.all(|(index, line)| {
-                self.replace_line(edit.input, index, line.with_other_value())
-                    == ProbeOutcome::Different
-            })
     }
 
-    /// Returns whether a line sets a Flux variable that only other workloads use. Those are not
-    /// rendered, so no probe can show its effect.
-    fn is_foreign(&self, input: &EditedInput, line: &ValueLine<'_>) -> bool {
-        let find = || {
-            let tree = self.loader.head;
-            let mut foreign = HashSet::new();
-            let mut own = HashSet::new();
-            for path in tree.manifests_in("") {
-                let text = tree.read_lossy(path);
-                let uses = text.split("${").skip(1);
-                let names: Vec<String> = uses.map(|rest| first_word(rest).to_owned()).collect();
-                if names.is_empty() {
-                    continue;
-                } else if !self.prober.reads(path) && !self.inventory.is_relevant(path) {
-                    foreign.extend(names);
-                } else if is_object_input(self.loader, path, self.inventory) {
-                    own.extend(names);
-                }
+    /// Whether what an edit without effect touches does reach an object.
+    fn is_equivalent(&mut self, edit: &Edit<'_>, all: &[Edit<'_>]) -> bool {
+        match &edit.scope {
+            EditScope::Lines(change, hunks) => {
+                hunks.iter().all(|hunk| self.rewrites_used_lines(edit.input, change, hunk))
             }
-            foreign.retain(|name| !own.contains(name));
-            foreign
-        };
-        self.loader.cache.deployer_paths.contains(&input.path)
-            && self.foreign_variables.get_or_init(find).contains(line.key)
+            EditScope::Key(_, own) => {
+                own.is_removal()
+                    && (self.removes_redundant_values(edit.input, own) || self.was_read(edit, all))
+            }
+        }
     }
 
-    fn words(&self, edit: &Edit) -> HashSet<&str> {
-        let change = &self.inputs[edit.input].change;
-        let lines = edit.hunks.iter().flat_map(|hunk| change.code(hunk));
-        lines.flat_map(words).collect()
-    }
-
-    /// Moving a value from a template to the values, or between files, takes several hunks. Those
+    /// Moving a value from a template to the values, or between files, takes several edits. Those
     /// without an effect of their own count if they cancel the effect of another.
-    fn remove_refactorings(&mut self, edits: &mut ClassifiedEdits) {
-        let ineffective = &mut edits.ineffective;
+    fn remove_refactorings<'i>(&mut self, edits: &mut ClassifiedEdits<'i>) {
+        let mut ineffective: Vec<(Edit<'i>, usize)> =
+            edits.ineffective.drain(..).map(|edit| (edit, MAX_PARTNERS)).collect();
         edits.effective.retain(|edit| {
-            let names = self.words(edit);
-            let is_related = |other: &mut Edit| !self.words(other).is_disjoint(&names);
-            let mut related: Vec<Edit> = ineffective.extract_if(.., is_related).collect();
-            let group: Vec<&Edit> = related.iter().chain([edit]).collect();
+            let names = edit.words();
+            let is_related = |(other, attempts): &mut (Edit<'i>, usize)| {
+                *attempts > 0 && !other.words().is_disjoint(&names)
+            };
+            let related: Vec<_> = ineffective.extract_if(.., is_related).collect();
+            let group: Vec<&Edit<'_>> =
+                related.iter().map(|(other, _)| other).chain([edit]).collect();
             if !related.is_empty() && self.revert(&group) == ProbeOutcome::Same {
                 return false;
             }
-            ineffective.append(&mut related);
+            ineffective.extend(related.into_iter().map(|(other, attempts)| (other, attempts - 1)));
             true
         });
+        edits.ineffective = ineffective.into_iter().map(|(edit, _)| edit).collect();
     }
 
-    /// Two hunks that set the same value hide each other's effect.
-    fn remove_redundant(&mut self, ineffective: &mut Vec<Edit>) {
+    /// Two edits that set the same value hide each other's effect.
+    fn remove_redundant(&mut self, ineffective: &mut Vec<Edit<'_>>) {
         let all = ineffective.clone();
         if all.len() < 2 || self.revert(&Vec::from_iter(&all)) != ProbeOutcome::Different {
             return;
@@ -360,74 +238,5 @@ impl<'p> EditAnalysis<'p, '_> {
             index += 1;
             self.revert(&others) != ProbeOutcome::Same
         });
-    }
-
-    /// Tests the branches that a hunk of a template adds, which its other lines can hide.
-    fn find_unused_branches(&mut self, edit: &Edit) -> Vec<Edit> {
-        let lines = &self.inputs[edit.input].change.new;
-        let mut unused = Vec::new();
-        for hunk in &edit.hunks {
-            let indices: Vec<usize> = lines.indices(hunk.new.clone()).collect();
-            let is_boundary =
-                |index: &usize| is_control_line(&lines.code[*index]) || lines.code[*index] == "---";
-            let branches = indices.split(is_boundary);
-            let branches = branches.filter(|branch| (1..indices.len()).contains(&branch.len()));
-            for branch in branches.take(MAX_PARTS) {
-                let part = Edit::of_lines(edit.input, branch[0]..branch[branch.len() - 1] + 1);
-                if self.revert(&[&part]) == ProbeOutcome::Same {
-                    unused.push(part);
-                }
-            }
-        }
-        unused
-    }
-
-    /// Tests the lines of a hunk whose values are not among those that reverting it removes.
-    fn classify_values(&mut self, edit: &Edit) -> ClassifiedEdits {
-        let input = &self.inputs[edit.input];
-        let mut edits = ClassifiedEdits::default();
-        let change = &input.change;
-        // The output of this probe is cached.
-        self.revert(&[edit]);
-        let effect = self.prober.list_lost_values();
-        for hunk in &edit.hunks {
-            let lines = change.new.indices(hunk.new.clone());
-            let mut lines: Vec<(usize, ValueLine<'_>)> = lines
-                .filter_map(|index| Some((index, ValueLine::parse(&change.new.code[index])?)))
-                .collect();
-            let mut written = Scalars::default();
-            for (_, line) in &lines {
-                written.add_line(line);
-            }
-            let mut replaced = Scalars::default();
-            if let ([old], [_]) = (&change.old.code[hunk.old.clone()], &lines[..])
-                && let Some(line) = ValueLine::parse(old)
-            {
-                replaced.add_line(&line);
-            }
-            // A line that was only indented or moved is not an edit.
-            let old: HashSet<&str> =
-                change.old.code[hunk.old.clone()].iter().map(|line| line.trim()).collect();
-            lines.retain(|(index, line)| {
-                !(old.contains(change.new.code[*index].trim())
-                    || effect.confirm(line, &written, &replaced)
-                    || self.is_foreign(input, line))
-            });
-            for (index, line) in lines {
-                let outcome = match self.replace_line(edit.input, index, String::new()) {
-                    ProbeOutcome::Same => {
-                        self.replace_line(edit.input, index, line.with_other_value())
-                    }
-                    outcome => outcome,
-                };
-                let part = Edit::of_lines(edit.input, index..index + 1);
-                match outcome {
-                    ProbeOutcome::Same => edits.ineffective.push(part),
-                    ProbeOutcome::Undetermined => edits.undetermined.push(part),
-                    _ => {}
-                }
-            }
-        }
-        edits
     }
 }

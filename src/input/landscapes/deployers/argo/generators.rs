@@ -281,13 +281,13 @@ impl<'r> GeneratorRunner<'r> {
     ) -> Result<Vec<FilledTemplate>, Unknown> {
         let is_exact = self.unknown.is_none();
         let syntax = if is_exact { self.syntax } else { self.syntax.strict() };
-        let helm = self.context.helm.filter(|_| is_exact && !self.is_nested);
+        let renderer = self.context.renderer.filter(|_| is_exact && !self.is_nested);
         let sets: Vec<&Parameters> = sets.iter().map(|set| &set.parameters).collect();
         fill_all(
             template,
             &sets,
             syntax,
-            &SourceContext { helm, ..*self.context },
+            &SourceContext { renderer, ..*self.context },
             &mut self.budget,
         )
     }

@@ -9,7 +9,7 @@ use crate::input::landscapes::deployers::argo::budget::MemoryBudget;
 use crate::input::landscapes::deployers::argo::unknown::Unknown;
 use crate::input::landscapes::error::RenderError;
 use crate::input::landscapes::files::content::{parse_documents, string_at};
-use crate::input::landscapes::rendering::helm_queries::HelmQueries;
+use crate::input::landscapes::rendering::queries::RenderQueries;
 use crate::input::landscapes::rendering::render::RenderJob;
 use crate::input::repository::FileTree;
 
@@ -60,7 +60,7 @@ pub(super) fn evaluate(
     template: &Value,
     sets: &[&Map<String, Value>],
     rejects_missing_keys: bool,
-    helm: HelmQueries<'_>,
+    helm: RenderQueries<'_>,
     tree: &FileTree,
     budget: &mut MemoryBudget,
 ) -> Result<Vec<Value>, Unknown> {

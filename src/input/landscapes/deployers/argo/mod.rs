@@ -27,6 +27,7 @@ use crate::base::deployment::ApplyMode;
 use crate::input::landscapes::deployers::definition::{Definition, DeployerKind};
 use crate::input::landscapes::deployers::fields::remove_field;
 use crate::input::landscapes::deployers::interface::{Deployer, SourceContext, UnitContext};
+use crate::input::landscapes::deployers::objects::ObjectStore;
 use crate::input::landscapes::deployers::unit::DeploymentUnit;
 use crate::input::landscapes::files::content::kinds_in;
 use crate::input::landscapes::rendering::render::RenderJob;
@@ -61,7 +62,7 @@ impl Deployer for ArgoCd {
     }
 
     fn markers(&self) -> &'static [&'static str] {
-        &["argoproj.io/"]
+        &["argoproj.io"]
     }
 
     fn read_object(&self, object: &Value, definition: &mut Definition) {
@@ -92,9 +93,10 @@ impl Deployer for ArgoCd {
         &self,
         definition: &Definition,
         chart: &str,
+        _values: &ObjectStore,
         context: &SourceContext<'_>,
     ) -> Option<Vec<RenderJob>> {
-        definition::list_chart_jobs(&definition.settings, chart, context)
+        definition::list_chart_jobs(&definition.object, chart, context)
     }
 
     fn to_source(&self, path: String) -> Option<ManifestSource> {

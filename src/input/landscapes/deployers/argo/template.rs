@@ -72,7 +72,7 @@ pub(super) fn fill_all(
             unevaluated_inputs: filler.unevaluated_inputs,
         });
     }
-    if let Some(helm) = context.helm
+    if let Some(helm) = context.renderer
         && copies.iter().any(|copy| matches!(copy.unknown, Some(Unknown::Expression(_))))
     {
         let is_strict = syntax == syntax.strict();

@@ -20,6 +20,7 @@ use crate::input::landscapes::deployers::interface::{Deployer, SourceContext, Un
 use crate::input::landscapes::deployers::objects::{ObjectReference, ObjectStore};
 use crate::input::landscapes::deployers::unit::{DeploymentUnit, GapScope, UnitGap};
 use crate::input::landscapes::files::content::{kinds_in, string_at};
+use crate::input::landscapes::rendering::render::RenderJob;
 
 const KUSTOMIZATION: DeployerKind = DeployerKind {
     group: Some("kustomize.toolkit.fluxcd.io"),
@@ -44,7 +45,7 @@ impl Deployer for Flux {
     }
 
     fn markers(&self) -> &'static [&'static str] {
-        &["fluxcd.io/"]
+        &["fluxcd.io"]
     }
 
     fn read_object(&self, object: &Value, definition: &mut Definition) {
@@ -78,6 +79,18 @@ impl Deployer for Flux {
     fn resolve(&self, definition: &mut Definition, context: &SourceContext<'_>) {
         release::resolve_chart(definition, context.objects);
         source::resolve(definition, context);
+    }
+
+    fn list_chart_jobs(
+        &self,
+        definition: &Definition,
+        chart: &str,
+        values: &ObjectStore,
+        context: &SourceContext<'_>,
+    ) -> Option<Vec<RenderJob>> {
+        let job = (definition.kind == HELM_RELEASE)
+            .then(|| release::build_written_job(definition, values, context))?;
+        (job.target == chart).then(|| vec![job])
     }
 
     fn to_source(&self, entry: String) -> Option<ManifestSource> {

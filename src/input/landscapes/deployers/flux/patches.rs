@@ -4,9 +4,8 @@ use serde_json::{Value, json};
 
 use crate::base::model::object::ObjectKind;
 use crate::input::landscapes::deployers::fields::{append, insert_entries};
-use crate::input::landscapes::files::content::{
-    list_at, names_gardener_kind, parse_documents, string_at,
-};
+use crate::input::landscapes::files::content::{list_at, parse_documents, string_at};
+use crate::input::landscapes::files::mentions::is_gardener_kind;
 use crate::input::landscapes::rendering::variables::SUBSTITUTE_KEY;
 
 /// `patches`, and the older fields that it replaces.
@@ -47,7 +46,7 @@ pub(super) fn may_patch_gardener(patch: &Value) -> bool {
     // A target's kind is a regular expression.
     !kind.bytes().all(|byte| byte.is_ascii_alphanumeric())
         || CONFIGURING_KINDS.contains(&kind)
-        || names_gardener_kind(&format!("kind: {kind}"))
+        || is_gardener_kind(kind)
         // A misspelled target matches nothing, which only a build shows.
         || ObjectKind::ALL
             .iter()

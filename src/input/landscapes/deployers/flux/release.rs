@@ -15,7 +15,7 @@ use crate::input::landscapes::deployers::flux::patches::{
 };
 use crate::input::landscapes::deployers::flux::source::{FluxSource, find_unknown_path};
 use crate::input::landscapes::deployers::flux::values::add_values;
-use crate::input::landscapes::deployers::interface::UnitContext;
+use crate::input::landscapes::deployers::interface::{SourceContext, UnitContext};
 use crate::input::landscapes::deployers::objects::{ObjectReference, ObjectStore};
 use crate::input::landscapes::deployers::unit::{
     DeploymentUnit, GapScope, PartContent, SourceRevision, UnitGap, UnitPart,
@@ -146,9 +146,8 @@ pub(super) fn translate(
         scope: GapScope::Edit,
     });
     job.entry_file.clone_from(file);
-    let is_complete = add_values(object, definition, context, &mut job, &mut unit);
-    let skips_schema = |action: &&str| spec[action]["disableSchemaValidation"] == true;
-    if is_complete && !["install", "upgrade"].iter().any(skips_schema) {
+    let is_complete = add_values(object, definition, context.source.objects, &mut job, &mut unit);
+    if is_complete && enforces_schema(spec) {
         job.validate_values(context.tree_at(&source.revision));
     }
     unit.gaps.extend_from_slice(&source.gaps);
@@ -157,6 +156,30 @@ pub(super) fn translate(
         content: PartContent::Job(Box::new(job)),
     });
     unit
+}
+
+fn enforces_schema(spec: &Value) -> bool {
+    ["install", "upgrade"].iter().all(|action| spec[action]["disableSchemaValidation"] != true)
+}
+
+/// Returns the job of a HelmRelease as it is written, as if its source had the whole revision.
+pub(super) fn build_written_job(
+    definition: &Definition,
+    values: &ObjectStore,
+    context: &SourceContext<'_>,
+) -> RenderJob {
+    let object = &*definition.object;
+    let reference = ObjectReference::read(&object["spec"]["chartRef"], object);
+    let found = context.objects.find_near(&reference, &definition.file);
+    let chart = found.map_or(&object["spec"]["chart"], |found| &found.object);
+    let mut job = render_chart(object, &chart["spec"], &Artifact::new(context.tree, &Value::Null));
+    let mut unit = DeploymentUnit::new(describe_release(object), ReleasePolicy);
+    if add_values(object, definition, values, &mut job, &mut unit)
+        && enforces_schema(&object["spec"])
+    {
+        job.validate_values(context.tree);
+    }
+    job
 }
 
 /// By default, Flux packages a chart again only if its name or version, or its HelmChart, changes.

@@ -141,7 +141,7 @@ pub(super) fn add_variables(
 pub(super) fn add_values(
     object: &Value,
     definition: &Definition,
-    context: &UnitContext<'_>,
+    objects: &ObjectStore,
     job: &mut RenderJob,
     unit: &mut DeploymentUnit,
 ) -> bool {
@@ -150,7 +150,7 @@ pub(super) fn add_values(
     let inline = object["spec"].get("values").filter(|inline| !inline.is_null());
     let mut inline = inline.cloned().unwrap_or_else(|| json!({}));
     for (reference, item) in list_references(object) {
-        let found = context.source.objects.find(&reference);
+        let found = objects.find(&reference);
         let files = found.map_or(&[][..], |found| &found.files);
         unit.definitions.extend_from_slice(files);
         job.has_secret_values |= found.is_some() && reference.kind == "Secret";

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 use std::rc::Rc;
 
 use crate::analysis::landscape::InputFile;
+use crate::base::config::file::HelmRelease;
 use crate::base::revisions::Revisions;
 use crate::base::source::{FileId, InputGap};
 use crate::input::landscapes::error::SourceFailure;
@@ -11,10 +12,11 @@ use crate::input::landscapes::files::inline_files::InlineFiles;
 use crate::input::landscapes::files::outline::DocumentOutline;
 use crate::input::landscapes::loading::preview_monitor::PreviewMonitor;
 use crate::input::landscapes::loading::probe_monitor::ProbeMonitor;
-use crate::input::landscapes::rendering::helm_queries::HelmAnswers;
+use crate::input::landscapes::rendering::queries::RenderAnswers;
 use crate::input::landscapes::scanning::inventory::{FollowedReferences, SourceInventory};
 use crate::input::landscapes::scanning::mirrors::ListedReleases;
 use crate::input::landscapes::scanning::summary::SummaryCache;
+use crate::input::landscapes::scanning::values_files::SampleRelease;
 use crate::input::repository::SkipReason;
 
 /// What has been loaded so far.
@@ -26,7 +28,7 @@ pub(crate) struct LoaderCache {
     pub inventories: HashMap<(bool, String), Rc<SourceInventory>>,
     pub referenced: FollowedReferences,
     pub(super) summaries: SummaryCache,
-    pub helm_answers: Rc<HelmAnswers>,
+    pub answers: Rc<RenderAnswers>,
     /// Whether the command runs no renderer.
     pub is_plain: bool,
     /// The paths that were read as plain manifests, and the targets of links among them.
@@ -55,6 +57,10 @@ pub(crate) struct LoaderCache {
     /// The clusters that the configured sources deploy to.
     pub destinations: BTreeMap<String, DestinationUse>,
     pub listed_releases: ListedReleases,
+    /// The `helm` sources of all landscapes, with paths from the root and unexpanded patterns.
+    pub configured_releases: Rc<[HelmRelease]>,
+    /// A few of the rendered releases of each chart, by revision and directory.
+    pub samples: HashMap<(bool, String), Vec<SampleRelease>>,
     pub failures: Vec<SourceFailure>,
     /// Whether the base of the current landscape lacks objects because a source did not render.
     pub is_repair: bool,
@@ -82,7 +88,8 @@ impl LoaderCache {
             inventories: self.inventories.clone(),
             referenced: self.referenced.clone(),
             summaries: self.summaries.clone(),
-            helm_answers: Rc::clone(&self.helm_answers),
+            configured_releases: Rc::clone(&self.configured_releases),
+            answers: Rc::clone(&self.answers),
             outputs: self.outputs.clone(),
             base_outputs: self.base_outputs.clone(),
             ..Self::default()
@@ -101,13 +108,19 @@ impl LoaderCache {
             referenced,
             files: previous.files,
             summaries: previous.summaries,
-            helm_answers: previous.helm_answers,
+            configured_releases: previous.configured_releases,
+            answers: previous.answers,
             outlines: previous.outlines,
             generated: previous.generated,
             outputs: previous.outputs,
             preview: previous.preview,
             ..checkpoint
         };
+    }
+
+    /// Returns the samples of the chart in `directory`.
+    pub(crate) fn find_samples(&self, is_head: bool, directory: &str) -> &[SampleRelease] {
+        self.samples.get(&(is_head, directory.to_owned())).map_or(&[], Vec::as_slice)
     }
 
     pub(crate) fn forget_files(&mut self, is_outdated: &dyn Fn(&str) -> bool) {

@@ -11,6 +11,7 @@ use crate::base::source::FileId;
 use crate::host::process::ProcessError;
 use crate::input::landscapes::error::{RenderError, SourceFailure};
 use crate::input::landscapes::files::content::contains_gardener_objects;
+use crate::input::landscapes::files::mentions::Mentions;
 use crate::input::landscapes::loading::loader::cache::OutputKey;
 use crate::input::landscapes::loading::loader::{ManifestLoader, Revision};
 use crate::input::landscapes::rendering::render::{RenderJob, Renderer};
@@ -18,7 +19,11 @@ use crate::input::landscapes::rendering::rendered::{
     object_label, split_documents, with_default_namespace,
 };
 use crate::input::landscapes::rendering::secrets::may_hold_secrets;
+use crate::input::landscapes::scanning::values_files::SampleRelease;
 use crate::input::repository::{FileTree, is_manifest_name, join_path};
+
+/// Limits the releases of one chart that a file is tried with.
+const MAX_SAMPLES: usize = 4;
 
 impl ManifestLoader<'_> {
     pub(crate) fn render_kustomization(
@@ -53,7 +58,7 @@ impl ManifestLoader<'_> {
         // Archives that git ignores are in neither revision, and so count as unchanged.
         let is_changed = !is_pinned && paths.iter().any(|path| self.is_changed(path));
         let key = self.identify_output(tree, &job);
-        let cached = self.cache.outputs.get(&key).filter(|_| job.problem.is_none()).cloned();
+        let cached = self.find_output(&key, &job, tree);
         if self.cache.probe.as_mut().is_some_and(|probe| !probe.admit_job(cached.is_some())) {
             return Vec::new();
         }
@@ -91,6 +96,15 @@ impl ManifestLoader<'_> {
             self.cache.base_outputs.insert(key.clone());
         }
         self.cache.outputs.insert(key, Rc::clone(&output));
+        if job.renderer == Renderer::Helm
+            && !is_pinned
+            && Mentions::read_groups(&output).has_group()
+        {
+            let samples = self.cache.samples.entry((is_head, job.target.clone())).or_default();
+            if samples.len() < MAX_SAMPLES {
+                samples.push(SampleRelease { job: job.duplicate(), output: Rc::clone(&output) });
+            }
+        }
         if let Some(probe) = self.cache.probe.as_mut() {
             if is_head {
                 probe.observe(&job.target, &output);
@@ -130,6 +144,14 @@ impl ManifestLoader<'_> {
                 .push(self.add_generated_from(source.rendered(Arc::clone(&files)), definition));
         }
         manifests
+    }
+
+    fn find_output(&self, key: &OutputKey, job: &RenderJob, tree: &FileTree) -> Option<Rc<str>> {
+        let cache = &self.cache;
+        // Probes and previews drop an output in order to render it again.
+        let renderer = self.renderer().filter(|_| cache.probe.is_none() && cache.preview.is_none());
+        let output = cache.outputs.get(key).cloned().or_else(|| renderer?.recall(job, tree));
+        output.filter(|_| job.problem.is_none())
     }
 
     fn identify_output(&self, tree: &FileTree, job: &RenderJob) -> OutputKey {

@@ -31,10 +31,10 @@ use crate::input::landscapes::files::content::{
 };
 use crate::input::landscapes::files::outline::DocumentOutline;
 use crate::input::landscapes::loading::loader::cache::LoaderCache;
-use crate::input::landscapes::rendering::helm_queries::HelmQueries;
+use crate::input::landscapes::rendering::queries::RenderQueries;
 use crate::input::landscapes::rendering::render::RenderOptions;
 use crate::input::landscapes::rendering::variables::Variables;
-use crate::input::landscapes::scanning::inventory::SourceInventory;
+use crate::input::landscapes::scanning::inventory::{Scanner, SourceInventory};
 use crate::input::repository::{
     FileTree, Origin, SkipReason, is_manifest_name, is_within, split_path,
 };
@@ -109,8 +109,8 @@ impl<'a> ManifestLoader<'a> {
                 && matches_patterns(self.exclude, &self.head.root.join(path))
     }
 
-    pub(crate) fn helm(&self) -> Option<HelmQueries<'_>> {
-        let queries = HelmQueries { options: &self.options, answers: &self.cache.helm_answers };
+    pub(crate) fn renderer(&self) -> Option<RenderQueries<'_>> {
+        let queries = RenderQueries { options: &self.options, answers: &self.cache.answers };
         (!self.cache.is_plain).then_some(queries)
     }
 
@@ -123,21 +123,29 @@ impl<'a> ManifestLoader<'a> {
         if let Some(inventory) = self.cache.inventories.get(&key) {
             return Rc::clone(inventory);
         }
+        // Each revision is rendered where it differs from the other, so both are scanned at once.
+        let revisions = self.revisions();
+        let trees: Vec<&FileTree> = revisions.iter().map(|revision| revision.tree).collect();
         let mut summaries = std::mem::take(&mut self.cache.summaries);
-        let is_excluded = |path: &str| self.is_excluded(path);
-        let mut inventory = SourceInventory::scan(
-            revision.tree,
-            self.origin(),
-            directory,
-            &is_excluded,
-            &mut summaries,
-            self.helm(),
-        );
-        inventory.add_suppliers(revision.tree, &self.cache.referenced);
-        let inventory = Rc::new(inventory);
+        let scanner = Scanner {
+            origin: self.origin(),
+            renderer: self.renderer(),
+            is_excluded: &|path| self.is_excluded(path),
+            listed: &self.cache.configured_releases,
+        };
+        let inventories = scanner.scan_all(&trees, directory, &mut summaries);
         self.cache.summaries = summaries;
-        self.cache.inventories.insert(key, Rc::clone(&inventory));
-        inventory
+        for (revision, mut inventory) in revisions.into_iter().zip(inventories) {
+            if !self.cache.referenced.names.is_empty() {
+                let context =
+                    inventory.create_context(revision.tree, self.origin(), self.renderer());
+                let suppliers = inventory.find_suppliers(&context, &self.cache.referenced);
+                inventory.add_suppliers(suppliers);
+            }
+            let key = (revision.is_head, directory.to_owned());
+            self.cache.inventories.insert(key, Rc::new(inventory));
+        }
+        Rc::clone(&self.cache.inventories[&key])
     }
 
     pub(crate) fn display_name(&self, path: &str) -> String {

@@ -39,7 +39,8 @@ impl ManifestLoader<'_> {
         followed.names.append(&mut names);
         let mut is_skipped = false;
         for (tree, inventory) in inventories {
-            let mut found = inventory.find_suppliers(tree, &followed);
+            let context = inventory.create_context(tree, self.origin(), self.renderer());
+            let mut found = inventory.find_suppliers(&context, &followed);
             is_skipped |= inventory.skips_supplier(&found);
             followed.suppliers.files.append(&mut found.files);
             followed.suppliers.deployers.append(&mut found.deployers);

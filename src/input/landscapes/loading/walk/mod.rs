@@ -230,7 +230,7 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
                 tree: self.revision.tree,
                 origin: loader.origin(),
                 objects: &self.objects,
-                helm: loader.helm(),
+                renderer: loader.renderer(),
             },
             base: loader.base,
             options: &loader.options,
@@ -392,7 +392,7 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
             tree,
             origin,
             objects: &inventory.sources,
-            helm: self.loader.helm(),
+            renderer: self.loader.renderer(),
         });
         let targets = &definition.targets;
         let has_destinations = definition.kind.deployer().has_destinations();

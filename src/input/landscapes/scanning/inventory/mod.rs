@@ -1,30 +1,35 @@
 //! Finds the sources in a tree, and which of them lead to Gardener objects.
 //!
-//! Only manifests and templates are recognized by their contents. Everything else is relevant if it
-//! includes or deploys something that is.
+//! Manifests are parsed, and charts and kustomizations are rendered by the `survey`. Everything else
+//! is relevant if it includes or deploys something that is.
 
+mod scan;
 mod suppliers;
+mod survey;
 
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 use std::rc::Rc;
 
-use crate::analysis::landscape::kustomize::KUSTOMIZATION_FILE_NAMES;
+use serde_json::json;
+
 use crate::input::landscapes::deployers::{Definition, DeployerKind, ObjectStore, SourceContext};
 use crate::input::landscapes::error::RenderError;
 use crate::input::landscapes::files::content::{
-    contains_gardener_objects, has_gardener_name, has_gardener_values, kinds_in,
-    names_gardener_kind, top_level_value,
+    contains_gardener_objects, has_gardener_name, has_gardener_values, is_component,
+    parse_documents, refers_to_gardener_kind,
 };
-use crate::input::landscapes::rendering::helm::{CHART_FILE, GardenerChart};
-use crate::input::landscapes::rendering::helm_queries::HelmQueries;
+use crate::input::landscapes::files::mentions::Mentions;
+use crate::input::landscapes::rendering::helm::CHART_FILE;
 use crate::input::landscapes::rendering::kustomize::Kustomization;
-use crate::input::landscapes::scanning::application_charts::ApplicationCharts;
-use crate::input::landscapes::scanning::summary::{FileSummary, SummaryCache, WrittenObject};
-use crate::input::repository::{
-    FileTree, Origin, is_manifest_name, is_within, join_path, list_parents, split_path,
-};
+use crate::input::landscapes::rendering::render::RenderJob;
+use crate::input::landscapes::scanning::charts::{Chart, ChartIndex};
+use crate::input::landscapes::scanning::summary::{FileSummary, WrittenObject};
+use crate::input::landscapes::scanning::values_files::ValuesFile;
+use crate::input::repository::{FileTree, is_manifest_name, is_within, list_parents, split_path};
 
+pub(crate) use scan::Scanner;
 pub(crate) use suppliers::{FollowedReferences, Suppliers, list_referenced_names};
+use survey::{DeployerCharts, Producers, UnrenderedSource};
 
 /// The extensions of files in which another tool replaces text to get a manifest.
 const TEMPLATE_EXTENSIONS: [&str; 8] =
@@ -42,14 +47,20 @@ pub(crate) struct SourceInventory {
     pub kustomizations: BTreeMap<String, Kustomization>,
     /// The directories of the kustomizations that no other includes.
     roots: Vec<String>,
+    pub all_charts: ChartIndex,
     /// The charts that may produce Gardener objects and that no other such chart includes.
-    pub charts: Vec<GardenerChart>,
-    /// The directories of all charts.
+    pub charts: Vec<Rc<Chart>>,
+    /// The directories of all charts that are not packaged.
     pub chart_directories: BTreeSet<String>,
-    pub application_charts: ApplicationCharts,
-    /// The directory names of the charts with Gardener objects, and of the others.
+    pub deployer_charts: DeployerCharts,
+    producers: Producers,
+    pub unrendered: Vec<UnrenderedSource>,
+    /// The directory names of the charts with Gardener objects.
     gardener_chart_names: HashSet<String>,
-    unrelated_chart_names: HashSet<String>,
+    /// The manifests that mention an API group of Gardener.
+    mentioning_files: HashSet<String>,
+    /// The files that can be values, and that mention one of Gardener or of a deployer.
+    mentioning_values: Vec<String>,
     /// Files that are not manifests on their own: kustomizations, patches and the files of charts.
     pub fragments: HashSet<String>,
     /// The manifests outside charts that contain Gardener objects.
@@ -62,6 +73,8 @@ pub(crate) struct SourceInventory {
     pub other_deployers: Vec<Definition>,
     /// The objects outside charts that a Shoot can refer to.
     pub neighbors: Vec<WrittenObject>,
+    /// Those that the survey has seen a chart render, each with the file of the chart.
+    rendered_neighbors: Vec<WrittenObject>,
     pub suppliers: Suppliers,
     /// The positions in `deployers` by kind and name.
     deployer_positions: HashMap<(DeployerKind, String), Vec<usize>>,
@@ -85,88 +98,6 @@ pub(crate) struct SourceInventory {
 }
 
 impl SourceInventory {
-    pub(crate) fn scan(
-        tree: &FileTree,
-        origin: &Origin,
-        directory: &str,
-        is_excluded: &dyn Fn(&str) -> bool,
-        cache: &mut SummaryCache,
-        helm: Option<HelmQueries<'_>>,
-    ) -> Self {
-        let mut inventory = Self::default();
-        let mut files = tree.files_in(directory);
-        files.retain(|file| !is_excluded(file));
-        inventory.add_charts(tree, &files);
-        let mut deployers = Vec::new();
-        let mut sources = Vec::new();
-        for &file in &files {
-            let extension = file.rsplit('.').next().unwrap_or_default();
-            let (parent, name) = split_path(file);
-            let is_kustomization = KUSTOMIZATION_FILE_NAMES.contains(&name);
-            if is_kustomization && !inventory.kustomizations.contains_key(parent) {
-                let kustomization = Kustomization::scan(tree, file, &BTreeMap::new());
-                inventory.kustomizations.insert(parent.to_owned(), kustomization);
-            }
-            if !(is_kustomization
-                || is_manifest_name(file)
-                || is_text_template(file)
-                || PROGRAM_EXTENSIONS.contains(&extension))
-            {
-                continue;
-            }
-            let read = || Rc::new(FileSummary::read(tree, file));
-            let summary = match tree.object_id(file) {
-                Some(id) => Rc::clone(cache.entry((file.into(), id.into())).or_insert_with(read)),
-                None => read(),
-            };
-            deployers.extend(summary.deployers.iter().cloned());
-            sources.extend(summary.sources.iter().map(|source| (file, source.clone())));
-            if inventory.find_chart(file).is_none() {
-                inventory.add_file(file, &summary);
-            }
-        }
-        inventory.link_kustomizations(tree, directory);
-        for (file, source) in sources {
-            if !inventory.fragments.contains(file) {
-                inventory.sources.insert(source, vec![file.to_owned()]);
-            }
-        }
-        let context = SourceContext { tree, origin, objects: &inventory.sources, helm };
-        let charts = ApplicationCharts::render(
-            &inventory.chart_directories,
-            &files,
-            &mut deployers,
-            &context,
-        );
-        inventory
-            .relevant
-            .extend(charts.undetermined.iter().filter_map(|chart| join_path(chart, CHART_FILE)));
-        inventory.application_charts = charts;
-        inventory.link_deployers(tree, origin, helm, deployers);
-        inventory
-    }
-
-    fn add_charts(&mut self, tree: &FileTree, files: &[&str]) {
-        for file in files.iter().filter(|file| split_path(file).1 == CHART_FILE) {
-            let directory = split_path(file).0;
-            self.chart_directories.insert(directory.to_owned());
-            self.fragments.extend(tree.files_in(directory).into_iter().map(str::to_owned));
-            match GardenerChart::scan(tree, file) {
-                Some(chart) => self.charts.push(chart),
-                None => drop(self.unrelated_chart_names.insert(split_path(directory).1.to_owned())),
-            }
-        }
-        let mut included = HashSet::new();
-        for chart in &self.charts {
-            self.relevant.insert(chart.file.clone());
-            let name = split_path(chart.directory()).1;
-            self.unrelated_chart_names.remove(name);
-            self.gardener_chart_names.insert(name.to_owned());
-            included.extend(chart.inputs.iter().filter(|path| **path != chart.file).cloned());
-        }
-        self.charts.retain(|chart| !included.contains(&chart.file));
-    }
-
     fn add_file(&mut self, file: &str, summary: &FileSummary) {
         if summary.is_spiff_template && is_manifest_name(file) {
             self.foreign_templates.push(file.to_owned());
@@ -208,9 +139,7 @@ impl SourceInventory {
             }
         }
         for (directory, root) in &self.kustomizations {
-            if !included.contains(&root.file)
-                && top_level_value(&tree.read_lossy(&root.file), "kind") != Some("Component")
-            {
+            if !included.contains(&root.file) && !is_component(&tree.read_lossy(&root.file)) {
                 self.roots.push(directory.clone());
             }
         }
@@ -230,68 +159,43 @@ impl SourceInventory {
         kustomization.problems.iter().any(is_suggestive)
             || kustomization.fragments().any(|path| {
                 let text = tree.read_lossy(path);
-                names_gardener_kind(&text) || is_incomplete && has_gardener_values(&text)
+                refers_to_gardener_kind(&text) || is_incomplete && has_gardener_values(&text)
             })
     }
 
-    fn link_deployers(
-        &mut self,
-        tree: &FileTree,
-        origin: &Origin,
-        helm: Option<HelmQueries<'_>>,
-        mut deployers: Vec<Definition>,
-    ) {
-        let mut complete: HashMap<_, (Vec<String>, Vec<String>)> = HashMap::new();
-        let mut targets_by_file: HashMap<_, Vec<String>> = HashMap::new();
-        for deployer in &mut deployers {
-            let is_missing = deployer.targets.iter().all(|path| !tree.has_files_in(path));
-            let missing = deployer.targets.first().filter(|_| is_missing).cloned();
-            deployer.resolve(&SourceContext { tree, origin, objects: &self.sources, helm });
-            if deployer.obstacle.is_some() {
-                self.obstructed.push(deployer.clone());
-            }
-            for target in &deployer.foreign_targets {
-                self.foreign_targets.insert(target.clone(), deployer.describe());
-            }
-            if let Some(target) = missing.filter(|_| deployer.targets.is_empty()) {
-                let key = (deployer.kind, deployer.name.clone(), deployer.file.clone());
-                self.missing_targets.insert(key, target);
-            }
-            let (targets, remotes) =
-                complete.entry((deployer.kind, deployer.name.clone())).or_default();
-            targets.extend_from_slice(&deployer.targets);
-            remotes.extend_from_slice(&deployer.remotes);
-            if !deployer.is_partial() {
-                targets_by_file
-                    .entry((deployer.kind, deployer.file.clone()))
-                    .or_default()
-                    .extend_from_slice(&deployer.targets);
-            }
-        }
-        for deployer in deployers.iter_mut().filter(|deployer| deployer.is_partial()) {
-            (deployer.targets, deployer.remotes) =
-                complete[&(deployer.kind, deployer.name.clone())].clone();
-            let kustomization = self.kustomizations.get(split_path(&deployer.file).0);
-            for file in kustomization
-                .filter(|_| deployer.name.is_empty())
-                .iter()
-                .flat_map(|root| &root.resources)
-            {
-                let targets = targets_by_file.get(&(deployer.kind, file.clone()));
-                deployer.targets.extend(targets.into_iter().flatten().cloned());
-            }
-        }
+    /// Marks what the survey has found so far as relevant, and everything that leads to it.
+    fn find_relevant(&mut self, tree: &FileTree, deployers: &[Definition]) {
         let mut relevant = std::mem::take(&mut self.relevant);
+        let find_charts = |directories: &BTreeSet<String>| -> Vec<Rc<Chart>> {
+            directories.iter().filter_map(|path| self.all_charts.get(path)).cloned().collect()
+        };
+        let mut charts = find_charts(&self.producers.charts);
+        let mut whole = find_charts(&self.producers.whole_charts);
+        let included: HashSet<String> = charts
+            .iter()
+            .flat_map(|chart| chart.inputs.iter().filter(|path| **path != chart.file).cloned())
+            .collect();
+        let dependencies = self.all_charts.values().filter(|chart| included.contains(&chart.file));
+        whole
+            .extend(dependencies.filter(|chart| chart.mentions.gardener.suggest_object()).cloned());
+        let undetermined = find_charts(&self.deployer_charts.undetermined);
+        relevant.extend(whole.iter().chain(&undetermined).map(|chart| chart.file.clone()));
+        relevant.extend(self.producers.builds.iter().filter(|file| tree.contains(file)).cloned());
+        self.gardener_chart_names =
+            whole.iter().map(|chart| split_path(&chart.directory).1.to_owned()).collect();
+        charts.retain(|chart| !included.contains(&chart.file));
+        self.charts = charts;
         let seeds =
             deployers.iter().filter(|deployer| self.supplies_gardener_objects(tree, deployer));
-        let seeds: Vec<&Definition> = seeds.collect();
-        relevant.extend(seeds.iter().map(|deployer| deployer.file.clone()));
-        self.propagate(&mut relevant, &deployers);
+        relevant.extend(seeds.map(|deployer| deployer.file.clone()));
+        self.propagate(&mut relevant, deployers);
         self.relevant = relevant;
-        self.add_value_charts(tree, &deployers);
+    }
+
+    fn classify_deployers(&mut self, tree: &FileTree, deployers: &[Definition]) {
         let mut needed = std::mem::take(&mut self.needed);
         needed.extend(self.relevant.iter().cloned());
-        for deployer in &deployers {
+        for deployer in deployers {
             if self.is_relevant_deployer(tree, deployer) {
                 needed.extend(self.value_object_files(deployer).cloned());
                 needed.extend(deployer.source_files.iter().cloned());
@@ -306,42 +210,8 @@ impl SourceInventory {
                 self.other_deployers.push(deployer.clone());
             }
         }
-        self.propagate(&mut needed, &deployers);
+        self.propagate(&mut needed, deployers);
         self.needed = needed;
-    }
-
-    /// Makes the charts relevant that may render a ConfigMap or Secret which a relevant deployer reads.
-    fn add_value_charts(&mut self, tree: &FileTree, deployers: &[Definition]) {
-        loop {
-            let readers = deployers.iter().filter(|reader| {
-                !reader.value_objects.is_empty() && self.is_relevant_deployer(tree, reader)
-            });
-            let names = readers.flat_map(|reader| &reader.value_objects);
-            let missing: BTreeSet<&String> =
-                names.filter(|name| self.files_defining(name).is_empty()).collect();
-            let mut charts = Vec::new();
-            for release in deployers.iter().filter(|_| !missing.is_empty()) {
-                for chart in &release.targets {
-                    if self.chart_directories.contains(chart)
-                        && !self.is_relevant(chart)
-                        && missing.iter().any(|name| may_render_values(tree, chart, release, name))
-                    {
-                        charts.extend(join_path(chart, CHART_FILE));
-                    }
-                }
-            }
-            let mut relevant = std::mem::take(&mut self.relevant);
-            let count = relevant.len();
-            relevant.extend(charts);
-            let is_done = relevant.len() == count;
-            if !is_done {
-                self.propagate(&mut relevant, deployers);
-            }
-            self.relevant = relevant;
-            if is_done {
-                return;
-            }
-        }
     }
 
     pub(crate) fn is_relevant_deployer(&self, tree: &FileTree, deployer: &Definition) -> bool {
@@ -349,14 +219,25 @@ impl SourceInventory {
             || self.supplies_gardener_objects(tree, deployer)
     }
 
-    /// Returns whether the values or patches of a deployer suggest Gardener objects on their own.
+    /// Returns whether a deployer installs a chart that makes Gardener objects with its values, or
+    /// whether its values or patches suggest some in a source that the survey cannot render.
     fn supplies_gardener_objects(&self, tree: &FileTree, deployer: &Definition) -> bool {
+        if self.producers.has_release(deployer) {
+            return true;
+        }
+        let is_surveyed = !deployer.targets.is_empty()
+            && deployer.remotes.is_empty()
+            && deployer.targets.iter().all(|target| self.all_charts.contains_key(target));
+        let value_objects = self.value_object_files(deployer).map(String::as_str);
+        if is_surveyed {
+            // Each cluster can have its own version of a ConfigMap, but the survey tries only one.
+            let mut texts = value_objects.map(|path| tree.read_lossy(path));
+            return texts.any(|text| Mentions::read(&text).gardener.suggest_object());
+        }
         let is_opaque = deployer.targets.iter().all(|target| tree.contains(target));
-        let mut files = values_files(tree, deployer);
-        files.extend(self.value_object_files(deployer).map(String::as_str));
-        let is_suggestive = |path: &&str| {
+        let is_suggestive = |path: &str| {
             let text = tree.read_lossy(path);
-            names_gardener_kind(&text) || is_opaque && has_gardener_values(&text)
+            refers_to_gardener_kind(&text) || is_opaque && has_gardener_values(&text)
         };
         // A chart of this repository may be deployed from the registry that it is published to.
         let is_published_here =
@@ -364,8 +245,35 @@ impl SourceInventory {
         is_opaque
             && (deployer.suggests_gardener_objects()
                 || deployer.remotes.iter().any(is_published_here))
-            || deployer.names_gardener_kind()
-            || files.iter().any(is_suggestive)
+            || deployer.refers_to_gardener_kind()
+            || values_files(tree, deployer).into_iter().any(is_suggestive)
+            || value_objects.into_iter().any(is_suggestive)
+    }
+
+    /// Lists the renders of `chart` that a deployer asks for, if they are known.
+    fn list_chart_jobs(
+        &self,
+        deployer: &Definition,
+        chart: &Chart,
+        context: &SourceContext<'_>,
+    ) -> Option<Vec<RenderJob>> {
+        let mut values = ObjectStore::default();
+        for name in &deployer.value_objects {
+            for file in self.files_defining(name) {
+                let text = context.tree.read_lossy(file);
+                let mut objects = parse_documents(&text);
+                objects.retain(|object| object["metadata"]["name"] == *name);
+                // A generator makes the file one key of the object.
+                if objects.is_empty() {
+                    let data = json!({split_path(file).1: text, "values.yaml": text});
+                    objects.extend(["ConfigMap", "Secret"].map(|kind| {
+                        json!({"kind": kind, "metadata": {"name": name}, "stringData": data})
+                    }));
+                }
+                objects.into_iter().for_each(|object| values.insert(object, vec![file.clone()]));
+            }
+        }
+        deployer.kind.deployer().list_chart_jobs(deployer, &chart.directory, &values, context)
     }
 
     /// Adds the kustomizations and deployers that lead to one of `files`.
@@ -418,7 +326,8 @@ impl SourceInventory {
     ) -> bool {
         let has_objects = |path: &String| contains_gardener_objects(&tree.read_lossy(path));
         self.relevant.contains(&kustomization.file)
-            && (kustomization.inputs.iter().any(|path| self.object_files.contains(path))
+            && (self.producers.builds.contains(&kustomization.file)
+                || kustomization.inputs.iter().any(|path| self.object_files.contains(path))
                 || self.suggests_gardener_objects(tree, kustomization)
                 || kustomization.resources.iter().any(has_objects))
     }
@@ -486,46 +395,49 @@ impl SourceInventory {
         positions.into_iter().flatten().map(|position| &self.deployers[*position])
     }
 
+    /// Lists the charts whose values affect Gardener objects, directly or through deployer objects.
+    pub(crate) fn list_configurable_charts(&self) -> Vec<&Chart> {
+        let others = self.deployer_charts.all.iter().filter(|chart| self.is_relevant(chart));
+        let others = others.filter(|chart| !self.producers.charts.contains(*chart));
+        let others = others.filter_map(|chart| self.all_charts.get(chart));
+        self.charts.iter().chain(others).map(Rc::as_ref).collect()
+    }
+
+    /// Returns an unrelated chart that a file is named after, and that names all of its keys.
+    pub(crate) fn find_namesake_chart(&self, file: &ValuesFile) -> Option<&Chart> {
+        let words = file.path.split(['/', '.']);
+        let words: Vec<&str> = words
+            .map(|word| word.trim_end_matches("-values").trim_start_matches("values-"))
+            .collect();
+        let charts = self.all_charts.values().filter(|_| self.find_chart(&file.path).is_none());
+        charts.map(Rc::as_ref).find(|chart| {
+            let name = split_path(&chart.directory).1;
+            words.contains(&name)
+                && !self.gardener_chart_names.contains(name)
+                && !self.is_relevant(&chart.directory)
+                && !self.producers.charts.contains(&chart.directory)
+                && file.shares_all_keys(chart)
+        })
+    }
+
     /// Returns whether `path` could be passed to `chart` as values. The files of other charts,
-    /// kustomizations and releases cannot, and neither can a file that is named after another chart.
-    pub(crate) fn may_be_values(&self, chart: &GardenerChart, path: &str) -> bool {
+    /// kustomizations and releases cannot.
+    pub(crate) fn may_be_values(&self, chart: &Chart, path: &str) -> bool {
         let Some(owner) = self.find_chart(path) else {
-            let mut words = path
-                .split(['/', '.'])
-                .map(|word| word.trim_end_matches("-values").trim_start_matches("values-"));
-            let names_other_chart = |word: &str| self.unrelated_chart_names.contains(word);
-            return !self.fragments.contains(path)
-                && !self.unrelated_values.contains(path)
-                && !words.any(names_other_chart);
+            return !self.fragments.contains(path) && !self.unrelated_values.contains(path);
         };
         let relative = path[owner.len()..].trim_start_matches('/');
-        owner == chart.directory()
+        owner == chart.directory
             && !["values.yaml", CHART_FILE, "values.schema.json"].contains(&relative)
             && !["templates/", "charts/", "crds/"]
                 .iter()
                 .any(|directory| relative.starts_with(directory))
-            && (relative.contains("values") || !chart.reads_files)
+            && (relative.contains("values") || !chart.may_read_files())
     }
 
     pub(crate) fn is_in_gardener_chart(&self, path: &str) -> bool {
         self.find_chart(path).is_some_and(|chart| self.is_relevant(chart))
     }
-}
-
-/// Returns whether a release of `chart` may have a ConfigMap or Secret called `name`.
-fn may_render_values(tree: &FileTree, chart: &str, release: &Definition, name: &str) -> bool {
-    let read = |path: &str| tree.read_lossy(&join_path(chart, path).unwrap_or_default());
-    let is_derived = || {
-        !release.name.is_empty() && name.contains(&release.name)
-            || release.overrides["values"].to_string().contains(name)
-            || read("values.yaml").contains(name)
-    };
-    let templates = tree.files_in(&join_path(chart, "templates").unwrap_or_default());
-    templates.into_iter().any(|file| {
-        let text = tree.read_lossy(file);
-        kinds_in(&text).any(|kind| matches!(kind, "ConfigMap" | "Secret"))
-            && (text.contains(name) || text.contains("{{") && is_derived())
-    })
 }
 
 /// Returns whether one of `files` is `path` or is inside it.

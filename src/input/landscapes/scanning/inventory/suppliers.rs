@@ -2,16 +2,18 @@
 
 use std::collections::BTreeSet;
 
-use super::{SourceInventory, values_files};
+use super::SourceInventory;
+use super::survey::list_values;
 use crate::analysis::landscape::{InputFile, parse_files};
-use crate::analysis::neighbors::object::list_objects;
+use crate::analysis::neighbors::object::{CONFIG_MAP, SECRET, list_objects};
 use crate::analysis::neighbors::references::{list_targets, may_be_deployed_as};
 use crate::base::source::Sources;
-use crate::input::landscapes::deployers::Definition;
-use crate::input::landscapes::files::content::{kinds_in, top_level_value};
-use crate::input::landscapes::files::hunks::list_names;
-use crate::input::landscapes::rendering::helm::{CHART_FILE, ChartFiles};
-use crate::input::repository::{FileTree, join_path};
+use crate::input::landscapes::deployers::{Definition, SourceContext};
+use crate::input::landscapes::files::content::{parse_documents, string_at};
+use crate::input::landscapes::files::hunks::{contains_word, words};
+use crate::input::landscapes::rendering::queries::RenderQueries;
+use crate::input::landscapes::scanning::charts::Chart;
+use crate::input::repository::{FileTree, Origin};
 
 /// The kind and name of each object that a Shoot or a binding refers to.
 pub(crate) type ReferencedNames = BTreeSet<(&'static str, String)>;
@@ -66,11 +68,7 @@ impl SourceInventory {
     }
 
     /// Marks the suppliers as needed.
-    pub(crate) fn add_suppliers(&mut self, tree: &FileTree, followed: &FollowedReferences) {
-        if followed.names.is_empty() {
-            return;
-        }
-        let suppliers = self.find_suppliers(tree, followed);
+    pub(crate) fn add_suppliers(&mut self, suppliers: Suppliers) {
         let mut needed = std::mem::take(&mut self.needed);
         needed.extend(suppliers.files.iter().cloned());
         for deployer in &suppliers.deployers {
@@ -83,7 +81,7 @@ impl SourceInventory {
 
     pub(crate) fn find_suppliers(
         &self,
-        tree: &FileTree,
+        context: &SourceContext<'_>,
         followed: &FollowedReferences,
     ) -> Suppliers {
         let names = &followed.names;
@@ -113,16 +111,8 @@ impl SourceInventory {
                 files.insert(object.file.clone());
             }
         }
-        for release in self.deployers.iter().chain(&self.other_deployers) {
-            for chart in &release.targets {
-                if self.chart_directories.contains(chart)
-                    && !self.is_relevant(chart)
-                    && may_render(tree, chart, release, names)
-                {
-                    files.extend(join_path(chart, CHART_FILE));
-                }
-            }
-        }
+        let releases = self.deployers.iter().chain(&self.other_deployers);
+        files.extend(self.find_supplying_charts(context, releases, names));
         self.propagate(&mut files, &self.other_deployers);
         let deployers = self
             .other_deployers
@@ -132,44 +122,111 @@ impl SourceInventory {
             .collect();
         Suppliers { files, deployers }
     }
-}
 
-/// Whether a release of `chart` may have one of `names`.
-fn may_render(tree: &FileTree, chart: &str, release: &Definition, names: &ReferencedNames) -> bool {
-    let inputs = ChartFiles::collect(tree, chart).inputs;
-    let mut values = format!("{} {}", release.name, release.overrides);
-    let defaults =
-        inputs.iter().map(|input| input.path.as_str()).filter(|path| path.ends_with("values.yaml"));
-    for path in defaults.chain(values_files(tree, release)) {
-        values.extend(["\n", &tree.read_lossy(path)]);
+    /// Makes the charts relevant that render a ConfigMap or Secret which a relevant deployer reads.
+    pub(super) fn add_value_charts(
+        &mut self,
+        tree: &FileTree,
+        origin: &Origin,
+        renderer: Option<RenderQueries<'_>>,
+        deployers: &[Definition],
+    ) {
+        loop {
+            let missing: ReferencedNames = deployers
+                .iter()
+                .filter(|reader| {
+                    !reader.value_objects.is_empty() && self.is_relevant_deployer(tree, reader)
+                })
+                .flat_map(|reader| &reader.value_objects)
+                .filter(|name| self.files_defining(name).is_empty())
+                .flat_map(|name| [CONFIG_MAP, SECRET].map(|kind| (kind, name.clone())))
+                .collect();
+            let context = self.create_context(tree, origin, renderer);
+            let charts = self.find_supplying_charts(&context, deployers.iter(), &missing);
+            if charts.is_empty() {
+                return;
+            }
+            let mut relevant = std::mem::take(&mut self.relevant);
+            relevant.extend(charts);
+            self.propagate(&mut relevant, deployers);
+            self.relevant = relevant;
+        }
     }
-    let values: BTreeSet<&str> = list_names(&values).collect();
-    inputs.iter().filter(|input| input.path.contains("templates/")).any(|input| {
-        let text = tree.read_lossy(&input.path);
-        text.split("\n---").any(|document| {
-            let kind = kinds_in(document).next();
-            let written = read_name(document);
-            names.iter().filter(|(wanted, _)| kind == Some(wanted)).any(|(_, name)| {
-                match written.split_once("{{").zip(written.rsplit_once("}}")) {
-                    Some((("", _), (_, ""))) => {
-                        values.contains(name.as_str()) || may_be_deployed_as(&release.name, name)
-                    }
-                    Some(((prefix, _), (_, suffix))) => {
-                        name.starts_with(prefix) && name.ends_with(suffix)
-                    }
-                    None => written == name,
+
+    /// Returns the files of the charts that are not relevant yet, and that render one of `names` for
+    /// one of `releases`.
+    fn find_supplying_charts<'d>(
+        &self,
+        context: &SourceContext<'_>,
+        releases: impl Iterator<Item = &'d Definition>,
+        names: &ReferencedNames,
+    ) -> Vec<String> {
+        let seen: BTreeSet<&String> = self
+            .rendered_neighbors
+            .iter()
+            .filter(|object| is_wanted(object.kind, &object.name, names))
+            .map(|object| &object.file)
+            .collect();
+        let mut files = Vec::new();
+        for release in releases.filter(|_| !names.is_empty()) {
+            for chart in release.targets.iter().filter_map(|target| self.all_charts.get(target)) {
+                if !self.relevant.contains(&chart.file)
+                    && !self.is_relevant(&chart.directory)
+                    && (seen.contains(&chart.file)
+                        || self.may_render(context, chart, release, names))
+                {
+                    files.push(chart.file.clone());
                 }
-            })
-        })
-    })
+            }
+        }
+        files
+    }
+
+    /// Renders a release if it has the kind and all words of one of `names`, to see whether it makes
+    /// that object. If it cannot be rendered, it has to spell the name or be its namesake.
+    fn may_render(
+        &self,
+        context: &SourceContext<'_>,
+        chart: &Chart,
+        release: &Definition,
+        names: &ReferencedNames,
+    ) -> bool {
+        let values = list_values(context.tree, release, chart).join("\n");
+        let has = |word: &str| chart.has_word(word) || contains_word(&values, word);
+        let mut candidates: Vec<_> = names.iter().filter(|(kind, _)| has(kind)).collect();
+        if !candidates.is_empty() {
+            let settings = format!("{} {}", release.name, release.settings);
+            candidates.retain(|(_, name)| {
+                words(name).all(|word| has(word) || contains_word(&settings, word))
+            });
+        }
+        if candidates.is_empty() {
+            return false;
+        }
+        let render = || {
+            let renderer = context.renderer.filter(|_| !release.is_fragment())?;
+            let mut objects = Vec::new();
+            for mut job in self.list_chart_jobs(release, chart, context)? {
+                job.omit_missing_dependencies(context.tree);
+                objects
+                    .extend(parse_documents(renderer.run(&mut job, context.tree).as_deref().ok()?));
+            }
+            Some(objects)
+        };
+        match render() {
+            Some(objects) => objects.iter().any(|object| {
+                is_wanted(string_at(object, "/kind"), string_at(object, "/metadata/name"), names)
+            }),
+            None => candidates
+                .iter()
+                .any(|(_, name)| has(name) || may_be_deployed_as(&release.name, name)),
+        }
+    }
 }
 
-/// Returns the first name in the template of an object, in block or flow style.
-fn read_name(template: &str) -> &str {
-    let name = template
-        .find("name:")
-        .and_then(|start| top_level_value(&template[start..], "name"))
-        .unwrap_or_default();
-    let ends: &[char] = if name.contains("{{") { &[',', '#'] } else { &[',', '#', '}'] };
-    name.split(ends).next().unwrap_or_default().trim_matches([' ', '"', '\''])
+/// Helm has rendered the name, so only a variable in it can still change.
+fn is_wanted(kind: &str, name: &str, names: &ReferencedNames) -> bool {
+    names.iter().filter(|(wanted, _)| *wanted == kind).any(|(_, wanted)| {
+        name == wanted || name.contains("${") && may_be_deployed_as(name, wanted)
+    })
 }

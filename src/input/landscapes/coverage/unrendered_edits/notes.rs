@@ -1,0 +1,85 @@
+//! Words the notes about edits that reach no rendered object.
+
+use std::ops::Range;
+
+use super::ClassifiedEdits;
+use super::edit::Edit;
+use crate::analysis::messages::{join_truncated, quoted};
+use crate::base::coverage::UNRENDERED_EDIT;
+use crate::base::sort::StableSort as _;
+use crate::input::landscapes::coverage::edited_inputs::{EditedInput, InputChange};
+use crate::input::landscapes::files::data_tree::DataNode;
+use crate::input::landscapes::files::hunks::describe_lines;
+use crate::input::landscapes::files::key_edits::KeyEdit;
+use crate::input::landscapes::loading::loader::ManifestLoader;
+use crate::input::landscapes::loading::probe_monitor::MAX_RENDERS;
+
+pub(super) fn add_notes(
+    loader: &mut ManifestLoader<'_>,
+    inputs: &[EditedInput],
+    edits: &ClassifiedEdits<'_>,
+) {
+    for (index, input) in inputs.iter().enumerate() {
+        let mut name = loader.display_name(&input.path);
+        if let Some(member) = &input.member {
+            name = format!("{member} in {name}");
+        }
+        let place = |line| if input.member.is_some() { 1 } else { line };
+        if let Some((line, subject)) = describe_edits(&edits.ineffective, index, &name) {
+            let message = format!("{subject} changes no rendered object, and was not checked");
+            let help = match input.change {
+                InputChange::Template(_) => {
+                    "if these lines are in a branch, add a source with values that take it"
+                }
+                InputChange::Data(_) => {
+                    "look for a misspelled or overridden key, a patch that matches nothing, or \
+                     an unused variable"
+                }
+            };
+            loader.add_note_at(&input.path, place(line), UNRENDERED_EDIT, message, help);
+        }
+        if let Some((line, subject)) = describe_edits(&edits.undetermined, index, &name) {
+            let message = format!("it was not determined whether {subject} changes an object");
+            let help =
+                format!("cpcap renders at most {MAX_RENDERS} times to find out; split the change");
+            loader.add_note_at(&input.path, place(line), UNRENDERED_EDIT, message, &help);
+        }
+    }
+}
+
+/// Returns the first line of the edits to one input, and a phrase that names all of them.
+fn describe_edits(edits: &[Edit<'_>], input: usize, name: &str) -> Option<(usize, String)> {
+    let mut edits: Vec<&Edit<'_>> = edits.iter().filter(|edit| edit.input == input).collect();
+    edits.stable_sort_by_key(|edit| edit.lines()[0].start);
+    let mut lines: Vec<Range<usize>> = edits.iter().flat_map(|edit| edit.lines()).collect();
+    lines.stable_sort_by_key(|range| range.start);
+    let first = lines.first()?.start + 1;
+    let noun = if lines.iter().all(Range::is_empty) {
+        "removal at"
+    } else if edits.iter().all(|edit| edit.key_edit().is_some_and(|edit| edit.replaces_key)) {
+        // Losing the old key may well have an effect.
+        "new key in"
+    } else {
+        "edit to"
+    };
+    // The values may be secret.
+    let keys = edits.iter().filter_map(|edit| edit.key_edit()).flat_map(list_keys);
+    let mut keys: Vec<String> =
+        keys.filter(|key| !key.is_empty() && !key.contains(' ')).map(quoted).collect();
+    keys.dedup();
+    let keys =
+        if keys.is_empty() { String::new() } else { format!(" ({})", join_truncated(&keys, 2, 3)) };
+    Some((first, format!("the {noun} {} of {name}{keys}", describe_lines(&lines))))
+}
+
+/// Returns the edited key, or else those of the edited item or document.
+fn list_keys(edit: &KeyEdit) -> Vec<&str> {
+    let Some(node) = edit.new.as_ref().or(edit.old.as_ref()) else {
+        return Vec::new();
+    };
+    let inner = || {
+        let keys = node.children.iter().filter_map(DataNode::name);
+        keys.filter(|key| !matches!(*key, "apiVersion" | "kind")).collect()
+    };
+    node.name().map_or_else(inner, |key| vec![key])
+}

@@ -1,0 +1,163 @@
+//! Finds the API groups that a text mentions.
+//!
+//! This is the only test that lets cpcap skip a source: one that did not change, and mentions no
+//! API group of Gardener or of a deployer. The counts can only make more sources relevant.
+
+use std::iter::Sum;
+use std::ops::{Add, AddAssign};
+
+use crate::analysis::embedded::MANAGED_PROFILE;
+use crate::base::model::object::{GROUP, ObjectKind};
+use crate::input::landscapes::files::hunks::{CodeLines, words};
+
+const GARDENER_DOMAIN: &str = "gardener.cloud";
+const ARGO_DOMAIN: &str = "argoproj.io";
+const DEPLOYER_DOMAINS: [&str; 3] = [ARGO_DOMAIN, "fluxcd.io", "fluxcd.controlplane.io"];
+
+#[derive(Clone, Copy, Default)]
+pub(crate) struct Mentions {
+    pub has_gardener_group: bool,
+    pub has_deployer_group: bool,
+    /// The parts of a Shoot's or a profile's type.
+    pub gardener: TypeCounts,
+    /// The parts of an Argo CD Application's type.
+    pub applications: TypeCounts,
+}
+
+/// How often the API version and the kinds of some objects occur outside comments.
+#[derive(Clone, Copy, Default)]
+pub(crate) struct TypeCounts {
+    api_versions: usize,
+    kinds: usize,
+}
+
+impl TypeCounts {
+    /// Stands for an object in something that cannot be read.
+    pub(crate) const ONE_OBJECT: Self = Self { api_versions: 1, kinds: 1 };
+
+    pub(crate) fn suggest_object(self) -> bool {
+        self.exceed(Self::default())
+    }
+
+    /// Returns whether a source has an API version and a kind that its `output` does not account
+    /// for, as in a branch that was not taken.
+    pub(crate) fn exceed(self, output: Self) -> bool {
+        self.api_versions > output.api_versions && self.have_more_kinds(output)
+    }
+
+    pub(crate) fn have_more_kinds(self, output: Self) -> bool {
+        self.kinds > output.kinds
+    }
+}
+
+impl Mentions {
+    pub(crate) fn read(text: &str) -> Self {
+        let mut mentions = Self::read_groups(text);
+        if mentions.has_group() || has_gardener_kind_name(text) || text.contains("Application") {
+            let code = CodeLines::new(text).code.join("\n");
+            let count =
+                |is_kind: fn(&str) -> bool| words(&code).filter(|word| is_kind(word)).count();
+            mentions.gardener = TypeCounts {
+                api_versions: count_api_versions(&code, GROUP)
+                    + count(|word| word == MANAGED_PROFILE),
+                kinds: count(is_gardener_kind),
+            };
+            mentions.applications = TypeCounts {
+                api_versions: count_api_versions(&code, ARGO_DOMAIN),
+                kinds: count(|word| matches!(word, "Application" | "ApplicationSet")),
+            };
+        }
+        mentions
+    }
+
+    /// Like [`Self::read`], without the counts.
+    pub(crate) fn read_groups(text: &str) -> Self {
+        let has_group = |domain: &str| list_group_ends(text, domain).next().is_some();
+        Self {
+            has_gardener_group: has_group(GARDENER_DOMAIN) || text.contains(MANAGED_PROFILE),
+            has_deployer_group: DEPLOYER_DOMAINS.into_iter().any(has_group),
+            ..Self::default()
+        }
+    }
+
+    pub(crate) fn has_group(self) -> bool {
+        self.has_gardener_group || self.has_deployer_group
+    }
+
+    /// Adds a Gardener object that is assumed to be in something which cannot be read.
+    pub(crate) fn assume_gardener_object(&mut self) {
+        self.has_gardener_group = true;
+        self.gardener += TypeCounts::ONE_OBJECT;
+    }
+
+    /// The same for an Application.
+    pub(crate) fn assume_application(&mut self) {
+        self.has_deployer_group = true;
+        self.applications += TypeCounts::ONE_OBJECT;
+    }
+}
+
+impl AddAssign for TypeCounts {
+    fn add_assign(&mut self, other: Self) {
+        self.api_versions += other.api_versions;
+        self.kinds += other.kinds;
+    }
+}
+
+impl Add for Mentions {
+    type Output = Self;
+
+    fn add(mut self, other: Self) -> Self {
+        self.has_gardener_group |= other.has_gardener_group;
+        self.has_deployer_group |= other.has_deployer_group;
+        self.gardener += other.gardener;
+        self.applications += other.applications;
+        self
+    }
+}
+
+impl Sum for Mentions {
+    fn sum<I: Iterator<Item = Self>>(parts: I) -> Self {
+        parts.fold(Self::default(), Add::add)
+    }
+}
+
+/// Returns whether cpcap validates objects of this kind.
+pub(crate) fn is_gardener_kind(kind: &str) -> bool {
+    kind == MANAGED_PROFILE || ObjectKind::from_name(kind).is_some()
+}
+
+pub(crate) fn has_gardener_kind_name(text: &str) -> bool {
+    ObjectKind::ALL.iter().any(|kind| text.contains(kind.as_str()))
+}
+
+/// Returns what follows each occurrence of `domain`, except in a label such as `DOMAIN/role`.
+fn list_group_ends<'t>(text: &'t str, domain: &'t str) -> impl Iterator<Item = &'t str> {
+    let is_name = |rest: &str| {
+        rest.strip_prefix('v').unwrap_or(rest).starts_with(|next: char| next.is_ascii_alphabetic())
+    };
+    let ends = text.split(domain).skip(1);
+    ends.filter(move |end| !end.strip_prefix('/').is_some_and(is_name))
+}
+
+fn count_api_versions(code: &str, group: &str) -> usize {
+    list_group_ends(code, group).filter(|end| end.starts_with('/')).count()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::Mentions;
+
+    #[test]
+    fn a_group_counts_in_any_form_but_a_label_does_not() {
+        for (text, expected) in [
+            ("apiVersion: core.gardener.cloud/v1beta1", true),
+            ("apiVersion: {{ .group }}.gardener.cloud/{{ .version }}", true),
+            ("{\"domain\":\"gardener.cloud\"}", true),
+            ("# argoproj.io/v{{ .version }}", true),
+            ("worker.gardener.cloud/pool: a\nargocd.argoproj.io/sync-wave: '1'", false),
+        ] {
+            assert_eq!(Mentions::read(text).has_group(), expected, "{text}");
+        }
+    }
+}

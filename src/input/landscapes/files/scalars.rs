@@ -1,0 +1,63 @@
+//! Counts the scalars in objects, to see which values an edit has put there.
+
+use std::collections::BTreeMap;
+
+use serde_json::Value;
+
+/// How often each scalar occurs, by value and key.
+#[derive(Default)]
+pub(crate) struct Scalars(BTreeMap<String, BTreeMap<String, usize>>);
+
+impl Scalars {
+    pub(crate) fn add(&mut self, key: &str, value: &Value) {
+        match value {
+            Value::Array(items) => items.iter().for_each(|item| self.add(key, item)),
+            Value::Object(entries) => entries.iter().for_each(|(key, item)| self.add(key, item)),
+            _ => {
+                *self
+                    .0
+                    .entry(format_scalar(value))
+                    .or_default()
+                    .entry(key.to_owned())
+                    .or_default() += 1;
+            }
+        }
+    }
+
+    /// Subtracts the occurrences in `other`.
+    pub(crate) fn without(mut self, other: &Self) -> Self {
+        self.0.retain(|value, keys| {
+            keys.retain(|key, count| {
+                let others = other.0.get(value).and_then(|keys| keys.get(key));
+                *count = count.saturating_sub(others.copied().unwrap_or_default());
+                *count > 0
+            });
+            !keys.is_empty()
+        });
+        self
+    }
+
+    pub(crate) fn has_text(&self, text: &str) -> bool {
+        self.0.contains_key(text)
+    }
+
+    pub(crate) fn has_entry(&self, key: &str, value: &Value) -> bool {
+        self.0.get(&format_scalar(value)).is_some_and(|keys| keys.contains_key(key))
+    }
+
+    /// Returns whether these scalars have one of the `written` ones as often as it was written. A
+    /// template may rename its key, but then no other key may account for the value.
+    pub(crate) fn confirm(&self, key: &str, value: &Value, written: &Self) -> bool {
+        let value = format_scalar(value);
+        let Some((found, written)) = self.0.get(&value).zip(written.0.get(&value)) else {
+            return false;
+        };
+        let count = written.get(key).copied();
+        found.get(key).copied() >= count
+            || written.len() == 1 && Some(found.values().sum()) >= count
+    }
+}
+
+fn format_scalar(value: &Value) -> String {
+    value.as_str().map_or_else(|| value.to_string(), str::to_owned)
+}

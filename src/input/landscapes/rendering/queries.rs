@@ -1,0 +1,47 @@
+//! Runs a renderer to find out what a source makes, apart from loading a landscape.
+
+use std::cell::RefCell;
+use std::collections::HashMap;
+use std::hash::{DefaultHasher, Hash as _, Hasher as _};
+use std::rc::Rc;
+
+use crate::input::landscapes::error::RenderError;
+use crate::input::landscapes::rendering::render::{RenderJob, RenderOptions};
+use crate::input::repository::FileTree;
+
+pub(crate) type RenderAnswer = Rc<Result<String, RenderError>>;
+
+/// The answers by job, and then by the hash of its inputs. Revisions and probes share them.
+pub(crate) type RenderAnswers = RefCell<HashMap<String, HashMap<u64, RenderAnswer>>>;
+
+#[derive(Clone, Copy)]
+pub(crate) struct RenderQueries<'q> {
+    pub options: &'q RenderOptions,
+    pub answers: &'q RenderAnswers,
+}
+
+impl RenderQueries<'_> {
+    pub(crate) fn run(self, job: &mut RenderJob, tree: &FileTree) -> RenderAnswer {
+        if let Some(problem) = job.problem.take() {
+            return Rc::new(Err(problem));
+        }
+        let mut answers = self.answers.borrow_mut();
+        let entry = answers.entry(job.fingerprint()).or_default().entry(hash_inputs(job, tree));
+        Rc::clone(entry.or_insert_with(|| Rc::new(job.run(tree, self.options))))
+    }
+
+    /// Returns the output of a job that has already succeeded as a query.
+    pub(crate) fn recall(self, job: &RenderJob, tree: &FileTree) -> Option<Rc<str>> {
+        let answers = self.answers.borrow();
+        let answer = answers.get(&job.fingerprint())?.get(&hash_inputs(job, tree))?;
+        answer.as_deref().ok().map(Rc::from)
+    }
+}
+
+fn hash_inputs(job: &RenderJob, tree: &FileTree) -> u64 {
+    let mut hasher = DefaultHasher::new();
+    for input in &job.inputs {
+        tree.read(&input.path).ok().hash(&mut hasher);
+    }
+    hasher.finish()
+}

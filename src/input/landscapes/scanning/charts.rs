@@ -1,0 +1,151 @@
+//! Reads a chart with its dependencies, packaged or not.
+
+use std::cell::OnceCell;
+use std::collections::{BTreeMap, HashSet};
+use std::rc::Rc;
+
+use serde_json::Value;
+
+use crate::base::config::file::HelmRelease;
+use crate::input::landscapes::files::content::{
+    has_gardener_name, has_gardener_values, is_documentation, list_at, parse_documents,
+};
+use crate::input::landscapes::files::hunks::contains_word;
+use crate::input::landscapes::files::mentions::Mentions;
+use crate::input::landscapes::rendering::archives::{ChartFile, is_archive, unpack};
+use crate::input::landscapes::rendering::helm::{CHART_FILE, ChartFiles};
+use crate::input::landscapes::rendering::render::RenderJob;
+use crate::input::repository::{FileTree, join_path, split_path};
+
+/// Charts by [`Chart::directory`].
+pub(crate) type ChartIndex = BTreeMap<String, Rc<Chart>>;
+
+pub(crate) struct Chart {
+    /// The directory, or the archive of a packaged chart.
+    pub directory: String,
+    /// `Chart.yaml`, or that archive.
+    pub file: String,
+    pub inputs: Vec<String>,
+    pub mentions: Mentions,
+    /// Whether the files of a dependency are unknown.
+    pub is_incomplete: bool,
+    /// All files except documentation.
+    files: Vec<ChartFile>,
+    keys: OnceCell<HashSet<String>>,
+}
+
+impl Chart {
+    /// `other` has the charts of another revision, which are reused if they did not change.
+    pub(crate) fn read(
+        tree: &FileTree,
+        directory: &str,
+        other: Option<(&FileTree, &ChartIndex)>,
+    ) -> Rc<Self> {
+        let collected = ChartFiles::collect(tree, directory);
+        let inputs: Vec<String> = collected.inputs.iter().map(|input| input.path.clone()).collect();
+        if let Some((other_tree, charts)) = other
+            && let Some(chart) = charts.get(directory)
+            && chart.inputs == inputs
+            && inputs.iter().all(|path| tree.is_unchanged(other_tree, path))
+        {
+            return Rc::clone(chart);
+        }
+        let mut files = Vec::new();
+        let mut unread = collected.missing_dependencies;
+        let mut has_unread_archive = false;
+        for input in collected.inputs.iter().filter(|input| !is_documentation(&input.path)) {
+            let path = &input.destination;
+            if !is_archive(path) {
+                files.push(ChartFile { path: path.clone(), text: tree.read_lossy(&input.path) });
+            } else if let Some(unpacked) = unpack(tree, &input.path, path) {
+                files.extend(unpacked.into_iter().filter(|file| !is_documentation(&file.path)));
+            } else {
+                has_unread_archive = true;
+                unread.push(split_path(path).1.to_owned());
+            }
+        }
+        let mut mentions: Mentions = files.iter().map(|file| read_mentions(file, directory)).sum();
+        mentions.has_gardener_group |= has_unread_archive;
+        if !unread.is_empty() {
+            add_assumed_objects(&mut mentions, &unread, &files);
+        }
+        let file = if tree.contains(directory) { None } else { join_path(directory, CHART_FILE) };
+        Rc::new(Self {
+            directory: directory.to_owned(),
+            file: file.unwrap_or_else(|| directory.to_owned()),
+            inputs,
+            mentions,
+            is_incomplete: !unread.is_empty(),
+            files,
+            keys: OnceCell::new(),
+        })
+    }
+
+    /// Returns the job that renders the chart with `values`, as a release of its own.
+    pub(crate) fn create_job(&self, tree: &FileTree, values: Vec<String>) -> RenderJob {
+        let release =
+            HelmRelease { chart: self.directory.clone(), values, ..HelmRelease::default() };
+        RenderJob::helm(tree, "", &release)
+    }
+
+    pub(crate) fn has_word(&self, word: &str) -> bool {
+        self.files.iter().any(|file| contains_word(&file.text, word))
+    }
+
+    /// Whether a template may read other files of the chart.
+    pub(crate) fn may_read_files(&self) -> bool {
+        self.has_word("Files")
+    }
+
+    /// Whether the chart has a default or a dependency called `key`, or has it in an expression.
+    pub(crate) fn names_key(&self, key: &str) -> bool {
+        self.keys.get_or_init(|| self.files.iter().flat_map(list_keys).collect()).contains(key)
+    }
+}
+
+/// Helm does not render definitions and tests, so the output cannot account for what they name.
+fn read_mentions(file: &ChartFile, directory: &str) -> Mentions {
+    let relative = file.path.strip_prefix(directory).unwrap_or(&file.path);
+    if relative.split('/').any(|part| matches!(part, "crds" | "tests" | CHART_FILE)) {
+        Mentions::read_groups(&file.text)
+    } else {
+        Mentions::read(&file.text)
+    }
+}
+
+/// Only the names of the `unread` dependencies, and the values for them, show what they make.
+fn add_assumed_objects(mentions: &mut Mentions, unread: &[String], files: &[ChartFile]) {
+    let values = files.iter().filter(|file| split_path(&file.path).1.contains("values"));
+    let values: Vec<&str> = values.map(|file| file.text.as_str()).collect();
+    let has_name = |dependency: &String| dependency.split(' ').any(has_gardener_name);
+    if unread.iter().any(has_name) || values.iter().any(|text| has_gardener_values(text)) {
+        mentions.assume_gardener_object();
+    }
+    if values.iter().any(|text| contains_word(text, "repoURL")) {
+        mentions.assume_application();
+    }
+}
+
+fn list_keys(file: &ChartFile) -> Vec<String> {
+    let parse = || parse_documents(&file.text).pop().unwrap_or_default();
+    match split_path(&file.path).1 {
+        "values.yaml" => {
+            let values = parse();
+            let maps = [&values, &values["global"]].into_iter().filter_map(Value::as_object);
+            maps.flat_map(|entries| entries.keys().cloned()).collect()
+        }
+        CHART_FILE | "requirements.yaml" => {
+            let metadata = parse();
+            let charts = list_at(&metadata, "/dependencies").iter().chain([&metadata]);
+            let names = charts.flat_map(|chart| [&chart["name"], &chart["alias"]]);
+            names.filter_map(Value::as_str).map(str::to_owned).collect()
+        }
+        _ => {
+            let is_separator = |next: char| !next.is_alphanumeric() && !"_-".contains(next);
+            let actions = file.text.split("{{").skip(1);
+            let actions = actions.filter_map(|rest| rest.split("}}").next());
+            let operands = actions.flat_map(|action| action.split(['.', '"', '`']).skip(1));
+            operands.filter_map(|rest| rest.split(is_separator).next()).map(str::to_owned).collect()
+        }
+    }
+}

@@ -1,0 +1,66 @@
+//! Builds the kustomizations whose files show no Gardener object. A patch can still make one, or
+//! point a deployer at one.
+
+use std::collections::{BTreeMap, HashSet};
+
+use super::releases::follow_releases;
+use super::{Survey, UnrenderedSource};
+use crate::input::landscapes::deployers::Definition;
+use crate::input::landscapes::files::content::{contains_gardener_objects, parse_documents};
+use crate::input::landscapes::files::mentions::Mentions;
+use crate::input::landscapes::rendering::kustomize::Kustomization;
+use crate::input::landscapes::rendering::render::RenderJob;
+use crate::input::repository::is_manifest_name;
+
+pub(crate) fn survey_kustomizations(surveys: &mut [Survey<'_>]) {
+    for survey in &mut *surveys {
+        let inventory = survey.inventory;
+        let targets = survey.definitions.iter().flat_map(|definition| &definition.targets);
+        let entries: HashSet<&String> = targets.chain(&inventory.roots).collect();
+        for (directory, kustomization) in &inventory.kustomizations {
+            if entries.contains(directory) && !inventory.is_relevant(directory) {
+                survey.build(kustomization);
+            }
+        }
+    }
+    follow_releases(surveys, false);
+}
+
+impl Survey<'_> {
+    fn build(&mut self, kustomization: &Kustomization) {
+        let tree = self.context.tree;
+        let inputs = &kustomization.inputs;
+        let is_changed = inputs.iter().any(|path| self.is_changed(path));
+        // The objects of deployers are parsed where they are written.
+        let has_group = inputs.iter().any(|path| {
+            if is_manifest_name(path) {
+                self.inventory.mentioning_files.contains(path)
+            } else {
+                Mentions::read_groups(&tree.read_lossy(path)).has_gardener_group
+            }
+        });
+        let Some(renderer) = self.context.renderer.filter(|_| is_changed || has_group) else {
+            return;
+        };
+        let directory = kustomization.directory();
+        let mut job =
+            RenderJob::kustomize_offline(tree, directory, BTreeMap::new(), renderer.options);
+        let file = kustomization.file.clone();
+        match self.render(&mut job) {
+            Ok(output) => {
+                if contains_gardener_objects(&output) {
+                    self.findings.producers.builds.insert(file.clone());
+                }
+                let mut objects = parse_documents(&output);
+                objects.retain(|object| !self.definitions.iter().any(|own| *own.object == *object));
+                let patched = objects.iter().filter_map(|own| Definition::from_object(&file, own));
+                self.add_definitions(patched.collect());
+            }
+            Err(reason) if is_changed && has_group => {
+                let inputs = inputs.iter().cloned().collect();
+                self.findings.unrendered.push(UnrenderedSource { file, inputs, reason });
+            }
+            Err(_) => {}
+        }
+    }
+}
