@@ -22,6 +22,7 @@ pub mod shape;
 pub mod shoot;
 pub mod spelling;
 pub mod time;
+pub(crate) mod url;
 pub mod version;
 mod x509;
 

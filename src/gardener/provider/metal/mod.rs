@@ -8,11 +8,12 @@ use std::collections::{BTreeSet, HashSet};
 
 use crate::base::model::cursor::{Cursor, Spanned};
 use crate::base::model::path::{FieldPath, Path};
+use crate::base::model::url::GoUrl;
 use crate::gardener::provider::checks::ProviderChecks;
 use crate::gardener::provider::fault::{ValueFormat, WebhookErrorKind, WebhookErrors};
 use crate::gardener::provider::mapping::ImageMapping;
 use crate::gardener::provider::settings::ProviderSettings;
-use crate::gardener::provider::value_formats::{self, ParsedUrl};
+use crate::gardener::provider::value_formats;
 use crate::gardener::provider::{PROVIDER_CONFIG, Provider, schema};
 
 pub(crate) static PROVIDER: Provider = Provider {
@@ -183,10 +184,10 @@ fn validate_mirror<'t>(mirror: Cursor<'t>, path: &Path<'_>, errors: &mut Webhook
         errors.add(&path.field("name"), name.span, kind);
     }
     let endpoint_path = path.field("endpoint");
-    match value_formats::parse_url(*endpoint) {
-        ParsedUrl::Http => {}
-        ParsedUrl::Other => errors.add_malformed(&endpoint_path, endpoint, ValueFormat::HttpUrl),
-        ParsedUrl::Broken => errors.add_malformed(&endpoint_path, endpoint, ValueFormat::Url),
+    match GoUrl::parse(*endpoint) {
+        Some(url) if url.is_http_or_https() => {}
+        Some(_) => errors.add_malformed(&endpoint_path, endpoint, ValueFormat::HttpUrl),
+        None => errors.add_malformed(&endpoint_path, endpoint, ValueFormat::Url),
     }
     if !value_formats::is_ip(*ip) {
         errors.add_malformed(&path.field("ip"), ip, ValueFormat::Ip);

@@ -8,6 +8,7 @@ use super::violation::ViolationKind::Malformed;
 use crate::base::model::cron::CronExpression;
 use crate::base::model::name;
 use crate::base::model::quantity::Quantity;
+use crate::base::model::url::GoUrl;
 use crate::gardener::provider::openstack::is_uuid;
 
 /// A format: a description that completes "must be ...", and a test.
@@ -131,25 +132,7 @@ fn is_email_address(text: &str) -> bool {
 }
 
 fn is_issuer_url(text: &str) -> bool {
-    let text = text.strip_suffix('#').unwrap_or(text);
-    let text = text.strip_suffix('?').unwrap_or(text);
-    let (scheme, rest) = text.split_once("://").unwrap_or_default();
-    let authority = rest.split('/').next().unwrap_or_default();
-    let after_address = match authority.strip_prefix('[') {
-        Some(literal) => literal.rsplit_once(']').map_or("]", |(_, port)| port),
-        None => authority.rfind(':').map_or("", |colon| &authority[colon..]),
-    };
-    let is_escape = |after: &str| after.bytes().take(2).filter(u8::is_ascii_hexdigit).count() == 2;
-    // In a host, only `%` itself and non-ASCII bytes may be escaped.
-    let is_host_escape = |after: &str| after.starts_with("25") || after >= "8";
-    scheme.eq_ignore_ascii_case("https")
-        && !authority.is_empty()
-        && !authority.contains(['@', ' ', '\\', '^', '`', '{', '|', '}'])
-        && (matches!(after_address, "" | ":")
-            || after_address.strip_prefix(':').is_some_and(is_digits))
-        && !rest.contains(|c: char| c.is_ascii_control() || c == '?' || c == '#')
-        && rest.split('%').skip(1).all(is_escape)
-        && authority.split('%').skip(1).all(is_host_escape)
+    GoUrl::parse(text).is_some_and(|url| url.is_issuer() && !url.host.is_empty())
 }
 
 fn is_image_pattern(text: &str) -> bool {

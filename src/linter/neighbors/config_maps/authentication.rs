@@ -6,6 +6,7 @@ use super::field::FieldType::{Any, Bool, List, Object, Text};
 use super::field::{ConfigField, ConfigProblem, FieldType, has_error};
 use crate::analysis::messages::quoted;
 use crate::analysis::neighbors::object::InputObject;
+use crate::base::model::url::GoUrl;
 use crate::base::release::GardenerRelease;
 
 const ISSUER: &str = "spec.kubernetes.kubeAPIServer.serviceAccountConfig.issuer";
@@ -114,7 +115,7 @@ pub(super) fn validate_configuration(
     for authenticator in configuration.get("jwt").items() {
         let issuer = authenticator.get("issuer");
         let url = issuer.get("url");
-        if !is_issuer_url(url.text()) {
+        if !GoUrl::parse(url.text()).is_some_and(|url| url.is_issuer()) {
             url.reject("must be an `https` URL without user, query or fragment", out);
         } else if shoots.issuers.contains(url.text()) {
             url.reject("must not be a service account issuer of the Shoot", out);
@@ -131,14 +132,6 @@ pub(super) fn validate_configuration(
         let predicate = "cannot be combined with `enableAnonymousAuthentication` in the Shoot";
         anonymous.reject(predicate, out);
     }
-}
-
-fn is_issuer_url(url: &str) -> bool {
-    let (scheme, rest) = url.split_once("://").unwrap_or_default();
-    let host = rest.split('/').next().unwrap_or_default();
-    scheme.eq_ignore_ascii_case("https")
-        && !host.contains('@')
-        && !rest.trim_end_matches(['?', '#']).contains(['?', '#'])
 }
 
 fn validate_audiences(issuer: &ConfigField<'_>, out: &mut Vec<ConfigProblem>) {

@@ -9,14 +9,13 @@ use super::{find_config, find_old_entry, is_enabled};
 use crate::base::finding::ErrorType::{Required, TooLong};
 use crate::base::model::duration::Duration;
 use crate::base::model::quantity::Quantity;
+use crate::base::model::url::GoUrl;
 use crate::gardener::shoot::validation::context::ValidationContext;
 use crate::gardener::shoot::validation::extensions::Extension;
 use crate::gardener::shoot::validation::extensions::decoding::Reaction::{Deny, Fail};
 use crate::gardener::shoot::validation::extensions::decoding::{ConfigDecoder, ConfigSection};
 use crate::gardener::shoot::validation::field::ShootField;
-use crate::gardener::shoot::validation::formats::{
-    DNS_LABEL, DNS_SUBDOMAIN, ISSUER_URL, StringFormat,
-};
+use crate::gardener::shoot::validation::formats::{DNS_LABEL, DNS_SUBDOMAIN, StringFormat};
 use crate::gardener::shoot::validation::table::FieldRequirement::{
     Amount, Custom, Format, NotEmpty, Period, Unique,
 };
@@ -297,10 +296,7 @@ fn is_host(text: &str) -> bool {
 
 /// Returns the path of an `http` or `https` URL that has no user, query or fragment.
 pub(super) fn parse_url_path(text: &str) -> Option<&str> {
-    let (scheme, rest) = text.split_once("://")?;
-    let is_url = (scheme.eq_ignore_ascii_case("http") || scheme.eq_ignore_ascii_case("https"))
-        && ISSUER_URL.accepts(&format!("https://{rest}"));
-    let rest = rest.trim_end_matches(['?', '#']);
-    let (host, path) = rest.split_at(rest.find('/').unwrap_or(rest.len()));
-    (is_url && is_host(host)).then_some(path)
+    let url = GoUrl::parse(text)?;
+    (url.is_http_or_https() && !url.has_user_query_or_fragment() && is_host(url.host))
+        .then_some(url.path)
 }
