@@ -24,7 +24,12 @@ impl KeptFields {
 
     pub(crate) fn for_object(manifest: &DecodedObject<'_>, sources: &Sources) -> Self {
         let found = manifest.membership(sources);
-        found.map_or_else(Self::default, |found| Self::new(&found.member.kept_fields))
+        let mut kept =
+            found.map_or_else(Self::default, |found| Self::new(&found.member.kept_fields));
+        if let Some(feature) = &manifest.source.helm_feature {
+            kept.0.extend(Self::new(&feature.kept_fields).0);
+        }
+        kept
     }
 
     pub(crate) fn is_empty(&self) -> bool {

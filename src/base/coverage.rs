@@ -32,6 +32,14 @@ pub(crate) const UNTRACED_EDIT: GapCode =
     GapCode::new("input/untraced-edit", CoverageGap::UntracedEdit);
 /// The code of a finding about a changed file that cannot be read or parsed.
 pub(crate) const UNREAD_EDIT: GapCode = GapCode::new("input/unread-edit", CoverageGap::UnreadFile);
+/// The code of a finding about a submodule that is not at its recorded commit.
+pub(crate) const SUBMODULE_DIFFERS: GapCode =
+    GapCode::new("input/submodule-differs", CoverageGap::DisplacedSubmodule);
+/// The code of a finding about a template that reads the state of the cluster or of its release.
+pub(crate) const RELEASE_STATE: GapCode =
+    GapCode::new("input/release-state", CoverageGap::ReleaseState);
+/// The code of a finding about a Gardener object that is a Helm hook.
+pub(crate) const HELM_HOOK: GapCode = GapCode::new("input/helm-hook", CoverageGap::HelmHook);
 /// The code of a finding about a changed, existing Shoot that is not among the stored ones.
 pub(crate) const SHOOT_NOT_STORED: &str = "input/shoot-not-stored";
 /// The code of a finding about a result that depends on Shoots in namespaces that were not read.
@@ -78,7 +86,10 @@ pub(crate) enum CoverageQuestion {
 pub(crate) enum CoverageGap {
     UnreadFile,
     UnreadDocument,
+    DisplacedSubmodule,
     AmbiguousObject,
+    HelmHook,
+    ReleaseState,
     UnrenderedEdit,
     UntracedEdit,
     NotApplied,
@@ -106,6 +117,9 @@ impl CoverageGap {
             Self::NotApplied
             | Self::ChangedUnit
             | Self::UnreadFile
+            | Self::DisplacedSubmodule
+            | Self::HelmHook
+            | Self::ReleaseState
             | Self::UnreadDocument
             | Self::UnrenderedEdit
             | Self::UntracedEdit => CoverageQuestion::EditsRendered,

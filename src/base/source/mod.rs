@@ -1,6 +1,7 @@
 //! Source files, byte spans, and lazily computed lines and columns.
 
 mod field_evidence;
+mod helm_feature;
 mod line_origins;
 mod revisions;
 mod substitution;
@@ -16,6 +17,7 @@ use crate::base::encoding::FileEncoding;
 use crate::base::field_evidence::FieldEvidence;
 use crate::base::release::GardenerRelease;
 
+pub(crate) use helm_feature::{HelmFeature, HelmFeatureUse};
 pub(crate) use line_origins::{FilePosition, LineOrigins};
 pub(crate) use revisions::FileChange;
 pub(crate) use substitution::Substitution;
@@ -135,6 +137,7 @@ pub struct Source {
     /// The file may hold secrets, so excerpts show only the values that they point to.
     pub(crate) is_confidential: bool,
     pub(crate) substitution: Substitution,
+    pub(crate) helm_feature: Option<Arc<HelmFeatureUse>>,
     stored: Option<Arc<StoredText>>,
     /// The objects in this file for which another file stands in, so that each counts once.
     superseded: Option<Arc<HashSet<OwnedObjectKey>>>,
@@ -315,6 +318,7 @@ impl Source {
             embedding: self.embedding,
             is_confidential: self.is_confidential,
             substitution: self.substitution,
+            helm_feature: self.helm_feature.clone(),
             release: self.release,
             shoot_gates: self.shoot_gates,
             field_evidence: self.field_evidence.clone(),

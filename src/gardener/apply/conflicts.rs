@@ -9,7 +9,7 @@ use crate::base::model::path::FieldPath;
 use crate::base::yaml::NodeValue;
 
 /// Owns the fields of an object that predates `managedFields`. kubectl takes them over.
-const FIRST_MANAGER: &str = "before-first-apply";
+pub(super) const FIRST_MANAGER: &str = "before-first-apply";
 
 /// A field that a manifest sets to another value than its owner has.
 pub(crate) struct FieldConflict<'t> {
@@ -19,7 +19,7 @@ pub(crate) struct FieldConflict<'t> {
     pub stored: Cursor<'t>,
 }
 
-fn list_managers(stored: Cursor<'_>) -> Vec<Cursor<'_>> {
+pub(super) fn list_managers(stored: Cursor<'_>) -> Vec<Cursor<'_>> {
     let managers = stored.field("metadata").field("managedFields");
     managers.list(|manager| manager).value
 }

@@ -7,6 +7,7 @@ mod merge;
 mod overlay;
 mod ownership;
 mod populated;
+mod shared_fields;
 mod size;
 mod versions;
 
@@ -20,5 +21,6 @@ pub(crate) use populated::{
     POPULATED_FIELDS, PopulatedField, Populator, StoredDependency, assume_stored_values, field_at,
     is_exported,
 };
+pub(crate) use shared_fields::find_shared_removals;
 pub(crate) use size::{defaults_size, managed_fields_size};
 pub(crate) use versions::{ShootVersions, VersionField, has_unresolved_versions};

@@ -19,6 +19,15 @@ pub(crate) enum RenderError {
     TooManyDependencies,
     /// A lock file, and the dependency that it does not satisfy.
     StaleLock(String, String),
+    /// The chart in `file` has a `version` that `manifest` does not allow.
+    UnmetDependency {
+        manifest: String,
+        dependency: String,
+        file: String,
+        version: String,
+    },
+    /// A `.helmignore`, and the pattern that Helm rejects.
+    InvalidIgnoreRule(String, String),
     MissingDependency(String),
     /// A directory with more than one kustomization file.
     SeveralKustomizations(String),
@@ -45,6 +54,8 @@ impl RenderError {
                 | Self::NotDeployed(..)
                 | Self::Undeployable(_)
                 | Self::StaleLock(..)
+                | Self::UnmetDependency { .. }
+                | Self::InvalidIgnoreRule(..)
                 | Self::SeveralKustomizations(_)
                 | Self::Renderer(_, ProcessError::Failed(_))
         )
@@ -85,6 +96,12 @@ impl fmt::Display for RenderError {
                 f,
                 "{lock} does not match the dependency `{dependency}`; run `helm dependency update`"
             ),
+            Self::UnmetDependency { manifest, dependency, file, version } => {
+                write!(f, "{manifest} requires `{dependency}`, but {file} has version {version}")
+            }
+            Self::InvalidIgnoreRule(file, pattern) => {
+                write!(f, "Helm does not support the pattern `{pattern}` in {file}")
+            }
             Self::MissingDependency(dependency) => write!(
                 f,
                 "the chart has no archive for the dependency `{dependency}`; run `helm dependency build`"

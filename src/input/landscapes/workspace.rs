@@ -18,9 +18,9 @@ use crate::input::flags::InputArgs;
 use crate::input::landscapes::assembly::discovery::discover;
 use crate::input::landscapes::assembly::removed::{RemainingLandscape, load_removed};
 use crate::input::landscapes::assembly::revisions::assemble;
-use crate::input::landscapes::coverage::gaps::find_gaps;
 use crate::input::landscapes::coverage::gaps::unlisted_patches::note_unlisted_patches;
 use crate::input::landscapes::coverage::gaps::unlisted_values::find_former_values_gaps;
+use crate::input::landscapes::coverage::gaps::{find_gaps, note_displaced_submodules};
 use crate::input::landscapes::coverage::reach::{CheckScope, trace_changed_paths};
 use crate::input::landscapes::coverage::review::{find_added_suppressions, find_nested_configs};
 use crate::input::landscapes::coverage::unrendered_edits::note_unrendered_edits;
@@ -512,6 +512,7 @@ impl<'a> Workspace<'a> {
             sources.filter_map(deployers::find_configured).map(Deployer::name).collect();
         // If the base has no landscapes, all of its files counted, including those that are now gone.
         let searches_base = mode != LoadMode::Configured || self.base_landscapes().is_empty();
+        note_displaced_submodules(&mut self.loader, directory);
         find_deployer_gaps(&mut self.loader, search, &followed);
         if mode == LoadMode::Configured && !followed.is_empty() {
             find_unlisted_sources(&mut self.loader, &self.deployed, directory);

@@ -139,11 +139,39 @@ impl Repository {
         Ok(count.parse().unwrap_or_default())
     }
 
+    /// `origin/HEAD` may be missing, or point to a branch that was renamed.
     pub(crate) fn default_branch(&self) -> Result<Commit, GitError> {
-        if let Some(name) = self.query(&["symbolic-ref", "--quiet", "refs/remotes/origin/HEAD"])? {
-            return self.resolve(name.trim_start_matches("refs/remotes/"));
+        if let Some(name) = self.query(&["symbolic-ref", "--quiet", "refs/remotes/origin/HEAD"])?
+            && let Ok(commit) = self.resolve(name.trim_start_matches("refs/remotes/"))
+        {
+            return Ok(commit);
         }
         self.branch("main").or_else(|_| self.branch("master")).or(Err(GitError::NoDefaultBranch))
+    }
+
+    /// Whether `core.autocrlf` makes git store all text files with LF.
+    pub(super) fn converts_line_endings(&self) -> bool {
+        let value = self.text(&["config", "--type=bool-or-str", "core.autocrlf"]);
+        value.is_ok_and(|value| value != "false")
+    }
+
+    /// Makes a partial clone fetch the missing files of a commit in one request. If that fails, git
+    /// still fetches each file when it is read.
+    pub(super) fn prefetch(&self, commit: &str) {
+        let settings = r"^(remote\..*\.promisor|extensions\.partialclone)$";
+        if self.text(&["config", "--get-regexp", settings]).is_err() {
+            return;
+        }
+        let objects = self.text(&["rev-list", "--objects", "--missing=print", "--no-walk", commit]);
+        let objects = objects.unwrap_or_default();
+        let missing = objects.lines().filter_map(|line| line.strip_prefix('?'));
+        let ids: String = missing.flat_map(|id| [id, "\n"]).collect();
+        if !ids.is_empty() {
+            // git fetches all objects before it writes the pack, which is not needed.
+            let mut command = self.command(&["pack-objects", "--quiet", "--window=0", "--stdout"]);
+            let limits = ProcessLimits { max_output: 0, ..LIMITS };
+            drop(capture_output(&mut command, ids.into_bytes(), limits));
+        }
     }
 
     pub(super) fn command(&self, args: &[&str]) -> Command {

@@ -97,6 +97,18 @@ fn parse_records(listing: &str) -> impl Iterator<Item = (Vec<&str>, &str)> {
     records.map(|(fields, path)| (fields.split(' ').collect(), path))
 }
 
+/// Returns the checkout that has `commit` of the submodule at `path`, which may have moved since.
+fn find_submodule(repository: &Repository, path: &str, commit: &str) -> Option<Repository> {
+    let open =
+        |path: &str| repository.submodule(path).filter(|found| found.resolve(commit).is_ok());
+    open(path).or_else(|| {
+        let index = repository.text(&["ls-files", "--stage", "-z"]).ok()?;
+        let mut submodules =
+            parse_records(&index).filter(|(fields, _)| fields[0] == SUBMODULE_MODE);
+        submodules.find_map(|(_, path)| open(path))
+    })
+}
+
 impl TreeBuilder {
     fn new(root: &Path, max_file_size: u64) -> Self {
         Self {
@@ -105,6 +117,7 @@ impl TreeBuilder {
                 label: None,
                 max_file_size,
                 nested_checkouts: Vec::new(),
+                displaced_submodules: Vec::new(),
                 origin: Rc::new(Origin::new(root, None)),
                 revisions: Rc::default(),
                 entries: BTreeMap::new(),
@@ -131,18 +144,19 @@ impl TreeBuilder {
     ) -> Result<(), GitError> {
         let blobs = Rc::new(BlobReader::new(repository.clone()));
         let listing = repository.text(&["ls-tree", "-r", "-z", "--full-tree", commit])?;
+        repository.prefetch(commit);
         for (fields, name) in parse_records(&listing) {
             let [mode, _, id] = fields[..] else { continue };
             let path = format!("{prefix}{name}");
             if mode != SUBMODULE_MODE {
                 self.add_blob(&blobs, &path, mode, id);
-            } else if repository.submodule(name).is_none_or(|submodule| {
+            } else if find_submodule(repository, name, id).is_none_or(|submodule| {
                 self.add_commit(&submodule, id, &format!("{path}/")).is_err()
             }) {
                 self.skip(&path, SkipReason::MissingSubmodule, Some(id));
             }
         }
-        self.mark_filtered(repository, &listing, prefix)
+        self.read_attributes(repository, parse_records(&listing).map(|(_, name)| name), prefix)
     }
 
     fn add_blob(&mut self, blobs: &Rc<BlobReader>, path: &str, mode: &str, id: &str) {
@@ -160,6 +174,11 @@ impl TreeBuilder {
         let index = repository.text(&["ls-files", "-v", "--stage", "-z"])?;
         let modified = repository.text(&["ls-files", "--modified", "-z"])?;
         let modified: HashSet<&str> = modified.split('\0').collect();
+        let is_sparse =
+            parse_records(&index).any(|(fields, _)| fields[0].eq_ignore_ascii_case("S"));
+        if is_sparse {
+            repository.prefetch("HEAD");
+        }
         for (fields, name) in parse_records(&index) {
             let [status, mode, id, _] = fields[..] else {
                 continue;
@@ -169,7 +188,12 @@ impl TreeBuilder {
             let is_clean = status == "H" && !modified.contains(name);
             if mode == SUBMODULE_MODE {
                 match repository.submodule(name) {
-                    Some(submodule) => self.add_work_tree(&submodule, &format!("{path}/"))?,
+                    Some(submodule) => {
+                        self.add_work_tree(&submodule, &format!("{path}/"))?;
+                        if !submodule.resolve("HEAD").is_ok_and(|commit| commit.id == id) {
+                            self.tree.displaced_submodules.push(path);
+                        }
+                    }
                     None => self.skip(&path, SkipReason::MissingSubmodule, Some(id)),
                 }
             } else if is_clean && mode == SYMLINK_MODE {
@@ -185,10 +209,18 @@ impl TreeBuilder {
         for name in untracked.split_terminator('\0') {
             match name.strip_suffix('/') {
                 Some(name) => self.tree.nested_checkouts.push(format!("{prefix}{name}")),
-                None => drop(self.add_from_disk(&format!("{prefix}{name}"), None)),
+                None => self.add_untracked(&format!("{prefix}{name}")),
             }
         }
-        self.mark_filtered(repository, &index, prefix)
+        let tracked = parse_records(&index).map(|(_, name)| name);
+        self.read_attributes(repository, tracked.chain(untracked.split_terminator('\0')), prefix)
+    }
+
+    fn add_untracked(&mut self, path: &str) {
+        self.add_from_disk(path, None);
+        if let Some(entry) = self.tree.entries.get_mut(path) {
+            entry.is_untracked = true;
+        }
     }
 
     /// Adds a file or link, and returns whether it exists.
@@ -232,22 +264,25 @@ impl TreeBuilder {
         is_linked
     }
 
-    /// Marks the files in `listing` that have a `filter` attribute.
-    fn mark_filtered(
+    /// Marks the files that git converts between the repository and the work tree.
+    fn read_attributes<'n>(
         &mut self,
         repository: &Repository,
-        listing: &str,
+        names: impl Iterator<Item = &'n str>,
         prefix: &str,
     ) -> Result<(), GitError> {
-        let names: String = parse_records(listing).flat_map(|(_, name)| [name, "\0"]).collect();
-        let attributes = repository
-            .text_with_input(&["check-attr", "--stdin", "-z", "filter"], names.into_bytes())?;
-        let mut fields = attributes.split('\0');
-        while let (Some(name), Some(value)) = (fields.next(), fields.nth(1)) {
-            if !matches!(value, "unspecified" | "unset")
-                && let Some(entry) = self.tree.entries.get_mut(&format!("{prefix}{name}"))
-            {
-                entry.filter_path = Some(name.to_owned());
+        let names: String = names.flat_map(|name| [name, "\0"]).collect();
+        let args = ["check-attr", "--stdin", "-z", "filter", "text", "eol"];
+        let attributes = repository.text_with_input(&args, names.into_bytes())?;
+        let converts_all = repository.converts_line_endings();
+        let is_set = |value: &str| !matches!(value, "unspecified" | "unset");
+        // git prints the path, the attribute and its value for each attribute.
+        let fields: Vec<&str> = attributes.split('\0').collect();
+        for &[name, _, filter, _, _, text, _, _, eol] in fields.as_chunks().0 {
+            if let Some(entry) = self.tree.entries.get_mut(&format!("{prefix}{name}")) {
+                entry.filter_path = is_set(filter).then(|| name.to_owned());
+                entry.is_stored_with_lf =
+                    text != "unset" && (converts_all || is_set(text) || is_set(eol));
             }
         }
         Ok(())

@@ -82,11 +82,21 @@ pub(super) struct TreeEntry {
     pub link_target: Option<String>,
     /// For a file with a clean/smudge filter, its path within its own repository or submodule.
     pub filter_path: Option<String>,
+    /// Whether git replaces CRLF when it stores the file, provided that it is text.
+    pub is_stored_with_lf: bool,
+    pub is_untracked: bool,
 }
 
 impl TreeEntry {
     pub(crate) fn new(storage: FileStorage, id: Option<&str>) -> Self {
-        Self { storage, id: id.map(str::to_owned), link_target: None, filter_path: None }
+        Self {
+            storage,
+            id: id.map(str::to_owned),
+            link_target: None,
+            filter_path: None,
+            is_stored_with_lf: false,
+            is_untracked: false,
+        }
     }
 }
 
@@ -99,6 +109,8 @@ pub(crate) struct FileTree {
     pub max_file_size: u64,
     /// Untracked git repositories in the work tree, whose files are not listed.
     pub nested_checkouts: Vec<String>,
+    /// The submodules that are checked out at another commit than the index records.
+    pub displaced_submodules: Vec<String>,
     pub origin: Rc<Origin>,
     /// The other revisions that have been opened, by name.
     pub(super) revisions: Rc<RefCell<HashMap<String, Option<Rc<Self>>>>>,
@@ -115,7 +127,10 @@ impl FileTree {
 
     /// Like [`Self::with_contents`], without the copy.
     pub(crate) fn set_contents(&mut self, path: &str, bytes: Vec<u8>) {
-        let entry = TreeEntry::new(FileStorage::Memory(bytes.into()), None);
+        let entry = TreeEntry {
+            is_stored_with_lf: self.is_stored_with_lf(path),
+            ..TreeEntry::new(FileStorage::Memory(bytes.into()), None)
+        };
         let path = self.real_path(path).to_owned();
         for link in self.entries.values_mut() {
             if link.link_target.as_ref() == Some(&path) {
@@ -195,6 +210,14 @@ impl FileTree {
         self.entries.contains_key(path)
     }
 
+    pub(crate) fn is_untracked(&self, path: &str) -> bool {
+        self.entries.get(path).is_some_and(|entry| entry.is_untracked)
+    }
+
+    fn is_stored_with_lf(&self, path: &str) -> bool {
+        self.entries.get(path).is_some_and(|entry| entry.is_stored_with_lf)
+    }
+
     /// Resolves symbolic links in the path of a file.
     pub(crate) fn real_path<'t>(&'t self, path: &'t str) -> &'t str {
         self.entries.get(path).and_then(|entry| entry.link_target.as_deref()).unwrap_or(path)
@@ -216,7 +239,9 @@ impl FileTree {
         match (self.entries.get(path), other.entries.get(path)) {
             (Some(left), Some(right)) => match (&left.id, &right.id) {
                 (Some(left), Some(right)) => left == right,
-                _ => self.read(path).is_ok_and(|bytes| other.read(path) == Ok(bytes)),
+                _ => self
+                    .read_normalized(path)
+                    .is_ok_and(|bytes| other.read_normalized(path) == Ok(bytes)),
             },
             (left, right) => left.is_none() && right.is_none(),
         }
@@ -225,6 +250,16 @@ impl FileTree {
     /// Reads a file as it would be checked out.
     pub(crate) fn read(&self, path: &str) -> Result<Vec<u8>, SkipReason> {
         self.read_up_to(path, self.max_file_size)
+    }
+
+    /// Like [`Self::read`], with the line endings that a commit has, and so a deployer sees.
+    pub(crate) fn read_normalized(&self, path: &str) -> Result<Vec<u8>, SkipReason> {
+        let bytes = self.read(path)?;
+        if !self.is_stored_with_lf(path) || !bytes.contains(&b'\r') || bytes.contains(&0) {
+            return Ok(bytes);
+        }
+        let kept = (0..bytes.len()).filter(|index| !bytes[*index..].starts_with(b"\r\n"));
+        Ok(kept.map(|index| bytes[index]).collect())
     }
 
     /// Like [`Self::read`], with another size limit.
@@ -266,7 +301,7 @@ impl FileTree {
 
     /// Reads a file as text. An unavailable file is empty.
     pub(crate) fn read_lossy(&self, path: &str) -> String {
-        crate::base::yaml::decode_text(self.read(path).unwrap_or_default())
+        crate::base::yaml::decode_text(self.read_normalized(path).unwrap_or_default())
             .unwrap_or_else(|(_, text)| text)
     }
 

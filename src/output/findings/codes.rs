@@ -124,6 +124,11 @@ const CODES: &[CodeDescription] = &[
         "Export the objects again with `--show-managed-fields`, or use `--live`.",
     ),
     row(
+        "input/helm-hook",
+        "A changed object is a Helm hook. An upgrade skips a hook, or deletes it and creates it again.",
+        "Remove the `helm.sh/hook` annotation. Helm already applies profiles before Shoots.",
+    ),
+    row(
         "input/missing-namespace",
         "A Shoot manifest does not say which project it belongs to.",
         "Set `metadata.namespace`.",
@@ -159,9 +164,19 @@ const CODES: &[CodeDescription] = &[
         "Write the value, or give it one in the `variables` of a landscape in .cpcap.yaml.",
     ),
     row(
+        "input/release-state",
+        "A changed chart uses `lookup` or the state of its release, which only the cluster knows.",
+        "Compare the report with the output of `helm upgrade --dry-run=server`.",
+    ),
+    row(
         "input/shoot-not-stored",
         "A changed Shoot is not among the stored ones.",
         "Check its name and namespace, and that the export is complete.",
+    ),
+    row(
+        "input/submodule-differs",
+        "A submodule is not at the commit that the repository records.",
+        "Run `git submodule update --recursive`, or record the new commit with `git add`.",
     ),
     row(
         "input/undeployed-edit",

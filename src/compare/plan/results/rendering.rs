@@ -5,9 +5,9 @@ use std::collections::HashSet;
 use crate::analysis::messages::join_truncated;
 use crate::analysis::source_map::SourceMap;
 use crate::base::coverage::{CoverageGap, UNRENDERED};
-use crate::base::finding::{Finding, Origin, Severity};
+use crate::base::finding::{ErrorType, Finding, Origin, Severity};
 use crate::base::message::Message;
-use crate::base::source::{GapEffect, Place, Sources};
+use crate::base::source::{GapEffect, HelmFeature, Place, Sources};
 use crate::compare::impact::ImpactKind;
 use crate::compare::plan::results::diagnostics::{Diagnostic, Diagnostics};
 use crate::compare::plan::{Diff, ObjectDetails};
@@ -28,6 +28,26 @@ fn summarize_gaps(mut notes: Vec<Diagnostic>, sources: &Sources) -> Vec<Diagnost
         notes[0].finding.set_message(message);
     }
     notes
+}
+
+/// Helm never sends a hook as an update, and a value may be missing only because `lookup` found nothing.
+fn doubt_helm_rejection(finding: &Finding, sources: &Sources) -> Option<Diagnostic> {
+    let source = sources.get(finding.place.file);
+    let feature = source.helm_feature.as_ref()?.feature;
+    let is_missing = finding.error_type == Some(ErrorType::Required)
+        || source.slice(finding.place.span).trim_matches(['"', '\'']).is_empty();
+    let doubt = match feature {
+        HelmFeature::Hook => {
+            "The object is a Helm hook, so Helm may not send this update".to_owned()
+        }
+        HelmFeature::ReleaseState(name) if is_missing => {
+            format!("The value may depend on `{name}`")
+        }
+        HelmFeature::ReleaseState(_) => return None,
+    };
+    let finding = finding.clone().with_message(finding.to_message().explain(doubt));
+    let code = feature.code();
+    Some(Diagnostic::with_code(code, Finding { rule: code.name, error_type: None, ..finding }))
 }
 
 impl Diff<'_> {
@@ -103,6 +123,12 @@ impl Diff<'_> {
         diagnostics
             .unknown
             .extend(doubtful.map(|finding| Diagnostic::gap(CoverageGap::UnreadFile, finding)));
+        self.refused.retain(|finding| {
+            let doubt = doubt_helm_rejection(finding, sources);
+            let is_certain = doubt.is_none();
+            diagnostics.unknown.extend(doubt);
+            is_certain
+        });
 
         let map = SourceMap::new(sources);
         let others = diagnostics

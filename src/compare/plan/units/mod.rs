@@ -5,6 +5,7 @@
 
 mod handovers;
 mod self_healing;
+mod shared_fields;
 mod undeployed;
 mod unwatched_edits;
 
@@ -118,7 +119,7 @@ impl<'a> UnitEffects<'a> {
     ) -> Self {
         let units = &*sources.units;
         let mut effects = Self::default();
-        if units.is_empty() {
+        if units.is_empty() && objects.exports.is_empty() {
             return effects;
         }
         let landscapes = Revisions::new(&objects.old, &objects.new);
@@ -145,6 +146,7 @@ impl<'a> UnitEffects<'a> {
                 }
             }
         }
+        effects.keep_shared_fields(&objects.exports, &index, sources);
         effects.add_notes(NOT_APPLIED, unwatched_edits::report_waiting_edits(&index, units));
         effects.add_notes(UNIT_CHANGED, handovers::report_changes(&index, units));
         for finding in self_healing::report_pinned_versions(&index, units) {

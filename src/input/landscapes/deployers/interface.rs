@@ -28,6 +28,12 @@ pub(crate) trait Deployer: Sync {
     /// A file that contains none of these words is not parsed.
     fn markers(&self) -> &'static [&'static str];
 
+    /// Returns the deployer's objects that an operator creates for `object`. Returns `None` if its
+    /// kind has no such operator.
+    fn list_implied_objects(&self, _object: &Value) -> Option<Vec<Value>> {
+        None
+    }
+
     /// Fills in what an object of one of the [`Self::kinds`] deploys. The object may be a patch.
     fn read_object(&self, _object: &Value, _definition: &mut Definition) {}
 

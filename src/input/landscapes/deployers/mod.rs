@@ -52,6 +52,19 @@ pub(crate) fn is_source_object(object: &Value) -> bool {
     DEPLOYERS.iter().any(|deployer| deployer.is_source_object(object))
 }
 
+/// See [`Deployer::list_implied_objects`].
+pub(crate) fn list_implied_objects(object: &Value) -> Option<Vec<Value>> {
+    DEPLOYERS.iter().find_map(|deployer| deployer.list_implied_objects(object))
+}
+
+/// Parses manifests, and adds the objects that they imply.
+pub(crate) fn parse_with_implied_objects(text: &str) -> Vec<Value> {
+    let mut objects = parse_documents(text);
+    let implied: Vec<Value> = objects.iter().filter_map(list_implied_objects).flatten().collect();
+    objects.extend(implied);
+    objects
+}
+
 impl DeployerKind {
     pub(crate) fn from_object(object: &Value) -> Option<Self> {
         let group = string_at(object, "/apiVersion").split('/').next()?;

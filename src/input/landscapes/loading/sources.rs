@@ -15,7 +15,8 @@ use crate::input::landscapes::loading::placeholders::{
     fill_placeholders, load_templates, mark_deployed,
 };
 use crate::input::landscapes::loading::walk::DeployerWalk;
-use crate::input::landscapes::rendering::render::{RenderJob, resolve_path};
+use crate::input::landscapes::rendering::render::RenderJob;
+use crate::input::landscapes::rendering::resolve_path;
 use crate::input::landscapes::rendering::variables::Variables;
 use crate::input::landscapes::scanning::mirrors::is_redundant;
 use crate::input::repository::join_path;
@@ -57,6 +58,7 @@ pub(crate) fn load_landscape(
             ManifestSource::Helm(release) => {
                 loader.cache.listed_releases.add(revision.side(), directory, release);
                 let mut job = helm_job(loader, revision, directory, release, is_adoption);
+                job.is_installed = true;
                 job.validate_values(revision.tree);
                 let release = job.release_id();
                 let manifests = loader.render(revision, job);

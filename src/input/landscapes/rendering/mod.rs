@@ -3,9 +3,19 @@
 pub(super) mod archives;
 pub(super) mod expressions;
 pub(super) mod helm;
+mod helmignore;
 pub(super) mod kustomize;
 pub(super) mod queries;
 pub(super) mod render;
 pub(super) mod rendered;
 pub(super) mod secrets;
+mod values_schema;
 pub(super) mod variables;
+
+use crate::input::landscapes::error::RenderError;
+use crate::input::repository::join_path;
+
+/// Resolves a configured path against `directory`.
+pub(crate) fn resolve_path(directory: &str, path: &str) -> Result<String, RenderError> {
+    join_path(directory, path).ok_or_else(|| RenderError::OutsideRepository(path.to_owned()))
+}

@@ -41,7 +41,7 @@ impl RenderQueries<'_> {
 fn hash_inputs(job: &RenderJob, tree: &FileTree) -> u64 {
     let mut hasher = DefaultHasher::new();
     for input in &job.inputs {
-        tree.read(&input.path).ok().hash(&mut hasher);
+        tree.read_normalized(&input.path).ok().hash(&mut hasher);
     }
     hasher.finish()
 }

@@ -3,7 +3,7 @@
 //! A renderer runs in a temporary directory that holds plain copies of its inputs and nothing else.
 
 use std::cell::RefCell;
-use std::collections::{BTreeMap, HashMap};
+use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::fs;
 use std::path::Path;
 use std::process::Command;
@@ -24,12 +24,17 @@ use crate::input::landscapes::files::content::{
 };
 use crate::input::landscapes::files::hunks::contains_word;
 use crate::input::landscapes::files::mentions::Mentions;
+use crate::input::landscapes::rendering::archives::{ARCHIVE_EXTENSION, ChartFile};
 use crate::input::landscapes::rendering::helm::{
-    CHART_FILE, ChartFiles, RenderInput, is_self_contained_schema, supported_kube_version,
+    CHART_FILE, ChartFiles, RenderInput, may_read_file, supported_kube_version,
 };
 use crate::input::landscapes::rendering::kustomize::{Kustomization, is_remote_reference};
+use crate::input::landscapes::rendering::resolve_path;
 use crate::input::landscapes::rendering::secrets::{SecretWords, may_hold_secrets};
-use crate::input::repository::{FileTree, is_manifest_name, is_within, join_path, split_path};
+use crate::input::landscapes::rendering::values_schema::is_self_contained_schema;
+use crate::input::repository::{
+    FileTree, SkipReason, is_manifest_name, is_within, join_path, split_path,
+};
 
 /// Starts the names of the temporary files with values.
 const INLINE_VALUES: &str = ".cpcap-values-";
@@ -102,6 +107,10 @@ pub(crate) struct RenderJob {
     pub has_secret_values: bool,
     /// Why the job cannot run.
     pub problem: Option<RenderError>,
+    /// Whether Helm installs the chart, so that its templates can see the cluster and the release.
+    pub is_installed: bool,
+    /// The destinations of the inputs that are no part of the chart.
+    ignored: BTreeSet<String>,
     missing_dependency: Option<String>,
     flags: Vec<String>,
 }
@@ -126,11 +135,6 @@ fn without_remote_bases(tree: &FileTree, job: &RenderJob) -> BTreeMap<String, St
         }
     }
     generated
-}
-
-/// Resolves a configured path against the directory of the configuration file.
-pub(crate) fn resolve_path(directory: &str, path: &str) -> Result<String, RenderError> {
-    join_path(directory, path).ok_or_else(|| RenderError::OutsideRepository(path.to_owned()))
 }
 
 impl RenderJob {
@@ -241,6 +245,7 @@ impl RenderJob {
         let mut files = ChartFiles::collect(tree, &self.target);
         self.inputs = files.inputs;
         self.problem = files.problem;
+        self.ignored = files.ignored;
         self.missing_dependency = files.missing_dependencies.pop();
         self.entry_file = if tree.contains(&self.target) {
             self.target.clone()
@@ -276,6 +281,7 @@ impl RenderJob {
             if !self.inputs.contains(&input) {
                 self.inputs.push(input);
             }
+            self.ignored.remove(&path);
             self.values_files.push(path.clone());
             self.entry_file = path;
         }
@@ -344,10 +350,25 @@ impl RenderJob {
             namespace: self.namespace.clone(),
             post_renderers: self.post_renderers.clone(),
             problem: None,
+            ignored: self.ignored.clone(),
             missing_dependency: self.missing_dependency.clone(),
             flags: self.flags.clone(),
             ..*self
         }
+    }
+
+    /// Returns the same release, without its post-renderers, with `files` in place of the chart's.
+    /// All of its inputs are in `generated`.
+    pub(crate) fn with_chart_files(&self, tree: &FileTree, files: &[ChartFile]) -> Self {
+        let files = files.iter().filter(|file| !self.ignored.contains(&file.path));
+        let chart = files.map(|file| (file.path.clone(), file.text.clone()));
+        let values = self.inputs.iter().filter(|input| self.values_files.contains(&input.path));
+        let values = values.map(|input| (input.destination.clone(), tree.read_lossy(&input.path)));
+        let mut job = Self::new(Renderer::Helm, self.target.trim_end_matches(ARCHIVE_EXTENSION));
+        job.generated = chart.chain(values).chain(self.generated.clone()).collect();
+        job.flags.clone_from(&self.flags);
+        job.skip_validation();
+        job
     }
 
     pub(crate) fn release_id(&self) -> Option<ReleaseId> {
@@ -532,6 +553,14 @@ impl RenderJob {
         words
     }
 
+    fn may_read(&self, tree: &FileTree, input: &RenderInput) -> bool {
+        let name = input.destination.strip_prefix(&self.target).unwrap_or_default();
+        self.renderer != Renderer::Helm
+            || name.is_empty()
+            || self.values_files.contains(&input.path)
+            || may_read_file(tree, &self.inputs, name)
+    }
+
     fn export(&self, tree: &FileTree, directory: &Path) -> Result<(), RenderError> {
         let write = |destination: &str, bytes: &[u8]| {
             let file = directory.join(resolve_path("", destination)?);
@@ -539,9 +568,20 @@ impl RenderJob {
                 .and_then(|()| fs::write(&file, bytes))
                 .map_err(RenderError::Export)
         };
-        for RenderInput { path, destination } in &self.inputs {
+        for input @ RenderInput { path, destination } in &self.inputs {
+            if self.ignored.contains(destination) {
+                continue;
+            }
             let bytes = if tree.contains(path) {
-                tree.read(path).map_err(|reason| RenderError::Unavailable(path.clone(), reason))?
+                match tree.read_normalized(path) {
+                    Ok(bytes) => bytes,
+                    Err(SkipReason::Filtered | SkipReason::TooLarge(_))
+                        if !self.may_read(tree, input) =>
+                    {
+                        continue;
+                    }
+                    Err(reason) => return Err(RenderError::Unavailable(path.clone(), reason)),
+                }
             } else {
                 tree.read_ignored(path)
                     .ok_or_else(|| RenderError::OutsideRepository(path.clone()))?

@@ -30,7 +30,7 @@ pub(crate) struct Chart {
     /// Whether the files of a dependency are unknown.
     pub is_incomplete: bool,
     /// All files except documentation.
-    files: Vec<ChartFile>,
+    pub files: Vec<ChartFile>,
     keys: OnceCell<HashSet<String>>,
 }
 

@@ -7,10 +7,12 @@ use serde_json::Value;
 
 use crate::analysis::neighbors::object::{CONFIG_MAP, SECRET, generates_secret};
 use crate::analysis::neighbors::references::{ShootReference, find_referenced_kind};
-use crate::input::landscapes::deployers::{Definition, has_deployer_marker, is_source_object};
+use crate::input::landscapes::deployers::{
+    Definition, has_deployer_marker, is_source_object, parse_with_implied_objects,
+};
 use crate::input::landscapes::files::content::{
-    contains_gardener_objects, is_spiff_template, list_at, names_gardener_kind, parse_documents,
-    string_at, strings_in,
+    contains_gardener_objects, is_spiff_template, list_at, names_gardener_kind, string_at,
+    strings_in,
 };
 use crate::input::landscapes::files::mentions::Mentions;
 use crate::input::repository::{FileTree, is_manifest_name, join_path, split_path};
@@ -70,7 +72,7 @@ impl FileSummary {
         {
             return summary;
         }
-        let documents = parse_documents(&text);
+        let documents = parse_with_implied_objects(&text);
         summary.deployers = Definition::find_all(path, &text, &documents);
         summary.has_garden = documents.iter().any(|document| document["kind"] == "Garden");
         summary.has_mentioning_values =

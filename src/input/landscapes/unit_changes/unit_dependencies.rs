@@ -6,8 +6,9 @@ use std::rc::Rc;
 
 use crate::base::coverage::NOT_APPLIED;
 use crate::base::source::units::{ApplyUnit, RevisionUnits, UnitId};
-use crate::input::landscapes::deployers::{Definition, has_deployer_marker};
-use crate::input::landscapes::files::content::parse_documents;
+use crate::input::landscapes::deployers::{
+    Definition, has_deployer_marker, parse_with_implied_objects,
+};
 use crate::input::landscapes::loading::loaded::{LoadedUnit, index_units};
 use crate::input::landscapes::loading::loader::ManifestLoader;
 use crate::input::landscapes::unit_changes::queries::has_other_objects;
@@ -135,7 +136,7 @@ fn list_written(tree: &FileTree, files: Vec<&str>) -> HashSet<(&'static str, Str
     for file in files.into_iter().filter(|file| is_manifest_name(file)) {
         let text = tree.read_lossy(file);
         if has_deployer_marker(&text) {
-            let objects = parse_documents(&text);
+            let objects = parse_with_implied_objects(&text);
             let found = objects.iter().filter_map(|object| Definition::from_object(file, object));
             written.extend(found.map(|definition| (definition.kind.name, definition.name)));
         }

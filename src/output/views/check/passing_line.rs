@@ -97,7 +97,11 @@ impl PassingLine<'_> {
     fn describe_routine_edits(&self) -> Vec<String> {
         let summary = self.summary;
         // The line must not announce an edit that the deployer skips.
-        if summary.gaps().iter().any(|gap| gap.kind == CoverageGap::NotApplied) {
+        if summary
+            .gaps()
+            .iter()
+            .any(|gap| matches!(gap.kind, CoverageGap::NotApplied | CoverageGap::HelmHook))
+        {
             return Vec::new();
         }
         let shoots = &summary.shoots.routine;

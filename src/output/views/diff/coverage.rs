@@ -91,7 +91,10 @@ fn name_kind(kind: CoverageGap) -> &'static str {
         | CoverageGap::UnreadDocument
         | CoverageGap::UnrenderedEdit
         | CoverageGap::UntracedEdit
+        | CoverageGap::HelmHook
+        | CoverageGap::ReleaseState
         | CoverageGap::ChangedPolicy => "file",
+        CoverageGap::DisplacedSubmodule => "path",
         CoverageGap::AmbiguousObject
         | CoverageGap::NotApplied
         | CoverageGap::ChangedUnit
@@ -120,6 +123,15 @@ fn describe_gap(kind: CoverageGap, subject: &str) -> String {
         }
         CoverageGap::UntracedEdit => {
             format!("the edit to {subject} may change what is deployed")
+        }
+        CoverageGap::DisplacedSubmodule => {
+            format!("the submodule in {subject} is not at its recorded commit")
+        }
+        CoverageGap::HelmHook => {
+            format!("Helm does not update a hook in {subject} like other objects")
+        }
+        CoverageGap::ReleaseState => {
+            format!("the output of {subject} depends on the cluster or the installed release")
         }
         CoverageGap::NotApplied => format!("a change to {subject} is not applied"),
         CoverageGap::ChangedUnit => format!("the deployer may delete or update {subject}"),

@@ -4,7 +4,7 @@ use std::os::unix::fs::symlink;
 
 use serde_json::Value;
 
-use super::{commit, failures, fixture, git};
+use super::{assert_report, commit, failures, fixture, git, replace_in, report_with};
 use crate::common::Dir;
 
 /// Creates a profile and a Shoot that is not affected by the removal.
@@ -65,8 +65,7 @@ fn a_link_that_leaves_the_repository_is_reported() {
     );
 }
 
-#[test]
-fn submodules_are_read_or_reported() {
+fn landscape_with_submodule() -> Dir {
     let dir = landscape();
     let team = Dir::with(&[("shoot.yaml", &fixture("shoot.yaml"))]);
     commit(&team);
@@ -82,6 +81,91 @@ fn submodules_are_read_or_reported() {
             "team",
         ],
     );
+    dir
+}
+
+#[test]
+fn a_submodule_at_another_commit_is_reported() {
+    let dir = landscape_with_submodule();
+    commit(&dir);
+    replace_in(&dir, "team/shoot.yaml", "minimum: 1", "minimum: 9");
+    git(&dir, &["-C", "team", "commit", "-qam", "Update"]);
+    git(&dir, &["add", "team"]);
+    assert_report(&dir, &[], "✗", "shoot/bad-node-count");
+    git(&dir, &["-C", "team", "checkout", "-q", "HEAD^"]);
+    assert_report(&dir, &[], "! Passed, but the submodule in team is not at its recorded", "");
+}
+
+#[test]
+fn a_moved_submodule_is_read_in_both_revisions() {
+    let dir = landscape_with_submodule();
+    commit(&dir);
+    git(&dir, &["mv", "team", "shop"]);
+    assert_report(&dir, &[], "✓", "");
+    replace_in(&dir, "shop/shoot.yaml", "maximum: 2", "maximum: 3");
+    assert_report(&dir, &[], "✓ Passed: garden-shop/web resizes", "");
+}
+
+#[test]
+fn a_dangling_default_branch_counts_as_missing() {
+    let dir = super::rejected_change();
+    git(&dir, &["symbolic-ref", "refs/remotes/origin/HEAD", "refs/remotes/origin/master"]);
+    assert_report(&dir, &[], "✗", "change/removed-in-use");
+}
+
+#[test]
+fn a_partial_clone_fetches_the_base_at_once() {
+    let origin = landscape();
+    for maximum in ["maximum: 2", "maximum: 3"] {
+        for name in ["a", "b", "c", "d"] {
+            let shoot = fixture("shoot.yaml").replace("web", name).replace("maximum: 2", maximum);
+            origin.write(&format!("{name}.yaml"), shoot);
+        }
+        commit(&origin);
+    }
+    git(&origin, &["config", "uploadpack.allowFilter", "true"]);
+    let dir = Dir::new();
+    git(
+        &dir,
+        &["clone", "--filter=blob:none", &format!("file://{}", origin.path().display()), "."],
+    );
+    let count_packs = || {
+        let files = std::fs::read_dir(dir.path().join(".git/objects/pack")).unwrap().flatten();
+        files.filter(|file| file.path().extension().unwrap() == "pack").count()
+    };
+    let before = count_packs();
+    assert_eq!(report_with(&dir, &["--base", "HEAD^"]), report_with(&origin, &["--base", "HEAD^"]));
+    assert_eq!(count_packs(), before + 1);
+}
+
+#[test]
+#[ignore = "requires kustomize"]
+fn converted_line_endings_are_no_change() {
+    let audit =
+        "1.32.9, kubeAPIServer: {auditConfig: {auditPolicy: {configMapRef: {name: audit}}}}";
+    let generator = "namespace: garden-shop\nresources: [shoot.yaml]\nconfigMapGenerator:\n\
+                     - {name: audit, files: [policy], options: {disableNameSuffixHash: true}}\n";
+    for (autocrlf, attributes) in [("true", ""), ("false", "* text eol=crlf")] {
+        let dir = landscape();
+        dir.write(".gitattributes", attributes);
+        dir.write("web/kustomization.yaml", generator);
+        dir.write(
+            "web/policy",
+            "apiVersion: audit.k8s.io/v1\nkind: Policy\nrules: [level: Metadata]\n",
+        );
+        dir.write("web/shoot.yaml", fixture("shoot.yaml").replace("1.32.9", audit));
+        commit(&dir);
+        git(&dir, &["config", "core.autocrlf", autocrlf]);
+        std::fs::remove_dir_all(dir.path().join("web")).unwrap();
+        git(&dir, &["checkout", "."]);
+        replace_in(&dir, "web/shoot.yaml", "maximum: 2\r", "maximum: 3\r");
+        assert_report(&dir, &[], "✓ Passed: garden-shop/web resizes", "");
+    }
+}
+
+#[test]
+fn submodules_are_read_or_reported() {
+    let dir = landscape_with_submodule();
     assert_removal_is_rejected(&dir, &[]);
     git(&dir, &["submodule", "deinit", "team"]);
     assert_unknown(&dir, &[], "team was skipped: the submodule's commit is not available");

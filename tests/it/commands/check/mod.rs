@@ -1,17 +1,20 @@
 //! `cpcap check`, landscapes and git. Transcripts that need no renderer are in `testdata/cases/check`.
 
 mod argo_cd;
+mod chart_dependencies;
 #[cfg(unix)]
 mod confinement;
 mod copies;
 mod edits;
 mod flux;
 mod flux_builds;
+mod flux_instance;
 #[cfg(unix)]
 mod flux_recording;
 mod formats;
 #[cfg(unix)]
 mod git_trees;
+mod helm_features;
 mod helm_fleet;
 mod layouts;
 mod missing_profile;
@@ -27,6 +30,7 @@ mod render_counts;
 #[cfg(unix)]
 mod renderers;
 mod respelling;
+mod shared_fields;
 mod sibling_profiles;
 mod size_limit;
 mod sources;
@@ -79,6 +83,25 @@ fn failures_with(dir: &Dir, args: &[&str]) -> BTreeSet<String> {
         .collect();
     assert_eq!(ran.exit.code(), u8::from(!names.is_empty()));
     names
+}
+
+/// Runs `cpcap check`, and returns its output as one line.
+fn report_with(dir: &Dir, args: &[&str]) -> String {
+    let ran = dir.run(&[&["check"], args].concat());
+    format!("{} {}", ran.stdout, ran.stderr).split_whitespace().collect::<Vec<_>>().join(" ")
+}
+
+#[track_caller]
+fn assert_report(dir: &Dir, args: &[&str], start: &str, part: &str) {
+    let report = report_with(dir, args);
+    assert!(report.starts_with(start) && report.contains(part), "{report}");
+}
+
+#[track_caller]
+fn replace_in(dir: &Dir, file: &str, old: &str, new: &str) {
+    let text = std::fs::read_to_string(dir.path().join(file)).unwrap();
+    assert!(text.contains(old), "{file} lacks {old}");
+    dir.write(file, text.replace(old, new));
 }
 
 /// Creates a repository whose work tree replaces a Kubernetes version in use.

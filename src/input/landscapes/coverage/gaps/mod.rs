@@ -3,7 +3,7 @@
 pub(crate) mod unlisted_patches;
 pub(crate) mod unlisted_values;
 
-use crate::base::coverage::UNREAD_EDIT;
+use crate::base::coverage::{SUBMODULE_DIFFERS, UNREAD_EDIT};
 use crate::base::model::object::ObjectKind;
 use crate::host::paths::is_finder_metadata;
 use crate::input::inputs;
@@ -76,6 +76,29 @@ pub(crate) fn find_gaps(
             let problem =
                 "contains Gardener objects, but is a separate git repository and was not read";
             loader.add_gap(checkout, problem, "pass it with --with", false);
+        }
+    }
+}
+
+/// `git checkout` leaves a submodule as it is, so its files may belong to another branch.
+pub(crate) fn note_displaced_submodules(loader: &mut ManifestLoader<'_>, directory: &str) {
+    for path in &loader.head.displaced_submodules {
+        let is_read = loader
+            .cache
+            .rendered_paths
+            .iter()
+            .chain(&loader.cache.loaded_paths)
+            .any(|file| is_within(file, path));
+        if loader.base.is_some()
+            && (is_read || is_within(path, directory) && !loader.is_excluded(path))
+        {
+            let message = format!(
+                "the submodule {} is not at its recorded commit, and was read as it is checked out",
+                loader.display_name(path)
+            );
+            let help =
+                "run `git submodule update --recursive`, or record this commit with `git add`";
+            loader.add_note(path, SUBMODULE_DIFFERS, message, help);
         }
     }
 }

@@ -2,6 +2,7 @@
 
 mod apply;
 mod artifact;
+mod instance;
 mod kustomization;
 mod patches;
 mod release;
@@ -45,7 +46,11 @@ impl Deployer for Flux {
     }
 
     fn markers(&self) -> &'static [&'static str] {
-        &["fluxcd.io"]
+        &["fluxcd.io", instance::OPERATOR_GROUP]
+    }
+
+    fn list_implied_objects(&self, object: &Value) -> Option<Vec<Value>> {
+        instance::list_sync_objects(object)
     }
 
     fn read_object(&self, object: &Value, definition: &mut Definition) {

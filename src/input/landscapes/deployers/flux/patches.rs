@@ -30,11 +30,12 @@ pub(super) fn inline_patch(patch: &Value) -> Value {
 
 /// Returns whether a patch can apply to a Gardener object, or to something that configures one.
 pub(super) fn may_patch_gardener(patch: &Value) -> bool {
-    const CONFIGURING_KINDS: [&str; 8] = [
+    const CONFIGURING_KINDS: [&str; 9] = [
         "",
         "Application",
         "ApplicationSet",
         "ConfigMap",
+        "FluxInstance",
         "GitRepository",
         "HelmChart",
         "HelmRelease",

@@ -146,6 +146,7 @@ pub(super) fn translate(
         scope: GapScope::Edit,
     });
     job.entry_file.clone_from(file);
+    job.is_installed = true;
     let is_complete = add_values(object, definition, context.source.objects, &mut job, &mut unit);
     if is_complete && enforces_schema(spec) {
         job.validate_values(context.tree_at(&source.revision));

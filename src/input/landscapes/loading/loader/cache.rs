@@ -13,6 +13,7 @@ use crate::input::landscapes::files::outline::DocumentOutline;
 use crate::input::landscapes::loading::preview_monitor::PreviewMonitor;
 use crate::input::landscapes::loading::probe_monitor::ProbeMonitor;
 use crate::input::landscapes::rendering::queries::RenderAnswers;
+use crate::input::landscapes::scanning::charts::Chart;
 use crate::input::landscapes::scanning::inventory::{FollowedReferences, SourceInventory};
 use crate::input::landscapes::scanning::mirrors::ListedReleases;
 use crate::input::landscapes::scanning::summary::SummaryCache;
@@ -61,6 +62,8 @@ pub(crate) struct LoaderCache {
     pub configured_releases: Rc<[HelmRelease]>,
     /// A few of the rendered releases of each chart, by revision and directory.
     pub samples: HashMap<(bool, String), Vec<SampleRelease>>,
+    /// The charts of Helm releases, by the label of their revision and by directory.
+    pub(super) installed_charts: HashMap<(Option<String>, String), Rc<Chart>>,
     pub failures: Vec<SourceFailure>,
     /// Whether the base of the current landscape lacks objects because a source did not render.
     pub is_repair: bool,

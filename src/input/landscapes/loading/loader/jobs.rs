@@ -143,6 +143,7 @@ impl ManifestLoader<'_> {
             manifests
                 .push(self.add_generated_from(source.rendered(Arc::clone(&files)), definition));
         }
+        self.mark_helm_features(revision, &job, &output, &manifests);
         manifests
     }
 

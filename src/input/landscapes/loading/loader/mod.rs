@@ -2,6 +2,7 @@
 
 pub(crate) mod cache;
 mod gaps;
+mod helm_features;
 mod jobs;
 mod references;
 
@@ -24,7 +25,9 @@ use crate::base::source::{Source, Sources};
 use crate::host::paths::matches_patterns;
 use crate::host::{CliError, CliResult};
 use crate::input::inputs;
-use crate::input::landscapes::deployers::{DeployerKind, ObjectReference, is_source_object};
+use crate::input::landscapes::deployers::{
+    DeployerKind, ObjectReference, is_source_object, list_implied_objects,
+};
 use crate::input::landscapes::error::RenderError;
 use crate::input::landscapes::files::content::{
     ObjectIdentity, object_identities, parse_documents,
@@ -350,6 +353,7 @@ impl<'a> ManifestLoader<'a> {
             DeployerKind::from_object(object).is_some()
                 || ObjectReference::to(object).is_value_object()
                 || is_source_object(object)
+                || list_implied_objects(object).is_some()
         };
         let text = self.sources.get(manifest.file).text();
         let cached = self.cache.outlines.entry(manifest.file);

@@ -15,7 +15,7 @@ use crate::base::source::Place;
 use crate::base::source::units::{ApplyUnit, UnitMember};
 use crate::input::landscapes::deployers::{
     Definition, Deployer, DeployerKind, DeploymentUnit, ObjectReference, ObjectStore, PartContent,
-    SourceContext, SourceRevision, UnitContext, UnitPart,
+    SourceContext, SourceRevision, UnitContext, UnitPart, list_implied_objects,
 };
 use crate::input::landscapes::error::RenderError;
 use crate::input::landscapes::files::content::{
@@ -354,9 +354,14 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
                 let place = Place { file: manifest.file, span: document.name_span };
                 if document.gardener_key().is_some() {
                     has_objects = true;
-                } else if let Some(is_release) = self.follow(&document.object, place, &inputs) {
-                    has_release |= is_release;
-                    children.push(document.object.clone());
+                    continue;
+                }
+                let implied = list_implied_objects(&document.object).unwrap_or_default();
+                for object in std::iter::once(&document.object).chain(&implied) {
+                    if let Some(is_release) = self.follow(object, place, &inputs) {
+                        has_release |= is_release;
+                        children.push(object.clone());
+                    }
                 }
             }
             // Objects in the values of a release would otherwise count twice.

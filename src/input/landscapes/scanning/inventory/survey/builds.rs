@@ -5,8 +5,8 @@ use std::collections::{BTreeMap, HashSet};
 
 use super::releases::follow_releases;
 use super::{Survey, UnrenderedSource};
-use crate::input::landscapes::deployers::Definition;
-use crate::input::landscapes::files::content::{contains_gardener_objects, parse_documents};
+use crate::input::landscapes::deployers::{Definition, parse_with_implied_objects};
+use crate::input::landscapes::files::content::contains_gardener_objects;
 use crate::input::landscapes::files::mentions::Mentions;
 use crate::input::landscapes::rendering::kustomize::Kustomization;
 use crate::input::landscapes::rendering::render::RenderJob;
@@ -51,7 +51,7 @@ impl Survey<'_> {
                 if contains_gardener_objects(&output) {
                     self.findings.producers.builds.insert(file.clone());
                 }
-                let mut objects = parse_documents(&output);
+                let mut objects = parse_with_implied_objects(&output);
                 objects.retain(|object| !self.definitions.iter().any(|own| *own.object == *object));
                 let patched = objects.iter().filter_map(|own| Definition::from_object(&file, own));
                 self.add_definitions(patched.collect());

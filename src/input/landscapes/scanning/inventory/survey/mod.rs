@@ -12,9 +12,9 @@ use std::collections::{BTreeSet, HashSet};
 use super::SourceInventory;
 use crate::analysis::neighbors::references::find_referenced_kind;
 use crate::base::config::file::HelmRelease;
-use crate::input::landscapes::deployers::{Definition, SourceContext};
+use crate::input::landscapes::deployers::{Definition, SourceContext, parse_with_implied_objects};
 use crate::input::landscapes::files::content::{
-    contains_gardener_objects, is_documentation, parse_documents, string_at, top_level_value,
+    contains_gardener_objects, is_documentation, string_at, top_level_value,
 };
 use crate::input::landscapes::files::mentions::Mentions;
 use crate::input::landscapes::rendering::render::RenderJob;
@@ -192,7 +192,7 @@ impl Survey<'_> {
             let template = top_level_value(document, "# Source")
                 .and_then(|source| join_path(&chart.directory, source.split_once('/')?.1))
                 .filter(|file| is_within(file, &chart.directory) && tree.contains(file));
-            for object in parse_documents(document) {
+            for object in parse_with_implied_objects(document) {
                 let file = template.as_ref().unwrap_or(&chart.file);
                 if let Some(definition) = Definition::from_object(file, &object) {
                     let source_files = source_files.clone();

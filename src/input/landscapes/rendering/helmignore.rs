@@ -1,0 +1,58 @@
+//! Decides which files `.helmignore` keeps out of a chart. Its rules differ from git's.
+
+use glob::{MatchOptions, Pattern};
+
+use crate::input::repository::{list_parents, split_path};
+
+pub(super) const IGNORE_FILE: &str = ".helmignore";
+
+pub(super) struct HelmIgnore(Vec<IgnoreRule>);
+
+struct IgnoreRule {
+    pattern: Pattern,
+    /// The rule ignores everything that it does not match. It restores nothing.
+    is_negated: bool,
+    needs_directory: bool,
+    matches_whole_path: bool,
+}
+
+impl HelmIgnore {
+    /// Fails with the first line that Helm rejects.
+    pub(super) fn parse(text: &str) -> Result<Self, String> {
+        let lines = text.trim_start_matches('\u{feff}').lines().map(str::trim);
+        let lines = lines.filter(|line| !line.is_empty() && !line.starts_with('#'));
+        let rules = lines.map(|line| IgnoreRule::parse(line).ok_or_else(|| line.to_owned()));
+        rules.collect::<Result<_, _>>().map(Self)
+    }
+
+    /// `file` is relative to the chart.
+    pub(super) fn ignores(&self, file: &str) -> bool {
+        self.0.iter().any(|rule| {
+            rule.ignores(file, false)
+                || list_parents(file).skip(1).any(|parent| rule.ignores(parent, true))
+        })
+    }
+}
+
+impl IgnoreRule {
+    fn parse(line: &str) -> Option<Self> {
+        if line.contains("**") {
+            return None;
+        }
+        let glob = line.strip_prefix('!').unwrap_or(line).trim_end_matches('/');
+        Some(Self {
+            pattern: Pattern::new(&glob.trim_start_matches('/').replace("[^", "[!")).ok()?,
+            is_negated: line.starts_with('!'),
+            needs_directory: line.ends_with('/'),
+            matches_whole_path: glob.contains('/'),
+        })
+    }
+
+    fn ignores(&self, path: &str, is_directory: bool) -> bool {
+        let name = if self.matches_whole_path { path } else { split_path(path).1 };
+        let options = MatchOptions { require_literal_separator: true, ..MatchOptions::new() };
+        let is_match =
+            (is_directory || !self.needs_directory) && self.pattern.matches_with(name, options);
+        is_match != self.is_negated
+    }
+}

@@ -1,0 +1,124 @@
+//! Asks Helm whether the Gardener objects of a release depend on something that only the cluster knows.
+//!
+//! Many charts use `lookup` only for a Secret, or in a branch that is not taken. So the templates with
+//! Gardener objects are rendered once more, with an expression that fails in its place.
+
+use std::collections::HashSet;
+
+use crate::base::source::{HelmFeature, HelmFeatureUse};
+use crate::input::landscapes::files::content::{contains_gardener_objects, top_level_value};
+use crate::input::landscapes::files::hunks::contains_word;
+use crate::input::landscapes::rendering::archives::ChartFile;
+use crate::input::landscapes::rendering::queries::RenderQueries;
+use crate::input::landscapes::rendering::render::RenderJob;
+use crate::input::landscapes::rendering::rendered::split_documents;
+use crate::input::repository::{FileTree, split_path};
+
+struct StateExpression {
+    name: &'static str,
+    /// The text that identifies it.
+    token: &'static str,
+    /// Fails only if it is evaluated.
+    trap: &'static str,
+}
+
+const EXPRESSIONS: [StateExpression; 4] = [
+    StateExpression { name: "lookup", token: "lookup", trap: "fail" },
+    StateExpression { name: ".Release.IsInstall", token: ".IsInstall", trap: ".IsInstall.x" },
+    StateExpression { name: ".Release.IsUpgrade", token: ".IsUpgrade", trap: ".IsUpgrade.x" },
+    StateExpression { name: ".Release.Revision", token: ".Revision", trap: ".Revision.x" },
+];
+
+impl StateExpression {
+    /// Returns the offsets of the token after the first action in `text`.
+    fn find_all(&self, text: &str) -> Vec<usize> {
+        let first_action = text.find("{{").unwrap_or(text.len());
+        let is_token = |start: &usize| {
+            let before = &text[..*start];
+            let after = &text[start + self.token.len()..];
+            if self.token.starts_with('.') {
+                !after.starts_with(char::is_alphanumeric)
+            } else {
+                before.ends_with(|last: char| last.is_whitespace() || "({|=".contains(last))
+                    && after.starts_with(char::is_whitespace)
+            }
+        };
+        let starts = text.match_indices(self.token).map(|(start, _)| start);
+        starts.filter(|start| *start > first_action).filter(is_token).collect()
+    }
+
+    fn set_traps(&self, text: &str) -> String {
+        let mut trapped = String::new();
+        let mut end = 0;
+        for start in self.find_all(text) {
+            trapped.extend([&text[end..start], self.trap]);
+            end = start + self.token.len();
+        }
+        trapped + &text[end..]
+    }
+}
+
+/// `files` are those of the job's chart, and `output` is what the job renders.
+pub(crate) fn find_release_state(
+    job: &RenderJob,
+    files: &[ChartFile],
+    output: &str,
+    tree: &FileTree,
+    renderer: RenderQueries<'_>,
+) -> Option<HelmFeatureUse> {
+    let values = job.list_values(tree);
+    let texts = files.iter().map(|file| &file.text).chain(&values);
+    let is_written = |expression: &&StateExpression| {
+        texts.clone().any(|text| !expression.find_all(text).is_empty())
+    };
+    EXPRESSIONS.iter().filter(is_written).find_map(|expression| {
+        let mut probe = job.with_chart_files(tree, files);
+        // A post-renderer drops the comments that name each object's template.
+        let unprocessed = (!job.post_renderers.is_empty()).then(|| renderer.run(&mut probe, tree));
+        let output = unprocessed.as_ref().map_or(Ok(output), |answer| answer.as_deref());
+        if let Some(templates) = output.ok().and_then(list_object_templates) {
+            blank_other_templates(&mut probe, &templates);
+        }
+        let location = job.inputs.iter().find_map(|input| {
+            let text = probe.generated.get(&input.destination)?;
+            let start = *expression.find_all(text).first()?;
+            Some((input.path.clone(), text[..start].matches('\n').count() + 1))
+        });
+        let mut has_trap = false;
+        for text in probe.generated.values_mut() {
+            has_trap |= !expression.find_all(text).is_empty();
+            *text = expression.set_traps(text);
+        }
+        let (file, line) = location.unwrap_or_else(|| (job.entry_file.clone(), 1));
+        let feature = HelmFeature::ReleaseState(expression.name);
+        (has_trap && renderer.run(&mut probe, tree).is_err()).then(|| HelmFeatureUse {
+            feature,
+            file,
+            line,
+            kept_fields: Vec::new(),
+        })
+    })
+}
+
+/// Returns the file names of the templates with Gardener objects, if Helm names them all.
+fn list_object_templates(output: &str) -> Option<HashSet<String>> {
+    let objects = split_documents(output).filter(|text| contains_gardener_objects(text));
+    objects.map(|text| Some(split_path(top_level_value(&text, "# Source")?).1.to_owned())).collect()
+}
+
+fn blank_other_templates(job: &mut RenderJob, kept: &HashSet<String>) {
+    for (path, text) in &mut job.generated {
+        let (directory, name) = split_path(path.strip_prefix(&job.target).unwrap_or_default());
+        // A template can define others, and modify the values that they see.
+        let is_shared = name.starts_with('_')
+            || ["define", "block", "set", "merge", "mergeOverwrite"]
+                .iter()
+                .any(|word| contains_word(text, word));
+        if directory.split('/').any(|part| part == "templates")
+            && !kept.contains(name)
+            && !is_shared
+        {
+            text.clear();
+        }
+    }
+}
