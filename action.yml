@@ -26,8 +26,8 @@ inputs:
     description: "Log format: human or compact (both add annotations), json, github, gitlab, junit or sarif"
     default: human
   fail-level:
-    description: "Minimum severity that fails the step: error, warning, note or never"
-    default: error
+    description: "Minimum severity that fails the step: error, warning, note or never. Defaults to the `deny` setting"
+    default: ""
   args:
     description: Additional arguments, one per line
     default: ""
@@ -78,8 +78,9 @@ runs:
         release=$GITHUB_SERVER_URL/${REPOSITORY:-$GITHUB_REPOSITORY}/releases/download/$tag
         archive=cpcap-$target.tar.gz
         cd "$RUNNER_TEMP/cpcap" || exit
-        if [ -n "$tag" ] && [ -n "$target" ] && curl -fsSL --retry 3 -o "$archive" "$release/$archive"; then
-          curl -fsSL --retry 3 -o SHA256SUMS "$release/SHA256SUMS"
+        download() { curl -fsSL --retry 3 -o "$1" "$release/$1"; }
+        # A host can answer with its sign-in page, which has no checksums.
+        if [ -n "$tag" ] && [ -n "$target" ] && download "$archive" && download SHA256SUMS && grep -qE '^[0-9a-f]{64}  ' SHA256SUMS; then
           if ! grep -qxF "$(sha256 < "$archive")  $archive" SHA256SUMS; then
             echo "::error::The checksum of $archive does not match the release."
             exit 1
@@ -186,7 +187,7 @@ runs:
         case $FORMAT in
           human|compact) args+=(--format "github=$annotations") ;;
         esac
-        if [ "$FAIL_LEVEL" != never ]; then
+        if [ -n "$FAIL_LEVEL" ] && [ "$FAIL_LEVEL" != never ]; then
           args+=(--deny "$FAIL_LEVEL")
         fi
         if [ -z "$SARIF_FILE" ] && [ "$UPLOAD_SARIF" = true ]; then

@@ -26,6 +26,7 @@ theme:
     - media: "(prefers-color-scheme: dark)"
       scheme: slate
 extra_css: [site.css]
+extra_javascript: [site.js]
 
 hooks: [tools/site/hooks.py]
 plugins:
@@ -50,6 +51,7 @@ nav:
   - Start:
       - installation.md
       - getting-started.md
+      - changelog.md
       - upgrading.md
   - Validate:
       - linting.md
@@ -81,6 +83,7 @@ nav:
       - settings.md
       - cli.md
       - rules.md
+      - codes.md
       - output-formats.md
       - gardener-releases.md
       - guarantees.md

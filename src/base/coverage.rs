@@ -40,6 +40,9 @@ pub(crate) const RELEASE_STATE: GapCode =
     GapCode::new("input/release-state", CoverageGap::ReleaseState);
 /// The code of a finding about a Gardener object that is a Helm hook.
 pub(crate) const HELM_HOOK: GapCode = GapCode::new("input/helm-hook", CoverageGap::HelmHook);
+/// The code of a finding about a chart that `helm dependency build` may not complete.
+pub(crate) const DEPENDENCY_BUILD: GapCode =
+    GapCode::new("input/dependency-build", CoverageGap::DependencyBuild);
 /// The code of a finding about a changed, existing Shoot that is not among the stored ones.
 pub(crate) const SHOOT_NOT_STORED: &str = "input/shoot-not-stored";
 /// The code of a finding about a result that depends on Shoots in namespaces that were not read.
@@ -89,6 +92,7 @@ pub(crate) enum CoverageGap {
     DisplacedSubmodule,
     AmbiguousObject,
     HelmHook,
+    DependencyBuild,
     ReleaseState,
     UnrenderedEdit,
     UntracedEdit,
@@ -108,6 +112,7 @@ pub(crate) enum CoverageGap {
     OverruledError,
     UncheckedPromotion,
     UnanalyzedField,
+    OtherLandscape,
     ChangedPolicy,
 }
 
@@ -118,7 +123,9 @@ impl CoverageGap {
             | Self::ChangedUnit
             | Self::UnreadFile
             | Self::DisplacedSubmodule
+            | Self::OtherLandscape
             | Self::HelmHook
+            | Self::DependencyBuild
             | Self::ReleaseState
             | Self::UnreadDocument
             | Self::UnrenderedEdit

@@ -34,16 +34,37 @@ pub(crate) fn escape_name(name: &str) -> Cow<'_, str> {
 
 /// Replaces the user and password of each URL in `text`.
 pub(crate) fn hide_url_logins(text: &str) -> Cow<'_, str> {
+    replace_url_logins(text.into(), &[], |_| HIDDEN_LOGIN.to_owned())
+}
+
+/// Like [`hide_url_logins`] for HTML and JSON, in which a quote or a tag ends a URL.
+pub(crate) fn hide_url_logins_in_markup(text: String) -> String {
+    replace_url_logins(text.into(), &['"', '<'], |_| HIDDEN_LOGIN.to_owned()).into_owned()
+}
+
+/// Like [`hide_url_logins`], but preserves byte offsets.
+pub(crate) fn mask_url_logins(text: Cow<'_, str>) -> Cow<'_, str> {
+    replace_url_logins(text, &[], |login| "*".repeat(login.len()))
+}
+
+const HIDDEN_LOGIN: &str = "(hidden)";
+
+fn replace_url_logins<'t>(
+    text: Cow<'t, str>,
+    delimiters: &[char],
+    replace: fn(&str) -> String,
+) -> Cow<'t, str> {
     if !text.contains('@') {
-        return Cow::Borrowed(text);
+        return text;
     }
+    let is_end = |next: char| "/ \n`".contains(next) || delimiters.contains(&next);
     let mut parts = text.split("://");
     let mut hidden = parts.next().unwrap_or_default().to_owned();
     for part in parts {
-        let authority = part.split(['/', ' ', '\n', '`']).next().unwrap_or_default();
+        let authority = part.split(is_end).next().unwrap_or_default();
         hidden += "://";
         match authority.rfind('@') {
-            Some(end) => hidden.extend(["(hidden)", &part[end..]]),
+            Some(end) => hidden.extend([&replace(&part[..end]), &part[end..]]),
             None => hidden += part,
         }
     }

@@ -8,6 +8,7 @@ use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::suggestion::format_suggestion;
 use crate::analysis::{Manifests, Snapshot};
 use crate::base::config::Preview;
+use crate::base::config::shoot_pattern::select_compared_name;
 use crate::cli::problems::{AnalysisCommand, ProblemReporter, with_selected_snapshot};
 use crate::gardener::matching::NamePattern;
 use crate::host::{CliError, CliResult, Io};
@@ -49,10 +50,9 @@ impl ShootMatches<'_> {
 
     fn record(&mut self, shoot: &DecodedObject<'_>) -> bool {
         let qualified = shoot.object.qualified();
-        let name = *shoot.object.meta.name;
         let mut is_selected = false;
         for (pattern, is_matched) in self.patterns.iter().zip(&mut self.is_matched) {
-            if pattern.matches(if pattern.text().contains('/') { &qualified } else { name }) {
+            if pattern.matches(select_compared_name(pattern.text(), &qualified)) {
                 *is_matched = true;
                 is_selected = true;
             }

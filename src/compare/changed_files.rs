@@ -1,6 +1,6 @@
 //! How `cpcap check` accounts for the files that a change touches.
 
-use std::collections::HashSet;
+use std::collections::{BTreeSet, HashSet};
 use std::fmt;
 
 use crate::analysis::landscape::InputFile;
@@ -142,6 +142,8 @@ pub(crate) struct PolicyChange {
 pub(crate) struct ChangeReview {
     pub files: Vec<ChangedFile>,
     pub policy_changes: Vec<PolicyChange>,
+    /// The landscapes that change too, but that `--landscape` leaves out.
+    pub unchecked_landscapes: BTreeSet<String>,
 }
 
 /// The manifests of a landscape, without its context and exports.

@@ -106,7 +106,7 @@ pub(crate) fn find_secret_lines(source: &Source) -> Vec<bool> {
 }
 
 /// Returns for each line whether it has the value of a Secret, or of a key such as `password`.
-pub(super) fn find_secret_values(text: &str) -> Vec<bool> {
+pub(crate) fn find_secret_values(text: &str) -> Vec<bool> {
     classify_lines(text, false)
 }
 

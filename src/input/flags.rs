@@ -85,10 +85,10 @@ pub(crate) struct LandscapeArgs {
     /// A landscape is one Gardener installation, defined under `landscapes` in .cpcap.yaml.
     #[arg(long, value_name = "NAME", help_heading = "Input")]
     pub landscape: Option<String>,
-    /// Run Kustomize; for other tools, use `check --rendered`.
+    /// Run Kustomize, and follow Flux and Argo CD.
     ///
-    /// Builds each top-level kustomization. You do not need this option if .cpcap.yaml defines
-    /// `landscapes`.
+    /// You do not need this option if .cpcap.yaml defines `landscapes`. For other tools, use
+    /// `check --rendered`.
     #[arg(long, help_heading = "Input")]
     pub render: bool,
     /// Let Kustomize download remote bases.

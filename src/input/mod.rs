@@ -20,5 +20,6 @@ pub(crate) mod profile_selection;
 pub(crate) mod reader;
 pub(crate) mod repository;
 pub(crate) mod runner;
+pub(crate) mod saved_reports;
 pub(crate) mod settings;
 pub(crate) mod values;

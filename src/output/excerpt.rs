@@ -15,6 +15,7 @@ use textwrap::{WordSeparator, WordSplitter};
 use crate::base::finding::Severity;
 use crate::base::sanitize;
 use crate::base::source::{FileId, Place, Source, Sources, Span};
+use crate::edit::find_secret_values;
 use crate::output::TerminalOptions;
 use crate::output::runner_commands::escape_runner_commands;
 use crate::output::wrap::{LongWordPolicy, display_width, wrap_text};
@@ -109,12 +110,13 @@ impl<'a> ExcerptRenderer<'a> {
     /// Appends a rendered excerpt to `out`.
     pub(crate) fn draw(&mut self, excerpt: &Excerpt<'_>, out: &mut String) -> io::Result<()> {
         let source = self.sources.get(excerpt.place.file);
-        let text = self
-            .texts
-            .entry(excerpt.place.file)
-            .or_insert_with(|| sanitize::mask_unsafe_characters(source.text()));
-        let concealed = (source.is_confidential || is_in_secret(source, excerpt.place.span))
-            .then(|| conceal_values(text, source, excerpt));
+        let text = self.texts.entry(excerpt.place.file).or_insert_with(|| {
+            sanitize::mask_url_logins(sanitize::mask_unsafe_characters(source.text()))
+        });
+        let concealed = (source.is_confidential
+            || is_in_secret(source, excerpt.place.span)
+            || is_hidden_line(source, excerpt.place.span))
+        .then(|| conceal_values(text, source, excerpt));
         let text = concealed.as_deref().unwrap_or(text);
         let window = self.width.max(MIN_WIDTH).saturating_sub(GUTTER);
         let label = |(span, text): &(Span, &str)| {
@@ -238,6 +240,12 @@ fn is_in_secret(source: &Source, span: Span) -> bool {
         });
     }
     has_secret_key
+}
+
+/// A syntax error in a secret value has an empty span.
+fn is_hidden_line(source: &Source, span: Span) -> bool {
+    let line = source.slice(source.line_span(source.line_index(span.start)));
+    span.is_empty() && find_secret_values(line).contains(&true)
 }
 
 /// Masks the lines that an excerpt can show, except for the labelled values and the keys that start

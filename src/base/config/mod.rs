@@ -4,6 +4,7 @@ pub mod baseline;
 mod choice;
 pub mod file;
 pub(crate) mod risk;
+pub(crate) mod shoot_pattern;
 
 use std::fmt;
 

@@ -6,11 +6,16 @@ use super::{ProblemKind, SyntaxProblem, merge};
 
 /// The maximum nesting depth with aliases expanded.
 const MAX_EFFECTIVE_DEPTH: usize = 200;
+/// go-yaml counts only nodes, but converting a tree copies each string. Aliases may repeat more text
+/// than the API server accepts in a request, or this many times the document's own text.
+const MIN_TEXT_BUDGET: usize = 4 << 20;
+const MAX_TEXT_FACTOR: usize = 16;
 
 /// Disconnects all aliases if they exceed the budget, so that nothing can follow them.
 pub(super) fn enforce_budget(tree: &mut Tree<'_>, problems: &mut Vec<SyntaxProblem>) {
     let Some(root) = tree.root else { return };
-    let mut counter = ExpansionCounter { tree, decoded: 1, aliased: 0 };
+    let text_budget = MIN_TEXT_BUDGET.max(MAX_TEXT_FACTOR * tree.span(root).range().len());
+    let mut counter = ExpansionCounter { tree, decoded: 1, aliased: 0, text_budget };
     let Err((kind, culprit)) = counter.visit(root, 0, false) else {
         return;
     };
@@ -22,6 +27,8 @@ struct ExpansionCounter<'t, 's> {
     tree: &'t Tree<'s>,
     decoded: u64,
     aliased: u64,
+    /// How many more bytes aliases may repeat.
+    text_budget: usize,
 }
 
 type ExceededLimit = (ProblemKind, NodeId);
@@ -46,6 +53,10 @@ impl ExpansionCounter<'_, '_> {
         }
         let tree = self.tree;
         match tree.node(id).kind {
+            NodeKind::Scalar { text, .. } if through_alias => {
+                let remaining = self.text_budget.checked_sub(text.len());
+                self.text_budget = remaining.ok_or((ProblemKind::AliasBudget, id))?;
+            }
             NodeKind::Scalar { .. } | NodeKind::Alias(None) => {}
             NodeKind::Alias(Some(target)) => {
                 self.visit(target, depth + 1, true).map_err(|(kind, culprit)| {

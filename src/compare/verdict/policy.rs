@@ -5,6 +5,7 @@ use std::sync::LazyLock;
 use super::Category;
 use crate::base::config::file::{AcceptedRisk, CheckPolicy};
 use crate::base::config::risk::RiskKind;
+use crate::base::config::shoot_pattern::matches_any;
 use crate::base::model::object::qualified_name;
 use crate::base::model::time::Time;
 use crate::compare::impact::{AffectedPool, Change, ImpactKind, Risk};
@@ -119,10 +120,7 @@ impl<'p> LandscapePolicy<'p> {
         (entry.risk == kind.code() || is_implied)
             && entry.landscape.as_deref().is_none_or(|name| self.landscape == Some(name))
             && entry.until.is_none_or(|until| self.now.day() <= until.day())
-            && entry
-                .shoots
-                .as_ref()
-                .is_none_or(|patterns| patterns.iter().any(|pattern| pattern.matches(shoot)))
+            && entry.shoots.as_ref().is_none_or(|patterns| matches_any(patterns, shoot))
     }
 }
 

@@ -6,6 +6,7 @@ use super::{Assessment, Category, ExitPolicy, LandscapePolicy, RiskDecision};
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::landscape::placeholders::PLACEHOLDER_HELP;
 use crate::base::config::risk::RiskKind;
+use crate::base::config::shoot_pattern::{matches_any, select_compared_name};
 use crate::base::coverage::{CoverageGap, PLACEHOLDER};
 use crate::base::finding::{Finding, Origin, Severity, Subject};
 use crate::base::source::{Place, Substitution};
@@ -51,7 +52,7 @@ impl LandscapePolicy<'_> {
         policy.fail_on.contains(&kind.code())
             || kind != RiskKind::NodesReplaced && is_protected
             || matches!(kind, RiskKind::NodesReplaced | RiskKind::PoolRemoved)
-                && policy.deny_node_replacement.iter().any(|glob| glob.matches(&name))
+                && matches_any(&policy.deny_node_replacement, &name)
     }
 
     /// A Shoot is protected by its name, or by any of `purposes`.
@@ -59,11 +60,14 @@ impl LandscapePolicy<'_> {
         let protect = &self.policy.protect;
         let name = shoot.qualified();
         let may_have = |wanted: &&str| purposes.iter().any(|purpose| may_match(purpose, wanted));
-        if protect.shoots.iter().any(|pattern| pattern.matches(&name))
+        let may_select = |glob: &str| {
+            may_match(&name, glob) || may_match(select_compared_name(glob, &name), glob)
+        };
+        if matches_any(&protect.shoots, &name)
             || protect.purposes.iter().any(|purpose| purposes.contains(purpose))
         {
             Protection::Protected
-        } else if protect.shoots.iter().any(|pattern| may_match(&name, pattern.as_str()))
+        } else if protect.shoots.iter().any(|pattern| may_select(pattern.as_str()))
             || protect.purposes.iter().any(may_have)
         {
             Protection::Unknown

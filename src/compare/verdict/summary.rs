@@ -99,6 +99,11 @@ impl Summary {
         self.record_gap(CoverageGap::ChangedPolicy, file.to_owned());
     }
 
+    /// Records that the command could not run.
+    pub(crate) fn record_abort(&mut self) {
+        self.is_unusable = true;
+    }
+
     /// Rules out a green verdict, without failing the command.
     pub(crate) fn record_gap(&mut self, kind: CoverageGap, subject: String) {
         if let Some(coverage) = &mut self.coverage {

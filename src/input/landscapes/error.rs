@@ -3,7 +3,7 @@
 use std::{fmt, io};
 
 use crate::host::process::ProcessError;
-use crate::input::repository::{SkipReason, is_pattern};
+use crate::input::repository::{SkipReason, is_pattern, split_path};
 
 #[derive(Debug)]
 pub(crate) enum RenderError {
@@ -136,6 +136,9 @@ impl std::error::Error for RenderError {}
 #[derive(Debug)]
 pub(crate) struct SourceError {
     pub source: String,
+    /// The file that most likely needs a correction, as reports name it.
+    pub file: String,
+    pub line: usize,
     pub error: RenderError,
 }
 
@@ -156,5 +159,29 @@ pub(super) struct SourceFailure {
     pub is_head: bool,
     /// Whether the change touches one of its inputs.
     pub is_changed: bool,
+    /// The inputs that the change adds or edits.
+    pub changed_inputs: Vec<String>,
     pub error: RenderError,
+}
+
+impl SourceFailure {
+    /// Returns the file and line to annotate. A changed input counts more than an unchanged one.
+    pub(super) fn locate(&self) -> (&str, usize) {
+        let output = match &self.error {
+            RenderError::Renderer(_, ProcessError::Failed(output))
+            | RenderError::InvalidYaml(output) => output,
+            _ => "",
+        };
+        // Helm starts a path with the name of the chart, so only the end can be compared.
+        let named = self.changed_inputs.iter().find_map(|path| {
+            let (_, rest) = output.split_once(split_path(path).1)?;
+            let digits = rest
+                .strip_prefix(':')
+                .and_then(|rest| rest.split(|next: char| !next.is_ascii_digit()).next());
+            Some((path.as_str(), digits.and_then(|digits| digits.parse().ok()).unwrap_or(1)))
+        });
+        let other =
+            self.changed_inputs.first().filter(|_| !self.changed_inputs.contains(&self.file));
+        named.unwrap_or((other.unwrap_or(&self.file), 1))
+    }
 }

@@ -17,12 +17,17 @@ mod workspace;
 
 pub(crate) use coverage::review::find_added_suppressions;
 pub(crate) use coverage::unread_templates::warn_about_unread_templates;
-pub(crate) use files::content::{find_syntax_error, has_nested_object, has_object_document};
+pub(crate) use deployers::DeployerKind;
+pub(crate) use error::SourceError;
+pub(crate) use files::content::{
+    find_syntax_error, has_nested_object, has_object_document, parse_documents,
+};
 pub(crate) use init::proposal::{Proposal, propose_landscapes};
 pub(crate) use loading::globs::SourcePattern;
 pub(crate) use loading::manifests::LandscapeManifests;
 pub(crate) use mentions::find_unevaluated_mentions;
 pub(crate) use preview::{FileUsers, LandscapePreview, RenderedLandscape, UnrenderedUser};
+pub(crate) use rendering::helm::CHART_FILE;
 pub(crate) use rendering::rendered::name_manifest;
 pub(crate) use selection::select_landscapes;
 pub(crate) use workspace::Workspace;

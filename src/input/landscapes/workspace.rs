@@ -1,6 +1,6 @@
 //! Decides what to load from one or two revisions, based on the flags and the configuration file.
 
-use std::collections::HashSet;
+use std::collections::{BTreeSet, HashSet};
 use std::path::{Path, PathBuf};
 
 use crate::analysis::landscape::InputFile;
@@ -21,6 +21,9 @@ use crate::input::landscapes::assembly::revisions::assemble;
 use crate::input::landscapes::coverage::gaps::unlisted_patches::note_unlisted_patches;
 use crate::input::landscapes::coverage::gaps::unlisted_values::find_former_values_gaps;
 use crate::input::landscapes::coverage::gaps::{find_gaps, note_displaced_submodules};
+use crate::input::landscapes::coverage::other_landscapes::{
+    LandscapeSettings, list_changed_landscapes,
+};
 use crate::input::landscapes::coverage::reach::{CheckScope, trace_changed_paths};
 use crate::input::landscapes::coverage::review::{find_added_suppressions, find_nested_configs};
 use crate::input::landscapes::coverage::unrendered_edits::note_unrendered_edits;
@@ -78,6 +81,8 @@ pub(crate) struct Workspace<'a> {
     config_files: Revisions<Option<String>>,
     /// The former and the current name of each renamed landscape.
     renames: Vec<Revisions<String>>,
+    /// The discovered landscapes that change, but are not selected.
+    unselected: BTreeSet<String>,
     /// What the deployers of the configured landscapes apply.
     deployed: Revisions<LoadedSources>,
     /// The configuration file as of the base revision, with its text.
@@ -135,6 +140,7 @@ impl<'a> Workspace<'a> {
                 .map(|(base, path)| parse_config(base.read_lossy(path))),
             config_files: Revisions::new(base_file, config_file.filter(|_| config.is_some())),
             renames: Vec::new(),
+            unselected: BTreeSet::new(),
             deployed: Revisions::default(),
         }
     }
@@ -167,7 +173,9 @@ impl<'a> Workspace<'a> {
         if self.landscapes.is_empty() {
             loaded = discover(&mut self.loader, directories).map_err(CliError::operation)?;
             if let Some(name) = selected {
-                loaded.retain(|landscape| landscape.name() == Some(name));
+                let others = loaded.extract_if(.., |landscape| landscape.name() != Some(name));
+                let changed = others.filter(|landscape| landscape.old != landscape.new);
+                self.unselected = changed.filter_map(|landscape| landscape.name).collect();
                 if loaded.is_empty() {
                     self.find_landscape(name)?;
                 }
@@ -261,7 +269,23 @@ impl<'a> Workspace<'a> {
                 gap.help += ". To let such edits pass, add `templates` to `check.allow-missing`";
             }
         }
-        ChangeReview { files, policy_changes }
+        let mut unchecked_landscapes = std::mem::take(&mut self.unselected);
+        if let Some(selected) = selected {
+            let old = LandscapeSettings {
+                landscapes: self.base_landscapes(),
+                directory: self.base_config_directory(),
+            };
+            let new = LandscapeSettings {
+                landscapes: self.landscapes,
+                directory: &self.config_directory,
+            };
+            unchecked_landscapes.extend(list_changed_landscapes(
+                &self.loader,
+                Revisions { old, new },
+                selected,
+            ));
+        }
+        ChangeReview { files, policy_changes, unchecked_landscapes }
     }
 
     fn load_removed(

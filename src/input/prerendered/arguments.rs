@@ -14,7 +14,7 @@ pub(crate) struct RenderedPaths {
     pub new: PathBuf,
 }
 
-/// Returns the pairs to check, and makes their landscapes known to `reader`.
+/// Returns the pairs, and makes their landscapes known to `reader`.
 pub(crate) fn parse_rendered_paths(
     values: &[PathBuf],
     reader: &mut InputReader<'_>,
@@ -49,7 +49,6 @@ pub(crate) fn parse_rendered_paths(
     }
     if let Some(selected) = selected {
         require_known(selected, &names)?;
-        outputs.retain(|paths| paths.landscape.as_ref() == Some(selected));
     }
     reader.declare_landscapes(names);
     Ok(outputs)

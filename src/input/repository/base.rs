@@ -23,7 +23,8 @@ pub(crate) fn find_base(
     let commit =
         variable(&["CI_MERGE_REQUEST_TARGET_BRANCH_SHA", "CI_MERGE_REQUEST_DIFF_BASE_SHA"]);
     let branch =
-        variable(&["GITHUB_BASE_REF", "CI_MERGE_REQUEST_TARGET_BRANCH_NAME", "CI_DEFAULT_BRANCH"]);
+        variable(&["GITHUB_BASE_REF", "CI_MERGE_REQUEST_TARGET_BRANCH_NAME", "CI_DEFAULT_BRANCH"])
+            .or_else(|| find_queue_target(&variable(&["GITHUB_REF"])?));
     let target = match (base, &commit, &branch) {
         (Some(revision), ..) => repository
             .resolve_in("refs/heads/", revision)
@@ -37,15 +38,25 @@ pub(crate) fn find_base(
     let head = repository.resolve("HEAD")?;
     let merge_base = repository.merge_base(&target, &head)?;
     // GitLab's variable names the merge base itself, so only the branch shows newer commits.
+    let branch = branch.and_then(|branch| repository.branch(&branch).ok());
     let tip = branch
+        .clone()
         .filter(|_| base.is_none() && commit.is_some())
-        .and_then(|branch| repository.branch(&branch).ok())
         .unwrap_or_else(|| target.clone());
+    // Deployers follow a branch, which a commit ID does not name.
+    let branch = branch.filter(|_| repository.find_branch_name(&tip.name).is_none());
+    let name = branch.as_ref().unwrap_or(&tip).name.clone();
     let count = repository.count_commits(&head, &tip)?;
     let commit =
         if merge_base.id == target.id && target.label != target.id { target } else { merge_base };
     Ok(BaseRevision {
-        commit: Commit { name: tip.name, ..commit },
+        commit: Commit { name, ..commit },
         newer_commits: (count > 0).then_some((tip.label, count)),
     })
+}
+
+/// Returns the branch that a branch of GitHub's merge queue is merged into.
+fn find_queue_target(reference: &str) -> Option<String> {
+    let (target, _) = reference.strip_prefix("refs/heads/gh-readonly-queue/")?.rsplit_once('/')?;
+    Some(target.to_owned())
 }

@@ -3,6 +3,7 @@
 use std::collections::HashSet;
 use std::path::{Path, PathBuf};
 
+use super::arguments::{review_named_files, skip_chart_templates};
 use super::stored::{DryRunClient, NamedPaths, load_stored_objects};
 use super::{InputRequest, LoadedInputs, require_one_landscape};
 use crate::analysis::landscape::InputFile;
@@ -53,6 +54,9 @@ impl<'a> Loader<'a> {
         }
         let mut paths = request.paths.to_vec();
         let mut with = request.with.to_vec();
+        if request.options.skip_unrelated {
+            skip_chart_templates(&mut paths, &reader, io);
+        }
         let exports = reader.exports_mut();
         exports.take_exports(&mut with, 0, &io.cwd);
         exports.take_exports(&mut paths, request.options.max_file_size, &io.cwd);
@@ -188,6 +192,9 @@ impl<'a> Loader<'a> {
                 .map(|file| loaded.sources.get(file).text().len() as u64);
             memory::ensure_available(sizes.sum(), request.memory_factor)
                 .map_err(CliError::operation)?;
+        }
+        if let Some(loaded) = landscapes.first() {
+            review_named_files(loaded, request, io)?;
         }
         let named = self.classify_paths(io);
         load_stored_objects(&self.reader, &mut landscapes, request, named, io)?;

@@ -1,6 +1,7 @@
 //! Runs a command that reads manifests: loads the configuration and the input files, calls the
 //! command, and reports the files that could not be read.
 
+mod arguments;
 mod loader;
 mod sections;
 mod stored;

@@ -95,6 +95,10 @@ pub(crate) fn load_config(
     let input = inputs::read_file(&path, &name, MAX_FILE_SIZE, &mut sources)
         .map_err(|error| unreadable(&error))?;
     let file = parse_or_report(input, &sources, io)?;
+    for ConfigProblem { span, field, message, .. } in &file.warnings {
+        let location = sources.get(input.file).place_of(span.start);
+        io.complain(&format!("warning: {location}: {field}: {message}"));
+    }
     let dir = path.parent().map_or_else(|| io.cwd.clone(), Path::to_path_buf);
     Ok(Some(LoadedConfig { dir, file, sources, id: input.file }))
 }

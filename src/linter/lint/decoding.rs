@@ -10,6 +10,7 @@ use crate::base::finding::{Finding, Origin, Severity, Subject};
 use crate::base::model::path::FieldPath;
 use crate::base::source::{FileId, Sources};
 use crate::base::yaml::YamlDocument;
+use crate::linter::rules::yaml::hide_secret_values;
 use crate::linter::rules::{self, DocumentView, ObjectView, Rule, RuleCheck};
 
 use super::{postprocess, relative_path};
@@ -123,6 +124,7 @@ static DOCUMENT_RULES: LazyLock<Vec<&'static Rule>> =
     LazyLock::new(|| rules::by_check(|check| matches!(check, RuleCheck::Document(_))));
 
 pub(super) fn run_document_rules(file: &ParsedFile<'_>, out: &mut Vec<Finding>) {
+    let start = out.len();
     for document in
         file.documents.iter().filter(|document| !file.strangers.contains(&document.index))
     {
@@ -140,6 +142,7 @@ pub(super) fn run_document_rules(file: &ParsedFile<'_>, out: &mut Vec<Finding>) 
             }
         }
     }
+    hide_secret_values(&mut out[start..], file.source);
 }
 
 pub(super) fn run_other_kind_rules(other: &OtherDocument<'_>, out: &mut Vec<Finding>) {

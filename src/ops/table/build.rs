@@ -89,7 +89,15 @@ impl<'t> TableRequest<'_, 't> {
             TableStyle::Summary | TableStyle::Page => index_images(profile, core).ok(),
             TableStyle::Data => None,
         };
-        self.build(core, catalog.as_ref()).map_err(TableError::Empty)
+        let mut table = self.build(core, catalog.as_ref()).map_err(TableError::Empty)?;
+        if let Some(request) = self.request_embedded_data() {
+            table.data = Some(Box::new(request.build_across_regions(profile, core)?));
+        }
+        Ok(table)
+    }
+
+    fn request_embedded_data(self) -> Option<Self> {
+        (self.style == TableStyle::Page).then_some(Self { style: TableStyle::Data, ..self })
     }
 
     /// `core` has exactly one region. Machine types that none of its zones offers are left out.
@@ -121,6 +129,9 @@ impl<'t> TableRequest<'_, 't> {
         }
         let unknown_images = catalog.err().map(|error| error.to_string());
         table.region = Some(TableRegion { name, unavailable_types, unknown_images });
+        if let Some(request) = self.request_embedded_data() {
+            table.data = Some(Box::new(request.build_for_region(profile, core)?));
+        }
         Ok(table)
     }
 

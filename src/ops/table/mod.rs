@@ -143,6 +143,8 @@ pub struct ProfileTable<'t> {
     pub(crate) version_count: usize,
     pub(crate) region: Option<TableRegion<'t>>,
     pub(crate) is_expanded: bool,
+    /// For a page, the same table as the JSON output has it.
+    pub(crate) data: Option<Box<Self>>,
     /// The number of column keys.
     column_keys: usize,
 }
@@ -298,6 +300,7 @@ fn empty_table<'t>(
         version_count: 0,
         region: None,
         is_expanded: options.expand,
+        data: None,
         column_keys: 0,
     }
 }

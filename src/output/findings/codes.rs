@@ -1,7 +1,7 @@
 //! Describes the codes that `check` and `diff` report in place of a rule name.
 
-pub(super) struct CodeDescription {
-    code: &'static str,
+pub(crate) struct CodeDescription {
+    pub code: &'static str,
     pub title: &'static str,
     pub help: &'static str,
 }
@@ -17,7 +17,12 @@ const OTHER: CodeDescription = row(
     "The message says what was found. `cpcap check` prints the complete report.",
 );
 
-const CODES: &[CodeDescription] = &[
+pub(crate) const CODES: &[CodeDescription] = &[
+    row(
+        "check/aborted",
+        "The check could not run, so nothing was checked. The exit code is 2.",
+        "The message has the cause, such as the error of Helm, Kustomize, git or kubectl. Correct it, and run the check again.",
+    ),
     row(
         "check/changed-object",
         "An object that Shoots depend on is added or modified.",
@@ -54,6 +59,11 @@ const CODES: &[CodeDescription] = &[
         "Check that the effect is intended. `check.protect` makes most hazards need approval.",
     ),
     row(
+        "check/ineffective-setting",
+        "An entry in .cpcap.yaml does not match what it is meant for.",
+        "Correct or remove the entry. Until then, it protects and accepts nothing.",
+    ),
+    row(
         "check/no-dry-run",
         "A dry run cannot confirm a changed object.",
         "The simulation decides. The message says why the object was not sent, or which other change it depends on.",
@@ -67,6 +77,11 @@ const CODES: &[CodeDescription] = &[
         "check/not-applied",
         "The deployer does not apply an edit, or does not delete a removed object.",
         "Resume the deployer's object, or change its settings for updates and pruning.",
+    ),
+    row(
+        "check/other-landscape",
+        "The change also touches a landscape that `--landscape` leaves out.",
+        "Run the check once for each landscape, or once without `--landscape`.",
     ),
     row(
         "check/policy-changed",
@@ -112,6 +127,11 @@ const CODES: &[CodeDescription] = &[
         "check/unknown",
         "The result of the change cannot be determined.",
         "Supply the profiles, Shoots or values that the message names.",
+    ),
+    row(
+        "input/dependency-build",
+        "After this edit, `helm dependency build` fails, or Helm lacks a dependency that cpcap rendered.",
+        "Run `helm dependency build` and `helm template` in a fresh clone, and correct the chart.",
     ),
     row(
         "input/empty-landscape",

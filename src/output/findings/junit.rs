@@ -24,6 +24,10 @@ pub(super) fn write(
     for finding in &outcome.findings {
         by_file.entry(name(finding.place.file)).or_default().push(finding);
     }
+    // Jenkins rejects a report without tests.
+    if by_file.is_empty() {
+        by_file.insert("cpcap", Vec::new());
+    }
     let fails = |finding: &&&Finding| finding.severity >= options.failing;
     let failures = by_file.values().flatten().filter(fails).count();
     let tests: usize = by_file.values().map(|findings| findings.len().max(1)).sum();

@@ -1,7 +1,7 @@
 //! The output formats of `cpcap lint`, one per module.
 
 mod checkout;
-mod codes;
+pub(crate) mod codes;
 mod compact;
 mod fingerprint;
 mod github;
@@ -36,6 +36,7 @@ pub use checkout::Checkout;
 pub(crate) use human::partition_labels;
 pub use human::write_fatal_error;
 pub use json::{Report as JsonReport, SCHEMA_VERSION};
+pub(crate) use origins::move_to_existing_files;
 pub(crate) use sarif::truncation_warning as sarif_truncation_warning;
 pub(crate) use similar::group_similar;
 

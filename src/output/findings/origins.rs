@@ -4,7 +4,7 @@ use std::borrow::Cow;
 
 use crate::analysis::source_map::SourceMap;
 use crate::base::finding::Finding;
-use crate::base::source::{FileChange, FileId, Place, Sources};
+use crate::base::source::{FileChange, FileId, Place, Sources, Span};
 
 /// Moves the locations in rendered text to the lines that most likely produce them. The order of
 /// the findings stays, so that fingerprints can be computed from the original ones.
@@ -38,5 +38,38 @@ pub(super) fn name_file(file: FileId, sources: &Sources) -> &str {
     match (sources.change_of(file), name.split_once(':')) {
         (Some(FileChange::Removed), Some((_, path))) => path,
         _ => name,
+    }
+}
+
+/// Moves the findings in deleted files, the base, directories and the cluster to a file that `exists`,
+/// because code scanning cannot show them there. A changed file is preferred.
+pub(crate) fn move_to_existing_files(
+    findings: &mut [Finding],
+    sources: &Sources,
+    exists: &dyn Fn(&str) -> bool,
+) {
+    let is_file = |file: FileId| exists(sources.get(file).name());
+    let files = || sources.iter().map(|(file, _)| file);
+    let changed = files().filter(|file| sources.change_of(*file).is_some());
+    let fallback = changed.chain(files()).find(|file| is_file(*file));
+    let located = locate_in_repository(findings, sources).into_owned();
+    for (finding, mut located) in findings.iter_mut().zip(located) {
+        let count = located.related.len();
+        located.related.retain(|label| is_file(label.place.file));
+        let file = located.place.file;
+        let successor = match sources.change_of(file) {
+            Some(FileChange::Before { new }) => Some(new).filter(|new| is_file(*new)),
+            _ => None,
+        };
+        if let Some(other) = successor.or(fallback).filter(|_| !is_file(file)) {
+            // A note about the whole run has only a placeholder for its file.
+            if !sources.get(file).text().is_empty() {
+                located.message += &format!(" (at {})", sources.place_of(located.place));
+            }
+            *finding =
+                Finding { place: Place { file: other, span: Span::at(0) }, fix: None, ..located };
+        } else if located.related.len() < count {
+            finding.related = located.related;
+        }
     }
 }

@@ -27,6 +27,8 @@ const MAX_EXPLAINED_PAIRS: usize = 10_000;
 pub(super) struct PageData<'a> {
     /// The page's tables in the `cpcap table` JSON format. Artifacts are in `reasons` instead.
     pub tables: Tables<'a>,
+    /// The same tables, with the rows and columns that the page displays.
+    pub displayed: Tables<'a>,
     /// The values that the filters match against, per table.
     pub shown: Vec<TableLabels>,
     /// The cell explanations, by table index.

@@ -17,7 +17,7 @@ use maud::{DOCTYPE, Markup, PreEscaped, html};
 use serde::Serialize;
 use sha2::{Digest, Sha256};
 
-use crate::base::sanitize::escape_line;
+use crate::base::sanitize::{escape_line, hide_url_logins_in_markup};
 use crate::output::html::render_message;
 
 pub(crate) use diff::{ComparedInputs, ComparisonInfo, render_diff_page};
@@ -112,7 +112,7 @@ fn render_page(
             }
         }
     };
-    page.into_string()
+    hide_url_logins_in_markup(page.into_string())
 }
 
 /// Returns a content security policy that allows only the embedded style and script.

@@ -42,7 +42,7 @@ const urlState = {
   /** Each table's original elements, joined with its row and column data. */
   const sheets = [...document.querySelectorAll('table[data-sheet]')].map((table) => {
     const at = Number(table.dataset.sheet);
-    const { file, document: number, table: { columns, rows } } = data.tables.tables[at];
+    const { file, document: number, table: { columns, rows } } = data.displayed.tables[at];
     const body = [...table.tBodies[0].rows];
     const headings = [...table.tHead.rows[table.tHead.rows.length - 1].cells];
     const sides = body[0].cells.length - columns.length;

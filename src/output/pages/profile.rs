@@ -224,7 +224,8 @@ pub(crate) fn render_profiles_page(
                     all_reasons.extend(reasons.take().map(|reasons| (index, reasons)));
                     let body =
                         matrix::render_matrix(&profile_table, index, &notation, options.quiet);
-                    for row in &mut profile_table.rows {
+                    let data_rows = profile_table.data.iter_mut().flat_map(|data| &mut data.rows);
+                    for row in profile_table.rows.iter_mut().chain(data_rows) {
                         if let Some(listed) = &mut row.listed {
                             listed.artifacts.clear();
                         }
@@ -246,9 +247,14 @@ pub(crate) fn render_profiles_page(
         sections.insert(0, PageSection::new("profiles", "Profiles", body));
     }
     sections.extend(frame.closing_sections);
+    let unmerged: Vec<_> =
+        tables.iter_mut().filter_map(|table| Some(*table.data.take()?)).collect();
+    // The unmerged tables have these details.
+    tables.iter_mut().for_each(|table| table.machine_types.clear());
     let data = PageData {
         shown: tables.iter().map(TableLabels::new).collect(),
-        tables: tables::json(&tables, options.now),
+        tables: tables::json(&unmerged, options.now),
+        displayed: tables::json(&tables, options.now),
         reasons: all_reasons,
     };
     render_page(&add_landscape_to_title(&title, sources), &lead, frame.parent, &sections, &data)

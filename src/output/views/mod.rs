@@ -3,6 +3,7 @@
 pub mod add;
 mod artifact_name;
 pub(crate) mod check;
+pub(crate) mod codes;
 pub mod config;
 pub mod diff;
 pub(crate) mod edit_review;

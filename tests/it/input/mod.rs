@@ -1,5 +1,6 @@
 //! File discovery and YAML parsing.
 
+pub(crate) mod arguments;
 pub(crate) mod context_settings;
 pub(crate) mod discovery;
 mod dry_run;

@@ -9,6 +9,7 @@ use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
 
 use crate::common::{Dir, root, run_in};
+use crate::output::matrix::{ShownRow, assert_cells_match};
 
 /// A page and the JSON of the same table.
 fn both(dir: &Dir, args: &[&str]) -> (String, Value) {
@@ -43,87 +44,21 @@ fn unescaped(text: &str) -> String {
     text.split_whitespace().collect::<Vec<_>>().join(" ")
 }
 
-/// Returns the class and text of each cell, by row.
-fn cells(page: &str, profile_table: usize) -> Vec<Vec<(String, String)>> {
-    let table = format!(
-        r#"(?s)<table class="sheet" data-sheet="{profile_table}"[^>]*>.*?<tbody>(.*?)</tbody>"#
-    );
-    let cell =
-        Regex::new(r#"(?s)<td class="(yes|expired|mixed|no|wrong|hole)"[^>]*>(.*?)</td>"#).unwrap();
-    let label = Regex::new(r#"<span class="flavor">.*?</span>"#).unwrap();
-    let row = |row: &str| {
-        let row = label.replace_all(row, "");
-        let cells = cell.captures_iter(&row);
-        cells.map(|found| (found[1].to_owned(), unescaped(&found[2]))).collect()
-    };
+/// Returns the rows of a table, and the classes of its cells.
+fn read_rows(page: &str, index: usize) -> (Vec<ShownRow>, Vec<&str>) {
+    const CLASSES: &str = "yes|expired|mixed|no|gap|wrong|hole";
+    let table =
+        format!(r#"(?s)<table class="sheet" data-sheet="{index}"[^>]*>.*?<tbody>(.*?)</tbody>"#);
     let [body] = all(&table, page)[..] else {
-        panic!("one table {profile_table}");
+        panic!("one table {index}");
     };
-    all("(?s)<tr>(.*?)</tr>", body).into_iter().map(row).collect()
-}
-
-/// Parses a compatibility cell into its JSON form.
-fn parse_compatibility(text: &str) -> Value {
-    let numbers = |text: &str| -> Vec<usize> {
-        let numbers = text.split(',').filter(|number| !number.is_empty());
-        numbers.map(|number| number.parse().unwrap()).collect()
+    let read = |row: &str| {
+        let cells = all(&format!(r#"(?s)<td class="(?:{CLASSES})"[^>]*>(.*?)</td>"#), row);
+        let flavor = unescaped(&all(r#"<td class="arch">(.*?)</td>"#, row).concat());
+        (flavor, cells.into_iter().map(unescaped).collect())
     };
-    match text.chars().next() {
-        Some('✗') => json!({"compatible": false}),
-        Some('o') => json!({"compatible": true}),
-        Some('?') => {
-            json!({"compatible": true, "ambiguousFlavors": numbers(&text["? flavors ".len()..])})
-        }
-        Some('✓') if text == "✓" => json!({"compatible": true}),
-        Some('✓') => {
-            let (flavor, documented) = text["✓ flavor ".len()..]
-                .split_once('≠')
-                .map_or((&text["✓ flavor ".len()..], ""), |(flavor, other)| (flavor, other));
-            let mut compatible =
-                json!({"compatible": true, "flavor": flavor.parse::<usize>().unwrap()});
-            if !documented.is_empty() {
-                compatible["documentedFlavors"] = json!(numbers(documented));
-            }
-            compatible
-        }
-        _ => panic!("{text:?} is no sign"),
-    }
-}
-
-/// Parses a cell of any kind of table.
-fn read_back(kind: &str, text: &str) -> Value {
-    match kind {
-        "versions" => parse_compatibility(text),
-        "flavors" => match text {
-            "★" => json!({"compatible": true, "selected": "yes"}),
-            "?" => json!({"compatible": true, "selected": "ambiguous"}),
-            "o" => json!({"compatible": true, "selected": "no"}),
-            "✗" => json!({"compatible": false, "selected": "no"}),
-            other => {
-                json!({"compatible": parse_compatibility(other)["compatible"], "selected": "no"})
-            }
-        },
-        "images" => match text.split_once(' ') {
-            Some((version, rest)) => {
-                let (sign, classification) = rest
-                    .rsplit_once(' ')
-                    .filter(|(_, last)| !last.starts_with(|c: char| c.is_ascii_digit()))
-                    .unwrap_or((rest, "supported"));
-                let mut cell = parse_compatibility(sign);
-                cell["version"] = json!(version);
-                cell["classification"] = json!(classification);
-                cell
-            }
-            None => parse_compatibility(text),
-        },
-        "regions" => match text {
-            "✓" => json!("artifact"),
-            "✗" => json!("none"),
-            "?" => json!("nameless"),
-            other => json!(other),
-        },
-        _ => json!(text == "✓"),
-    }
+    let rows = all("(?s)<tr>(.*?)</tr>", body).into_iter().map(read).collect();
+    (rows, all(&format!(r#"<td class="({CLASSES})""#), body))
 }
 
 /// Every table that a page can show of a profile, cell for cell.
@@ -175,14 +110,9 @@ fn cells_match_the_json() {
 fn compare(page: &str, json: &Value, profile_table: usize, seen: &mut BTreeSet<(String, String)>) {
     let table = &json["table"];
     let kind = table["kind"].as_str().unwrap();
-    let rows = cells(page, profile_table);
-    let expected = table["rows"].as_array().unwrap();
-    assert_eq!(rows.len(), expected.len());
-    for (row, expected) in rows.iter().zip(expected) {
-        let cells: Vec<Value> = row.iter().map(|(_, text)| read_back(kind, text)).collect();
-        assert_eq!(json!(cells), expected["cells"], "{kind}: {row:?}");
-        seen.extend(row.iter().map(|(class, _)| (kind.to_owned(), class.clone())));
-    }
+    let (rows, classes) = read_rows(page, profile_table);
+    assert_cells_match(&rows, &data(page)["displayed"]["tables"][profile_table]["table"], table);
+    seen.extend(classes.into_iter().map(|class| (kind.to_owned(), class.to_owned())));
 }
 
 /// The policy allows exactly the page's own style and script.

@@ -1,6 +1,7 @@
 //! The repository, its packages and integrations, and operating system failures.
 
 pub(crate) mod ci;
+mod codes;
 mod command_line_page;
 #[cfg(unix)]
 pub(crate) mod environment;

@@ -43,6 +43,8 @@ pub struct Configuration {
     pub(crate) extra_fields: Vec<DeclaredField>,
     /// `stored`: exports of the garden cluster that apply to every landscape.
     pub(crate) stored: Vec<Spanned<String>>,
+    /// The entries that are valid, but have no effect.
+    pub(crate) warnings: Vec<ConfigProblem>,
 }
 
 impl std::ops::Deref for Configuration {

@@ -3,6 +3,7 @@
 use crate::base::config::file::Configuration;
 use crate::base::config::file::read::{ConfigEntry, ConfigParser};
 use crate::base::config::risk::{RISK_NAMES, RiskKind};
+use crate::base::config::shoot_pattern::find_mistake;
 use crate::base::model::cursor::Spanned;
 use crate::base::model::shoot::SHOOT_PURPOSES;
 use crate::base::model::time::Time;
@@ -28,7 +29,7 @@ pub struct CheckPolicy {
     pub fail_on: Vec<&'static str>,
     /// A newly forced upgrade fails the check if it is due within this number of days.
     pub forced_upgrade_days: u16,
-    /// The Shoots, as patterns for `namespace/name`, in which replacing nodes fails the check.
+    /// The Shoots, as patterns for the name or `namespace/name`, in which replacing nodes fails the check.
     pub(crate) deny_node_replacement: Vec<glob::Pattern>,
     /// The Shoots in which removals, hibernation and hazards fail the check.
     pub(crate) protect: ProtectedShoots,
@@ -46,7 +47,7 @@ pub struct CheckPolicy {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct ProtectedShoots {
     pub purposes: Vec<&'static str>,
-    /// Patterns for `namespace/name`.
+    /// Patterns for the name or `namespace/name`.
     pub shoots: Vec<glob::Pattern>,
     /// Whether opening the API server, or changing a login audience, needs approval too.
     pub exposure: bool,
@@ -86,7 +87,7 @@ pub struct AcceptedRisk {
     pub reason: String,
     /// Restricts the entry to one landscape.
     pub landscape: Option<String>,
-    /// Restricts the entry to Shoots whose `namespace/name` matches a pattern.
+    /// Restricts the entry to Shoots whose name or `namespace/name` matches a pattern.
     pub shoots: Option<Vec<glob::Pattern>>,
     /// The last day on which the entry applies.
     pub until: Option<Time>,
@@ -159,6 +160,19 @@ impl ConfigParser<'_, '_> {
         }
     }
 
+    pub(super) fn validate_landscape_references(&mut self, configuration: &Configuration) {
+        let landscapes = &configuration.landscapes;
+        for name in std::mem::take(&mut self.landscape_references) {
+            if !landscapes.is_empty() && landscapes.iter().all(|known| known.name != name.value) {
+                let message = format!(
+                    "the entry accepts nothing, because there is no landscape `{}`",
+                    name.value
+                );
+                self.warn(name.span, "check.accept", message);
+            }
+        }
+    }
+
     fn protected_shoots(&mut self, map: NodeId, field: &str) -> ProtectedShoots {
         let mut protected = ProtectedShoots::default();
         for ConfigEntry { key, node, .. } in
@@ -215,7 +229,12 @@ impl ConfigParser<'_, '_> {
                 "reason" => {
                     accepted.reason = self.string(node, &path, "a reason").unwrap_or_default();
                 }
-                "landscape" => accepted.landscape = self.string(node, &path, "a landscape name"),
+                "landscape" => {
+                    accepted.landscape = self.string(node, &path, "a landscape name");
+                    let name = accepted.landscape.clone();
+                    self.landscape_references
+                        .extend(name.map(|name| Spanned::new(name, self.tree.span(node))));
+                }
                 "shoots" => accepted.shoots = Some(self.shoot_patterns(node, &path)),
                 _ => {
                     accepted.until =
@@ -231,9 +250,13 @@ impl ConfigParser<'_, '_> {
 
     fn shoot_patterns(&mut self, list: NodeId, field: &str) -> Vec<glob::Pattern> {
         let patterns = self.list_items(list, field).into_iter().filter_map(|(item, path)| {
-            self.parsed(item, &path, "a pattern such as garden-shop/*", |text| {
+            let pattern = self.parsed(item, &path, "a pattern such as garden-shop/*", |text| {
                 glob::Pattern::new(text).ok()
-            })
+            })?;
+            if let Some(mistake) = find_mistake(pattern.as_str()) {
+                self.warn(self.tree.span(item), &path, format!("`{pattern}` {mistake}"));
+            }
+            Some(pattern)
         });
         patterns.collect()
     }

@@ -68,7 +68,14 @@ pub fn read_configuration(
     else {
         return (file, Vec::new());
     };
-    let mut parser = ConfigParser { tree: &document.tree, text, parsers, problems: Vec::new() };
+    let mut parser = ConfigParser {
+        tree: &document.tree,
+        text,
+        parsers,
+        problems: Vec::new(),
+        warnings: Vec::new(),
+        landscape_references: Vec::new(),
+    };
     if let Some(second) = documents.get(1) {
         let start = second.tree.root().map_or(second.span, |root| second.tree.span(root));
         parser.problem(
@@ -79,6 +86,8 @@ pub fn read_configuration(
     }
     parser.read_root(root, &mut file);
     parser.validate_promotion_order(&file);
+    parser.validate_landscape_references(&file);
+    file.warnings = parser.warnings;
     (file, parser.problems)
 }
 
@@ -94,11 +103,18 @@ pub(super) struct ConfigParser<'t, 's> {
     text: &'t str,
     parsers: ValueParsers,
     problems: Vec<ConfigProblem>,
+    warnings: Vec<ConfigProblem>,
+    /// The landscapes that `check.accept` names.
+    pub landscape_references: Vec<Spanned<String>>,
 }
 
 impl<'t> ConfigParser<'t, '_> {
     pub(super) fn problem(&mut self, span: Span, field: &str, message: impl Into<String>) {
         self.report(span, field, message.into(), None);
+    }
+
+    pub(super) fn warn(&mut self, span: Span, field: &str, message: String) {
+        self.warnings.push(ConfigProblem { span, field: field.to_owned(), message, help: None });
     }
 
     pub(super) fn report(&mut self, span: Span, field: &str, message: String, help: Option<&str>) {
@@ -297,7 +313,15 @@ impl<'t> ConfigParser<'t, '_> {
     }
 
     pub(super) fn patterns(&mut self, node: NodeId, field: &str) -> Vec<Spanned<String>> {
-        self.validated_strings(node, field, "patterns", self.parsers.pattern)
+        let patterns = self.validated_strings(node, field, "patterns", self.parsers.pattern);
+        for pattern in
+            patterns.iter().filter(|pattern| pattern.starts_with(['“', '”', '„', '‘', '’']))
+        {
+            let message =
+                format!("the typographic quotes of `{}` are part of the pattern", pattern.value);
+            self.warn(pattern.span, field, message);
+        }
+        patterns
     }
 
     fn validated_strings(

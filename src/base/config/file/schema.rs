@@ -166,7 +166,7 @@ struct PolicySchema {
 struct ProtectedShootsSchema {
     /// Values of `spec.purpose`, in either revision or in the stored Shoot.
     purposes: Option<Vec<PurposeSchema>>,
-    /// Globs for `namespace/name`.
+    /// Globs for the name or `namespace/name`.
     shoots: Option<Vec<String>>,
     /// Whether `accessOpened` and `audienceChanged` are risks for these Shoots. The default is false.
     exposure: Option<bool>,
@@ -186,13 +186,13 @@ enum MissingHalfSchema {
     Templates,
 }
 
-/// All Shoots, none, or those whose `namespace/name` matches a glob.
+/// All Shoots, none, or those whose name or `namespace/name` matches a glob.
 #[derive(Debug, JsonSchema)]
 #[schemars(rename = "ShootSelection", untagged)]
 enum ShootSelectionSchema {
     /// All Shoots, or none.
     All(bool),
-    /// Globs for `namespace/name`.
+    /// Globs for the name or `namespace/name`.
     Matching(Vec<String>),
 }
 
@@ -206,7 +206,7 @@ struct AcceptedRiskSchema {
     reason: String,
     /// Restricts the entry to one landscape.
     landscape: Option<String>,
-    /// Restricts the entry to Shoots whose `namespace/name` matches a glob.
+    /// Restricts the entry to Shoots whose name or `namespace/name` matches a glob.
     shoots: Option<Vec<String>>,
     /// The last day on which the entry applies.
     until: Option<String>,

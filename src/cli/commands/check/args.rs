@@ -11,9 +11,9 @@ use crate::input::settings::args::SettingsArgs;
 /// Check a branch before it is merged; to compare two files, use `diff`.
 ///
 /// Lints and compares the manifests in the merge base and the work tree. Helm charts, Kustomize
-/// overlays and Flux objects are rendered first. Fails if the API server would reject the change, if it adds an
-/// error, if it harms an existing Shoot, or if the result is unknown. Problems that the base
-/// already has do not fail the check.
+/// overlays, and Flux and Argo CD objects are rendered first. Fails if the API server would reject
+/// the change, if it adds an error, if it harms an existing Shoot, or if the result is unknown. An
+/// error that the base already has fails the check only if the change edits that object.
 #[derive(Debug, Args)]
 #[command(disable_version_flag = true, after_help = EXAMPLES)]
 #[command(mut_arg("quiet", |arg| arg.help("Omit the verdict and the summary")))]
@@ -43,9 +43,9 @@ pub(in crate::cli) struct CheckArgs {
     #[arg(long, requires = "live", help_heading = "Input")]
     pub server_dry_run: bool,
 
-    /// Output format, optionally written to a file.
+    /// Output format.
     ///
-    /// Can be repeated, but only one format can go to stdout. [default: human]
+    /// Add =FILE to write it to a file. Can be repeated, but only one format can go to stdout. [default: human]
     #[arg(long, short = 'f', value_name = "FORMAT[=FILE]", value_parser = DestinationParser::<CheckFormat>::default(), help_heading = "Output")]
     pub format: Vec<Destination<CheckFormat>>,
     /// Write output to FILE instead of stdout.

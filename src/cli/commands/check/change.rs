@@ -19,6 +19,7 @@ use crate::input::prerendered::{RenderedPaths, load_rendered_outputs, parse_rend
 use crate::input::reader::InputReader;
 use crate::input::repository::{FileTree, Repository, find_base};
 use crate::input::runner::{Loader, RevisionManifests};
+use crate::input::saved_reports::list_saved_reports;
 use crate::input::{baseline, inputs};
 use crate::ops::check::UnreadFile;
 use crate::ops::check::policy::{PolicyEdits, list_policy_changes};
@@ -50,10 +51,20 @@ impl LoadedChange {
         loader: &mut Loader<'_>,
         io: &mut Io<'_>,
     ) -> CliResult<Self> {
-        let outputs = parse_rendered_paths(&args.rendered, &mut loader.reader, &io.cwd)?;
+        let mut outputs = parse_rendered_paths(&args.rendered, &mut loader.reader, &io.cwd)?;
         let paths = outputs.iter().flat_map(|paths| [&*paths.old, &*paths.new]);
         output::reject_overwriting_rendered(destinations, &paths.collect::<Vec<_>>(), &io.cwd)?;
-        let (revisions, review) = load_rendered_outputs(&outputs, &loader.reader, io)?;
+        let selected = &args.input.landscapes.landscape;
+        let others: Vec<_> = outputs
+            .extract_if(.., |paths| selected.is_some() && paths.landscape != *selected)
+            .collect();
+        let (revisions, mut review) = load_rendered_outputs(&outputs, &loader.reader, io)?;
+        for paths in others {
+            let loaded = load_rendered_outputs(std::slice::from_ref(&paths), &loader.reader, io);
+            if !loaded.is_ok_and(|(_, other)| other.files.is_empty()) {
+                review.unchecked_landscapes.extend(paths.landscape);
+            }
+        }
         let label = |side: fn(&RenderedPaths) -> &Path| {
             let names = outputs.iter().map(side).map(inputs::format_path);
             names.collect::<Vec<_>>().join(", ")
@@ -95,6 +106,7 @@ impl LoadedChange {
         let plan = reader.exports();
         let deleted = ExportComparison::new(&old, &new, plan, &workspace, &cwd).list_deleted();
         workspace.ignore_paths(deleted);
+        workspace.ignore_paths(list_saved_reports(&new, &old));
         revisions.context = workspace.take_context(&mut revisions.context_paths, &cwd)?;
         let outputs = destinations.iter().flat_map(|output| &output.file);
         workspace.ignore_files(args.settings.context.with.iter().chain(outputs), &cwd);

@@ -3,13 +3,17 @@
 pub(in crate::cli) mod args;
 mod change;
 mod exports;
+mod failure;
 mod landscapes;
 mod output;
 
-use crate::cli::destination::resolve_destinations;
+use crate::base::config::file::NAME;
+use crate::base::source::Source;
+use crate::cli::destination::{Destination, resolve_destinations};
 use crate::compare::changed_files::PolicyChange;
 use crate::host::{CliResult, Exit, Io, memory};
 use crate::input::runner::{InputRequest, Loader};
+use crate::input::settings::LoadedConfig;
 
 use args::{CheckArgs, CheckFormat};
 use change::LoadedChange;
@@ -17,6 +21,15 @@ use landscapes::{CheckResult, LandscapeCheck};
 
 pub(in crate::cli) fn run(args: &CheckArgs, io: &mut Io<'_>) -> CliResult {
     let destinations = resolve_destinations(&args.format, args.output.clone(), io)?;
+    check_and_report(args, &destinations, io)
+        .or_else(|error| failure::report_failure(args, &destinations, error, io))
+}
+
+fn check_and_report(
+    args: &CheckArgs,
+    destinations: &[Destination<CheckFormat>],
+    io: &mut Io<'_>,
+) -> CliResult {
     let request = InputRequest {
         apply: args.apply,
         validates_files: true,
@@ -26,9 +39,9 @@ pub(in crate::cli) fn run(args: &CheckArgs, io: &mut Io<'_>) -> CliResult {
     };
     let mut loader = Loader::new(&request, io)?;
     let change = if args.rendered.is_empty() {
-        LoadedChange::from_branch(args, &destinations, &mut loader, io)?
+        LoadedChange::from_branch(args, destinations, &mut loader, io)?
     } else {
-        LoadedChange::from_rendered(args, &destinations, &mut loader, io)?
+        LoadedChange::from_rendered(args, destinations, &mut loader, io)?
     };
     let revisions = change.revisions;
     let mut review = change.review;
@@ -71,7 +84,16 @@ pub(in crate::cli) fn run(args: &CheckArgs, io: &mut Io<'_>) -> CliResult {
     for change in review.policy_changes {
         report.add_policy_change(&change.file, change.description, &mut sources);
     }
-    output::write_report(args, &destinations, (&report, &sources), now, io)?;
+    let config = loader.reader.config();
+    let config_name = config.map_or(NAME, LoadedConfig::name);
+    report.add_unchecked_landscapes(&review.unchecked_landscapes, config_name, &mut sources);
+    if let Some(config) = config.filter(|config| !config.file.warnings.is_empty()) {
+        let file = sources.add(Source::new(config_name, config.text()));
+        for warning in &config.file.warnings {
+            report.add_ineffective_setting(warning, file, &sources);
+        }
+    }
+    output::write_report(args, destinations, (&report, &sources), now, io)?;
     if let Some(message) = report.describe_dry_run_failure() {
         io.complain(&message);
         return Ok(Exit::Failure);

@@ -4,12 +4,12 @@ use std::io;
 use std::path::Path;
 
 use crate::base::model::time::Time;
-use crate::base::source::Sources;
+use crate::base::source::{Source, Sources};
 use crate::cli::commands::check::args::{CheckArgs, CheckFormat};
 use crate::cli::destination::{Destination, find_checkout};
 use crate::host::paths::identify_path;
 use crate::host::{CliError, CliResult, Io, disk};
-use crate::input::inputs::has_manifest_extension;
+use crate::input::inputs::{format_path, has_manifest_extension};
 use crate::input::repository::{FileTree, is_manifest_name};
 use crate::output::findings::{self, FindingDisplayOptions, FindingFormat};
 use crate::output::json;
@@ -136,6 +136,25 @@ fn format_report(
         quiet,
         ..FindingDisplayOptions::default()
     };
-    findings::write(format, &report.annotations(format, sources), sources, options, &mut bytes)?;
+    let mut outcome = report.annotations(format, sources);
+    let mut sources = sources.clone();
+    if format == FindingFormat::Sarif {
+        // The change may have deleted every file that was read.
+        if let Some(name) = find_any_file(&io.cwd) {
+            sources.add(Source::new(name, ""));
+        }
+        let exists = |name: &str| io.cwd.join(name).is_file();
+        findings::move_to_existing_files(&mut outcome.findings, &sources, &exists);
+    }
+    findings::write(format, &outcome, &sources, options, &mut bytes)?;
     Ok(bytes)
+}
+
+fn find_any_file(cwd: &Path) -> Option<String> {
+    let mut walk = ignore::WalkBuilder::new(cwd);
+    walk.hidden(false)
+        .sort_by_file_name(Ord::cmp)
+        .filter_entry(|entry| entry.file_name() != ".git");
+    let file = walk.build().flatten().find(|entry| entry.path().is_file())?;
+    Some(format_path(file.path().strip_prefix(cwd).ok()?))
 }

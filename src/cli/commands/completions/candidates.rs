@@ -24,6 +24,7 @@ use crate::host::Io;
 use crate::input::repository::ref_names;
 use crate::linter::rules;
 use crate::output::findings::FindingFormat;
+use crate::output::findings::codes::CODES;
 
 /// Attaches candidates to the arguments of `cli`. An option means the same in every subcommand.
 pub(super) fn attach_candidates(
@@ -99,6 +100,8 @@ fn complete_topics() -> Vec<CompletionCandidate> {
     let mut topics = complete_selectors();
     topics.push(build_candidate("risks", "All risks"));
     topics.extend(RiskKind::ALL.iter().map(|kind| build_candidate(kind.code(), kind.summary())));
+    topics.push(build_candidate("codes", "All codes"));
+    topics.extend(CODES.iter().map(|entry| build_candidate(entry.code, entry.title)));
     topics
 }
 

@@ -4,7 +4,7 @@ use clap::Args;
 
 use crate::input::flags::DisplayArgs;
 
-/// Show the documentation of a lint rule or a risk.
+/// Show the documentation of a lint rule, a risk or a code.
 ///
 /// Explains what the rule reports and why, with an incorrect and a correct example. For a group,
 /// lists its rules. For a risk that `cpcap check` reports, explains how to avoid or accept it.
@@ -13,7 +13,9 @@ use crate::input::flags::DisplayArgs;
         yaml/duplicate-key | less\n  cpcap explain forcedUpgrade")]
 #[command(mut_arg("quiet", |arg| arg.help("Print only the summary, or the rule names of a group")))]
 pub(in crate::cli) struct ExplainArgs {
-    /// A rule (yaml/duplicate-key), a group (yaml), a risk (forcedUpgrade) or `risks`.
+    /// A rule (yaml/duplicate-key), a group (yaml), a risk (forcedUpgrade) or a code.
+    ///
+    /// `risks` and `codes` list those.
     #[arg(value_name = "RULE")]
     pub rule: String,
     #[command(flatten)]

@@ -1,4 +1,4 @@
-//! `cpcap explain`: prints the documentation of a rule or risk, formatted on a terminal and as
+//! `cpcap explain`: prints the documentation of a rule, risk or code, formatted on a terminal and as
 //! Markdown otherwise.
 
 pub(in crate::cli) mod args;
@@ -8,6 +8,8 @@ use crate::cli::commands::rules::args::{RulesArgs, RulesFormat};
 use crate::host::{CliError, CliResult, Exit, Io};
 use crate::linter::rules;
 use crate::linter::rules::suggestions::did_you_mean;
+use crate::output::findings::codes::CODES;
+use crate::output::views::codes::{code_index, code_page, select_codes};
 use crate::output::views::risks::{risk_index, risk_page};
 use crate::output::wrap::{LongWordPolicy, wrap_text};
 use crate::output::{Color, Document, StyledText, TerminalOptions, TextStyle};
@@ -25,6 +27,14 @@ pub(in crate::cli) fn run(args: &ExplainArgs, io: &mut Io<'_>) -> CliResult {
     if matches!(name, "risks" | "check/risk") {
         return print_page(args, &RISK_NAMES.join(", "), &risk_index(), io);
     }
+    match &select_codes(name)[..] {
+        [] => {}
+        [code] => return print_page(args, code.title, &code_page(code), io),
+        codes => {
+            let names: Vec<&str> = codes.iter().map(|entry| entry.code).collect();
+            return print_page(args, &names.join(", "), &code_index(codes), io);
+        }
+    }
     let Some(rule) = rules::find(name) else {
         if rules::all().any(|rule| rule.group() == name) {
             // Groups have no documentation, so list their rules instead.
@@ -35,10 +45,15 @@ pub(in crate::cli) fn run(args: &ExplainArgs, io: &mut Io<'_>) -> CliResult {
             };
             return super::rules::run(&group, io);
         }
-        let names = rules::all().flat_map(|rule| [rule.name, rule.group()]);
-        let hint = did_you_mean(name, names.chain(RISK_NAMES.iter().copied()).chain(["risks"]));
-        let hint = hint
-            .unwrap_or_else(|| "run `cpcap rules` or `cpcap explain risks` for a list".to_owned());
+        let names = rules::all()
+            .flat_map(|rule| [rule.name, rule.group()])
+            .chain(CODES.iter().map(|entry| entry.code));
+        let hint =
+            did_you_mean(name, names.chain(RISK_NAMES.iter().copied()).chain(["risks", "codes"]));
+        let hint = hint.unwrap_or_else(|| {
+            "run `cpcap rules`, `cpcap explain risks` or `cpcap explain codes` for a list"
+                .to_owned()
+        });
         return Err(CliError::usage(format!("unknown rule, group or risk `{name}`; {hint}")));
     };
     print_page(args, rule.summary, &rule.page(), io)

@@ -2,7 +2,6 @@
 
 pub(in crate::cli) mod args;
 mod upgrade;
-mod values_files;
 
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
@@ -66,7 +65,6 @@ fn lint_and_report(
 
     let deny = settings::failing_severity(&args.settings, loaded.reader.config());
     let mut outcome = lint_landscapes(args, landscapes, io)?;
-    values_files::reject_unrendered(args, loaded, &outcome, &io.cwd)?;
     if args.write_baseline {
         return write_baseline(args, landscapes, &outcome, io);
     }

@@ -85,7 +85,7 @@ pub(in crate::cli) struct TableArgs {
     ///
     /// Prints one compatibility table per region, with the machine types and provider images that it
     /// has. Takes a comma-separated list. Can be repeated.
-    #[arg(long, value_name = "NAME", value_delimiter = ',', value_parser = NamePattern::new, help_heading = "Filters")]
+    #[arg(long, short = 'r', value_name = "NAME", value_delimiter = ',', value_parser = NamePattern::new, help_heading = "Filters")]
     pub region: Vec<NamePattern>,
     /// Filter by architecture.
     #[arg(long, value_name = "ARCH", value_parser = PossibleValuesParser::new(ARCHITECTURES), help_heading = "Filters")]

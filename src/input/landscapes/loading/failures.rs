@@ -20,10 +20,13 @@ pub(crate) fn resolve_failures(
     };
     let in_head = fingerprints(&head);
     let in_base = fingerprints(&base);
-    let fatal = |failure: SourceFailure, revision: Option<&String>| {
+    let fatal = |loader: &ManifestLoader<'_>, failure: SourceFailure, revision: Option<&String>| {
+        let (path, line) = failure.locate();
+        let line = line.min(loader.head.read_lossy(path).lines().count()).max(1);
+        let file = loader.display_name(path);
         let mut source = landscape.map_or(failure.file, |name| format!("landscape `{name}`"));
         source.extend(revision.map(|revision| format!(" at {revision}")));
-        SourceError { source, error: failure.error }
+        SourceError { source, file, line, error: failure.error }
     };
     let mut noted = HashSet::new();
     for failure in head {
@@ -39,7 +42,7 @@ pub(crate) fn resolve_failures(
         // A new landscape can also name a source that exists in neither revision.
         let is_misspelled = is_new && matches!(failure.error, RenderError::Missing(_));
         if failure.is_changed || is_misspelled || !in_base.contains(&failure.fingerprint) {
-            return Err(fatal(failure, loader.head.label.as_ref()));
+            return Err(fatal(loader, failure, loader.head.label.as_ref()));
         }
         let problem = format!("is unchanged and was not rendered: {}", failure.error);
         let help = "make it render from the files in git";
@@ -68,7 +71,7 @@ pub(crate) fn resolve_failures(
             let help = "put the archives of both versions into `charts/`";
             loader.add_gap(file, &problem, help, true);
         } else {
-            return Err(fatal(failure, label));
+            return Err(fatal(loader, failure, label));
         }
     }
     Ok(())

@@ -214,6 +214,7 @@ fn add_defect(
         file: definition.file.clone(),
         is_head: revision.is_head,
         is_changed,
+        changed_inputs: Vec::new(),
         error: RenderError::Undeployable(message),
     });
 }

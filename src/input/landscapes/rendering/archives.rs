@@ -8,7 +8,7 @@ use flate2::write::GzEncoder;
 
 use crate::input::repository::{FileTree, join_path};
 
-pub(super) const ARCHIVE_EXTENSION: &str = ".tgz";
+pub(crate) const ARCHIVE_EXTENSION: &str = ".tgz";
 /// Limits the archives inside archives.
 const MAX_DEPTH: usize = 8;
 

@@ -18,7 +18,7 @@ use crate::input::landscapes::rendering::resolve_path;
 use crate::input::repository::{FileTree, join_path, split_path};
 
 pub(crate) const CHART_FILE: &str = "Chart.yaml";
-const LOCAL_SCHEME: &str = "file://";
+pub(super) const LOCAL_SCHEME: &str = "file://";
 const MAX_LOCAL_DEPENDENCIES: usize = 256;
 
 /// A file that a renderer reads.
@@ -287,7 +287,7 @@ fn newest_archive<'f>(
     archives.max_by(|a, b| a.0.cmp_precedence(&b.0)).map(|(_, file)| file)
 }
 
-fn read_metadata(tree: &FileTree, path: &str) -> Value {
+pub(super) fn read_metadata(tree: &FileTree, path: &str) -> Value {
     let documents = parse_documents(&tree.read_lossy(path));
     documents.into_iter().next().unwrap_or_default()
 }

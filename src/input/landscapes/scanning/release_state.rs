@@ -5,14 +5,15 @@
 
 use std::collections::HashSet;
 
+use crate::base::model::object::GROUP;
 use crate::base::source::{HelmFeature, HelmFeatureUse};
 use crate::input::landscapes::files::content::{contains_gardener_objects, top_level_value};
 use crate::input::landscapes::files::hunks::contains_word;
-use crate::input::landscapes::rendering::archives::ChartFile;
+use crate::input::landscapes::rendering::archives::{ARCHIVE_EXTENSION, ChartFile};
 use crate::input::landscapes::rendering::queries::RenderQueries;
 use crate::input::landscapes::rendering::render::RenderJob;
 use crate::input::landscapes::rendering::rendered::split_documents;
-use crate::input::repository::{FileTree, split_path};
+use crate::input::repository::{FileTree, is_within, split_path};
 
 struct StateExpression {
     name: &'static str,
@@ -80,6 +81,12 @@ pub(crate) fn find_release_state(
             blank_other_templates(&mut probe, &templates);
         }
         let location = job.inputs.iter().find_map(|input| {
+            if let Some(directory) = input.destination.strip_suffix(ARCHIVE_EXTENSION) {
+                let mut members =
+                    probe.generated.iter().filter(|(path, _)| is_within(path, directory));
+                let is_used = members.any(|(_, text)| !expression.find_all(text).is_empty());
+                return is_used.then(|| (input.path.clone(), 1));
+            }
             let text = probe.generated.get(&input.destination)?;
             let start = *expression.find_all(text).first()?;
             Some((input.path.clone(), text[..start].matches('\n').count() + 1))
@@ -117,6 +124,7 @@ fn blank_other_templates(job: &mut RenderJob, kept: &HashSet<String>) {
         if directory.split('/').any(|part| part == "templates")
             && !kept.contains(name)
             && !is_shared
+            && !text.contains(GROUP)
         {
             text.clear();
         }

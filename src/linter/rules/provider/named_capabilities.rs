@@ -2,7 +2,7 @@
 
 use std::collections::{HashMap, HashSet};
 
-use crate::gardener::capability::{ARCHITECTURE, traits};
+use crate::gardener::capability::traits;
 use crate::gardener::provider::config::ProviderVersion;
 use crate::gardener::provider::lookup::references::list_global_references;
 use crate::linter::rules::provider::entry_path;
@@ -12,12 +12,9 @@ pub(super) fn report_contradictions(view: &ProviderConfigView<'_>, reporter: &mu
     let mut common_words = HashMap::new();
     for (position, image, entry) in view.entries() {
         for flavor in entry.flavors.iter() {
-            // The risk `wrongArchitecture` covers the architecture.
-            let capabilities =
-                flavor.capabilities.iter().filter(|capability| *capability.name != ARCHITECTURE);
             for reference in &flavor.references {
                 let name = reference.value;
-                let contradiction = capabilities.clone().find_map(|capability| {
+                let contradiction = flavor.capabilities.iter().find_map(|capability| {
                     let named = list_named_values(view, *capability.name, *name, entry);
                     if named.is_empty()
                         || capability.values.iter().any(|value| named.contains(&value.value))

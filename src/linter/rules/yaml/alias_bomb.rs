@@ -4,7 +4,7 @@ use crate::linter::rules::{DocumentView, FindingBuilder, Reporter};
 
 rule! {
     name: "yaml/alias-bomb",
-    summary: "YAML aliases expand beyond kubectl's limit.",
+    summary: "YAML aliases expand beyond the limits of kubectl or the API server.",
     since: "0.1.0",
     origin: Input,
     severity: Error,
@@ -18,7 +18,8 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
             FindingBuilder::new(
                 problem.span,
                 "",
-                Message::new("excessive alias expansion").append(": kubectl rejects the document"),
+                Message::new("excessive alias expansion")
+                    .append(": the document is too large to apply"),
             )
             .help(
                 "write out the repeated parts, or generate the file with a tool, and use anchors \

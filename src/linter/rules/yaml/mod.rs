@@ -14,6 +14,7 @@ mod missing_separator;
 mod not_finite_number;
 mod not_utf8;
 mod parser_messages;
+mod secret_values;
 mod self_reference;
 pub(super) mod syntax_error;
 mod too_deep;
@@ -23,6 +24,7 @@ mod unportable_syntax;
 pub(crate) mod unrendered_template;
 
 pub(crate) use ignored_content::RULE as IGNORED_CONTENT;
+pub(crate) use secret_values::hide_secret_values;
 pub(crate) use syntax_error::parse_failure;
 
 use crate::base::yaml::{ProblemKind, SyntaxProblem};

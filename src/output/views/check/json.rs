@@ -19,7 +19,7 @@ const SCHEMA_VERSION: u32 = 1;
 pub(crate) struct CheckJson<'a> {
     /// The version of this format. Fields may be added without changing it.
     schema_version: u32,
-    /// The exit code: 0 if the check passed, 2 if a dry run got no answer, otherwise 1.
+    /// The exit code: 0 if the check passed, 2 if it could not run or a dry run got no answer, otherwise 1.
     exit_code: u8,
     /// The overall result.
     verdict: CheckVerdict,

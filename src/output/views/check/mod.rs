@@ -8,16 +8,16 @@ mod headline;
 mod json;
 mod passing_line;
 mod profile_edits;
+mod run_notes;
 mod shoot_edits;
 mod summary;
 
 use crate::analysis::landscape::shoot_counts::ShootCounts;
 use crate::analysis::messages::pluralize;
-use crate::base::finding::{Finding, Origin, Severity};
-use crate::base::source::{Place, Source, Sources, Span};
+use crate::base::source::Sources;
 use crate::compare::changed_files::ChangedFile;
 use crate::compare::plan::DryRunResult;
-use crate::compare::verdict::{Assessment, Category, Failures, Summary};
+use crate::compare::verdict::{Assessment, Failures, Summary};
 use crate::linter::lint::LintOutcome;
 use crate::output::findings::FindingFormat;
 use crate::output::views::diff::{
@@ -39,6 +39,8 @@ pub(crate) struct CheckReport {
     files: Vec<ChangedFile>,
     /// `None` without `--server-dry-run`.
     dry_run: Option<Vec<dry_run::DryRunJson>>,
+    /// The first line, if the check could not run.
+    abort_line: Option<String>,
     expand: bool,
     has_json: bool,
     findings: Vec<ReportFinding>,
@@ -116,27 +118,6 @@ impl CheckReport {
     pub(crate) fn add_dry_run(&mut self, results: &[DryRunResult]) {
         let known = self.dry_run.get_or_insert_default();
         known.extend(results.iter().map(dry_run::DryRunJson::new));
-    }
-
-    /// Points out that the change modifies `file`, which configures the check itself.
-    pub(crate) fn add_policy_change(
-        &mut self,
-        file: &str,
-        description: String,
-        sources: &mut Sources,
-    ) {
-        let category = Category::Policy;
-        self.entries.push(ReportEntry::new(category, file, &description));
-        let place = Place { file: sources.add(Source::new(file, "")), span: Span::at(0) };
-        let finding = Finding::without_rule(
-            "check/policy-changed",
-            Severity::Warning,
-            Origin::Change,
-            place,
-            description,
-        );
-        self.findings.push(ReportFinding::new(category, false, finding));
-        self.summary.record_policy_change(file);
     }
 
     /// Returns the findings for the CI formats of `cpcap lint`.

@@ -16,6 +16,8 @@ use crate::output::views::diff::{
     ChangeReport, ReportStatus, TimelineTable, describe_gaps, merge_entries,
 };
 
+const COMMAND: &str = "cpcap check";
+
 /// The hint names up to this many Shoots.
 const MAX_ACCEPTED_NAMES: usize = 3;
 
@@ -25,6 +27,16 @@ const SOURCES_NOT_SEEN: &str =
 impl CheckReport {
     /// Returns the report for the human, Markdown and HTML formats.
     pub(crate) fn change_report(&self) -> ChangeReport {
+        if let Some(headline) = self.abort_line.clone() {
+            return ChangeReport {
+                command: COMMAND,
+                status: ReportStatus::Failed,
+                headline,
+                title: "The change was not checked".to_owned(),
+                entries: self.entries.clone(),
+                ..ChangeReport::default()
+            };
+        }
         let names = self.landscape_names();
         let mut entries =
             merge_entries(self.entries.clone(), &self.summary.timeline, &names, self.expand);
@@ -40,9 +52,16 @@ impl CheckReport {
             touches_objects: self.files.iter().any(ChangedFile::feeds_objects),
         };
         let status = outcome.status();
-        let headline = outcome.describe("Passed", "Failed");
+        let selected = self.files.iter().find_map(|file| match &file.reach {
+            Reach::Unrelated(Evidence::OutOfScope(name)) => name.as_ref(),
+            _ => None,
+        });
+        let mut headline = outcome.describe("Passed", "Failed");
+        if let Some(name) = selected.filter(|_| status == ReportStatus::Passed) {
+            headline += &format!(" (only {name} was checked)");
+        }
         let mut report = ChangeReport {
-            command: "cpcap check",
+            command: COMMAND,
             status,
             headline,
             landscapes: self.results.clone(),

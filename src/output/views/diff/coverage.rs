@@ -92,6 +92,7 @@ fn name_kind(kind: CoverageGap) -> &'static str {
         | CoverageGap::UnrenderedEdit
         | CoverageGap::UntracedEdit
         | CoverageGap::HelmHook
+        | CoverageGap::DependencyBuild
         | CoverageGap::ReleaseState
         | CoverageGap::ChangedPolicy => "file",
         CoverageGap::DisplacedSubmodule => "path",
@@ -108,6 +109,7 @@ fn name_kind(kind: CoverageGap) -> &'static str {
         CoverageGap::NoShoots | CoverageGap::PartialFleet | CoverageGap::PendingDeletion => {
             "profile"
         }
+        CoverageGap::OtherLandscape => "other landscape",
         CoverageGap::UncheckedPromotion => "version",
         CoverageGap::UnanalyzedField => "changed field",
     }
@@ -126,6 +128,9 @@ fn describe_gap(kind: CoverageGap, subject: &str) -> String {
         }
         CoverageGap::DisplacedSubmodule => {
             format!("the submodule in {subject} is not at its recorded commit")
+        }
+        CoverageGap::DependencyBuild => {
+            format!("Helm may not install all dependencies because of {subject}")
         }
         CoverageGap::HelmHook => {
             format!("Helm does not update a hook in {subject} like other objects")
@@ -153,6 +158,7 @@ fn describe_gap(kind: CoverageGap, subject: &str) -> String {
         CoverageGap::OverruledError => format!("the API server overruled an error in {subject}"),
         CoverageGap::UncheckedPromotion => format!("the promotion of {subject} was not checked"),
         CoverageGap::UnanalyzedField => format!("the effect of {subject} was not analyzed"),
+        CoverageGap::OtherLandscape => format!("the changes in {subject} were not checked"),
         CoverageGap::ChangedPolicy => format!("the change modifies the check itself ({subject})"),
     }
 }

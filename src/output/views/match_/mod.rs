@@ -30,6 +30,7 @@ use crate::gardener::matching::{
     BastionSelection, MachineGroup, MatchResults, Matcher, QueriedSide, ValueOrigins,
 };
 use crate::output::Document;
+use crate::output::runner_commands::escape_runner_commands;
 use crate::output::views::machine_types::write_machine_types;
 
 pub use artifacts::ArtifactContext;
@@ -218,7 +219,7 @@ pub fn quiet(views: &[MatchView<'_, '_, '_>], columns: QuietColumns) -> String {
             out.push('\n');
         }
     }
-    out
+    escape_runner_commands(out)
 }
 
 fn quiet_machine_types(view: &MappedView<'_>, lead: &str, out: &mut String) {

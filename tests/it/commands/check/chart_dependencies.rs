@@ -121,3 +121,43 @@ fn an_unavailable_file_matters_only_if_helm_may_read_it() {
         assert_report(&dir, &[], "", &expected);
     }
 }
+
+#[test]
+#[ignore = "requires helm"]
+fn an_edit_that_breaks_the_build_has_no_tick() {
+    let edits: [fn(&Dir); 3] = [
+        |dir| replace_in(dir, "app/Chart.yaml", "'1.0.0'", "^1.0.0"),
+        |dir| dir.write("app/.helmignore", "*.tgz"),
+        |dir| {
+            git(dir, &["mv", "lib", "inner"]);
+            let dependencies = "[{name: shoot, version: 1.0.0, repository: 'file://../inner'}]";
+            dir.write(
+                "lib/Chart.yaml",
+                format!(
+                    "{{apiVersion: v2, name: shoot, version: 1.0.0, dependencies: {dependencies}}}"
+                ),
+            );
+        },
+    ];
+    for edit in edits {
+        let dir = repository("1.0.0");
+        dir.write(".gitignore", "charts/\n");
+        assert!(build(&dir));
+        commit(&dir);
+        edit(&dir);
+        assert_report(&dir, &[], "!", "may not install all dependencies");
+        assert!(!build(&dir) || helm(&dir, &["template", "app"]).stdout.trim_ascii().is_empty());
+    }
+}
+
+#[test]
+#[ignore = "requires helm"]
+fn a_source_counts_as_rendered_once_its_archive_is_rebuilt() {
+    let dir = repository("1.0.0");
+    assert!(build(&dir));
+    commit(&dir);
+    replace_in(&dir, "lib/templates/shoot.yaml", "minimum: 1", "minimum: 2");
+    assert_report(&dir, &[], "✗", "no landscape renders it");
+    assert!(build(&dir));
+    assert_report(&dir, &[], "✓", "from 1–2 to 2");
+}

@@ -24,12 +24,14 @@ mod other_tools;
 #[cfg(unix)]
 mod path_spellings;
 mod provider_lists;
+mod published_reports;
 mod reference_mutation;
 mod removals;
 mod render_counts;
 #[cfg(unix)]
 mod renderers;
 mod respelling;
+mod scope;
 mod shared_fields;
 mod sibling_profiles;
 mod size_limit;
@@ -102,6 +104,16 @@ fn replace_in(dir: &Dir, file: &str, old: &str, new: &str) {
     let text = std::fs::read_to_string(dir.path().join(file)).unwrap();
     assert!(text.contains(old), "{file} lacks {old}");
     dir.write(file, text.replace(old, new));
+}
+
+/// Commits a profile, a Shoot and `others`.
+fn plain_repository(others: &[(&str, &str)]) -> Dir {
+    let dir = Dir::with(others);
+    for name in ["profile.yaml", "shoot.yaml"] {
+        dir.write(name, fixture(name));
+    }
+    commit(&dir);
+    dir
 }
 
 /// Creates a repository whose work tree replaces a Kubernetes version in use.

@@ -5,43 +5,20 @@ use serde_json::{Value, json};
 use crate::common::{Dir, recorded, root, run_in};
 use crate::output::browser::page::{page, page_of};
 use crate::output::browser::{Tab, in_tab};
+use crate::output::matrix::{ShownRow, assert_cells_match};
 
-/// Extracts the visible row names, column names and cells of each table. Flavor labels are left
-/// out, because the JSON has only the index.
+/// Extracts the visible row names, column names and cells of each table.
 const SHOWN: &str = "[...document.querySelectorAll('table[data-sheet]')].map(table => ({
     kind: table.dataset.kind,
     rows: [...table.tBodies[0].rows].map(row => row.cells[0].querySelector('.names').textContent),
     columns: [...[...table.tHead.rows].at(-1).cells].slice(-table.tFoot.rows[0].cells.length)
         .map(cell => cell.querySelector('.names')?.textContent).filter(name => name !== undefined),
-    cells: [...table.tBodies[0].rows].map(row => [...row.cells].filter(cell => cell.matches(
-        '.yes, .expired, .no, .mixed, .wrong, .hole')).map(cell => cell.querySelector('.flavor')
-            ? cell.firstChild.textContent + cell.querySelector('small').textContent
-            : cell.innerText)),
+    cells: [...table.tBodies[0].rows].map(row => [
+        row.querySelector('.arch')?.innerText ?? '',
+        [...row.querySelectorAll('td:is(.yes, .expired, .no, .gap, .mixed, .wrong, .hole)')].map(cell => cell.innerText),
+    ]),
+    displayed: JSON.parse(document.getElementById('data').textContent).displayed.tables[table.dataset.sheet].table,
 }))";
-
-/// Converts a JSON cell to its expected text.
-fn sign(cell: &Value) -> String {
-    let list = |name: &str| -> Vec<String> {
-        let all = cell[name].as_array().into_iter().flatten();
-        all.map(Value::to_string).collect()
-    };
-    match cell {
-        Value::Bool(available) => if *available { "✓" } else { "✗" }.to_owned(),
-        Value::String(found) => match found.as_str() {
-            "artifact" => "✓".to_owned(),
-            "none" => "✗".to_owned(),
-            "nameless" => "?".to_owned(),
-            other => other.to_owned(),
-        },
-        _ if cell["compatible"] == false => "✗".to_owned(),
-        _ if !list("ambiguousFlavors").is_empty() => {
-            format!("? flavors {}", list("ambiguousFlavors").join(","))
-        }
-        _ if cell["flavor"].is_null() => "✓".to_owned(),
-        _ if list("documentedFlavors").is_empty() => format!("✓ flavor {}", cell["flavor"]),
-        _ => format!("✓ flavor {}≠{}", cell["flavor"], list("documentedFlavors").join(",")),
-    }
-}
 
 /// Asserts that each table matches its JSON output.
 #[track_caller]
@@ -59,21 +36,13 @@ fn assert_shows_json(tab: &mut Tab<'_>, dir: &std::path::Path, file: &str) -> us
         let ran = run_in(dir, &args, "", &[]);
         let json: Value = serde_json::from_str(&ran.stdout).unwrap_or_default();
         let tables = json["tables"].as_array().into_iter().flatten();
-        let expected: Vec<Value> = tables
-            .map(|item| {
-                let rows = item["table"]["rows"].as_array().unwrap();
-                let row = |row: &Value| -> Value {
-                    let cells = row["cells"].as_array().unwrap();
-                    cells.iter().map(|cell| Value::from(sign(cell))).collect()
-                };
-                rows.iter().map(row).collect()
-            })
-            .collect();
-        let with_kind = |table: &&Value| table["kind"] == kind;
-        let tables = shown.as_array().unwrap().iter().filter(with_kind);
-        let found: Vec<Value> = tables.map(|table| table["cells"].clone()).collect();
-        assert_eq!(found, expected, "{file}: {kind}");
-        cells += expected.iter().flat_map(|rows| rows.as_array().unwrap()).count();
+        let found = shown.as_array().unwrap().iter().filter(|table| table["kind"] == kind);
+        assert_eq!(found.clone().count(), tables.clone().count(), "{file}: {kind}");
+        for (found, expected) in found.zip(tables) {
+            let rows: Vec<ShownRow> = serde_json::from_value(found["cells"].clone()).unwrap();
+            assert_cells_match(&rows, &found["displayed"], &expected["table"]);
+            cells += expected["table"]["rows"].as_array().unwrap().len();
+        }
     }
     cells
 }
@@ -282,7 +251,7 @@ fn the_keyboard_opens_cell_explanations() {
                 &[],
             );
             // The explanation must agree with `match`.
-            for word in ["[arm64]", "[amd64] ✗"] {
+            for word in ["does not support arm64", "amd64 ✗"] {
                 assert!(
                     text.contains(word) && same.stdout.contains(word),
                     "{word}: {text}\n{}{}",

@@ -71,7 +71,7 @@ fn the_documented_workflow_checks_rendered_output() {
 
     let action = yaml(&file("action.yml"));
     let mut with: BTreeMap<String, String> =
-        serde_json::from_value(jobs["cpcap"]["steps"][2]["with"].clone()).unwrap();
+        serde_json::from_value(jobs["cpcap-rendered"]["steps"][3]["with"].clone()).unwrap();
     with.insert("binary".to_owned(), env!("CARGO_BIN_EXE_cpcap").to_owned());
     // Neither a repository nor a pull request event is needed.
     let elsewhere = Dir::new();
@@ -88,7 +88,7 @@ fn the_documented_workflow_checks_rendered_output() {
 }
 
 /// Finds a step of the action by name.
-fn step<'a>(action: &'a Value, name: &str) -> &'a Value {
+pub(super) fn step<'a>(action: &'a Value, name: &str) -> &'a Value {
     action["runs"]["steps"].as_array().unwrap().iter().find(|step| step["name"] == name).unwrap()
 }
 
@@ -293,7 +293,7 @@ fn the_action_runs() {
 fn the_documented_lint_workflow_runs() {
     let page = file("docs/ci.md");
     let workflow = yaml(&example_files(&page)[".github/workflows/landscape.yaml"]);
-    let steps = workflow["jobs"]["cpcap"]["steps"].as_array().unwrap();
+    let steps = workflow["jobs"]["cpcap-lint"]["steps"].as_array().unwrap();
     let used =
         steps.iter().find(|step| step["uses"].as_str().unwrap().contains("/cpcap@")).unwrap();
     let text_of = |value: &Value| value.as_str().map_or_else(|| value.to_string(), str::to_owned);
@@ -314,7 +314,7 @@ fn the_documented_lint_workflow_runs() {
 fn the_documented_drift_workflow_fails_until_the_versions_are_recorded() {
     let workflow = &example_files(&file("docs/ci.md"))[".github/workflows/drift.yaml"];
     let workflow = yaml(&workflow.replace("--live", "--stored=live.yaml"));
-    let steps = &workflow["jobs"]["cpcap"]["steps"];
+    let steps = &workflow["jobs"]["cpcap-drift"]["steps"];
     let fix = &steps[2];
     let verify = &steps[4];
     let dir = Dir::new();

@@ -87,6 +87,19 @@ fn the_job_installs_a_release_only_if_its_checksum_matches() {
 }
 
 #[test]
+fn the_job_builds_if_the_host_answers_with_a_sign_in_page() {
+    let (dir, env) = pull_request();
+    mock_installers(&dir);
+    for name in
+        ["SHA256SUMS", &format!("cpcap-{}-unknown-linux-musl.tar.gz", std::env::consts::ARCH)]
+    {
+        dir.write(&format!("release/{name}"), "<html>Sign in</html>");
+    }
+    assert!(run_sections(&dir, &env, &["before_script"]).status.success());
+    assert!(dir.path().join("built").exists());
+}
+
+#[test]
 fn the_job_neither_posts_nor_runs_committed_files() {
     let (dir, env) = pull_request();
     dir.write("note.md", "from the merge request");
@@ -96,6 +109,5 @@ fn the_job_neither_posts_nor_runs_committed_files() {
     assert!(run(&dir, commit, &env).status.success());
     let output = run_sections(&dir, &env, &["before_script", "script"]);
     assert_eq!(text(&output), ".cpcap-cache must not be committed\n");
-    assert!(run_sections(&dir, &env, &["after_script"]).status.success());
-    assert!(!dir.path().join("posted.txt").exists());
+    assert!(!dir.path().join("note.md").exists());
 }

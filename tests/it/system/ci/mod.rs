@@ -3,6 +3,8 @@
 pub(crate) mod action;
 mod comments;
 mod gitlab;
+mod outcomes;
+mod runner;
 
 use std::collections::BTreeMap;
 use std::path::Path;

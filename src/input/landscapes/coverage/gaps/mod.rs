@@ -15,6 +15,7 @@ use crate::input::landscapes::files::content::{
 };
 use crate::input::landscapes::loading::loader::{ManifestLoader, Revision, UNRENDERED};
 use crate::input::landscapes::loading::search::{GapSearch, LoadMode};
+use crate::input::landscapes::rendering::dependency_build::is_package_of;
 use crate::input::landscapes::rendering::kustomize::Kustomization;
 use crate::input::landscapes::scanning::charts::Chart;
 use crate::input::landscapes::scanning::inventory::SourceInventory;
@@ -184,6 +185,9 @@ fn find_chart_gaps(
             && loader.is_changed(path)
     });
     if !loader.is_unrendered(&chart.file) {
+        return;
+    }
+    if loader.cache.rendered_paths.iter().any(|path| is_package_of(tree, path, &chart.directory)) {
         return;
     }
     if search.mode == LoadMode::Plain {

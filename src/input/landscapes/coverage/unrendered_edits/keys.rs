@@ -23,6 +23,10 @@ fn select_values(mut leaves: Vec<Leaf<'_>>) -> Vec<Leaf<'_>> {
     leaves
 }
 
+fn has_variable(leaf: &Leaf<'_>) -> bool {
+    leaf.value.as_str().is_some_and(|text| text.contains("${"))
+}
+
 fn count_values<'l>(leaves: impl IntoIterator<Item = &'l Leaf<'l>>) -> Scalars {
     let mut scalars = Scalars::default();
     leaves.into_iter().for_each(|leaf| scalars.add(&leaf.key, &leaf.value));
@@ -77,10 +81,13 @@ impl EditAnalysis<'_, '_> {
         };
         let new = select_values(own.list_new_leaves());
         let old = select_values(own.list_old_leaves());
+        // What an edit changes inside `${…}` is unused, although the variable's value is not.
+        let edits_variable = old.iter().any(has_variable) && new.iter().any(has_variable);
         let mut all = old.iter().chain(&new).peekable();
         all.peek().is_some() && all.all(|leaf| self.is_foreign(edit.input, leaf))
             || !own.is_removal()
                 && !new.is_empty()
+                && !edits_variable
                 && new.iter().all(|leaf| {
                     self.change_leaf(edit.input, change, leaf) == ProbeOutcome::Different
                 })

@@ -32,6 +32,8 @@ pub(crate) struct LoaderCache {
     pub answers: Rc<RenderAnswers>,
     /// Whether the command runs no renderer.
     pub is_plain: bool,
+    /// Whether only the differences between the revisions are needed.
+    pub skips_unchanged_jobs: bool,
     /// The paths that were read as plain manifests, and the targets of links among them.
     pub loaded_paths: BTreeSet<String>,
     /// The paths that were passed to a renderer.

@@ -115,6 +115,7 @@ impl ManifestLoader<'_> {
             file: path.to_owned(),
             is_head: revision.is_head,
             is_changed: !matches!(error, RenderError::Missing(_)),
+            changed_inputs: Vec::new(),
             error,
         });
     }

@@ -10,7 +10,7 @@ use crate::base::model::object::GROUP;
 use crate::base::source::FileId;
 use crate::host::process::ProcessError;
 use crate::input::landscapes::error::{RenderError, SourceFailure};
-use crate::input::landscapes::files::content::contains_gardener_objects;
+use crate::input::landscapes::files::content::{contains_gardener_objects, is_documentation};
 use crate::input::landscapes::files::mentions::Mentions;
 use crate::input::landscapes::loading::loader::cache::OutputKey;
 use crate::input::landscapes::loading::loader::{ManifestLoader, Revision};
@@ -57,6 +57,9 @@ impl ManifestLoader<'_> {
         }
         // Archives that git ignores are in neither revision, and so count as unchanged.
         let is_changed = !is_pinned && paths.iter().any(|path| self.is_changed(path));
+        if self.cache.skips_unchanged_jobs && !is_changed {
+            return Vec::new();
+        }
         let key = self.identify_output(tree, &job);
         let cached = self.find_output(&key, &job, tree);
         if self.cache.probe.as_mut().is_some_and(|probe| !probe.admit_job(cached.is_some())) {
@@ -82,7 +85,10 @@ impl ManifestLoader<'_> {
                 {
                     return Vec::new();
                 }
+                paths.append(&mut job.definitions);
+                paths.retain(|path| self.is_changed(path) && !is_documentation(path));
                 self.cache.failures.push(SourceFailure {
+                    changed_inputs: paths,
                     fingerprint: key.fingerprint,
                     is_head,
                     is_changed,
@@ -115,6 +121,9 @@ impl ManifestLoader<'_> {
         {
             for path in paths.iter().flat_map(|path| [path, tree.real_path(path)]) {
                 *self.cache.object_inputs.entry(path.to_owned()).or_default() |= is_head;
+            }
+            if is_head && is_changed && job.renderer == Renderer::Helm {
+                self.note_build_problem(&job.target);
             }
         }
         paths.retain(|path| is_manifest_name(path) || path.ends_with(".tpl"));

@@ -54,6 +54,21 @@ pub(crate) fn survey_charts(surveys: &mut [Survey<'_>]) {
         });
     }
     start_charts(surveys, &candidates, &|chart, _| !started.contains(&chart.directory));
+    mark_broken_deployer_charts(surveys);
+}
+
+/// A chart that renders deployer objects in one revision, and fails in the other, may deploy anything.
+fn mark_broken_deployer_charts(surveys: &mut [Survey<'_>]) {
+    let charts: HashSet<String> =
+        surveys.iter().flat_map(|survey| survey.findings.deployer_charts.all.clone()).collect();
+    for Survey { findings, inventory, .. } in surveys {
+        let is_broken = |directory: &&String| {
+            inventory.all_charts.get(*directory).is_some_and(|chart| {
+                findings.unrendered.iter().any(|source| source.file == chart.file)
+            }) && !findings.deployer_charts.all.contains(*directory)
+        };
+        findings.deployer_charts.undetermined.extend(charts.iter().filter(is_broken).cloned());
+    }
 }
 
 /// Renders the selected charts that nothing installs so far, and returns them.

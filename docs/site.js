@@ -1,0 +1,9 @@
+// The search takes a leading dash for "without this word", so it gets a flag without its dashes.
+const input = document.querySelector('[data-md-component="search-query"]');
+const value = Object.getOwnPropertyDescriptor(HTMLInputElement.prototype, "value");
+if (input && value) {
+  Object.defineProperty(input, "value", {
+    get: () => value.get?.call(input).replace(/(^|\s)-+/g, "$1"),
+    set: value.set,
+  });
+}

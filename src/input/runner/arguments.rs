@@ -1,0 +1,164 @@
+//! Decides for all commands what to do with a file argument that has no Gardener object of its own.
+
+use std::path::{Path, PathBuf};
+
+use serde_json::Value;
+
+use super::{InputRequest, LoadedInputs};
+use crate::analysis::embedded::MANAGED_PROFILE;
+use crate::analysis::landscape::InputFile;
+use crate::analysis::landscape::kustomize::KUSTOMIZATION_FILE_NAMES;
+use crate::base::config::file::ManifestSource;
+use crate::base::model::object::{GROUP, ObjectKind};
+use crate::host::paths::identify_path;
+use crate::host::{CliError, CliResult, Io};
+use crate::input::landscapes::{CHART_FILE, DeployerKind, find_syntax_error, parse_documents};
+use crate::input::reader::InputReader;
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum FileContent {
+    Values,
+    /// A kustomization, `Chart.yaml` or an object of a deployer.
+    RenderDefinition,
+    /// Kubernetes objects, which a Shoot may refer to.
+    OtherObjects,
+    OtherData,
+}
+
+/// Warns about the named files that do not count. Fails if no other file is named, because the
+/// command would then pass, or answer for the exports.
+pub(super) fn review_named_files(
+    loaded: &LoadedInputs<'_>,
+    request: &InputRequest<'_>,
+    io: &mut Io<'_>,
+) -> CliResult<()> {
+    let contents: Vec<_> = loaded.primary.iter().map(|input| classify(*input, loaded)).collect();
+    let has_manifests = contents.contains(&None)
+        || loaded.old.iter().any(|input| classify(*input, loaded).is_none());
+    let has_exports = !loaded.reader.exports().is_empty();
+    let primary = loaded
+        .primary
+        .iter()
+        .zip(contents)
+        .map(|(input, content)| (input, content, !has_manifests));
+    let context = loaded.context.iter().map(|input| (input, classify(*input, loaded), false));
+    for (input, content, is_alone) in primary.chain(context) {
+        let source = loaded.sources.get(input.file);
+        let name = source.name();
+        let (message, is_error) = match content {
+            Some(FileContent::Values) => {
+                let help = match find_landscape(Path::new(source.path()), loaded) {
+                    Some(landscape) => format!("use `--landscape {landscape}` instead of the file"),
+                    None => {
+                        "list it in a `helm` source (`cpcap init` proposes one), and name no file"
+                            .to_owned()
+                    }
+                };
+                (format!("{name} is a Helm values file, and was not rendered; {help}"), is_alone)
+            }
+            Some(FileContent::RenderDefinition) => (
+                format!(
+                    "{name} was not rendered; name its directory instead, and use --render or a landscape"
+                ),
+                is_alone && !request.validates_files,
+            ),
+            // `lint` counts the documents that it skips.
+            Some(content) if !request.validates_files && is_alone && has_exports => (
+                format!(
+                    "{name} has no CloudProfile, NamespacedCloudProfile or Shoot; the live objects need no file argument"
+                ),
+                content == FileContent::OtherData,
+            ),
+            Some(FileContent::OtherData)
+                if (!request.validates_files || !loaded.old.is_empty()) && !is_alone =>
+            {
+                (format!("{name} has no Kubernetes object, and was skipped"), false)
+            }
+            _ => continue,
+        };
+        if is_error {
+            return Err(CliError::input(message));
+        }
+        io.complain(&format!("warning: {message}"));
+    }
+    Ok(())
+}
+
+/// Returns `None` if the user did not name the file, or if the command reads it or reports its errors.
+fn classify(input: InputFile, loaded: &LoadedInputs<'_>) -> Option<FileContent> {
+    let source = loaded.sources.get(input.file);
+    let text = source.text();
+    let path = Path::new(source.path());
+    if source.was_searched() || input.fault.is_some() {
+        return None;
+    }
+    let name = path.file_name()?.to_str()?;
+    let is_definition = name == CHART_FILE || KUSTOMIZATION_FILE_NAMES.contains(&name);
+    let may_have_objects = text.contains(GROUP) || text.contains(MANAGED_PROFILE);
+    if may_have_objects && !is_definition || find_syntax_error(text).is_some() {
+        return None;
+    }
+    let documents = parse_documents(text);
+    let has = |test: fn(&Value) -> bool| documents.iter().any(test);
+    if has(|object| object["kind"].as_str().and_then(ObjectKind::from_name).is_some()) {
+        None
+    } else if is_definition || has(|object| DeployerKind::from_object(object).is_some()) {
+        Some(FileContent::RenderDefinition)
+    } else if has(|object| object["kind"].is_string() && object["apiVersion"].is_string()) {
+        Some(FileContent::OtherObjects)
+    } else if is_named_as_values(path) || find_landscape(path, loaded).is_some() {
+        Some(FileContent::Values)
+    } else {
+        Some(FileContent::OtherData)
+    }
+}
+
+/// Removes the templates of charts from the paths of a git hook, if the landscapes render charts.
+pub(super) fn skip_chart_templates(
+    paths: &mut Vec<PathBuf>,
+    reader: &InputReader<'_>,
+    io: &mut Io<'_>,
+) {
+    let mut sources = reader.landscapes().iter().flat_map(|landscape| &landscape.sources);
+    if sources
+        .all(|source| matches!(source, ManifestSource::Path(_) | ManifestSource::Kustomize(_)))
+    {
+        return;
+    }
+    let is_template = |path: &mut PathBuf| {
+        identify_path(&io.cwd, path).ancestors().any(|directory| {
+            directory.ends_with("templates") && directory.with_file_name(CHART_FILE).is_file()
+        })
+    };
+    for path in paths.extract_if(.., is_template).collect::<Vec<_>>() {
+        io.complain(&format!(
+            "skipped the Helm template {}; `cpcap lint` without a file renders it",
+            path.display()
+        ));
+    }
+}
+
+/// Returns the first landscape that passes `file` to a chart.
+fn find_landscape<'l>(file: &Path, loaded: &'l LoadedInputs<'_>) -> Option<&'l str> {
+    let relative = file.strip_prefix(&loaded.reader.config()?.dir).ok()?;
+    let is_file = |pattern: &String| {
+        glob::Pattern::new(pattern.trim_start_matches("./"))
+            .is_ok_and(|pattern| pattern.matches_path(relative))
+    };
+    let reads_file = |source: &ManifestSource| match source {
+        ManifestSource::Helm(release) => release.values.iter().any(is_file),
+        _ => false,
+    };
+    let landscape = loaded
+        .reader
+        .landscapes()
+        .iter()
+        .find(|landscape| landscape.sources.iter().any(reads_file))?;
+    Some(&landscape.name)
+}
+
+/// Recognizes `values.yaml`, `live-values.yaml` and `values/live.yaml`.
+fn is_named_as_values(file: &Path) -> bool {
+    file.is_file()
+        && file.iter().rev().take(2).any(|name| name.to_string_lossy().contains("values"))
+}

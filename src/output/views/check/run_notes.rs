@@ -1,0 +1,95 @@
+//! The entries of a report that are about the check itself, and belong to no landscape.
+
+use std::collections::BTreeSet;
+
+use super::CheckReport;
+use crate::base::config::file::ConfigProblem;
+use crate::base::coverage::CoverageGap;
+use crate::base::finding::{Finding, Origin, Severity};
+use crate::base::sanitize::hide_url_logins;
+use crate::base::source::{FileId, Place, Source, Sources, Span};
+use crate::compare::verdict::Category;
+use crate::output::views::diff::{ReportEntry, ReportFinding, shorten_path};
+
+impl CheckReport {
+    /// Points out that the change modifies `file`, which configures the check itself.
+    pub(crate) fn add_policy_change(
+        &mut self,
+        file: &str,
+        description: String,
+        sources: &mut Sources,
+    ) {
+        let category = Category::Policy;
+        self.entries.push(ReportEntry::new(category, file, &description));
+        let place = Place { file: sources.add(Source::new(file, "")), span: Span::at(0) };
+        let finding = Finding::without_rule(
+            "check/policy-changed",
+            Severity::Warning,
+            Origin::Change,
+            place,
+            description,
+        );
+        self.findings.push(ReportFinding::new(category, false, finding));
+        self.summary.record_policy_change(file);
+    }
+
+    /// `file` is the configuration file.
+    pub(crate) fn add_unchecked_landscapes(
+        &mut self,
+        names: &BTreeSet<String>,
+        file: &str,
+        sources: &mut Sources,
+    ) {
+        for name in names {
+            let place = Place { file: sources.add(Source::new(file, "")), span: Span::at(0) };
+            let message =
+                format!("the landscape `{name}` has changes, but --landscape selects another one");
+            let finding = Finding {
+                help: Some(format!("also run the check with `--landscape {name}`")),
+                ..create_finding("check/other-landscape", place, message)
+            };
+            self.add_run_finding(Category::Gap, finding, String::new());
+            self.summary.record_gap(CoverageGap::OtherLandscape, name.clone());
+        }
+    }
+
+    pub(crate) fn add_ineffective_setting(
+        &mut self,
+        problem: &ConfigProblem,
+        file: FileId,
+        sources: &Sources,
+    ) {
+        let place = Place { file, span: problem.span };
+        let message = format!("{}: {}", problem.field, problem.message);
+        let finding = create_finding("check/ineffective-setting", place, message);
+        self.add_run_finding(Category::Warning, finding, sources.place_of(place));
+    }
+
+    /// Makes this the report of a check that could not run. `is_source` is whether that is due to
+    /// the file of `place`.
+    pub(crate) fn abort(&mut self, error: &str, place: Place, is_source: bool, sources: &Sources) {
+        let mut cause = "cpcap could not run".to_owned();
+        let mut location = String::new();
+        if is_source {
+            cause = format!("{} cannot be rendered", shorten_path(sources.get(place.file).name()));
+            location = sources.place_of(place);
+        }
+        self.abort_line = Some(format!("Failed: {cause}, so nothing was checked"));
+        self.summary.record_abort();
+        let finding = create_finding("check/aborted", place, hide_url_logins(error).into_owned());
+        self.add_run_finding(Category::Error, finding, location);
+    }
+
+    fn add_run_finding(&mut self, category: Category, finding: Finding, location: String) {
+        let mut entry =
+            ReportEntry { location, ..ReportEntry::new(category, "", &finding.message) };
+        entry.add_detail("help", finding.help.clone());
+        entry.add_detail("rule", Some(finding.rule.to_owned()));
+        self.entries.push(entry);
+        self.findings.push(ReportFinding::new(category, category == Category::Error, finding));
+    }
+}
+
+fn create_finding(code: &'static str, place: Place, message: String) -> Finding {
+    Finding::without_rule(code, Severity::Warning, Origin::Input, place, message)
+}
