@@ -151,6 +151,11 @@ pub(super) fn simulate<'a>(
     }
     // References are now resolved from where the new manifests are. Removed objects are pruned.
     for (id, change) in changes.iter().enumerate() {
+        if let Some(pruned) = store.get(id).filter(|_| change.new.is_none())
+            && pruned.kind() == ObjectKind::NamespacedCloudProfile
+        {
+            store.terminating.push(pruned.clone());
+        }
         let mut stored = store.get(id).cloned().zip(change.new);
         if let Some((stored, manifest)) = &mut stored {
             stored.lookup_file = manifest.home;

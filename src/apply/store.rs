@@ -7,6 +7,7 @@ use serde_json::Value as Json;
 
 use crate::analysis::landscape::{DecodedObject, Landscape};
 use crate::analysis::resolution::projects::ProjectNames;
+use crate::analysis::resolution::references::refers_to_profile;
 use crate::apply::admission::{admit_requests, is_rejection};
 use crate::apply::kept::KeptFields;
 use crate::apply::object::{ApplyRequest, MaterializedObjects, MergedRequest, StoredObject};
@@ -59,6 +60,8 @@ pub struct Store<'a> {
     /// The Projects in the input, which are read but not applied.
     projects: Arc<ProjectNames<'a>>,
     objects: Vec<Option<StoredObject<'a>>>,
+    /// The pruned NamespacedCloudProfiles. A finalizer keeps each until its Shoots have left.
+    pub(super) terminating: Vec<StoredObject<'a>>,
 }
 
 impl<'a> Store<'a> {
@@ -74,6 +77,7 @@ impl<'a> Store<'a> {
             trusts_assumed_versions: true,
             projects: Arc::default(),
             objects: Vec::new(),
+            terminating: Vec::new(),
         }
     }
 
@@ -297,7 +301,13 @@ impl<'a> Store<'a> {
             ObjectKind::Shoot if !object.has_resolved_versions() => Some(object.base_content()),
             _ => Some(object.content()),
         });
-        MaterializedObjects(contents.collect())
+        let is_being_left = |profile: &&StoredObject<'a>| {
+            let refers = |shoot: &StoredObject<'a>| refers_to_profile(shoot.base, profile.base);
+            requests.iter().any(|request| self.get(request.id).is_some_and(refers))
+                && !requests.iter().any(|request| refers(&request.object))
+        };
+        let previous = self.terminating.iter().filter(is_being_left).map(StoredObject::content);
+        MaterializedObjects(contents.chain(previous).collect())
     }
 
     /// Whether the manifest was applied before, and resolves to the same object again.

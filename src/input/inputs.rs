@@ -266,16 +266,6 @@ pub(crate) fn read_path(path: &Path, limit: u64) -> Result<Vec<u8>, FileReadErro
     read_limited(&mut file, limit, usize::try_from(size).unwrap_or_default())
 }
 
-/// Adds a file to `sources`. `searched` marks files that were found by a directory search.
-pub(crate) fn add(
-    name: String,
-    bytes: Vec<u8>,
-    searched: bool,
-    sources: &mut Sources,
-) -> InputFile {
-    add_source(bytes, |text| Source::new(name, text).found(searched), sources)
-}
-
 /// Decodes `bytes` and adds the result to `sources`.
 pub(crate) fn add_source(
     bytes: Vec<u8>,

@@ -8,6 +8,7 @@ mod fields;
 mod gaps;
 mod hazards;
 mod neighbors;
+mod node_limits;
 mod node_planner;
 mod pairing;
 mod pairs;

@@ -2,6 +2,9 @@
 
 use std::collections::{BTreeSet, HashMap};
 
+use super::artifact_cells::{
+    describe_invalid_reference, describe_missing_column, find_duplicate_column,
+};
 use super::artifact_table::{ArtifactError, ArtifactRow, ArtifactTable};
 use super::new_flavors::{FlavorKey, NewFlavors, has_flavors};
 use crate::analysis::landscape::DecodedObject;
@@ -321,6 +324,11 @@ pub(super) fn match_artifacts(
         matched.errors.push(table.error(None, message));
         return matched;
     }
+    matched.notes.clone_from(&table.notes);
+    if let Some(message) = describe_missing_column(&rows, slots) {
+        matched.errors.push(table.error(None, message));
+        return matched;
+    }
     let defined = effective
         .iter()
         .flat_map(|profile| profile.machine_capabilities.iter())
@@ -361,6 +369,10 @@ pub(super) fn match_artifacts(
         .collect();
     let [mut columns, mut regions, mut architectures] = [const { BTreeSet::new() }; 3];
     for row in rows {
+        if let Some(name) = find_duplicate_column(row, |name| matcher.is_known_column(name)) {
+            matched.errors.push(table.error(Some(row.line), format!("duplicate column `{name}`")));
+            return matched;
+        }
         let names = row.cells.iter().map(|(name, _)| name.as_str());
         columns.extend(names.filter(|name| !matcher.is_known_column(name)));
         if let Some(region) = matcher.unused_region(row, &available) {
@@ -369,6 +381,8 @@ pub(super) fn match_artifacts(
             architectures.insert(architecture);
         } else {
             matched.errors.extend(matcher.assign(row).err());
+            let invalid = describe_invalid_reference(row, slots);
+            matched.errors.extend(invalid.map(|message| table.error(Some(row.line), message)));
         }
     }
     let omitted = matcher.check_missing_rows(&available, &mut matched);

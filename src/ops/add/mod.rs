@@ -1,5 +1,6 @@
 //! Adds a version to a profile by copying an existing one, or promotes one, and reports the impact.
 
+mod artifact_cells;
 mod artifact_matching;
 mod artifact_table;
 mod artifacts;

@@ -153,10 +153,12 @@ pub(in crate::ops) fn require_editable<'a>(
     }
 }
 
-/// A CloudProfile that an edit may apply to.
+/// A profile that an edit may apply to.
 pub(crate) struct EditTarget {
     pub file: FileId,
+    /// For a NamespacedCloudProfile, with its namespace.
     pub name: String,
+    pub is_namespaced: bool,
     /// The names in the edited list, highest version first.
     pub entries: Vec<String>,
     /// The expiration dates of those entries that have one.
@@ -186,7 +188,7 @@ impl EditTarget {
     }
 }
 
-/// Lists the selected CloudProfiles in `inputs`, with their entries of the same kind as `entry`.
+/// Lists the selected profiles in `inputs`, with their entries of the same kind as `entry`.
 pub(crate) fn list_edit_targets(
     sources: &Sources,
     inputs: &[InputFile],
@@ -197,7 +199,7 @@ pub(crate) fn list_edit_targets(
     let manifests = Manifests::new(&files, &[]);
     let mut targets = Vec::new();
     for item in manifests.input.items.iter().filter(|item| is_selected(item)) {
-        let ObjectSpec::CloudProfile(spec) = &item.body else {
+        let Some(spec) = item.body.profile() else {
             continue;
         };
         let mut names: Vec<&str> = match entry.what {
@@ -207,9 +209,16 @@ pub(crate) fn list_edit_targets(
             _ => sibling_versions(spec, entry).map(|version| *version.version).collect(),
         };
         names.stable_sort_by(|left, right| Version::parse(right).cmp(&Version::parse(left)));
+        let is_namespaced = !matches!(item.body, ObjectSpec::CloudProfile(_));
+        let (_, namespace, name) = item.key();
         targets.push(EditTarget {
             file: item.file,
-            name: (*item.object.meta.name).to_owned(),
+            name: if is_namespaced && !namespace.is_empty() {
+                format!("{namespace}/{name}")
+            } else {
+                name.to_owned()
+            },
+            is_namespaced,
             entries: names.into_iter().map(str::to_owned).collect(),
             expiration_dates: sibling_versions(spec, entry)
                 .filter_map(|version| {

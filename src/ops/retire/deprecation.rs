@@ -49,6 +49,19 @@ pub(super) fn deprecate_entry(
     editor.finish()
 }
 
+/// Returns the file with a new date in an override, which cannot have its own classification.
+pub(super) fn set_expiration_date(
+    item: &DecodedObject<'_>,
+    entry: EntryKey<'_>,
+    date: Time,
+) -> Option<String> {
+    let mut editor = ObjectEditor::new(item)?;
+    let path = locate_entry(item.body.profile()?, entry)?.path();
+    let value = Fragment::Flow(json!(date.to_string()));
+    editor.set(&path, item.find_node(&path)?, "expirationDate", value, ("version", false))?;
+    editor.finish()
+}
+
 /// Deprecates a version. Without a `date`, its current expiration date is kept.
 pub(crate) fn deprecate_version(
     editor: &mut ObjectEditor<'_>,

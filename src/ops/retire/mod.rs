@@ -38,7 +38,7 @@ use crate::ops::maintain::MissingUpgradePath;
 pub struct RetireRequest<'r> {
     /// A Kubernetes version, image version or machine type.
     pub entry: EntryKey<'r>,
-    /// The CloudProfile's name. Required if several list the entry.
+    /// The profile's name. Required if several list the entry.
     pub profile: Option<&'r str>,
     /// The expiration date of a version that has none.
     pub notice: Time,
@@ -161,6 +161,8 @@ impl Retirement<'_> {
 pub(crate) struct RetirementDetails {
     /// The Shoots that lose their upgrade path, whether or not their version expires.
     pub lost_upgrade_paths: Vec<String>,
+    /// Whether the entry belongs to a NamespacedCloudProfile whose parent lists it too.
+    pub is_override: bool,
     /// The number of Shoots in the input that use the profile.
     pub profile_shoots: usize,
     /// Whether the next edit removes a version that is neither deprecated nor expired.

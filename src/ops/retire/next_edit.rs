@@ -12,11 +12,12 @@ use crate::base::model::time::Time;
 use crate::base::source::{FileId, Sources};
 use crate::edit::find_dropped_comments;
 use crate::linter::lint::{introduced_errors, lint_as_update};
-use crate::ops::editing::{EditedFiles, expiration_date, find_version};
+use crate::ops::editing::{EditedFiles, expiration_date, find_version, locate_entry};
 
 /// See the fields of [`super::Retirement`].
 pub(super) struct NextEdit {
     pub state: RetirementState,
+    pub is_override: bool,
     pub date: Option<Time>,
     pub until: Option<Time>,
     pub text: Option<String>,
@@ -33,6 +34,7 @@ impl NextEdit {
     pub(crate) fn new<'a>(
         item: &'a DecodedObject<'a>,
         spec: &CloudProfile<'a>,
+        parent: Option<&CloudProfile<'a>>,
         usage: &EntryUsage<'a>,
         request: RetireRequest<'_>,
         allow_removal: bool,
@@ -40,6 +42,9 @@ impl NextEdit {
     ) -> Self {
         let entry = request.entry;
         let now = settings.now;
+        let provider_type = *parent.unwrap_or(spec).provider_type;
+        let extension = ProfileExtension::new(item, provider_type, &settings.provider_rules);
+        let provider = extension.map(|extension| extension.provider);
         let version = find_version(spec, entry);
         let expires = version.and_then(expiration_date);
         let has_ended = match version {
@@ -47,7 +52,15 @@ impl NextEdit {
             None => deprecation::is_unusable(spec, entry.name),
         };
         let is_unused = usage.is_unused_by_shoots() && usage.children.is_empty();
+        let is_override = parent.is_some_and(|parent| locate_entry(parent, entry).is_some());
+        // Without an extension that is over, its Shoots still have the same, expired version.
+        let is_over = has_ended
+            && parent
+                .and_then(|parent| find_version(parent, entry))
+                .is_some_and(|version| version.classification_at(now) == Classification::Expired)
+            && !removal::has_own_definition(item, entry, provider);
         let state = match expires {
+            _ if is_over => RetirementState::Removable,
             _ if is_unused && (allow_removal || has_ended) => RetirementState::Removable,
             _ if has_ended => RetirementState::InUse,
             Some(date) if date == request.notice || !request.replaces => {
@@ -56,6 +69,14 @@ impl NextEdit {
             _ => RetirementState::Announce,
         };
         let (text, date) = match state {
+            RetirementState::Announce
+                if is_override && version.is_some_and(|version| version.stages().is_empty()) =>
+            {
+                (
+                    deprecation::set_expiration_date(item, entry, request.notice),
+                    Some(request.notice),
+                )
+            }
             RetirementState::Announce => (
                 deprecation::deprecate_entry(item, spec, entry, request.notice, now),
                 version.map(|_| request.notice),
@@ -78,15 +99,16 @@ impl NextEdit {
             _ => None,
         };
         let removal = remove_from.as_ref().map(|items| {
-            let extension =
-                ProfileExtension::new(item, *spec.provider_type, &settings.provider_rules);
-            let provider = extension.map(|extension| extension.provider);
+            let is_inherited = parent.is_some_and(|parent| {
+                parent.machine_images.iter().any(|image| *image.name == entry.image)
+            });
             // The zones also restrict a child's machine type of the same name.
             let cleaned = (entry.what == EntryKind::MachineType && !usage.is_redefined)
                 .then(|| removal::remove_with_references(item, entry))
                 .flatten();
             EntryRemoval {
-                texts: cleaned.or_else(|| removal::remove_entry(items, entry, provider)),
+                texts: cleaned
+                    .or_else(|| removal::remove_entry(items, entry, provider, is_inherited)),
                 refused: Vec::new(),
                 remaining: 0,
             }
@@ -99,6 +121,7 @@ impl NextEdit {
         documents.dedup();
         Self {
             state,
+            is_override,
             date,
             until,
             text,

@@ -3,12 +3,12 @@
 use std::collections::{BTreeMap, HashMap};
 
 use super::next_edit::NextEdit;
-use super::selection::{require_unambiguous, select_profile};
+use super::selection::{find_parent, require_unambiguous, select_profile};
 use super::upgrade_paths::find_lost_upgrade_paths;
 use super::usage::EntryUsage;
 use super::{
     EditInputs, RetireRequest, Retirement, RetirementDetails, RetirementShoot, RetirementState,
-    cloud_profile_spec, deprecation,
+    deprecation,
 };
 use crate::analysis::Manifests;
 use crate::analysis::landscape::forms::ShootForm;
@@ -53,14 +53,19 @@ pub(crate) fn plan_retirement<T>(
     let profile = select_profile(&uses.profiles, request, inputs)?;
     require_unambiguous(profile, &snapshot, inputs)?;
     let item = profile.item;
-    let spec = cloud_profile_spec(item).ok_or_else(|| EditError::undecodable(item))?;
+    let spec = item.body.profile().ok_or_else(|| EditError::undecodable(item))?;
+    let parent = find_parent(item, &snapshot)?;
+    let merged = parent
+        .and_then(|_| snapshot.profile_for(item).ok())
+        .map_or(spec, |effective| &effective.profile);
     let usage = EntryUsage::new(&snapshot, profile, entry);
-    let mut edit = NextEdit::new(item, spec, &usage, request, allow_removal, settings);
+    let mut edit = NextEdit::new(item, spec, parent, &usage, request, allow_removal, settings);
     let edited = edit.validate(item, sources, &files, settings);
-    let version = find_version(spec, entry);
+    let version = find_version(merged, entry);
     let classification = version.map(|version| version.classification_at(now));
-    let is_removable = edit.state == RetirementState::Removable;
+    let is_removable = edit.state == RetirementState::Removable && !edit.is_override;
     let mut details = RetirementDetails {
+        is_override: edit.is_override,
         profile_shoots: profile.shoots.len(),
         is_unannounced_removal: is_removable
             && edit.removal.is_some()
@@ -107,7 +112,7 @@ pub(crate) fn plan_retirement<T>(
     });
     let index = old_items.iter().position(|old| old.is_same_object(item));
     let effective = index.and_then(|index| new_snapshot.profile_for(new_items.get(index)?).ok());
-    let others = list_other_versions(spec, entry, now);
+    let others = list_other_versions(merged, entry, now);
     let nearby_shoot = shoots_near(item, snapshot.objects(), sources).next();
     let file = item.file;
     let span = deprecation::name_span(spec, entry);

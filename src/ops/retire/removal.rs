@@ -9,6 +9,7 @@ use crate::base::model::cursor::Spanned;
 use crate::base::model::path::FieldPath;
 use crate::base::source::FileId;
 use crate::edit::{ObjectEditor, finish_all};
+use crate::gardener::merge::says_more_than_a_date;
 use crate::gardener::provider::Provider;
 use crate::ops::editing::{EntryLocation, locate_entry};
 
@@ -24,14 +25,16 @@ pub struct EntryRemoval {
 }
 
 /// Removes an entry and its `providerConfig` mappings from profiles. Returns the edited files.
+/// `is_inherited` is whether their parent keeps the image.
 pub(super) fn remove_entry(
     items: &[&DecodedObject<'_>],
     entry: EntryKey<'_>,
     provider: Option<&'static Provider>,
+    is_inherited: bool,
 ) -> Option<BTreeMap<FileId, String>> {
     let mut editors: BTreeMap<FileId, Vec<ObjectEditor<'_>>> = BTreeMap::new();
     for item in items {
-        let editor = prepare_removal(item, entry, provider)?;
+        let editor = prepare_removal(item, entry, provider, is_inherited)?;
         editors.entry(item.file).or_default().push(editor);
     }
     editors.into_iter().map(|(file, editors)| Some((file, finish_all(&editors)?))).collect()
@@ -43,14 +46,14 @@ pub(super) fn remove_with_references(
     item: &DecodedObject<'_>,
     entry: EntryKey<'_>,
 ) -> Option<BTreeMap<FileId, String>> {
-    let mut editor = prepare_removal(item, entry, None)?;
+    let mut editor = prepare_removal(item, entry, None, false)?;
     let mut remove = |list: FieldPath, names: &[Spanned<&str>]| {
         let indices: Vec<usize> =
             (0..names.len()).filter(|index| *names[*index] == entry.name).collect();
         if indices.is_empty() {
             Some(())
         } else if indices.len() < names.len() {
-            remove_items(&mut editor, item, &list, &indices)
+            remove_items(&mut editor, item, &list, &indices, false)
         } else {
             let map = list.parent()?;
             editor.remove(&map, item.find_node(&map)?, list.last_name())
@@ -68,15 +71,32 @@ pub(super) fn remove_with_references(
     Some(BTreeMap::from([(item.file, editor.finish()?)]))
 }
 
+/// Whether a NamespacedCloudProfile overrides more than the dates of an image version.
+pub(super) fn has_own_definition(
+    item: &DecodedObject<'_>,
+    entry: EntryKey<'_>,
+    provider: Option<&Provider>,
+) -> bool {
+    let images = item.body.profile().into_iter().flat_map(|spec| spec.machine_images.iter());
+    let mut versions =
+        images.filter(|image| *image.name == entry.image).flat_map(|image| image.versions.iter());
+    let mut mappings = provider
+        .into_iter()
+        .flat_map(|provider| find_version_lists(item, &provider.fields, entry.image));
+    versions.any(|version| *version.version() == entry.name && says_more_than_a_date(version))
+        || mappings.any(|list| list.versions.iter().any(|listed| listed.version == entry.name))
+}
+
 /// Prepares the removal from one object.
 fn prepare_removal<'i>(
     item: &'i DecodedObject<'_>,
     entry: EntryKey<'_>,
     provider: Option<&Provider>,
+    is_inherited: bool,
 ) -> Option<ObjectEditor<'i>> {
     let EntryLocation { list, index, .. } = locate_entry(item.body.profile()?, entry)?;
     let mut editor = ObjectEditor::new(item)?;
-    remove_items(&mut editor, item, &list, &[index])?;
+    remove_items(&mut editor, item, &list, &[index], is_inherited)?;
     let in_part = provider.filter(|_| entry.what == EntryKind::ImageVersion);
     let lists = in_part
         .map_or_else(Vec::new, |provider| find_version_lists(item, &provider.fields, entry.image));
@@ -86,7 +106,7 @@ fn prepare_removal<'i>(
             .filter(|(_, listed)| listed.version == entry.name)
             .map(|(position, _)| position)
             .collect();
-        remove_items(&mut editor, item, &list.path, &indices)?;
+        remove_items(&mut editor, item, &list.path, &indices, false)?;
     }
     Some(editor)
 }
@@ -98,6 +118,7 @@ fn remove_items(
     item: &DecodedObject<'_>,
     list: &FieldPath,
     indices: &[usize],
+    is_inherited: bool,
 ) -> Option<()> {
     let tree = &item.document.tree;
     let node = item.find_node(list)?;
@@ -111,8 +132,12 @@ fn remove_items(
         return Some(());
     }
     let map = list.parent()?;
-    if let Some(index) = map.steps().last()?.position() {
-        return remove_items(editor, item, &map.parent()?, &[index]);
+    // A child's entry for an image of its parent can also override the update strategy.
+    let keeps_image = list.last_name() == "versions"
+        && tree.get(item.find_node(&map)?, "updateStrategy").is_some()
+        && is_inherited;
+    if let Some(index) = map.steps().last()?.position().filter(|_| !keeps_image) {
+        return remove_items(editor, item, &map.parent()?, &[index], false);
     }
     let is_alone = tree.entries(item.find_node(&map)?).len() == 1;
     let (map, name) = if is_alone && map.last_name() == "kubernetes" {

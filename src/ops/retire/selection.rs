@@ -1,4 +1,4 @@
-//! Selects the CloudProfile that contains the entry to retire.
+//! Selects the profile that contains the entry to retire.
 
 use std::collections::BTreeSet;
 
@@ -7,6 +7,7 @@ use crate::analysis::Snapshot;
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages;
 use crate::analysis::uses::{EntryKind, EntryPresence, ProfileUses, entry_title, may_list};
+use crate::base::model::cloudprofile::CloudProfile;
 use crate::ops::editing::{EditError, require_editable};
 
 const MAX_LISTED: usize = 8;
@@ -34,7 +35,7 @@ pub(super) fn require_unambiguous<'a>(
     }
 }
 
-/// The profile that lists an entry.
+/// The profile that lists an entry. A CloudProfile comes first, because its plan covers its children.
 pub(super) fn select_profile<'u, 'a>(
     profiles: &'u [ProfileUses<'a>],
     RetireRequest { entry, profile, .. }: RetireRequest<'_>,
@@ -43,16 +44,19 @@ pub(super) fn select_profile<'u, 'a>(
     let candidates = || {
         profiles
             .iter()
-            .filter(|candidate| {
-                cloud_profile_spec(candidate.item).is_some()
-                    && inputs.is_primary(candidate.item.file)
-            })
+            .filter(|candidate| inputs.is_primary(candidate.item.file))
             .filter(|candidate| profile.is_none_or(|name| candidate.item.is_called(name)))
     };
-    let kind = "CloudProfile";
+    let is_parent = |profile: &ProfileUses<'_>| cloud_profile_spec(profile.item).is_some();
+    let kind = if candidates().all(is_parent) { "CloudProfile" } else { "profile" };
     let title = entry_title(entry);
-    let listing: Vec<&ProfileUses<'_>> =
+    let mut listing: Vec<&ProfileUses<'_>> =
         candidates().filter(|profile| profile.listed(entry).is_some()).collect();
+    if candidates().any(|profile| {
+        is_parent(profile) && (profile.listed(entry).is_some() || may_list(profile.item, entry))
+    }) {
+        listing.retain(|profile| is_parent(profile));
+    }
     match listing[..] {
         [only] => Ok(only),
         [] if candidates().next().is_none() => {
@@ -70,23 +74,20 @@ pub(super) fn select_profile<'u, 'a>(
                 .filter(|known| known.key.what == entry.what && known.key.image == entry.image)
                 .map(|known| known.key.name)
                 .collect();
-            let children: Vec<String> = profiles
+            let others: Vec<String> = profiles
                 .iter()
-                .filter(|candidate| {
-                    cloud_profile_spec(candidate.item).is_none()
-                        && candidate.listed(entry).is_some()
-                })
+                .filter(|candidate| candidate.listed(entry).is_some())
                 .map(|candidate| messages::describe_object(candidate.item))
                 .collect();
             let noun = match entry.what {
                 EntryKind::MachineType => "machine types",
                 _ => "versions",
             };
-            let hint = match children.len() {
+            let hint = match others.len() {
                 0 => messages::suggest_alternatives(entry.name, noun, &known),
                 number => format!(
-                    "; {} {} it, but `cpcap retire` only supports CloudProfiles",
-                    messages::join_truncated(&children, MAX_LISTED, MAX_LISTED),
+                    "; {} {} it, but `retire` edits only the manifests that you pass as paths",
+                    messages::join_truncated(&others, MAX_LISTED, MAX_LISTED),
                     if number == 1 { "lists" } else { "list" }
                 ),
             };
@@ -99,4 +100,21 @@ pub(super) fn select_profile<'u, 'a>(
             Err(EditError::Unresolved { reason })
         }
     }
+}
+
+/// Returns the parent of a NamespacedCloudProfile, and fails if it is unknown.
+pub(super) fn find_parent<'a>(
+    item: &'a DecodedObject<'a>,
+    snapshot: &Snapshot<'a>,
+) -> Result<Option<&'a CloudProfile<'a>>, EditError> {
+    if cloud_profile_spec(item).is_some() {
+        return Ok(None);
+    }
+    let parent = snapshot.parent_of(item).map_err(|_| EditError::Unresolved {
+        reason: format!(
+            "cannot determine the parent of {}; pass it with --with or --stored",
+            messages::describe_object(item)
+        ),
+    })?;
+    Ok(cloud_profile_spec(parent.item))
 }

@@ -487,7 +487,7 @@ fn reports_invalid_requests() {
         assert!(ran.stderr.contains(output), "{output}: {}", ran.stderr);
     }
     let child = dir.run(&["retire", "kubernetes", "1.32.3", "-p", "child.yaml"]);
-    assert!(child.stderr.contains("no CloudProfile found"), "{}", child.stderr);
+    assert!(child.stderr.contains("cannot determine the parent"), "{}", child.stderr);
     dir.write("again.yaml", PROFILE.replace("name: local}\nspec", "name: second}\nspec"));
     let both =
         dir.run(&["retire", "kubernetes", "1.32.3", "-p", "profile.yaml", "-p", "again.yaml"]);

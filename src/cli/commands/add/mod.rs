@@ -9,7 +9,8 @@ use crate::analysis::landscape::{Landscape, parse_files};
 use crate::analysis::messages;
 use crate::analysis::uses::{EntryKey, EntryKind, entry_title};
 use crate::base::model::lifecycle::Classification;
-use crate::base::source::Sources;
+use crate::base::source::Source;
+use crate::base::yaml::decode_text;
 use crate::cli::edits::{
     EditCommand, PendingEdits, ReportFormat, expiration_date, focus_inputs, landscape_policy,
 };
@@ -181,6 +182,7 @@ fn select_targets(
     let mut targets = list_edit_targets(&loaded.sources, &loaded.primary, entry, &|item| {
         loaded.selection.includes(item)
     });
+    targets.retain(|target| !target.is_namespaced);
     targets.retain(|target| target.is_incomplete || !target.entries.is_empty());
     if targets.is_empty() {
         return Ok(vec![None]);
@@ -205,12 +207,14 @@ fn read_artifacts(path: &Path, args: &AddArgs, io: &Io<'_>) -> CliResult<Artifac
     let name = inputs::format_path(path);
     let bytes = inputs::read_path(&io.cwd.join(path), args.inputs.input.max_file_size)
         .map_err(|error| CliError::input(format!("cannot read {name}: {error}")))?;
-    let mut sources = Sources::default();
-    let input = inputs::add(name.clone(), bytes, false, &mut sources);
-    if input.fault.is_some() {
-        return Err(CliError::input(format!("cannot read {name}: expected UTF-8 or UTF-16 text")));
+    // The API server never sees this file, so it may be in a legacy encoding.
+    let text = decode_text(bytes).unwrap_or_else(|(_, text)| text);
+    if text.contains('\0') {
+        return Err(CliError::input(format!(
+            "cannot read {name}: it is not a text file; export it as CSV"
+        )));
     }
-    ArtifactTable::parse(sources.get(input.file)).map_err(CliError::operation)
+    ArtifactTable::parse(&Source::new(name, text)).map_err(CliError::operation)
 }
 
 /// Parses the positional arguments into a version and paths.

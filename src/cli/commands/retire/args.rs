@@ -16,7 +16,8 @@ use crate::input::values::{self, TimeArg};
 /// glob such as 'm4.*' covers all matching machine types.
 ///
 /// `--write` makes the edits that are possible now. This may also modify NamespacedCloudProfiles,
-/// including those read with `--with`.
+/// including those read with `--with`. If no selected CloudProfile lists the entry, it is retired
+/// from the NamespacedCloudProfile that does.
 #[derive(Debug, Args)]
 #[command(disable_version_flag = true, after_help = EXAMPLES)]
 #[command(override_usage = "cpcap retire [OPTIONS] <KIND> <NAME>... [PATH]...")]
@@ -36,7 +37,7 @@ pub(in crate::cli) struct RetireArgs {
     /// Choose one of several profiles in a `--profile` file.
     #[arg(long, value_name = "NAME", help_heading = "Input")]
     pub profile_name: Option<String>,
-    /// Edit every matching CloudProfile.
+    /// Edit every matching profile.
     ///
     /// All edits are validated before any file is written. JSON output becomes an array.
     #[arg(long, conflicts_with = "profile_name", help_heading = "Input")]

@@ -243,6 +243,10 @@ fn select_targets(
     targets.retain(|target| {
         (args.all_profiles && target.is_incomplete) || !target.matching_entries(entry).is_empty()
     });
+    // The plan for a CloudProfile covers its children.
+    if targets.iter().any(|target| !target.is_namespaced) {
+        targets.retain(|target| !target.is_namespaced);
+    }
     let is_exact = targets.iter().any(|target| target.matching_entries(entry) == [entry.name]);
     if targets.is_empty() || (is_exact && !args.all_profiles) {
         return Ok(vec![None]);

@@ -31,6 +31,10 @@ pub(crate) enum Harm {
     Setting(HazardKind),
     /// The profile's `providerConfig` no longer has an entry that the Shoot reads.
     EntryLost(EntryRole),
+    /// The node limit falls below the sum of the pools' maximums.
+    AutoscalingCapped {
+        limit: i64,
+    },
     ProtectionRemoved,
     AllPoolsTainted,
     AccessOpened,
@@ -57,6 +61,7 @@ impl Harm {
             Self::ProtectionRemoved => Some(RiskKind::ProtectionRemoved),
             Self::Setting(_)
             | Self::EntryLost(_)
+            | Self::AutoscalingCapped { .. }
             | Self::AllPoolsTainted
             | Self::MonitoringRemoved => None,
         }

@@ -11,6 +11,7 @@ mod offers;
 pub(crate) mod references;
 mod resolve;
 mod strategy;
+pub(crate) mod syntax;
 
 use std::collections::{BTreeMap, HashSet};
 

@@ -15,6 +15,7 @@ pub(super) mod flavors_without_vocabulary;
 mod ignored_architecture;
 pub(super) mod incomplete_entry;
 mod lost_in_merge;
+mod malformed_artifact;
 mod malformed_pattern;
 mod malformed_setting;
 mod mapping_index;
@@ -111,6 +112,7 @@ rules! {
     shared_artifact,
     flavors_share_image,
     misnamed_artifact,
+    malformed_artifact,
     flavor_without_architecture,
     regional_fallback,
     unknown_region,

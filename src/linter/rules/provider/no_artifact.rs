@@ -2,10 +2,12 @@ use std::collections::{BTreeMap, BTreeSet, HashSet};
 
 use crate::base::model::cloudprofile::MachineImageVersion;
 use crate::base::model::path::FieldPath;
+use crate::base::model::version::Version;
 use crate::base::source::Span;
 use crate::gardener::matching::IndexedImageVersion;
 use crate::gardener::provider::config::ProviderFlavor;
 use crate::gardener::provider::fault::{MissingProviderField, WebhookErrorKind};
+use crate::gardener::provider::lookup::references::list_references;
 use crate::linter::rules::provider::unserved::{LookupChecker, LookupFailureKind};
 use crate::linter::rules::provider::{lost_in_merge, names, region_gaps};
 use crate::linter::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
@@ -63,7 +65,10 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
         let Some(failures) = checker.find_failures(index) else {
             return;
         };
-        for ((regions, cause), classes) in failures {
+        for ((mut regions, cause), classes) in failures {
+            if !retain_expected_regions(view, version, &mut regions) {
+                continue;
+            }
             let group = (version.image_index, regions, classes, cause);
             groups.entry(group).or_default().push(version);
         }
@@ -71,6 +76,35 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
     for ((_, regions, classes, cause), versions) in groups {
         reporter.report(report(view, &regions, &classes, cause, &versions));
     }
+}
+
+/// A project cannot remove its parent's regions, so its own image is expected only in those that it
+/// has had up to this version. Returns whether any region remains.
+fn retain_expected_regions(
+    view: &ProviderConfigView<'_>,
+    version: &IndexedImageVersion<'_, '_>,
+    regions: &mut Vec<&str>,
+) -> bool {
+    let name = *version.image.name;
+    let parent = view.parent.and_then(|parent| parent.item.body.profile());
+    if parent.is_none_or(|parent| parent.machine_images.iter().any(|image| *image.name == name)) {
+        return true;
+    }
+    let number = Version::parse(*version.version.version());
+    let entries = view.entries().filter(|(_, image, entry)| {
+        *image.name == name && Version::parse(*entry.version) <= number
+    });
+    let fields = &view.provided.provider.fields;
+    let references =
+        entries.flat_map(|(_, _, entry)| list_references(fields, view.vocabulary, entry));
+    let mapped: HashSet<&str> = references.map(|reference| reference.region).collect();
+    // A global image serves every region, and a misspelled region may be any of them.
+    if !mapped.is_empty()
+        && mapped.iter().all(|region| view.whole.regions.iter().any(|known| *known.name == *region))
+    {
+        regions.retain(|region| region.is_empty() || mapped.contains(region));
+    }
+    !regions.is_empty()
 }
 
 /// Whether this rule reports a version for a class of machine types in all of `regions`.
@@ -92,7 +126,10 @@ pub(super) fn is_reported<'a>(
     let reported: HashSet<&str> = failures
         .into_iter()
         .filter(|(_, classes)| classes.contains(&class))
-        .flat_map(|((regions, _), _)| regions)
+        .flat_map(|((mut regions, _), _)| {
+            retain_expected_regions(view, version, &mut regions);
+            regions
+        })
         .collect();
     !reported.is_empty()
         && (!catalog.is_regional() || regions.iter().all(|region| reported.contains(region)))
@@ -225,6 +262,7 @@ fn selects_by_architecture(view: &ProviderConfigView<'_>) -> bool {
 
 fn select_help(view: &ProviderConfigView<'_>, cause: LookupFailureKind) -> &'static str {
     match cause {
+        LookupFailureKind::Region if view.parent.is_some() => "add a provider image for the region",
         LookupFailureKind::Region => {
             "add a provider image for the region, or mark the machine types as unavailable there"
         }

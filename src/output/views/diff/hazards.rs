@@ -70,6 +70,9 @@ fn describe_harm(harm: &Harm, names: &BTreeSet<String>, max_values: usize) -> St
         Harm::Setting(HazardKind::SkippedRotation) => {
             format!("the etcd encryption key of {shoots} is never rotated")
         }
+        Harm::AutoscalingCapped { limit } => format!(
+            "the autoscaler of {shoots} stops at a node count of {limit}, although the pools allow more"
+        ),
         Harm::EntryLost(role) => format!("{shoots} {loses} {} {}", role.noun, role.name),
         Harm::ProtectionRemoved => format!("{shoots} {loses} protection under `check.protect`"),
         Harm::AllPoolsTainted => format!(
@@ -100,6 +103,7 @@ pub(super) fn summarize_cause<'a>(hazard: &'a AssessedHazard<'_>) -> &'a str {
         Harm::PoolStops { .. } => "`maxUnavailable` and `maxSurge` permit that",
         Harm::Setting(_) => hazard.reason.as_ref().map_or("a setting changes", Message::summary),
         Harm::ProtectionRemoved | Harm::MonitoringRemoved => "`spec.purpose` changes",
+        Harm::AutoscalingCapped { .. } => "`maxNodesTotal` decreases",
         Harm::EntryLost(_) => "the profile's `providerConfig` drops the entry",
         Harm::AllPoolsTainted => "the last pool without a taint gets one",
     }
@@ -112,6 +116,9 @@ fn suggest_remedy(harm: &Harm) -> Option<&'static str> {
         }
         Harm::PoolStops { .. } => {
             Some("lower `maxUnavailable`, and set `maxSurge` to at least the number of zones")
+        }
+        Harm::AutoscalingCapped { .. } => {
+            Some("raise `maxNodesTotal`, or lower the `maximum` of the pools")
         }
         Harm::EntryLost(_) => Some("keep the entry in `providerConfig` while a Shoot needs it"),
         Harm::MonitoringRemoved => Some("every purpose but `testing` keeps them"),
@@ -172,6 +179,7 @@ fn build_anchor(harm: &Harm) -> String {
         Harm::PoolStops { pool, .. } => return format!("outage {pool}"),
         Harm::AllPoolsTainted => "taints",
         Harm::EntryLost(role) => return format!("entry {} {}", role.noun, role.name),
+        Harm::AutoscalingCapped { .. } => "node limit",
         Harm::Setting(_) => "setting",
         Harm::ProtectionRemoved => "protection",
         Harm::MonitoringRemoved => "monitoring",

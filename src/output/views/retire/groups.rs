@@ -93,7 +93,7 @@ fn render_group(steps: &[String], plans: Vec<PlanOutline>, listing: ShootListing
     let mut out = Document::default();
     let names = list_distinct(plans.iter().map(|plan| &plan.name));
     out.heading(format!("{} {}", plans[0].subject, join_with_and(&names)));
-    let mut table = DocumentTable::new(["Entry", "CloudProfile", "Status"], ColumnWidths::Within);
+    let mut table = DocumentTable::new(["Entry", "Profile", "Status"], ColumnWidths::Within);
     for plan in &plans {
         table.row([
             plan.name.clone(),

@@ -130,6 +130,9 @@ pub struct RetireReport<'a> {
     /// Whether the next edit is not written by default.
     #[serde(skip)]
     needs_force: bool,
+    /// Whether the parent of the profile lists the entry too.
+    #[serde(skip)]
+    is_override: bool,
     /// The number of Shoots in the input that use the profile.
     #[serde(skip)]
     profile_shoots: usize,
@@ -306,6 +309,7 @@ impl<'a> RetireReport<'a> {
             fails: forecast.fails,
             lost_upgrade_paths: details.lost_upgrade_paths.clone(),
             failing_shoots: details.failing_shoots.clone(),
+            is_override: details.is_override,
             needs_force: details.needs_force,
             profile_shoots: details.profile_shoots,
             is_unannounced_removal: details.is_unannounced_removal,

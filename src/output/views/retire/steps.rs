@@ -92,6 +92,7 @@ impl RetireReport<'_> {
             );
         };
         let action = match plan.classification {
+            _ if self.is_override => format!("set {title} in {profile} to"),
             Some(CurrentClassification::Known(Classification::Deprecated)) => {
                 format!("set {title} in {profile} to")
             }
@@ -123,6 +124,7 @@ impl RetireReport<'_> {
             _ => "",
         };
         let rejection = match plan.entry.what {
+            _ if self.is_override => "The entry of the parent then applies.",
             EntryKind::MachineType => {
                 "The API server does not check whether a worker pool still uses it (`cpcap \
                  explain change/machine-type-in-use`)."

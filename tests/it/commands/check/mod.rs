@@ -16,6 +16,7 @@ mod formats;
 mod git_trees;
 mod helm_features;
 mod helm_fleet;
+mod image_lists;
 mod layouts;
 mod missing_profile;
 mod moved_values;
@@ -23,6 +24,7 @@ mod mutation;
 mod other_tools;
 #[cfg(unix)]
 mod path_spellings;
+mod project_entries;
 mod provider_lists;
 mod published_reports;
 mod reference_mutation;

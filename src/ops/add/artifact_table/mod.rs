@@ -1,7 +1,10 @@
 //! Parses a table of image references from CSV, YAML or JSON.
 
+mod delimited;
+
 use std::fmt;
 
+use self::delimited::find_header;
 use crate::base::source::Source;
 use crate::base::yaml::{self, NodeId, NodeKind, NodeValue, Tree};
 use crate::gardener::capability::ARCHITECTURE;
@@ -11,6 +14,8 @@ use crate::gardener::capability::ARCHITECTURE;
 pub(crate) struct ArtifactTable {
     pub(super) file: String,
     pub(super) rows: Vec<ArtifactRow>,
+    /// The lines that were skipped.
+    pub(super) notes: Vec<String>,
 }
 
 #[derive(Debug)]
@@ -49,13 +54,28 @@ impl std::error::Error for ArtifactError {}
 impl ArtifactTable {
     /// Parses a table. The format is detected from the content, so that pipes work too.
     pub(crate) fn parse(source: &Source) -> Result<Self, ArtifactError> {
-        let mut table = Self { file: source.name().to_owned(), rows: Vec::new() };
-        let text = source.text().trim_start_matches('\u{feff}');
-        let first_line = text.trim_start().split(['\n', '\r']).next().unwrap_or_default();
-        if first_line.starts_with(['-', '[', '{', '#']) || first_line.contains(':') {
-            table.parse_yaml(source)?;
-        } else {
-            table.parse_csv(&text.replace("\r\n", "\n").replace('\r', "\n"))?;
+        let mut table =
+            Self { file: source.name().to_owned(), rows: Vec::new(), notes: Vec::new() };
+        let text =
+            source.text().trim_start_matches('\u{feff}').replace("\r\n", "\n").replace('\r', "\n");
+        let mut lines = text.lines().map(str::trim);
+        let first =
+            lines.find(|line| !line.is_empty() && !line.starts_with('#')).unwrap_or_default();
+        let may_be_yaml = first.is_empty()
+            || first.starts_with(['-', '[', '{', '%'])
+            || first.contains(": ")
+            || first.ends_with(':');
+        match (may_be_yaml.then(|| table.parse_yaml(source)), find_header(&text)) {
+            (Some(Ok(())), _) => {}
+            // A title or a heading can look like YAML.
+            (_, Some(header)) => {
+                table.rows.clear();
+                table.parse_csv(&text, &header)?;
+            }
+            (Some(Err(error)), None) => return Err(error),
+            (None, None) => {
+                return Err(table.error(Some(1), "no header found; the first line must name the columns, such as `region,architecture,ami`"));
+            }
         }
         if table.rows.is_empty() {
             return Err(table.error(None, "the file has no rows"));
@@ -82,11 +102,7 @@ impl ArtifactTable {
         ArtifactError { file: self.file.clone(), line, message: message.into() }
     }
 
-    fn push_row(
-        &mut self,
-        line: u32,
-        mut cells: Vec<(String, String)>,
-    ) -> Result<(), ArtifactError> {
+    fn push_row(&mut self, line: u32, mut cells: Vec<(String, String)>) {
         cells.retain(|(_, value)| !value.is_empty());
         // Published image lists usually abbreviate this column.
         if !cells.iter().any(|(name, _)| name.eq_ignore_ascii_case(ARCHITECTURE)) {
@@ -96,16 +112,9 @@ impl ArtifactTable {
                 }
             }
         }
-        let mut seen = std::collections::HashSet::new();
-        if let Some((name, _)) =
-            cells.iter().find(|(name, _)| !name.is_empty() && !seen.insert(name.to_lowercase()))
-        {
-            return Err(self.error(Some(line), format!("duplicate column `{name}`")));
-        }
         if !cells.is_empty() {
             self.rows.push(ArtifactRow { line, cells });
         }
-        Ok(())
     }
 
     fn parse_yaml(&mut self, source: &Source) -> Result<(), ArtifactError> {
@@ -130,55 +139,11 @@ impl ArtifactTable {
                         "expected a list of rows such as `- {region: eu-west-1, ami: ami-123}`",
                     )
                 })?;
-                self.push_row(line, cells)?;
+                self.push_row(line, cells);
             }
         }
         Ok(())
     }
-
-    fn parse_csv(&mut self, text: &str) -> Result<(), ArtifactError> {
-        let delimiter = text
-            .trim_start()
-            .lines()
-            .next()
-            .and_then(|line| line.chars().find(|c| matches!(c, ',' | ';' | '\t')))
-            .unwrap_or(',');
-        let mut header = Vec::new();
-        for (line, record) in (1..).zip(text.lines()) {
-            let cells = split_record(record, delimiter)
-                .ok_or_else(|| self.error(Some(line), "unclosed quote"))?;
-            // Excel reads an initial `sep=;` line as the delimiter.
-            if cells.iter().all(String::is_empty) || (line == 1 && record.starts_with("sep=")) {
-                continue;
-            }
-            if header.is_empty() {
-                header = cells;
-            } else if cells.iter().skip(header.len()).any(|cell| !cell.is_empty()) {
-                return Err(self.error(Some(line), "the row has more cells than the header"));
-            } else {
-                self.push_row(line, header.iter().cloned().zip(cells).collect())?;
-            }
-        }
-        Ok(())
-    }
-}
-
-/// Splits a CSV line into trimmed cells. No valid value contains a line break.
-fn split_record(line: &str, delimiter: char) -> Option<Vec<String>> {
-    let mut cells = vec![String::new()];
-    let mut is_quoted = false;
-    let mut characters = line.chars().peekable();
-    while let Some(character) = characters.next() {
-        match character {
-            '"' if is_quoted && characters.next_if_eq(&'"').is_some() => {
-                cells.last_mut()?.push('"');
-            }
-            '"' => is_quoted = !is_quoted,
-            _ if character == delimiter && !is_quoted => cells.push(String::new()),
-            _ => cells.last_mut()?.push(character),
-        }
-    }
-    (!is_quoted).then(|| cells.iter().map(|cell| cell.trim().to_owned()).collect())
 }
 
 /// Flattens a row, including its `capabilities` map. Lists become comma-separated values.

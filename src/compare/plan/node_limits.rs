@@ -1,0 +1,59 @@
+//! Finds the running Shoots whose autoscaler gets a lower node limit than their pools allow.
+
+use std::collections::HashMap;
+
+use crate::analysis::Snapshot;
+use crate::analysis::landscape::DecodedObject;
+use crate::base::model::object::ObjectKind;
+use crate::base::source::Place;
+use crate::compare::plan::pairs::objects::ComparedRevisions;
+use crate::compare::plan::{Harm, NeighborHazard, read_purpose};
+
+/// The limit can change in a Shoot's profile, in its parent, or through a move to another profile.
+pub(crate) fn find_capped_shoots(revisions: &ComparedRevisions<'_>) -> Vec<NeighborHazard> {
+    let old = &revisions.snapshots.old;
+    let new = &revisions.snapshots.new;
+    if !new.objects().iter().any(|profile| read_limit(profile).is_some()) {
+        return Vec::new();
+    }
+    let is_shoot = |item: &&&DecodedObject<'_>| item.object.kind == ObjectKind::Shoot;
+    let mut previous = HashMap::<_, Vec<_>>::new();
+    for shoot in old.objects().iter().filter(is_shoot) {
+        previous.entry(shoot.key()).or_default().push(*shoot);
+    }
+    let examine = |item: &&DecodedObject<'_>| {
+        let (limit, place) = find_limit(item, new)??;
+        let namesakes = previous.get(&item.key())?;
+        let unchanged = namesakes.iter().find(|shoot| shoot.is_same_object(item));
+        for shoot in unchanged.map_or(&namesakes[..], std::slice::from_ref) {
+            if find_limit(shoot, old)?.is_some_and(|(before, _)| before <= limit) {
+                return None;
+            }
+        }
+        let shoot = item.shoot()?;
+        let minimum =
+            shoot.workers.iter().filter_map(|pool| *pool.minimum).fold(0, i64::saturating_add);
+        let maximum =
+            shoot.workers.iter().filter_map(|pool| *pool.maximum).fold(0, i64::saturating_add);
+        // Other findings report a limit below the minimum.
+        (minimum..maximum).contains(&limit).then(|| NeighborHazard {
+            harm: Harm::AutoscalingCapped { limit },
+            place,
+            shoot: item.subject().clone(),
+            shoot_place: item.name_at(),
+            purpose: read_purpose(item).to_owned(),
+        })
+    };
+    new.objects().iter().filter(is_shoot).filter_map(examine).collect()
+}
+
+fn read_limit(profile: &DecodedObject<'_>) -> Option<(i64, Place)> {
+    let limit = profile.body.profile()?.max_nodes_total;
+    Some((limit.value.filter(|nodes| *nodes > 0)?, Place { file: profile.file, span: limit.span }))
+}
+
+/// Returns the limit of a Shoot, or `None` if its profile is unknown.
+fn find_limit(shoot: &DecodedObject<'_>, snapshot: &Snapshot<'_>) -> Option<Option<(i64, Place)>> {
+    let profile = *snapshot.candidates(shoot).first()?;
+    Some(read_limit(profile).or_else(|| read_limit(snapshot.candidates(profile).first()?)))
+}

@@ -1,0 +1,83 @@
+use std::collections::HashMap;
+
+use crate::base::yaml::template;
+use crate::gardener::provider::lookup::references::list_references;
+use crate::gardener::provider::lookup::syntax::{SHAPES, find_defect, is_example, is_name};
+use crate::linter::rules::provider::entry_path;
+use crate::linter::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
+
+rule! {
+    name: "provider/malformed-artifact",
+    summary: "A reference cannot be a provider image, or is shaped unlike all others.",
+    since: "1.1.0",
+    origin: Design,
+    severity: Warning,
+    verdict: Mistake(Unusable),
+    check: Provided(check),
+}
+
+/// Fewer references do not establish a shape.
+const MIN_PEERS: usize = 3;
+
+fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
+    let fields = &view.provided.provider.fields;
+    let mut outliers = HashMap::new();
+    for (position, image, entry) in view.entries() {
+        for same_field in
+            list_references(fields, view.vocabulary, entry).chunk_by(|a, b| a.field == b.field)
+        {
+            let field = same_field[0].field;
+            let is_name = is_name(field, fields.in_region.is_some());
+            let outliers = outliers
+                .entry(field)
+                .or_insert_with(|| if is_name { Vec::new() } else { find_outliers(view, field) });
+            for value in same_field.iter().map(|reference| reference.artifact) {
+                // Documentation writes `<image-id>`, which stands out only among real references.
+                let defect = find_defect(*value, is_name).filter(|_| !value.contains('<'));
+                let problem = match (defect, outliers.iter().find(|(other, _)| *other == *value)) {
+                    (Some(defect), _) => defect.to_owned(),
+                    (None, Some((_, shape))) => {
+                        format!("differs from all others, which are {shape}")
+                    }
+                    (None, None) => continue,
+                };
+                let summary = format!("provider image {} {problem}", messages::quoted(*value));
+                let version =
+                    messages::quoted(&messages::image_version(*image.name, *entry.version));
+                let message =
+                    format!("{summary}, so creating a machine with {version} probably fails");
+                reporter.report(
+                    FindingBuilder::new(value.span, entry_path(position), message)
+                        .summary(summary)
+                        .value(*value)
+                        .help("copy the reference again from the image's publisher"),
+                );
+            }
+        }
+    }
+}
+
+/// Returns each value of `field` that alone lacks a shape, with the name of that shape. The
+/// references of a parent count too.
+fn find_outliers<'a>(view: &ProviderConfigView<'a>, field: &str) -> Vec<(&'a str, &'static str)> {
+    let fields = &view.provided.provider.fields;
+    let values: Vec<&str> = view
+        .artifacts
+        .config
+        .entries()
+        .flat_map(|(_, _, entry)| list_references(fields, view.vocabulary, entry))
+        .filter(|reference| reference.field == field)
+        .map(|reference| *reference.artifact)
+        .collect();
+    let outliers = SHAPES.iter().filter_map(|shape| {
+        let mut others = values.iter().filter(|value| !(shape.matches)(value));
+        let first = *others.next()?;
+        let is_outlier = others.all(|value| *value == first)
+            && values.iter().filter(|value| **value != first).count() >= MIN_PEERS
+            && !is_example(first)
+            && !first.contains("${")
+            && template(first).is_none();
+        is_outlier.then_some((first, shape.plural))
+    });
+    outliers.collect()
+}
