@@ -162,6 +162,18 @@ impl<'a> Snapshot<'a> {
         ShootProfiles::build(self.objects.clone(), self.index.clone(), &shoots, effective)
     }
 
+    /// The effective profiles of `shoots`. The merges of children last only as long as the result.
+    pub(crate) fn resolve_temporarily(
+        &self,
+        shoots: &[&'a DecodedObject<'a>],
+    ) -> ShootProfiles<'a> {
+        let effective = |profile: &'a DecodedObject<'a>| match profile.object.kind {
+            ObjectKind::NamespacedCloudProfile => self.compute_effective(profile),
+            _ => self.effective(profile).cloned(),
+        };
+        ShootProfiles::build(self.objects.clone(), self.index.clone(), shoots, effective)
+    }
+
     /// Like [`Self::referred`], but the first of several equal children stands for all of them.
     pub(crate) fn resolve_sharing_merges(&self) -> ShootProfiles<'a> {
         let mut children = EqualChildren::default();
@@ -241,13 +253,17 @@ impl<'a> Snapshot<'a> {
     }
 
     fn effective(&self, profile: &'a DecodedObject<'a>) -> Option<&SharedProfile<'a>> {
-        let compute = || {
-            let mut effective = EffectiveProfile::new(profile, self.parents(), self.sources)?;
-            if let Ok(effective) = &mut effective {
-                effective.add(self.preview);
-            }
-            Some(Arc::new(effective))
-        };
-        self.effective.get(&profile.object_id())?.get_or_init(compute).as_ref()
+        self.effective
+            .get(&profile.object_id())?
+            .get_or_init(|| self.compute_effective(profile))
+            .as_ref()
+    }
+
+    fn compute_effective(&self, profile: &'a DecodedObject<'a>) -> Option<SharedProfile<'a>> {
+        let mut effective = EffectiveProfile::new(profile, self.parents(), self.sources)?;
+        if let Ok(effective) = &mut effective {
+            effective.add(self.preview);
+        }
+        Some(Arc::new(effective))
     }
 }

@@ -11,10 +11,11 @@ use crate::analysis::landscape::{DecodedObject, ObjectSpec};
 use crate::analysis::resolution::extension::{
     ProfileExtension, ProfileImageReferences, may_be_truncated,
 };
-use crate::analysis::resolution::parents::{MergedChild, ParentIndex};
+use crate::analysis::resolution::parents::{MergedChild, ParentIndex, ParentProfile};
 use crate::base::config::Preview;
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::cursor::Cursor;
+use crate::base::model::namespaced::NamespacedCloudProfile;
 use crate::base::model::object::{ObjectKind, qualified_name};
 use crate::base::model::path::FieldPath;
 use crate::base::model::time::Time;
@@ -179,8 +180,17 @@ impl<'a> EffectiveProfile<'a> {
         let Some(nearest) = parents.find(item, child, sources) else {
             return Some(Err(MissingParent { item, parent: *child.parent.name }));
         };
+        Some(Ok(Self::merge_child(item, child, nearest.parent, parents)))
+    }
+
+    /// Merges `child`, which stands for the spec of `item`.
+    pub(crate) fn merge_child(
+        item: &'a DecodedObject<'a>,
+        child: &NamespacedCloudProfile<'a>,
+        parent: &ParentProfile<'a>,
+        parents: &ParentIndex<'a>,
+    ) -> Self {
         // Inactive versions are kept: the manifest is assumed to describe the stored object.
-        let parent = nearest.parent;
         let extension = ProfileExtension::new(item, *parent.profile.provider_type, &parents.rules);
         let mut defaulted =
             ProfileExtension::spec_of_child(extension.as_ref(), child, &parent.vocabulary);
@@ -194,7 +204,7 @@ impl<'a> EffectiveProfile<'a> {
                 &parent.vocabulary,
             )
         });
-        Some(Ok(Self { item, parent: Some(parent.item), profile: merged.profile, artifacts }))
+        Self { item, parent: Some(parent.item), profile: merged.profile, artifacts }
     }
 
     /// The merged spec before defaulting.

@@ -6,20 +6,34 @@ use std::collections::HashMap;
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::landscape::pairing::ObjectId;
 use crate::analysis::resolution::parents::{ParentIndex, as_namespaced};
+use crate::base::model::cursor::Cursor;
 use crate::base::source::{Place, Sources, Span};
+
+const MACHINE_TYPES: &str = "machineTypes";
 
 #[derive(PartialEq, Eq, Hash)]
 struct MergeKey<'a> {
     parent: ObjectId<'a>,
     /// As text, so that a position in one child corresponds to a position in the others.
-    spec: &'a str,
+    fields: Vec<(&'a str, &'a str)>,
 }
 
 /// The first child with each merge.
 #[derive(Default)]
-pub(crate) struct EqualChildren<'a>(HashMap<MergeKey<'a>, &'a DecodedObject<'a>>);
+pub(crate) struct EqualChildren<'a> {
+    first: HashMap<MergeKey<'a>, &'a DecodedObject<'a>>,
+    ignored_field: Option<&'static str>,
+}
+
+fn list_fields<'a>(item: &'a DecodedObject<'_>) -> Vec<(&'a str, Cursor<'a>)> {
+    item.cursor().field("spec").map(|name, value| (*name, value)).value
+}
 
 impl<'a> EqualChildren<'a> {
+    pub(crate) fn ignoring_machine_types() -> Self {
+        Self { first: HashMap::new(), ignored_field: Some(MACHINE_TYPES) }
+    }
+
     /// Returns the first profile so far that has the effective spec of `item`. That may be `item`.
     pub(crate) fn find_first(
         &mut self,
@@ -38,30 +52,44 @@ impl<'a> EqualChildren<'a> {
         else {
             return item;
         };
-        let spec = item.cursor().field("spec");
+        let mut fields = list_fields(item);
+        fields.retain(|(name, _)| Some(*name) != self.ignored_field);
         let key = MergeKey {
             parent: nearest.parent.item.object_id(),
-
-            spec: item.source.slice(spec.span()),
+            fields: fields
+                .iter()
+                .map(|(name, value)| (*name, item.source.slice(value.span())))
+                .collect(),
         };
-        let first = *self.0.entry(key).or_insert(item);
+        let first = *self.first.entry(key).or_insert(item);
+        let spec = first.cursor().field("spec");
         // An alias can stand for different values in equal texts.
-        let is_equal =
-            first.cursor().field("spec").same_as(spec) && first.release() == item.release();
+        let is_equal = fields.iter().all(|(name, value)| spec.field(name).same_as(*value))
+            && first.release() == item.release();
         if is_equal { first } else { item }
     }
 }
 
-/// Moves a place in the spec of `first` to the same position in the equal child `item`.
+/// Moves a place in the spec of `first` to the same position in `item`, which shares its merge.
 pub(crate) fn translate_place(
     place: &mut Place,
     first: &DecodedObject<'_>,
     item: &DecodedObject<'_>,
 ) {
-    let from = first.cursor().field("spec").span();
-    if place.file == first.file && from.to(place.span) == from {
-        let offset = place.span.range().start - from.range().start;
-        let start = item.cursor().field("spec").span().range().start + offset;
-        *place = Place { file: item.file, span: Span::new(start, start + place.span.len()) };
+    let contains = |span: Span| span.to(place.span) == span;
+    if place.file != first.file || !contains(first.cursor().field("spec").span()) {
+        return;
     }
+    let spec = item.cursor().field("spec");
+    let field = list_fields(first).into_iter().find(|(_, value)| contains(value.span()));
+    let span = field.map_or(spec.at(), |(name, value)| {
+        let from = value.span();
+        let to = spec.field(name).span();
+        if first.source.slice(from) != item.source.slice(to) {
+            return to;
+        }
+        let start = to.range().start + place.span.range().start - from.range().start;
+        Span::new(start, start + place.span.len())
+    });
+    *place = Place { file: item.file, span };
 }

@@ -11,6 +11,7 @@ mod postprocess;
 mod provider;
 mod public;
 mod request;
+mod rounds;
 mod shoot;
 mod shoot_forecast;
 mod shoot_hazards;
@@ -135,62 +136,44 @@ fn check_snapshot<'a>(
     cross_object::report_ambiguous_updates([landscape, stored], pairs, &mut findings);
     cross_object::report_duplicates(landscape, is_rendered, &mut findings);
 
-    let referred = snapshot.referred_including(&stored.items);
-    let matchers = referred.matchers(settings.preview);
     let creation_settings =
         decisions.map(|_| Settings { operation: Operation::Create, ..settings.clone() });
-    let run = LintContext {
-        sources,
-        parents: snapshot.parents(),
-        dependents: &ShootsByProfile::from_snapshot(snapshot),
-        conflicts: &UpdateConflicts::new(snapshot, stored, pairs, settings),
-        shoots: shoot::ShootLintContext {
-            ambiguities: snapshot.ties(),
-            profiles: &referred,
-            catalogs: &shoot::build_catalogs(&matchers, settings.now),
-            maintenance: &shoot::build_planners(&matchers, settings.now),
-            image_lookups: &shoot::build_image_lookups(&referred),
-            projects,
-            hides_profiles: landscape.hides_profiles() || context.hides_profiles(),
-        },
-        patches: &ShootPatches::new(&landscape.patches),
-        hides_stored: stored.hides_objects,
-        settings,
-        creation_settings: creation_settings.as_ref().unwrap_or(settings),
-    };
+    let dependents = &ShootsByProfile::from_snapshot(snapshot);
+    let conflicts = &UpdateConflicts::new(snapshot, stored, pairs, settings);
+    let patches = &ShootPatches::new(&landscape.patches);
     let mut items = landscape.all();
     items.retain(|item| is_rendered(item.file, item.document));
-    let batches = threads::parallel_map(
-        &items,
-        threads::MOST,
-        BATCH_SIZE,
-        |items| {
-            let mut out = BatchResult::default();
-            for item in items {
-                let start = out.findings.len();
-                if !lint_object(item, pairs.of(item), run, &mut out.findings) {
-                    out.partial.push((item.file, item.document.index));
-                }
-                if let Some(decision) = decisions.map(|decide| decide(item)) {
-                    add_conditions(
-                        item,
-                        decision,
-                        &out.findings[start..],
-                        run,
-                        &mut out.conditions,
-                    );
-                    if decision.is_new_shoot {
-                        for warning in find_creation_warnings(item, &out.findings[start..], run) {
-                            out.conditions.insert(&warning, Condition::NewShoot);
-                            out.findings.push(warning);
-                        }
-                    }
-                }
-            }
-            out
-        },
-        progress,
-    );
+    let mut batches = Vec::new();
+    let mut finished = 0;
+    for round in rounds::split_into_rounds(&items, snapshot) {
+        let previous = round.iter().filter_map(|item| pairs.of(item));
+        let referred =
+            snapshot.resolve_temporarily(&Vec::from_iter(round.iter().copied().chain(previous)));
+        let matchers = referred.matchers(settings.preview);
+        let run = LintContext {
+            sources,
+            parents: snapshot.parents(),
+            dependents,
+            conflicts,
+            shoots: shoot::ShootLintContext {
+                ambiguities: snapshot.ties(),
+                profiles: &referred,
+                catalogs: &shoot::build_catalogs(&matchers, settings.now),
+                maintenance: &shoot::build_planners(&matchers, settings.now),
+                image_lookups: &shoot::build_image_lookups(&referred),
+                projects,
+                hides_profiles: landscape.hides_profiles() || context.hides_profiles(),
+            },
+            patches,
+            hides_stored: stored.hides_objects,
+            settings,
+            creation_settings: creation_settings.as_ref().unwrap_or(settings),
+        };
+        let lint = |items: &[&'a DecodedObject<'a>]| lint_batch(items, pairs, decisions, run);
+        let mut report = |count, _| progress(finished + count, items.len());
+        batches.extend(threads::parallel_map(&round, threads::MOST, BATCH_SIZE, lint, &mut report));
+        finished += round.len();
+    }
     let mut partial = Vec::from_iter(templates);
     partial.extend(partly_checked_documents(landscape));
     let mut conditions = Conditions::default();
@@ -201,12 +184,32 @@ fn check_snapshot<'a>(
     }
     rules::size::add_size_budgets(&mut findings, snapshot, settings.now);
 
-    BatchResult {
-        findings,
-        conditions,
-        partial,
-        possible_users: run.conflicts.possible_users.clone(),
+    BatchResult { findings, conditions, partial, possible_users: conflicts.possible_users.clone() }
+}
+
+fn lint_batch<'a>(
+    items: &[&'a DecodedObject<'a>],
+    pairs: &StoredObjects<'a>,
+    decisions: Option<DecisionLookup<'_>>,
+    run: LintContext<'a>,
+) -> BatchResult {
+    let mut out = BatchResult::default();
+    for item in items {
+        let start = out.findings.len();
+        if !lint_object(item, pairs.of(item), run, &mut out.findings) {
+            out.partial.push((item.file, item.document.index));
+        }
+        if let Some(decision) = decisions.map(|decide| decide(item)) {
+            add_conditions(item, decision, &out.findings[start..], run, &mut out.conditions);
+            if decision.is_new_shoot {
+                for warning in find_creation_warnings(item, &out.findings[start..], run) {
+                    out.conditions.insert(&warning, Condition::NewShoot);
+                    out.findings.push(warning);
+                }
+            }
+        }
     }
+    out
 }
 
 /// Filters, sorts and counts the findings.

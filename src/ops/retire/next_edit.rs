@@ -53,14 +53,7 @@ impl NextEdit {
         };
         let is_unused = usage.is_unused_by_shoots() && usage.children.is_empty();
         let is_override = parent.is_some_and(|parent| locate_entry(parent, entry).is_some());
-        // Without an extension that is over, its Shoots still have the same, expired version.
-        let is_over = has_ended
-            && parent
-                .and_then(|parent| find_version(parent, entry))
-                .is_some_and(|version| version.classification_at(now) == Classification::Expired)
-            && !removal::has_own_definition(item, entry, provider);
         let state = match expires {
-            _ if is_over => RetirementState::Removable,
             _ if is_unused && (allow_removal || has_ended) => RetirementState::Removable,
             _ if has_ended => RetirementState::InUse,
             Some(date) if date == request.notice || !request.replaces => {

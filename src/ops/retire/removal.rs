@@ -9,7 +9,6 @@ use crate::base::model::cursor::Spanned;
 use crate::base::model::path::FieldPath;
 use crate::base::source::FileId;
 use crate::edit::{ObjectEditor, finish_all};
-use crate::gardener::merge::says_more_than_a_date;
 use crate::gardener::provider::Provider;
 use crate::ops::editing::{EntryLocation, locate_entry};
 
@@ -69,22 +68,6 @@ pub(super) fn remove_with_references(
     let names = settings.list(|machine| machine.field("name").string());
     remove("spec.providerConfig.machineTypes".into(), &names)?;
     Some(BTreeMap::from([(item.file, editor.finish()?)]))
-}
-
-/// Whether a NamespacedCloudProfile overrides more than the dates of an image version.
-pub(super) fn has_own_definition(
-    item: &DecodedObject<'_>,
-    entry: EntryKey<'_>,
-    provider: Option<&Provider>,
-) -> bool {
-    let images = item.body.profile().into_iter().flat_map(|spec| spec.machine_images.iter());
-    let mut versions =
-        images.filter(|image| *image.name == entry.image).flat_map(|image| image.versions.iter());
-    let mut mappings = provider
-        .into_iter()
-        .flat_map(|provider| find_version_lists(item, &provider.fields, entry.image));
-    versions.any(|version| *version.version() == entry.name && says_more_than_a_date(version))
-        || mappings.any(|list| list.versions.iter().any(|listed| listed.version == entry.name))
 }
 
 /// Prepares the removal from one object.

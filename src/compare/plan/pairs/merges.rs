@@ -9,25 +9,43 @@ use crate::analysis::landscape::pairing::ObjectId;
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::analysis::resolution::equal_children::{EqualChildren, translate_place};
 use crate::base::revisions::Revisions;
-use crate::compare::impact::{ProfileRevision, SpecResults};
+use crate::compare::impact::{ImageResults, ProfileRevision, SpecResults};
 use crate::compare::plan::ObjectDetails;
+use crate::compare::plan::pairs::joint_merges::{UnchangedChild, join_children};
 
-/// The old and the new effective profile. Their `item` may be an equal child.
+/// The old and the new effective profile. Their `item` may be a sibling.
 pub(super) type MergedProfiles<'a> = Arc<Revisions<EffectiveProfile<'a>>>;
 
-#[derive(Default)]
 pub(super) struct MergeCache<'a> {
     children: Revisions<EqualChildren<'a>>,
     merged: HashMap<Revisions<ObjectId<'a>>, Option<MergedProfiles<'a>>>,
+    joint: HashMap<ObjectId<'a>, MergedProfiles<'a>>,
 }
 
 impl<'a> MergeCache<'a> {
+    pub(super) fn new(
+        children: &[UnchangedChild<'a>],
+        snapshots: &Revisions<Snapshot<'a>>,
+    ) -> Self {
+        let mut joint = HashMap::new();
+        for merge in join_children(children, snapshots) {
+            let profiles = Arc::new(merge.profiles);
+            joint.extend(
+                merge.children.iter().map(|child| (child.object_id(), Arc::clone(&profiles))),
+            );
+        }
+        Self { children: Revisions::default(), merged: HashMap::new(), joint }
+    }
+
     /// Like [`merge_profiles`], but reuses the result for an equal child.
     pub(super) fn merge(
         &mut self,
         items: Revisions<&'a DecodedObject<'a>>,
         snapshots: &Revisions<Snapshot<'a>>,
     ) -> Option<MergedProfiles<'a>> {
+        if let Some(profiles) = self.joint.get(&items.new.object_id()) {
+            return Some(Arc::clone(profiles));
+        }
         let key = Revisions::from_fn(|side| {
             let snapshot = &snapshots[side];
             self.children[side]
@@ -57,6 +75,7 @@ pub(super) fn merge_profiles<'a>(
 pub(super) struct MergeResults<'a> {
     pub revisions: OnceLock<Revisions<ProfileRevision<'a>>>,
     pub spec: SpecResults<'a>,
+    pub images: ImageResults<'a>,
 }
 
 /// Moves the locations in the child that was merged to the equal child `item`.

@@ -3,6 +3,7 @@
 pub(super) mod added_profiles;
 pub(super) mod deletions;
 pub(super) mod inherited;
+mod joint_merges;
 mod merges;
 pub(super) mod objects;
 pub(super) mod recreated;

@@ -23,6 +23,7 @@ use crate::compare::impact::{
 use crate::compare::plan::fields::field_edits::add_field_edits;
 use crate::compare::plan::pairs::deletions::UndeletedShoot;
 use crate::compare::plan::pairs::inherited::{self, compare_names};
+use crate::compare::plan::pairs::joint_merges::{UnchangedChild, remove_sibling_types};
 use crate::compare::plan::pairs::merges::{
     MergeCache, MergeResults, MergedProfiles, merge_profiles, translate_places,
 };
@@ -147,7 +148,7 @@ pub(crate) struct ComparedRevisions<'a> {
     pub undeleted_shoots: Vec<UndeletedShoot<'a>>,
     pub sources: &'a Sources,
     pub settings: &'a Settings,
-    /// Whether [`ChangedObject::profiles`] may be those of an equal child. Callers of the library
+    /// Whether [`ChangedObject::profiles`] may be those of a sibling. Callers of the library
     /// expect the object's own.
     pub shares_merges: bool,
 }
@@ -175,7 +176,7 @@ pub(crate) struct ObjectComparison<'a> {
 }
 
 impl<'a> ObjectComparison<'a> {
-    /// The equal child whose merged profiles this one uses.
+    /// The sibling whose merged profiles this one uses.
     fn find_merged_child(&self) -> Option<&'a DecodedObject<'a>> {
         let merged = self.profiles.as_ref()?.new.item;
         (merged.object_id() != self.item.object_id()).then_some(merged)
@@ -235,8 +236,7 @@ impl<'a> ComparedRevisions<'a> {
             .into_iter()
             .flat_map(|side| find_duplicate_keys(side.items.iter().chain(&self.context.items)))
             .collect();
-        let mut jobs = Vec::new();
-        let mut children: BTreeSet<ObjectId<'a>> = BTreeSet::new();
+        let children = self.list_affected_children(pairs, &pairs_by_id, &uses_by_id);
         let as_user = |shoot: &'a DecodedObject<'a>| {
             // A first manifest does not make a stored Shoot new. Behind a create-only one, the stored
             // Shoot is a user of its own.
@@ -250,26 +250,37 @@ impl<'a> ComparedRevisions<'a> {
                 None => user,
             })
         };
-        let mut merges = MergeCache::default();
-        let mut edits = ProfileEditsCache::default();
-        let mut lacks_inherited_flavors = HashMap::new();
-        let mut prepare = |pair: ObjectPair<'a>| -> Option<ObjectComparison<'a>> {
-            let item = pair.item()?;
-            let shoots = uses_by_id
-                .get(&item.object_id())
+        let list_users = |pair: ObjectPair<'a>| -> Vec<ReferencingShoot<'a>> {
+            let uses = pair.item().and_then(|item| uses_by_id.get(&item.object_id()));
+            let shoots = uses
                 .into_iter()
                 .flat_map(|uses| &uses.shoots)
-                .filter(|shoot| shoot.through.is_none());
-            let users = shoots
-                .filter(|_| pair.state != ChangeState::Renamed)
-                .filter_map(|shoot| as_user(shoot.item));
+                .filter(|shoot| shoot.through.is_none() && pair.state != ChangeState::Renamed);
+            shoots
+                .filter_map(|shoot| as_user(shoot.item))
+                .chain(self.undeleted_users(pair))
+                .collect()
+        };
+        let may_share = |pair: &ObjectPair<'a>| {
+            self.shares_merges
+                && pair.old.map(DecodedObject::object_id) == pair.new.map(DecodedObject::object_id)
+        };
+        let shareable = children.iter().copied().filter(may_share).filter_map(|pair| {
+            let shoots = list_users(pair).iter().flat_map(|user| [user.old, user.new]).collect();
+            Some(UnchangedChild { item: pair.new?, shoots })
+        });
+        let mut merges = MergeCache::new(&Vec::from_iter(shareable), &self.snapshots);
+        let mut edits = ProfileEditsCache::default();
+        let mut lacks_inherited_flavors = HashMap::new();
+        let prepare = |pair: ObjectPair<'a>| -> Option<ObjectComparison<'a>> {
+            let item = pair.item()?;
             // A removal raises the question about them without a forecast.
             let may_harm_orphans = pair.state == ChangeState::Changed
                 && !uses.dangling.is_empty()
                 && !removes_entries(&pair);
             let orphans = may_harm_orphans.then(|| self.snapshots.new.orphaned_shoots(item));
             let profiles = Revisions::new(pair.old, pair.new).transpose().and_then(|items| {
-                if self.shares_merges && items.old.object_id() == items.new.object_id() {
+                if may_share(&pair) {
                     merges.merge(items, &self.snapshots)
                 } else {
                     merge_profiles(items, &self.snapshots)
@@ -297,7 +308,7 @@ impl<'a> ComparedRevisions<'a> {
             Some(ObjectComparison {
                 pair,
                 item,
-                users: users.chain(self.undeleted_users(pair)).collect(),
+                users: list_users(pair),
                 orphans: orphans.into_iter().flatten().filter_map(as_user).collect(),
                 stored_shoot: self.stored_shoots.get(&item.object_id()).copied(),
                 referrers,
@@ -314,14 +325,23 @@ impl<'a> ComparedRevisions<'a> {
                 lacks_flavors,
             })
         };
-        for pair in pairs.iter().filter(|pair| pair.is_selected_change()) {
-            jobs.extend(prepare(*pair));
-            if let Some(Revisions { new: profile, .. }) = pair.selected_update()
-                && let Some(uses) = uses_by_id.get(&profile.object_id())
-            {
-                children.extend(uses.children.iter().map(|child| child.object_id()));
-            }
-        }
+        let changed = pairs.iter().copied().filter(ObjectPair::is_selected_change);
+        changed.chain(children).filter_map(prepare).collect()
+    }
+
+    /// The unchanged children of changed profiles that have entries or Shoots.
+    fn list_affected_children(
+        &self,
+        pairs: &[ObjectPair<'a>],
+        pairs_by_id: &HashMap<ObjectId<'a>, &ObjectPair<'a>>,
+        uses_by_id: &HashMap<ObjectId<'a>, &ProfileUses<'a>>,
+    ) -> Vec<ObjectPair<'a>> {
+        let parents = pairs
+            .iter()
+            .filter_map(|pair| uses_by_id.get(&pair.selected_update()?.new.object_id()));
+        let children: BTreeSet<_> =
+            parents.flat_map(|uses| &uses.children).map(|child| child.object_id()).collect();
+        let mut affected = Vec::new();
         for child in &children {
             let Some(uses) = uses_by_id.get(child) else {
                 continue;
@@ -333,15 +353,14 @@ impl<'a> ComparedRevisions<'a> {
                 is_selected: false,
             };
             let pair = pairs_by_id.get(child).map_or(unchanged, |pair| **pair);
-            // A changed child is already listed. One without entries or Shoots is unaffected.
             let is_relevant = !inherited::child_entries(uses.item).is_empty()
                 || !uses.shoots.is_empty()
                 || self.undeleted_users(pair).next().is_some();
             if pair.state == ChangeState::Same && is_relevant {
-                jobs.extend(prepare(pair));
+                affected.push(pair);
             }
         }
-        jobs
+        affected
     }
 
     /// The profiles that Shoots reference in each revision, or `None` if no Shoot changes.
@@ -426,11 +445,16 @@ fn compare_object<'m>(
             Revisions::from_fn(|side| ProfileRevision::new(&profiles[side], &matchers[side], now))
         });
         let Revisions { old, new } = revisions;
+        let inherited = job.inheritance.map(|child| siblings.get(child)).unwrap_or_default();
         let shared = SharedResults {
             spec: Some(&merge.spec),
-            ..job.inheritance.map(|child| siblings.get(child)).unwrap_or_default()
+            images: inherited.images.or(Some(&merge.images)),
+            ..inherited
         };
         details = impact::profile_changes(old, new, &job.edits, &job.users, shared, now).into();
+        if merges.contains_key(&profiles.new.item.object_id()) {
+            remove_sibling_types(&mut details, &profiles.new, job.item);
+        }
         if let Some(merged) = job.find_merged_child() {
             translate_places(&mut details, merged, job.item);
         }

@@ -40,6 +40,14 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
     let Some(family) = &view.family else { return };
     let parent = &family.parent.profile;
     let own = &family.new.uniform;
+    // The comparison needs a copy of the parent.
+    let is_inherited = |name| parent.machine_types.iter().any(|entry| *entry.name == name);
+    if own.volume_types.is_empty()
+        && family.extended_images().into_iter().next().is_none()
+        && !own.machine_types.iter().any(|entry| is_inherited(*entry.name))
+    {
+        return;
+    }
     let mut shadows = ShadowReporter { own: view.own.item, parent: family.parent.item, reporter };
     // Merging defaults the architectures.
     let alone = merge::alone(parent);

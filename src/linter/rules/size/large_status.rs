@@ -15,6 +15,9 @@ rule! {
     check: Admission(check),
 }
 
+/// An image version with only a number grows by this factor.
+const MAX_GROWTH: u64 = 4;
+
 fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
     let Some(family) = &view.family else { return };
     let own = view.own.item;
@@ -23,9 +26,15 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
     if (own.size().saturating_mul(2) + parent.size()) * 2 < LIMIT {
         return;
     }
+    // Defaults can multiply the size of an entry, but `providerConfig` gets none.
+    let config = provider_config_size(parent);
+    let largest = (own.size() * 2 + parent.size().saturating_sub(config)) * MAX_GROWTH + config;
+    if largest * 5 < LIMIT * 4 {
+        return;
+    }
     let spec = merge::render(&family.new.merged, parent.raw(), own.raw());
     let rendered = serde_json::to_string(&spec).map_or(0, |text| text.len() as u64);
-    let status = rendered + provider_config_size(parent) + provider_config_size(own);
+    let status = rendered + config + provider_config_size(own);
     let size = own.size() + status;
     // Warn at 80% of the limit.
     if size * 5 < LIMIT * 4 {
@@ -76,5 +85,5 @@ fn provider_config_size(item: &DecodedObject<'_>) -> u64 {
     let tree = &item.document.tree;
     let part =
         tree.get(item.object.node, "spec").and_then(|spec| tree.get(spec.value, "providerConfig"));
-    part.map_or(0, |part| tree.json_size(part.value))
+    part.map_or(0, |part| item.size_of(part.value))
 }

@@ -36,6 +36,7 @@ mod respelling;
 mod scope;
 mod shared_fields;
 mod sibling_profiles;
+mod siblings;
 mod size_limit;
 mod sources;
 #[cfg(unix)]

@@ -66,7 +66,7 @@ fn an_unused_entry_or_an_ended_extension_is_removed() {
         ("machine-type own.*", "own.large", 2),
         ("kubernetes 1.32.9 --now 2091-02-01", "1.32.9", 3),
     ] {
-        let edited = retire(&repository(|shoot| shoot), arguments);
+        let edited = retire(&repository(|shoot| shoot.replace("1.32.9", "1.33.4")), arguments);
         assert!(!edited.contains(name), "{edited}");
         assert_eq!(edited.lines().count() + lines, CHILD.lines().count(), "{edited}");
     }
