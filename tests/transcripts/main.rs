@@ -23,13 +23,19 @@ const PAGES: [&str; 2] = ["docs", "testdata/cases/commands"];
 /// Pages that need `helm` or `kustomize`, and therefore run only with `--ignored`.
 const RENDERED: &str = "testdata/cases/rendered";
 
+/// Slow cases, which also run only with `--ignored`.
+const FULL_SIZE: &str = "testdata/cases/full-size";
+
 fn main() -> ExitCode {
     let cases = find_transcripts(&["testdata/cases"]).filter(|path| path.ends_with("case.md"));
     let pages = find_transcripts(&PAGES)
         .filter(|path| !path.starts_with(root().join("docs/rules")))
         .chain([root().join("README.md")]);
     let mut trials = Vec::new();
-    trials.extend(cases.map(|case| new_trial(case, replay::run_case)));
+    trials.extend(cases.map(|case| {
+        let is_slow = case.starts_with(root().join(FULL_SIZE));
+        new_trial(case, replay::run_case).with_ignored_flag(is_slow)
+    }));
     trials.extend(pages.map(|page| new_trial(page, replay::run_page)));
     let rule_pages = files_below("docs/rules").into_iter();
     trials.extend(rule_pages.map(|page| new_trial(page, rule_pages::run_rule_page)));

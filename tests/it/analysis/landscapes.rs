@@ -3,6 +3,7 @@
 use std::process::Command;
 
 use crate::common::diff::{CHILD, PROFILE, SHOOT, without};
+use crate::common::sweeps::sample_sweep;
 use crate::common::{Dir, formats, formats_but, recorded};
 use serde_json::Value;
 
@@ -243,11 +244,11 @@ fn users_do_not_block_removals_in_another_landscape() {
 #[test]
 fn paths_choose_what_is_compared_and_the_rest_is_context() {
     let change = Change::new(&both(PROFILE, PROFILE), &both(&removed(), &removed()));
-    for (paths, in_files) in [
+    for (paths, in_files) in sample_sweep([
         (&["dev/profiles"][..], &["dev/profiles/aws.yaml"][..]),
         (&["live/profiles/aws.yaml"], &["live/profiles/aws.yaml"]),
         (&["dev", "live/profiles"], &["dev/profiles/aws.yaml", "live/profiles/aws.yaml"]),
-    ] {
+    ]) {
         let (verdict, _, report) = change.verdict(paths, &[]);
         assert_eq!(
             (verdict.as_str(), rejected_files(&report)),
@@ -334,12 +335,12 @@ fn missing_objects_make_the_verdict_unknown() {
     let profiles = |profile: &str| vec![("dev/profiles/aws.yaml".to_owned(), profile.to_owned())];
     let shoots = |shoot: String| vec![("dev/shoots/web.yaml".to_owned(), shoot)];
     let missing = SHOOT.replace("1592.9.0", "1.2.3");
-    for (old, new, reason) in [
+    for (old, new, reason) in sample_sweep([
         (profiles(PROFILE), profiles(&removed()), "noShoots"),
         (profiles(PROFILE), profiles(&without(PROFILE, "  - {name: m4", "  regions:")), "noShoots"),
         (profiles(PROFILE), profiles(&added()), ""),
         (shoots(SHOOT.to_owned()), shoots(missing.clone()), "unchecked"),
-    ] {
+    ]) {
         let change = Change::new(&old, &new);
         let (verdict, code, report) = change.verdict(&[], &[]);
         assert_eq!(
@@ -474,7 +475,9 @@ fn prefixes_resolve_against_the_old_profile() {
         .replace("version: 1592.9.0", "version: \"1592\"");
     let removed = profile.replace("    - {version: 1.32.5, classification: supported}\n", "");
     let image = without(&profile, "    - version: 1592.9.0\n      cri", "  machineTypes:");
-    for (new, versions) in [(removed, ["1.32", "1.32.5"]), (image, ["1592", "1592.9.0"])] {
+    for (new, versions) in
+        sample_sweep([(removed, ["1.32", "1.32.5"]), (image, ["1592", "1592.9.0"])])
+    {
         let files = |profile: &str| -> Files {
             vec![
                 ("dev/aws.yaml".to_owned(), profile.to_owned()),
@@ -667,10 +670,10 @@ fn superseded_list_items_are_not_compared() {
     let wrong =
         PROFILE.replace("  regions:\n  - name: eu\n    zones: [{name: eu-a}]\n", "  regions: []\n");
     let changed = added();
-    for (old, new, number) in [
+    for (old, new, number) in sample_sweep([
         ([wrong.as_str(), PROFILE], [wrong.as_str(), changed.as_str()], 1),
         ([wrong.as_str(), &changed], [PROFILE, &changed], 0),
-    ] {
+    ]) {
         let report = Change::new(&list(&old), &list(&new)).verdict(&[], &[]).2;
         assert_eq!(report["objects"].as_array().unwrap().len(), number, "{report:#}");
         let for_twin =

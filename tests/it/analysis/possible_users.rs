@@ -1,6 +1,7 @@
 //! Unreadable fields, unrecognised kinds and missing separators make an answer unknown, but only if
 //! they are relevant to it.
 
+use crate::common::sweeps::sample_sweep;
 use crate::common::{Dir, Ran};
 
 const PROFILE: &str = "\
@@ -171,6 +172,7 @@ fn both(a: &str, b: &str) -> String {
 }
 
 #[test]
+#[ignore = "slow sweep"]
 fn a_relevant_unreadable_field_makes_usage_unknown() {
     let mut wrong = Vec::new();
     for (removal, from, to) in relevant_fields() {
@@ -252,7 +254,7 @@ fn irrelevant_unreadable_fields_are_ignored() {
         (0, with("  region: eu", "  region: ${R}")),
         (0, CHILD.replace("'2028-01-01T00:00:00Z'", "'${D}'")),
     ];
-    for (removal, text) in known {
+    for (removal, text) in sample_sweep(known) {
         let dir = dir(removal, &both(&api(), &text));
         let (output, code) = diff(&dir, "p.yaml", "q.yaml", "with.yaml");
         assert_eq!((output.as_str(), code), ("accepted", 0), "{:?}: {text}", REMOVALS[removal].0);
@@ -467,7 +469,7 @@ fn unseparated_manifests() -> Vec<(&'static str, String)> {
 
 #[test]
 fn a_missing_separator_makes_every_result_unknown() {
-    for (form, text) in unseparated_manifests() {
+    for (form, text) in sample_sweep(unseparated_manifests()) {
         let dir = dir(0, &text);
         let (output, code) = diff(&dir, "p.yaml", "q.yaml", "with.yaml");
         assert_eq!((output.as_str(), code), ("notKnown", 2), "{form}");
@@ -496,7 +498,7 @@ fn a_missing_separator_makes_every_result_unknown() {
     let ran = Dir::with(&[("p.yaml", &two)]).run(&["match", "p.yaml"]);
     assert_eq!(ran.exit.code(), 2, "{}{}", ran.stdout, ran.stderr);
     // Trailing content that is not a manifest is harmless.
-    for rest in ["# the end", "just: a note", "spec:\n  kind: nested"] {
+    for rest in sample_sweep(["# the end", "just: a note", "spec:\n  kind: nested"]) {
         let dir = dir(0, &format!("{}...\n{rest}\n", api()));
         let (output, code) = diff(&dir, "p.yaml", "q.yaml", "with.yaml");
         assert_eq!((output.as_str(), code), ("accepted", 0), "{rest}");

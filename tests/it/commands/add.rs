@@ -7,6 +7,7 @@ use std::fs;
 use serde_json::Value;
 
 use super::migrate::{PROVIDERS, legacy_profile};
+use crate::common::sweeps::{is_sampled, sample_sweep};
 use crate::common::{Dir, Ran};
 
 const NOW: &str = "2027-01-31T00:00:00Z";
@@ -93,7 +94,7 @@ fn errors(dir: &Dir, args: &[&str]) -> Vec<(String, String)> {
 #[test]
 fn lint_reports_only_the_image_references_to_fill_in() {
     let mut filled = 0;
-    for profile in profiles() {
+    for profile in sample_sweep(profiles()) {
         let dir = Dir::with(&[("profile.yaml", &profile), ("old.yaml", &profile)]);
         let report = json(&add(&dir, &["-f", "json"]));
         let places: Vec<(&str, u64, u64)> = report["artifacts"]
@@ -139,7 +140,9 @@ fn lint_reports_only_the_image_references_to_fill_in() {
         assert_eq!(i32::from(again.exit.code()), 2);
         assert!(again.stderr.contains("already"), "{}", again.stderr);
     }
-    assert!(filled >= 25, "{filled}");
+    if !is_sampled() {
+        assert!(filled >= 25, "{filled}");
+    }
 }
 
 /// The file that `add` writes for a `local` profile with the given versions.
@@ -407,7 +410,7 @@ fn impact_matches_diff_and_maintain() {
         NOW,
     ]))
     .to_string();
-    for item in report["flavors"].as_array().unwrap() {
+    for item in sample_sweep(report["flavors"].as_array().unwrap()) {
         assert_eq!(item["fits"], true);
         assert_eq!(item["machineTypes"].as_array().unwrap().len(), 1);
     }

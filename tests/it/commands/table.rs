@@ -1,5 +1,6 @@
 //! `cpcap table`: output formats, filters and error messages.
 
+use crate::common::sweeps::sample_sweep;
 use crate::common::{Dir, Ran, golden, root, run_at};
 use serde_json::Value;
 
@@ -293,13 +294,13 @@ fn symbols_need_neither_colour_nor_unicode() {
 /// Very narrow terminals and unusual names must not cause a failure.
 #[test]
 fn narrow_terminals() {
-    for path in [
+    for path in sample_sweep([
         "testdata/fixtures/small",
         "testdata/examples",
         "testdata/fixtures/table",
         "testdata/fixtures/regions",
         "docs/rules",
-    ] {
+    ]) {
         let kinds: [&[&str]; 6] = [
             &[],
             &["--by=flavor"],

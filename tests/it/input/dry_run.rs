@@ -10,6 +10,7 @@ use serde_json::{Value, json};
 use super::live::{definition, install_kubectl, permissions};
 use crate::common::cluster::Cluster;
 use crate::common::garden_changes::GardenChange;
+use crate::common::sweeps::sample_sweep;
 use crate::common::{Dir, Ran, formats, git, golden, root};
 
 const CHECK: [&str; 4] = ["check", "--base=main", "--live", "--server-dry-run"];
@@ -126,6 +127,7 @@ fn fail_with(message: &str) -> String {
 }
 
 #[test]
+#[ignore = "slow sweep"]
 fn many_objects_share_a_run_of_kubectl() {
     let dir = branch(&[]);
     for number in 100..300 {
@@ -355,6 +357,7 @@ fn install_garden(change: &GardenChange) -> Dir {
 }
 
 #[test]
+#[ignore = "slow sweep"]
 fn a_rejection_counts_unless_it_names_what_the_change_provides() {
     let mut transcript = String::new();
     let mut wrong = Vec::new();
@@ -462,7 +465,7 @@ fn text_from_the_server_stays_text() {
     let answer = fail_with(
         "Error from server: denied \u{1b}[31m\n::error::injected\n<img src=x> [link](https://example.org)",
     );
-    for format in formats("check") {
+    for format in sample_sweep(formats("check")) {
         let (ran, _) = run_with_answer(&dir, &answer, &["--format", &format]);
         let text = ran.stdout + &ran.stderr;
         assert_eq!(ran.exit, Exit::Findings, "{text}");

@@ -184,6 +184,7 @@ fn many_stored_objects() {
 
 /// Name suggestions are skipped when there are very many unknown fields.
 #[test]
+#[ignore = "slow sweep"]
 fn many_unknown_fields() {
     let mut text = String::from(
         "apiVersion: core.gardener.cloud/v1beta1\nkind: CloudProfile\nmetadata: {name: a}\nspec:\n",

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
 
+use crate::common::sweeps::sample_sweep;
 use crate::common::{Dir, files_below, golden, recorded, root, run_at};
 use clap::CommandFactory as _;
 use unicode_width::UnicodeWidthStr;
@@ -89,7 +90,7 @@ fn is_numbered(line: &str) -> bool {
 #[test]
 fn every_command_at_every_width() {
     let mut wrong = String::new();
-    for width in WIDTHS {
+    for width in sample_sweep(WIDTHS) {
         for (name, args) in COMMANDS {
             let text = run(args, width);
             assert!(!text.is_empty(), "{name}");

@@ -293,6 +293,7 @@ fn the_order_of_keys_changes_no_answer() {
 }
 
 #[test]
+#[ignore = "slow sweep"]
 fn a_list_has_the_findings_of_its_items() {
     check_in_parallel(&seeds(1_000, 40), |seed| {
         let mut objects = objects(*seed);

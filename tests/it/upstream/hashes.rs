@@ -14,7 +14,7 @@ fn node_plans_agree() {
         let (hashed, others): (Vec<_>, Vec<_>) =
             items(&case["edits"]).partition(|edit| edit["changesHash"] == true);
         assert!(!hashed.is_empty(), "no edit of {id} changes the hash");
-        for edit in hashed.into_iter().chain(others.into_iter().step_by(sampling_step())) {
+        for edit in hashed.into_iter().chain(others).step_by(sampling_step()) {
             if edit["changesHash"] != drains_nodes(&case, edit) {
                 differences.push(format!("{id}: the node plan contradicts {edit}"));
             }

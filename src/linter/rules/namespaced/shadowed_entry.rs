@@ -43,7 +43,7 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
     // The comparison needs a copy of the parent.
     let is_inherited = |name| parent.machine_types.iter().any(|entry| *entry.name == name);
     if own.volume_types.is_empty()
-        && family.extended_images().into_iter().next().is_none()
+        && family.extended_images().next().is_none()
         && !own.machine_types.iter().any(|entry| is_inherited(*entry.name))
     {
         return;

@@ -1,6 +1,7 @@
 //! Image lists as people export them, and values that cannot be images.
 
 use super::{assert_report, fixture, plain_repository};
+use crate::common::sweeps::sample_sweep;
 use crate::common::{Dir, Ran};
 
 const ADD: [&str; 8] = [
@@ -61,7 +62,7 @@ fn an_error_names_its_cause() {
 fn a_value_that_cannot_be_an_image_is_never_released() {
     let (_, released) = add(b"region,ami\neu-west-1,ami-1");
     let dir = plain_repository(&[]);
-    for value in [
+    for value in sample_sweep([
         "#N/A",
         "TODO",
         "pending",
@@ -70,16 +71,18 @@ fn a_value_that_cannot_be_an_image_is_never_released() {
         "ami-0000001b (new)",
         "ami-0000001b\u{200b}",
         "ami–0000001b",
-    ] {
+    ]) {
         let (ran, profile) = add(format!("region,ami\neu-west-1,{value}").as_bytes());
         assert!(ran.exit.code() == 2 && ran.stderr.contains("list:2: "), "{value}: {}", ran.stderr);
         assert_eq!(profile, fixture("profile.yaml"));
         dir.write("profile.yaml", released.replace("ami-1", &format!("'{value}'")));
         assert_report(&dir, &[], "!", "provider/malformed-artifact");
     }
-    for (value, is_reported) in
-        [("ami-1", false), ("ami-0123456789abcdef0", false), ("ami-0123456789abcdef", true)]
-    {
+    for (value, is_reported) in sample_sweep([
+        ("ami-1", false),
+        ("ami-0123456789abcdef0", false),
+        ("ami-0123456789abcdef", true),
+    ]) {
         dir.write("profile.yaml", released.replace("ami-1", value));
         assert_eq!(
             dir.run(&["lint"]).stdout.contains("malformed-artifact"),

@@ -5,13 +5,15 @@ use std::fs;
 use serde_json::Value;
 
 use super::{assert_report, fixture, plain_repository, replace_in};
+use crate::common::sweeps::sample_sweep;
 use crate::common::{files_below, formats};
 
 #[test]
 fn a_run_that_stops_replaces_the_earlier_report() {
-    for (file, text) in
-        [("kustomization.yaml", "resources: [shoot.yaml, ../a]"), (".cpcap.yaml", "deny: 1")]
-    {
+    for (file, text) in sample_sweep([
+        ("kustomization.yaml", "resources: [shoot.yaml, ../a]"),
+        (".cpcap.yaml", "deny: 1"),
+    ]) {
         let dir = plain_repository(&[]);
         let run = |format: &str| {
             let name = format!("report.{format}");
@@ -45,7 +47,7 @@ fn saved_reports_do_not_affect_the_next_verdict() {
     replace_in(&dir, "shoot.yaml", "maximum: 2", "maximum: 3");
     let expected = dir.run(&["check"]).stdout;
     dir.run(&["report", "--output", "site"]);
-    for format in formats("check") {
+    for format in sample_sweep(formats("check")) {
         dir.write(&format!("saved.{format}"), dir.run(&["check", "-f", &format]).stdout);
     }
     assert_eq!(dir.run(&["check"]).stdout, expected);
@@ -81,7 +83,7 @@ fn sarif_names_only_existing_files() {
 #[test]
 fn a_syntax_error_does_not_quote_a_secret() {
     let dir = plain_repository(&[]);
-    for value in [
+    for value in sample_sweep([
         "*hunter2",
         "@hunter2",
         "!!int hunter2",
@@ -91,7 +93,7 @@ fn a_syntax_error_does_not_quote_a_secret() {
         "{{hunter2}}",
         "'hunter2",
         "|hunter2",
-    ] {
+    ]) {
         let secret = format!(
             "apiVersion: v1\nkind: Secret\nmetadata: {{name: a}}\nstringData:\n  key: {value}\n"
         );

@@ -1,5 +1,7 @@
 //! Which landscapes, branch and Shoots a check and its policy cover.
 
+use crate::common::sweeps::sample_sweep;
+
 use super::{assert_report, commit, fixture, git, plain_repository, replace_in};
 
 #[test]
@@ -43,7 +45,7 @@ fn a_merge_queue_names_its_target_branch() {
 
 #[test]
 fn an_entry_protects_its_shoots_or_is_reported() {
-    for (entry, is_protected, is_reported) in [
+    for (entry, is_protected, is_reported) in sample_sweep([
         ("web", true, false),
         ("w*", true, false),
         ("garden-s*", true, false),
@@ -54,7 +56,7 @@ fn an_entry_protects_its_shoots_or_is_reported() {
         ("garden-shop/", false, true),
         ("garden-shop", false, true),
         ("shop/web", false, true),
-    ] {
+    ]) {
         for policy in
             [format!("protect: {{shoots: [{entry}]}}"), format!("deny-node-replacement: [{entry}]")]
         {

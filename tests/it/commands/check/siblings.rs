@@ -2,6 +2,7 @@
 
 use super::{commit, fixture, replace_in};
 use crate::common::Dir;
+use crate::common::sweeps::sample_sweep;
 
 /// Each child's own machine type, the further fields of that type, and the type that its Shoot uses.
 const CHILDREN: [(&str, &str, &str); 9] = [
@@ -44,7 +45,7 @@ fn joint_and_separate_merges_give_the_same_report() {
         commit(&dir);
         dir
     });
-    for (old, new) in [
+    for (old, new) in sample_sweep([
         ("ami-0000002a", "ami-0000002c"),
         ("boot: [uefi]", "boot: [bios]"),
         ("[uefi, bios]", "[bios, uefi]"),
@@ -57,7 +58,7 @@ fn joint_and_separate_merges_give_the_same_report() {
         ("m5.large,", "m5.large, capabilities: {boot: [bios]},"),
         ("eu-west-1a}", "eu-west-1a, unavailableMachineTypes: [e, m5.large]}"),
         ("eu-west-1, ami", "eu-west-2, ami"),
-    ] {
+    ]) {
         let report = |dir: &Dir| {
             dir.write("profile.yaml", fixture("profile.yaml"));
             replace_in(dir, "profile.yaml", old, new);
@@ -70,6 +71,7 @@ fn joint_and_separate_merges_give_the_same_report() {
 }
 
 #[test]
+#[ignore = "slow sweep"]
 fn each_round_of_lint_has_the_profiles_of_its_shoots() {
     const REPEATS: usize = 5;
     let types: String = (0..800)

@@ -23,6 +23,7 @@ spec:
 }
 
 #[test]
+#[ignore = "slow sweep"]
 fn the_first_line_names_the_size_limit() {
     let dir = Dir::with(&[("profile.yaml", &build_profile(12))]);
     git(dir.path(), &["init", "-q", "-b", "main"]);

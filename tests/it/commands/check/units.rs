@@ -11,6 +11,7 @@ use super::sources::{
 };
 use super::{failures, git};
 use crate::common::Dir;
+use crate::common::sweeps::sample_sweep;
 
 const NOT_APPLIED: &str = "check/not-applied";
 
@@ -61,7 +62,8 @@ fn moving_a_deployer_object_out_of_the_synced_path_removes_it() {
     let configured = argo_repository(&application_set("", "path: shoots"));
     configured.write(".cpcap.yaml", "landscapes: [{name: live, sources: [{argo-cd: .}]}]");
     super::commit(&configured);
-    for (dir, directory) in [(flux_repository(""), "cluster"), (argo, "apps"), (configured, "apps")]
+    for (dir, directory) in
+        sample_sweep([(flux_repository(""), "cluster"), (argo, "apps"), (configured, "apps")])
     {
         let file = format!("{directory}/shoots.yaml");
         let renamed = format!("{directory}/x.yaml");
@@ -94,7 +96,7 @@ fn a_dependency_that_the_change_breaks_is_reported() {
     let dir = flux_repository("{name: garden}, {name: dns}, {name: external}");
     let garden = "cluster/garden.yaml";
     let shoots = "cluster/shoots.yaml";
-    for (edit, expected, is_failure) in [
+    for (edit, expected, is_failure) in sample_sweep([
         ((shoots, "{name: garden}", "{name: gardn}"), "does not deploy", false),
         ((shoots, "{name: garden}", "{name: garden, namespace: x}"), "does not deploy", false),
         ((garden, "name: garden", "name: base"), "removes or renames", true),
@@ -103,7 +105,7 @@ fn a_dependency_that_the_change_breaks_is_reported() {
         ((garden, "prune: true", "dependsOn: [{name: dns}]"), "", false),
         (("cluster/infra.yaml", "interval: 10m", "dependsOn: [{name: x}]"), "", false),
         (("shoots/api.yaml", "maximum: ", "maximum: 1"), "", false),
-    ] {
+    ]) {
         let report = check_edits(&dir, &[edit]);
         let found = messages(&report, NOT_APPLIED);
         assert_eq!(found.len(), usize::from(!expected.is_empty()), "{edit:?}: {found:?}");
