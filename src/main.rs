@@ -2,6 +2,11 @@
 
 use std::process::ExitCode;
 
+// musl's own allocator is slow; see docs/performance.md.
+#[cfg(target_env = "musl")]
+#[global_allocator]
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
+
 fn main() -> ExitCode {
     cpcap::cli::main()
 }

@@ -75,7 +75,12 @@ jobs:
         run: |
           rustup toolchain install "$RUST" --profile minimal --target "$TARGET"
           rustup default "$RUST"
+      - name: C compiler for mimalloc
+        if: endsWith(matrix.target, '-musl')
+        run: apt-get update && apt-get install --yes --no-install-recommends musl-tools
       - name: Build
+        env:
+          CC_aarch64_unknown_linux_musl: musl-gcc
         run: |
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
           cargo install --locked "$CYCLONEDX" "$MATURIN"

@@ -113,7 +113,7 @@ pub struct DecodedObject<'t> {
     /// `link_reused_bindings`.
     pub(crate) reused_binding: OnceLock<Arc<String>>,
     subject: OnceLock<Arc<Subject>>,
-    sizes: OnceLock<Box<JsonSizes>>,
+    sizes: OnceLock<Box<ObjectSizes>>,
 }
 
 /// Keep objects small: a landscape can have tens of thousands.
@@ -289,18 +289,32 @@ impl<'t> DecodedObject<'t> {
     /// The size of the object as compact JSON, in bytes. Cached.
     #[must_use]
     pub fn size(&self) -> u64 {
-        self.sizes().whole()
+        self.sizes().written.whole()
     }
 
     /// The size of one node as compact JSON, in bytes.
     #[must_use]
     pub fn size_of(&self, node: NodeId) -> u64 {
-        self.sizes().of(&self.document.tree, node)
+        self.sizes().written.of(&self.document.tree, node)
     }
 
-    fn sizes(&self) -> &JsonSizes {
-        self.sizes.get_or_init(|| Box::new(self.document.tree.json_sizes(self.object.node)))
+    /// The size of a CloudProfile's copy in the status of a child. `measure` runs once.
+    pub(crate) fn inherited_size(&self, measure: impl FnOnce() -> u64) -> u64 {
+        *self.sizes().inherited.get_or_init(measure)
     }
+
+    fn sizes(&self) -> &ObjectSizes {
+        self.sizes.get_or_init(|| {
+            let written = self.document.tree.json_sizes(self.object.node);
+            Box::new(ObjectSizes { written, inherited: OnceLock::new() })
+        })
+    }
+}
+
+#[derive(Clone, Debug)]
+struct ObjectSizes {
+    written: JsonSizes,
+    inherited: OnceLock<u64>,
 }
 
 /// The minimum amount of input that justifies an additional thread.

@@ -139,7 +139,7 @@ pub(crate) struct SourceError {
     /// The file that most likely needs a correction, as reports name it.
     pub file: String,
     pub line: usize,
-    pub error: RenderError,
+    pub error: Box<RenderError>,
 }
 
 impl fmt::Display for SourceError {

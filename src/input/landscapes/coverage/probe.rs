@@ -251,7 +251,7 @@ impl<'p, 'a> Prober<'p, 'a> {
         } else {
             match discover(&mut loader, &[String::new()]) {
                 Ok(found) => manifests.extend(found.into_iter().flat_map(|found| found.new)),
-                Err(failure) => contents.errors.push(failure.error),
+                Err(failure) => contents.errors.push(*failure.error),
             }
         }
         loader.take_gaps();

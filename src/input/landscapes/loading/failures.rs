@@ -26,7 +26,7 @@ pub(crate) fn resolve_failures(
         let file = loader.display_name(path);
         let mut source = landscape.map_or(failure.file, |name| format!("landscape `{name}`"));
         source.extend(revision.map(|revision| format!(" at {revision}")));
-        SourceError { source, file, line, error: failure.error }
+        SourceError { source, file, line, error: Box::new(failure.error) }
     };
     let mut noted = HashSet::new();
     for failure in head {

@@ -15,7 +15,7 @@ rule! {
     check: Admission(check),
 }
 
-/// An image version with only a number grows by this factor.
+/// Defaults multiply the size of an entry by at most this factor.
 const MAX_GROWTH: u64 = 4;
 
 fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
@@ -26,15 +26,16 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
     if (own.size().saturating_mul(2) + parent.size()) * 2 < LIMIT {
         return;
     }
-    // Defaults can multiply the size of an entry, but `providerConfig` gets none.
     let config = provider_config_size(parent);
-    let largest = (own.size() * 2 + parent.size().saturating_sub(config)) * MAX_GROWTH + config;
+    let inherited = parent.inherited_size(|| {
+        measure(&merge::render_alone(&merge::alone(&family.parent.profile), parent.raw()))
+    });
+    let largest = own.size() * (1 + MAX_GROWTH) + inherited + config;
     if largest * 5 < LIMIT * 4 {
         return;
     }
     let spec = merge::render(&family.new.merged, parent.raw(), own.raw());
-    let rendered = serde_json::to_string(&spec).map_or(0, |text| text.len() as u64);
-    let status = rendered + config + provider_config_size(own);
+    let status = measure(&spec) + config + provider_config_size(own);
     let size = own.size() + status;
     // Warn at 80% of the limit.
     if size * 5 < LIMIT * 4 {
@@ -79,6 +80,10 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
              NamespacedCloudProfile is at least as large as its parent"
         )),
     );
+}
+
+fn measure(spec: &serde_json::Map<String, serde_json::Value>) -> u64 {
+    serde_json::to_string(spec).map_or(0, |text| text.len() as u64)
 }
 
 fn provider_config_size(item: &DecodedObject<'_>) -> u64 {
