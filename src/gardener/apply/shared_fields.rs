@@ -41,6 +41,7 @@ pub(crate) fn find_shared_removals<'t>(
         path: FieldPath::default(),
         label: String::new(),
         old: manifests.old,
+        stored: Some(stored),
         new: Some(manifests.new),
         owners: owners.filter(|(manager, _)| !is_taken_over(manager)).collect(),
     };
@@ -53,6 +54,7 @@ struct OwnedValue<'t> {
     path: FieldPath,
     label: String,
     old: Cursor<'t>,
+    stored: Option<Cursor<'t>>,
     new: Option<Cursor<'t>>,
     /// The other managers, each with the part of its `fieldsV1` for this value.
     owners: Vec<(&'t str, Cursor<'t>)>,
@@ -73,9 +75,19 @@ impl<'t> OwnedValue<'t> {
                 format!("{}.{name}", self.label)
             },
             old: self.old.field(name),
+            stored: self.stored.map(|stored| stored.field(name)).filter(|stored| stored.is_set()),
             new: self.new.map(|new| new.field(name)).filter(|new| new.is_set()),
             owners: self.find_owners(&format!("f:{name}")),
         }
+    }
+
+    /// Whether the stored object has every scalar of the old manifest. It may add defaults.
+    fn is_unchanged(&self) -> bool {
+        let names = self.old.map(|name, _| *name).value;
+        if names.is_empty() {
+            return self.stored.is_some_and(|stored| stored.same_as(self.old));
+        }
+        names.iter().all(|name| self.field(name).is_unchanged())
     }
 
     fn collect(self, out: &mut Vec<SharedRemoval<'t>>) {
@@ -91,12 +103,8 @@ impl<'t> OwnedValue<'t> {
                 fields.field(".").is_set() || fields.map(|_, _| ()).is_empty()
             };
             if let Some(&(manager, _)) = self.owners.iter().find(owns_value) {
-                out.push(SharedRemoval {
-                    path: self.path,
-                    label: self.label,
-                    value: self.old,
-                    manager,
-                });
+                let value = self.stored.filter(|_| !self.is_unchanged()).unwrap_or(self.old);
+                out.push(SharedRemoval { path: self.path, label: self.label, value, manager });
             }
             return;
         };
@@ -117,6 +125,7 @@ impl<'t> OwnedValue<'t> {
         out: &mut Vec<SharedRemoval<'t>>,
     ) {
         let wanted = entries_by_key(new, key);
+        let stored = self.stored.map(|stored| entries_by_key(stored, key));
         let mut length = new.list(|_| ()).len();
         for (_, name, old) in keyed_entries(self.old, key) {
             let found = wanted.get(*name);
@@ -125,6 +134,7 @@ impl<'t> OwnedValue<'t> {
                 path: self.path.clone().index(found.map_or(length, |(index, _)| *index)),
                 label: format!("{}[{}]", self.label, *name),
                 old,
+                stored: stored.as_ref().and_then(|entries| Some(entries.get(*name)?.1)),
                 new: found.map(|(_, entry)| *entry),
                 owners: self.find_owners(&format!("k:{{\"{key}\":{}}}", Json::from(*name))),
             };

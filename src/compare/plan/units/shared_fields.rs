@@ -33,7 +33,7 @@ impl<'a> UnitEffects<'a> {
             let mut overlay = FieldOverlay::default();
             for removal in &removals {
                 if let Some(node) = removal.value.node() {
-                    overlay.set(removal.path.clone(), old.document.tree.to_json(node));
+                    overlay.set(removal.path.clone(), removal.value.tree().to_json(node));
                 }
             }
             let reduced = self.reduced.get(&key).and_then(|own| Some((own, own.tree.root()?)));

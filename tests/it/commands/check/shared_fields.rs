@@ -29,11 +29,13 @@ fn a_removal_has_no_effect_while_another_manager_owns_the_field() {
         dir.write("shoot.yaml", &new);
         dir.write(
             "live.yaml",
-            old.replace("metadata:", &format!("metadata:\n  managedFields: {managers}")),
+            old.replace("metadata:", &format!("metadata:\n  managedFields: {managers}"))
+                .replace("production", "infrastructure"),
         );
         let report = report_with(&dir, &["--stored", "live.yaml", "--apply-mode", mode]);
         let named = report.split_once("also owns `").and_then(|(_, rest)| rest.split('`').next());
         assert_eq!(named, kept, "{report}");
+        assert!(!report.contains("conflict"), "{report}");
         let keeps_pool = kept.is_some_and(|field| field.contains("batch"));
         assert_eq!(report.contains("the pool is removed"), !keeps_pool, "{report}");
     }
