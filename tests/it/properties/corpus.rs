@@ -67,9 +67,11 @@ fn mutated_inputs_still_decode_to_objects() {
 fn the_fuzzer_lock_file_lists_all_cpcap_dependencies() {
     let read = |path: &str| std::fs::read_to_string(root().join(path)).unwrap();
     let manifest = read("Cargo.toml");
-    let (_, rest) = manifest.split_once("\n[dependencies]\n").unwrap();
-    let lines = rest.lines().take_while(|line| !line.starts_with('['));
-    let mut wanted: Vec<&str> = lines
+    // A lock file lists the dependencies of every target.
+    let tables = manifest.split("\n[").filter_map(|table| table.split_once("]\n"));
+    let mut wanted: Vec<&str> = tables
+        .filter(|(name, _)| name.rsplit('.').next() == Some("dependencies"))
+        .flat_map(|(_, entries)| entries.lines())
         .filter(|line| !line.starts_with('#'))
         .filter_map(|line| {
             let (name, item) = line.split_once(" = ")?;

@@ -30,7 +30,7 @@ fn a_removal_has_no_effect_while_another_manager_owns_the_field() {
         dir.write(
             "live.yaml",
             old.replace("metadata:", &format!("metadata:\n  managedFields: {managers}"))
-                .replace("production", "infrastructure"),
+                .replace("production", "development"),
         );
         let report = report_with(&dir, &["--stored", "live.yaml", "--apply-mode", mode]);
         let named = report.split_once("also owns `").and_then(|(_, rest)| rest.split('`').next());
