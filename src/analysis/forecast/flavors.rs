@@ -19,6 +19,8 @@ pub(crate) struct FlavorChange {
     pub omitted_by_machine: Vec<String>,
     /// The new flavor. Empty in the legacy format.
     pub flavor: Vec<(String, Vec<String>)>,
+    /// The names of both flavors, as in `amd64 uefi → amd64 bios`, or else the values that differ.
+    pub transition: String,
 }
 
 /// A capability for which a pool gets another value.
@@ -45,6 +47,16 @@ impl FlavorChange {
         };
         self.values.iter().all(|value| count(self, value.risk) <= count(known, value.risk))
     }
+}
+
+/// Returns `bootMode: uefi → bios`.
+pub(crate) fn format_value_changes(changes: &[ValueChange]) -> String {
+    let changes = changes.iter().map(|change| {
+        let Revisions { old, new } =
+            change.value.as_ref().map(|value| value.as_deref().unwrap_or("any"));
+        format!("{}: {old} → {new}", change.capability)
+    });
+    changes.collect::<Vec<_>>().join(", ")
 }
 
 impl<'a> Forecast<'a> {
@@ -125,7 +137,14 @@ impl<'a> Forecaster<'_, 'a> {
             ((*name).to_owned(), values.iter().map(|value| (*value).to_owned()).collect())
         };
         let flavor = new.flavors.first().into_iter().flatten().map(to_owned).collect();
-        Some(Arc::new(FlavorChange { values, omitted_by_machine, flavor }))
+        let matcher = self.maintenance.matcher();
+        let names = Revisions::new(old, new)
+            .map(|image| image.flavors.first().map(|flavor| matcher.name_values(flavor)));
+        let transition = match names.transpose().filter(Revisions::is_changed) {
+            Some(Revisions { old, new }) => format!("{old} → {new}"),
+            None => format_value_changes(&values),
+        };
+        Some(Arc::new(FlavorChange { values, omitted_by_machine, flavor, transition }))
     }
 
     fn compare_values(

@@ -37,7 +37,7 @@ pub(crate) use admission::{UpdateSimulator, build_image_lookup};
 pub(crate) use comparison::{compare_forecasts, find_update_changes, is_unaffected};
 pub(crate) use edits::{ProfileEdits, ProfileEditsCache};
 pub(crate) use equivalence::equivalence_key;
-pub(crate) use flavors::{FlavorChange, ValueChange};
+pub(crate) use flavors::{FlavorChange, ValueChange, format_value_changes};
 pub(crate) use harm::{Harm, ImageArchitecture, Regression, VersionMove};
 pub(crate) use images::{
     ArchitectureCache, ArtifactFields, FlavorValues, list_artifact_fields, sort_capabilities,

@@ -38,8 +38,10 @@ pub(crate) fn list_capability_edits(change: &Change<'_>) -> Vec<CapabilityEdit> 
     let mut kept = Vec::new();
     for (name, values) in new {
         let renamed = || {
-            let has_values = |index: &usize| subtract(&old[*index].1, values).is_empty();
-            let position = removed.iter().position(has_values)?;
+            let count_lost = |index: &usize| subtract(&old[*index].1, values).len();
+            let keeps_most = |index: &usize| 2 * count_lost(index) < old[*index].1.len();
+            let keeps_all = removed.iter().position(|index| count_lost(index) == 0);
+            let position = keeps_all.or_else(|| removed.iter().position(keeps_most))?;
             Some(removed.remove(position))
         };
         let Some(index) = find(old, name).or_else(renamed) else {

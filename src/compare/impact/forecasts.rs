@@ -131,7 +131,7 @@ pub(crate) fn forecast_edited_shoot<'a>(
     let keeps_profile = items.old.key() == items.new.key()
         && profiles.old.usable.identity() == profiles.new.usable.identity();
     let outcome = compare_changed_shoot(items, profiles, forecasters, keeps_profile);
-    let mut risks = collect_risks(&outcome.by_shoot, profiles.new);
+    let mut risks = collect_risks(&outcome.by_shoot, profiles);
     for risk in &mut risks {
         risk.place = None;
     }
@@ -207,7 +207,7 @@ fn locate_regressions<'a>(
 /// Returns one risk for the pools whose regressions have the same description.
 pub(super) fn collect_risks<'a>(
     regressions: &[PoolRegression<'a>],
-    profile: &ProfileRevision<'a>,
+    profiles: Revisions<&ProfileRevision<'a>>,
 ) -> Vec<ShootRisk<'a>> {
     // A shared image is wrong for only one architecture. If pools of both get it, it is more likely
     // to be a copy of the default architecture's image.
@@ -226,7 +226,7 @@ pub(super) fn collect_risks<'a>(
         regressions
             .iter()
             .filter(|located| !has_original(located))
-            .map(|located| describe_regression(located, profile)),
+            .map(|located| describe_regression(located, profiles)),
     )
 }
 

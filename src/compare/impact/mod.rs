@@ -50,8 +50,7 @@ pub(crate) use merging::ChangeMerger;
 pub(crate) use release_overlaps::settle_version_comparisons;
 pub use released::{Impact, ImpactMerger, compare_profiles, compare_shoots};
 pub(crate) use releases::{
-    ReleaseEffect, ReleaseEffectKind, ReleaseImpact, format_value_changes, merge_release_impacts,
-    name_machine_types,
+    ReleaseEffect, ReleaseEffectKind, ReleaseImpact, merge_release_impacts, name_machine_types,
 };
 pub use revision::ProfileRevision;
 pub(crate) use risk::{ShootRisk, merge_risks};

@@ -1,7 +1,8 @@
 //! Compares each new image version with the one that it follows, whatever its classification and
 //! whichever Shoots exist.
 
-use std::collections::HashMap;
+use std::cell::LazyCell;
+use std::collections::{HashMap, HashSet};
 
 use super::causes::ProfileComparison;
 use super::compatibility::is_defined_locally;
@@ -29,7 +30,7 @@ pub(super) fn compare_new_versions<'a>(
     comparison: ProfileComparison<'_, 'a>,
     changes: &mut [Change<'a>],
 ) -> Vec<ReleaseImpact<'a>> {
-    let ProfileComparison { old, new, vocabulary, now, .. } = comparison;
+    let ProfileComparison { old, new, edits, vocabulary, now } = comparison;
     let is_addition = |change: &Change<'_>| {
         (change.kind(), change.list()) == (ImpactKind::Added, Some(ImpactEntryKind::ImageVersion))
     };
@@ -38,10 +39,14 @@ pub(super) fn compare_new_versions<'a>(
             || matches!(change.kind(), ImpactKind::Artifact | ImpactKind::Compatible)
     };
     let names = changes.iter().filter(is_relevant).flat_map(|change| &change.images);
-    let mut indices: Vec<usize> =
-        names.filter_map(|name| new.versions.get(name).copied()).collect();
+    let changed: HashSet<ImageVersion<'a>> = names.copied().collect();
+    // The images of a new region replace none, so no change names their versions.
+    let is_edited = |name: &ImageVersion<'a>| {
+        changed.contains(name) || vocabulary.is_empty() && edits.may_change_provider_image(*name)
+    };
+    let edited = new.versions.iter().filter(|(name, _)| is_edited(name));
+    let mut indices: Vec<usize> = edited.map(|(_, index)| *index).collect();
     indices.sort_unstable();
-    indices.dedup();
     indices.retain(|index| {
         is_defined_locally(new.image_version(*index))
             && new.matcher.current(*index, now) != Classification::Expired
@@ -51,17 +56,24 @@ pub(super) fn compare_new_versions<'a>(
         return impacts;
     }
     let succession = Succession::new(new.matcher, list_predecessors(comparison));
+    // The versions of a new image have only each other to follow.
+    let additions = LazyCell::new(|| Succession::new(new.matcher, new.matcher.versions().iter()));
+    let find_predecessor = |version| {
+        succession.find_predecessor(version).or_else(|| additions.find_predecessor(version))
+    };
     let mut effects = HashMap::new();
     for version in indices.into_iter().map(|index| &new.matcher.versions()[index]) {
         let name = name_version(version);
-        impacts.extend(find_reused_image(comparison, name));
+        if changed.contains(&name) {
+            impacts.extend(find_reused_image(comparison, name));
+        }
         if let Some(index) = old.versions.get(&name) {
             // A migration labels the provider images that the machine types shared before.
             if !vocabulary.contains(&ImpactCause::FirstMigration) {
                 let baseline = Baseline { profile: old, version: &old.matcher.versions()[*index] };
                 impacts.extend(find_shared_images(new, baseline, version));
             }
-        } else if let Some(predecessor) = succession.find_predecessor(version) {
+        } else if let Some(predecessor) = find_predecessor(version) {
             let is_kept = new.versions.contains_key(&name_version(predecessor));
             let baseline =
                 Baseline { profile: if is_kept { new } else { old }, version: predecessor };
@@ -83,8 +95,8 @@ pub(super) fn compare_new_versions<'a>(
     impacts
 }
 
-/// Finds the machine types that a new or promoted release leaves behind. It may follow a preview that
-/// already lacks their flavor, so it is compared with the last version that was no preview.
+/// Finds the machine types that lose their flavor with a new or promoted release. It may follow a
+/// preview that already lacks it, so it is compared with the last version that was no preview.
 fn compare_releases<'a>(
     comparison: ProfileComparison<'_, 'a>,
     changes: &[Change<'a>],
@@ -118,7 +130,9 @@ fn compare_releases<'a>(
             impacts.extend(compare_flavors(comparison, predecessor, version));
         }
     }
-    impacts.retain(|impact| impact.effect.lacks_flavor());
+    impacts.retain(|impact| {
+        !matches!(impact.effect.kind, ReleaseEffectKind::MovedFlavor { from: None, .. })
+    });
     impacts
 }
 

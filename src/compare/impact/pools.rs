@@ -233,7 +233,7 @@ pub(super) fn compare_pools<'a>(
     updates.extend(regressions.iter().filter_map(PoolUpdate::from_later_window));
     add_update_changes(comparison, &updates, &mut merger);
     changes.extend(merger.finish());
-    let risks = collect_risks(&regressions, comparison.new);
+    let risks = collect_risks(&regressions, Revisions::new(comparison.old, comparison.new));
     drop_stated_by_risks(&mut releases, &risks);
     releases
         .extend(scheduled.iter().filter_map(|update| report_early_update(update, comparison.new)));

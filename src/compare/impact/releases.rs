@@ -31,7 +31,8 @@ pub(crate) struct ReleaseEffect {
 pub(crate) enum ReleaseEffectKind {
     /// The flavor with this name is declared, but `providerConfig` does not have it.
     UnmappedFlavor(String),
-    WorseFlavor(RiskKind, Vec<ValueChange>),
+    /// The values that cause the risk, and the [`FlavorChange::transition`].
+    WorseFlavor(RiskKind, Vec<ValueChange>, String),
     /// Maintenance selects the version before it is available.
     Unavailable,
     /// The flavors with these names begin to share a provider image.
@@ -39,7 +40,8 @@ pub(crate) enum ReleaseEffectKind {
     /// The version gets a provider image of this other one.
     ReusedImage(String),
     NoFlavor,
-    OtherFlavor(Vec<ValueChange>),
+    /// The [`FlavorChange::transition`].
+    OtherFlavor(String),
     /// Machine types get another flavor than in the preceding version.
     MovedFlavor {
         /// `None` if they cannot run that version.
@@ -67,12 +69,13 @@ pub(crate) struct ReleaseImpact<'a> {
 
 impl ReleaseEffectKind {
     pub(crate) fn for_flavor(change: &FlavorChange) -> Self {
-        let mut values = change.values.clone();
+        let transition = change.transition.clone();
         let Some(risk) = change.risk() else {
-            return Self::OtherFlavor(values);
+            return Self::OtherFlavor(transition);
         };
+        let mut values = change.values.clone();
         values.retain(|value| value.risk == Some(risk));
-        Self::WorseFlavor(risk, values)
+        Self::WorseFlavor(risk, values, transition)
     }
 }
 
@@ -87,7 +90,7 @@ impl ReleaseEffect {
 
     pub(crate) fn risk(&self) -> Option<RiskKind> {
         match self.kind {
-            ReleaseEffectKind::WorseFlavor(risk, _) => Some(risk),
+            ReleaseEffectKind::WorseFlavor(risk, ..) => Some(risk),
             _ => None,
         }
     }
@@ -113,21 +116,24 @@ impl ReleaseEffect {
         if self.is_preview {
             version.insert_str(0, "the preview ");
         }
+        self.describe_as(&version, users)
+    }
+
+    /// Like [`Self::describe`], with another name for the version.
+    pub(crate) fn describe_as(&self, version: &str, users: &str) -> String {
         match &self.kind {
             ReleaseEffectKind::UnmappedFlavor(flavor) => {
                 format!("`providerConfig` has no image for flavor {flavor} of {version}")
             }
-            ReleaseEffectKind::WorseFlavor(RiskKind::CapabilityOmitted, values) => {
+            ReleaseEffectKind::WorseFlavor(RiskKind::CapabilityOmitted, values, _) => {
                 let names: Vec<_> = values.iter().map(|value| value.capability.clone()).collect();
                 format!("{version} moves {users} to a flavor that omits {}", join_with_and(&names))
             }
-            ReleaseEffectKind::WorseFlavor(_, values) => {
-                let values = format_value_changes(values);
-                format!("{version} moves {users} to a less preferred flavor ({values})")
+            ReleaseEffectKind::WorseFlavor(_, _, transition) => {
+                format!("{version} moves {users} to a less preferred flavor ({transition})")
             }
-            ReleaseEffectKind::OtherFlavor(values) => {
-                let values = format_value_changes(values);
-                format!("{version} moves {users} to another flavor ({values})")
+            ReleaseEffectKind::OtherFlavor(transition) => {
+                format!("{version} moves {users} to another flavor ({transition})")
             }
             ReleaseEffectKind::Unavailable => {
                 format!("maintenance selects {version} for {users} while it is still unavailable")
@@ -154,7 +160,8 @@ impl ReleaseEffect {
         if let ReleaseEffectKind::MovedFlavor { omitted: Some(capability), .. } = &self.kind {
             return Some(format!("the flavor omits `{capability}`, so it claims every value"));
         }
-        let ReleaseEffectKind::WorseFlavor(RiskKind::CapabilityOmitted, values) = &self.kind else {
+        let ReleaseEffectKind::WorseFlavor(RiskKind::CapabilityOmitted, values, _) = &self.kind
+        else {
             return None;
         };
         let change = values.first()?;
@@ -165,16 +172,6 @@ impl ReleaseEffect {
             change.value.old.as_ref()?
         ))
     }
-}
-
-/// Returns `bootMode: uefi → bios`.
-pub(crate) fn format_value_changes(changes: &[ValueChange]) -> String {
-    let changes = changes.iter().map(|change| {
-        let Revisions { old, new } =
-            change.value.as_ref().map(|value| value.as_deref().unwrap_or("any"));
-        format!("{}: {old} → {new}", change.capability)
-    });
-    changes.collect::<Vec<_>>().join(", ")
 }
 
 /// Names the users of a version if their Shoots are not known.

@@ -1,16 +1,19 @@
 //! Describes a regression of a forecast, and names the profile entries that it involves.
 
 use super::profile_entries::{find_rejected_entry, find_version, version_entry};
-use super::releases::{ReleaseImpact, format_value_changes};
+use super::releases::ReleaseImpact;
 use super::risk::PoolRegression;
 use super::{ImpactEntry, ProfileRevision, ShootRisk};
-use crate::analysis::forecast::{Component, FlavorValues, Harm, ImageArchitecture, VersionMove};
+use crate::analysis::forecast::{
+    Component, FlavorChange, FlavorValues, Harm, ImageArchitecture, ValueChange, VersionMove,
+};
 use crate::analysis::messages::QuoteStyle;
 use crate::analysis::messages::artifacts::{
     describe_consequence, describe_lookup_failure, format_fields,
 };
 use crate::analysis::messages::maintenance::explain_missing_upgrade_path;
 use crate::analysis::messages::rejections::{describe_rejection, format_version};
+use crate::base::config::risk::RiskKind;
 use crate::base::revisions::Revisions;
 use crate::gardener::maintenance::{
     CandidateExclusion, ExcludedTargets, ImageFilter, MaintainedPool, PoolImage, just_after,
@@ -19,16 +22,17 @@ use crate::gardener::shoot::{ImageVersion, RejectionCause};
 
 pub(super) fn describe_regression<'a>(
     located: &PoolRegression<'a>,
-    profile: &ProfileRevision<'a>,
+    profiles: Revisions<&ProfileRevision<'a>>,
 ) -> ShootRisk<'a> {
+    let profile = profiles.new;
     let mut entries = list_entries(located);
     entries.dedup();
     let mut risk = ShootRisk {
         kind: located.regression.harm.kind(),
         date: located.regression.date,
-        effect: describe_effect(located, profile),
-        reason: describe_reason(located, profile),
-        short_reason: summarize_reason(located, profile),
+        effect: describe_effect(located, profiles),
+        reason: describe_reason(located, profile).map(|reason| add_machine_type(reason, located)),
+        short_reason: summarize_reason(located, profiles),
         place: entries.first().and_then(|entry| find_version(profile, entry)),
         entries,
         pools: vec![located.affected],
@@ -38,6 +42,16 @@ pub(super) fn describe_regression<'a>(
         risk.attribute_to(release);
     }
     risk
+}
+
+/// The pools of one risk can get different images, so a replacement says whose it is.
+fn add_machine_type(reason: String, located: &PoolRegression<'_>) -> String {
+    match (&located.regression.harm, located.pool()) {
+        (Harm::ArtifactChanged(..) | Harm::ArtifactSwapped(..), Some(pool)) => {
+            format!("{reason}, for {}", pool.machine_type)
+        }
+        _ => reason,
+    }
 }
 
 /// Traces a regression to the flavors of the version that the pool is, or should be, updated to.
@@ -66,7 +80,10 @@ fn find_release_impact<'a>(
     }
 }
 
-fn describe_effect<'a>(located: &PoolRegression<'a>, profile: &ProfileRevision<'a>) -> String {
+fn describe_effect<'a>(
+    located: &PoolRegression<'a>,
+    profiles: Revisions<&ProfileRevision<'a>>,
+) -> String {
     match &located.regression.harm {
         Harm::Blocked(cause) => format!("every update is rejected: {}", describe_rejection(cause)),
         Harm::Unavailable(cause @ RejectionCause::DisallowedValue(..)) => format!(
@@ -115,16 +132,14 @@ fn describe_effect<'a>(located: &PoolRegression<'a>, profile: &ProfileRevision<'
             "maintenance will update {}, a variant for other hardware",
             describe_update(*update)
         ),
-        Harm::WorseFlavor(update, _, change) => format!(
-            "{} changes the flavor ({})",
-            describe_target(*update),
-            format_value_changes(&change.values)
-        ),
+        Harm::WorseFlavor(update, _, change) => {
+            format!("{} changes the flavor ({})", describe_target(*update), change.transition)
+        }
         Harm::FlavorChanged(version, flavors) => {
             format!(
                 "flavor changed for {}: {}",
                 format_version(*version),
-                describe_flavor_change(flavors, profile)
+                describe_flavor_change(flavors, profiles)
             )
         }
         Harm::ArtifactChanged(version, ..) => {
@@ -138,27 +153,39 @@ fn describe_effect<'a>(located: &PoolRegression<'a>, profile: &ProfileRevision<'
 
 fn describe_flavor_change<'a>(
     flavors: &Revisions<Vec<FlavorValues<'a>>>,
-    profile: &ProfileRevision<'a>,
+    profiles: Revisions<&ProfileRevision<'a>>,
 ) -> String {
+    // Both names come from one revision, unless the change redefines the old flavor's values.
+    let name = |flavor: &FlavorValues<'a>| {
+        let layout = profiles.new.matcher.layout();
+        let is_defined = flavor.iter().all(|(name, values)| {
+            layout.position(name).is_some_and(|index| {
+                values.iter().all(|value| layout.defined_values(index).contains(value))
+            })
+        });
+        let profile = if is_defined { profiles.new } else { profiles.old };
+        profile.matcher.name_values(flavor)
+    };
     let Revisions { old, new } = flavors.as_ref().map(|tied| match &tied[..] {
         [] => "none".to_owned(),
-        [flavor] => profile.matcher.name_values(flavor),
-        [first, ..] => format!("{} (ambiguous)", profile.matcher.name_values(first)),
+        [flavor] => name(flavor),
+        [first, ..] => format!("{} (ambiguous)", name(first)),
     });
     format!("{old} → {new}")
 }
 
 fn summarize_reason<'a>(
     located: &PoolRegression<'a>,
-    profile: &ProfileRevision<'a>,
+    profiles: Revisions<&ProfileRevision<'a>>,
 ) -> Option<String> {
+    let profile = profiles.new;
     match &located.regression.harm {
         Harm::Blocked(cause) | Harm::Unavailable(cause) => Some(describe_rejection(cause)),
         Harm::WrongArchitecture(_, fields, ImageArchitecture::Shared(other)) => {
             Some(format!("`{}` is mapped for {other} too", format_fields(fields)))
         }
         Harm::FlavorChanged(_, flavors) => describe_reason(located, profile)
-            .or_else(|| Some(describe_flavor_change(flavors, profile))),
+            .or_else(|| Some(describe_flavor_change(flavors, profiles))),
         Harm::WrongArchitecture(..) | Harm::ArtifactChanged(..) | Harm::ArtifactSwapped(..) => {
             describe_reason(located, profile)
         }
@@ -207,8 +234,9 @@ fn describe_reason<'a>(
         Harm::VariantChanged(_) => {
             "Gardener treats the suffix as a pre-release of an ordinary version".to_owned()
         }
-        Harm::WorseFlavor(update, ..) => {
-            describe_regional_gap(located, (update.from.0, update.to?), profile)?
+        Harm::WorseFlavor(update, _, change) => {
+            describe_regional_gap(located, (update.from.0, update.to?), profile)
+                .or_else(|| explain_downgrade(change))?
         }
         Harm::FlavorChanged(version, _) => describe_regional_gap(located, *version, profile)?,
         Harm::ArtifactChanged(_, old, new) => describe_replacement(old, new.as_deref()),
@@ -218,6 +246,14 @@ fn describe_reason<'a>(
         | Harm::ImagesBlocked(_)
         | Harm::ForcedUpgrade(_) => return None,
     })
+}
+
+/// Names the value that makes a flavor less preferred, which its name may lack.
+fn explain_downgrade(change: &FlavorChange) -> Option<String> {
+    let is_downgrade = |value: &&ValueChange| value.risk == Some(RiskKind::FlavorDowngraded);
+    let ValueChange { capability, value, .. } = change.values.iter().find(is_downgrade)?;
+    let Revisions { old, new } = value.as_ref().map(Option::as_deref).transpose()?;
+    (!change.flavor.is_empty()).then(|| format!("for {capability}, {old} is preferred to {new}"))
 }
 
 /// Names the preferred flavor of a version, if the pool's region has no provider image for it.

@@ -6,6 +6,7 @@ use crate::base::diagnostic::{DiagnosticKind, MistakeKind};
 use crate::base::finding::{Finding, Origin, Severity};
 use crate::base::model::object::ObjectKind;
 use crate::linter::rules::find_diagnostic_kind;
+use crate::linter::rules::provider::misnamed_artifact;
 use crate::linter::rules::selection::omitted_capability;
 
 /// Something that rules out a green verdict, although nothing rejects it.
@@ -32,8 +33,9 @@ impl LikelyMistake {
             } else {
                 format!("in {}, {}", name_subject(subject), finding.summary())
             };
-        let follows_from_selection =
-            finding.origin == Origin::Selection && finding.rule != omitted_capability::RULE.name;
+        let follows_from_selection = finding.origin == Origin::Selection
+            && finding.rule != omitted_capability::RULE.name
+            || finding.rule == misnamed_artifact::RULE.name;
         (finding.severity > Severity::Note).then_some(Self {
             kind,
             summary,

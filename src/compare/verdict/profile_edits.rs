@@ -12,6 +12,9 @@ use crate::compare::impact::{
 };
 use crate::compare::plan::{ChangeState, ComparedObject};
 
+const PROVIDER_TYPE_FIELDS: &[&str] =
+    &["spec.providerConfig.apiVersion", "spec.providerConfig.kind"];
+
 /// The edited profiles of one or more landscapes.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct EditedProfiles {
@@ -52,6 +55,8 @@ pub(crate) enum ProfileEdit {
     SelectionField(ImpactEntryKind, Option<FlavorEffect>),
     /// Whether the field is set.
     Field(Revisions<bool>),
+    /// Only the order of a list changes.
+    ReorderedList(Option<FlavorEffect>),
 }
 
 impl EditScope {
@@ -124,6 +129,15 @@ impl EditedProfiles {
                         Some(_) if redefines_capabilities => continue,
                         Some((kind, name)) => {
                             (ProfileEdit::SelectionField(kind, unchanged.clone()), name)
+                        }
+                        None if field.is_reordering() => {
+                            (ProfileEdit::ReorderedList(unchanged.clone()), field.path.clone())
+                        }
+                        // They come with the first entry of a child's `providerConfig`.
+                        None if field.values.old.is_none()
+                            && PROVIDER_TYPE_FIELDS.contains(&field.path.as_str()) =>
+                        {
+                            continue;
                         }
                         None => (
                             ProfileEdit::Field(field.values.as_ref().map(Option::is_some)),

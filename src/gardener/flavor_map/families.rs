@@ -29,6 +29,8 @@ pub(crate) struct Families {
     groups: Vec<Vec<usize>>,
     /// The groups of each machine type, most closely related first.
     memberships: Vec<Vec<(Kinship, usize)>>,
+    /// The defined capability values in lowercase.
+    values: BTreeSet<String>,
 }
 
 impl Families {
@@ -72,7 +74,14 @@ impl Families {
         for own in &mut memberships {
             own.retain(|(_, id)| is_meaningful[*id]);
         }
-        Self { groups, memberships }
+        Self { groups, memberships, values }
+    }
+
+    pub(crate) fn list_hardware_words(
+        &self,
+        machine: &IndexedMachineType<'_, '_>,
+    ) -> BTreeSet<String> {
+        list_hardware_words(*machine.machine_type.name, &self.values)
     }
 
     /// Returns the groups of a machine type, most closely related first. Each has an ID, and its members
@@ -104,6 +113,11 @@ pub(crate) fn has_gpus(machine: &IndexedMachineType<'_, '_>) -> bool {
     machine.machine_type.gpu.as_ref().is_some_and(|count| count.sign() > 0)
 }
 
+/// Returns the words of a name that denote hardware, such as `metal`. The first word is the series.
+fn list_hardware_words(name: &str, values: &BTreeSet<String>) -> BTreeSet<String> {
+    traits::words(split_first_word(name).1).filter(|word| traits::is_trait(word, values)).collect()
+}
+
 /// Returns the keys of the groups that a machine type belongs to.
 fn list_keys(
     machine: &IndexedMachineType<'_, '_>,
@@ -122,8 +136,7 @@ fn list_keys(
     // `m5.xlarge` is a size of `m5.2xlarge`.
     keys.push((Kinship::Sizes, name.to_owned()));
     keys.push((Kinship::Generation, first.to_owned() + &rest.replace(is_digit, "")));
-    let hardware: BTreeSet<String> =
-        traits::words(rest).filter(|word| traits::is_trait(word, values)).collect();
+    let hardware = list_hardware_words(name, values);
     keys.push((Kinship::Series, format!("{first} {hardware:?} {}", has_gpus(machine))));
     keys.push((Kinship::Family, name.replace(is_digit, "")));
     keys

@@ -5,7 +5,8 @@
 //! capability after another until each stands alone. Optional features, such as an accelerator, come
 //! first, and then the other capabilities in the order of `machineCapabilities`. Every
 //! split adds the flavor's values to its name, except in the one group that is the ordinary case.
-//! Two flavors part at some split, so their names differ.
+//! Two flavors part at some split, so their names differ. A value that only one flavor has can stand
+//! for several splits.
 
 use std::cmp::Reverse;
 use std::collections::{HashMap, HashSet};
@@ -120,7 +121,12 @@ impl FlavorNames {
     fn new(matcher: &Matcher<'_, '_>) -> Self {
         let mut positions = HashMap::new();
         let mut origins = Vec::new();
-        let mut tree = FlavorTree { layout: &matcher.layout, rows: Vec::new(), uses: Vec::new() };
+        let mut tree = FlavorTree {
+            layout: &matcher.layout,
+            rows: Vec::new(),
+            versions: Vec::new(),
+            images: matcher.versions.iter().map(|version| version.image_index).collect(),
+        };
         let mut by_class = Vec::new();
         for &version in &matcher.version_classes {
             let rows = matcher.versions[version].flavors.iter().enumerate();
@@ -128,20 +134,23 @@ impl FlavorNames {
                 *positions.entry(row).or_insert_with(|| {
                     origins.push((version, index));
                     tree.rows.push(row);
-                    tree.uses.push(0);
+                    tree.versions.push(Vec::new());
                     origins.len() - 1
                 })
             });
             by_class.push(indices.collect::<Vec<_>>());
         }
-        for flavor in matcher.versions.iter().flat_map(|version| &by_class[version.class]) {
-            tree.uses[*flavor] += 1;
+        for (index, version) in matcher.versions.iter().enumerate() {
+            by_class[version.class].iter().for_each(|flavor| tree.versions[*flavor].push(index));
         }
+        // Flavors that tie are one flavor.
+        tree.versions.iter_mut().for_each(Vec::dedup);
+        let formatter = NameFormatter::new(&matcher.layout);
         let mut selections = tree.select_capabilities(true);
+        tree.prefer_unique_values(&mut selections, &formatter);
         if selections.iter().any(|capabilities| capabilities.len() > MAX_CAPABILITIES) {
             selections = tree.select_capabilities(false);
         }
-        let formatter = NameFormatter::new(&matcher.layout);
         let flavors = origins.into_iter().zip(selections).zip(&tree.rows).map(
             |((origin, capabilities), row)| {
                 let name = formatter.format(row, &capabilities);
@@ -156,8 +165,10 @@ impl FlavorNames {
 struct FlavorTree<'m, 't> {
     layout: &'m BitLayout<'t>,
     rows: Vec<&'m CapabilityRow<'t>>,
-    /// The number of versions that have each flavor.
-    uses: Vec<usize>,
+    /// The versions that have each flavor.
+    versions: Vec<Vec<usize>>,
+    /// The image of each version.
+    images: Vec<usize>,
 }
 
 /// Flavors that have the same values of one capability.
@@ -198,8 +209,63 @@ impl<'t> FlavorTree<'_, 't> {
         selections
     }
 
-    /// Finds the group whose values are left out of its names: one that lacks the feature or does not
-    /// care about it, or else the largest.
+    /// Names a flavor after a value that no other one of its architecture has, if that shortens its
+    /// name, or shows that it is not the ordinary one.
+    fn prefer_unique_values(
+        &self,
+        selections: &mut [Vec<usize>],
+        formatter: &NameFormatter<'_, 't>,
+    ) {
+        let layout = self.layout;
+        let architecture = layout.position(ARCHITECTURE);
+        let list_architectures = |row| architecture.map(|index| layout.values(row, index));
+        let is_detail = |index: &usize| Some(*index) != architecture && !layout.is_feature(*index);
+        let details: Vec<usize> = (0..layout.capabilities()).filter(is_detail).collect();
+        let keyed =
+            self.rows.iter().zip(0..).map(|(row, flavor)| (list_architectures(row), flavor));
+        for (_, flavors) in group_by_key(keyed).into_iter().filter(|(_, own)| own.len() > 1) {
+            let mut counts: HashMap<&str, usize> = HashMap::new();
+            for row in flavors.iter().map(|flavor: &usize| self.rows[*flavor]) {
+                let stated = details.iter().filter_map(|index| {
+                    Some(layout.values(row, *index))
+                        .filter(|values| *values != layout.defined_values(*index))
+                });
+                for value in stated.flatten() {
+                    *counts.entry(value).or_default() += 1;
+                }
+            }
+            for flavor in flavors {
+                let find_unique = |index: usize| match layout.values(self.rows[flavor], index)[..] {
+                    [value] if counts.get(value) == Some(&1) && formatter.is_clear(value) => {
+                        Some(value)
+                    }
+                    _ => None,
+                };
+                let selection = &mut selections[flavor];
+                let is_bare = selection.iter().all(|index| Some(*index) == architecture);
+                let is_long = selection.iter().filter(|index| is_detail(index)).count() > 1;
+                let unique = details.iter().copied().find(|index| {
+                    find_unique(*index).is_some_and(|value| {
+                        is_long && selection.contains(index)
+                            || is_bare
+                                && layout
+                                    .defined_values(*index)
+                                    .iter()
+                                    .skip(1)
+                                    .any(|other| *other == value)
+                    })
+                });
+                if let Some(unique) = unique {
+                    selection.retain(|index| !is_detail(index));
+                    selection.push(unique);
+                    selection.sort_unstable();
+                }
+            }
+        }
+    }
+
+    /// Finds the group whose values are left out of its names: one that lacks the feature, or else the
+    /// one that a profile treats as the normal case. A slip in one version thus renames no other flavor.
     fn find_ordinary(
         &self,
         groups: &[FlavorGroup<'t>],
@@ -212,20 +278,54 @@ impl<'t> FlavorTree<'_, 't> {
         let omitted = self.layout.values(&self.layout.row(&Capabilities::new()), capability);
         let is_absence =
             |index: usize| matches!(groups[index].0[..], [only] if traits::is_absence(only));
-        let size = |index: usize| groups[index].1.len();
-        let rank = |index: &usize| {
-            let uses: usize = groups[*index].1.iter().map(|flavor| self.uses[*flavor]).sum();
-            (size(*index), uses, is_absence(*index), Reverse(&groups[*index].0))
+        let uses = |index: usize| {
+            groups[index].1.iter().map(|flavor| self.versions[*flavor].len()).sum::<usize>()
         };
-        let largest = (0..groups.len()).max_by_key(rank)?;
+        let rank = |index: &usize| {
+            (groups[*index].1.len(), uses(*index), is_absence(*index), Reverse(&groups[*index].0))
+        };
+        let indices = || 0..groups.len();
         if !prefers_neutral {
-            return Some(largest);
+            return indices().max_by_key(rank);
         }
-        let neutral =
-            (0..groups.len()).filter(|index| is_absence(*index) || groups[*index].0 == omitted);
-        let stands_out =
-            (0..groups.len()).all(|index| index == largest || size(index) < size(largest));
-        neutral.max_by_key(rank).or(stands_out.then_some(largest))
+        let is_indifferent =
+            |index: usize| groups[index].0 == omitted && self.is_established(&groups[index].1);
+        let neutral = indices().filter(|index| is_absence(*index) || is_indifferent(*index));
+        neutral.max_by_key(rank).or_else(|| self.find_normal(groups, capability))
+    }
+
+    /// Returns each version that has some of `flavors`, with their number.
+    fn count_by_version(&self, flavors: &[usize]) -> Vec<(usize, usize)> {
+        let versions = flavors.iter().flat_map(|flavor| &self.versions[*flavor]);
+        let groups = group_by_key(versions.map(|version| (*version, ()))).into_iter();
+        groups.map(|(version, members)| (version, members.len())).collect()
+    }
+
+    /// Whether most versions of some image have one of `flavors`.
+    fn is_established(&self, flavors: &[usize]) -> bool {
+        let versions = self.count_by_version(flavors).into_iter();
+        let by_image = group_by_key(versions.map(|(version, _)| (self.images[version], ())));
+        by_image.iter().any(|(image, members)| {
+            2 * members.len() > self.images.iter().filter(|other| *other == image).count()
+        })
+    }
+
+    /// Finds the group that has the most preferred value, if it also has more flavors per version than
+    /// any other, or more values than any other.
+    fn find_normal(&self, groups: &[FlavorGroup<'t>], capability: usize) -> Option<usize> {
+        let defined = self.layout.defined_values(capability);
+        let is_stated = |(values, _): &FlavorGroup<'t>| *values != defined;
+        let preferred = defined.iter().find_map(|value| {
+            groups.iter().position(|group| is_stated(group) && group.0.contains(value))
+        })?;
+        let measure = |(values, flavors): &FlavorGroup<'t>| {
+            let breadth = if *values == defined { 0 } else { values.len() };
+            let counts = self.count_by_version(flavors).into_iter().map(|(_, count)| count);
+            (counts.max(), breadth)
+        };
+        let own = measure(&groups[preferred]);
+        let mut others = groups.iter().enumerate().filter(|(index, _)| *index != preferred);
+        others.all(|(_, group)| measure(group) < own).then_some(preferred)
     }
 }
 
@@ -253,6 +353,15 @@ impl<'m, 't> NameFormatter<'m, 't> {
         if parts.is_empty() { UNRESTRICTED.to_owned() } else { parts.join(" ") }
     }
 
+    /// Whether a value is understood without its capability.
+    fn is_clear(&self, value: &str) -> bool {
+        value.len() > 1
+            && value.contains(char::is_alphabetic)
+            && !traits::is_boolean(value)
+            && !traits::is_absence(value)
+            && !self.shared.contains(value)
+    }
+
     /// Returns `nvidia` or `NVMe+SCSI`. Values that mean nothing alone get the capability's name.
     fn format_values(&self, row: &CapabilityRow<'t>, capability: usize) -> String {
         let name = self.layout.name(capability);
@@ -261,14 +370,7 @@ impl<'m, 't> NameFormatter<'m, 't> {
         let is_defined = |value: &&str| defined.contains(value);
         let lacking: Vec<&str> =
             defined.iter().copied().filter(|value| !values.contains(value)).collect();
-        let is_clear = |value: &&str| {
-            is_defined(value)
-                && value.len() > 1
-                && value.contains(char::is_alphabetic)
-                && !traits::is_boolean(value)
-                && !traits::is_absence(value)
-                && !self.shared.contains(*value)
-        };
+        let is_clear = |value: &&str| is_defined(value) && self.is_clear(value);
         if values.is_empty() {
             format!("{name}=[]")
         } else if values.len() > 1 && values == defined && name != ARCHITECTURE {

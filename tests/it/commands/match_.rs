@@ -76,7 +76,7 @@ fn selection_where_the_operator_guide_differs() {
     let text = assert_golden("breadth", &["-m", "any", "-i", "breadth", "--explain", "-p", rules]);
     assert!(text.contains("amd64 slow also lists SCSI"), "{text}");
     assert!(
-        text.contains("According to the operator guide, amd64 NVMe fast would be selected"),
+        text.contains("According to the operator guide, amd64 fast would be selected"),
         "{text}"
     );
     assert_golden(

@@ -7,6 +7,7 @@ use crate::analysis::Snapshot;
 use crate::analysis::forecast::{ProfileEdits, ProfileEditsCache};
 use crate::analysis::landscape::pairing::{AmbiguousGroup, ObjectId, ObjectKey, RevisionPairing};
 use crate::analysis::landscape::{DecodedObject, Landscape, ObjectSpec};
+use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::analysis::resolution::parents::as_namespaced;
 use crate::analysis::resolution::shoot_profiles::ShootProfiles;
 use crate::analysis::uses::{DanglingReference, ProfileUses, UsageIndex, in_use};
@@ -168,6 +169,8 @@ pub(crate) struct ObjectComparison<'a> {
     /// Whether another object of the same revision has this kind and name.
     has_namesake: bool,
     profiles: Option<MergedProfiles<'a>>,
+    /// The merged profile of a new NamespacedCloudProfile that has machine types.
+    added_child: Option<Box<EffectiveProfile<'a>>>,
     inheritance: Option<Inheritance<'a>>,
     /// What differs between `profiles`.
     edits: ProfileEdits<'a>,
@@ -305,6 +308,9 @@ impl<'a> ComparedRevisions<'a> {
             let removed = pair.old.filter(|_| is_removed(&pair)).zip(before.as_ref());
             let referrers =
                 removed.map(|(old, before)| before.find_dangling(old, &uses)).unwrap_or_default();
+            let added_child = as_namespaced(item)
+                .filter(|child| pair.old.is_none() && !child.spec.machine_types.is_empty())
+                .and_then(|_| EffectiveProfile::new(item, parents, self.sources)?.ok());
             Some(ObjectComparison {
                 pair,
                 item,
@@ -322,6 +328,7 @@ impl<'a> ComparedRevisions<'a> {
                     .filter(|_| pair.state == ChangeState::Same)
                     .and_then(|profiles| Inheritance::new(profiles.as_ref())),
                 profiles,
+                added_child: added_child.map(Box::new),
                 lacks_flavors,
             })
         };
@@ -437,7 +444,8 @@ fn compare_object<'m>(
     merges: &HashMap<ObjectId<'m>, MergeResults<'m>>,
     now: Time,
 ) -> Option<(ChangedObject<'m>, ObjectDetails<'m>)> {
-    let mut details = ObjectDetails::default();
+    let mut details =
+        ObjectDetails { added_child: job.added_child.as_deref(), ..ObjectDetails::default() };
     if let (Some(profiles), Some(matchers)) = (job.profiles.as_deref(), matchers.as_deref()) {
         let own = MergeResults::default();
         let merge = merges.get(&profiles.new.item.object_id()).unwrap_or(&own);

@@ -2,6 +2,7 @@ use std::collections::{HashMap, HashSet};
 
 use crate::analysis::messages::machine_types::MachineTypeList;
 use crate::analysis::messages::{group_by_key, image_version, join_with_and, pluralize, quoted};
+use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::base::message::Message;
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::lifecycle::Classification;
@@ -35,8 +36,10 @@ enum Relation {
     SameGeneration,
     /// Another generation need not support the same versions.
     OtherGeneration,
+    /// They have the same architecture, and their names the same words for hardware, such as `metal`.
+    SameHardwareWords,
     /// They have the same architecture, and like the new type do or do not have GPUs.
-    SameHardware,
+    SameGpus,
 }
 
 struct FamilyComparison<'c, 't> {
@@ -48,12 +51,13 @@ struct FamilyComparison<'c, 't> {
 }
 
 /// Checks the `added` machine types that the manifest, `written`, defines.
-pub(crate) fn check<'t>(
-    matcher: &Matcher<'_, 't>,
+pub(crate) fn check(
+    profile: &EffectiveProfile<'_>,
     written: &CloudProfile<'_>,
     added: &HashSet<&str>,
     now: Time,
 ) -> Vec<FindingBuilder> {
+    let matcher = &Matcher::new(&profile.profile);
     let mut current: Vec<usize> = (0..matcher.versions().len()).collect();
     current.retain(|index| matcher.current(*index, now) != Classification::Expired);
     current.stable_sort_by_key(|index| matcher.current(*index, now) != Classification::Supported);
@@ -67,10 +71,8 @@ pub(crate) fn check<'t>(
         let name = *machine.machine_type.name;
         let position =
             positions.get(name).filter(|_| added.contains(name) && machine.is_usable())?;
-        let relatives = comparison.find_relatives(index).or_else(|| {
-            let members = comparison.list_existing_hardware(machine, has_gpus(machine));
-            (members.len() > 1).then_some(Relatives { members, relation: Relation::SameHardware })
-        });
+        let relatives =
+            comparison.find_relatives(index).or_else(|| comparison.find_same_hardware(index));
         Some(((machine.class, relatives?), (*position, machine)))
     });
     let reports = group_by_key(candidates).into_iter().filter_map(|((_, relatives), machines)| {
@@ -80,11 +82,13 @@ pub(crate) fn check<'t>(
         let message = comparison.describe(first, names, &relatives, version);
         let path = FieldPath::from("spec.machineTypes").index(position);
         let example = comparison.choose_example(&relatives, version);
+        let span = example.machine_type.name.span;
+        let owner = profile.parent.filter(|_| span.is_elsewhere()).unwrap_or(profile.item);
         let report = FindingBuilder::new(written.machine_types[position].name.span, path, message);
         Some(
             report
                 .value(*first.machine_type.name)
-                .also(example.machine_type.name.span, "a comparable machine type")
+                .also_in_object(owner, span.unmarked(), "a comparable machine type")
                 .help(comparison.advise(first, example)),
         )
     });
@@ -102,7 +106,7 @@ impl<'c, 't> FamilyComparison<'c, 't> {
 
     /// Prefers the existing machine types of the same generation, then those that are added with it.
     fn find_relatives(&self, index: usize) -> Option<Relatives> {
-        let list_existing = |members: &[usize]| -> Vec<usize> {
+        let select_existing = |members: &[usize]| -> Vec<usize> {
             members.iter().copied().filter(|member| !self.is_added(*member)).collect()
         };
         let (close, distant): (Vec<_>, Vec<_>) = self
@@ -110,7 +114,7 @@ impl<'c, 't> FamilyComparison<'c, 't> {
             .list_groups(index)
             .partition(|(kinship, ..)| *kinship <= Kinship::Generation);
         for (_, _, members) in &close {
-            let members = list_existing(members);
+            let members = select_existing(members);
             if !members.is_empty() {
                 return Some(Relatives { members, relation: Relation::SameGeneration });
             }
@@ -125,7 +129,7 @@ impl<'c, 't> FamilyComparison<'c, 't> {
         }
         let find_existing = |wanted: Kinship| {
             let group = distant.iter().find(|(kinship, ..)| *kinship == wanted);
-            group.map(|(_, _, members)| list_existing(members)).unwrap_or_default()
+            group.map(|(_, _, members)| select_existing(members)).unwrap_or_default()
         };
         let mut members = find_existing(Kinship::Family);
         let series = find_existing(Kinship::Series);
@@ -138,16 +142,27 @@ impl<'c, 't> FamilyComparison<'c, 't> {
         Some(Relatives { members, relation: Relation::OtherGeneration })
     }
 
-    fn list_existing_hardware(
-        &self,
-        machine: &IndexedMachineType<'_, 't>,
-        with_gpus: bool,
-    ) -> Vec<usize> {
+    /// Finds what the first type of a new family can be compared with.
+    fn find_same_hardware(&self, index: usize) -> Option<Relatives> {
+        let machine = self.machine(index);
+        let mut members = self.list_existing(machine);
+        members.retain(|member| has_gpus(self.machine(*member)) == has_gpus(machine));
+        let words = self.families.list_hardware_words(machine);
+        let mut namesakes = members.clone();
+        namesakes.retain(|member| {
+            !words.is_empty() && self.families.list_hardware_words(self.machine(*member)) == words
+        });
+        if namesakes.is_empty() || namesakes.len() == members.len() {
+            (members.len() > 1).then_some(Relatives { members, relation: Relation::SameGpus })
+        } else {
+            Some(Relatives { members: namesakes, relation: Relation::SameHardwareWords })
+        }
+    }
+
+    /// Lists the machine types that the base has for the architecture of `machine`.
+    fn list_existing(&self, machine: &IndexedMachineType<'_, 't>) -> Vec<usize> {
         let is_alike = |index: &usize| {
-            let other = self.machine(*index);
-            other.architecture == machine.architecture
-                && has_gpus(other) == with_gpus
-                && !self.is_added(*index)
+            self.machine(*index).architecture == machine.architecture && !self.is_added(*index)
         };
         (0..self.matcher.machines().len()).filter(is_alike).collect()
     }
@@ -187,7 +202,7 @@ impl<'c, 't> FamilyComparison<'c, 't> {
     ) -> Option<&'c IndexedImageVersion<'c, 't>> {
         let members = relatives.members.iter().map(|index| self.machine(*index));
         let classes = group_by_key(members.map(|member| (member.class, member)));
-        let opposite = self.list_existing_hardware(machine, !has_gpus(machine));
+        let existing = self.list_existing(machine);
         let mut versions = self.versions.iter().copied().enumerate();
         let found = versions.find(|(position, version)| {
             let own = self.result(machine, version);
@@ -198,11 +213,11 @@ impl<'c, 't> FamilyComparison<'c, 't> {
                     *position == 0
                         || own.is_compatible() && results().any(|result| result.is_compatible())
                 }
-                // Only the flavor of the opposite hardware is suspicious.
-                Relation::SameHardware => {
+                // Only the flavor of other hardware is suspicious.
+                Relation::SameHardwareWords | Relation::SameGpus => {
                     own.is_compatible()
                         && results().any(|result| result.is_compatible())
-                        && opposite
+                        && existing
                             .iter()
                             .any(|index| self.result(self.machine(*index), version) == own)
                 }
@@ -243,7 +258,7 @@ impl<'c, 't> FamilyComparison<'c, 't> {
         let example = *first.machine_type.name;
         let others = match alike {
             1 => format!("{example} gets"),
-            _ if relatives.relation == Relation::SameHardware => {
+            _ if relatives.relation == Relation::SameGpus => {
                 let with = if has_gpus(first) { "with" } else { "without" };
                 format!("{example} and {} {with} GPUs get", pluralize(alike - 1, "other type"))
             }

@@ -1,5 +1,6 @@
 //! Finds the closest incompatible pair, which best explains why nothing is compatible.
 
+use crate::gardener::capability::ARCHITECTURE;
 use crate::gardener::matching::{CapabilityConflict, IndexedImageVersion, IndexedMachineType};
 
 use super::classes::ProfileClasses;
@@ -17,15 +18,16 @@ pub(super) struct ClosestMismatch<'a> {
 pub(super) type MismatchKey<'a> = Vec<(&'a str, Vec<&'a str>, Vec<&'a str>)>;
 
 impl<'a> ClosestMismatch<'a> {
-    /// Returns the first pair with the fewest conflicts.
+    /// Returns the first pair with the fewest conflicts, if possible of one architecture.
     pub(super) fn find(
         classes: &ProfileClasses<'a>,
         machines: impl Iterator<Item = &'a IndexedMachineType<'a, 'a>>,
         flavors: &(impl Iterator<Item = (&'a IndexedImageVersion<'a, 'a>, usize)> + Clone),
     ) -> Option<Self> {
         let layout = classes.matcher.layout();
+        let architecture = layout.position(ARCHITECTURE);
         let mut best: Option<(
-            usize,
+            (bool, usize),
             &IndexedMachineType<'_, '_>,
             &IndexedImageVersion<'_, '_>,
             usize,
@@ -35,9 +37,11 @@ impl<'a> ClosestMismatch<'a> {
                 let Some(row) = version.flavors.get(flavor) else {
                     continue;
                 };
-                let clashes = layout.clashes(&[&machine.row, row]).len();
-                if best.is_none_or(|best| clashes < best.0) {
-                    best = Some((clashes, machine, version, flavor));
+                let clashes = layout.clashes(&[&machine.row, row]);
+                let is_foreign = architecture.is_some_and(|index| clashes.contains(&index));
+                let distance = (is_foreign, clashes.len());
+                if best.is_none_or(|best| distance < best.0) {
+                    best = Some((distance, machine, version, flavor));
                 }
             }
         }

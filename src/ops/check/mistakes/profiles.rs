@@ -11,10 +11,9 @@ use crate::base::model::object::{ObjectKind, qualified_name};
 use crate::base::model::path::FieldPath;
 use crate::base::model::time::Time;
 use crate::compare::impact::{ImpactEntryKind, ImpactKind};
-use crate::compare::plan::{ChangeState, Comparison};
+use crate::compare::plan::{ChangeState, ComparedObject, Comparison};
 use crate::compare::verdict::{Assessment, ItemContent, LikelyMistake};
 use crate::gardener::capability::{ARCHITECTURE, declared_values};
-use crate::gardener::matching::Matcher;
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
 use crate::gardener::provider::config::ProviderVersion;
 use crate::gardener::provider::lookup::references::list_global_references;
@@ -71,24 +70,30 @@ pub(super) fn find_resized_machine_types(comparison: &Comparison<'_>) -> Vec<Fin
 pub(super) fn find_unusual_machine_types(comparison: &Comparison<'_>, now: Time) -> Vec<Finding> {
     let mut warnings = Vec::new();
     for object in comparison.objects().filter(|object| object.state != ChangeState::Same) {
-        let (Some([_, new]), Some(written)) = (object.profiles, object.item.body.profile()) else {
+        let new = object.profiles.map(|[_, new]| new).or(object.details.added_child);
+        let (Some(new), Some(written)) = (new, object.item.body.profile()) else {
             continue;
         };
-        let additions = object.details.changes.iter().filter(|change| {
-            (change.kind(), change.list())
-                == (ImpactKind::Added, Some(ImpactEntryKind::MachineType))
-        });
-        let added: HashSet<&str> =
-            additions.flat_map(|change| change.machine_types.clone()).collect();
+        let added = list_added_machine_types(object);
         if added.is_empty() {
             continue;
         }
-        let reports =
-            unusual_machine_type::check(&Matcher::new(&new.profile), written, &added, now);
+        let reports = unusual_machine_type::check(new, written, &added, now);
         let warn = |report| build_warning(&unusual_machine_type::RULE, object.item, report);
         warnings.extend(reports.into_iter().filter_map(warn));
     }
     warnings
+}
+
+fn list_added_machine_types(object: ComparedObject<'_>) -> HashSet<&str> {
+    if let Some(child) = object.details.added_child {
+        let names = child.profile.machine_types.iter().map(|machine| machine.name);
+        return names.filter(|name| !name.span.is_elsewhere()).map(|name| *name).collect();
+    }
+    let additions = object.details.changes.iter().filter(|change| {
+        (change.kind(), change.list()) == (ImpactKind::Added, Some(ImpactEntryKind::MachineType))
+    });
+    additions.flat_map(|change| change.machine_types.clone()).collect()
 }
 
 /// In a family of two, `lint` cannot tell which architecture is wrong. Moves its warning to the

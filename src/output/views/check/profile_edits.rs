@@ -2,6 +2,7 @@
 
 use crate::analysis::messages::machine_types::MachineTypeList;
 use crate::analysis::messages::{join_truncated, join_with_and, pluralize};
+use crate::base::grouping::group_by_key;
 use crate::base::model::lifecycle::Classification;
 use crate::base::revisions::Revisions;
 use crate::compare::impact::{ImpactEntryKind, Lifecycle};
@@ -41,6 +42,7 @@ pub(super) fn describe_moves(summary: &Summary) -> Vec<String> {
 pub(super) fn describe_profiles(profiles: &EditedProfiles) -> Vec<String> {
     let mut clauses = Vec::new();
     let mut added_types = Vec::new();
+    let mut properties = Vec::new();
     let mut effects = Vec::new();
     for (edit, scope) in &profiles.routine {
         match edit {
@@ -51,12 +53,23 @@ pub(super) fn describe_profiles(profiles: &EditedProfiles) -> Vec<String> {
                 clauses.push(edit.to_string());
                 effects.push(effect.as_ref());
             }
-            ProfileEdit::SelectionField(_, effect) => {
+            ProfileEdit::SelectionField(_, effect) | ProfileEdit::ReorderedList(effect) => {
                 clauses.extend(describe_edit(edit, scope));
                 effects.push(effect.as_ref());
             }
+            ProfileEdit::Property(kind, Revisions { old, new }) => {
+                let values = format_transition(old.as_ref(), new.as_ref());
+                properties.push(((*kind, &scope.names), (clauses.len(), values)));
+            }
             _ => clauses.extend(describe_edit(edit, scope)),
         }
+    }
+    // These follow the added machine types, so they do not shift their position.
+    for ((kind, names), edits) in group_by_key(properties).into_iter().rev() {
+        let values: Vec<&str> = edits.iter().map(|(_, values)| values.as_str()).collect();
+        let suffix = if names.len() > 1 { "" } else { "s" };
+        let subject = name_entries(kind, names);
+        clauses.insert(edits[0].0, format!("{subject} change{suffix} ({})", values.join(", ")));
     }
     if let Some((position, ..)) = added_types.first() {
         let types = added_types.iter().map(|(_, flavor, types)| (*flavor, *types));
@@ -80,15 +93,13 @@ fn describe_edit(edit: &ProfileEdit, scope: &EditScope) -> Option<String> {
     let names = list_names(&scope.names, MAX_NAMES);
     let is_plural = scope.names.len() > 1;
     let (is, suffix) = if is_plural { ("are", "") } else { ("is", "s") };
-    let with_noun = |kind: ImpactEntryKind| match kind {
-        ImpactEntryKind::KubernetesVersion | ImpactEntryKind::ImageVersion => names.clone(),
-        _ => format!("{}{} {names}", entry_noun(kind), if is_plural { "s" } else { "" }),
-    };
+    let with_noun = |kind: ImpactEntryKind| name_entries(kind, &scope.names);
     Some(match edit {
         ProfileEdit::Object(ChangeState::Added) => format!("{names} {is} added"),
         ProfileEdit::Object(ChangeState::Removed) => format!("{names} {is} removed"),
         ProfileEdit::Object(_)
         | ProfileEdit::AddedMachineType(_)
+        | ProfileEdit::Property(..)
         | ProfileEdit::Capabilities(..) => {
             return None;
         }
@@ -115,11 +126,17 @@ fn describe_edit(edit: &ProfileEdit, scope: &EditScope) -> Option<String> {
                 scope.machine_types.describe()
             )
         }
-        ProfileEdit::ProviderImage => format!("{names} get{suffix} another provider image"),
-        ProfileEdit::Property(kind, Revisions { old, new }) => {
-            let values = format_transition(old.as_ref(), new.as_ref());
-            format!("{} change{suffix} ({values})", with_noun(*kind))
+        ProfileEdit::ProviderImage if scope.machine_types.names.is_empty() => {
+            format!("{names} get{suffix} another provider image")
         }
+        ProfileEdit::ProviderImage => {
+            let types = scope.machine_types.describe();
+            format!("{names} get{suffix} another provider image for {types}")
+        }
+        ProfileEdit::ReorderedList(_) if is_plural => {
+            format!("{} of a profile are reordered", pluralize(scope.names.len(), "list"))
+        }
+        ProfileEdit::ReorderedList(_) => format!("{names} is reordered"),
         ProfileEdit::Availability(is_available) => {
             let state = if *is_available { "available" } else { "unavailable" };
             let zones = with_noun(ImpactEntryKind::Zone);
@@ -151,6 +168,15 @@ fn describe_edit(edit: &ProfileEdit, scope: &EditScope) -> Option<String> {
             }
         }
     })
+}
+
+/// Returns `machine types a and b`. The name of a version needs no noun.
+fn name_entries(kind: ImpactEntryKind, names: &[String]) -> String {
+    let list = list_names(names, MAX_NAMES);
+    match kind {
+        ImpactEntryKind::KubernetesVersion | ImpactEntryKind::ImageVersion => list,
+        _ => format!("{}{} {list}", entry_noun(kind), if names.len() > 1 { "s" } else { "" }),
+    }
 }
 
 fn list_names(names: &[impl AsRef<str>], limit: usize) -> String {

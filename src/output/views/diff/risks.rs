@@ -1,6 +1,6 @@
 //! Describes risks: what happens, the edit that causes it, and the affected Shoots.
 
-use std::collections::HashSet;
+use std::collections::{BTreeSet, HashSet};
 
 use super::availability::changes_availability;
 use super::context::{ReportContext, object_finding};
@@ -9,13 +9,14 @@ use super::impacts::{ChangeDescription, describe_cause};
 use super::messages::{name_list, object_title};
 use super::siblings::{CombinedChange, MAX_UNGROUPED, SiblingKey, collect_distinct};
 use super::{EntryDetail, ReportEntry, ReportFinding};
+use crate::analysis::messages::machine_types::MachineTypeList;
 use crate::analysis::messages::{format_date, group_by_key, pluralize};
 use crate::base::config::risk::RiskKind;
 use crate::base::finding::Finding;
 use crate::base::model::natural::compare_naturally;
 use crate::base::sort::StableSort as _;
 use crate::base::source::Place;
-use crate::compare::impact::{Change, ImpactCause, ImpactKind};
+use crate::compare::impact::{Change, FlavorEffect, ImpactCause, ImpactKind};
 use crate::compare::plan::ComparedObject;
 use crate::compare::verdict::{
     AssessedItem, AssessedRisk, Category, CauseId, EditKey, ItemContent, RiskDecision, RiskEffect,
@@ -119,6 +120,7 @@ fn describe_risks<'a>(
     for text in describe_scope(object, &effects, context.expand) {
         entry.add_detail("change", Some(text));
     }
+    entry.add_detail("machine types", list_moved_machine_types(object, &effects));
     let pools = unite_pools(risks.iter().map(|risk| risk.pools.as_slice()));
     if pools.is_empty() {
         let unknown = "unknown; the input has no Shoots for this profile (use --stored)";
@@ -191,6 +193,19 @@ fn describe_scope<'a>(
     collect_distinct(details.map(|change| {
         ChangeDescription::new(object, &CombinedChange::new(&[change]), expand).text()
     }))
+}
+
+/// Names the machine types that get another image in the same version, whether or not a pool has them.
+fn list_moved_machine_types(
+    object: ComparedObject<'_>,
+    effects: &[&RiskEffect<'_>],
+) -> Option<String> {
+    let [_, new] = object.profiles?;
+    let changes = effects.iter().flat_map(|effect| &effect.changes);
+    let moves = changes.filter(|change| matches!(change.flavor, Some(FlavorEffect::Moved(_))));
+    let names: BTreeSet<&str> =
+        moves.flat_map(|change| change.machine_types.iter().copied()).collect();
+    (!names.is_empty()).then(|| MachineTypeList::new(&new.profile, names).format())
 }
 
 /// Says why the `first` effect of `risks` happens, and which edit causes it.

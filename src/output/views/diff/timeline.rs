@@ -6,11 +6,12 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::releases::describe_release;
+use crate::analysis::forecast::format_value_changes;
 use crate::analysis::messages::rejections::format_version;
 use crate::analysis::messages::{group_by_key, join_with_and, pluralize};
 use crate::base::model::natural::compare_naturally;
 use crate::base::sort::StableSort as _;
-use crate::compare::impact::{ReleaseEffect, ReleaseEffectKind, format_value_changes};
+use crate::compare::impact::{ReleaseEffect, ReleaseEffectKind, name_machine_types};
 use crate::compare::verdict::{EventKind, EventTime, ShootId, ShootNodes, Timeline, TimelineEvent};
 use crate::gardener::nodes::{NodeRange, NodeTiming};
 
@@ -155,11 +156,8 @@ fn describe_event(event: TimelineEvent<'_>) -> String {
 }
 
 fn describe_flavors(event: TimelineEvent<'_>) -> Vec<String> {
-    let counts = event
-        .scope
-        .flavors
-        .iter()
-        .map(|(change, pools)| (format_value_changes(&change.values), pools.len()));
+    let counts =
+        event.scope.flavors.iter().map(|(change, pools)| (&change.transition, pools.len()));
     group_by_key(counts)
         .into_iter()
         .map(|(values, counts)| format!("{values} in {}", pluralize(counts.iter().sum(), "pool")))
@@ -213,8 +211,16 @@ pub(crate) fn describe_maintenance(timeline: &Timeline) -> Option<String> {
     };
     let releases =
         effects.iter().filter(|(effect, _)| !is_repeated(effect)).take(MAX_RELEASE_CLAUSES);
-    let mut clauses: Vec<_> =
-        releases.map(|(effect, scope)| describe_release(effect, scope)).collect();
+    let mut clauses = Vec::new();
+    let mut previous = None;
+    for (effect, scope) in releases {
+        let is_same_version = previous.replace(effect.entry()) == Some(effect.entry());
+        clauses.push(if is_same_version && scope.shoots.is_empty() {
+            effect.describe_as("it", &name_machine_types(&scope.machine_types))
+        } else {
+            describe_release(effect, scope)
+        });
+    }
     if clauses.is_empty() || timeline.events().into_iter().any(TimelineEvent::is_disturbing) {
         clauses.extend(describe_updates(timeline));
     }

@@ -5,6 +5,7 @@ mod locations;
 use std::ops::Deref;
 
 use crate::analysis::landscape::shoot_counts::ShootCounts;
+use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::apply::Decisions;
 use crate::base::model::object::ObjectKind;
 use crate::base::source::Place;
@@ -44,6 +45,8 @@ pub(crate) struct ObjectDetails<'a> {
     pub updates: Vec<ShootUpdate<'a>>,
     /// What the released versions do besides, unless a risk or the timeline states it.
     pub releases: Vec<ReleaseImpact<'a>>,
+    /// Set for a new NamespacedCloudProfile, which has no [`ChangedObject::profiles`].
+    pub added_child: Option<&'a EffectiveProfile<'a>>,
     /// The names of the flavors in the edits of `capabilityFlavors`.
     pub flavor_edits: Vec<FlavorEdit<'a>>,
     /// The harm to Shoots whose missing NamespacedCloudProfile may inherit from this profile, and
