@@ -87,7 +87,7 @@ fn labels(client: &mut Client, dir: &Dir) -> Vec<String> {
 
 const DATE: &str = "in 65 days";
 const DEFAULT: &str = "→ 1.32.0";
-const FLAVOR: &str = "flavor amd64";
+const FLAVOR: &str = "flavor amd64 disk=any";
 const USES: &str = "used by 1 Shoot";
 
 /// Covers every way in which a client can supply settings.
