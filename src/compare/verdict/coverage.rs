@@ -192,5 +192,8 @@ fn name_gap(kind: CoverageGap, finding: &Finding, sources: &Sources) -> String {
 
 /// Returns `Shoot garden-shop/web`.
 pub(crate) fn name_subject(subject: &Subject) -> String {
-    format!("{} {}", subject.kind(), subject.qualified())
+    match subject.name {
+        Some(_) => format!("{} {}", subject.kind(), subject.qualified()),
+        None => format!("a {}", subject.kind()),
+    }
 }

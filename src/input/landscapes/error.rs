@@ -3,7 +3,7 @@
 use std::{fmt, io};
 
 use crate::host::process::ProcessError;
-use crate::input::repository::{SkipReason, is_pattern, split_path};
+use crate::input::repository::{FileTree, SkipReason, is_pattern, split_path};
 
 #[derive(Debug)]
 pub(crate) enum RenderError {
@@ -43,6 +43,17 @@ pub(crate) enum RenderError {
 }
 
 impl RenderError {
+    /// The error for a path that `tree` lacks, which may be in a submodule that is not checked out.
+    pub(crate) fn for_missing_path(tree: &FileTree, path: &str) -> Self {
+        let mut parents = path.match_indices('/').map(|(end, _)| &path[..end]);
+        match parents.find(|parent| tree.read(parent) == Err(SkipReason::MissingSubmodule)) {
+            Some(submodule) => {
+                Self::Unavailable(submodule.to_owned(), SkipReason::MissingSubmodule)
+            }
+            None => Self::Missing(path.to_owned()),
+        }
+    }
+
     /// Returns whether the source itself is invalid, so that it cannot have been deployed. The other
     /// errors depend on where and how cpcap runs.
     pub(crate) fn is_defect(&self) -> bool {

@@ -11,6 +11,9 @@ use crate::base::model::object::{GROUP, ObjectKind};
 use crate::input::landscapes::files::hunks::{CodeLines, words};
 
 const GARDENER_DOMAIN: &str = "gardener.cloud";
+/// The groups in that domain that have Shoots, profiles and bindings.
+const READ_GROUPS: [&str; 2] = ["core", "security"];
+const MAX_GROUP_BYTES: usize = 253;
 const ARGO_DOMAIN: &str = "argoproj.io";
 const DEPLOYER_DOMAINS: [&str; 3] = [ARGO_DOMAIN, "fluxcd.io", "fluxcd.controlplane.io"];
 
@@ -72,9 +75,9 @@ impl Mentions {
 
     /// Like [`Self::read`], without the counts.
     pub(crate) fn read_groups(text: &str) -> Self {
-        let has_group = |domain: &str| list_group_ends(text, domain).next().is_some();
+        let has_group = |domain: &str| list_groups(text, domain).next().is_some();
         Self {
-            has_gardener_group: has_group(GARDENER_DOMAIN) || text.contains(MANAGED_PROFILE),
+            has_gardener_group: has_gardener_group(text) || text.contains(MANAGED_PROFILE),
             has_deployer_group: DEPLOYER_DOMAINS.into_iter().any(has_group),
             ..Self::default()
         }
@@ -131,17 +134,37 @@ pub(crate) fn has_gardener_kind_name(text: &str) -> bool {
     ObjectKind::ALL.iter().any(|kind| text.contains(kind.as_str()))
 }
 
-/// Returns what follows each occurrence of `domain`, except in a label such as `DOMAIN/role`.
-fn list_group_ends<'t>(text: &'t str, domain: &'t str) -> impl Iterator<Item = &'t str> {
+/// The objects of extensions, such as DNS entries and certificates, are common in workloads. Their
+/// group does not count if it is spelled out as a whole.
+fn has_gardener_group(text: &str) -> bool {
+    let is_other_group = |before: &str| {
+        let end = before.get(before.len().saturating_sub(MAX_GROUP_BYTES)..).unwrap_or_default();
+        let Some(labels) = end.strip_suffix('.') else {
+            return false;
+        };
+        let start = labels.trim_end_matches(|last: char| last.is_ascii_lowercase() || last == '.');
+        let name = labels[start.len()..].rsplit('.').next().unwrap_or_default();
+        start.ends_with([' ', '"', '\'']) && !name.is_empty() && !READ_GROUPS.contains(&name)
+    };
+    list_groups(text, GARDENER_DOMAIN).any(|(before, _)| !is_other_group(before))
+}
+
+/// Returns the text before and after each occurrence of `domain`, except in a label such as
+/// `DOMAIN/role`.
+fn list_groups<'t>(text: &'t str, domain: &'t str) -> impl Iterator<Item = (&'t str, &'t str)> {
     let is_name = |rest: &str| {
         rest.strip_prefix('v').unwrap_or(rest).starts_with(|next: char| next.is_ascii_alphabetic())
     };
-    let ends = text.split(domain).skip(1);
-    ends.filter(move |end| !end.strip_prefix('/').is_some_and(is_name))
+    let parts = text.match_indices(domain).map(|(start, _)| text.split_at(start));
+    parts
+        .map(|(before, rest)| (before, &rest[domain.len()..]))
+        .filter(move |(_, after)| !after.strip_prefix('/').is_some_and(is_name))
 }
 
+/// A policy names a type as `GROUP/VERSION/KIND`, which is no API version.
 fn count_api_versions(code: &str, group: &str) -> usize {
-    list_group_ends(code, group).filter(|end| end.starts_with('/')).count()
+    let versions = list_groups(code, group).filter_map(|(_, after)| after.strip_prefix('/'));
+    versions.filter(|rest| !rest.trim_start_matches(char::is_alphanumeric).starts_with('/')).count()
 }
 
 #[cfg(test)]
@@ -155,6 +178,9 @@ mod tests {
             ("apiVersion: {{ .group }}.gardener.cloud/{{ .version }}", true),
             ("{\"domain\":\"gardener.cloud\"}", true),
             ("# argoproj.io/v{{ .version }}", true),
+            ("apiVersion: co{{ .infix }}e.gardener.cloud/v1beta1", true),
+            ("apiVersion: security.gardener.cloud/v1alpha1", true),
+            ("apiVersion: dns.gardener.cloud/v1alpha1", false),
             ("worker.gardener.cloud/pool: a\nargocd.argoproj.io/sync-wave: '1'", false),
         ] {
             assert_eq!(Mentions::read(text).has_group(), expected, "{text}");

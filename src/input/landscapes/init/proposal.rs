@@ -354,13 +354,19 @@ impl<'a> Proposer<'a> {
         let referenced: HashSet<&str> = candidates.iter().flatten().copied().collect();
         let mut files = tree.manifests_in("");
         let trials = ValuesTrials::new(tree, self.loader.renderer());
+        files.retain(|path| !referenced.contains(path) && inventory.may_be_values(chart, path));
+        let is_read = |path: &str, known: &[&str]| {
+            ValuesFile::parse(path, &tree.read_lossy(path)).is_some_and(|file| {
+                let file = file.locate_among(known.iter().copied());
+                inventory.find_namesake_chart(&file).is_none()
+                    && trials.is_read_by(&file, chart, &[])
+            })
+        };
+        let found: Vec<&str> = files.iter().copied().filter(|path| is_read(path, &[])).collect();
+        let directories: HashSet<&str> = found.iter().map(|path| split_path(path).0).collect();
         files.retain(|path| {
-            !referenced.contains(path)
-                && inventory.may_be_values(chart, path)
-                && ValuesFile::parse(path, &tree.read_lossy(path)).is_some_and(|file| {
-                    inventory.find_namesake_chart(&file).is_none()
-                        && trials.is_read_by(&file, chart, &[])
-                })
+            found.contains(path)
+                || directories.contains(split_path(path).0) && is_read(path, &found)
         });
         candidates.extend(files.into_iter().map(|path| vec![path]));
         if candidates.len() > MAX_VALUES_FILES {

@@ -223,7 +223,7 @@ impl ChartFiles {
         files: &[&str],
     ) -> Result<(), RenderError> {
         if files.is_empty() {
-            return Err(RenderError::Missing(chart.path.clone()));
+            return Err(RenderError::for_missing_path(tree, &chart.path));
         }
         let ignore_file = resolve_path(&chart.path, IGNORE_FILE)?;
         let rules = HelmIgnore::parse(&tree.read_lossy(&ignore_file));

@@ -157,7 +157,7 @@ impl RenderJob {
         let mut job = Self::new(Renderer::Kustomize, target);
         job.entry_file = Kustomization::entry_file(tree, target);
         if !tree.contains(&job.entry_file) && !generated.contains_key(&job.entry_file) {
-            job.problem = Some(RenderError::Missing(job.entry_file.clone()));
+            job.problem = Some(RenderError::for_missing_path(tree, &job.entry_file));
             return job;
         }
         let kustomization = Kustomization::scan(tree, &job.entry_file, &generated);

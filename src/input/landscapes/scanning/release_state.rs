@@ -59,6 +59,15 @@ impl StateExpression {
     }
 }
 
+/// Returns an expression in a template with Gardener objects, which may keep them from being rendered.
+pub(crate) fn find_written_expression(files: &[ChartFile]) -> Option<&'static str> {
+    let templates = files.iter().filter(|file| file.text.contains(GROUP));
+    let is_written = |expression: &&StateExpression| {
+        templates.clone().any(|file| !expression.find_all(&file.text).is_empty())
+    };
+    EXPRESSIONS.iter().find(is_written).map(|expression| expression.name)
+}
+
 /// `files` are those of the job's chart, and `output` is what the job renders.
 pub(crate) fn find_release_state(
     job: &RenderJob,

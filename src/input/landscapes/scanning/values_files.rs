@@ -22,9 +22,12 @@ const COMMON_KEYS: [&str; 4] = ["name", "version", "env", "image"];
 const MAX_RENDERS: usize = 200;
 
 /// A file that Helm would accept as values, and that is no Kubernetes object.
+#[derive(Clone)]
 pub(crate) struct ValuesFile {
     pub path: String,
     entries: Map<String, Value>,
+    /// Whether it is next to a file of the same format that is known to have values.
+    is_beside_values: bool,
 }
 
 impl ValuesFile {
@@ -41,7 +44,35 @@ impl ValuesFile {
                 _ => return None,
             }
         }
-        (!entries.is_empty()).then(|| Self { path: path.to_owned(), entries })
+        (!entries.is_empty()).then(|| Self {
+            path: path.to_owned(),
+            entries,
+            is_beside_values: false,
+        })
+    }
+
+    /// Compares its location with that of the `known` values files. The root of a repository also has
+    /// the settings of other tools.
+    pub(crate) fn locate_among<'p>(mut self, mut known: impl Iterator<Item = &'p str>) -> Self {
+        fn locate(path: &str) -> (&str, Option<&str>) {
+            (split_path(path).0, path.rsplit('.').next())
+        }
+        self.is_beside_values = self.path.contains('/')
+            && !is_hidden(&self.path)
+            && known.any(|other| locate(other) == locate(&self.path));
+        self
+    }
+
+    /// Returns only the keys that differ in the `other` revision, if the file seems to belong to
+    /// something else than `chart`. An edit to the rest of such a file is none to the chart.
+    pub(crate) fn select_edits(&self, other: &Self, chart: &Chart) -> Option<Self> {
+        let named = self.entries.iter().filter(|(key, value)| is_named(chart, key, value));
+        if self.path.contains("values") || 2 * named.count() > self.entries.len() {
+            return None;
+        }
+        let mut entries = self.select_entries(chart);
+        entries.retain(|key, value| other.entries.get(key) != Some(value));
+        Some(Self { path: self.path.clone(), entries, ..*self })
     }
 
     /// Whether `chart` names one of its keys. This selects the files that are worth a render.
@@ -57,7 +88,8 @@ impl ValuesFile {
     /// as `version.yaml`, which is named after its key, has not.
     fn select_entries(&self, chart: &Chart) -> Map<String, Value> {
         let stem = split_path(&self.path).1.split('.').next().unwrap_or_default();
-        let is_whole = self.path.contains("values")
+        let is_whole = self.is_beside_values
+            || self.path.contains("values")
             || !is_hidden(&self.path)
                 && !self.entries.contains_key(stem)
                 && self.shares_all_keys(chart);

@@ -157,7 +157,7 @@ fn a_source_counts_as_rendered_once_its_archive_is_rebuilt() {
     assert!(build(&dir));
     commit(&dir);
     replace_in(&dir, "lib/templates/shoot.yaml", "minimum: 1", "minimum: 2");
-    assert_report(&dir, &[], "✗", "no landscape renders it");
+    assert_report(&dir, &[], "✗", "Helm installs the archive app/charts/shoot-1.0.0.tgz");
     assert!(build(&dir));
     assert_report(&dir, &[], "✓", "from 1–2 to 2");
 }

@@ -52,6 +52,17 @@ fn a_value_from_the_cluster_is_named_and_keeps_its_live_value() {
 
 #[test]
 #[ignore = "requires helm"]
+fn a_condition_that_hides_a_whole_shoot_is_named() {
+    let dir = resize("apiVersion: core", "{{ if .Release.IsUpgrade }}\napiVersion: core");
+    let template = std::fs::read_to_string(dir.path().join(TEMPLATE)).unwrap();
+    dir.write(TEMPLATE, template + "{{ end }}\n");
+    commit(&dir);
+    replace_in(&dir, TEMPLATE, "maximum: 3", "maximum: 4");
+    assert_report(&dir, &[], "! Passed", "`.Release.IsUpgrade`");
+}
+
+#[test]
+#[ignore = "requires helm"]
 fn a_lookup_that_no_gardener_object_evaluates_changes_nothing() {
     for version in ["1.32.9", "1.32.9{{ if .Values.no }}{{ include `version` . }}{{ end }} "] {
         let dir = resize("1.32.9", version);

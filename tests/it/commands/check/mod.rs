@@ -42,6 +42,7 @@ mod sources;
 #[cfg(unix)]
 mod template_mutation;
 mod units;
+mod unlisted_values;
 mod warnings;
 
 use std::collections::BTreeSet;

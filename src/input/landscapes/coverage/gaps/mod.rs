@@ -190,6 +190,20 @@ fn find_chart_gaps(
     if loader.cache.rendered_paths.iter().any(|path| is_package_of(tree, path, &chart.directory)) {
         return;
     }
+    let was_packaged = |archive: &&String| {
+        loader.base.is_some_and(|base| is_package_of(base, archive, &chart.directory))
+    };
+    let stale_archive = loader.cache.rendered_paths.iter().filter(was_packaged).min().cloned();
+    if let Some((archive, path)) = stale_archive.zip(changed.first()) {
+        let problem =
+            format!("is edited, but Helm installs the archive {}", loader.display_name(&archive));
+        let help = "run `helm dependency update`, and commit the new archive";
+        loader.add_gap(path, &problem, help, true);
+        for path in changed {
+            loader.cache.unchecked.insert(path.clone(), problem.clone());
+        }
+        return;
+    }
     if search.mode == LoadMode::Plain {
         if changed.is_empty() {
             loader.add_gap(&chart.file, NOT_RENDERED, CONFIGURE_HELM, false);

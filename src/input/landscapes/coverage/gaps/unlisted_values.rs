@@ -7,13 +7,15 @@ use super::{CONFIGURE_HELM, NOT_RENDERED};
 use crate::base::config::file::NAME;
 use crate::base::coverage::UNTRACED_EDIT;
 use crate::input::landscapes::coverage::templates::add_template_values_gap;
-use crate::input::landscapes::files::content::{has_gardener_values, refers_to_gardener_kind};
+use crate::input::landscapes::files::content::{
+    has_gardener_values, is_documentation, refers_to_gardener_kind,
+};
 use crate::input::landscapes::loading::loader::{ManifestLoader, Revision};
 use crate::input::landscapes::loading::search::{GapSearch, LoadMode};
 use crate::input::landscapes::scanning::charts::Chart;
 use crate::input::landscapes::scanning::inventory::{SourceInventory, values_files};
 use crate::input::landscapes::scanning::values_files::{ValuesFile, ValuesTrials};
-use crate::input::repository::{FileTree, split_path};
+use crate::input::repository::{FileTree, is_manifest_name, is_within, split_path};
 
 /// Finds changed files that were values in the base, but are deleted or have lost their keys.
 /// `configured` holds the values files of the base's landscapes.
@@ -51,7 +53,16 @@ pub(super) fn find_values_gaps(
     let charts = inventory.list_configurable_charts();
     let trials = ValuesTrials::new(tree, loader.renderer());
     let mut found = Vec::new();
-    for path in tree.manifests_in(search.directory) {
+    let other_tree = if revision.is_head { loader.base } else { Some(loader.head) };
+    let mut paths = tree.manifests_in(search.directory);
+    // Helm accepts any name. Without a base, every file of the repository would have to be parsed.
+    let others = other_tree.map(|other| tree.changed_files(other)).unwrap_or_default();
+    paths.extend(others.into_iter().filter(|path| {
+        is_within(path, search.directory)
+            && tree.contains(path)
+            && !(is_manifest_name(path) || is_documentation(path))
+    }));
+    for path in paths {
         if !loader.is_changed(path)
             || loader.is_excluded(path)
             || loader.cache.values_paths.contains(path)
@@ -65,16 +76,23 @@ pub(super) fn find_values_gaps(
             inventory.may_be_values(chart, path) && !is_chart_input(loader, chart, path)
         });
         let text = tree.read_lossy(path);
-        let is_suggestive = is_unclaimed(loader, &inventory, path) && suggests_objects(path, &text);
+        let is_suggestive = is_manifest_name(path)
+            && is_unclaimed(loader, &inventory, path)
+            && suggests_objects(path, &text);
         if charts.is_empty() && !is_suggestive || !loader.has_changed_data(path) {
             continue;
         }
         let Some(file) = ValuesFile::parse(path, &text).filter(is_candidate) else {
             continue;
         };
+        let other = other_tree.and_then(|other| ValuesFile::parse(path, &other.read_lossy(path)));
         let chart = charts.into_iter().find(|chart| {
             let samples = loader.cache.find_samples(revision.is_head, &chart.directory);
-            trials.is_read_by(&file, chart, samples)
+            let known = samples.iter().flat_map(|sample| &sample.job.values_files);
+            let file = file.clone().locate_among(known.map(String::as_str));
+            let edits = other.as_ref().and_then(|other| file.select_edits(other, chart));
+            (is_manifest_name(path) || file.shares_all_keys(chart))
+                && trials.is_read_by(edits.as_ref().unwrap_or(&file), chart, samples)
         });
         if chart.is_some() || is_suggestive {
             let namesake = inventory.find_namesake_chart(&file).filter(|_| !is_suggestive);
@@ -84,6 +102,14 @@ pub(super) fn find_values_gaps(
     for (path, chart, namesake) in found {
         if let Some((chart, namesake)) = chart.zip(namesake) {
             note_ambiguous_values(loader, path, chart, namesake);
+            continue;
+        }
+        if let Some(chart) = chart.filter(|_| !is_manifest_name(path)) {
+            let problem = format!(
+                "would change the objects of `{}` as a values file",
+                loader.display_name(&chart.directory)
+            );
+            note_possible_values(loader, path, &problem);
             continue;
         }
         let may_feed_template = chart.is_none() && search.mode != LoadMode::Plain;
@@ -124,9 +150,13 @@ fn note_ambiguous_values(
             loader.display_name(&other.directory),
             loader.display_name(&chart.directory)
         );
-        let help = format!("add it to a landscape, or to `exclude` in {NAME}");
-        loader.note_unreached(path, 1, UNTRACED_EDIT, &problem, &help);
+        note_possible_values(loader, path, &problem);
     }
+}
+
+fn note_possible_values(loader: &mut ManifestLoader<'_>, path: &str, problem: &str) {
+    let help = format!("add it to a landscape, or to `exclude` in {NAME}");
+    loader.note_unreached(path, 1, UNTRACED_EDIT, problem, &help);
 }
 
 fn format_help(

@@ -13,6 +13,7 @@ use crate::input::landscapes::files::hunks::describe_lines;
 use crate::input::landscapes::files::key_edits::KeyEdit;
 use crate::input::landscapes::loading::loader::ManifestLoader;
 use crate::input::landscapes::loading::probe_monitor::MAX_RENDERS;
+use crate::input::landscapes::scanning::release_state::find_written_expression;
 
 pub(super) fn add_notes(
     loader: &mut ManifestLoader<'_>,
@@ -36,7 +37,14 @@ pub(super) fn add_notes(
                      an unused variable"
                 }
             };
-            loader.add_note_at(&input.path, place(line), UNRENDERED_EDIT, message, help);
+            let help = match find_unevaluated_expression(loader, &input.path) {
+                Some(name) => format!(
+                    "the chart uses `{name}`, which cpcap cannot evaluate. If the edit does not \
+                     depend on that, {help}"
+                ),
+                None => help.to_owned(),
+            };
+            loader.add_note_at(&input.path, place(line), UNRENDERED_EDIT, message, &help);
         }
         if let Some((line, subject)) = describe_edits(&edits.undetermined, index, &name) {
             let message = format!("it was not determined whether {subject} changes an object");
@@ -45,6 +53,16 @@ pub(super) fn add_notes(
             loader.add_note_at(&input.path, place(line), UNRENDERED_EDIT, message, &help);
         }
     }
+}
+
+/// Looks for `lookup` and the like in the chart that reads `path`.
+fn find_unevaluated_expression(
+    loader: &mut ManifestLoader<'_>,
+    path: &str,
+) -> Option<&'static str> {
+    let inventory = loader.inventory(loader.head_revision(), "");
+    let chart = inventory.all_charts.get(loader.cache.consumers.get(path)?)?;
+    find_written_expression(&chart.files)
 }
 
 /// Returns the first line of the edits to one input, and a phrase that names all of them.
