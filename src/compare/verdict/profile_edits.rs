@@ -5,12 +5,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::{Assessment, Category, ItemContent, name_subject};
 use crate::analysis::messages::machine_types::MachineTypeList;
 use crate::base::grouping::group_by_key;
+use crate::base::model::object::ObjectKind;
 use crate::base::revisions::Revisions;
 use crate::compare::impact::{
     CapabilityEdit, Change, ChangeValue, FlavorEffect, FlavorMove, ImpactCause, ImpactEntryKind,
     ImpactKind, Lifecycle, find_unchanged_selection, list_capability_edits,
 };
-use crate::compare::plan::{ChangeState, ComparedObject};
+use crate::compare::plan::{ChangeState, ComparedObject, FieldEdit};
 
 const PROVIDER_TYPE_FIELDS: &[&str] =
     &["spec.providerConfig.apiVersion", "spec.providerConfig.kind"];
@@ -141,7 +142,7 @@ impl EditedProfiles {
                         }
                         None => (
                             ProfileEdit::Field(field.values.as_ref().map(Option::is_some)),
-                            field.path.clone(),
+                            name_field(object, field),
                         ),
                     };
                     routine.entry(edit).or_default().0.push(name);
@@ -194,6 +195,16 @@ impl EditedProfiles {
         for (edit, scope) in &other.routine {
             self.add_routine(edit.clone(), scope.clone());
         }
+    }
+}
+
+/// A child that drops an inherited entry drops only its override. The entry stays.
+fn name_field(object: ComparedObject<'_>, field: &FieldEdit) -> String {
+    let is_child = object.item.object.kind == ObjectKind::NamespacedCloudProfile;
+    if is_child && field.values.new.is_none() && field.path.ends_with(']') {
+        format!("the override of {}", field.path)
+    } else {
+        field.path.clone()
     }
 }
 

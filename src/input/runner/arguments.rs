@@ -41,7 +41,14 @@ pub(super) fn review_named_files(
         .iter()
         .zip(contents)
         .map(|(input, content)| (input, content, !has_manifests));
-    let context = loaded.context.iter().map(|input| (input, classify(*input, loaded), false));
+    // An empty file is the usual way to say that nothing exists yet.
+    let is_empty = |input: &InputFile| {
+        parse_documents(loaded.sources.get(input.file).text()).iter().all(Value::is_null)
+    };
+    let old =
+        loaded.old.iter().filter(|input| classify(**input, loaded).is_some() && !is_empty(input));
+    let context = loaded.context.iter().chain(old);
+    let context = context.map(|input| (input, classify(*input, loaded), false));
     for (input, content, is_alone) in primary.chain(context) {
         let source = loaded.sources.get(input.file);
         let name = source.name();
@@ -81,7 +88,35 @@ pub(super) fn review_named_files(
         }
         io.complain(&format!("warning: {message}"));
     }
+    if has_exports && !request.validates_files {
+        review_named_directories(loaded, request, io);
+    }
     Ok(())
+}
+
+/// A search that finds nothing leaves only the exports, whose result looks like that of the manifests.
+fn review_named_directories(
+    loaded: &LoadedInputs<'_>,
+    request: &InputRequest<'_>,
+    io: &mut Io<'_>,
+) {
+    let has_objects = |input: &InputFile| may_have_objects(loaded.sources.get(input.file).text());
+    if loaded.primary.iter().any(has_objects) {
+        return;
+    }
+    for path in request.paths {
+        if io.cwd.join(path).is_dir() {
+            io.complain(&format!(
+                "warning: no CloudProfile, NamespacedCloudProfile or Shoot was found in {}, so \
+                 the result is for the live objects; values files are rendered only as part of a landscape",
+                path.display()
+            ));
+        }
+    }
+}
+
+fn may_have_objects(text: &str) -> bool {
+    text.contains(GROUP) || text.contains(MANAGED_PROFILE)
 }
 
 /// Returns `None` if the user did not name the file, or if the command reads it or reports its errors.
@@ -94,8 +129,7 @@ fn classify(input: InputFile, loaded: &LoadedInputs<'_>) -> Option<FileContent> 
     }
     let name = path.file_name()?.to_str()?;
     let is_definition = name == CHART_FILE || KUSTOMIZATION_FILE_NAMES.contains(&name);
-    let may_have_objects = text.contains(GROUP) || text.contains(MANAGED_PROFILE);
-    if may_have_objects && !is_definition || find_syntax_error(text).is_some() {
+    if may_have_objects(text) && !is_definition || find_syntax_error(text).is_some() {
         return None;
     }
     let documents = parse_documents(text);

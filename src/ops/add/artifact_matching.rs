@@ -318,6 +318,11 @@ pub(super) fn match_artifacts(
         .iter()
         .filter(|row| row.get("profile").is_none_or(|name| name.eq_ignore_ascii_case(profile)))
         .collect();
+    if rows.is_empty() && !slots.is_empty() {
+        let message = format!("no row has `{profile}` in the column `profile`");
+        matched.errors.push(table.error(None, message));
+        return matched;
+    }
     if slots.is_empty() && !rows.is_empty() {
         let message = "the copied version has no image references in `providerConfig`, or the \
                        provider is not supported";

@@ -76,6 +76,16 @@ fn a_file_without_objects_is_named() {
 }
 
 #[test]
+fn a_directory_or_an_old_revision_without_objects_is_named() {
+    let dir = repository();
+    dir.write("drafts/web.yaml", "maximum: 3");
+    for command in ["resolve drafts", "uses drafts", "lint profile.yaml --old drafts/web.yaml"] {
+        let ran = dir.run(&command.split(' ').collect::<Vec<_>>());
+        assert!(ran.stderr.contains("warning") && ran.stderr.contains("drafts"), "{}", ran.stderr);
+    }
+}
+
+#[test]
 fn the_hook_skips_templates_only_if_charts_are_rendered() {
     let dir = repository();
     let args = [&["lint", "--skip-unrelated"][..], &FILES.map(|(file, _)| file)].concat();

@@ -211,7 +211,7 @@ fn read_artifacts(path: &Path, args: &AddArgs, io: &Io<'_>) -> CliResult<Artifac
     let text = decode_text(bytes).unwrap_or_else(|(_, text)| text);
     if text.contains('\0') {
         return Err(CliError::input(format!(
-            "cannot read {name}: it is not a text file; export it as CSV"
+            "cannot read {name}: it is not a text file, or is UTF-16 without a byte order mark; export it as CSV in UTF-8"
         )));
     }
     ArtifactTable::parse(&Source::new(name, text)).map_err(CliError::operation)

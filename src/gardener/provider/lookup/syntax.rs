@@ -1,9 +1,14 @@
 //! Tells from the text alone that a value is no image reference. Only the cloud can confirm one.
 
+use std::ops::RangeInclusive;
+
 use crate::base::sanitize::escape_line;
 use crate::base::yaml::template;
 
 const AMI_PREFIX: &str = "ami-";
+const PATH_SEPARATORS: [char; 2] = ['/', ':'];
+/// Invisible characters that follow an emoji, and can stay behind when it is deleted.
+const VARIATION_SELECTORS: RangeInclusive<char> = '\u{fe00}'..='\u{fe0f}';
 
 /// Whether a field holds a free-form name, rather than an ID, path or URL.
 pub(crate) fn is_name(field: &str, has_regions: bool) -> bool {
@@ -15,13 +20,20 @@ pub(crate) fn find_defect(value: &str, is_name: bool) -> Option<&'static str> {
     let is_plain = |byte: u8| byte.is_ascii_alphanumeric() || b"-_./:@+=~".contains(&byte);
     let defect = if value.starts_with(['#', '=']) {
         "is an error or formula from a spreadsheet"
-    } else if !value.contains(|c: char| c.is_alphanumeric() && !c.is_ascii_uppercase()) {
+    } else if !value.contains(|c: char| c.is_alphanumeric() && !c.is_ascii_uppercase())
+        || value.starts_with('<') && value.ends_with('>')
+    {
         "is a placeholder"
+    } else if !is_name && (value.ends_with(['/', ':', '-', '…']) || value.ends_with("..")) {
+        "is cut off"
+    } else if !is_name && ends_with_placeholder(value) {
+        "ends with a placeholder"
     } else if value.bytes().all(is_plain) {
         return None;
     } else if value.trim() != value
         || escape_line(value) != value
-        || value.contains(|c: char| c.is_whitespace() && c != ' ')
+        || value
+            .contains(|c: char| c.is_whitespace() && c != ' ' || VARIATION_SELECTORS.contains(&c))
     {
         "has an invisible character"
     } else if value.contains(char::REPLACEMENT_CHARACTER) {
@@ -43,6 +55,8 @@ pub(crate) fn find_defect(value: &str, is_name: bool) -> Option<&'static str> {
 pub(crate) fn find_mismatch(value: &str, previous: &str) -> Option<&'static str> {
     if previous.starts_with(AMI_PREFIX) && !has_ami_prefix(value) {
         Some("is not an AMI ID")
+    } else if is_complete_path(previous) && !is_complete_path(value) {
+        Some("is not a complete path or URN")
     } else {
         (is_word_or_number(value) && !is_word_or_number(previous))
             .then_some("is only a word or a number")
@@ -55,11 +69,12 @@ pub(crate) struct Shape {
     pub matches: fn(&str) -> bool,
 }
 
-pub(crate) const SHAPES: [Shape; 5] = [
+pub(crate) const SHAPES: [Shape; 6] = [
     Shape { plural: "AMI IDs", matches: has_ami_prefix },
     Shape { plural: "AMI IDs with 8 or 17 hexadecimal digits", matches: is_complete_ami },
     Shape { plural: "UUIDs", matches: is_uuid },
-    Shape { plural: "paths or URNs", matches: |value| value.contains(['/', ':']) },
+    Shape { plural: "paths or URNs", matches: |value| value.contains(PATH_SEPARATORS) },
+    Shape { plural: "complete paths or URNs", matches: is_complete_path },
     Shape { plural: "more than a word or a number", matches: |value| !is_word_or_number(value) },
 ];
 
@@ -82,6 +97,18 @@ fn is_complete_ami(value: &str) -> bool {
         .is_some_and(|id| matches!(id.len(), 8 | 17) && is_hexadecimal(id))
 }
 
+/// A URN and the path of a cloud resource have at least four parts. GCP's may omit the project.
+fn is_complete_path(value: &str) -> bool {
+    value.split(PATH_SEPARATORS).count() >= 4 || value.starts_with("global/images/")
+}
+
+/// Azure reads `latest` in any case.
+fn ends_with_placeholder(value: &str) -> bool {
+    value.rsplit_once(PATH_SEPARATORS).is_some_and(|(_, last)| {
+        last.bytes().all(|byte| byte.is_ascii_uppercase()) && last != "LATEST"
+    })
+}
+
 fn is_uuid(value: &str) -> bool {
     value.split('-').map(str::len).eq([8, 4, 4, 4, 12]) && value.split('-').all(is_hexadecimal)
 }
@@ -95,4 +122,29 @@ fn is_word_or_number(value: &str) -> bool {
     value.chars().all(char::is_alphabetic)
         || value.split(['/', '.']).all(|part| part.len() <= 1)
         || value.parse::<f64>().is_ok()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{find_defect, find_mismatch};
+
+    #[test]
+    fn an_incomplete_path_cannot_follow_a_complete_one() {
+        let previous = "projects/a/global/images/linux-1";
+        let is_refused =
+            |value| find_defect(value, false).or_else(|| find_mismatch(value, previous)).is_some();
+        for value in [
+            "projects/a/global/images/",
+            "projects/a/global/images/TODO",
+            "projects/a/global",
+            "/galleries/a/versions/1\u{fe0f}",
+            "a:b:c:",
+            "Err:502",
+        ] {
+            assert!(is_refused(value), "{value}");
+        }
+        for value in ["projects/a/global/images/family/b", "global/images/b", "a:b:c:LATEST"] {
+            assert!(!is_refused(value), "{value}");
+        }
+    }
 }

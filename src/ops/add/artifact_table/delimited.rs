@@ -6,7 +6,7 @@ use super::{ArtifactError, ArtifactTable};
 use crate::gardener::capability::ARCHITECTURE;
 use crate::gardener::provider;
 
-const DELIMITERS: [u8; 3] = *b",;\t";
+const DELIMITERS: [u8; 4] = *b",;\t|";
 /// The header has to be among this many records.
 const MAX_LEADING_RECORDS: usize = 20;
 /// An added last line. The reader accepts an unclosed quote, which then swallows this line.

@@ -65,16 +65,20 @@ impl ArtifactTable {
             || first.starts_with(['-', '[', '{', '%'])
             || first.contains(": ")
             || first.ends_with(':');
-        match (may_be_yaml.then(|| table.parse_yaml(source)), find_header(&text)) {
+        let source = Source::new(source.name(), replace_surrogates(source.text()));
+        match (may_be_yaml.then(|| table.parse_yaml(&source)), find_header(&text)) {
             (Some(Ok(())), _) => {}
             // A title or a heading can look like YAML.
-            (_, Some(header)) => {
+            (as_yaml, Some(header)) => {
                 table.rows.clear();
                 table.parse_csv(&text, &header)?;
+                if table.rows.is_empty() {
+                    as_yaml.transpose()?;
+                }
             }
             (Some(Err(error)), None) => return Err(error),
             (None, None) => {
-                return Err(table.error(Some(1), "no header found; the first line must name the columns, such as `region,architecture,ami`"));
+                return Err(table.error(Some(1), "no header found; the first line must name the columns, such as `region,architecture,ami`, or start a YAML or JSON list"));
             }
         }
         if table.rows.is_empty() {
@@ -144,6 +148,23 @@ impl ArtifactTable {
         }
         Ok(())
     }
+}
+
+/// JSON writes an emoji as two escapes that YAML rejects. No reference has one, so it need not survive.
+fn replace_surrogates(text: &str) -> String {
+    const ESCAPE: &str = "\\u";
+    let is_surrogate = |digits: &str| {
+        u16::from_str_radix(digits, 16).is_ok_and(|unit| char::from_u32(unit.into()).is_none())
+    };
+    let mut parts = text.split(ESCAPE);
+    let mut replaced = parts.next().unwrap_or_default().to_owned();
+    for part in parts {
+        match part.split_at_checked(4).filter(|(digits, _)| is_surrogate(digits)) {
+            Some((_, rest)) => replaced.extend([ESCAPE, "fffd", rest]),
+            None => replaced.extend([ESCAPE, part]),
+        }
+    }
+    replaced
 }
 
 /// Flattens a row, including its `capabilities` map. Lists become comma-separated values.

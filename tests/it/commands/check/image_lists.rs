@@ -32,6 +32,8 @@ fn an_export_gives_the_result_of_the_clean_list() {
         b"a, b;region;ami;Gr\xf6\xdfe\n1,5;eu-west-1;ami-1;gro\xdf",
         b"Release: 1.1\n\nImage,gardenlinux\nregion,ami\neu-west-1,ami-1",
         b"[Draft]\nnote,note,region,ami\n5\" disk, \"b, c\",eu-west-1, \"ami-1\"",
+        b"sep=|\nregion|ami\neu-west-1|ami-1",
+        br#"[{"region": "eu-west-1", "ami": "ami-1", "note": "\ud83d\ude00"}]"#,
         b"# region,ami\n- {region: eu-west-1, ami: ami-1, note: gro\xdf}",
         b"\xef\xbb\xbf[{\"region\": \"eu-west-1\", \"ami\": \"ami-1\"}]\r\n",
     ] {
@@ -47,6 +49,8 @@ fn an_error_names_its_cause() {
         ("region,AMI ID\neu-west-1,ami-1", "column `ami` is missing"),
         ("location,ami\neu-west-1,ami-1", "column `region` is missing"),
         ("region,ami,note\n\n\neu-west-1,ami-1,\"a\n", "list:4: unclosed quote"),
+        ("region,ami,profile\neu-west-1,ami-1,default", "column `profile`"),
+        (r#"[["region", "ami"], ["eu-west-1", "ami-1"]]"#, "expected a list of rows"),
         ("PK\x03\x04\x14\0\0\0", "export it as CSV"),
     ] {
         let (ran, _) = add(list.as_bytes());
@@ -71,6 +75,7 @@ fn a_value_that_cannot_be_an_image_is_never_released() {
         "ami-0000001b (new)",
         "ami-0000001b\u{200b}",
         "ami–0000001b",
+        "ami-00000...",
     ]) {
         let (ran, profile) = add(format!("region,ami\neu-west-1,{value}").as_bytes());
         assert!(ran.exit.code() == 2 && ran.stderr.contains("list:2: "), "{value}: {}", ran.stderr);
