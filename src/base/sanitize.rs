@@ -57,18 +57,26 @@ fn replace_url_logins<'t>(
     if !text.contains('@') {
         return text;
     }
-    let is_end = |next: char| "/ \n`".contains(next) || delimiters.contains(&next);
+    let is_end = |next: char| " \n`".contains(next) || delimiters.contains(&next);
     let mut parts = text.split("://");
     let mut hidden = parts.next().unwrap_or_default().to_owned();
     for part in parts {
-        let authority = part.split(is_end).next().unwrap_or_default();
         hidden += "://";
-        match authority.rfind('@') {
+        match find_login_end(part.split(is_end).next().unwrap_or_default()) {
             Some(end) => hidden.extend([&replace(&part[..end]), &part[end..]]),
             None => hidden += part,
         }
     }
     Cow::Owned(hidden)
+}
+
+/// `url` starts after the scheme.
+fn find_login_end(url: &str) -> Option<usize> {
+    let authority = url.split('/').next().unwrap_or_default();
+    // A colon without a port starts a password that has an unescaped slash.
+    let has_password = !authority.starts_with('[')
+        && authority.split_once(':').is_some_and(|(_, port)| port.parse::<u16>().is_err());
+    authority.rfind('@').or_else(|| url.find('@').filter(|_| has_password))
 }
 
 fn escape_matching(text: &str, needs_escape: impl Fn(char) -> bool) -> Cow<'_, str> {
@@ -138,7 +146,10 @@ mod tests {
     #[test]
     fn hides_only_the_login_of_a_url() {
         assert_eq!(hide_url_logins("`https://a:p@ss@host/x@y`"), "`https://(hidden)@host/x@y`");
-        assert_eq!(hide_url_logins("oci://host/image@sha256"), "oci://host/image@sha256");
+        assert_eq!(hide_url_logins("https://a:p/ss@host/x"), "https://(hidden)@host/x");
+        for url in ["oci://host/image@sha256", "oci://host:5000/a@b", "oci://[::1]/a@b"] {
+            assert_eq!(hide_url_logins(url), url);
+        }
     }
 
     #[test]

@@ -22,9 +22,8 @@ pub(super) fn find_mistake(pattern: &str) -> Option<String> {
     if ["${", "{{"].iter().any(|start| pattern.contains(start)) {
         return None;
     }
-    let is_valid = |next: char| {
-        next.is_ascii_lowercase() || next.is_ascii_digit() || "-./*?[]!".contains(next)
-    };
+    let is_valid =
+        |next: char| next.is_ascii_lowercase() || next.is_ascii_digit() || "-/*?[]!".contains(next);
     let is_literal = |part: &str| !part.contains(['*', '?', '[']);
     let parts: Vec<&str> = pattern.split('/').collect();
     Some(match (pattern.chars().find(|next| !is_valid(*next)), &parts[..]) {
@@ -33,6 +32,12 @@ pub(super) fn find_mistake(pattern: &str) -> Option<String> {
         }
         (Some(other), _) => {
             format!("can match no Shoot, because no name contains `{}`", other.escape_debug())
+        }
+        _ if pattern.starts_with('!') => {
+            "can match no Shoot; patterns cannot be negated".to_owned()
+        }
+        _ if pattern.starts_with("shoot--") => {
+            "is a technical ID; write NAMESPACE/NAME or NAME".to_owned()
         }
         _ if parts.len() > 2 || parts.contains(&"") => {
             "can match no Shoot; write NAMESPACE/NAME or NAME".to_owned()

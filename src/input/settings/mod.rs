@@ -163,9 +163,13 @@ fn parse_or_report(
     match file {
         None => Err(CliError::Config(format!("cannot read the configuration file {name}"))),
         Some(file) if errors.is_empty() => Ok(file),
-        Some(_) => Err(CliError::Config(format!(
-            "the configuration file {name} has invalid settings; see `cpcap schema config`"
-        ))),
+        Some(_) => {
+            let line = sources.get(input.file).position(errors[0].span.start).line;
+            Err(CliError::Config(format!(
+                "the configuration file {name} has invalid settings, first in line {line}; see \
+                 `cpcap schema config`"
+            )))
+        }
     }
 }
 

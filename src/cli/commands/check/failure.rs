@@ -35,7 +35,13 @@ pub(super) fn report_failure(
     let file = sources.add(Source::new(file, "\n".repeat(line)));
     let place = Place { file, span: sources.get(file).line_span(line) };
     let mut report = CheckReport::new(args.base.as_deref().unwrap_or_default(), args.expand, false);
-    report.abort(&error.to_string(), place, source.is_some(), &sources);
+    let message = match &error {
+        CliError::Ambiguous { message, candidates } => {
+            format!("{message} {}", candidates.join(", "))
+        }
+        _ => error.to_string(),
+    };
+    report.abort(&message, place, source.is_some(), &sources);
 
     let is_text =
         |output: &Destination<_>| output.file.is_none() && output.format == CheckFormat::Human;

@@ -4,6 +4,7 @@ use std::io;
 use std::path::Path;
 
 use crate::base::model::time::Time;
+use crate::base::sanitize::hide_url_logins_in_markup;
 use crate::base::source::{Source, Sources};
 use crate::cli::commands::check::args::{CheckArgs, CheckFormat};
 use crate::cli::destination::{Destination, find_checkout};
@@ -68,7 +69,7 @@ pub(super) fn write_report(
     let mut stdout = Vec::new();
     for Destination { format, file } in destinations {
         let is_terminal = file.is_none() && io.stdout_terminal;
-        let bytes = format_report(args, *format, result, now, is_terminal, io)?;
+        let bytes = hide_logins(&format_report(args, *format, result, now, is_terminal, io)?);
         match file {
             Some(file) => disk::write_output(&io.cwd.join(file), &bytes)
                 .map_err(|error| CliError::write(file.display(), error))?,
@@ -76,9 +77,21 @@ pub(super) fn write_report(
         }
     }
     if args.format.is_empty() && (io.env)("GITHUB_ACTIONS").is_some_and(|value| value == "true") {
-        stdout.extend(format_report(args, CheckFormat::Github, result, now, false, io)?);
+        stdout.extend(hide_logins(&format_report(
+            args,
+            CheckFormat::Github,
+            result,
+            now,
+            false,
+            io,
+        )?));
     }
     Ok(io.stdout.write_all(&stdout)?)
+}
+
+/// Reports get published, and any value that they quote can be a URL, even a provider image.
+fn hide_logins(report: &[u8]) -> Vec<u8> {
+    hide_url_logins_in_markup(String::from_utf8_lossy(report).into_owned()).into_bytes()
 }
 
 fn format_report(

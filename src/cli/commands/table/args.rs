@@ -30,8 +30,6 @@ pub(in crate::cli) struct TableArgs {
     /// directory.
     #[arg(value_name = "PATH")]
     pub paths: Vec<PathBuf>,
-    #[command(flatten)]
-    pub profile: ProfileArgs,
 
     /// What each column represents.
     #[arg(long, value_enum, default_value_t, help_heading = "Table")]
@@ -58,8 +56,6 @@ pub(in crate::cli) struct TableArgs {
     /// CSV is never grouped.
     #[arg(long, help_heading = "Table")]
     pub expand: bool,
-    #[command(flatten)]
-    pub clock: ClockArgs,
 
     /// Filter by machine type name or glob.
     ///
@@ -93,6 +89,11 @@ pub(in crate::cli) struct TableArgs {
     /// Hide machine and volume types with `usable: false`.
     #[arg(long, help_heading = "Filters")]
     pub usable: bool,
+
+    #[command(flatten)]
+    pub profile: ProfileArgs,
+    #[command(flatten)]
+    pub clock: ClockArgs,
 
     /// Output format.
     #[arg(long, short = 'f', value_enum, default_value_t, help_heading = "Output")]

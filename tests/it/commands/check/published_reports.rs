@@ -121,6 +121,16 @@ fn no_page_has_the_password_of_a_url() {
 }
 
 #[test]
+fn no_format_has_the_password_of_a_provider_image() {
+    let dir = plain_repository(&[]);
+    replace_in(&dir, "profile.yaml", "ami-0000002a", "'https://bot:hunter2@images.example/a'");
+    for format in formats("check") {
+        let report = dir.run(&["check", "-f", &format]).stdout;
+        assert!(report.contains("@images.example") && !report.contains("hunter2"), "{report}");
+    }
+}
+
+#[test]
 fn a_quiet_match_prints_no_workflow_command() {
     let dir = plain_repository(&[]);
     replace_in(&dir, "profile.yaml", "m4.large", "'::error::##[a]'");

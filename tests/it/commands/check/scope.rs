@@ -56,6 +56,8 @@ fn an_entry_protects_its_shoots_or_is_reported() {
         ("garden-shop/", false, true),
         ("garden-shop", false, true),
         ("shop/web", false, true),
+        ("garden-shop/.*", false, true),
+        ("shoot--shop--web", false, true),
     ]) {
         for policy in
             [format!("protect: {{shoots: [{entry}]}}"), format!("deny-node-replacement: [{entry}]")]

@@ -32,6 +32,7 @@ case "${0##*/} $*" in
   "curl "*/user) echo '{"id": 5}' ;;
   "curl "*notes* | "gh "*) echo '[]' ;;
   "curl "*) exit 22 ;;
+  "kubectl --context=$MISSING_CONTEXT "*) echo "no such context" >&2; exit 1 ;;
   "kubectl "*shoots*) cat "$RUNNER_TEMP/shoots.json" ;;
   "kubectl "*) echo '{"apiVersion": "v1", "kind": "List", "items": []}' ;;
   "helmfile "*) kustomize build landscape ;;
@@ -156,10 +157,15 @@ fn every_landscape_is_checked() {
                 {name: live, sources: [kustomize: landscape]}]' > .cpcap.yaml";
     let scenario = Scenario { base, ..change(RESIZE) };
     assert_outcome(CHANGE, scenario, false, "--landscape");
-    assert_outcome(GITLAB, scenario, false, "--landscape");
-    let listed = Scenario { env: &[("CPCAP_LANDSCAPES", "dev live")], ..scenario };
-    assert_outcome(GITLAB, listed, true, "1 in dev, 1 in live");
-    assert_outcome(GITLAB, Scenario { change: REJECTED, ..listed }, false, "shoot/bad-node-count");
+    assert_outcome(GITLAB, scenario, true, "1 in dev, 1 in live");
+    assert_outcome(
+        GITLAB,
+        Scenario { change: REJECTED, ..scenario },
+        false,
+        "shoot/bad-node-count",
+    );
+    let incomplete = Scenario { env: &[("MISSING_CONTEXT", "live")], ..scenario };
+    assert_outcome(GITLAB, incomplete, false, "no such context");
 }
 
 #[test]
