@@ -12,14 +12,24 @@ const FLAVORS: usize = 16;
 /// The architecture, and at most five further capabilities.
 const MAX_WORDS: usize = 6;
 
+/// Returns the usual value of a capability, and the other one.
+fn list_values(index: usize, are_flags: bool) -> [String; 2] {
+    if are_flags {
+        ["off".to_owned(), "on".to_owned()]
+    } else {
+        [format!("plain{index}"), format!("special{index}")]
+    }
+}
+
 /// Most capabilities have their usual value, and some are omitted.
-fn generate_flavor(rng: &mut Rng, spread: u8) -> Value {
+fn generate_flavor(rng: &mut Rng, spread: u8, are_flags: bool) -> Value {
     let mut flavor = json!({"architecture": [if rng.bool() { "amd64" } else { "arm64" }]});
     for index in 0..CAPABILITIES {
+        let [usual, other] = list_values(index, are_flags);
         match rng.u8(..spread) {
             0 => {}
-            1 => flavor[format!("feature{index}")] = json!(["on"]),
-            _ => flavor[format!("feature{index}")] = json!(["off"]),
+            1 => flavor[format!("feature{index}")] = json!([other]),
+            _ => flavor[format!("feature{index}")] = json!([usual]),
         }
     }
     flavor
@@ -27,16 +37,20 @@ fn generate_flavor(rng: &mut Rng, spread: u8) -> Value {
 
 #[test]
 fn names_are_unique_and_short_with_thirty_capabilities() {
-    for seed in 0..20 {
+    for seed in 0..30 {
+        let are_flags = seed < 20;
         let rng = &mut Rng::with_seed(seed);
         let spread = rng.u8(3..40);
-        let flavors: Vec<_> = (0..FLAVORS).map(|_| generate_flavor(rng, spread)).collect();
+        let flavors: Vec<_> =
+            (0..FLAVORS).map(|_| generate_flavor(rng, spread, are_flags)).collect();
         let versions =
             [flavors[..FLAVORS - 3].to_vec(), flavors[3..].iter().rev().cloned().collect()];
         let mut definitions = vec![json!({"name": "architecture", "values": ["amd64", "arm64"]})];
         definitions.extend(
             (0..CAPABILITIES)
-                .map(|index| json!({"name": format!("feature{index}"), "values": ["off", "on"]})),
+                .map(|index| {
+                    json!({"name": format!("feature{index}"), "values": list_values(index, are_flags)})
+                }),
         );
         let profile = json!({
             "apiVersion": "core.gardener.cloud/v1beta1", "kind": "CloudProfile", "metadata": {"name": "demo"},

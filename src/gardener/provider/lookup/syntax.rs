@@ -78,7 +78,7 @@ pub(crate) const SHAPES: [Shape; 6] = [
     Shape { plural: "more than a word or a number", matches: |value| !is_word_or_number(value) },
 ];
 
-/// Recognizes `ami-1`, which nobody takes for a real image.
+/// Recognizes an obvious example, such as `ami-1`.
 pub(crate) fn is_example(value: &str) -> bool {
     value
         .strip_prefix(AMI_PREFIX)

@@ -84,7 +84,8 @@ impl ManifestLoader<'_> {
                     "remove the `helm.sh/hook` annotation; Helm already applies profiles before Shoots",
                 ),
                 HelmFeature::ReleaseState(name) => {
-let kept = if self.base.is_some() { "unedited fields" } else { "the versions of Shoots" };
+                    let kept =
+                        if self.base.is_some() { "unedited fields" } else { "the versions of Shoots" };
                     let kept_fields = self.list_kept_fields(file);
                     self.set_helm_feature(file, HelmFeatureUse { kept_fields, ..(*found).clone() });
                     (
