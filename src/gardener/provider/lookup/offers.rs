@@ -3,10 +3,15 @@
 
 use std::collections::HashMap;
 
+use smallvec::SmallVec;
+
 use crate::base::model::cloudprofile::MachineType;
 use crate::gardener::capability::{CapabilityRow, RowCache, SelectionOutcome, choose_flavor};
 use crate::gardener::provider::lookup::artifact::is_same_result;
 use crate::gardener::provider::lookup::{Artifact, Catalog, FlavorCandidate, NoArtifact};
+
+/// Whether a region has candidates and, for each, the number of its row and whether it lacks a name.
+type RegionKey = (bool, SmallVec<[(usize, bool); 8]>);
 
 /// A version's lookup candidates in several regions.
 #[derive(Debug)]
@@ -47,7 +52,8 @@ impl<'a, 't> Catalog<'a, 't> {
         regions: &[&'r str],
     ) -> RegionalArtifacts<'c, 'a, 't, 'r> {
         let mut alike: Vec<EquivalentRegions<'a, 't, 'r>> = Vec::new();
-        let mut by_rows: HashMap<(bool, Vec<(usize, bool)>), usize> = HashMap::new();
+        let mut by_rows: HashMap<RegionKey, usize> = HashMap::new();
+        let mut previous: Option<(RegionKey, usize)> = None;
         let mut row_cache = RowCache::new(&self.layout);
         let grouped_regions = if self.is_by_flavor() { regions } else { &[] };
         for (position, region) in grouped_regions.iter().enumerate() {
@@ -60,15 +66,21 @@ impl<'a, 't> Catalog<'a, 't> {
                 let is_empty = flavor.region.is_some_and(|region| region.reference.is_empty());
                 (flavor.number(&mut row_cache), is_empty && self.provider.lookup.needs_name)
             });
-            let index = *by_rows.entry((flavors.is_ok(), key.collect())).or_insert_with(|| {
-                alike.push(EquivalentRegions {
-                    regions: Vec::new(),
-                    positions: Vec::new(),
-                    rows: self.encode_candidates(image, version, candidates),
-                    flavors: Vec::new(),
-                });
-                alike.len() - 1
-            });
+            let key: RegionKey = (flavors.is_ok(), key.collect());
+            // Most regions are like the previous one, which saves hashing their key.
+            let index = match &previous {
+                Some((known, index)) if *known == key => *index,
+                _ => *by_rows.entry(key.clone()).or_insert_with(|| {
+                    alike.push(EquivalentRegions {
+                        regions: Vec::new(),
+                        positions: Vec::new(),
+                        rows: self.encode_candidates(image, version, candidates),
+                        flavors: Vec::new(),
+                    });
+                    alike.len() - 1
+                }),
+            };
+            previous = Some((key, index));
             let group = &mut alike[index];
             group.regions.push(region);
             group.positions.push(position);

@@ -10,6 +10,18 @@ const PATH_SEPARATORS: [char; 2] = ['/', ':'];
 /// Invisible characters that follow an emoji, and can stay behind when it is deleted.
 const VARIATION_SELECTORS: RangeInclusive<char> = '\u{fe00}'..='\u{fe0f}';
 
+/// The bytes that any kind of reference may have.
+const PLAIN_BYTES: [bool; 256] = {
+    let mut table = [false; 256];
+    let mut byte = 0_u8;
+    while byte.is_ascii() {
+        table[byte as usize] = byte.is_ascii_alphanumeric()
+            || matches!(byte, b'-' | b'_' | b'.' | b'/' | b':' | b'@' | b'+' | b'=' | b'~');
+        byte += 1;
+    }
+    table
+};
+
 /// Whether a field holds a free-form name, rather than an ID, path or URL.
 pub(crate) fn is_name(field: &str, has_regions: bool) -> bool {
     matches!(field, "path" | "imageName") || field == "image" && has_regions
@@ -17,7 +29,13 @@ pub(crate) fn is_name(field: &str, has_regions: bool) -> bool {
 
 /// Returns why a value cannot refer to an image, as the predicate of a sentence.
 pub(crate) fn find_defect(value: &str, is_name: bool) -> Option<&'static str> {
-    let is_plain = |byte: u8| byte.is_ascii_alphanumeric() || b"-_./:@+=~".contains(&byte);
+    let is_plain = |byte: u8| PLAIN_BYTES[usize::from(byte)];
+    // A large profile has tens of thousands of references, and nearly all are like this.
+    if let [b'a'..=b'z', rest @ .., b'a'..=b'z' | b'0'..=b'9'] = value.as_bytes()
+        && rest.iter().copied().all(is_plain)
+    {
+        return None;
+    }
     let defect = if value.starts_with(['#', '=']) {
         "is an error or formula from a spreadsheet"
     } else if !value.contains(|c: char| c.is_alphanumeric() && !c.is_ascii_uppercase())
@@ -88,7 +106,7 @@ pub(crate) fn is_example(value: &str) -> bool {
 fn has_ami_prefix(value: &str) -> bool {
     value
         .strip_prefix(AMI_PREFIX)
-        .is_some_and(|id| id.contains(|c: char| c.is_ascii_digit() || c.is_ascii_lowercase()))
+        .is_some_and(|id| id.bytes().any(|byte| byte.is_ascii_digit() || byte.is_ascii_lowercase()))
 }
 
 fn is_complete_ami(value: &str) -> bool {
@@ -119,9 +137,11 @@ fn is_hexadecimal(text: &str) -> bool {
 
 /// Such as `pending`, `n/a` and `1.2E+11`.
 fn is_word_or_number(value: &str) -> bool {
-    value.chars().all(char::is_alphabetic)
-        || value.split(['/', '.']).all(|part| part.len() <= 1)
-        || value.parse::<f64>().is_ok()
+    let is_abbreviation = || {
+        value.as_bytes().windows(2).all(|pair| pair.iter().any(|byte| matches!(byte, b'/' | b'.')))
+    };
+    let is_number = || !value.starts_with(char::is_alphabetic) && value.parse::<f64>().is_ok();
+    value.chars().all(char::is_alphabetic) || is_abbreviation() || is_number()
 }
 
 #[cfg(test)]

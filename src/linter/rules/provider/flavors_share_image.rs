@@ -48,18 +48,19 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
     }
 }
 
-/// Compares only the length and the last bytes, which rules out most entries without hashing.
+/// Compares only the last bytes, which rules out most entries without hashing.
 fn may_repeat_reference(entry: &ProviderVersion<'_>) -> bool {
     if entry.flavors.len() < 2 {
         return false;
     }
     let global = list_global_references(entry).map(|reference| *reference.value);
     let references = global.chain(entry.mappings().map(|mapping| *mapping.reference));
-    let digest = |reference: &str| {
-        let tail = reference.bytes().rev().take(7);
-        tail.fold(reference.len() as u64, |digest, byte| digest << 8 | u64::from(byte))
+    let digest = |reference: &str| match reference.as_bytes().last_chunk() {
+        Some(tail) => u64::from_be_bytes(*tail),
+        None => reference.bytes().fold(0, |digest, byte| digest << 8 | u64::from(byte)),
     };
-    let mut digests: Vec<u64> = references.map(digest).collect();
+    let mut digests = Vec::new();
+    references.for_each(|reference| digests.push(digest(reference)));
     digests.sort_unstable();
     digests.windows(2).any(|pair| pair[0] == pair[1])
 }

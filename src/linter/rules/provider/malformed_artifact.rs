@@ -1,7 +1,9 @@
-use std::collections::HashMap;
+use std::collections::BTreeSet;
 
+use crate::base::model::cursor::Spanned;
 use crate::base::yaml::template;
-use crate::gardener::provider::lookup::references::list_references;
+use crate::gardener::provider::config::{ProviderFieldNames, ProviderVersion};
+use crate::gardener::provider::lookup::references::list_global_references;
 use crate::gardener::provider::lookup::syntax::{SHAPES, find_defect, is_example, is_name};
 use crate::linter::rules::provider::entry_path;
 use crate::linter::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
@@ -21,17 +23,12 @@ const MIN_PEERS: usize = 3;
 
 fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
     let fields = &view.provided.provider.fields;
-    let mut outliers = HashMap::new();
-    for (position, image, entry) in view.entries() {
-        for same_field in
-            list_references(fields, view.vocabulary, entry).chunk_by(|a, b| a.field == b.field)
-        {
-            let field = same_field[0].field;
-            let is_name = is_name(field, fields.in_region.is_some());
-            let outliers = outliers
-                .entry(field)
-                .or_insert_with(|| if is_name { Vec::new() } else { find_outliers(view, field) });
-            for value in same_field.iter().map(|reference| reference.artifact) {
+    let names: BTreeSet<&str> = fields.references.iter().copied().chain(fields.in_region).collect();
+    for field in names {
+        let is_name = is_name(field, fields.in_region.is_some());
+        let outliers = if is_name { Vec::new() } else { find_outliers(view, field) };
+        for (position, image, entry) in view.entries() {
+            for value in list_values(fields, entry, field) {
                 // Documentation writes `<image-id>`, which stands out only among real references.
                 let defect = find_defect(*value, is_name).filter(|_| !value.contains('<'));
                 let problem = match (defect, outliers.iter().find(|(other, _)| *other == *value)) {
@@ -57,18 +54,29 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
     }
 }
 
+/// Lists the references in one `field` of an entry, unless they are empty.
+fn list_values<'a>(
+    fields: &ProviderFieldNames,
+    entry: &ProviderVersion<'a>,
+    field: &str,
+) -> Vec<Spanned<&'a str>> {
+    let global = list_global_references(entry).filter(|reference| reference.field == field);
+    let mut values: Vec<_> = global.map(|reference| reference.value).collect();
+    if fields.in_region == Some(field) {
+        entry.mappings().for_each(|mapping| values.push(mapping.reference));
+    }
+    values.retain(|value| !value.is_empty());
+    values
+}
+
 /// Returns each value of `field` that alone lacks a shape, with the name of that shape. The
 /// references of a parent count too.
 fn find_outliers<'a>(view: &ProviderConfigView<'a>, field: &str) -> Vec<(&'a str, &'static str)> {
     let fields = &view.provided.provider.fields;
-    let values: Vec<&str> = view
-        .artifacts
-        .config
-        .entries()
-        .flat_map(|(_, _, entry)| list_references(fields, view.vocabulary, entry))
-        .filter(|reference| reference.field == field)
-        .map(|reference| *reference.artifact)
-        .collect();
+    let mut values: Vec<&str> = Vec::new();
+    for (_, _, entry) in view.artifacts.config.entries() {
+        values.extend(list_values(fields, entry, field).iter().map(|value| value.value));
+    }
     let outliers = SHAPES.iter().filter_map(|shape| {
         let mut others = values.iter().filter(|value| !(shape.matches)(value));
         let first = *others.next()?;
