@@ -76,6 +76,7 @@ fn a_file_without_objects_is_named() {
 }
 
 #[test]
+#[ignore = "requires helm"]
 fn a_directory_or_an_old_revision_without_objects_is_named() {
     let dir = repository();
     dir.write("drafts/web.yaml", "maximum: 3");
