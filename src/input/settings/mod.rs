@@ -160,17 +160,16 @@ fn parse_or_report(
         let place = Place { file: input.file, span: error.span };
         io.print_excerpt(&title, &error.message, error.help.as_deref(), place, sources);
     }
-    match file {
-        None => Err(CliError::Config(format!("cannot read the configuration file {name}"))),
-        Some(file) if errors.is_empty() => Ok(file),
-        Some(_) => {
-            let line = sources.get(input.file).position(errors[0].span.start).line;
-            Err(CliError::Config(format!(
-                "the configuration file {name} has invalid settings, first in line {line}; see \
-                 `cpcap schema config`"
-            )))
-        }
-    }
+    let file =
+        file.ok_or_else(|| CliError::Config(format!("cannot read the configuration file {name}")))?;
+    let Some(start) = errors.iter().map(|error| error.span.start).min() else {
+        return Ok(file);
+    };
+    let line = sources.get(input.file).position(start).line;
+    Err(CliError::Config(format!(
+        "the configuration file {name} has invalid settings, first in line {line}; see \
+         `cpcap schema config`"
+    )))
 }
 
 /// Returns the provider validation to apply.
