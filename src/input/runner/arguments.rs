@@ -33,8 +33,8 @@ pub(super) fn review_named_files(
     io: &mut Io<'_>,
 ) -> CliResult<()> {
     let contents: Vec<_> = loaded.primary.iter().map(|input| classify(*input, loaded)).collect();
-    let has_manifests = contents.contains(&None)
-        || loaded.old.iter().any(|input| classify(*input, loaded).is_none());
+    let old_contents: Vec<_> = loaded.old.iter().map(|input| classify(*input, loaded)).collect();
+    let has_manifests = contents.contains(&None) || old_contents.contains(&None);
     let has_exports = !loaded.reader.exports().is_empty();
     let primary = loaded
         .primary
@@ -45,10 +45,10 @@ pub(super) fn review_named_files(
     let is_empty = |input: &InputFile| {
         parse_documents(loaded.sources.get(input.file).text()).iter().all(Value::is_null)
     };
-    let old =
-        loaded.old.iter().filter(|input| classify(**input, loaded).is_some() && !is_empty(input));
-    let context = loaded.context.iter().chain(old);
-    let context = context.map(|input| (input, classify(*input, loaded), false));
+    let old = loaded.old.iter().zip(old_contents);
+    let old = old.filter(|(input, content)| content.is_some() && !is_empty(input));
+    let context = loaded.context.iter().map(|input| (input, classify(*input, loaded)));
+    let context = context.chain(old).map(|(input, content)| (input, content, false));
     for (input, content, is_alone) in primary.chain(context) {
         let source = loaded.sources.get(input.file);
         let name = source.name();

@@ -12,24 +12,22 @@ const FLAVORS: usize = 16;
 /// The architecture, and at most five further capabilities.
 const MAX_WORDS: usize = 6;
 
-/// Returns the usual value of a capability, and the other one.
-fn list_values(index: usize, are_flags: bool) -> [String; 2] {
-    if are_flags {
-        ["off".to_owned(), "on".to_owned()]
-    } else {
-        [format!("plain{index}"), format!("special{index}")]
-    }
+fn usual_value(index: usize, are_flags: bool) -> String {
+    if are_flags { "off".to_owned() } else { format!("plain{index}") }
+}
+
+fn rare_value(index: usize, are_flags: bool) -> String {
+    if are_flags { "on".to_owned() } else { format!("special{index}") }
 }
 
 /// Most capabilities have their usual value, and some are omitted.
 fn generate_flavor(rng: &mut Rng, spread: u8, are_flags: bool) -> Value {
     let mut flavor = json!({"architecture": [if rng.bool() { "amd64" } else { "arm64" }]});
     for index in 0..CAPABILITIES {
-        let [usual, other] = list_values(index, are_flags);
         match rng.u8(..spread) {
             0 => {}
-            1 => flavor[format!("feature{index}")] = json!([other]),
-            _ => flavor[format!("feature{index}")] = json!([usual]),
+            1 => flavor[format!("feature{index}")] = json!([rare_value(index, are_flags)]),
+            _ => flavor[format!("feature{index}")] = json!([usual_value(index, are_flags)]),
         }
     }
     flavor
@@ -46,12 +44,10 @@ fn names_are_unique_and_short_with_thirty_capabilities() {
         let versions =
             [flavors[..FLAVORS - 3].to_vec(), flavors[3..].iter().rev().cloned().collect()];
         let mut definitions = vec![json!({"name": "architecture", "values": ["amd64", "arm64"]})];
-        definitions.extend(
-            (0..CAPABILITIES)
-                .map(|index| {
-                    json!({"name": format!("feature{index}"), "values": list_values(index, are_flags)})
-                }),
-        );
+        definitions.extend((0..CAPABILITIES).map(|index| {
+            let values = [usual_value(index, are_flags), rare_value(index, are_flags)];
+            json!({"name": format!("feature{index}"), "values": values})
+        }));
         let profile = json!({
             "apiVersion": "core.gardener.cloud/v1beta1", "kind": "CloudProfile", "metadata": {"name": "demo"},
             "spec": {

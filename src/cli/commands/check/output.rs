@@ -66,10 +66,12 @@ pub(super) fn write_report(
     now: Time,
     io: &mut Io<'_>,
 ) -> CliResult<()> {
+    let render = |format, is_terminal| {
+        format_report(args, format, result, now, is_terminal, io).map(|bytes| hide_logins(&bytes))
+    };
     let mut stdout = Vec::new();
     for Destination { format, file } in destinations {
-        let is_terminal = file.is_none() && io.stdout_terminal;
-        let bytes = hide_logins(&format_report(args, *format, result, now, is_terminal, io)?);
+        let bytes = render(*format, file.is_none() && io.stdout_terminal)?;
         match file {
             Some(file) => disk::write_output(&io.cwd.join(file), &bytes)
                 .map_err(|error| CliError::write(file.display(), error))?,
@@ -77,14 +79,7 @@ pub(super) fn write_report(
         }
     }
     if args.format.is_empty() && (io.env)("GITHUB_ACTIONS").is_some_and(|value| value == "true") {
-        stdout.extend(hide_logins(&format_report(
-            args,
-            CheckFormat::Github,
-            result,
-            now,
-            false,
-            io,
-        )?));
+        stdout.extend(render(CheckFormat::Github, false)?);
     }
     Ok(io.stdout.write_all(&stdout)?)
 }
