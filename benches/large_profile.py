@@ -12,6 +12,7 @@ import subprocess
 import sys
 import tempfile
 from collections.abc import Callable
+from datetime import date, timedelta
 from pathlib import Path
 
 import inputs
@@ -63,22 +64,34 @@ def varied_shoot(number: int, profile: Manifest, generator: random.Random) -> Ma
     return spec
 
 
-def child_spec(number: int, has_own_entries: bool) -> Manifest:
+def child_spec(number: int, own_entries: str | None) -> Manifest:
     extended = {"version": "1.30.5", "expirationDate": "2096-01-01T00:00:00Z"}
     spec: Manifest = {"parent": {"kind": "CloudProfile", "name": "aws"}, "kubernetes": {"versions": [extended]}}
-    if has_own_entries:
+    if own_entries in ("machine-type", "all"):
         spec["machineTypes"] = [inputs.machine_type(1000 + number)]
+    if own_entries in ("expiration", "all"):
+        extended["expirationDate"] = f"{date(2096, 1, 1) + timedelta(days=number)}T00:00:00Z"
+    if own_entries in ("image-version", "all"):
+        image = inputs.IMAGES[0]
+        version = inputs.image_version(1000 + number, legacy=False) | {"classification": "preview"}
+        references = inputs.provider_version(image, 1000 + number, legacy=False)
+        spec["machineImages"] = [{"name": image, "versions": [version]}]
+        spec["providerConfig"] = {
+            "apiVersion": inputs.AWS_API,
+            "kind": "CloudProfileConfig",
+            "machineImages": [{"name": image, "versions": [references]}],
+        }
     return spec
 
 
-def export(profile: Manifest, projects: int, has_own_entries: bool) -> Manifest:
+def export(profile: Manifest, projects: int, own_entries: str | None) -> Manifest:
     generator = random.Random(1)
 
     def stored(kind: str, name: str, number: int, spec: Manifest) -> Manifest:
         namespace = f"garden-p{number % projects}"
         return manifest(kind, {"name": name, "namespace": namespace, "uid": f"{namespace}-{name}"}, spec)
 
-    children = [child_spec(number, has_own_entries) for number in range(projects)]
+    children = [child_spec(number, own_entries) for number in range(projects)]
     items = [stored("NamespacedCloudProfile", "extended", number, child) for number, child in enumerate(children)]
     for number in range(projects * SHOOTS_PER_PROJECT):
         items.append(stored("Shoot", f"s{number}", number, varied_shoot(number, profile, generator)))
@@ -120,7 +133,13 @@ def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("binary", type=Path)
     parser.add_argument("--projects", type=int, default=400, help="projects with five Shoots each (default: 400)")
-    parser.add_argument("--own-entries", action="store_true", help="give each child a machine type of its own")
+    parser.add_argument(
+        "--own-entries",
+        nargs="?",
+        const="machine-type",
+        choices=["machine-type", "expiration", "image-version", "all"],
+        help="what each child has of its own (default: machine-type)",
+    )
     parser.add_argument("--runs", type=int, default=3, help="runs per command (default: 3)")
     options = parser.parse_args()
     binary = options.binary.resolve()

@@ -30,6 +30,8 @@ pub(crate) struct ProfileEdits<'a> {
     /// The versions whose edit matters to admission, by image. The image is empty for Kubernetes,
     /// and an empty version is the image itself.
     versions: BTreeSet<(&'a str, &'a str)>,
+    /// The other edited versions: those with only a new classification or expiration date.
+    rescheduled: BTreeSet<(&'a str, &'a str)>,
 }
 
 /// Compares the revisions of a CloudProfile once, however many children it has.
@@ -42,15 +44,27 @@ impl<'a> ProfileEditsCache<'a> {
         old: &EffectiveProfile<'a>,
         new: &EffectiveProfile<'a>,
     ) -> ProfileEdits<'a> {
-        let old_root = old.parent.unwrap_or(old.item);
-        let new_root = new.parent.unwrap_or(new.item);
-        let key = Revisions::new(old_root, new_root).map(DecodedObject::object_id);
-        let compare_roots = || ProfileEdits::between(old_root, new_root);
+        let profiles = Revisions::new(old, new);
+        self.compare_objects(
+            profiles.map(|profile| profile.item),
+            profiles.map(|profile| profile.parent),
+        )
+    }
+
+    /// Like [`Self::compare`], for profiles that are not merged yet.
+    pub(crate) fn compare_objects(
+        &mut self,
+        items: Revisions<&'a DecodedObject<'a>>,
+        parents: Revisions<Option<&'a DecodedObject<'a>>>,
+    ) -> ProfileEdits<'a> {
+        let roots = parents.zip(items).map(|(parent, item)| parent.unwrap_or(item));
+        let key = roots.map(DecodedObject::object_id);
+        let compare_roots = || ProfileEdits::between(roots.old, roots.new);
         let mut edits = self.0.entry(key).or_insert_with(compare_roots).clone();
-        edits.is_global |= old.item.release() != new.item.release()
-            || old.parent.is_some() != new.parent.is_some();
-        if new.parent.is_some() {
-            edits = edits.with_objects(old.item, new.item);
+        edits.is_global |= items.old.release() != items.new.release()
+            || parents.old.is_some() != parents.new.is_some();
+        if parents.new.is_some() {
+            edits = edits.with_objects(items.old, items.new);
         }
         edits
     }
@@ -82,15 +96,17 @@ impl<'a> ProfileEdits<'a> {
         self.is_global || self.modifies_machines || self.affects_image(image)
     }
 
-    /// Whether the edits concern a machine type, volume type or image that `child` lists too.
+    /// Whether the edits concern a machine type, volume type or image version that `child` lists too.
     pub(crate) fn overlaps(&self, child: &CloudProfile<'_>) -> bool {
         let machines = child.machine_types.iter().map(|entry| *entry.name);
         let mut types = machines.chain(child.volume_types.iter().map(|entry| *entry.name));
-        types.any(|name| self.is_global || self.names.contains(name))
-            || child
-                .machine_images
-                .iter()
-                .any(|image| self.is_global || self.affects_image(*image.name))
+        let mut versions = child.machine_images.iter().flat_map(|image| {
+            image.versions.iter().map(|version| (*image.name, *version.version()))
+        });
+        types.any(|name| self.may_change_entry(name))
+            || versions.any(|version| {
+                self.is_global || self.is_edited(version) || self.rescheduled.contains(&version)
+            })
     }
 
     /// Whether the machine type, volume type or region of this name may differ.
@@ -192,9 +208,8 @@ impl<'a> ProfileEdits<'a> {
                     .all(|name| matches!(name, "classification" | "expirationDate")),
                 _ => false,
             };
-            if !is_rescheduled {
-                self.versions.insert((image, version));
-            }
+            let edited = if is_rescheduled { &mut self.rescheduled } else { &mut self.versions };
+            edited.insert((image, version));
         }
     }
 }

@@ -10,6 +10,7 @@ use crate::base::short_strings::strings_equal;
 use crate::gardener::capability::{SelectionOutcome, WorkerRequirements};
 use crate::gardener::image_selection::{ImageSelector, PoolPlacement, RegionalImage};
 use crate::gardener::maintenance::MaintainedPool;
+use crate::gardener::provider::config::ProviderVersion;
 use crate::gardener::provider::lookup::references::list_global_references;
 use crate::gardener::provider::lookup::{Artifact, MissingArtifact, architectures};
 use crate::gardener::shoot::ImageVersion;
@@ -20,8 +21,9 @@ pub(super) const ACCELERATED_NETWORKING: &str = "accelerated networking";
 /// The fields that identify a provider image, such as `ami` and its value.
 pub(crate) type ArtifactFields<'a> = Vec<(&'static str, &'a str)>;
 
-/// The architectures for which a `providerConfig` uses each provider image.
-pub(crate) type ArchitectureCache<'a> = Memo<ArtifactFields<'a>, Vec<&'a str>>;
+/// For the references of a provider image, the positions of the image versions in a
+/// `providerConfig` that have any of them.
+pub(crate) type ImageUseCache = Memo<Vec<String>, Vec<(usize, usize)>>;
 
 /// Capabilities and their values.
 pub(crate) type FlavorValues<'a> = Vec<(&'a str, Vec<&'a str>)>;
@@ -135,25 +137,26 @@ impl<'a> Forecaster<'_, 'a> {
         let is_wanted =
             |reference: &str| fields.iter().any(|(_, value)| strings_equal(value, reference));
         let vocabulary = self.catalog.matcher.vocabulary();
-        let cache = self.shared_architectures.unwrap_or(&self.architectures);
-        cache.get_or_compute(fields.clone(), || {
-            artifacts
-                .config
-                .images
-                .iter()
-                .flat_map(|image| image.versions.iter())
-                .filter(|version| {
-                    version.mappings().any(|mapping| is_wanted(*mapping.reference))
-                        || list_global_references(version)
-                            .any(|reference| is_wanted(*reference.value))
-                })
-                .flat_map(|version| {
-                    architectures::list_uses(&artifacts.provider.fields, vocabulary, version)
-                })
-                .filter(|entry| fields.contains(&(entry.field, *entry.artifact)))
-                .map(|entry| entry.architecture)
-                .collect()
-        })
+        let has_reference = |version: &ProviderVersion<'a>| {
+            version.mappings().any(|mapping| is_wanted(*mapping.reference))
+                || list_global_references(version).any(|reference| is_wanted(*reference.value))
+        };
+        let key = fields.iter().map(|(_, value)| (*value).to_owned()).collect();
+        let positions =
+            self.shared_image_uses.unwrap_or(&self.image_uses).get_or_compute(key, || {
+                let entries =
+                    artifacts.config.entries().filter(|(_, _, version)| has_reference(version));
+                entries.map(|(position, ..)| position).collect()
+            });
+        positions
+            .into_iter()
+            .map(|(image, version)| &artifacts.config.images[image].versions[version])
+            .flat_map(|version| {
+                architectures::list_uses(&artifacts.provider.fields, vocabulary, version)
+            })
+            .filter(|entry| fields.contains(&(entry.field, *entry.artifact)))
+            .map(|entry| entry.architecture)
+            .collect()
     }
 }
 

@@ -40,7 +40,7 @@ pub(crate) use equivalence::equivalence_key;
 pub(crate) use flavors::{FlavorChange, ValueChange, format_value_changes};
 pub(crate) use harm::{Harm, ImageArchitecture, Regression, VersionMove};
 pub(crate) use images::{
-    ArchitectureCache, ArtifactFields, FlavorValues, list_artifact_fields, sort_capabilities,
+    ArtifactFields, FlavorValues, ImageUseCache, list_artifact_fields, sort_capabilities,
 };
 pub(crate) use new_updates::{ForecastDifference, ScheduledUpdate};
 pub(crate) use next_window::{NextUpdate, NextWindow, UpdateChange};
@@ -117,9 +117,9 @@ pub(crate) struct Forecaster<'p, 'a> {
     shared_lookup: Option<&'p ImageLookupCache<'a, 'a>>,
     image_lookup: OnceLock<Option<ImageLookupCache<'a, 'a>>>,
     artifacts: OnceLock<Option<Catalog<'a, 'a>>>,
-    /// The cache of the profiles with the same `providerConfig`, which replaces `architectures`.
-    shared_architectures: Option<&'p ArchitectureCache<'a>>,
-    architectures: ArchitectureCache<'a>,
+    /// The cache of the profiles with the same `providerConfig`, which replaces `image_uses`.
+    shared_image_uses: Option<&'p ImageUseCache>,
+    image_uses: ImageUseCache,
     selections: Memo<SelectionKey<'a>, Arc<SelectedImage<'a>>>,
     transitions: OnceLock<Vec<windows::VersionTransition>>,
     /// The planned windows, by the cluster without pool names.
@@ -144,8 +144,8 @@ impl<'p, 'a> Forecaster<'p, 'a> {
             shared_lookup: None,
             image_lookup: OnceLock::new(),
             artifacts: OnceLock::new(),
-            shared_architectures: None,
-            architectures: Memo::new(),
+            shared_image_uses: None,
+            image_uses: Memo::new(),
             selections: Memo::new(),
             transitions: OnceLock::new(),
             schedules: Memo::new(),
@@ -161,8 +161,8 @@ impl<'p, 'a> Forecaster<'p, 'a> {
         self
     }
 
-    pub(crate) fn with_architectures(mut self, cache: Option<&'p ArchitectureCache<'a>>) -> Self {
-        self.shared_architectures = cache;
+    pub(crate) fn with_image_uses(mut self, cache: Option<&'p ImageUseCache>) -> Self {
+        self.shared_image_uses = cache;
         self
     }
 

@@ -36,7 +36,24 @@ pub(crate) struct ScheduledUpdate<'a> {
     minor: Option<(u64, u64)>,
 }
 
-impl ScheduledUpdate<'_> {
+impl<'a> ScheduledUpdate<'a> {
+    /// `map` returns an equal string with another lifetime.
+    pub(crate) fn map_text<'b>(
+        self,
+        mut map: impl FnMut(&'a str) -> &'b str,
+    ) -> ScheduledUpdate<'b> {
+        ScheduledUpdate {
+            component: self.component,
+            date: self.date,
+            from: (map(self.from.0), map(self.from.1)),
+            to: map(self.to),
+            is_forced: self.is_forced,
+            unavailable: self.unavailable.map(map),
+            flavor: self.flavor,
+            minor: self.minor,
+        }
+    }
+
     /// Whether nodes are drained. A Kubernetes patch only restarts kubelet.
     pub(crate) fn drains_nodes(&self) -> bool {
         matches!(self.component, Component::Image(_)) || self.minor.is_some()

@@ -57,9 +57,17 @@ impl MachineTypeList {
         profile: &CloudProfile<'t>,
         names: impl IntoIterator<Item = &'t str>,
     ) -> Self {
+        Self::among(profile.machine_types.iter().map(|machine| *machine.name), names)
+    }
+
+    /// `all` are the machine types of the profile.
+    pub(crate) fn among<'t>(
+        all: impl Iterator<Item = &'t str>,
+        names: impl IntoIterator<Item = &'t str>,
+    ) -> Self {
         let names = Vec::from_iter(names);
         let patterns = if names.len() > 1 {
-            MachineTypePatterns::new(profile).abbreviate(&names)
+            MachineTypePatterns(count_patterns(all)).abbreviate(&names)
         } else {
             names.iter().copied().map(str::to_owned).collect()
         };

@@ -180,28 +180,32 @@ impl<'a> EffectiveProfile<'a> {
         let Some(nearest) = parents.find(item, child, sources) else {
             return Some(Err(MissingParent { item, parent: *child.parent.name }));
         };
-        Some(Ok(Self::merge_child(item, child, nearest.parent, parents)))
+        Some(Ok(Self::merge_child(item, child, nearest.parent, parents, None)))
     }
 
-    /// Merges `child`, which stands for the spec of `item`.
+    /// Merges `child`, which stands for the spec of `item`. The inherited entries are taken from
+    /// `sibling`, another merge of the same parent, instead of being copied.
     pub(crate) fn merge_child(
         item: &'a DecodedObject<'a>,
         child: &NamespacedCloudProfile<'a>,
         parent: &ParentProfile<'a>,
         parents: &ParentIndex<'a>,
+        sibling: Option<Self>,
     ) -> Self {
+        let (spec, references) = sibling.map(|merge| (merge.profile, merge.artifacts)).unzip();
         // Inactive versions are kept: the manifest is assumed to describe the stored object.
         let extension = ProfileExtension::new(item, *parent.profile.provider_type, &parents.rules);
         let mut defaulted =
             ProfileExtension::spec_of_child(extension.as_ref(), child, &parent.vocabulary);
         merge::apply_defaults(&mut defaulted);
-        let MergedChild { merged, .. } = MergedChild::new(&defaulted, parent);
+        let MergedChild { merged, .. } = MergedChild::reusing(&defaulted, parent, spec);
         let artifacts = parent.provided.as_ref().map(|in_parent| {
-            ProfileImageReferences::merged(
+            ProfileImageReferences::merge_reusing(
                 in_parent,
                 extension.as_ref(),
                 &merged.profile,
                 &parent.vocabulary,
+                references.flatten(),
             )
         });
         Self { item, parent: Some(parent.item), profile: merged.profile, artifacts }
@@ -225,7 +229,7 @@ impl<'a> EffectiveProfile<'a> {
                     ProfileExtension::new(item, *parent.profile.provider_type, &parents.rules);
                 let own =
                     ProfileExtension::spec_of_child(extension.as_ref(), child, &parent.vocabulary);
-                merge::overlay_in(item.release(), &parent.written, &own).profile
+                merge::overlay_in(item.release(), parent.written.clone(), &own).profile
             }
             ObjectSpec::Shoot(_) => self.profile.clone(),
         }

@@ -19,3 +19,6 @@ pub use self::{
     ambiguity as tied, effective_profile as usable, extension as provided,
     image_locations as written, shoot_profiles as referred,
 };
+
+#[cfg(test)]
+mod reuse_tests;

@@ -69,14 +69,14 @@ impl<'c, 'a> ProfileForecasts<'c, 'a> {
     pub(crate) fn new(
         comparison: ProfileComparison<'c, 'a>,
         shoots: usize,
-        provider: Option<&'c ProviderResults<'a>>,
+        provider: Option<&'c ProviderResults>,
     ) -> Self {
         let ProfileComparison { old, new, now, .. } = comparison;
         Self {
             comparison,
             forecasters: Revisions::new(
-                old.forecaster(now).with_architectures(provider.map(|caches| &caches.old)),
-                new.forecaster(now).with_architectures(provider.map(|caches| &caches.new)),
+                old.forecaster(now).with_image_uses(provider.map(|caches| &caches.old)),
+                new.forecaster(now).with_image_uses(provider.map(|caches| &caches.new)),
             ),
             shared: Memo::new(),
             shares_pools: shoots >= MIN_SHOOTS_TO_SHARE_POOLS,

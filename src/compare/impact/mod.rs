@@ -15,6 +15,7 @@ mod invalid_pools;
 mod machine_releases;
 mod merging;
 mod new_versions;
+mod outline;
 mod pools;
 mod profile_entries;
 mod properties;
@@ -29,6 +30,7 @@ mod schedule;
 mod selections;
 mod shared;
 mod shoots;
+mod text_copy;
 mod unknown_users;
 mod updates;
 mod upgrade_paths;
@@ -47,6 +49,7 @@ pub(crate) use flavor_edits::FlavorEdit;
 pub(crate) use flavor_effect::{FlavorEffect, FlavorMove};
 pub(crate) use forecasts::forecast_edited_shoot;
 pub(crate) use merging::ChangeMerger;
+pub(crate) use outline::ProfileOutline;
 pub(crate) use release_overlaps::settle_version_comparisons;
 pub use released::{Impact, ImpactMerger, compare_profiles, compare_shoots};
 pub(crate) use releases::{
@@ -63,6 +66,7 @@ pub(crate) use unknown_users::find_potential_risk;
 pub use users::{AffectedPool, ReferencingShoot};
 
 use crate::base::model::time::Time;
+use crate::base::revisions::Revisions;
 use crate::gardener::maintenance::UpdateFailure;
 use crate::gardener::provider::lookup::MissingArtifact;
 
@@ -369,6 +373,8 @@ pub(crate) struct ObjectImpact<'a> {
     pub updates: Vec<ShootUpdate<'a>>,
     pub releases: Vec<ReleaseImpact<'a>>,
     pub flavor_edits: Vec<FlavorEdit<'a>>,
+    /// The new revision, if the object is a profile.
+    pub profile: Option<ProfileOutline>,
 }
 
 /// Compares two revisions of a profile at `now`. `users` are the Shoots that reference it in both.
@@ -382,13 +388,12 @@ pub(crate) fn profile_changes<'a>(
 ) -> ObjectImpact<'a> {
     let vocabulary = revision::classify_capability_changes(old, new);
     let comparison = causes::ProfileComparison { old, new, edits, vocabulary: &vocabulary, now };
-    let own_images = ImageResults::default();
-    let images = shared.images.unwrap_or(&own_images);
     let own_spec = SpecResults::default();
     let spec = shared.spec.unwrap_or(&own_spec);
-    let compatibility = edits.may_change_images().then(|| {
-        images.compatibility.get_or_init(|| compatibility::compare_compatibility(comparison))
+    let images = shared.images.unwrap_or_else(|| {
+        spec.images.get_or_init(|| ImageResults::new(Revisions::new(old, new), edits, now))
     });
+    let compatibility = images.compatibility.as_ref();
     let compare_specs = || {
         let mut changes = Vec::new();
         entries::compare_entries(old, new, edits, &vocabulary, now, &mut changes);
@@ -398,9 +403,7 @@ pub(crate) fn profile_changes<'a>(
             artifacts::compare_artifacts(comparison, machines, &mut changes);
         }
         changes.extend(upgrade_paths::compare_kubernetes_paths(comparison));
-        changes.extend_from_slice(
-            images.upgrade_paths.get_or_init(|| upgrade_paths::compare_image_paths(comparison)),
-        );
+        changes.extend_from_slice(&images.upgrade_paths);
         selections::add_flavor_effects(comparison, &mut changes);
         let versions = new_versions::compare_new_versions(comparison, &mut changes);
         (changes, versions)
@@ -423,6 +426,7 @@ pub(crate) fn profile_changes<'a>(
         updates,
         releases: merge_release_impacts(releases),
         flavor_edits: flavor_edits::list_flavor_edits(comparison),
+        profile: Some(new.outline()),
     }
 }
 

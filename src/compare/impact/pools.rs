@@ -185,7 +185,7 @@ impl<'a> PoolIndex<'a> {
 pub(super) fn compare_pools<'a>(
     comparison: ProfileComparison<'_, 'a>,
     users: &[ReferencingShoot<'a>],
-    provider: Option<&ProviderResults<'a>>,
+    provider: Option<&ProviderResults>,
     changes: &mut Vec<Change<'a>>,
 ) -> ObjectImpact<'a> {
     if users.is_empty() {

@@ -3,13 +3,12 @@
 use std::collections::BTreeSet;
 
 use super::profile_entries::{find_version, version_entry};
-use super::{AffectedPool, ImpactEntry, ProfileRevision};
+use super::{AffectedPool, ImpactEntry, ProfileOutline, ProfileRevision};
 use crate::analysis::forecast::{FlavorChange, ValueChange};
 use crate::analysis::messages::machine_types::MachineTypeList;
 use crate::analysis::messages::rejections::format_version;
 use crate::analysis::messages::{group_by_key, join_with_and};
 use crate::base::config::risk::RiskKind;
-use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::lifecycle::Classification;
 use crate::base::revisions::Revisions;
 use crate::base::source::Place;
@@ -58,7 +57,7 @@ pub(crate) struct ReleaseImpact<'a> {
     pub effect: ReleaseEffect,
     pub place: Option<Place>,
     pub machine_types: BTreeSet<&'a str>,
-    pub(super) profile: &'a CloudProfile<'a>,
+    pub profile: ProfileOutline,
     /// The version that this one was compared with, if the impact holds whichever Shoots exist.
     pub baseline: Option<&'a str>,
     /// Why the machine types cannot run the version.
@@ -194,7 +193,7 @@ impl<'a> ReleaseImpact<'a> {
             effect: ReleaseEffect { is_preview, ..ReleaseEffect::new(kind, version) },
             place: find_version(profile, &version_entry(version)),
             machine_types: BTreeSet::new(),
-            profile: profile.spec(),
+            profile: profile.outline(),
             baseline: None,
             reason: None,
             pools: Vec::new(),
@@ -207,7 +206,7 @@ impl<'a> ReleaseImpact<'a> {
     }
 
     pub(crate) fn list_machine_types(&self) -> MachineTypeList {
-        MachineTypeList::new(self.profile, self.machine_types.iter().copied())
+        self.profile.list_machine_types(self.machine_types.iter().copied())
     }
 
     pub(super) fn has_same_version(&self, other: &Self) -> bool {

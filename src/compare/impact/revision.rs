@@ -1,6 +1,7 @@
 //! One revision of a profile, prepared for comparison.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::OnceLock;
 
 use crate::analysis::forecast::{FlavorValues, sort_capabilities};
 use crate::analysis::messages::flavors::describe_incompatibility;
@@ -10,7 +11,7 @@ use crate::base::model::cloudprofile::{
 };
 use crate::base::model::time::Time;
 use crate::base::source::{Place, Span};
-use crate::compare::impact::{ChangeValue, ImpactCause};
+use crate::compare::impact::{ChangeValue, ImpactCause, ProfileOutline};
 use crate::gardener::capability::SelectionOutcome;
 use crate::gardener::maintenance::Maintenance;
 use crate::gardener::matching::{Incompatibility, IndexedImageVersion, Matcher};
@@ -33,6 +34,7 @@ pub struct ProfileRevision<'a> {
     pub(super) machines: BTreeMap<&'a str, usize>,
     /// Indexes into the matcher's image versions, by image and version.
     pub(super) versions: BTreeMap<(&'a str, &'a str), usize>,
+    outline: OnceLock<ProfileOutline>,
 }
 
 impl<'a> ProfileRevision<'a> {
@@ -60,7 +62,12 @@ impl<'a> ProfileRevision<'a> {
             kubernetes,
             machines,
             versions,
+            outline: OnceLock::new(),
         }
+    }
+
+    pub(super) fn outline(&self) -> ProfileOutline {
+        self.outline.get_or_init(|| ProfileOutline::new(self.usable)).clone()
     }
 
     /// The effective spec.

@@ -2,35 +2,55 @@
 
 use std::sync::OnceLock;
 
-use super::Change;
-use super::ReleaseImpact;
-use super::compatibility::MachineTypeGroup;
-use crate::analysis::forecast::ArchitectureCache;
+use super::causes::ProfileComparison;
+use super::compatibility::{MachineTypeGroup, compare_compatibility};
+use super::revision::classify_capability_changes;
+use super::upgrade_paths::compare_image_paths;
+use super::{Change, ProfileRevision, ReleaseImpact};
+use crate::analysis::forecast::{ImageUseCache, ProfileEdits};
+use crate::base::model::time::Time;
 use crate::base::revisions::Revisions;
 
 /// The results that depend only on images, machine types and the names of Kubernetes versions.
 /// Profiles that inherit all of these can use the same instance.
-#[derive(Default)]
 pub(crate) struct ImageResults<'a> {
-    pub(super) compatibility: OnceLock<(Vec<MachineTypeGroup<'a>>, Vec<Change<'a>>)>,
-    pub(super) upgrade_paths: OnceLock<Vec<Change<'a>>>,
+    /// `None` if the edits cannot change it.
+    pub(super) compatibility: Option<(Vec<MachineTypeGroup<'a>>, Vec<Change<'a>>)>,
+    pub(super) upgrade_paths: Vec<Change<'a>>,
+}
+
+impl<'a> ImageResults<'a> {
+    pub(crate) fn new(
+        Revisions { old, new }: Revisions<&ProfileRevision<'a>>,
+        edits: &ProfileEdits<'a>,
+        now: Time,
+    ) -> Self {
+        let vocabulary = &classify_capability_changes(old, new);
+        let comparison = ProfileComparison { old, new, edits, vocabulary, now };
+        Self {
+            compatibility: edits.may_change_images().then(|| compare_compatibility(comparison)),
+            upgrade_paths: compare_image_paths(comparison),
+        }
+    }
 }
 
 /// The results that do not depend on the Shoots. Profiles that share a merge can use the same instance.
 #[derive(Default)]
 pub(crate) struct SpecResults<'a> {
+    /// Unused if [`SharedResults::images`] is set.
+    pub(super) images: OnceLock<ImageResults<'a>>,
     /// The changes, and how the new versions differ from their predecessors.
     pub(super) changes: OnceLock<(Vec<Change<'a>>, Vec<ReleaseImpact<'a>>)>,
     pub(super) releases: OnceLock<Vec<ReleaseImpact<'a>>>,
 }
 
 /// Searches in a `providerConfig`. Profiles that inherit it can use the same instance.
-pub(crate) type ProviderResults<'a> = Revisions<ArchitectureCache<'a>>;
+pub(crate) type ProviderResults = Revisions<ImageUseCache>;
 
 /// Results that another comparison may already have computed.
 #[derive(Clone, Copy, Default)]
 pub(crate) struct SharedResults<'c, 'a> {
     pub spec: Option<&'c SpecResults<'a>>,
     pub images: Option<&'c ImageResults<'a>>,
-    pub provider: Option<&'c ProviderResults<'a>>,
+    pub provider: Option<&'c ProviderResults>,
 }

@@ -8,7 +8,7 @@ use super::gaps::unreadable_values::find_unreadable_values;
 use super::gaps::{missing_shoots, open_questions, unseen_shoots};
 use super::node_limits::find_capped_shoots;
 use super::pairing::PairedRevisions;
-use super::pairs::objects::{self, ComparedRevisions, MatcherPair, ObjectComparison, ObjectPair};
+use super::pairs::objects::{self, ComparedRevisions, ComparisonInputs, MatcherPair, ObjectPair};
 use super::pairs::recreated::RecreatedShoots;
 use super::pairs::shoots::ReferencedProfiles;
 use super::pairs::stored_shoots::{SimulatedShoots, StoredShoots, index_shoots};
@@ -50,7 +50,7 @@ struct SimulationStorage<'a> {
 
 #[derive(Default)]
 struct ImpactStorage<'a> {
-    jobs: Option<Vec<ObjectComparison<'a>>>,
+    inputs: Option<ComparisonInputs<'a>>,
     matchers: Option<Vec<MatcherPair<'a>>>,
     shoot_matchers: Option<Revisions<ProfileMatchers<'a, 'a>>>,
 }
@@ -105,7 +105,7 @@ pub(super) fn analyze_pairs<'a>(
         snapshots,
         sources,
         settings,
-        shares_merges: extent == ComparisonExtent::Change,
+        keeps_merged_children: extent == ComparisonExtent::Deployment,
     });
     let after = &compared.snapshots.new;
     sort_missing_profiles(pairs, after, &mut gaps.unknown, &mut gaps.notes);
@@ -245,17 +245,17 @@ fn compute_impacts<'a>(
     storage: &'a mut ImpactStorage<'a>,
 ) -> (Vec<ChangedObject<'a>>, Vec<ObjectDetails<'a>>) {
     let Settings { preview, now, .. } = *compared.settings;
-    let jobs = &*storage.jobs.insert(compared.prepare_comparisons(pairs));
-    let matchers = &*storage.matchers.insert(objects::build_matchers(jobs));
+    let inputs = &*storage.inputs.insert(compared.prepare_comparisons(pairs));
+    let matchers = &*storage.matchers.insert(objects::build_matchers(inputs));
     let Some(profiles) = compared.shoot_profiles(pairs) else {
-        return compared.compare(jobs, matchers, None);
+        return compared.compare(inputs, matchers, None);
     };
     let shoot_matchers = profiles.map(|profiles| profiles.matchers(preview));
     let shoot_matchers = &*storage.shoot_matchers.insert(shoot_matchers);
     let referenced = profiles
         .zip(shoot_matchers.as_ref())
         .map(|(profiles, matchers)| ReferencedProfiles::new(profiles, matchers, now));
-    compared.compare(jobs, matchers, Some(&referenced))
+    compared.compare(inputs, matchers, Some(&referenced))
 }
 
 /// Accounts for the placeholders in a change, and returns the questions that they leave open.

@@ -120,9 +120,9 @@ impl ChangeKey {
 /// Whether a default changes for most machine types, so that their names, which differ between
 /// profiles, add little.
 pub(crate) fn is_general_default(object: ComparedObject<'_>, change: &Change<'_>) -> bool {
-    object.profiles.is_some_and(|[_, new]| {
+    object.details.profile.as_ref().is_some_and(|profile| {
         change.kind() == ImpactKind::Default
-            && 2 * change.machine_types.len() > new.profile.machine_types.len()
+            && 2 * change.machine_types.len() > profile.machine_types.len()
     })
 }
 

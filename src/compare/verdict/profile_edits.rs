@@ -99,11 +99,9 @@ impl EditedProfiles {
         let mut moves: Scopes<'a, FlavorMove> = BTreeMap::new();
         let mut routine: Scopes<'a, ProfileEdit> = BTreeMap::new();
         let redefines_capabilities = object.details.redefines_capabilities();
-        let unchanged = object.profiles.and_then(|[_, new]| {
-            find_unchanged_selection(
-                &object.details.changes,
-                new.artifacts.is_some() && new.has_readable_provider_config(),
-            )
+        let profile = object.details.profile.as_ref();
+        let unchanged = profile.and_then(|profile| {
+            find_unchanged_selection(&object.details.changes, profile.are_images_known)
         });
         for content in items {
             match content {
@@ -159,9 +157,9 @@ impl EditedProfiles {
         }
         let build = |(names, machine_types): (Vec<String>, BTreeSet<&'a str>)| EditScope {
             names,
-            machine_types: object.profiles.map_or_else(MachineTypeList::default, |[_, new]| {
-                MachineTypeList::new(&new.profile, machine_types)
-            }),
+            machine_types: profile
+                .map(|profile| profile.list_machine_types(machine_types))
+                .unwrap_or_default(),
         };
         for (effect, scope) in moves {
             self.moves.entry(effect).or_default().merge(build(scope));

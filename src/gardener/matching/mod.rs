@@ -9,11 +9,12 @@ mod default_image;
 mod flavor_names;
 mod flavors;
 mod incompatibility;
+mod index;
 mod names;
 mod query;
 mod regions;
 
-use std::collections::{BTreeMap, HashMap};
+use std::collections::BTreeMap;
 use std::ops::Range;
 use std::sync::{Arc, OnceLock};
 
@@ -22,10 +23,10 @@ use crate::base::model::cloudprofile::{
     Capabilities, CloudProfile, MachineImage, MachineImageVersion, MachineType,
 };
 use crate::base::source::Span;
-use crate::gardener::capability::worker::{complete_flavor, implies_update_type};
+use crate::gardener::capability::worker::complete_flavor;
 use crate::gardener::capability::{
     ARCHITECTURE, BitLayout, CapabilityRow, FlavorSelection, SelectionOutcome, Vocabulary,
-    WorkerRequirements, architecture, choose_flavor, select, select_as_documented,
+    WorkerRequirements, choose_flavor, select, select_as_documented,
 };
 
 pub use answers::{
@@ -186,99 +187,6 @@ pub(crate) fn count_occurrence<K: Ord>(counts: &mut BTreeMap<K, usize>, name: K)
 }
 
 impl<'a, 't> Matcher<'a, 't> {
-    /// Indexes a profile, which must already be defaulted and canonicalised.
-    #[must_use]
-    pub fn new(profile: &'a CloudProfile<'t>) -> Self {
-        let vocabulary = Vocabulary::new(&profile.machine_capabilities);
-        let layout = BitLayout::new(&vocabulary);
-        let mut machine_names = BTreeMap::new();
-        let mut version_names = BTreeMap::new();
-        let mut machine_keys = HashMap::new();
-        let mut machine_classes = Vec::new();
-        let mut machines = Vec::with_capacity(profile.machine_types.len());
-        for (index, machine_type) in profile.machine_types.iter().enumerate() {
-            let row = layout.machine_row(&machine_type.capabilities);
-            let architecture = architecture::resolve_for_machine_type(machine_type, &vocabulary);
-            let class = *machine_keys.entry((row.clone(), architecture)).or_insert_with(|| {
-                machine_classes.push(index);
-                machine_classes.len() - 1
-            });
-            machines.push(IndexedMachineType {
-                machine_type,
-                nth: count_occurrence(&mut machine_names, *machine_type.name),
-                row,
-                architecture,
-                class,
-            });
-        }
-        let mut version_keys = HashMap::new();
-        let mut version_classes = Vec::new();
-        let mut versions = Vec::new();
-        for (image_index, image) in profile.machine_images.iter().enumerate() {
-            for (version_index, version) in image.versions.iter().enumerate() {
-                let flavors: Vec<CapabilityRow<'t>> = version
-                    .capability_flavors
-                    .iter()
-                    .map(|flavor| {
-                        layout.row(&complete_flavor(&vocabulary, version, &flavor.capabilities))
-                    })
-                    .collect();
-                let architectures = architecture::list_for_version(version, &vocabulary);
-                let class = *version_keys
-                    .entry((
-                        flavors.clone(),
-                        architectures.clone(),
-                        implies_update_type(&vocabulary, version),
-                    ))
-                    .or_insert_with(|| {
-                        version_classes.push(versions.len());
-                        version_classes.len() - 1
-                    });
-                versions.push(IndexedImageVersion {
-                    image,
-                    image_index,
-                    version,
-                    version_index,
-                    nth: count_occurrence(&mut version_names, (*image.name, *version.version())),
-                    flavors,
-                    architectures,
-                    class,
-                });
-            }
-        }
-        let answers = empty_cache(version_classes.len());
-        Self {
-            profile,
-            vocabulary,
-            layout,
-            machines: machines.into(),
-            versions: versions.into(),
-            machine_classes,
-            version_classes,
-            results: answers.into(),
-            worker_results: Vec::new(),
-            demand: None,
-            flavor_names: Arc::default(),
-        }
-    }
-
-    /// Shares this index with a profile that has the same capabilities, machine types and images.
-    pub(crate) fn share_with(&self, profile: &'a CloudProfile<'t>) -> Self {
-        Self {
-            profile,
-            vocabulary: self.vocabulary.clone(),
-            layout: self.layout.clone(),
-            machines: Arc::clone(&self.machines),
-            versions: Arc::clone(&self.versions),
-            machine_classes: self.machine_classes.clone(),
-            version_classes: self.version_classes.clone(),
-            results: Arc::clone(&self.results),
-            worker_results: self.worker_results.clone(),
-            demand: self.demand,
-            flavor_names: Arc::clone(&self.flavor_names),
-        }
-    }
-
     /// Indexes a profile for worker pool queries. Its definitions must include the worker
     /// capabilities.
     #[must_use]

@@ -11,6 +11,7 @@ mod lifecycle;
 mod list;
 mod prepare;
 mod render;
+mod reset;
 mod stored;
 mod verbs;
 
@@ -25,6 +26,7 @@ pub use list::{EntryProvenance, ImageEntry, MergeProvenance, MergedEntry, says_m
 pub use prepare::{DroppedVersion, DroppedVersions, PreviousState, apply_defaults, version_list};
 pub(crate) use render::array_or_null;
 pub use render::{RawObject, render, render_alone};
+pub(crate) use reset::{is_inherited, reset_list, reset_to_parent};
 pub use stored::stored;
 pub use verbs::{Verb, verbs};
 
@@ -49,12 +51,12 @@ pub struct MergeResult<'t> {
 /// already be in the parent's format (see [`convert_to_parent_format()`]).
 #[must_use]
 pub fn merge<'t>(parent: &CloudProfile<'t>, child: &CloudProfile<'t>) -> MergeResult<'t> {
-    merge_in(GardenerRelease::default(), parent, child)
+    merge_in(GardenerRelease::default(), parent.clone(), child)
 }
 
 pub(crate) fn merge_in<'t>(
     release: GardenerRelease,
-    parent: &CloudProfile<'t>,
+    parent: CloudProfile<'t>,
     child: &CloudProfile<'t>,
 ) -> MergeResult<'t> {
     let mut merged = overlay_in(release, parent, child);
@@ -65,15 +67,15 @@ pub(crate) fn merge_in<'t>(
 /// Merges the profiles without applying defaults.
 #[must_use]
 pub fn overlay<'t>(parent: &CloudProfile<'t>, child: &CloudProfile<'t>) -> MergeResult<'t> {
-    overlay_in(GardenerRelease::default(), parent, child)
+    overlay_in(GardenerRelease::default(), parent.clone(), child)
 }
 
 pub(crate) fn overlay_in<'t>(
     release: GardenerRelease,
-    parent: &CloudProfile<'t>,
+    parent: CloudProfile<'t>,
     child: &CloudProfile<'t>,
 ) -> MergeResult<'t> {
-    let mut profile = parent.clone();
+    let mut profile = parent;
     let sources = list::merge_lists(&mut profile, Some(child), release);
     if child.max_nodes_total.is_some_and(|limit| limit > 0) {
         profile.max_nodes_total = child.max_nodes_total;

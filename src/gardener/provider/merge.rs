@@ -11,7 +11,7 @@ use crate::base::model::cursor::Spanned;
 use crate::base::model::schema::Type;
 use crate::base::source::Span;
 use crate::base::yaml::NodeId;
-use crate::gardener::merge::{array_or_null, keep_last_duplicates};
+use crate::gardener::merge::{array_or_null, is_inherited, keep_last_duplicates, reset_list};
 use crate::gardener::provider::Provider;
 use crate::gardener::provider::config::{
     MachineType, ProviderImage, ProviderImages, ProviderVersion,
@@ -38,14 +38,24 @@ pub fn merge_images<'t>(
     parent: &ProviderImages<'t>,
     child: &ProviderImages<'t>,
 ) -> ProviderImages<'t> {
+    merge_reusing(merge, parent, child, None)
+}
+
+/// Like [`merge_images`], but takes the inherited versions from the merge of a `sibling`.
+pub(super) fn merge_reusing<'t>(
+    merge: VersionMergeStrategy,
+    parent: &ProviderImages<'t>,
+    child: &ProviderImages<'t>,
+    sibling: Option<ProviderImages<'t>>,
+) -> ProviderImages<'t> {
     if merge == VersionMergeStrategy::Never {
         return parent.clone();
     }
-    let [mut images, child_images] = [parent, child].map(|config| {
-        let mut images = config.images.value.clone();
-        keep_last_duplicates(&mut images, |image| *image.name);
-        images
-    });
+    let mut images = sibling.map(|config| config.images.value).unwrap_or_default();
+    reset_list(&mut images, &parent.images, reset_image);
+    keep_last_duplicates(&mut images, |image| *image.name);
+    let mut child_images = child.images.value.clone();
+    keep_last_duplicates(&mut child_images, |image| *image.name);
     let positions: HashMap<&str, usize> = images.iter().map(|image| *image.name).zip(0..).collect();
     for image in child_images {
         let Some(&index) = positions.get(*image.name) else {
@@ -72,6 +82,16 @@ pub fn merge_images<'t>(
         of_regions: parent.of_regions.clone(),
         machine_types,
     }
+}
+
+fn reset_image<'t>(image: &mut ProviderImage<'t>, parent: &ProviderImage<'t>) -> bool {
+    if (image.at, image.name.span) != (parent.at, parent.name.span) {
+        return false;
+    }
+    reset_list(&mut image.versions.value, &parent.versions, |entry, original| {
+        is_inherited(entry.at, entry.node, original.node)
+    });
+    true
 }
 
 /// A version entry that the merge discards.

@@ -37,7 +37,7 @@ impl ReportedFindings {
             files_with_placeholders: placeholders.map(|note| note.place.file).collect(),
             compared_profiles: comparison
                 .objects()
-                .filter(|object| object.profiles.is_some())
+                .filter(|object| object.details.profile.is_some())
                 .map(|object| {
                     (Arc::clone(object.item.subject()), list_touched_machine_types(object))
                 })

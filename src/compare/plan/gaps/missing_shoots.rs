@@ -19,7 +19,7 @@ pub(crate) fn add_potential_risks(
     details: &mut ObjectDetails<'_>,
     revision: &Snapshot<'_>,
 ) -> Option<Diagnostic> {
-    object.profiles?;
+    details.profile.as_ref()?;
     let find_risk = |change| {
         let mut risk = find_potential_risk(change)?;
         if let Some(release) =

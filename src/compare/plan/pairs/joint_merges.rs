@@ -13,21 +13,18 @@ use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::analysis::resolution::equal_children::EqualChildren;
 use crate::analysis::resolution::parents::{ParentProfile, as_namespaced};
 use crate::base::model::cursor::Cursor;
+use crate::base::model::namespaced::NamespacedCloudProfile;
 use crate::base::revisions::Revisions;
-use crate::compare::plan::ObjectDetails;
+use crate::compare::impact::ObjectImpact;
+use crate::compare::plan::pairs::siblings::UnchangedChild;
 use crate::gardener::apply::field_at;
 use crate::gardener::matching::Matcher;
 
-pub(super) struct UnchangedChild<'a> {
-    pub item: &'a DecodedObject<'a>,
-    /// Every revision of its Shoots.
-    pub shoots: Vec<&'a DecodedObject<'a>>,
-}
-
 pub(super) struct JointMerge<'a> {
+    /// Not empty.
     pub children: Vec<&'a DecodedObject<'a>>,
-    /// Their `item` is the first child.
-    pub profiles: Revisions<EffectiveProfile<'a>>,
+    /// The spec of the first child, with the machine types of all.
+    pub spec: NamespacedCloudProfile<'a>,
 }
 
 fn list_own_types<'a>(item: &'a DecodedObject<'_>) -> Vec<(&'a str, Cursor<'a>)> {
@@ -47,11 +44,15 @@ pub(super) fn join_children<'a>(
     snapshots: &Revisions<Snapshot<'a>>,
 ) -> Vec<JointMerge<'a>> {
     let mut equal = Revisions::from_fn(|_| EqualChildren::ignoring_machine_types());
-    let keyed =
-        children.iter().filter(|child| !list_own_types(child.item).is_empty()).map(|child| {
+    let keyed = children
+        .iter()
+        .filter(|child| child.may_share() && !list_own_types(child.items.new).is_empty())
+        .map(|child| {
             let first = Revisions::from_fn(|side| {
                 let snapshot = &snapshots[side];
-                equal[side].find_first(child.item, snapshot.parents(), snapshot.sources).object_id()
+                equal[side]
+                    .find_first(child.items.new, snapshot.parents(), snapshot.sources)
+                    .object_id()
             });
             ((first.old, first.new), child)
         });
@@ -63,37 +64,41 @@ fn join_group<'a>(
     group: &[&UnchangedChild<'a>],
     snapshots: &Revisions<Snapshot<'a>>,
 ) -> Option<JointMerge<'a>> {
-    let parents =
-        snapshots.as_ref().map(|snapshot| snapshot.parent_of(group[0].item).ok()).transpose()?;
+    let parents = snapshots
+        .as_ref()
+        .map(|snapshot| snapshot.parent_of(group[0].items.new).ok())
+        .transpose()?;
     // Other definitions would give the children's own types other defaults.
     let definitions =
         parents.map(|parent| field_at(parent.item.cursor(), "spec.machineCapabilities"));
     if definitions.into_iter().any(Cursor::is_set) && !definitions.old.same_as(definitions.new) {
         return None;
     }
-    let merge = |children: &[&'a DecodedObject<'a>]| {
-        let first = *children.first()?;
-        let mut joint = as_namespaced(first)?.clone();
-        let mut seen = HashSet::new();
-        let types = children
-            .iter()
-            .filter_map(|child| child.body.profile())
-            .flat_map(|spec| spec.machine_types.iter());
-        joint.spec.machine_types.value =
-            types.filter(|entry| seen.insert(*entry.name)).cloned().collect();
-        Some(Revisions::from_fn(|side| {
-            EffectiveProfile::merge_child(first, &joint, parents[side], snapshots[side].parents())
-        }))
-    };
     let mut children = select_independent(group, parents);
-    let mut profiles = merge(&children)?;
-    let novel = find_novel_types(&profiles);
-    if !novel.is_empty() {
-        children
-            .retain(|child| list_own_types(child).iter().all(|(name, _)| !novel.contains(name)));
-        profiles = merge(&children)?;
-    }
-    Some(JointMerge { children, profiles })
+    let spec = join_specs(&children)?;
+    let novel = find_novel_types(&Revisions::from_fn(|side| {
+        EffectiveProfile::merge_child(
+            children[0],
+            &spec,
+            parents[side],
+            snapshots[side].parents(),
+            None,
+        )
+    }));
+    children.retain(|child| list_own_types(child).iter().all(|(name, _)| !novel.contains(name)));
+    Some(JointMerge { spec: join_specs(&children)?, children })
+}
+
+fn join_specs<'a>(children: &[&'a DecodedObject<'a>]) -> Option<NamespacedCloudProfile<'a>> {
+    let mut joint = as_namespaced(children.first()?)?.clone();
+    let mut seen = HashSet::new();
+    let types = children
+        .iter()
+        .filter_map(|child| child.body.profile())
+        .flat_map(|spec| spec.machine_types.iter());
+    joint.spec.machine_types.value =
+        types.filter(|entry| seen.insert(*entry.name)).cloned().collect();
+    Some(joint)
 }
 
 /// Leaves out a child whose type has another meaning for the parent or a sibling, or whose Shoot
@@ -110,17 +115,18 @@ fn select_independent<'a>(
         }
     }
     // The first definition of each name counts.
-    let added = group.iter().rev().flat_map(|child| list_own_types(child.item));
+    let added = group.iter().rev().flat_map(|child| list_own_types(child.items.new));
     let added: HashMap<_, _> = added.filter(|(name, _)| !inherited.contains(name)).collect();
     let is_independent = |child: &&&UnchangedChild<'a>| {
-        let own = list_own_types(child.item);
-        let mut used = child.shoots.iter().flat_map(|shoot| list_used_types(shoot));
+        let own = list_own_types(child.items.new);
+        let mut used =
+            child.users.iter().flat_map(|user| [user.old, user.new]).flat_map(list_used_types);
         own.iter().all(|(name, entry)| added.get(name).is_some_and(|first| first.same_as(*entry)))
             && used.all(|name| {
                 !added.contains_key(name) || own.iter().any(|(other, _)| *other == name)
             })
     };
-    group.iter().filter(is_independent).map(|child| child.item).collect()
+    group.iter().filter(is_independent).map(|child| child.items.new).collect()
 }
 
 /// Returns the added types that no inherited type resembles in both revisions.
@@ -146,28 +152,28 @@ fn find_novel_types<'a>(profiles: &Revisions<EffectiveProfile<'a>>) -> HashSet<&
 
 /// Removes the machine types that `merged` has only for the siblings of `child`.
 pub(super) fn remove_sibling_types(
-    details: &mut ObjectDetails<'_>,
+    impact: &mut ObjectImpact<'_>,
     merged: &EffectiveProfile<'_>,
     child: &DecodedObject<'_>,
 ) {
-    if details.releases.is_empty()
-        && details.changes.iter().all(|change| change.machine_types.is_empty())
-    {
-        return;
-    }
     let names = merged.profile.machine_types.iter().map(|entry| entry.name);
     let mut foreign: HashSet<&str> =
         names.filter(|name| !name.span.is_elsewhere()).map(|name| *name).collect();
     for (name, _) in list_own_types(child) {
         foreign.remove(name);
     }
-    details.changes.retain_mut(|change| {
+    impact.changes.retain_mut(|change| {
         let has_types = !change.machine_types.is_empty();
         change.machine_types.retain(|name| !foreign.contains(name));
         change.machine_types.shrink_to_fit();
         !(has_types && change.machine_types.is_empty())
     });
-    for release in &mut details.releases {
+    let Some(profile) = &mut impact.profile else { return };
+    let own = profile.machine_types.iter().filter(|name| !foreign.contains(name.as_str()));
+    profile.machine_types = own.cloned().collect();
+    let causes = impact.risks.iter_mut().filter_map(|risk| risk.release.as_mut());
+    for release in impact.releases.iter_mut().chain(causes) {
         release.machine_types.retain(|name| !foreign.contains(name));
+        release.profile = profile.clone();
     }
 }

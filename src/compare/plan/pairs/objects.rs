@@ -1,7 +1,6 @@
 //! Pairs the objects of two revisions, and computes the impacts of each pair.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
-use std::sync::Arc;
 
 use crate::analysis::Snapshot;
 use crate::analysis::forecast::{ProfileEdits, ProfileEditsCache};
@@ -24,14 +23,13 @@ use crate::compare::impact::{
 use crate::compare::plan::fields::field_edits::add_field_edits;
 use crate::compare::plan::pairs::deletions::UndeletedShoot;
 use crate::compare::plan::pairs::inherited::{self, compare_names};
-use crate::compare::plan::pairs::joint_merges::{UnchangedChild, remove_sibling_types};
-use crate::compare::plan::pairs::merges::{
-    MergeCache, MergeResults, MergedProfiles, merge_profiles, translate_places,
-};
 use crate::compare::plan::pairs::selection::FileSelection;
 use crate::compare::plan::pairs::shoots::{ReferencedProfiles, ShootComparer};
-use crate::compare::plan::pairs::siblings::{Inheritance, SiblingResults};
+use crate::compare::plan::pairs::siblings::UnchangedChild;
 use crate::compare::plan::pairs::stored_shoots::StoredShoots;
+use crate::compare::plan::pairs::unchanged_children::{
+    ChildBatch, Family, group_by_parent, merge_profiles,
+};
 use crate::compare::plan::pairs::unreadable::HiddenObjects;
 use crate::compare::plan::results::question::OpenQuestion;
 use crate::compare::plan::{ChangeState, ChangedObject, DanglingReferences, ObjectDetails};
@@ -149,13 +147,25 @@ pub(crate) struct ComparedRevisions<'a> {
     pub undeleted_shoots: Vec<UndeletedShoot<'a>>,
     pub sources: &'a Sources,
     pub settings: &'a Settings,
-    /// Whether [`ChangedObject::profiles`] may be those of a sibling. Callers of the library
-    /// expect the object's own.
-    pub shares_merges: bool,
+    /// Whether unchanged children get [`ChangedObject::profiles`]. Callers of the library expect
+    /// them, whereas a report needs only [`ObjectDetails::profile`].
+    pub keeps_merged_children: bool,
 }
 
-/// The inputs for comparing one object.
-pub(crate) struct ObjectComparison<'a> {
+/// The objects that a change concerns.
+pub(crate) struct ComparisonInputs<'a> {
+    changed: Vec<ObjectComparison<'a>>,
+    families: Vec<Family<'a>>,
+}
+
+/// The work of one thread at a time.
+enum ComparisonTask<'a> {
+    Changed(&'a ObjectComparison<'a>, &'a MatcherPair<'a>),
+    Unchanged(ChildBatch<'a>),
+}
+
+/// The inputs for comparing one changed object.
+struct ObjectComparison<'a> {
     pair: ObjectPair<'a>,
     item: &'a DecodedObject<'a>,
     /// The Shoots that reference it in both revisions.
@@ -168,26 +178,15 @@ pub(crate) struct ObjectComparison<'a> {
     referrers: DanglingReferences<'a>,
     /// Whether another object of the same revision has this kind and name.
     has_namesake: bool,
-    profiles: Option<MergedProfiles<'a>>,
+    profiles: Option<Box<Revisions<EffectiveProfile<'a>>>>,
     /// The merged profile of a new NamespacedCloudProfile that has machine types.
     added_child: Option<Box<EffectiveProfile<'a>>>,
-    inheritance: Option<Inheritance<'a>>,
     /// What differs between `profiles`.
     edits: ProfileEdits<'a>,
-    /// Whether the new profile omits flavors that its capability definitions require.
-    lacks_flavors: bool,
-}
-
-impl<'a> ObjectComparison<'a> {
-    /// The sibling whose merged profiles this one uses.
-    fn find_merged_child(&self) -> Option<&'a DecodedObject<'a>> {
-        let merged = self.profiles.as_ref()?.new.item;
-        (merged.object_id() != self.item.object_id()).then_some(merged)
-    }
 }
 
 /// The matchers of both revisions.
-pub(crate) type MatcherPair<'a> = Option<Arc<Revisions<Matcher<'a, 'a>>>>;
+pub(crate) type MatcherPair<'a> = Option<Box<Revisions<Matcher<'a, 'a>>>>;
 
 impl<'a> ComparedRevisions<'a> {
     /// The profile or parent that an object refers to in the new revision.
@@ -218,10 +217,7 @@ impl<'a> ComparedRevisions<'a> {
     }
 
     /// Prepares the comparison of each changed object, and of each child of a changed profile.
-    pub(crate) fn prepare_comparisons(
-        &self,
-        pairs: &[ObjectPair<'a>],
-    ) -> Vec<ObjectComparison<'a>> {
+    pub(crate) fn prepare_comparisons(&'a self, pairs: &[ObjectPair<'a>]) -> ComparisonInputs<'a> {
         let parents = self.snapshots.new.parents();
         let uses = self.snapshots.new.index_references();
         let uses_by_id: HashMap<ObjectId<'a>, &ProfileUses<'a>> =
@@ -264,17 +260,16 @@ impl<'a> ComparedRevisions<'a> {
                 .chain(self.undeleted_users(pair))
                 .collect()
         };
-        let may_share = |pair: &ObjectPair<'a>| {
-            self.shares_merges
-                && pair.old.map(DecodedObject::object_id) == pair.new.map(DecodedObject::object_id)
-        };
-        let shareable = children.iter().copied().filter(may_share).filter_map(|pair| {
-            let shoots = list_users(pair).iter().flat_map(|user| [user.old, user.new]).collect();
-            Some(UnchangedChild { item: pair.new?, shoots })
-        });
-        let mut merges = MergeCache::new(&Vec::from_iter(shareable), &self.snapshots);
         let mut edits = ProfileEditsCache::default();
-        let mut lacks_inherited_flavors = HashMap::new();
+        let children = children.into_iter().filter_map(|pair| {
+            let items = Revisions::new(pair.old?, pair.new?);
+            Some(UnchangedChild {
+                items,
+                users: list_users(pair),
+                has_namesake: same_name.contains(&items.new.key()),
+            })
+        });
+        let families = group_by_parent(children.collect(), &self.snapshots, &mut edits);
         let prepare = |pair: ObjectPair<'a>| -> Option<ObjectComparison<'a>> {
             let item = pair.item()?;
             // A removal raises the question about them without a forecast.
@@ -282,29 +277,9 @@ impl<'a> ComparedRevisions<'a> {
                 && !uses.dangling.is_empty()
                 && !removes_entries(&pair);
             let orphans = may_harm_orphans.then(|| self.snapshots.new.orphaned_shoots(item));
-            let profiles = Revisions::new(pair.old, pair.new).transpose().and_then(|items| {
-                if may_share(&pair) {
-                    merges.merge(items, &self.snapshots)
-                } else {
-                    merge_profiles(items, &self.snapshots)
-                }
-            });
-            let lacks_flavors = profiles.as_ref().is_some_and(|profiles| {
-                let check = || {
-                    let written = profiles.new.written(parents, self.sources);
-                    Vocabulary::new(&written.machine_capabilities).lacking(&written.machine_images)
-                        > 0
-                };
-                // Merging is expensive, and the children without images of their own all agree.
-                let has_images =
-                    item.body.profile().is_some_and(|spec| !spec.machine_images.is_empty());
-                match profiles.new.parent.filter(|_| !has_images) {
-                    Some(parent) => {
-                        *lacks_inherited_flavors.entry(parent.object_id()).or_insert_with(check)
-                    }
-                    None => check(),
-                }
-            });
+            let profiles = Revisions::new(pair.old, pair.new)
+                .transpose()
+                .and_then(|items| merge_profiles(items, &self.snapshots));
             let removed = pair.old.filter(|_| is_removed(&pair)).zip(before.as_ref());
             let referrers =
                 removed.map(|(old, before)| before.find_dangling(old, &uses)).unwrap_or_default();
@@ -323,17 +298,12 @@ impl<'a> ComparedRevisions<'a> {
                     .as_ref()
                     .map(|profiles| edits.compare(&profiles.old, &profiles.new))
                     .unwrap_or_default(),
-                inheritance: profiles
-                    .as_deref()
-                    .filter(|_| pair.state == ChangeState::Same)
-                    .and_then(|profiles| Inheritance::new(profiles.as_ref())),
-                profiles,
+                profiles: profiles.map(Box::new),
                 added_child: added_child.map(Box::new),
-                lacks_flavors,
             })
         };
         let changed = pairs.iter().copied().filter(ObjectPair::is_selected_change);
-        changed.chain(children).filter_map(prepare).collect()
+        ComparisonInputs { changed: changed.filter_map(prepare).collect(), families }
     }
 
     /// The unchanged children of changed profiles that have entries or Shoots.
@@ -385,39 +355,66 @@ impl<'a> ComparedRevisions<'a> {
 
     pub(crate) fn compare<'m>(
         &self,
-        jobs: &'m [ObjectComparison<'m>],
+        inputs: &'m ComparisonInputs<'m>,
         matchers: &'m [MatcherPair<'m>],
         shoots: Option<&Revisions<ReferencedProfiles<'m>>>,
     ) -> (Vec<ChangedObject<'m>>, Vec<ObjectDetails<'m>>) {
-        let siblings = SiblingResults::new(jobs.iter().filter_map(|job| job.inheritance));
-        let merges: HashMap<_, _> = jobs
-            .iter()
-            .filter_map(ObjectComparison::find_merged_child)
-            .map(|child| (child.object_id(), MergeResults::default()))
-            .collect();
-        let jobs: Vec<_> = jobs.iter().zip(matchers).collect();
         let now = self.settings.now;
         let shoots = shoots.map(|sides| ShootComparer::new(sides, now));
-        let compare_batch = |jobs: &[(&'m ObjectComparison<'m>, &'m MatcherPair<'m>)]| {
-            jobs.iter()
-                .filter_map(|(job, matchers)| {
-                    compare_object(job, matchers, shoots.as_ref(), &siblings, &merges, now)
-                })
-                .collect::<Vec<_>>()
+        let changed = inputs.changed.iter().zip(matchers);
+        let unchanged = inputs.families.iter().flat_map(Family::split_into_batches);
+        let tasks: Vec<_> = changed
+            .map(|(job, matchers)| ComparisonTask::Changed(job, matchers))
+            .chain(unchanged.map(ComparisonTask::Unchanged))
+            .collect();
+        let run = |tasks: &[ComparisonTask<'m>]| {
+            let results = tasks.iter().flat_map(|task| match *task {
+                ComparisonTask::Changed(job, matchers) => {
+                    vec![compare_object(job, matchers, shoots.as_ref(), now)]
+                }
+                ComparisonTask::Unchanged(children) => children.compare(now),
+            });
+            results.collect::<Vec<_>>()
         };
-        let batches = threads::parallel_map(&jobs, threads::MOST, 1, compare_batch, &mut |_, _| {});
+        let batches = threads::parallel_map(&tasks, threads::MOST, 1, run, &mut |_, _| {});
         let objects = batches.into_iter().flatten().collect();
-        let mut objects = inherited::merge_into_parents(objects, |child| {
+        let objects = inherited::merge_into_parents(objects, |child| {
             let parents = self.snapshots.new.parents();
             let resolved = parents.find(child, as_namespaced(child)?, self.sources)?;
             Some(resolved.parent.item.object_id())
         });
-        for (object, details) in &mut objects {
+        let (mut objects, details): (Vec<_>, Vec<_>) = objects.into_iter().unzip();
+        if self.keeps_merged_children {
+            for family in &inputs.families {
+                family.add_profiles(&mut objects);
+            }
+        }
+        for (object, details) in objects.iter_mut().zip(&details) {
             let sections = details.unanalyzed.iter().map(|field| &field.section);
             let sections: BTreeSet<_> = sections.collect();
             object.not_judged = sections.into_iter().cloned().collect();
         }
-        objects.into_iter().unzip()
+        mark_lacking_flavors(&mut objects, &self.snapshots.new);
+        (objects, details)
+    }
+}
+
+/// Marks the new profiles that omit flavors which their capability definitions require.
+fn mark_lacking_flavors(objects: &mut [ChangedObject<'_>], snapshot: &Snapshot<'_>) {
+    let mut by_parent = HashMap::new();
+    for object in objects {
+        let Some([_, profile]) = object.profiles else { continue };
+        let check = || {
+            let written = profile.written(snapshot.parents(), snapshot.sources);
+            Vocabulary::new(&written.machine_capabilities).lacking(&written.machine_images) > 0
+        };
+        // Merging is expensive, and the children without images of their own all agree.
+        let has_images =
+            object.item.body.profile().is_some_and(|spec| !spec.machine_images.is_empty());
+        object.lacks_flavors = match profile.parent.filter(|_| !has_images) {
+            Some(parent) => *by_parent.entry(parent.object_id()).or_insert_with(check),
+            None => check(),
+        };
     }
 }
 
@@ -435,37 +432,21 @@ fn find_duplicate_keys<'a>(
     duplicates
 }
 
-/// Computes the details of one object. Returns `None` if it is unchanged and unaffected.
+/// Computes the details of one changed object.
 fn compare_object<'m>(
     job: &'m ObjectComparison<'m>,
     matchers: &'m MatcherPair<'m>,
     shoots: Option<&ShootComparer<'_, 'm>>,
-    siblings: &SiblingResults<'m>,
-    merges: &HashMap<ObjectId<'m>, MergeResults<'m>>,
     now: Time,
-) -> Option<(ChangedObject<'m>, ObjectDetails<'m>)> {
+) -> (ChangedObject<'m>, ObjectDetails<'m>) {
     let mut details =
         ObjectDetails { added_child: job.added_child.as_deref(), ..ObjectDetails::default() };
     if let (Some(profiles), Some(matchers)) = (job.profiles.as_deref(), matchers.as_deref()) {
-        let own = MergeResults::default();
-        let merge = merges.get(&profiles.new.item.object_id()).unwrap_or(&own);
-        let revisions = merge.revisions.get_or_init(|| {
-            Revisions::from_fn(|side| ProfileRevision::new(&profiles[side], &matchers[side], now))
-        });
-        let Revisions { old, new } = revisions;
-        let inherited = job.inheritance.map(|child| siblings.get(child)).unwrap_or_default();
-        let shared = SharedResults {
-            spec: Some(&merge.spec),
-            images: inherited.images.or(Some(&merge.images)),
-            ..inherited
-        };
+        let revisions =
+            Revisions::from_fn(|side| ProfileRevision::new(&profiles[side], &matchers[side], now));
+        let Revisions { old, new } = &revisions;
+        let shared = SharedResults::default();
         details = impact::profile_changes(old, new, &job.edits, &job.users, shared, now).into();
-        if merges.contains_key(&profiles.new.item.object_id()) {
-            remove_sibling_types(&mut details, &profiles.new, job.item);
-        }
-        if let Some(merged) = job.find_merged_child() {
-            translate_places(&mut details, merged, job.item);
-        }
         details.orphan_risks = find_orphan_risks(job, revisions.as_ref(), now);
         let items = profiles.as_ref().map(|profile| profile.item);
         add_field_edits(&mut details, items, Some(&profiles.new));
@@ -493,11 +474,10 @@ fn compare_object<'m>(
         other: job.pair.old.filter(|_| is_renamed),
         not_judged: Vec::new(),
         lost: job.referrers.clone(),
-        lacks_flavors: job.lacks_flavors,
+        lacks_flavors: false,
         impacts: Vec::new(),
     };
-    let is_affected = details.has_impact();
-    (job.pair.state != ChangeState::Same || is_affected).then_some((object, details))
+    (object, details)
 }
 
 /// Forecasts the orphaned Shoots as if their NamespacedCloudProfiles only inherited from this profile.
@@ -559,29 +539,13 @@ fn referencing_shoot<'a>(
     stays.then_some(ReferencingShoot { old, new, changed: pair.state == ChangeState::Changed })
 }
 
-/// Builds the matchers for each comparison.
-pub(crate) fn build_matchers<'m>(jobs: &'m [ObjectComparison<'m>]) -> Vec<MatcherPair<'m>> {
-    let mut matchers: Vec<MatcherPair<'m>> = Vec::new();
-    let mut owners = HashMap::new();
-    let mut first_siblings = HashMap::new();
-    for (index, job) in jobs.iter().enumerate() {
-        let merged = job.find_merged_child().unwrap_or(job.item);
-        let owner = *owners.entry(merged.object_id()).or_insert(index);
-        if let Some(shared) = matchers.get(owner) {
-            matchers.push(shared.clone());
-            continue;
-        }
-        let key = job.inheritance.and_then(Inheritance::image_key);
-        let first = key.map_or(index, |key| *first_siblings.entry(key).or_insert(index));
-        let pair = job.profiles.as_ref().map(|profiles| {
-            Revisions::from_fn(|side| match matchers.get(first) {
-                Some(Some(sibling)) => sibling[side].share_with(&profiles[side].profile),
-                _ => Matcher::new(&profiles[side].profile),
-            })
-        });
-        matchers.push(pair.map(Arc::new));
-    }
-    matchers
+/// Builds the matchers for each changed object.
+pub(crate) fn build_matchers<'m>(inputs: &'m ComparisonInputs<'m>) -> Vec<MatcherPair<'m>> {
+    let build = |job: &'m ObjectComparison<'m>| {
+        let profiles = job.profiles.as_deref()?.as_ref();
+        Some(Box::new(profiles.map(|effective| Matcher::new(&effective.profile))))
+    };
+    inputs.changed.iter().map(build).collect()
 }
 
 /// The references in the old revision, and what becomes of the referencing objects.

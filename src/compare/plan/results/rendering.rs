@@ -60,12 +60,8 @@ impl Diff<'_> {
         sources: &Sources,
         affects_users: bool,
     ) -> Self {
-        let mut changes = self
-            .objects
-            .iter()
-            .zip(details)
-            .filter(|(object, _)| object.profiles.is_some())
-            .flat_map(|(_, details)| &details.changes);
+        let profiles = details.iter().filter(|details| details.profile.is_some());
+        let mut changes = profiles.flat_map(|details| &details.changes);
         let may_harm_users = changes.any(|change| {
             matches!(
                 change.kind(),

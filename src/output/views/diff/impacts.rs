@@ -7,7 +7,6 @@ use super::messages::{
 };
 use super::siblings::CombinedChange;
 use crate::analysis::messages::artifacts::{describe_consequence, describe_lookup_failure};
-use crate::analysis::messages::machine_types::MachineTypeList;
 use crate::analysis::messages::maintenance::describe_missing_upgrade_path;
 use crate::analysis::messages::rejections::format_version;
 use crate::analysis::messages::{self, QuoteStyle, format_date};
@@ -507,9 +506,9 @@ impl<'a> ChangeDescription<'a> {
     /// Returns `a, b`, or `17 machine types (a2-*, g2-*)`.
     fn machine_types(&self) -> String {
         let names = &self.change.machine_types;
-        match self.object.profiles {
-            Some([_, new]) if !self.expand && names.len() > MAX_NAMES => {
-                let list = MachineTypeList::new(&new.profile, names.iter().copied());
+        match &self.object.details.profile {
+            Some(profile) if !self.expand && names.len() > MAX_NAMES => {
+                let list = profile.list_machine_types(names.iter().copied());
                 let count = messages::pluralize(names.len(), "machine type");
                 format!("{count} ({})", list.format_patterns())
             }

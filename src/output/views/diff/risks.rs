@@ -9,7 +9,6 @@ use super::impacts::{ChangeDescription, describe_cause};
 use super::messages::{name_list, object_title};
 use super::siblings::{CombinedChange, MAX_UNGROUPED, SiblingKey, collect_distinct};
 use super::{EntryDetail, ReportEntry, ReportFinding};
-use crate::analysis::messages::machine_types::MachineTypeList;
 use crate::analysis::messages::{format_date, group_by_key, pluralize};
 use crate::base::config::risk::RiskKind;
 use crate::base::finding::Finding;
@@ -200,12 +199,12 @@ fn list_moved_machine_types(
     object: ComparedObject<'_>,
     effects: &[&RiskEffect<'_>],
 ) -> Option<String> {
-    let [_, new] = object.profiles?;
+    let profile = object.details.profile.as_ref()?;
     let changes = effects.iter().flat_map(|effect| &effect.changes);
     let moves = changes.filter(|change| matches!(change.flavor, Some(FlavorEffect::Moved(_))));
     let names: BTreeSet<&str> =
         moves.flat_map(|change| change.machine_types.iter().copied()).collect();
-    (!names.is_empty()).then(|| MachineTypeList::new(&new.profile, names).format())
+    (!names.is_empty()).then(|| profile.list_machine_types(names).format())
 }
 
 /// Says why the `first` effect of `risks` happens, and which edit causes it.

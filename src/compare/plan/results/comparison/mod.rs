@@ -10,8 +10,8 @@ use crate::apply::Decisions;
 use crate::base::model::object::ObjectKind;
 use crate::base::source::Place;
 use crate::compare::impact::{
-    Change, FlavorEdit, ImpactCause, ImpactKind, ObjectImpact, ReleaseImpact, ShootRisk,
-    ShootUpdate,
+    Change, FlavorEdit, ImpactCause, ImpactKind, ObjectImpact, ProfileOutline, ReleaseImpact,
+    ShootRisk, ShootUpdate,
 };
 use crate::compare::plan::NeighborHazard;
 use crate::compare::plan::results::diagnostics::Diagnostics;
@@ -45,6 +45,8 @@ pub(crate) struct ObjectDetails<'a> {
     pub updates: Vec<ShootUpdate<'a>>,
     /// What the released versions do besides, unless a risk or the timeline states it.
     pub releases: Vec<ReleaseImpact<'a>>,
+    /// The new revision, for a profile that is in both.
+    pub profile: Option<ProfileOutline>,
     /// Set for a new NamespacedCloudProfile, which has no [`ChangedObject::profiles`].
     pub added_child: Option<&'a EffectiveProfile<'a>>,
     /// The names of the flavors in the edits of `capabilityFlavors`.
@@ -68,6 +70,7 @@ impl<'a> From<ObjectImpact<'a>> for ObjectDetails<'a> {
     fn from(impact: ObjectImpact<'a>) -> Self {
         Self {
             changes: impact.changes,
+            profile: impact.profile,
             risks: impact.risks,
             updates: impact.updates,
             releases: impact.releases,
