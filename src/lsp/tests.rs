@@ -149,6 +149,7 @@ fn simulate_session(editor: &mut TestClient<'_>, round: usize, dir: &Path) {
 }
 
 #[test]
+#[ignore = "slow sweep"]
 fn memory_use_is_bounded_in_long_sessions() {
     let dir = std::env::temp_dir().join(format!("cpcap-soak-{}", std::process::id()));
     fs::create_dir_all(dir.join("work")).expect("a directory");

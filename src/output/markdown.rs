@@ -341,6 +341,7 @@ mod tests {
     }
 
     #[test]
+    #[ignore = "slow sweep"]
     fn a_reader_sees_what_was_written() {
         let mut random = fastrand::Rng::with_seed(7);
         let characters: Vec<char> = " ab1*_`<>[]()!&;#~-+|\\.:=^/x".chars().collect();

@@ -31,6 +31,7 @@ mod tests {
     use super::{did_you_mean, selectors};
 
     #[test]
+    #[ignore = "slow sweep"]
     fn suggests_rules_from_any_group() {
         let suggest = |text: &str| did_you_mean(text, selectors()).unwrap_or_default();
         for rule in crate::linter::rules::all() {

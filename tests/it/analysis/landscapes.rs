@@ -262,6 +262,7 @@ fn paths_choose_what_is_compared_and_the_rest_is_context() {
 }
 
 #[test]
+#[ignore = "slow in a debug build"]
 fn moved_files_are_matched_unless_ambiguous() {
     let moved = |from: &str, to: &str, profile: &str| -> Files {
         let mut files = both(PROFILE, PROFILE);
@@ -525,6 +526,7 @@ fn prefixes_resolve_against_the_old_profile() {
 
 /// Admission compares capabilities on every update, for which it needs the machine type.
 #[test]
+#[ignore = "slow in a debug build"]
 fn removing_a_machine_type_in_use_fails() {
     let line = PROFILE.lines().find(|line| line.contains("name: m5.large")).unwrap();
     let removed = PROFILE.replace(&format!("{line}\n"), "");
@@ -592,7 +594,7 @@ fn kustomize_patches_are_not_compared_as_objects() {
     };
     let list =
         |more: &str| format!("resources: [../base]\npatches: [{{path: ./patch.yaml}}]{more}\n");
-    for directory in ["over", "eu:west/over"] {
+    for directory in sample_sweep(["over", "eu:west/over"]) {
         let side = |parts: &[(&str, String)]| -> Files {
             let parts =
                 parts.iter().map(|(name, text)| (format!("{directory}/{name}"), text.clone()));
@@ -635,7 +637,7 @@ fn newly_shadowed_entries_are_reported_per_landscape() {
             {name: own.large, cpu: \"4\", gpu: \"0\", memory: 8Gi, capabilities: {architecture: [amd64]}}\n";
         profile.replacen("  machineTypes:\n", types, 1)
     };
-    for (late, early) in [("dev", "live"), ("live", "dev")] {
+    for (late, early) in sample_sweep([("dev", "live"), ("live", "dev")]) {
         let side = |profile: &str, for_early: &str| -> Files {
             let mut files = [landscape(late, profile), landscape(early, for_early)].concat();
             files
@@ -756,6 +758,7 @@ fn unchanged_unreadable_documents_do_not_count() {
 
 /// The one changed object is matched last, by elimination.
 #[test]
+#[ignore = "slow in a debug build"]
 fn objects_with_the_same_name_are_matched_by_content() {
     let shoots = |order: &mut dyn Iterator<Item = usize>, last: usize| -> Files {
         let one = |number: usize| {

@@ -334,7 +334,7 @@ fn list(outer: &str, inner: &str) -> String {
 
 #[test]
 fn templates_of_other_kinds_contain_no_users() {
-    for other in [
+    for other in sample_sweep([
         "apiVersion: core.gardener.cloud/v1\nkind: ControllerDeployment\nmetadata: {name: x}\nhelm:\n  \
          rawChart: {{ .chart }}\n{{- range .x }}\n  a: b\n{{- end }}\n",
         "apiVersion: core.gardener.cloud/v1beta1\nkind: Seed\nmetadata:\n  name: {{ .name }}\nspec:\n\
@@ -344,7 +344,7 @@ fn templates_of_other_kinds_contain_no_users() {
         "apiVersion: plants.example.org/v1\nkind: Shoot\nmetadata: {name: rose}\n",
         "apiVersion: v1\nkind: List\nitems:\n- {apiVersion: v1, kind: Secret, metadata: {name: x}}\n- ${X}\n",
         "replicas: 2\nitems:\n- apiVersion: core.gardener.cloud/v1beta1\n  kind: Shoot\n  metadata: {name: x}\n",
-    ] {
+    ]) {
         let dir = dir(0, &api());
         dir.write("all/with.yaml", api());
         dir.write("all/other.yaml", other);
@@ -410,11 +410,11 @@ fn an_unrecognised_object_may_be_a_user() {
 #[test]
 fn a_missing_value_is_not_called_unreadable() {
     let reference = "  cloudProfile:\n    kind: CloudProfile\n    name: example\n";
-    for (removal, (from, to), path) in [
+    for (removal, (from, to), path) in sample_sweep([
         (0, (reference, ""), "spec.cloudProfile"),
         (0, ("version: 1.32.5", "version: latest"), "spec.kubernetes.version"),
         (2, ("        type: small\n", ""), "spec.provider.workers[0].machine.type"),
-    ] {
+    ]) {
         let dir = dir(removal, &both(&api(), &WEB.replace(from, to)));
         assert_eq!(is_unused(&dir, removal), [false; 2], "{path}");
         let retire = [&["retire"], REMOVALS[removal].0, &["-p", "p.yaml", "--with", "with.yaml"]];
@@ -548,7 +548,7 @@ fn an_unreadable_change_has_no_derived_impact() {
 
 #[test]
 fn a_placeholder_may_be_any_version() {
-    for written in [
+    for written in sample_sweep([
         "((k8s_version))",
         "$K8S",
         "<no value>",
@@ -557,7 +557,7 @@ fn a_placeholder_may_be_any_version() {
         "latest",
         "v1.32.5",
         "1.32.x",
-    ] {
+    ]) {
         let web = WEB.replace("version: 1.32.5", &format!("version: {written}"));
         let dir = Dir::with(&[
             ("p.yaml", PROFILE),
@@ -587,7 +587,7 @@ fn templated_annotations_do_not_disable_update_checks() {
     };
     let old = marked(PROFILE, "example");
     let new = marked(&removed, "example");
-    for (old, new) in [(&old, &new), (&old, &removed), (&PROFILE.to_owned(), &new)] {
+    for (old, new) in sample_sweep([(&old, &new), (&old, &removed), (&PROFILE.to_owned(), &new)]) {
         let dir = Dir::with(&[("o.yaml", old), ("n.yaml", new), ("s.yaml", WEB)]);
         let ran = dir.run(&["diff", "o.yaml", "n.yaml", "--with", "s.yaml"]);
         assert_eq!(ran.exit.code(), 1, "{}", ran.stdout);

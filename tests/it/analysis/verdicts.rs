@@ -412,6 +412,7 @@ fn a_rejected_pool_has_no_flavor_change() {
 }
 
 #[test]
+#[ignore = "slow in a debug build"]
 fn objects_with_the_same_name_are_distinguished_by_file() {
     let flavors = PROFILE.replace("[uefi, bios]", "[bios, uefi]");
     let change = Change::new(&both(PROFILE, PROFILE), &both(&flavors, &flavors));

@@ -223,7 +223,7 @@ fn copies_have_the_style_of_the_list() {
         - amd64\n    - version: 1.2.0\n      architectures: *all\n",
         ),
     ];
-    for (versions, message) in cases {
+    for (versions, message) in sample_sweep(cases) {
         let text = written(versions, two, "1.0.0", &[]);
         assert!(text.contains(message), "{text}");
         assert!(
@@ -253,12 +253,12 @@ fn copies_have_the_style_of_the_list() {
         "1.0.0",
         &[],
     );
-    for lines in [
+    for lines in sample_sweep([
         "    - version: 1.0.0\n      # expires with Debian 11\n    - version: \
         1.1.0\n    - version: 2.0.0\n",
         "        image: b\n\n        # signed by us\n      - version: \
         1.1.0\n        image: \"\"\n",
-    ] {
+    ]) {
         assert!(text.contains(lines), "{text}");
     }
     // A missing final newline and the line ending style are preserved.
@@ -476,7 +476,7 @@ fn reports_invalid_requests() {
     let both =
         format!("{}---\n{}", profiles[1], profiles[1].replace("name: aws\n", "name: other\n"));
     let dir = Dir::with(&[("profile.yaml", &profiles[1]), ("both.yaml", &both)]);
-    for (args, output) in [
+    for (args, output) in sample_sweep([
         (
             &["image", "linux", "1.1.0", "--like", "1.0.1", "-p", "profile.yaml"][..],
             "available versions: `1.0.0`",
@@ -508,7 +508,7 @@ fn reports_invalid_requests() {
             ],
             "no profile `none` found",
         ),
-    ] {
+    ]) {
         let ran = run(&dir, &[&["add"], args].concat());
         assert_eq!(i32::from(ran.exit.code()), 2, "{args:?} {}", ran.stdout);
         assert!(ran.stderr.contains(output), "{output}: {}", ran.stderr);

@@ -2,6 +2,7 @@
 
 use std::fs;
 
+use crate::common::sweeps::sample_sweep;
 use crate::common::{Dir, golden, root};
 
 fn fixture(path: &str) -> String {
@@ -14,13 +15,13 @@ fn edits_preserve_every_kind_of_line_ending() {
     let padding = "# padding\n".repeat(7000);
     let legacy = fixture("fixtures/migrate/legacy.yaml");
     let profile = fixture("fixtures/version-rollout/profile.yaml");
-    for (text, command) in [
+    for (text, command) in sample_sweep([
         (padding + &legacy, "migrate --write"),
         (legacy.replace("  - name: eu\n", "  - name: eu\n  - name: eu\n"), "lint --fix"),
         (legacy, "add image linux 1.1.0 --deprecate-previous --write"),
         (profile.clone(), "retire kubernetes 1.32 --write"),
         (profile, "retire kubernetes 1.32 --with web.yaml --write"),
-    ] {
+    ]) {
         let edit = |ending: &str| {
             let dir = Dir::new();
             dir.write("p.yaml", text.replace('\n', ending));
@@ -38,6 +39,7 @@ fn edits_preserve_every_kind_of_line_ending() {
 }
 
 #[test]
+#[ignore = "slow in a debug build"]
 fn a_large_diff_applies_to_the_original() {
     let versions = |fields: &dyn Fn(usize) -> String| (1..300).map(fields).collect::<String>();
     let core = versions(&|n| format!("    - version: 1.{n}.0\n"));

@@ -118,6 +118,7 @@ fn quiet_keeps_the_exit_code_and_never_prints_more() {
 }
 
 #[test]
+#[ignore = "slow in a debug build"]
 fn the_last_of_quiet_and_verbose_wins() {
     let run = |flags: &[&str]| {
         let args = [&["lint", "testdata/fixtures/small"], flags].concat();

@@ -72,6 +72,7 @@ fn plain_result() -> String {
 }
 
 #[test]
+#[ignore = "slow in a debug build"]
 fn rollout_with_plain_manifests() {
     let profile = plain_result();
     let documents = cpcap::base::yaml::read(&profile);

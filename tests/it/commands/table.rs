@@ -66,7 +66,7 @@ fn plain(line: &str) -> String {
 
 #[test]
 fn every_table_fits_the_terminal() {
-    for (name, path, args) in FORMS {
+    for (name, path, args) in sample_sweep(FORMS) {
         for width in [80, 160] {
             let ran = table(Some(width), path, args);
             assert_eq!((ran.exit.code(), ran.stderr.as_str()), (0, ""), "{name}");

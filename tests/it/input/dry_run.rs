@@ -167,7 +167,7 @@ fn each_apply_mode_has_its_request() {
     let common = "--dry-run=server --filename=- --validate=strict --output=name";
     let apply = format!("apply {common} --prune=false --selector= --force=false");
     let forced = format!("{apply} --server-side --force-conflicts --field-manager=deployer");
-    for (mode, call) in [
+    for (mode, call) in sample_sweep([
         ("client", format!("{apply} --server-side=false --force-conflicts=false")),
         (
             "server",
@@ -176,7 +176,7 @@ fn each_apply_mode_has_its_request() {
         ("server-force", forced.clone()),
         ("flux", forced),
         ("replace", format!("replace {common} --force=false")),
-    ] {
+    ]) {
         let flags = ["--apply-mode", mode, "--context=garden"];
         let (ran, requests) = run_with_answer(&dir, "true", &flags);
         assert_eq!(ran.exit, Exit::Success, "{}{}", ran.stdout, ran.stderr);

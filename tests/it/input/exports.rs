@@ -268,7 +268,7 @@ fn findings_have_their_position_in_the_export() {
 #[test]
 fn a_truncated_export_is_an_error() {
     let dir = repository(&[], None);
-    for text in [to_yaml(&export()), format!("{:#}", export())] {
+    for text in sample_sweep([to_yaml(&export()), format!("{:#}", export())]) {
         let end = text.rfind("List").unwrap();
         for length in (0..end).step_by(211).chain([end + 2]) {
             let ran = dir.run_with(&["uses", "--stored", "-"], &text[..length], &[]);

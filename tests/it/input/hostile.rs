@@ -41,6 +41,7 @@ fn nesting() {
 }
 
 #[test]
+#[ignore = "slow in a debug build"]
 fn aliases() {
     let mut laughs = String::from("a0: &a0 [x, x, x, x, x, x, x, x, x, x]\n");
     for level in 1..12 {

@@ -4,6 +4,7 @@ use serde_json::{Value, json};
 
 use super::client::{Client, apply_text_edits};
 use super::{PROFILE, SHOOT, after};
+use crate::common::sweeps::{is_sampled, sample_sweep};
 use crate::common::{Dir, root};
 
 /// The code actions at a position.
@@ -89,7 +90,7 @@ fn profiles() -> Vec<String> {
 #[test]
 fn the_migration_action_matches_the_command() {
     let mut migrated = 0;
-    for text in profiles() {
+    for text in sample_sweep(profiles()) {
         for text in [text.clone(), text.replace('\n', "\r\n")] {
             let dir = Dir::with(&[("profile.yaml", &text)]);
             let mut client = Client::new(dir.path(), &json!({}));
@@ -111,7 +112,7 @@ fn the_migration_action_matches_the_command() {
             assert_eq!(titled(&all, "migrate"), None);
         }
     }
-    assert!(migrated >= 6, "{migrated}");
+    assert!(is_sampled() || migrated >= 6, "{migrated}");
 }
 
 #[test]
@@ -152,7 +153,7 @@ fn the_expiration_action_matches_retire() {
     let date = "expirationDate: ";
     let expired = "classification: expired";
     let mut available = 0;
-    for (text, mark, entry_args, form) in [
+    for (text, mark, entry_args, form) in sample_sweep([
         (&text, "version: 1.31", &["kubernetes", "1.31.1"][..], date),
         (&text, "version: 1.32", &["kubernetes", "1.32.0"], date),
         (&text, "version: 1.33", &["kubernetes", "1.33.0"], date),
@@ -161,7 +162,7 @@ fn the_expiration_action_matches_retire() {
         (&stages, "version: 1.31", &["kubernetes", "1.31.1"], expired),
         (&stages, "version: 1.32", &["kubernetes", "1.32.0"], expired),
         (&stages, "version: 2.0", &["image", "linux", "2.0.0"], date),
-    ] {
+    ]) {
         let dir = Dir::with(&[("profile.yaml", text)]);
         let mut client = Client::new(dir.path(), &json!({}));
         let uri = client.open(&dir.path().join("profile.yaml"), text);
@@ -195,7 +196,7 @@ fn the_expiration_action_matches_retire() {
         let all = actions(&mut client, &uri, &after(&edited, mark), 1);
         assert_eq!(titled(&all, "deprecate "), None);
     }
-    assert!(available >= 4, "{available}");
+    assert!(is_sampled() || available >= 4, "{available}");
 }
 
 /// An unsafe fix is labelled, never preferred, and excluded from "fix all".

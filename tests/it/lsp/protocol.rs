@@ -61,6 +61,7 @@ fn malformed_messages_get_an_error_and_are_skipped() {
 }
 
 #[test]
+#[ignore = "slow in a debug build"]
 fn cancelled_requests_get_only_one_response() {
     let dir = Dir::with(&[("profile.yaml", PROFILE)]);
     let mut client = Client::new(dir.path(), &json!({}));

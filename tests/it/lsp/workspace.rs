@@ -7,6 +7,7 @@ use serde_json::{Value, json};
 use super::client::{Client, uri};
 use super::{PROFILE, SHOOT, after};
 use crate::common::Dir;
+use crate::common::sweeps::{is_sampled, sample_sweep};
 
 /// Pulls workspace diagnostics. Returns the reports by file name, and the new result IDs.
 fn pull(client: &mut Client, dir: &Dir, known: &[Value]) -> (BTreeMap<String, Value>, Vec<Value>) {
@@ -89,7 +90,7 @@ fn cut(text: &str, range: &Value) -> String {
 #[test]
 fn configuration_files_have_diagnostics() {
     let joined = |text: &str| text.split_whitespace().collect::<Vec<_>>().join(" ");
-    for (text, at) in [
+    for (text, at) in sample_sweep([
         ("igno: [schema]\n", "igno"),
         ("ignore: [\"😀\", shema]\n", "shema"),
         ("deny: sometimes\n", "sometimes"),
@@ -97,7 +98,7 @@ fn configuration_files_have_diagnostics() {
         ("overrides:\n- paths: [a]\n  ignore: [nothing/such]\n", "nothing/such"),
         ("level: error\nlevel: note\n", "level"),
         ("feature-gates: {NoSuchGate: true}\n", "NoSuchGate"),
-    ] {
+    ]) {
         let dir = Dir::with(&[("profile.yaml", PROFILE), (".cpcap.yaml", "")]);
         let mut client = Client::new(dir.path(), &json!({}));
         // The buffer is validated, not the saved file.
@@ -187,7 +188,7 @@ fn renames_do_not_depend_on_files() {
     let together = Dir::with(&[("all.yaml", &one)]);
     let apart = Dir::with(&[("profile.yaml", PROFILE), ("web.yaml", SHOOT)]);
     let mut rejected = 0;
-    for (mark, new) in [
+    for (mark, new) in sample_sweep([
         ("name: lin", "other"),
         ("name: sma", "tiny"),
         ("version: 1.32", "1.32.9"),
@@ -196,7 +197,7 @@ fn renames_do_not_depend_on_files() {
         ("name: dis", "storage"),
         ("disk: [slo", "cold"),
         ("disk: [slo", "fast"),
-    ] {
+    ]) {
         let mut answers = Vec::new();
         for (dir, name, text) in
             [(&together, "all.yaml", one.as_str()), (&apart, "profile.yaml", PROFILE)]
@@ -215,5 +216,5 @@ fn renames_do_not_depend_on_files() {
         rejected += usize::from(answers[0].1.is_some());
         assert_eq!(answers[0], answers[1], "{mark}");
     }
-    assert!((2..7).contains(&rejected), "{rejected}");
+    assert!(is_sampled() || (2..7).contains(&rejected), "{rejected}");
 }

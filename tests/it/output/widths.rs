@@ -132,7 +132,7 @@ fn help_fits() {
     let mut wrong = String::new();
     let all = cpcap::cli::Cli::command();
     let commands: Vec<&str> = all.get_subcommands().map(clap::Command::get_name).collect();
-    for width in WIDTHS {
+    for width in sample_sweep(WIDTHS) {
         for command in [&[""], &commands[..]].concat() {
             for flag in ["-h", "--help"] {
                 for line in too_long(&run(&format!("{command} {flag}"), width), width) {

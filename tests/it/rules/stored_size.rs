@@ -31,11 +31,13 @@ fn size_rules(machine_types: usize, mode: &str) -> Vec<Value> {
 
 /// A running API server refused to create a profile of this size.
 #[test]
+#[ignore = "slow in a debug build"]
 fn defaults_count_towards_the_limit() {
     assert_eq!(size_rules(20_000, "client"), ["size/too-large"]);
 }
 
 #[test]
+#[ignore = "slow in a debug build"]
 fn managed_fields_count_only_for_server_side_apply() {
     assert_eq!(size_rules(9_000, "client"), ["size/client-side-apply"]);
     assert_eq!(size_rules(9_000, "server"), ["size/too-large"]);

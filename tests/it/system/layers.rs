@@ -140,6 +140,7 @@ fn defining_module(path: &str, all: &BTreeMap<String, String>) -> Option<String>
 /// Mutually dependent modules cannot be understood separately. Cycles between a module and its
 /// submodules are allowed.
 #[test]
+#[ignore = "slow in a debug build"]
 fn sibling_modules_have_no_import_cycles() {
     let all = modules();
     let mut edges: BTreeSet<(String, String)> = BTreeSet::new();

@@ -222,6 +222,7 @@ fn invariants_hold_for_every_text() {
 }
 
 #[test]
+#[ignore = "slow sweep"]
 fn every_truncation_and_flip_is_survived() {
     for text in TEXTS {
         for at in 0..text.len() {

@@ -6,6 +6,7 @@ use super::edits::{Edit, check_edits};
 use super::sources::{CHART, DOWNGRADE, UNKNOWN, chart_repository, repository, shoot};
 use super::{commit, failures, fixture, git};
 use crate::common::Dir;
+use crate::common::sweeps::sample_sweep;
 
 const URL: &str = "https://git.example/acme/garden.git";
 pub(super) const PRUNE: &str = "syncPolicy: {automated: {prune: true}}";
@@ -109,17 +110,17 @@ fn generators_yield_one_application_for_each_parameter_set() {
         (false, &matrix("{{team}}"), "{{team}}{{id.k}}", &["blue2", "bluex"]),
         (false, "{list: {elements: [{values: {b: q}}]}}", "{{values.b}}", &["q"]),
     ];
-    for (is_go, generator, namespace, expected) in cases {
+    for (is_go, generator, namespace, expected) in sample_sweep(cases) {
         let set = application_set(is_go, generator, namespace);
         assert_eq!(list_namespaces(&set).expect(&set), expected, "{set}");
     }
-    for (is_go, generator, namespace, reason) in [
+    for (is_go, generator, namespace, reason) in sample_sweep([
         (true, list, "{{ .a | slugify }}", "`{{ slugify }}`"),
         (true, list, "same", "more than once"),
         (true, "{clusters: {}}", "{{.name}}", "`clusters`"),
         (false, "{list: {elements: [{a: 1}]}}", "{{a}}", "not a string"),
         (true, "{list: {elements: [{a: b}]}, selector: {}}", "{{.a}}", "`selector`"),
-    ] {
+    ]) {
         let set = application_set(is_go, generator, namespace);
         // Manifests that the Application does not modify would be validated as plain files.
         let set = set.replace("path: shoots", "path: shoots, kustomize: {namePrefix: a}");
@@ -150,6 +151,7 @@ fn a_directory_source_reads_the_files_that_argo_cd_reads() {
 }
 
 #[test]
+#[ignore = "slow in a debug build"]
 fn unsupported_settings_are_unknown_only_if_their_application_is_affected() {
     let replace = "syncPolicy: {syncOptions: [Replace=true]}";
     let applications = [

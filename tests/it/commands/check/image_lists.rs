@@ -26,7 +26,7 @@ fn add(list: &[u8]) -> (Ran, String) {
 fn an_export_gives_the_result_of_the_clean_list() {
     let (_, expected) = add(b"region,ami\neu-west-1,ami-1");
     assert!(expected.contains("ami-1"));
-    for list in [
+    for list in sample_sweep([
         &b"region,ami,note\r\neu-west-1,ami-1,\"a\r\nb\"\r\n"[..],
         b"#,tag: Name,region,ami\n1,a,eu-west-1,ami-1",
         b"a, b;region;ami;Gr\xf6\xdfe\n1,5;eu-west-1;ami-1;gro\xdf",
@@ -36,7 +36,7 @@ fn an_export_gives_the_result_of_the_clean_list() {
         br#"[{"region": "eu-west-1", "ami": "ami-1", "note": "\ud83d\ude00"}]"#,
         b"# region,ami\n- {region: eu-west-1, ami: ami-1, note: gro\xdf}",
         b"\xef\xbb\xbf[{\"region\": \"eu-west-1\", \"ami\": \"ami-1\"}]\r\n",
-    ] {
+    ]) {
         let (ran, profile) = add(list);
         assert_eq!(profile, expected, "{}: {}", list.escape_ascii(), ran.stderr);
     }

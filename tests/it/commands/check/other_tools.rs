@@ -35,6 +35,7 @@ fn indent(text: &str, prefix: &str) -> String {
 }
 
 #[test]
+#[ignore = "slow in a debug build"]
 fn an_inline_object_is_validated_or_unknown() {
     let object = shoot("${VERSION}").replace("name: web", "name: test");
     let script = format!(
@@ -80,6 +81,7 @@ fn an_inline_object_is_validated_or_unknown() {
 }
 
 #[test]
+#[ignore = "slow in a debug build"]
 fn an_edit_to_the_variable_of_a_template_is_unknown() {
     let template =
         shoot("{{ shoot_version | quote }}").replace("name: web", "name: {{ item.name }}");

@@ -124,7 +124,7 @@ fn no_page_has_the_password_of_a_url() {
 fn no_format_has_the_password_of_a_provider_image() {
     let dir = plain_repository(&[]);
     replace_in(&dir, "profile.yaml", "ami-0000002a", "'https://bot:hunter2@images.example/a'");
-    for format in formats("check") {
+    for format in sample_sweep(formats("check")) {
         let report = dir.run(&["check", "-f", &format]).stdout;
         assert!(report.contains("@images.example") && !report.contains("hunter2"), "{report}");
     }

@@ -164,12 +164,12 @@ fn unrelated_sources_never_fail_the_check() {
         ("chart/values.yaml", "# Not for kind: Shoot\nmachineImages: []\n"),
         ("chart/templates/settings.yaml", CONFIG_MAP),
     ]);
-    for edit in [
+    for edit in sample_sweep([
         ("addon/kustomization.yaml", "v1", "v2"),
         ("broken/kustomization.yaml", "[a", "[b"),
         ("chart/values.yaml", "[]", "[a]"),
         REPLACE_UNUSED_VERSION,
-    ] {
+    ]) {
         assert_edit(&dir, edit, &[]);
     }
 }

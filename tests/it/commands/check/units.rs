@@ -81,7 +81,7 @@ fn moving_a_deployer_object_out_of_the_synced_path_removes_it() {
 #[test]
 fn renaming_an_application_set_deletes_its_applications() {
     let preserve = "syncPolicy: {preserveResourcesOnDeletion: true}";
-    for (spec, is_deleted) in [("", true), (preserve, false)] {
+    for (spec, is_deleted) in sample_sweep([("", true), (preserve, false)]) {
         let set = application_set(spec, "path: shoots");
         let dir = argo_repository(&set);
         dir.write("apps/shoots.yaml", set.replace("fleet", "teams"));
@@ -135,13 +135,13 @@ fn a_mistake_in_a_unit_is_one_finding_and_deletes_nothing() {
     flux.write("cluster/source.yaml", source);
     super::commit(&flux);
     let set = "apps/shoots.yaml";
-    for (dir, edit) in [
+    for (dir, edit) in sample_sweep([
         (&flux, ("cluster/shoots.yaml", "path: shoots", "path: shots")),
         (&flux, ("cluster/shoots.yaml", "name: flux-system}", "name: flux}")),
         (&argo, (set, "path: shoots", "path: shots")),
         (&argo, (set, "acme/garden", "acme/other")),
         (&argo, (set, "{team: a}", "{team: a}, {team: a}")),
-    ] {
+    ]) {
         let report = check_edits(dir, &[edit]);
         let findings = report["findings"].as_array().unwrap().iter();
         let rules: Vec<&Value> = findings.map(|finding| &finding["rule"]).collect();

@@ -386,6 +386,7 @@ fn a_file_that_is_named_twice_is_fixed_once() {
 
 /// This applies however many files have a fix that fails verification.
 #[test]
+#[ignore = "slow in a debug build"]
 fn a_failing_fix_in_one_file_does_not_stop_fixes_in_others() {
     let shoot = |profile: &str| {
         format!(

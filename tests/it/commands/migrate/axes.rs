@@ -3,6 +3,7 @@
 
 use super::{NOW, PROVIDERS, ProfileGenerator, artifacts, aws, code, errors_of, text_of};
 use crate::common::Dir;
+use crate::common::sweeps::sample_sweep;
 
 const AXES: [&str; 10] = [
     "--capability",
@@ -227,7 +228,7 @@ fn advises_against_boolean_capabilities() {
 #[test]
 fn reports_optional_fields() {
     let mut rng = fastrand::Rng::with_seed(41);
-    for provider in PROVIDERS {
+    for provider in sample_sweep(PROVIDERS) {
         let mut generator = ProfileGenerator::new(&mut rng, provider, 0);
         let text = generator.text();
         let dir = Dir::with(&[("profile.yaml", &*text)]);

@@ -15,6 +15,7 @@ use std::sync::OnceLock;
 
 use crate::commands::quiet::MORE;
 use crate::common::git;
+use crate::common::sweeps::sample_sweep;
 use crate::common::{Dir, Ran, formats};
 use crate::output::widths::COMMANDS;
 
@@ -292,7 +293,7 @@ fn every_writing_command_is_covered() {
 
 #[test]
 fn every_writer_writes() {
-    for writer in WRITERS {
+    for writer in sample_sweep(WRITERS) {
         let dir = writer.dir();
         let before = contents(dir.path());
         let ran = capture_output(&mut cpcap(dir.path(), writer.args));

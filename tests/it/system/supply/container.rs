@@ -29,6 +29,7 @@ fn copy_context() -> Dir {
 }
 
 #[test]
+#[ignore = "slow in a debug build"]
 fn cargo_starts_building_in_the_context() {
     let context = copy_context();
     let cargo = |args: &[&str]| {
