@@ -9,6 +9,9 @@ use crate::base::model::object::ObjectKind;
 /// Each merge copies the entries of its parent. This many take about 25 MiB.
 const MAX_COPIED_ENTRIES: usize = 16_000;
 
+/// This many regional images in a `providerConfig` take as much memory as one entry.
+const MAPPINGS_PER_ENTRY: usize = 16;
+
 /// The Shoots of one NamespacedCloudProfile are in one round. All other objects are in the first.
 pub(super) fn split_into_rounds<'a>(
     items: &[&'a DecodedObject<'a>],
@@ -40,6 +43,12 @@ pub(super) fn split_into_rounds<'a>(
 fn count_inherited_entries<'a>(child: &'a DecodedObject<'a>, snapshot: &Snapshot<'a>) -> usize {
     snapshot.parent_of(child).map_or(0, |parent| {
         let versions = parent.profile.machine_images.iter().map(|image| image.versions.len());
-        parent.profile.machine_types.len() + versions.sum::<usize>()
+        // Only a child with a `providerConfig` copies that of its parent.
+        let has_config = child.cursor().field("spec").field("providerConfig").is_set();
+        let config =
+            parent.provided.iter().filter(|_| has_config).flat_map(|extension| &extension.part);
+        let entries = config.flat_map(|part| part.config.entries());
+        let mappings: usize = entries.map(|(_, _, entry)| entry.mappings().count()).sum();
+        parent.profile.machine_types.len() + versions.sum::<usize>() + mappings / MAPPINGS_PER_ENTRY
     })
 }

@@ -42,8 +42,12 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
     let own = &family.new.uniform;
     // The comparison needs a copy of the parent.
     let is_inherited = |name| parent.machine_types.iter().any(|entry| *entry.name == name);
+    let replaces_version = family.extended_images().any(|(_, image, old)| {
+        let mut versions = image.versions.iter().filter(|own| merge::says_more_than_a_date(own));
+        versions.any(|own| old.versions.iter().any(|entry| *entry.version() == *own.version()))
+    });
     if own.volume_types.is_empty()
-        && family.extended_images().next().is_none()
+        && !replaces_version
         && !own.machine_types.iter().any(|entry| is_inherited(*entry.name))
     {
         return;

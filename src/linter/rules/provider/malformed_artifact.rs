@@ -73,15 +73,14 @@ fn list_values<'a>(
 /// references of a parent count too.
 fn find_outliers<'a>(view: &ProviderConfigView<'a>, field: &str) -> Vec<(&'a str, &'static str)> {
     let fields = &view.provided.provider.fields;
-    let mut values: Vec<&str> = Vec::new();
-    for (_, _, entry) in view.artifacts.config.entries() {
-        values.extend(list_values(fields, entry, field).iter().map(|value| value.value));
-    }
+    let list = |entry| list_values(fields, entry, field).into_iter().map(|value| value.value);
+    let own: Vec<&str> = view.entries().flat_map(|(_, _, entry)| list(entry)).collect();
+    // A child has few references, and the search among those of its parent mostly ends early.
+    let values = || view.artifacts.config.entries().flat_map(|(_, _, entry)| list(entry));
     let outliers = SHAPES.iter().filter_map(|shape| {
-        let mut others = values.iter().filter(|value| !(shape.matches)(value));
-        let first = *others.next()?;
-        let is_outlier = others.all(|value| *value == first)
-            && values.iter().filter(|value| **value != first).count() >= MIN_PEERS
+        let first = *own.iter().find(|value| !(shape.matches)(value))?;
+        let is_outlier = values().all(|value| value == first || (shape.matches)(value))
+            && values().filter(|value| *value != first).count() >= MIN_PEERS
             && !is_example(first)
             && !first.contains("${")
             && template(first).is_none();
