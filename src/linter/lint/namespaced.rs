@@ -2,6 +2,7 @@
 //! parent.
 
 use std::borrow::Cow;
+use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
 use super::provider;
@@ -256,12 +257,15 @@ fn validate_with_parent<'a>(
         return;
     };
     let parent_context = ParentContext::new(family.parent.item, own.child.parent.name.span);
+    let whole = add_previews(&family.new.merged.profile, own.settings);
+    let matcher = LazyCell::new(|| Matcher::new(&whole));
     if let Some(extension) = extension {
         findings.append(&mut provider::validate_child_config(
             own,
             mutated,
             &family.new.uniform,
             family,
+            &matcher,
             extension,
             parent_context,
         ));
@@ -304,8 +308,10 @@ fn validate_with_parent<'a>(
             later.append(&mut merged);
         }
         Some(ChildAdmissionStep::Overrides) => later.append(&mut merged),
-        None => findings.append(&mut run_effective_rules(own, family, parent_context)),
-        Some(ChildAdmissionStep::Parent | ChildAdmissionStep::Merged) => {}
+        None if adds_images_or_types(&family.new.uniform) => {
+            findings.append(&mut run_effective_rules(own, family, &matcher, parent_context));
+        }
+        None | Some(ChildAdmissionStep::Parent | ChildAdmissionStep::Merged) => {}
     }
     added.append(&mut merged);
     for rejected in [&mut added, &mut later] {
@@ -361,9 +367,27 @@ fn validate_unchanged<'a>(
         mutated,
         &own.prepared.profile,
         family,
+        &Matcher::new(&add_previews(&family.new.merged.profile, own.settings)),
         extension,
         parent_context,
     )
+}
+
+fn add_previews<'p, 'a>(
+    profile: &'p CloudProfile<'a>,
+    settings: &Settings,
+) -> Cow<'p, CloudProfile<'a>> {
+    let mut profile = Cow::Borrowed(profile);
+    if settings.preview.worker_capabilities {
+        worker::add_to(profile.to_mut());
+    }
+    profile
+}
+
+fn adds_images_or_types(child: &CloudProfile<'_>) -> bool {
+    !(child.machine_types.is_empty()
+        && child.volume_types.is_empty()
+        && child.machine_images.is_empty())
 }
 
 /// Runs [`RuleCheck::Effective`] rules on the merged profile and keeps the findings located in the
@@ -371,22 +395,11 @@ fn validate_unchanged<'a>(
 fn run_effective_rules(
     own: &NamespacedView<'_>,
     family: &MergeResults<'_>,
+    matcher: &Matcher<'_, '_>,
     parent_context: ParentContext<'_>,
 ) -> Vec<Finding> {
-    let uniform = &family.new.uniform;
-    if uniform.machine_types.is_empty()
-        && uniform.volume_types.is_empty()
-        && uniform.machine_images.is_empty()
-    {
-        return Vec::new();
-    }
     let item = own.item;
     let profile = &family.new.merged.profile;
-    let mut with_workers = Cow::Borrowed(profile);
-    if own.settings.preview.worker_capabilities {
-        worker::add_to(with_workers.to_mut());
-    }
-    let matcher = Matcher::new(&with_workers);
     let view = ProfileView {
         item,
         profile,
@@ -394,7 +407,7 @@ fn run_effective_rules(
         lacking_flavors: 0,
         refused: &item.refused,
         vocabulary: &family.parent.vocabulary,
-        matcher: Some(&matcher),
+        matcher: Some(matcher),
         old: None,
         part: ValidatedPart::Merged,
         settings: own.settings,

@@ -125,25 +125,24 @@ fn with_architectures<'p, 'a>(
 }
 
 /// Validates the `providerConfig` of a NamespacedCloudProfile. `spec` is the mutating webhook's
-/// output, and `core` the validating webhook's input.
+/// output, and `core` the validating webhook's input. `matcher` indexes the merged spec, with previews.
 pub(super) fn validate_child_config(
     own: &NamespacedView<'_>,
     spec: &CloudProfile<'_>,
     core: &CloudProfile<'_>,
     family: &MergeResults<'_>,
+    matcher: &Matcher<'_, '_>,
     extension: &ProfileExtension<'_>,
     parent_context: ParentContext<'_>,
 ) -> Vec<Finding> {
     let parent = family.parent;
-    let mut whole = Cow::Borrowed(&family.new.merged.profile);
+    let whole = matcher.profile();
     let mut parent_core = Cow::Borrowed(&parent.profile);
     let mut vocabulary = Cow::Borrowed(&parent.vocabulary);
     if own.settings.preview.worker_capabilities {
-        worker::add_to(whole.to_mut());
         worker::add_to(parent_core.to_mut());
         vocabulary = Cow::Owned(Vocabulary::new(&parent_core.machine_capabilities));
     }
-    let whole = &*whole;
     let vocabulary = &*vocabulary;
     let parent_provider = parent.provided.as_ref().unwrap_or(extension);
     let artifacts =
@@ -153,7 +152,6 @@ pub(super) fn validate_child_config(
     } else {
         extension.provider.child_faults(core, &parent_core, vocabulary, extension.part.as_ref())
     };
-    let matcher = Matcher::new(whole);
     let view = ProviderConfigView {
         item: own.item,
         provided: extension,
@@ -166,7 +164,7 @@ pub(super) fn validate_child_config(
         vocabulary,
         artifacts: &artifacts,
         whole,
-        matcher: &matcher,
+        matcher,
         parent: Some(parent),
         settings: own.settings,
     };
