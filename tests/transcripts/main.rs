@@ -1,7 +1,6 @@
 //! One test per transcript and per manual page, named by its path. See [`replay`] for the syntax.
 //!
-//! Run one with `cargo test --locked --test transcripts apply/users-first`. Without a filter or
-//! `CPCAP_FULL_SWEEPS=1`, only every fifth runs.
+//! Run one with `cargo test --locked --test transcripts apply/users-first`.
 #![allow(clippy::unwrap_used, clippy::disallowed_methods)]
 
 mod full_size;
@@ -27,11 +26,6 @@ const RENDERED: &str = "testdata/cases/rendered";
 /// Slow cases, which also run only with `--ignored`.
 const FULL_SIZE: &str = "testdata/cases/full-size";
 
-/// Each of these variables asks for all transcripts.
-const UNSAMPLED_RUNS: [&str; 3] = ["CPCAP_FULL_SWEEPS", "CPCAP_ALL_CASES", "CPCAP_UPDATE"];
-
-const SAMPLING_INTERVAL: usize = 5;
-
 fn main() -> ExitCode {
     let cases = find_transcripts(&["testdata/cases"]).filter(|path| path.ends_with("case.md"));
     let pages = find_transcripts(&PAGES)
@@ -49,14 +43,7 @@ fn main() -> ExitCode {
         find_transcripts(&[RENDERED])
             .map(|page| new_trial(page, replay::run_page).with_ignored_flag(true)),
     );
-    let arguments = Arguments::from_args();
-    let is_sampled = arguments.filter.is_none()
-        && UNSAMPLED_RUNS.iter().all(|name| std::env::var_os(name).is_none());
-    let trials = trials.into_iter().enumerate().map(|(index, trial)| {
-        let is_skipped = is_sampled && index % SAMPLING_INTERVAL != 0;
-        if is_skipped { trial.with_ignored_flag(true) } else { trial }
-    });
-    libtest_mimic::run(&arguments, trials.collect()).exit_code()
+    libtest_mimic::run(&Arguments::from_args(), trials).exit_code()
 }
 
 /// The Markdown files below `directories` that contain a command. Every `case.md` must have one.

@@ -4,7 +4,6 @@ use cpcap::cli::Exit;
 use serde_json::Value;
 
 use crate::common::Dir;
-use crate::common::sweeps::sample_sweep;
 
 fn profile(name: &str, version: &str) -> String {
     format!(
@@ -199,7 +198,7 @@ fn the_last_profile_wins() {
     let whole = PROFILE.to_owned();
     let shorter = shorter();
     let with_shoot = [("s.yaml", SHOOT), ("p.yaml", PROFILE), ("q.yaml", &shorter)];
-    for (first, last) in sample_sweep([(&whole, &shorter), (&shorter, &whole)]) {
+    for (first, last) in [(&whole, &shorter), (&shorter, &whole)] {
         for texts in with_controls(first, last) {
             for line in [
                 &["resolve", "s.yaml", "-p", "x.yaml"][..],
@@ -233,7 +232,7 @@ fn the_last_shoot_and_child_win() {
     let newer = SHOOT.replace("version: 1.32.5", "version: 1.33.1");
     let older = SHOOT.to_owned();
     let files = [("p.yaml", PROFILE), ("old.yaml", &*newer), ("q.yaml", &shorter())];
-    for (first, last) in sample_sweep([(&newer, &older), (&older, &newer)]) {
+    for (first, last) in [(&newer, &older), (&older, &newer)] {
         for texts in with_controls(first, last) {
             for line in [
                 &["resolve", "x.yaml", "-p", "p.yaml"][..],
@@ -254,7 +253,7 @@ fn the_last_shoot_and_child_win() {
     let other = CHILD.replace("large", "huge").replace("2027-12", "2028-01");
     let child_part = shoot_on_child().replace("type: small", "type: large");
     let files = [("p.yaml", PROFILE), ("s.yaml", &*child_part), ("old.yaml", CHILD)];
-    for (first, last) in sample_sweep([(CHILD, &*other), (&*other, CHILD)]) {
+    for (first, last) in [(CHILD, &*other), (&*other, CHILD)] {
         for texts in with_controls(first, last) {
             for line in [
                 &["resolve", "s.yaml", "-p", "x.yaml", "-p", "p.yaml"][..],
@@ -282,7 +281,7 @@ fn an_invalid_duplicate_makes_the_result_unknown() {
     let newer = SHOOT.replace("version: 1.32.5", "version: 1.33.1");
     let files =
         [("s.yaml", SHOOT), ("w.yaml", &*newer), ("p.yaml", PROFILE), ("q.yaml", &shorter())];
-    for odd in sample_sweep([&faulty, &numbered, &broken, &templated]) {
+    for odd in [&faulty, &numbered, &broken, &templated] {
         for text in [format!("{whole}---\n{odd}"), format!("{odd}---\n{whole}")] {
             let dir = Dir::with(&files);
             dir.write("x.yaml", &text);

@@ -4,7 +4,6 @@ use serde_json::Value;
 
 use crate::analysis::landscapes::{added, removed};
 use crate::common::diff::{PROFILE, SHOOT, find_impacts, find_rejections};
-use crate::common::sweeps::sample_sweep;
 use crate::common::{Dir, run_in};
 
 /// Two landscapes, with revisions of the `dev` profile inside and outside them.
@@ -95,7 +94,7 @@ fn the_nearest_profile_is_used_for_any_arguments() {
     let root = dir.path().display().to_string();
     let full = |path: &str| format!("{root}/{path}");
     let (all, aws, draft) = (full("all"), full("all/dev/aws.yaml"), full("all/dev/draft.yaml"));
-    for (at, old, new, with) in sample_sweep([
+    for (at, old, new, with) in [
         // Both revisions are in the landscape.
         ("", "all/dev/aws.yaml", "all/dev/draft.yaml", &["all"][..]),
         ("", "all/dev/aws.yaml", "all/dev/draft.yaml", &["all/dev", "all/live"]),
@@ -106,18 +105,18 @@ fn the_nearest_profile_is_used_for_any_arguments() {
         ("", "all/dev/aws.yaml", &draft, &["all"]),
         ("all/live", "../dev/aws.yaml", "../dev/draft.yaml", &[".."]),
         ("all/dev", "aws.yaml", "draft.yaml", &["..", "../live"]),
-    ]) {
+    ] {
         assert_eq!(users(&dir, at, old, new, with), ["web"], "{at} {old} {new} {with:?}");
     }
     // One revision is outside it.
     std::fs::remove_file(dir.path().join("all/dev/draft.yaml")).unwrap();
-    for (at, old, new, with) in sample_sweep([
+    for (at, old, new, with) in [
         ("", "all/dev/aws.yaml", "new.yaml", &["all"][..]),
         ("", "all/dev/aws.yaml", "away/draft.yaml", &["all"]),
         ("", "all/dev/aws.yaml", "away/draft.yaml", &["all/dev", "all/live"]),
         ("", &aws, "away/draft.yaml", &["all/dev/web.yaml", &all]),
         ("all/dev", "aws.yaml", "../../new.yaml", &[".", "../live"]),
-    ]) {
+    ] {
         assert_eq!(users(&dir, at, old, new, with), ["web"], "{at} {old} {new} {with:?}");
     }
     // The copy matches both landscapes, so it belongs to neither.

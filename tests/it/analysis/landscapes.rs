@@ -3,8 +3,7 @@
 use std::process::Command;
 
 use crate::common::diff::{CHILD, PROFILE, SHOOT, without};
-use crate::common::sweeps::sample_sweep;
-use crate::common::{Dir, formats, formats_but, recorded};
+use crate::common::{Dir, formats, formats_but};
 use serde_json::Value;
 
 /// The files of a landscape.
@@ -115,7 +114,7 @@ impl Change {
         let verdict = report["verdict"].as_str().unwrap().to_owned();
         let code = json.exit.code();
         assert_eq!(report["exitCode"].as_u64(), Some(code as u64));
-        for format in formats_but("diff", &["json"]).into_iter().step_by(recorded::step(8)) {
+        for format in formats_but("diff", &["json"]) {
             let ran = run_diff(&format);
             assert_eq!(ran.exit.code(), code, "{format}");
             let text = ran.stdout;
@@ -244,11 +243,11 @@ fn users_do_not_block_removals_in_another_landscape() {
 #[test]
 fn paths_choose_what_is_compared_and_the_rest_is_context() {
     let change = Change::new(&both(PROFILE, PROFILE), &both(&removed(), &removed()));
-    for (paths, in_files) in sample_sweep([
+    for (paths, in_files) in [
         (&["dev/profiles"][..], &["dev/profiles/aws.yaml"][..]),
         (&["live/profiles/aws.yaml"], &["live/profiles/aws.yaml"]),
         (&["dev", "live/profiles"], &["dev/profiles/aws.yaml", "live/profiles/aws.yaml"]),
-    ]) {
+    ] {
         let (verdict, _, report) = change.verdict(paths, &[]);
         assert_eq!(
             (verdict.as_str(), rejected_files(&report)),
@@ -336,12 +335,12 @@ fn missing_objects_make_the_verdict_unknown() {
     let profiles = |profile: &str| vec![("dev/profiles/aws.yaml".to_owned(), profile.to_owned())];
     let shoots = |shoot: String| vec![("dev/shoots/web.yaml".to_owned(), shoot)];
     let missing = SHOOT.replace("1592.9.0", "1.2.3");
-    for (old, new, reason) in sample_sweep([
+    for (old, new, reason) in [
         (profiles(PROFILE), profiles(&removed()), "noShoots"),
         (profiles(PROFILE), profiles(&without(PROFILE, "  - {name: m4", "  regions:")), "noShoots"),
         (profiles(PROFILE), profiles(&added()), ""),
         (shoots(SHOOT.to_owned()), shoots(missing.clone()), "unchecked"),
-    ]) {
+    ] {
         let change = Change::new(&old, &new);
         let (verdict, code, report) = change.verdict(&[], &[]);
         assert_eq!(
@@ -476,9 +475,7 @@ fn prefixes_resolve_against_the_old_profile() {
         .replace("version: 1592.9.0", "version: \"1592\"");
     let removed = profile.replace("    - {version: 1.32.5, classification: supported}\n", "");
     let image = without(&profile, "    - version: 1592.9.0\n      cri", "  machineTypes:");
-    for (new, versions) in
-        sample_sweep([(removed, ["1.32", "1.32.5"]), (image, ["1592", "1592.9.0"])])
-    {
+    for (new, versions) in [(removed, ["1.32", "1.32.5"]), (image, ["1592", "1592.9.0"])] {
         let files = |profile: &str| -> Files {
             vec![
                 ("dev/aws.yaml".to_owned(), profile.to_owned()),
@@ -594,7 +591,7 @@ fn kustomize_patches_are_not_compared_as_objects() {
     };
     let list =
         |more: &str| format!("resources: [../base]\npatches: [{{path: ./patch.yaml}}]{more}\n");
-    for directory in sample_sweep(["over", "eu:west/over"]) {
+    for directory in ["over", "eu:west/over"] {
         let side = |parts: &[(&str, String)]| -> Files {
             let parts =
                 parts.iter().map(|(name, text)| (format!("{directory}/{name}"), text.clone()));
@@ -637,7 +634,7 @@ fn newly_shadowed_entries_are_reported_per_landscape() {
             {name: own.large, cpu: \"4\", gpu: \"0\", memory: 8Gi, capabilities: {architecture: [amd64]}}\n";
         profile.replacen("  machineTypes:\n", types, 1)
     };
-    for (late, early) in sample_sweep([("dev", "live"), ("live", "dev")]) {
+    for (late, early) in [("dev", "live"), ("live", "dev")] {
         let side = |profile: &str, for_early: &str| -> Files {
             let mut files = [landscape(late, profile), landscape(early, for_early)].concat();
             files
@@ -672,10 +669,10 @@ fn superseded_list_items_are_not_compared() {
     let wrong =
         PROFILE.replace("  regions:\n  - name: eu\n    zones: [{name: eu-a}]\n", "  regions: []\n");
     let changed = added();
-    for (old, new, number) in sample_sweep([
+    for (old, new, number) in [
         ([wrong.as_str(), PROFILE], [wrong.as_str(), changed.as_str()], 1),
         ([wrong.as_str(), &changed], [PROFILE, &changed], 0),
-    ]) {
+    ] {
         let report = Change::new(&list(&old), &list(&new)).verdict(&[], &[]).2;
         assert_eq!(report["objects"].as_array().unwrap().len(), number, "{report:#}");
         let for_twin =

@@ -5,7 +5,6 @@ use serde_json::Value;
 
 use crate::common::Dir;
 use crate::common::diff::json;
-use crate::common::sweeps::sample_sweep;
 
 const PROFILE: &str = "apiVersion: core.gardener.cloud/v1beta1
 kind: CloudProfile
@@ -90,7 +89,7 @@ const UNKNOWN: (&str, bool) = ("notKnown", true);
 
 #[test]
 fn a_kubernetes_prefix_may_be_any_matching_version() {
-    for (written, version, expected) in sample_sweep([
+    for (written, version, expected) in [
         ("version: 1.33.1", "1.33.0", ACCEPTED),
         ("version: 1.32.5", "1.32.5", REJECTED),
         ("version: '1.32'", "1.32.5", SUPERSEDED),
@@ -106,7 +105,7 @@ fn a_kubernetes_prefix_may_be_any_matching_version() {
         ("version: '1.'", "1.32.9", SUPERSEDED),
         // A preview version is never a default.
         ("", "1.34.0", ACCEPTED),
-    ]) {
+    ] {
         let shoot = shoot(written, ", version: 2.0.1");
         let (verdict, may) = check_removal(&shoot, version);
         assert_eq!((&*verdict, may), expected, "{written}: {version}");

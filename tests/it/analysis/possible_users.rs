@@ -1,7 +1,6 @@
 //! Unreadable fields, unrecognised kinds and missing separators make an answer unknown, but only if
 //! they are relevant to it.
 
-use crate::common::sweeps::sample_sweep;
 use crate::common::{Dir, Ran};
 
 const PROFILE: &str = "\
@@ -254,7 +253,7 @@ fn irrelevant_unreadable_fields_are_ignored() {
         (0, with("  region: eu", "  region: ${R}")),
         (0, CHILD.replace("'2028-01-01T00:00:00Z'", "'${D}'")),
     ];
-    for (removal, text) in sample_sweep(known) {
+    for (removal, text) in known {
         let dir = dir(removal, &both(&api(), &text));
         let (output, code) = diff(&dir, "p.yaml", "q.yaml", "with.yaml");
         assert_eq!((output.as_str(), code), ("accepted", 0), "{:?}: {text}", REMOVALS[removal].0);
@@ -334,7 +333,7 @@ fn list(outer: &str, inner: &str) -> String {
 
 #[test]
 fn templates_of_other_kinds_contain_no_users() {
-    for other in sample_sweep([
+    for other in [
         "apiVersion: core.gardener.cloud/v1\nkind: ControllerDeployment\nmetadata: {name: x}\nhelm:\n  \
          rawChart: {{ .chart }}\n{{- range .x }}\n  a: b\n{{- end }}\n",
         "apiVersion: core.gardener.cloud/v1beta1\nkind: Seed\nmetadata:\n  name: {{ .name }}\nspec:\n\
@@ -344,7 +343,7 @@ fn templates_of_other_kinds_contain_no_users() {
         "apiVersion: plants.example.org/v1\nkind: Shoot\nmetadata: {name: rose}\n",
         "apiVersion: v1\nkind: List\nitems:\n- {apiVersion: v1, kind: Secret, metadata: {name: x}}\n- ${X}\n",
         "replicas: 2\nitems:\n- apiVersion: core.gardener.cloud/v1beta1\n  kind: Shoot\n  metadata: {name: x}\n",
-    ]) {
+    ] {
         let dir = dir(0, &api());
         dir.write("all/with.yaml", api());
         dir.write("all/other.yaml", other);
@@ -410,11 +409,11 @@ fn an_unrecognised_object_may_be_a_user() {
 #[test]
 fn a_missing_value_is_not_called_unreadable() {
     let reference = "  cloudProfile:\n    kind: CloudProfile\n    name: example\n";
-    for (removal, (from, to), path) in sample_sweep([
+    for (removal, (from, to), path) in [
         (0, (reference, ""), "spec.cloudProfile"),
         (0, ("version: 1.32.5", "version: latest"), "spec.kubernetes.version"),
         (2, ("        type: small\n", ""), "spec.provider.workers[0].machine.type"),
-    ]) {
+    ] {
         let dir = dir(removal, &both(&api(), &WEB.replace(from, to)));
         assert_eq!(is_unused(&dir, removal), [false; 2], "{path}");
         let retire = [&["retire"], REMOVALS[removal].0, &["-p", "p.yaml", "--with", "with.yaml"]];
@@ -469,7 +468,7 @@ fn unseparated_manifests() -> Vec<(&'static str, String)> {
 
 #[test]
 fn a_missing_separator_makes_every_result_unknown() {
-    for (form, text) in sample_sweep(unseparated_manifests()) {
+    for (form, text) in unseparated_manifests() {
         let dir = dir(0, &text);
         let (output, code) = diff(&dir, "p.yaml", "q.yaml", "with.yaml");
         assert_eq!((output.as_str(), code), ("notKnown", 2), "{form}");
@@ -498,7 +497,7 @@ fn a_missing_separator_makes_every_result_unknown() {
     let ran = Dir::with(&[("p.yaml", &two)]).run(&["match", "p.yaml"]);
     assert_eq!(ran.exit.code(), 2, "{}{}", ran.stdout, ran.stderr);
     // Trailing content that is not a manifest is harmless.
-    for rest in sample_sweep(["# the end", "just: a note", "spec:\n  kind: nested"]) {
+    for rest in ["# the end", "just: a note", "spec:\n  kind: nested"] {
         let dir = dir(0, &format!("{}...\n{rest}\n", api()));
         let (output, code) = diff(&dir, "p.yaml", "q.yaml", "with.yaml");
         assert_eq!((output.as_str(), code), ("accepted", 0), "{rest}");
@@ -548,7 +547,7 @@ fn an_unreadable_change_has_no_derived_impact() {
 
 #[test]
 fn a_placeholder_may_be_any_version() {
-    for written in sample_sweep([
+    for written in [
         "((k8s_version))",
         "$K8S",
         "<no value>",
@@ -557,7 +556,7 @@ fn a_placeholder_may_be_any_version() {
         "latest",
         "v1.32.5",
         "1.32.x",
-    ]) {
+    ] {
         let web = WEB.replace("version: 1.32.5", &format!("version: {written}"));
         let dir = Dir::with(&[
             ("p.yaml", PROFILE),
@@ -587,7 +586,7 @@ fn templated_annotations_do_not_disable_update_checks() {
     };
     let old = marked(PROFILE, "example");
     let new = marked(&removed, "example");
-    for (old, new) in sample_sweep([(&old, &new), (&old, &removed), (&PROFILE.to_owned(), &new)]) {
+    for (old, new) in [(&old, &new), (&old, &removed), (&PROFILE.to_owned(), &new)] {
         let dir = Dir::with(&[("o.yaml", old), ("n.yaml", new), ("s.yaml", WEB)]);
         let ran = dir.run(&["diff", "o.yaml", "n.yaml", "--with", "s.yaml"]);
         assert_eq!(ran.exit.code(), 1, "{}", ran.stdout);

@@ -3,7 +3,6 @@
 use serde_json::{Value, json};
 
 use crate::common::Dir;
-use crate::common::sweeps::sample_sweep;
 
 const PROFILE: &str = "\
 apiVersion: core.gardener.cloud/v1beta1
@@ -197,7 +196,7 @@ fn orphaned_shoots_affect_only_possible_parents() {
     );
     let other_type = orphan.replace("    type: example\n", "    type: another\n");
     let own = shoot(OWN, "1.33.1", POOL);
-    for (orphan, may) in sample_sweep([(&orphan, true), (&deleted, false), (&other_type, false)]) {
+    for (orphan, may) in [(&orphan, true), (&deleted, false), (&other_type, false)] {
         let both = [format!("{own}---\n{orphan}"), format!("{orphan}---\n{own}")];
         let [one, other] = both.map(|text| {
             let dir = dir("    - {version: 1.32.5}\n", &text);
@@ -221,7 +220,7 @@ fn orphaned_shoots_affect_only_possible_parents() {
     assert_eq!((&entry["presence"], &entry["mayBeUsed"]), (&json!("missing"), &Value::Null));
     // A profile in a different landscape is not affected.
     let land = Dir::with(&[("a/p.yaml", PROFILE), ("a/s.yaml", &orphan), ("b/p.yaml", PROFILE)]);
-    for (place, may) in sample_sweep([("a/p.yaml", true), ("b/p.yaml", false)]) {
+    for (place, may) in [("a/p.yaml", true), ("b/p.yaml", false)] {
         let listed = entries(&land, &[place, "--with", "."]);
         assert_eq!(listed.iter().any(|entry| entry["mayBeUsed"] == true), may, "{place}");
         let args = ["retire", "kubernetes", "1.32.5", "-p", place, "--with", "."];

@@ -4,7 +4,6 @@
 use crate::analysis::landscapes::{Change, Files, added, both, landscape, removed};
 use crate::common::diff::{PROFILE, SHOOT, without};
 use crate::common::formats;
-use crate::common::sweeps::sample_sweep;
 use serde_json::Value;
 
 /// The commands, in the column order of `EXPECTED`.
@@ -394,12 +393,12 @@ fn a_rejected_pool_has_no_flavor_change() {
             ("dev/web.yaml".to_owned(), shoot.to_owned()),
         ]
     };
-    for (version, machine) in sample_sweep([
+    for (version, machine) in [
         ("1592.9.0", "m5.large"),
         ("1877.2.0", "m4.large"),
         ("1.2.3", "m5.large"),
         ("1877.2.0", "x.large"),
-    ]) {
+    ] {
         let change = Change::new(&files(&shoot), &files(&with_pool(version, machine)));
         let (verdict, _, report) = change.verdict(&[], &[]);
         assert_eq!(verdict, "refused", "{report:#}");
@@ -425,7 +424,7 @@ fn objects_with_the_same_name_are_distinguished_by_file() {
         (&Value::from(2), &Value::from(2)),
         "{report:#}"
     );
-    for (object, name) in sample_sweep(objects.iter().zip(["dev", "live"])) {
+    for (object, name) in objects.iter().zip(["dev", "live"]) {
         let mut pools = object["impacts"]
             .as_array()
             .unwrap()
@@ -434,7 +433,7 @@ fn objects_with_the_same_name_are_distinguished_by_file() {
         let file = format!("{name}/shoots/web.yaml");
         assert!(pools.all(|pool| pool["file"] == file.as_str()), "{report:#}");
     }
-    for output in sample_sweep(reports(&change, &[])) {
+    for output in reports(&change, &[]) {
         for name in ["dev", "live"] {
             let title = format!("CloudProfile aws (new/{name}/profiles/aws.yaml)");
             assert!(output.contains(&title), "{output}");
@@ -452,7 +451,7 @@ fn objects_with_the_same_name_are_distinguished_by_file() {
     let lint =
         change.plain.run(&["lint", "new", "--old", "old", "--select", "change", "-f", "compact"]);
     let output = reports(&change, &[]);
-    for output in sample_sweep(output.iter().chain([&lint.stdout])) {
+    for output in output.iter().chain([&lint.stdout]) {
         assert!(
             output.contains(
                 "Shoot `garden-shop/web` in new/dev/shoots/web.yaml and Shoot `garden-shop/web` \
@@ -475,12 +474,12 @@ fn objects_with_the_same_name_are_distinguished_by_file() {
     let csv = uses("csv");
     let report: Value = serde_json::from_str(&uses("json")).unwrap();
     let shoots = report["profiles"][0]["shoots"].as_array().unwrap();
-    for (shoot, name) in sample_sweep(shoots.iter().zip(["dev", "live"])) {
+    for (shoot, name) in shoots.iter().zip(["dev", "live"]) {
         let file = format!("old/{name}/shoots/web.yaml");
         assert_eq!(shoot["file"], file.as_str(), "{report:#}");
         assert!(csv.contains(&format!(",false,{file}\n")), "{csv}");
     }
-    for output in sample_sweep(output) {
+    for output in output {
         assert!(
             output.contains(
                 "affects: garden-shop/web in new/dev/shoots/web.yaml, garden-shop/web in \
@@ -491,7 +490,7 @@ fn objects_with_the_same_name_are_distinguished_by_file() {
     }
     let none: Files = shared(PROFILE).into_iter().filter(|(at, _)| at != "all/aws.yaml").collect();
     let change = Change::new(&shared(PROFILE), &none);
-    for output in sample_sweep(reports(&change, &[])) {
+    for output in reports(&change, &[]) {
         assert!(
             output.contains("garden-shop/web (new/dev/shoots/web.yaml), garden-shop/web (new/live"),
             "{output}"
@@ -644,7 +643,7 @@ fn blocking_all_shoot_updates_fails_the_run() {
     let constraint = "    - version: 1592.9.0\n      kubeletVersionConstraint: \">= 1.33\"\n";
     let shoot = SHOOT.to_owned();
     let old = sized("");
-    for (name, new, every) in sample_sweep([
+    for (name, new, every) in [
         (
             "kubelet",
             old.replacen("    - version: 1592.9.0\n", constraint, 1),
@@ -657,7 +656,7 @@ fn blocking_all_shoot_updates_fails_the_run() {
             Some("the profile has a different provider type (new/dev/aws.yaml:6:9)"),
         ),
         ("usable", old.replace("name: m5.large, cpu", "name: m5.large, usable: false, cpu"), None),
-    ]) {
+    ] {
         let files = |profile: &str| -> Files {
             vec![
                 ("dev/aws.yaml".to_owned(), profile.to_owned()),

@@ -7,7 +7,6 @@ use std::fs;
 use serde_json::Value;
 
 use super::migrate::{PROVIDERS, legacy_profile};
-use crate::common::sweeps::{is_sampled, sample_sweep};
 use crate::common::{Dir, Ran};
 
 const NOW: &str = "2027-01-31T00:00:00Z";
@@ -94,7 +93,7 @@ fn errors(dir: &Dir, args: &[&str]) -> Vec<(String, String)> {
 #[test]
 fn lint_reports_only_the_image_references_to_fill_in() {
     let mut filled = 0;
-    for profile in sample_sweep(profiles()) {
+    for profile in profiles() {
         let dir = Dir::with(&[("profile.yaml", &profile), ("old.yaml", &profile)]);
         let report = json(&add(&dir, &["-f", "json"]));
         let places: Vec<(&str, u64, u64)> = report["artifacts"]
@@ -140,9 +139,7 @@ fn lint_reports_only_the_image_references_to_fill_in() {
         assert_eq!(i32::from(again.exit.code()), 2);
         assert!(again.stderr.contains("already"), "{}", again.stderr);
     }
-    if !is_sampled() {
-        assert!(filled >= 25, "{filled}");
-    }
+    assert!(filled >= 25, "{filled}");
 }
 
 /// The file that `add` writes for a `local` profile with the given versions.
@@ -223,7 +220,7 @@ fn copies_have_the_style_of_the_list() {
         - amd64\n    - version: 1.2.0\n      architectures: *all\n",
         ),
     ];
-    for (versions, message) in sample_sweep(cases) {
+    for (versions, message) in cases {
         let text = written(versions, two, "1.0.0", &[]);
         assert!(text.contains(message), "{text}");
         assert!(
@@ -253,12 +250,12 @@ fn copies_have_the_style_of_the_list() {
         "1.0.0",
         &[],
     );
-    for lines in sample_sweep([
+    for lines in [
         "    - version: 1.0.0\n      # expires with Debian 11\n    - version: \
         1.1.0\n    - version: 2.0.0\n",
         "        image: b\n\n        # signed by us\n      - version: \
         1.1.0\n        image: \"\"\n",
-    ]) {
+    ] {
         assert!(text.contains(lines), "{text}");
     }
     // A missing final newline and the line ending style are preserved.
@@ -410,7 +407,7 @@ fn impact_matches_diff_and_maintain() {
         NOW,
     ]))
     .to_string();
-    for item in sample_sweep(report["flavors"].as_array().unwrap()) {
+    for item in report["flavors"].as_array().unwrap() {
         assert_eq!(item["fits"], true);
         assert_eq!(item["machineTypes"].as_array().unwrap().len(), 1);
     }
@@ -476,7 +473,7 @@ fn reports_invalid_requests() {
     let both =
         format!("{}---\n{}", profiles[1], profiles[1].replace("name: aws\n", "name: other\n"));
     let dir = Dir::with(&[("profile.yaml", &profiles[1]), ("both.yaml", &both)]);
-    for (args, output) in sample_sweep([
+    for (args, output) in [
         (
             &["image", "linux", "1.1.0", "--like", "1.0.1", "-p", "profile.yaml"][..],
             "available versions: `1.0.0`",
@@ -508,7 +505,7 @@ fn reports_invalid_requests() {
             ],
             "no profile `none` found",
         ),
-    ]) {
+    ] {
         let ran = run(&dir, &[&["add"], args].concat());
         assert_eq!(i32::from(ran.exit.code()), 2, "{args:?} {}", ran.stdout);
         assert!(ran.stderr.contains(output), "{output}: {}", ran.stderr);

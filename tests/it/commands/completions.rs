@@ -3,7 +3,6 @@
 use std::collections::BTreeSet;
 use std::process::Command;
 
-use crate::common::sweeps::sample_sweep;
 use crate::common::{Dir, golden};
 use clap::CommandFactory;
 
@@ -437,7 +436,7 @@ fn every_completion_of_explain_has_an_explanation() {
     let dir = Dir::new();
     let names = complete(&dir, &["explain", ""], &[]);
     assert!(names.iter().any(|name| name == "lifecycle"), "{names:?}");
-    for name in sample_sweep(names.iter().filter(|name| !name.starts_with('-'))) {
+    for name in names.iter().filter(|name| !name.starts_with('-')) {
         assert_eq!(dir.run(&["explain", name]).exit.code(), 0, "{name}");
     }
 }

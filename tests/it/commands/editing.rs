@@ -2,7 +2,6 @@
 
 use std::fs;
 
-use crate::common::sweeps::sample_sweep;
 use crate::common::{Dir, golden, root};
 
 fn fixture(path: &str) -> String {
@@ -15,13 +14,13 @@ fn edits_preserve_every_kind_of_line_ending() {
     let padding = "# padding\n".repeat(7000);
     let legacy = fixture("fixtures/migrate/legacy.yaml");
     let profile = fixture("fixtures/version-rollout/profile.yaml");
-    for (text, command) in sample_sweep([
+    for (text, command) in [
         (padding + &legacy, "migrate --write"),
         (legacy.replace("  - name: eu\n", "  - name: eu\n  - name: eu\n"), "lint --fix"),
         (legacy, "add image linux 1.1.0 --deprecate-previous --write"),
         (profile.clone(), "retire kubernetes 1.32 --write"),
         (profile, "retire kubernetes 1.32 --with web.yaml --write"),
-    ]) {
+    ] {
         let edit = |ending: &str| {
             let dir = Dir::new();
             dir.write("p.yaml", text.replace('\n', ending));

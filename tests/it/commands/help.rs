@@ -2,7 +2,6 @@
 
 use std::fmt::Write as _;
 
-use crate::common::sweeps::sample_sweep;
 use crate::common::{root, run_at};
 use crate::output::widths::too_long;
 use clap::CommandFactory as _;
@@ -16,7 +15,7 @@ fn printed(args: &[&str], width: usize) -> String {
 fn rule_pages_fit_the_terminal() {
     let mut wrong = String::new();
     let mut names = Vec::new();
-    for rule in sample_sweep(cpcap::check::rules::all()) {
+    for rule in cpcap::check::rules::all() {
         names.extend([rule.name, rule.group()]);
     }
     names.sort_unstable();
@@ -52,7 +51,7 @@ fn examples(help: &str) -> Vec<String> {
 #[test]
 fn narrow_examples_are_the_same_commands() {
     let all = cpcap::cli::Cli::command();
-    for command in sample_sweep(all.get_subcommands().map(clap::Command::get_name)) {
+    for command in all.get_subcommands().map(clap::Command::get_name) {
         for flag in ["-h", "--help"] {
             let wide = examples(&printed(&[command, flag], 100));
             for width in [60, 80] {

@@ -2,7 +2,6 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::common::sweeps::sample_sweep;
 use crate::common::{Dir, formats, formats_but, golden};
 use serde_json::Value;
 
@@ -348,12 +347,12 @@ fn ci_formats_use_paths_relative_to_the_checkout_root() {
     let absolute = dir.path().join("sub dir/ü.yaml").display().to_string();
     let below = dir.path().join("sub dir");
     let mut marks = BTreeSet::new();
-    for (cwd, path) in sample_sweep([
+    for (cwd, path) in [
         (dir.path(), "sub dir/ü.yaml"),
         (&below, "ü.yaml"),
         (&below, "../sub dir/./ü.yaml"),
         (&below, &absolute),
-    ]) {
+    ] {
         let printed = |format: &str| {
             crate::common::run_in(cwd, &["lint", "-f", format, path], "", &[]).stdout
         };
@@ -376,7 +375,7 @@ fn ci_formats_use_paths_relative_to_the_checkout_root() {
 /// CRLF line endings change only byte offsets.
 #[test]
 fn crlf_does_not_change_findings() {
-    for format in sample_sweep(formats("lint")) {
+    for format in formats("lint") {
         let printed = |text: &str| {
             Dir::with(&[("a b.yaml", text)]).run(&["lint", "-f", &format, "a b.yaml"]).stdout
         };

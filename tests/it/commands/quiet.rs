@@ -2,7 +2,6 @@
 
 use std::collections::BTreeSet;
 
-use crate::common::sweeps::sample_sweep;
 use crate::common::{Dir, root, run_in};
 use crate::output::widths::COMMANDS;
 use clap::CommandFactory as _;
@@ -131,7 +130,7 @@ fn the_last_of_quiet_and_verbose_wins() {
 
 #[test]
 fn quiet_output_is_a_subset_of_normal_output() {
-    for (name, line) in sample_sweep(COMMANDS) {
+    for (name, line) in COMMANDS {
         // These commands have a separate quiet format: bare names or a one-sentence summary.
         if line.starts_with("match ") || ["rules", "explain"].contains(name) {
             continue;

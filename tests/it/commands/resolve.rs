@@ -1,6 +1,5 @@
 //! `cpcap resolve`: golden files, JSON schema, exit codes and writing defaulted Shoots.
 
-use crate::common::sweeps::sample_sweep;
 use crate::common::{Dir, Ran, formats_but, golden, root, run_in};
 use serde_json::Value;
 
@@ -263,7 +262,7 @@ fn an_unchecked_pool_is_not_admitted() {
         )
     };
     let profile = std::fs::read_to_string(root().join(PROFILE)).unwrap();
-    for (name, text, [one, two], code) in sample_sweep([
+    for (name, text, [one, two], code) in [
         ("whole", shoot(&str::to_owned), ["yes", "yes"], 0),
         (
             "image",
@@ -286,7 +285,7 @@ fn an_unchecked_pool_is_not_admitted() {
             1,
         ),
         ("machine", shoot(&|text| text.replacen("m5.large", "m5.larger", 1)), ["no", "yes"], 1),
-    ]) {
+    ] {
         let dir = Dir::with(&[("profile.yaml", &profile), ("shoot.yaml", &text)]);
         let run = |format: &str| {
             dir.run(&[

@@ -4,7 +4,6 @@ use std::fs;
 
 use serde_json::Value;
 
-use crate::common::sweeps::{is_sampled, sample_sweep};
 use crate::common::{Dir, Ran};
 
 const NOW: &str = "2027-01-31T12:00:00Z";
@@ -132,7 +131,7 @@ fn plan_matches_maintain_and_lint() {
     let mut compared = 0;
     let mut moved = 0;
     let mut edited = 0;
-    for entry in sample_sweep(entries) {
+    for entry in entries {
         let dir = landscape();
         let mut args = entry.to_vec();
         args.extend(["-f", "json"]);
@@ -200,10 +199,7 @@ fn plan_matches_maintain_and_lint() {
             moved += usize::from(user["maintenance"]["windows"].as_array().unwrap().len() > 1);
         }
     }
-    assert!(
-        is_sampled() || compared >= 9 && moved >= 5 && edited >= 3,
-        "{compared} {moved} {edited}"
-    );
+    assert!(compared >= 9 && moved >= 5 && edited >= 3, "{compared} {moved} {edited}");
 }
 
 #[test]
@@ -532,7 +528,7 @@ fn existing_errors_get_the_edit_rejected() {
     let typed = PROFILE.replace("{name: m,", "{name: \"a: b\",");
     let entries: [(&str, &[&str]); 2] =
         [(&stages, &["image", "linux", "1.0.1"]), (&typed, &["machine-type", "a: b"])];
-    for (profile, entry) in sample_sweep(entries) {
+    for (profile, entry) in entries {
         let dir = Dir::with(&[("profile.yaml", profile)]);
         let run = |more: &[&str]| {
             let args = ["--now", NOW, "-p", "profile.yaml"];
@@ -730,13 +726,13 @@ fn keeps_a_required_upgrade_target() {
 #[test]
 fn plan_matches_write() {
     let dir = maintained();
-    for (entry, files) in sample_sweep([
+    for (entry, files) in [
         (&["kubernetes", "1.36.0"][..], &["-p", "alone.yaml"] as &[&str]),
         (&["image", "gardenlinux", "1592.9.0"], &ALL),
         (&["image", "gardenlinux", "1592.8.0"], &ALL),
         (&["image", "local", "1.0.0"], &["-p", "alone.yaml"]),
         (&["kubernetes", "1.31.13"], &ALL),
-    ]) {
+    ] {
         let file = files[1];
         let old = text_of(&dir, file);
         let plan_ran = plan(&dir, entry, files);

@@ -6,7 +6,6 @@ use std::process::{Command, Stdio};
 
 use serde_json::Value;
 
-use crate::common::sweeps::sample_sweep;
 use crate::common::{Dir, git, root};
 
 const SIGTERM: i32 = 15;
@@ -168,7 +167,7 @@ fn a_fault_during_verification_leaves_the_source_unchanged() {
     assert!(succeeded && edited.contains("version: 1.35.0"), "{edited}");
     // The renderer runs six times, so a fault in a seventh call has no effect.
     assert_eq!(add_with_faulty_renderer("exit 1", 7), (true, edited));
-    for nth in sample_sweep(1..=6) {
+    for nth in 1..=6 {
         for problem in ["exit 1", "kill -KILL $PPID"] {
             let result = add_with_faulty_renderer(problem, nth);
             assert_eq!(result, (false, original.clone()), "{problem} in call {nth}");

@@ -1,6 +1,5 @@
 //! `cpcap table`: output formats, filters and error messages.
 
-use crate::common::sweeps::sample_sweep;
 use crate::common::{Dir, Ran, golden, root, run_at};
 use serde_json::Value;
 
@@ -66,7 +65,7 @@ fn plain(line: &str) -> String {
 
 #[test]
 fn every_table_fits_the_terminal() {
-    for (name, path, args) in sample_sweep(FORMS) {
+    for (name, path, args) in FORMS {
         for width in [80, 160] {
             let ran = table(Some(width), path, args);
             assert_eq!((ran.exit.code(), ran.stderr.as_str()), (0, ""), "{name}");
@@ -294,13 +293,13 @@ fn symbols_need_neither_colour_nor_unicode() {
 /// Very narrow terminals and unusual names must not cause a failure.
 #[test]
 fn narrow_terminals() {
-    for path in sample_sweep([
+    for path in [
         "testdata/fixtures/small",
         "testdata/examples",
         "testdata/fixtures/table",
         "testdata/fixtures/regions",
         "docs/rules",
-    ]) {
+    ] {
         let kinds: [&[&str]; 6] = [
             &[],
             &["--by=flavor"],

@@ -17,7 +17,6 @@ pub mod references;
 pub mod selection;
 pub mod shoot;
 pub mod shoot_validation;
-pub mod sweeps;
 pub mod values;
 pub mod versions;
 

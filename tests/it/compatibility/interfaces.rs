@@ -6,7 +6,6 @@ use std::fs;
 use clap::CommandFactory as _;
 use serde_json::Value;
 
-use crate::common::sweeps::sample_sweep;
 use crate::common::{Dir, files_below, root};
 
 const RELEASES: [&str; 7] =
@@ -84,7 +83,7 @@ fn json_fields_keep_their_types_and_values() {
         collect_fields(&schema, &schema, "", &mut fields);
         fields
     };
-    for release in sample_sweep(RELEASES) {
+    for release in RELEASES {
         for path in files_below(&format!("testdata/releases/{release}/schemas")) {
             let name = path.file_stem().unwrap().to_str().unwrap();
             let released = fields(&fs::read_to_string(&path).unwrap());

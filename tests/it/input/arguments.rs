@@ -1,6 +1,5 @@
 //! No command ignores a file argument.
 
-use crate::common::sweeps::sample_sweep;
 use crate::common::{Dir, root};
 
 const COMMANDS: [&str; 13] = [
@@ -54,7 +53,7 @@ fn repository() -> Dir {
 fn a_file_without_objects_is_named() {
     let dir = repository();
     let mut ignored = Vec::new();
-    for command in sample_sweep(COMMANDS) {
+    for command in COMMANDS {
         for (file, _) in FILES {
             for others in ["", "profile.yaml"]
                 .iter()

@@ -1,7 +1,6 @@
 //! The `with` and `exclude` settings apply to every command that reads files, in every format.
 
 use crate::common::diff::{CHILD, PROFILE, SHOOT};
-use crate::common::sweeps::sample_sweep;
 use crate::common::{Dir, Ran, formats, run_in};
 
 /// The working directory and arguments of each command. Each needs context from other files.
@@ -50,7 +49,7 @@ fn configured_context_applies_to_every_command() {
         ("moved.yaml", &SHOOT.replace("1592.9.0", "1877.2.0")),
         (".cpcap.yaml", "with: [landscape, projects]\n"),
     ]);
-    for (cwd, args) in sample_sweep(WITH) {
+    for (cwd, args) in WITH {
         for format in formats(args[0]) {
             let run = |more: &[&str]| {
                 let line = [args, &["--format", &format][..], more].concat();
@@ -84,7 +83,7 @@ fn every_command_honours_exclude() {
             dir.write(&format!("{side}/{name}"), text);
         }
     }
-    for args in sample_sweep(EXCLUDE) {
+    for args in EXCLUDE {
         for format in formats(args[0]) {
             let run = |more: &[&str]| dir.run(&[args, &["--format", &format][..], more].concat());
             let speaks = |ran: &Ran| ran.stdout.contains("broken") || ran.stderr.contains("broken");

@@ -10,7 +10,6 @@ use serde_json::{Value, json};
 use super::live::{definition, install_kubectl, permissions};
 use crate::common::cluster::Cluster;
 use crate::common::garden_changes::GardenChange;
-use crate::common::sweeps::sample_sweep;
 use crate::common::{Dir, Ran, formats, git, golden, root};
 
 const CHECK: [&str; 4] = ["check", "--base=main", "--live", "--server-dry-run"];
@@ -167,7 +166,7 @@ fn each_apply_mode_has_its_request() {
     let common = "--dry-run=server --filename=- --validate=strict --output=name";
     let apply = format!("apply {common} --prune=false --selector= --force=false");
     let forced = format!("{apply} --server-side --force-conflicts --field-manager=deployer");
-    for (mode, call) in sample_sweep([
+    for (mode, call) in [
         ("client", format!("{apply} --server-side=false --force-conflicts=false")),
         (
             "server",
@@ -176,7 +175,7 @@ fn each_apply_mode_has_its_request() {
         ("server-force", forced.clone()),
         ("flux", forced),
         ("replace", format!("replace {common} --force=false")),
-    ]) {
+    ] {
         let flags = ["--apply-mode", mode, "--context=garden"];
         let (ran, requests) = run_with_answer(&dir, "true", &flags);
         assert_eq!(ran.exit, Exit::Success, "{}{}", ran.stdout, ran.stderr);
@@ -465,7 +464,7 @@ fn text_from_the_server_stays_text() {
     let answer = fail_with(
         "Error from server: denied \u{1b}[31m\n::error::injected\n<img src=x> [link](https://example.org)",
     );
-    for format in sample_sweep(formats("check")) {
+    for format in formats("check") {
         let (ran, _) = run_with_answer(&dir, &answer, &["--format", &format]);
         let text = ran.stdout + &ran.stderr;
         assert_eq!(ran.exit, Exit::Findings, "{text}");

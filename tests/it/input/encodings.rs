@@ -4,7 +4,6 @@ use std::fs::{self, File};
 use std::process::Command;
 
 use crate::common::Dir;
-use crate::common::sweeps::sample_sweep;
 
 const PROFILE: &str = "\
 # für alle – Zonen
@@ -48,7 +47,7 @@ const ENCODERS: [fn(&str) -> Vec<u8>; 4] = [
 
 #[test]
 fn results_match_utf8_and_edits_keep_the_encoding() {
-    for encode in sample_sweep(ENCODERS) {
+    for encode in ENCODERS {
         let clean = Dir::with(&[("p.yaml", PROFILE)]);
         let encoded = Dir::new();
         encoded.write("p.yaml", encode(PROFILE));

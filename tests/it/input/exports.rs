@@ -9,7 +9,6 @@ use regex::Regex;
 use serde_json::{Value, json};
 
 use crate::common::git;
-use crate::common::sweeps::sample_sweep;
 use crate::common::{Dir, root};
 
 fn fixture(name: &str) -> String {
@@ -104,7 +103,7 @@ fn shoots_in_git_in_an_export_or_in_both_give_the_same_answers() {
         repository(&fleet(), Some(&export())),
         repository(&fleet()[..2], Some(&export())),
     ];
-    for (command, evidence) in sample_sweep([
+    for (command, evidence) in [
         ("uses", "used by 4 Shoots"),
         ("maintain --until 90d", "garden-p1/s2"),
         ("maintain --until 90d --summary", "4 Shoots"),
@@ -118,7 +117,7 @@ fn shoots_in_git_in_an_export_or_in_both_give_the_same_answers() {
         ),
         ("diff --git main", "garden-p1/s2"),
         ("check --base main", "garden-p1/s2"),
-    ]) {
+    ] {
         let expected = answer(&in_git, command);
         assert!(expected.1.contains(evidence), "{command}: {expected:?}");
         for (number, dir) in others.iter().enumerate() {
@@ -225,7 +224,7 @@ fn layouts() -> Vec<(&'static str, Vec<u8>)> {
 fn every_layout_gives_the_same_shoots() {
     let expected = answer(&repository(&fleet(), None), "maintain --until 90d");
     let dir = repository(&[], None);
-    for (name, bytes) in sample_sweep(layouts()) {
+    for (name, bytes) in layouts() {
         dir.write("live.json", bytes);
         assert_eq!(answer(&dir, "maintain --until 90d --stored live.json"), expected, "{name}");
     }
@@ -235,7 +234,7 @@ fn every_layout_gives_the_same_shoots() {
 fn findings_have_their_position_in_the_export() {
     let dir = repository(&[], None);
     let reformatted = ["flow items", "a ShootList from a client library", "an alias across items"];
-    for (name, bytes) in sample_sweep(layouts()) {
+    for (name, bytes) in layouts() {
         if reformatted.contains(&name) || name.starts_with("gzip") || name.starts_with("UTF-16") {
             continue;
         }
@@ -268,7 +267,7 @@ fn findings_have_their_position_in_the_export() {
 #[test]
 fn a_truncated_export_is_an_error() {
     let dir = repository(&[], None);
-    for text in sample_sweep([to_yaml(&export()), format!("{:#}", export())]) {
+    for text in [to_yaml(&export()), format!("{:#}", export())] {
         let end = text.rfind("List").unwrap();
         for length in (0..end).step_by(211).chain([end + 2]) {
             let ran = dir.run_with(&["uses", "--stored", "-"], &text[..length], &[]);

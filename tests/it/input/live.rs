@@ -13,7 +13,6 @@ use serde_json::{Value, json};
 
 use super::exports::shoot;
 use crate::common::cluster::Cluster;
-use crate::common::sweeps::sample_sweep;
 use crate::common::{Dir, Ran, root};
 
 const EMPTY_LIST: &str = r#"{"apiVersion": "v1", "items": [], "kind": "List"}"#;
@@ -112,7 +111,7 @@ fn an_error_on_the_line_of_a_prompt_is_recognized() {
 
 #[test]
 fn a_failure_of_kubectl_is_an_error() {
-    for (script, message) in sample_sweep([
+    for (script, message) in [
         (
             "echo 'error: not logged in' >&2; exit 1".to_owned(),
             "kubectl failed: error: not logged in",
@@ -133,7 +132,7 @@ fn a_failure_of_kubectl_is_an_error() {
             "exec /bin/sleep 60".to_owned(),
             "kubectl did not finish within 2s; raise the limit with --live-timeout",
         ),
-    ]) {
+    ] {
         let (ran, _) = run_with_script(&script, &["uses", "--live-timeout=2"]);
         assert_eq!((ran.exit, ran.stdout.as_str()), (Exit::Failure, ""), "{script}");
         assert_eq!(ran.stderr, format!("cpcap: --live: {message}\n"));

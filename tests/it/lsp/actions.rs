@@ -4,7 +4,6 @@ use serde_json::{Value, json};
 
 use super::client::{Client, apply_text_edits};
 use super::{PROFILE, SHOOT, after};
-use crate::common::sweeps::{is_sampled, sample_sweep};
 use crate::common::{Dir, root};
 
 /// The code actions at a position.
@@ -90,7 +89,7 @@ fn profiles() -> Vec<String> {
 #[test]
 fn the_migration_action_matches_the_command() {
     let mut migrated = 0;
-    for text in sample_sweep(profiles()) {
+    for text in profiles() {
         for text in [text.clone(), text.replace('\n', "\r\n")] {
             let dir = Dir::with(&[("profile.yaml", &text)]);
             let mut client = Client::new(dir.path(), &json!({}));
@@ -112,7 +111,7 @@ fn the_migration_action_matches_the_command() {
             assert_eq!(titled(&all, "migrate"), None);
         }
     }
-    assert!(is_sampled() || migrated >= 6, "{migrated}");
+    assert!(migrated >= 6, "{migrated}");
 }
 
 #[test]
@@ -153,7 +152,7 @@ fn the_expiration_action_matches_retire() {
     let date = "expirationDate: ";
     let expired = "classification: expired";
     let mut available = 0;
-    for (text, mark, entry_args, form) in sample_sweep([
+    for (text, mark, entry_args, form) in [
         (&text, "version: 1.31", &["kubernetes", "1.31.1"][..], date),
         (&text, "version: 1.32", &["kubernetes", "1.32.0"], date),
         (&text, "version: 1.33", &["kubernetes", "1.33.0"], date),
@@ -162,7 +161,7 @@ fn the_expiration_action_matches_retire() {
         (&stages, "version: 1.31", &["kubernetes", "1.31.1"], expired),
         (&stages, "version: 1.32", &["kubernetes", "1.32.0"], expired),
         (&stages, "version: 2.0", &["image", "linux", "2.0.0"], date),
-    ]) {
+    ] {
         let dir = Dir::with(&[("profile.yaml", text)]);
         let mut client = Client::new(dir.path(), &json!({}));
         let uri = client.open(&dir.path().join("profile.yaml"), text);
@@ -196,7 +195,7 @@ fn the_expiration_action_matches_retire() {
         let all = actions(&mut client, &uri, &after(&edited, mark), 1);
         assert_eq!(titled(&all, "deprecate "), None);
     }
-    assert!(is_sampled() || available >= 4, "{available}");
+    assert!(available >= 4, "{available}");
 }
 
 /// An unsafe fix is labelled, never preferred, and excluded from "fix all".

@@ -7,7 +7,6 @@ use serde_json::{Value, json};
 use super::client::{Client, uri};
 use super::hovers::{PROVIDERS, landscape, shoot};
 use super::{ENCODINGS, PROFILE, SHOOT};
-use crate::common::sweeps::sample_sweep;
 use crate::common::{Dir, golden, root};
 
 fn everything() -> Value {
@@ -108,7 +107,7 @@ fn every_kind_of_hint_can_be_disabled() {
         client.open(&dir.path().join("web.yaml"), &shoot);
     };
     let docs = std::fs::read_to_string(root().join("docs/editors.md")).unwrap();
-    for ([group, name], removed) in sample_sweep(kinds) {
+    for ([group, name], removed) in kinds {
         assert!(docs.contains(&format!("| `{group}.{name}` |")), "{group}.{name}");
         let off = json!({group: {name: false}});
         let rest: Vec<&str> = whole.into_iter().filter(|label| *label != removed).collect();

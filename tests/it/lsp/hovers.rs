@@ -6,7 +6,6 @@ use serde_json::{Value, json};
 
 use super::client::Client;
 use super::{ENCODINGS, after_in};
-use crate::common::sweeps::sample_sweep;
 use crate::common::{Dir, golden, root};
 
 /// A Shoot with a single-line worker pool, preceded by characters whose length depends on the
@@ -58,7 +57,7 @@ pub fn landscape() -> Dir {
 #[test]
 fn entries_are_explained_for_every_provider() {
     let dir = landscape();
-    for (encoding, bytes) in sample_sweep(ENCODINGS) {
+    for (encoding, bytes) in ENCODINGS {
         let mut client =
             Client::new(dir.path(), &json!({"general": {"positionEncodings": [encoding]}}));
         let mut page = String::new();

@@ -5,7 +5,6 @@ use serde_json::{Value, json};
 use super::client::{Client, apply_text_edits};
 use super::{ENCODINGS, PROFILE, SHOOT, after_in};
 use crate::common::Dir;
-use crate::common::sweeps::sample_sweep;
 
 /// A Shoot in flow style.
 const BRACKETS: &str = "\
@@ -59,7 +58,7 @@ fn marked(text: &str, old: &str, new: &str) -> String {
 
 #[test]
 fn flow_collections_have_completions() {
-    for (old, new, wanted) in sample_sweep([
+    for (old, new, wanted) in [
         ("{type: small,", "{type: |,", &["small", "large"][..]),
         ("{type: small,", "{type: sm|all,", &["small", "large"]),
         ("{version: 1.32.0}", "{version: |}", &["1.32.0", "1.31.1"]),
@@ -75,7 +74,7 @@ fn flow_collections_have_completions() {
             "kind: \"|\", name",
             &["CloudProfile", "NamespacedCloudProfile"],
         ),
-    ]) {
+    ] {
         let (_, all) = completed("web.yaml", &marked(BRACKETS, old, new));
         let mut found = labels(&all);
         let mut wanted = wanted.to_vec();
@@ -83,7 +82,7 @@ fn flow_collections_have_completions() {
         wanted.sort_unstable();
         assert_eq!(found, wanted, "{new}");
     }
-    for new in sample_sweep(["{vers|ion: 1.32.0}", "{|}"]) {
+    for new in ["{vers|ion: 1.32.0}", "{|}"] {
         let (_, all) = completed("web.yaml", &marked(BRACKETS, "{version: 1.32.0}", new));
         let found = labels(&all);
         assert!(found.contains(&"version"), "{new}: {found:?}");
@@ -93,12 +92,12 @@ fn flow_collections_have_completions() {
     let found = labels(&all);
     assert!(found.contains(&"minimum"), "{found:?}");
     assert!(!found.contains(&"machine"), "{found:?}");
-    for (old, new, wanted) in sample_sweep([
+    for (old, new, wanted) in [
         ("disk: [fast]", "disk: [|]", &["fast", "slow"][..]),
         ("disk: [fast]", "disk: [fast, |]", &["slow"]),
         ("architecture: [arm64]", "architecture:\n      - arm64\n      - |", &["amd64"]),
         ("      disk: [fast]", "      disk: {|}", &[]),
-    ]) {
+    ] {
         let (_, all) = completed("profile.yaml", &marked(PROFILE, old, new));
         assert_eq!(labels(&all), wanted, "{new}");
     }
@@ -114,7 +113,7 @@ fn chosen(name: &str, marked: &str, label: &str) -> String {
 
 #[test]
 fn completions_replace_whole_words() {
-    for (text, old, new, label, result) in sample_sweep([
+    for (text, old, new, label, result) in [
         (SHOOT, "type: small", "type: sm|all", "large", "type: large"),
         (SHOOT, "type: small", "type: |small", "large", "type: large"),
         (SHOOT, "type: small", "type: \"sm|all\"", "large", "type: \"large\""),
@@ -125,7 +124,7 @@ fn completions_replace_whole_words() {
         (BRACKETS, "minimum: 1}", "min|imum: 1}", "maxSurge", "maxSurge: 1}"),
         (BRACKETS, "minimum: 1}", "m|}", "maximum", "maximum: }"),
         (BRACKETS, "[eu-a]", "[e|u-b]", "eu-a", "[eu-a]"),
-    ]) {
+    ] {
         let after = chosen("web.yaml", &marked(text, old, new), label);
         assert_eq!(after, marked(text, old, result), "{new}");
     }

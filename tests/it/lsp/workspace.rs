@@ -7,7 +7,6 @@ use serde_json::{Value, json};
 use super::client::{Client, uri};
 use super::{PROFILE, SHOOT, after};
 use crate::common::Dir;
-use crate::common::sweeps::{is_sampled, sample_sweep};
 
 /// Pulls workspace diagnostics. Returns the reports by file name, and the new result IDs.
 fn pull(client: &mut Client, dir: &Dir, known: &[Value]) -> (BTreeMap<String, Value>, Vec<Value>) {
@@ -90,7 +89,7 @@ fn cut(text: &str, range: &Value) -> String {
 #[test]
 fn configuration_files_have_diagnostics() {
     let joined = |text: &str| text.split_whitespace().collect::<Vec<_>>().join(" ");
-    for (text, at) in sample_sweep([
+    for (text, at) in [
         ("igno: [schema]\n", "igno"),
         ("ignore: [\"😀\", shema]\n", "shema"),
         ("deny: sometimes\n", "sometimes"),
@@ -98,7 +97,7 @@ fn configuration_files_have_diagnostics() {
         ("overrides:\n- paths: [a]\n  ignore: [nothing/such]\n", "nothing/such"),
         ("level: error\nlevel: note\n", "level"),
         ("feature-gates: {NoSuchGate: true}\n", "NoSuchGate"),
-    ]) {
+    ] {
         let dir = Dir::with(&[("profile.yaml", PROFILE), (".cpcap.yaml", "")]);
         let mut client = Client::new(dir.path(), &json!({}));
         // The buffer is validated, not the saved file.
@@ -188,7 +187,7 @@ fn renames_do_not_depend_on_files() {
     let together = Dir::with(&[("all.yaml", &one)]);
     let apart = Dir::with(&[("profile.yaml", PROFILE), ("web.yaml", SHOOT)]);
     let mut rejected = 0;
-    for (mark, new) in sample_sweep([
+    for (mark, new) in [
         ("name: lin", "other"),
         ("name: sma", "tiny"),
         ("version: 1.32", "1.32.9"),
@@ -197,7 +196,7 @@ fn renames_do_not_depend_on_files() {
         ("name: dis", "storage"),
         ("disk: [slo", "cold"),
         ("disk: [slo", "fast"),
-    ]) {
+    ] {
         let mut answers = Vec::new();
         for (dir, name, text) in
             [(&together, "all.yaml", one.as_str()), (&apart, "profile.yaml", PROFILE)]
@@ -216,5 +215,5 @@ fn renames_do_not_depend_on_files() {
         rejected += usize::from(answers[0].1.is_some());
         assert_eq!(answers[0], answers[1], "{mark}");
     }
-    assert!(is_sampled() || (2..7).contains(&rejected), "{rejected}");
+    assert!((2..7).contains(&rejected), "{rejected}");
 }

@@ -3,7 +3,6 @@
 
 use std::collections::BTreeSet;
 
-use crate::common::sweeps::sample_sweep;
 use crate::common::{Dir, Ran, formats_but};
 
 /// Every control, bidirectional and zero-width character except newlines and tabs, plus one tag
@@ -480,7 +479,7 @@ fn data_is_escaped_for_a_terminal_and_unchanged_for_a_pipe() {
     let (dir, _) = everything();
     let unseen = unseen();
     let manifest = "# \u{1b}[31m\u{202e}\nkind: Other\n";
-    for args in sample_sweep([
+    for args in [
         &["table", "all", "-f", "csv"][..],
         &["uses", "all", "-f", "csv"],
         &["maintain", "all", "-f", "csv"],
@@ -488,7 +487,7 @@ fn data_is_escaped_for_a_terminal_and_unchanged_for_a_pipe() {
         &["uses", "all", "-f", "json"],
         &["lint", "all", "-f", "json"],
         &["lint", "--fix", "-"],
-    ]) {
+    ] {
         let [piped, shown] = [false, true].map(|terminal| print_to(&dir, args, manifest, terminal));
         assert!(piped.contains(&unseen[..]), "{args:?}: {piped}");
         assert!(!shown.contains(&unseen[..]), "{args:?}: {shown}");

@@ -8,7 +8,6 @@ use regex::Regex;
 use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
 
-use crate::common::sweeps::sample_sweep;
 use crate::common::{Dir, root, run_in};
 use crate::output::matrix::{ShownRow, assert_cells_match};
 
@@ -527,11 +526,11 @@ fn calendars_of_large_changes_stay_small() {
         })
         .collect();
     assert_eq!(found, [(80, 40, 1), (0, 400, 0), (80, 40, 0)]);
-    for (section, output) in sample_sweep(sections.iter().zip([
+    for (section, output) in sections.iter().zip([
         "There are too many versions to draw, so only changed ones are shown.",
         "There are too many changed versions to draw.",
         "only changed ones",
-    ])) {
+    ]) {
         assert!(section.contains(output), "{output}");
     }
     assert!(page.len() < 1_000_000, "{} bytes", page.len());

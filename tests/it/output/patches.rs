@@ -1,6 +1,5 @@
 //! A patch shows no secret in its context, and still applies.
 
-use crate::common::sweeps::sample_sweep;
 use crate::common::{Dir, git};
 
 const PROFILE: &str = "apiVersion: core.gardener.cloud/v1beta1
@@ -42,10 +41,10 @@ fn check_patch(text: &str, command: &[&str]) -> bool {
 
 #[test]
 fn context_stops_before_the_data_of_a_secret() {
-    for secret in sample_sweep([
+    for secret in [
         "stringData:\n  db: hunter2\napiVersion: v1\nkind: Secret\nmetadata: {name: db}\n",
         "{apiVersion: v1, kind: Secret, metadata: {name: db}, stringData: {db: hunter2}}\n",
-    ]) {
+    ] {
         for command in COMMANDS {
             assert!(!check_patch(&format!("{PROFILE}---\n{secret}"), command));
         }

@@ -3,7 +3,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
 
-use crate::common::sweeps::sample_sweep;
 use crate::common::{Dir, files_below, golden, recorded, root, run_at};
 use clap::CommandFactory as _;
 use unicode_width::UnicodeWidthStr;
@@ -90,7 +89,7 @@ fn is_numbered(line: &str) -> bool {
 #[test]
 fn every_command_at_every_width() {
     let mut wrong = String::new();
-    for width in sample_sweep(WIDTHS) {
+    for width in WIDTHS {
         for (name, args) in COMMANDS {
             let text = run(args, width);
             assert!(!text.is_empty(), "{name}");
@@ -132,7 +131,7 @@ fn help_fits() {
     let mut wrong = String::new();
     let all = cpcap::cli::Cli::command();
     let commands: Vec<&str> = all.get_subcommands().map(clap::Command::get_name).collect();
-    for width in sample_sweep(WIDTHS) {
+    for width in WIDTHS {
         for command in [&[""], &commands[..]].concat() {
             for flag in ["-h", "--help"] {
                 for line in too_long(&run(&format!("{command} {flag}"), width), width) {

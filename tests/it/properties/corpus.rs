@@ -11,7 +11,6 @@ pub mod targets;
 
 use targets::TARGETS;
 
-use crate::common::sweeps::sample_sweep;
 use crate::common::{recorded, root};
 
 /// The size limit of the checked-in corpus.
@@ -20,7 +19,7 @@ const LARGEST: usize = 2_000_000;
 #[test]
 fn every_corpus_input_satisfies_the_invariants() {
     let mut cases = Vec::new();
-    for target in sample_sweep(TARGETS) {
+    for target in TARGETS {
         let corpus = engine::corpus(&root(), target.name);
         assert!(corpus.len() >= 5, "{}: {} inputs", target.name, corpus.len());
         cases.extend(corpus.into_iter().map(|(path, bytes)| (target, path, bytes)));

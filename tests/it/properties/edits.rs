@@ -9,7 +9,6 @@ use serde_json::{Value, json};
 use super::forecasts::{IMAGES, KUBERNETES, NOW, TYPES, generate_profile, generate_shoot, pick};
 
 use crate::common::recorded::all_cases;
-use crate::common::sweeps::{is_sampled, sample_sweep};
 use crate::common::{Dir, Ran, git};
 
 const POLICIES: [&str; 4] = [
@@ -121,7 +120,7 @@ fn extract_risks(output: &str) -> String {
 fn check_reports_the_risks_that_an_edit_printed() {
     let seeds = if all_cases() { 300 } else { 25 };
     let mut counts = BTreeMap::<&str, u64>::new();
-    for seed in sample_sweep(0..seeds) {
+    for seed in 0..seeds {
         let rng = &mut Rng::with_seed(seed);
         let dir = generate_repository(rng);
         let command = generate_command(rng);
@@ -159,10 +158,5 @@ fn check_reports_the_risks_that_an_edit_printed() {
         *counts.entry(class).or_default() += 1;
         *counts.entry("has risks").or_default() += u64::from(!risks.is_empty());
     }
-    if !is_sampled() {
-        assert!(
-            counts.len() == 4 && counts.values().all(|count| *count >= seeds / 12),
-            "{counts:?}"
-        );
-    }
+    assert!(counts.len() == 4 && counts.values().all(|count| *count >= seeds / 12), "{counts:?}");
 }

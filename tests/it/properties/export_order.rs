@@ -8,7 +8,6 @@ use regex::Regex;
 use serde_json::{Value, json};
 
 use crate::common::recorded::all_cases;
-use crate::common::sweeps::{is_sampled, sample_sweep};
 use crate::common::{Dir, git, root};
 
 const COMMANDS: [&str; 5] = [
@@ -130,7 +129,7 @@ fn shuffling_and_splitting_an_export_changes_no_output() {
     let dir = create_repository();
     let mut distinct = BTreeSet::new();
     let seeds = if all_cases() { 10 } else { 3 };
-    for seed in sample_sweep(0..seeds) {
+    for seed in 0..seeds {
         let rng = &mut Rng::with_seed(seed);
         let mut objects: Vec<_> = (0..12).map(|number| generate_shoot(rng, number)).collect();
         let export = format!("live{seed}/all");
@@ -151,7 +150,5 @@ fn shuffling_and_splitting_an_export_changes_no_output() {
         distinct.extend(expected);
     }
     // The outputs depend on the generated Shoots.
-    if !is_sampled() {
-        assert!(distinct.len() as u64 >= 4 * seeds, "{distinct:#?}");
-    }
+    assert!(distinct.len() as u64 >= 4 * seeds, "{distinct:#?}");
 }

@@ -7,7 +7,6 @@ use serde_json::{Value, json};
 
 use super::forecasts::NOW;
 use crate::common::Dir;
-use crate::common::sweeps::{is_sampled, sample_sweep};
 
 const CAPABILITIES: [(&str, &[&str]); 2] =
     [("bootMode", &["uefi", "bios"]), ("storage", &["nvme", "scsi", "ide"])];
@@ -131,25 +130,19 @@ fn rank_values(flavor: &Value, machine: &Value) -> [Option<usize>; 2] {
 #[test]
 fn a_report_names_the_flavor_that_match_selects() {
     let outcomes = compare_releases(false);
-    assert!(
-        is_sampled() || outcomes.len() == 4 && outcomes.values().all(|count| *count >= 10),
-        "{outcomes:?}"
-    );
+    assert!(outcomes.len() == 4 && outcomes.values().all(|count| *count >= 10), "{outcomes:?}");
 }
 
 #[test]
 fn a_report_names_the_flavor_that_match_selects_in_a_region_with_gaps() {
     let outcomes = compare_releases(true);
-    assert!(
-        is_sampled() || outcomes.len() == 5 && outcomes.values().all(|count| *count >= 10),
-        "{outcomes:?}"
-    );
+    assert!(outcomes.len() == 5 && outcomes.values().all(|count| *count >= 10), "{outcomes:?}");
 }
 
 /// Returns how often each outcome occurs.
 fn compare_releases(is_regional: bool) -> BTreeMap<&'static str, usize> {
     let mut outcomes = BTreeMap::<&str, usize>::new();
-    for seed in sample_sweep(0..80) {
+    for seed in 0..80 {
         let rng = &mut Rng::with_seed(seed);
         let machines = MACHINE_TYPES.map(|name| {
             json!({"name": name, "cpu": "2", "gpu": "0", "memory": "8Gi", "capabilities": generate_capabilities(rng)})

@@ -6,7 +6,6 @@ use fastrand::Rng;
 use serde_json::{Value, json};
 
 use crate::common::Dir;
-use crate::common::sweeps::sample_sweep;
 
 pub(super) const NOW: &str = "--now=2027-01-31T12:00:00Z";
 pub(super) const KUBERNETES: [&str; 4] = ["1.32.9", "1.33.7", "1.34.4", "1.35.1"];
@@ -325,7 +324,7 @@ fn manifests_and_exports_have_the_same_forecast() {
 
 #[test]
 fn a_shoot_has_the_same_forecast_alone_and_among_similar_ones() {
-    for seed in sample_sweep(200..206) {
+    for seed in 200..206 {
         let mut landscape = Landscape::generate(seed);
         // The copies differ only in a feature gate, which decides whether 1.34 is reached.
         let model = landscape.shoots[0].clone();
@@ -393,7 +392,7 @@ fn vary_state(rng: &mut Rng, shoot: &mut Value) {
 #[test]
 fn a_forecast_does_not_depend_on_the_other_shoots_of_an_export() {
     let mut outcomes = BTreeSet::new();
-    for seed in sample_sweep(300..306) {
+    for seed in 300..306 {
         let mut landscape = Landscape::generate(seed);
         let rng = &mut Rng::with_seed(seed);
         landscape.profiles[1]["spec"]["kubernetes"]["versions"][0]["expirationDate"] =

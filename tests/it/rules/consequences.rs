@@ -10,7 +10,6 @@ use cpcap::base::source::{FileId, Source, Sources};
 use cpcap::check::lint::lint_with_context;
 use serde_json::Value;
 
-use crate::common::sweeps::{is_sampled, sample_sweep};
 use crate::common::{recorded, root};
 
 /// The validated files, their context, and the settings.
@@ -444,7 +443,7 @@ fn one_mistake_is_one_error() {
 fn findings_that_a_fix_removes_follow_from_its_own() {
     let mut fixes = 0;
     let mut unknown = Vec::new();
-    for example in sample_sweep(examples(false).into_iter().chain(mutated())) {
+    for example in examples(false).into_iter().chain(mutated()) {
         let before = example.lint(&example.sources);
         for finding in &before {
             let own = example.inputs.contains(&finding.place.file);
@@ -483,7 +482,7 @@ fn findings_that_a_fix_removes_follow_from_its_own() {
     });
     println!("{fixes} fixes");
     assert!(unknown.is_empty(), "{unknown:#?}");
-    assert!(is_sampled() || fixes > 20);
+    assert!(fixes > 20);
 }
 
 fn rule_and_message(finding: &Finding) -> (&'static str, String) {
@@ -503,7 +502,7 @@ fn line(finding: &Finding) -> String {
 fn an_unknown_field_comes_first_and_hides_nothing() {
     let mut kept = 0;
     let mut wrong = Vec::new();
-    for example in sample_sweep(examples(false)) {
+    for example in examples(false) {
         let before = example.lint(&example.sources);
         let mut sources = example.sources.clone();
         for file in &example.inputs {
@@ -538,7 +537,7 @@ fn an_unknown_field_comes_first_and_hides_nothing() {
         }
     }
     assert!(wrong.is_empty(), "{wrong:#?}");
-    assert!(is_sampled() || kept > 100, "{kept}");
+    assert!(kept > 100, "{kept}");
 }
 
 /// Identifies a finding by its document, rule, field and value.

@@ -1,7 +1,6 @@
 //! `lint` findings about deprecated versions above supported ones agree with simulated maintenance.
 
 use crate::common::Dir;
-use crate::common::sweeps::sample_sweep;
 use serde_json::Value;
 
 /// A profile with these versions of an image.
@@ -75,7 +74,7 @@ fn lint_and_maintain(profile: &str, shoot: &str) -> (Option<String>, bool) {
 #[test]
 fn incompatible_versions_are_ignored() {
     let updates = "inPlaceUpdates: {supported: true, minVersionForUpdate: 0.1.0}";
-    for (vocabulary, all, excludes) in sample_sweep([
+    for (vocabulary, all, excludes) in [
         (false, "architectures: [amd64]", "architectures: [arm64]"),
         (
             false,
@@ -97,7 +96,7 @@ fn incompatible_versions_are_ignored() {
             "capabilityFlavors: [{architecture: [amd64]}]",
             "capabilityFlavors: [{architecture: [amd64]}], kubeletVersionConstraint: \"< 1.33\"",
         ),
-    ]) {
+    ] {
         for strategy in ["AutoRollingUpdate", "AutoInPlaceUpdate"] {
             let versions = |better: &str, worse: &str| {
                 let version = |number: &str, state: &str, compatible: &str| {

@@ -9,7 +9,6 @@ use cpcap::base::config::release::ReleaseEffect::{
 use cpcap::base::config::release::{CHANGES, GardenerRelease};
 use serde_json::{Value, json};
 
-use crate::common::sweeps::sample_sweep;
 use crate::common::{Dir, golden, root};
 
 /// Builds an object that has only the field at `path`.
@@ -41,7 +40,7 @@ fn lint(manifest: &str, minor: u64, rules: &str) -> Vec<Value> {
 #[test]
 fn each_field_is_known_on_one_side_of_its_release() {
     let rules = "schema/unknown-field,schema/renamed-field,schema/misplaced-field";
-    for change in sample_sweep(CHANGES) {
+    for change in CHANGES {
         let minor = change.release.minor();
         let (kinds, path, known, unknown) = match change.effect {
             AddsField(kinds, path) => (kinds, path, minor, minor - 1),

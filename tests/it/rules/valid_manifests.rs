@@ -2,7 +2,6 @@
 
 use std::fmt::Write as _;
 
-use crate::common::sweeps::sample_sweep;
 use crate::common::{Dir, formats};
 use serde_json::Value;
 
@@ -135,7 +134,7 @@ fn the_level_applies_to_every_format() {
     dir.write(".cpcap.yaml", "select: [design]\n");
     assert_eq!(dir.run(&["lint", "-f", "compact"]).stdout.lines().count(), 1);
     dir.write(".cpcap.yaml", "");
-    for format in sample_sweep(formats("lint")) {
+    for format in formats("lint") {
         let shown =
             |args: &[&str]| dir.run(&[&["lint", "--format", &format], args].concat()).stdout;
         // SARIF lists all rules, whatever they find.

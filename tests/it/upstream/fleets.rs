@@ -6,7 +6,6 @@ use serde_json::Value;
 
 use super::{assert_none, items, read_cases, run_for_release, text};
 use crate::common::Dir;
-use crate::common::sweeps::sample_sweep;
 
 /// The scalar values of a Shoot's spec, by path.
 type Fields = BTreeMap<String, Value>;
@@ -54,7 +53,7 @@ fn forecasts_agree() {
     let mut differences = Vec::new();
     let mut shoots = 0;
     let mut windows = 0;
-    for case in sample_sweep(read_cases("fleets")) {
+    for case in read_cases("fleets") {
         let report = forecast_fleet(&case);
         for shoot in items(&case["input"]["shoots"]) {
             let name = text(&shoot["metadata"], "name");

@@ -4,13 +4,12 @@ use serde_json::{Value, json};
 
 use super::{assert_none, items, read_cases, run_for_release, sampling_step, text};
 use crate::common::Dir;
-use crate::common::sweeps::sample_sweep;
 
 #[test]
 fn node_plans_agree() {
     let mut differences = Vec::new();
     let mut total = 0;
-    for case in sample_sweep(read_cases("hashes")) {
+    for case in read_cases("hashes") {
         let id = text(&case, "id");
         let (hashed, others): (Vec<_>, Vec<_>) =
             items(&case["edits"]).partition(|edit| edit["changesHash"] == true);

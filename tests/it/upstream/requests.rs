@@ -8,7 +8,6 @@ use serde_json::{Map, Value};
 use super::differences::KnownDifferences;
 use super::{assert_none, items, recordings, sampling_step, text};
 use crate::common::errors::mask_architecture_index;
-use crate::common::sweeps::sample_sweep;
 use crate::common::{Dir, parse_args, recorded};
 
 #[test]
@@ -16,7 +15,7 @@ fn responses_agree() {
     let mut differences = Vec::new();
     let mut commands = Commands::default();
     let known = KnownDifferences::load();
-    for directory in sample_sweep(recordings()) {
+    for directory in recordings() {
         for name in ["tables", "generated", "answers"] {
             let cases = recorded::read_lines(&directory, name);
             assert!(name == "answers" || !cases.is_empty(), "{} lacks {name}", directory.display());

@@ -6,7 +6,6 @@ use super::edits::{Edit, check_edits};
 use super::sources::{CHART, DOWNGRADE, UNKNOWN, chart_repository, repository, shoot};
 use super::{commit, failures, fixture, git};
 use crate::common::Dir;
-use crate::common::sweeps::sample_sweep;
 
 const URL: &str = "https://git.example/acme/garden.git";
 pub(super) const PRUNE: &str = "syncPolicy: {automated: {prune: true}}";
@@ -110,17 +109,17 @@ fn generators_yield_one_application_for_each_parameter_set() {
         (false, &matrix("{{team}}"), "{{team}}{{id.k}}", &["blue2", "bluex"]),
         (false, "{list: {elements: [{values: {b: q}}]}}", "{{values.b}}", &["q"]),
     ];
-    for (is_go, generator, namespace, expected) in sample_sweep(cases) {
+    for (is_go, generator, namespace, expected) in cases {
         let set = application_set(is_go, generator, namespace);
         assert_eq!(list_namespaces(&set).expect(&set), expected, "{set}");
     }
-    for (is_go, generator, namespace, reason) in sample_sweep([
+    for (is_go, generator, namespace, reason) in [
         (true, list, "{{ .a | slugify }}", "`{{ slugify }}`"),
         (true, list, "same", "more than once"),
         (true, "{clusters: {}}", "{{.name}}", "`clusters`"),
         (false, "{list: {elements: [{a: 1}]}}", "{{a}}", "not a string"),
         (true, "{list: {elements: [{a: b}]}, selector: {}}", "{{.a}}", "`selector`"),
-    ]) {
+    ] {
         let set = application_set(is_go, generator, namespace);
         // Manifests that the Application does not modify would be validated as plain files.
         let set = set.replace("path: shoots", "path: shoots, kustomize: {namePrefix: a}");

@@ -6,7 +6,6 @@ use super::sources::{
 };
 use super::{commit, failures, fixture, git};
 use crate::common::Dir;
-use crate::common::sweeps::sample_sweep;
 
 const GARDEN: &str = "cluster/garden.yaml";
 const SOURCE: &str = "cluster/source.yaml";
@@ -123,13 +122,13 @@ fn a_file_that_flux_cannot_build_stops_the_change_that_adds_it() {
         (GARDEN, &flux_kustomization("garden", "garden", "")),
         ("garden/a.yaml", config_map),
     ]);
-    for (text, expected) in sample_sweep([
+    for (text, expected) in [
         (config_map, "the ConfigMap `a` is in both garden/a.yaml and garden/b.yaml"),
         (&fixture("profile.yaml"), "is in both garden/b.yaml and garden/profile.yaml"),
         (secret, "`decryption` is not set"),
         ("a: [", "garden/b.yaml is not valid YAML"),
         ("owner: me", "garden/b.yaml has a document without `kind`"),
-    ]) {
+    ] {
         dir.write("garden/b.yaml", text);
         assert_undeployable(&dir, expected);
     }

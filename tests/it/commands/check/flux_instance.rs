@@ -4,7 +4,6 @@ use serde_json::{Value, json};
 
 use super::{assert_report, commit, failures, fixture, replace_in};
 use crate::common::Dir;
-use crate::common::sweeps::sample_sweep;
 
 fn repository(file: &str, patches: &Value) -> Dir {
     let sync = json!({"kind": "GitRepository", "url": "https://git.example/a", "ref": "refs/heads/main", "path": "live"});
@@ -26,7 +25,7 @@ fn repository(file: &str, patches: &Value) -> Dir {
 
 #[test]
 fn the_synced_path_is_one_unit() {
-    for file in sample_sweep(["live/flux.yaml", "install/flux.yaml"]) {
+    for file in ["live/flux.yaml", "install/flux.yaml"] {
         let dir = repository(file, &Value::Null);
         replace_in(&dir, "live/profile.yaml", "m4.large", "m6.large");
         replace_in(&dir, "live/shoot.yaml", "m5.large", "m6.large");
@@ -42,12 +41,12 @@ fn the_synced_path_is_one_unit() {
 
 #[test]
 fn a_patch_for_the_root_is_applied_or_reported() {
-    for (kind, patch, start, part) in sample_sweep([
+    for (kind, patch, start, part) in [
         ("Deployment", "[{op: remove, path: /spec/template/x}]", "✓", "resizes"),
         ("Kustomization", "[{op: add, path: /spec/decryption, value: {}}]", "✓", "resizes"),
         ("Kustomization", "spec: {suspend: true}", "!", "is suspended"),
         ("Kustomization", "[{op: remove, path: /spec/path}]", "✗", "kustomize"),
-    ]) {
+    ] {
         let dir =
             repository("live/flux.yaml", &json!([{"target": {"kind": kind}, "patch": patch}]));
         replace_in(&dir, "live/shoot.yaml", "maximum: 2", "maximum: 3");

@@ -1,7 +1,6 @@
 //! Image lists as people export them, and values that cannot be images.
 
 use super::{assert_report, fixture, plain_repository};
-use crate::common::sweeps::sample_sweep;
 use crate::common::{Dir, Ran};
 
 const ADD: [&str; 8] = [
@@ -26,7 +25,7 @@ fn add(list: &[u8]) -> (Ran, String) {
 fn an_export_gives_the_result_of_the_clean_list() {
     let (_, expected) = add(b"region,ami\neu-west-1,ami-1");
     assert!(expected.contains("ami-1"));
-    for list in sample_sweep([
+    for list in [
         &b"region,ami,note\r\neu-west-1,ami-1,\"a\r\nb\"\r\n"[..],
         b"#,tag: Name,region,ami\n1,a,eu-west-1,ami-1",
         b"a, b;region;ami;Gr\xf6\xdfe\n1,5;eu-west-1;ami-1;gro\xdf",
@@ -36,7 +35,7 @@ fn an_export_gives_the_result_of_the_clean_list() {
         br#"[{"region": "eu-west-1", "ami": "ami-1", "note": "\ud83d\ude00"}]"#,
         b"# region,ami\n- {region: eu-west-1, ami: ami-1, note: gro\xdf}",
         b"\xef\xbb\xbf[{\"region\": \"eu-west-1\", \"ami\": \"ami-1\"}]\r\n",
-    ]) {
+    ] {
         let (ran, profile) = add(list);
         assert_eq!(profile, expected, "{}: {}", list.escape_ascii(), ran.stderr);
     }
@@ -66,7 +65,7 @@ fn an_error_names_its_cause() {
 fn a_value_that_cannot_be_an_image_is_never_released() {
     let (_, released) = add(b"region,ami\neu-west-1,ami-1");
     let dir = plain_repository(&[]);
-    for value in sample_sweep([
+    for value in [
         "#N/A",
         "TODO",
         "pending",
@@ -76,18 +75,16 @@ fn a_value_that_cannot_be_an_image_is_never_released() {
         "ami-0000001b\u{200b}",
         "ami–0000001b",
         "ami-00000...",
-    ]) {
+    ] {
         let (ran, profile) = add(format!("region,ami\neu-west-1,{value}").as_bytes());
         assert!(ran.exit.code() == 2 && ran.stderr.contains("list:2: "), "{value}: {}", ran.stderr);
         assert_eq!(profile, fixture("profile.yaml"));
         dir.write("profile.yaml", released.replace("ami-1", &format!("'{value}'")));
         assert_report(&dir, &[], "!", "provider/malformed-artifact");
     }
-    for (value, is_reported) in sample_sweep([
-        ("ami-1", false),
-        ("ami-0123456789abcdef0", false),
-        ("ami-0123456789abcdef", true),
-    ]) {
+    for (value, is_reported) in
+        [("ami-1", false), ("ami-0123456789abcdef0", false), ("ami-0123456789abcdef", true)]
+    {
         dir.write("profile.yaml", released.replace("ami-1", value));
         assert_eq!(
             dir.run(&["lint"]).stdout.contains("malformed-artifact"),

@@ -9,7 +9,6 @@ use super::argo_cd::{PRUNE, application};
 use super::sources::{flux_kustomization, helm_release};
 use super::{commit, failures, failures_with, fixture};
 use crate::common::Dir;
-use crate::common::sweeps::sample_sweep;
 
 #[derive(Default, Deserialize)]
 #[serde(default, deny_unknown_fields)]
@@ -157,7 +156,7 @@ impl Layout {
             assert!(is_expected, "{self:?}: {}: {reasons:?}", change.name);
             (change.name, reasons)
         };
-        sample_sweep(changes).map(check).collect()
+        changes.into_iter().map(check).collect()
     }
 }
 

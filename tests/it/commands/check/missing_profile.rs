@@ -4,7 +4,6 @@ use serde_json::{Value, json};
 
 use super::commit;
 use crate::common::Dir;
-use crate::common::sweeps::sample_sweep;
 
 const PROFILE: &str = include_str!("../../../../testdata/cases/check/hazards/profile.yaml");
 const SHOOT: &str = include_str!("../../../../testdata/cases/check/hazards/web.yaml");
@@ -71,7 +70,7 @@ fn an_edit_that_is_green_without_the_profile_is_green_with_it() {
     }
     let mut green = Vec::new();
     let mut wrong = Vec::new();
-    for (pointer, value) in sample_sweep(mutations) {
+    for (pointer, value) in mutations {
         let mut shoot = base.clone();
         *shoot.pointer_mut(&pointer).unwrap() = value;
         let check = |dir: &Dir| {
@@ -87,7 +86,7 @@ fn an_edit_that_is_green_without_the_profile_is_green_with_it() {
         }
     }
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
-    for pointer in sample_sweep(["/metadata/labels/team", "/spec/provider/workers/0/labels/tier"]) {
+    for pointer in ["/metadata/labels/team", "/spec/provider/workers/0/labels/tier"] {
         assert!(green.iter().any(|known| known == pointer), "{green:?}");
     }
 }

@@ -4,7 +4,6 @@ use std::fs;
 
 use super::{assert_report, commit, fixture, replace_in};
 use crate::common::Dir;
-use crate::common::sweeps::sample_sweep;
 
 const CHILD: &str = "\
 apiVersion: core.gardener.cloud/v1beta1
@@ -61,12 +60,12 @@ fn retire(dir: &Dir, arguments: &str) -> String {
 
 #[test]
 fn an_unused_entry_or_an_ended_extension_is_removed() {
-    for (arguments, name, lines) in sample_sweep([
+    for (arguments, name, lines) in [
         ("image fips 7.0.0", "7.0.0", 2),
         ("image fips 7", "fips", 11),
         ("machine-type own.*", "own.large", 2),
         ("kubernetes 1.32.9 --now 2091-02-01", "1.32.9", 3),
-    ]) {
+    ] {
         let edited = retire(&repository(|shoot| shoot.replace("1.32.9", "1.33.4")), arguments);
         assert!(!edited.contains(name), "{edited}");
         assert_eq!(edited.lines().count() + lines, CHILD.lines().count(), "{edited}");

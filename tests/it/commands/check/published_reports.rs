@@ -5,15 +5,13 @@ use std::fs;
 use serde_json::Value;
 
 use super::{assert_report, fixture, plain_repository, replace_in};
-use crate::common::sweeps::sample_sweep;
 use crate::common::{files_below, formats};
 
 #[test]
 fn a_run_that_stops_replaces_the_earlier_report() {
-    for (file, text) in sample_sweep([
-        ("kustomization.yaml", "resources: [shoot.yaml, ../a]"),
-        (".cpcap.yaml", "deny: 1"),
-    ]) {
+    for (file, text) in
+        [("kustomization.yaml", "resources: [shoot.yaml, ../a]"), (".cpcap.yaml", "deny: 1")]
+    {
         let dir = plain_repository(&[]);
         let run = |format: &str| {
             let name = format!("report.{format}");
@@ -47,7 +45,7 @@ fn saved_reports_do_not_affect_the_next_verdict() {
     replace_in(&dir, "shoot.yaml", "maximum: 2", "maximum: 3");
     let expected = dir.run(&["check"]).stdout;
     dir.run(&["report", "--output", "site"]);
-    for format in sample_sweep(formats("check")) {
+    for format in formats("check") {
         dir.write(&format!("saved.{format}"), dir.run(&["check", "-f", &format]).stdout);
     }
     assert_eq!(dir.run(&["check"]).stdout, expected);
@@ -83,7 +81,7 @@ fn sarif_names_only_existing_files() {
 #[test]
 fn a_syntax_error_does_not_quote_a_secret() {
     let dir = plain_repository(&[]);
-    for value in sample_sweep([
+    for value in [
         "*hunter2",
         "@hunter2",
         "!!int hunter2",
@@ -93,7 +91,7 @@ fn a_syntax_error_does_not_quote_a_secret() {
         "{{hunter2}}",
         "'hunter2",
         "|hunter2",
-    ]) {
+    ] {
         let secret = format!(
             "apiVersion: v1\nkind: Secret\nmetadata: {{name: a}}\nstringData:\n  key: {value}\n"
         );
@@ -124,7 +122,7 @@ fn no_page_has_the_password_of_a_url() {
 fn no_format_has_the_password_of_a_provider_image() {
     let dir = plain_repository(&[]);
     replace_in(&dir, "profile.yaml", "ami-0000002a", "'https://bot:hunter2@images.example/a'");
-    for format in sample_sweep(formats("check")) {
+    for format in formats("check") {
         let report = dir.run(&["check", "-f", &format]).stdout;
         assert!(report.contains("@images.example") && !report.contains("hunter2"), "{report}");
     }

@@ -10,7 +10,6 @@ use super::mutation::{BRANCH, Report, check, parse, run};
 use super::{commit, git};
 use crate::common::garden_changes::GardenChange;
 use crate::common::recorded::step;
-use crate::common::sweeps::sample_sweep;
 use crate::common::{Dir, files_below, root};
 
 /// The only object that nothing refers to.
@@ -131,7 +130,7 @@ fn a_unit_that_cannot_be_rendered_matters_only_if_it_changes() {
 /// `gardener_server` verifies these results on a real API server.
 #[test]
 fn a_new_reference_fails_where_the_api_server_rejects_it() {
-    for change in sample_sweep(GardenChange::read_all("references.yaml", |_| "shop".to_owned())) {
+    for change in GardenChange::read_all("references.yaml", |_| "shop".to_owned()) {
         let ran = change.create_repository().run(&[
             "check",
             "--base=main",

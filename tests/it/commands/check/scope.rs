@@ -1,7 +1,5 @@
 //! Which landscapes, branch and Shoots a check and its policy cover.
 
-use crate::common::sweeps::sample_sweep;
-
 use super::{assert_report, commit, fixture, git, plain_repository, replace_in};
 
 #[test]
@@ -45,7 +43,7 @@ fn a_merge_queue_names_its_target_branch() {
 
 #[test]
 fn an_entry_protects_its_shoots_or_is_reported() {
-    for (entry, is_protected, is_reported) in sample_sweep([
+    for (entry, is_protected, is_reported) in [
         ("web", true, false),
         ("w*", true, false),
         ("garden-s*", true, false),
@@ -58,7 +56,7 @@ fn an_entry_protects_its_shoots_or_is_reported() {
         ("shop/web", false, true),
         ("garden-shop/.*", false, true),
         ("shoot--shop--web", false, true),
-    ]) {
+    ] {
         for policy in
             [format!("protect: {{shoots: [{entry}]}}"), format!("deny-node-replacement: [{entry}]")]
         {

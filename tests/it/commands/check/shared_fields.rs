@@ -4,7 +4,6 @@ use serde_json::json;
 
 use super::{commit, fixture, report_with};
 use crate::common::Dir;
-use crate::common::sweeps::sample_sweep;
 
 #[test]
 fn a_removal_has_no_effect_while_another_manager_owns_the_field() {
@@ -13,14 +12,14 @@ fn a_removal_has_no_effect_while_another_manager_owns_the_field() {
     let old = format!("{new}{pool}  purpose: production\n");
     let entry = |fields| json!({"f:provider": {"f:workers": {r#"k:{"name":"batch"}"#: fields}}});
     let whole_pool = entry(json!({".": {}}));
-    for (mode, manager, owned, kept) in sample_sweep([
+    for (mode, manager, owned, kept) in [
         ("flux", "dashboard", &whole_pool, Some("spec.provider.workers[batch]")),
         ("server", "kubectl-create", &whole_pool, Some("spec.provider.workers[batch]")),
         ("server", "dashboard", &json!({"f:purpose": {}}), Some("spec.purpose")),
         ("flux", "kubectl-create", &whole_pool, None),
         ("client", "dashboard", &whole_pool, None),
         ("flux", "gardener", &entry(json!({"f:machine": {"f:image": {"f:version": {}}}})), None),
-    ]) {
+    ] {
         let managers = json!([
             {"manager": manager, "operation": "Update", "fieldsV1": {"f:spec": owned}},
             {"manager": "deployer", "operation": "Apply", "fieldsV1": {"f:spec": {"f:region": {}}}},

@@ -4,7 +4,6 @@ use serde_json::Value;
 
 use super::{commit, fixture};
 use crate::common::Dir;
-use crate::common::sweeps::sample_sweep;
 
 const CHILDREN: [(&str, &str); 4] = [
     ("a", "kubernetes: {versions: [{version: 1.32.9, expirationDate: '2099-01-01T00:00:00Z'}]}"),
@@ -71,7 +70,7 @@ fn an_extended_image_version_protects_only_its_project() {
 /// Children share a merge only if their specs have the same text, so other quotes prevent that.
 #[test]
 fn sharing_a_merge_changes_no_report() {
-    for (_, overrides) in sample_sweep([CHILDREN[0], CHILDREN[2]]) {
+    for (_, overrides) in [CHILDREN[0], CHILDREN[2]] {
         let requoted = overrides.replace('\'', "\"");
         for version in ["1.32.9", "2.0.0"] {
             let shared = prepare_expiration(version, &[("a", overrides), ("longer", overrides)]);

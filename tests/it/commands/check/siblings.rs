@@ -2,7 +2,6 @@
 
 use super::{commit, fixture, replace_in};
 use crate::common::Dir;
-use crate::common::sweeps::sample_sweep;
 
 /// Each child's own machine type, the further fields of that type, and the type that its Shoot uses.
 const CHILDREN: [(&str, &str, &str); 9] = [
@@ -45,7 +44,7 @@ fn joint_and_separate_merges_give_the_same_report() {
         commit(&dir);
         dir
     });
-    for (old, new) in sample_sweep([
+    for (old, new) in [
         ("ami-0000002a", "ami-0000002c"),
         ("boot: [uefi]", "boot: [bios]"),
         ("[uefi, bios]", "[bios, uefi]"),
@@ -58,7 +57,7 @@ fn joint_and_separate_merges_give_the_same_report() {
         ("m5.large,", "m5.large, capabilities: {boot: [bios]},"),
         ("eu-west-1a}", "eu-west-1a, unavailableMachineTypes: [e, m5.large]}"),
         ("eu-west-1, ami", "eu-west-2, ami"),
-    ]) {
+    ] {
         let report = |dir: &Dir| {
             dir.write("profile.yaml", fixture("profile.yaml"));
             replace_in(dir, "profile.yaml", old, new);

@@ -4,7 +4,6 @@ use serde_json::Value;
 
 use super::{commit, failures, fixture, git};
 use crate::common::Dir;
-use crate::common::sweeps::sample_sweep;
 
 pub(super) const UNKNOWN: &str = "input/not-rendered";
 pub(super) const DOWNGRADE: &str = "shoot/kubernetes-version-step";
@@ -108,23 +107,23 @@ fn helmfile_and_remote_chart_changes_are_unknown_only_if_they_reach_gardener_obj
         ("env/web.yaml", "size: 1\n"),
         ("env/cache.yaml", "size: 1\n"),
     ]);
-    for edit in sample_sweep([
+    for edit in [
         ("argo.yaml", "2.0.0", "2.1.0"),
         ("helmfile.yaml", "set-web", "other"),
         ("helmfile.d/web.yaml.gotmpl", "name: a", "name: b"),
         ("env/web.yaml", "1", "2"),
         ("kustomization.yaml", "a: 1", "a: 2"),
         REPLACE_UNUSED_VERSION,
-    ]) {
+    ] {
         assert_edit(&dir, edit, &[UNKNOWN]);
     }
-    for edit in sample_sweep([
+    for edit in [
         ("argo.yaml", "inline-cache", "other"),
         ("argo.yaml", "project: default", "project: other"),
         ("helmfile.yaml", "set-cache", "other"),
         ("env/cache.yaml", "1", "2"),
         RESIZE,
-    ]) {
+    ] {
         assert_edit(&dir, edit, &[]);
     }
 }
@@ -133,12 +132,12 @@ fn helmfile_and_remote_chart_changes_are_unknown_only_if_they_reach_gardener_obj
 fn an_unchanged_file_matters_only_if_it_may_hide_a_user() {
     let patch = "patches: [{target: {kind: Shoot}, patch: '[]'}]";
     let config = "landscapes:\n- {name: empty, sources: [{path: empty.yaml}]}\n- {name: live, sources: [{path: garden}]}\n";
-    for file in sample_sweep([
+    for file in [
         ("team/other.yaml", shoot("1.32.9").as_str()),
         ("team/other.yaml.j2", shoot("{{ version }}").as_str()),
         ("cluster/garden.yaml", flux_kustomization("garden", "garden", patch).as_str()),
         ("garden/kustomization.yaml", format!("resources: [web.yaml]\n{patch}").as_str()),
-    ]) {
+    ] {
         let dir = repository(&[(".cpcap.yaml", config), ("empty.yaml", ""), file]);
         assert_edit(&dir, RESIZE, &[]);
         assert_edit(&dir, REPLACE_UNUSED_VERSION, &[UNKNOWN]);
@@ -164,12 +163,12 @@ fn unrelated_sources_never_fail_the_check() {
         ("chart/values.yaml", "# Not for kind: Shoot\nmachineImages: []\n"),
         ("chart/templates/settings.yaml", CONFIG_MAP),
     ]);
-    for edit in sample_sweep([
+    for edit in [
         ("addon/kustomization.yaml", "v1", "v2"),
         ("broken/kustomization.yaml", "[a", "[b"),
         ("chart/values.yaml", "[]", "[a]"),
         REPLACE_UNUSED_VERSION,
-    ]) {
+    ] {
         assert_edit(&dir, edit, &[]);
     }
 }

@@ -11,7 +11,6 @@ use super::sources::{
 };
 use super::{failures, git};
 use crate::common::Dir;
-use crate::common::sweeps::sample_sweep;
 
 const NOT_APPLIED: &str = "check/not-applied";
 
@@ -62,8 +61,7 @@ fn moving_a_deployer_object_out_of_the_synced_path_removes_it() {
     let configured = argo_repository(&application_set("", "path: shoots"));
     configured.write(".cpcap.yaml", "landscapes: [{name: live, sources: [{argo-cd: .}]}]");
     super::commit(&configured);
-    for (dir, directory) in
-        sample_sweep([(flux_repository(""), "cluster"), (argo, "apps"), (configured, "apps")])
+    for (dir, directory) in [(flux_repository(""), "cluster"), (argo, "apps"), (configured, "apps")]
     {
         let file = format!("{directory}/shoots.yaml");
         let renamed = format!("{directory}/x.yaml");
@@ -81,7 +79,7 @@ fn moving_a_deployer_object_out_of_the_synced_path_removes_it() {
 #[test]
 fn renaming_an_application_set_deletes_its_applications() {
     let preserve = "syncPolicy: {preserveResourcesOnDeletion: true}";
-    for (spec, is_deleted) in sample_sweep([("", true), (preserve, false)]) {
+    for (spec, is_deleted) in [("", true), (preserve, false)] {
         let set = application_set(spec, "path: shoots");
         let dir = argo_repository(&set);
         dir.write("apps/shoots.yaml", set.replace("fleet", "teams"));
@@ -96,7 +94,7 @@ fn a_dependency_that_the_change_breaks_is_reported() {
     let dir = flux_repository("{name: garden}, {name: dns}, {name: external}");
     let garden = "cluster/garden.yaml";
     let shoots = "cluster/shoots.yaml";
-    for (edit, expected, is_failure) in sample_sweep([
+    for (edit, expected, is_failure) in [
         ((shoots, "{name: garden}", "{name: gardn}"), "does not deploy", false),
         ((shoots, "{name: garden}", "{name: garden, namespace: x}"), "does not deploy", false),
         ((garden, "name: garden", "name: base"), "removes or renames", true),
@@ -105,7 +103,7 @@ fn a_dependency_that_the_change_breaks_is_reported() {
         ((garden, "prune: true", "dependsOn: [{name: dns}]"), "", false),
         (("cluster/infra.yaml", "interval: 10m", "dependsOn: [{name: x}]"), "", false),
         (("shoots/api.yaml", "maximum: ", "maximum: 1"), "", false),
-    ]) {
+    ] {
         let report = check_edits(&dir, &[edit]);
         let found = messages(&report, NOT_APPLIED);
         assert_eq!(found.len(), usize::from(!expected.is_empty()), "{edit:?}: {found:?}");
@@ -135,13 +133,13 @@ fn a_mistake_in_a_unit_is_one_finding_and_deletes_nothing() {
     flux.write("cluster/source.yaml", source);
     super::commit(&flux);
     let set = "apps/shoots.yaml";
-    for (dir, edit) in sample_sweep([
+    for (dir, edit) in [
         (&flux, ("cluster/shoots.yaml", "path: shoots", "path: shots")),
         (&flux, ("cluster/shoots.yaml", "name: flux-system}", "name: flux}")),
         (&argo, (set, "path: shoots", "path: shots")),
         (&argo, (set, "acme/garden", "acme/other")),
         (&argo, (set, "{team: a}", "{team: a}, {team: a}")),
-    ]) {
+    ] {
         let report = check_edits(dir, &[edit]);
         let findings = report["findings"].as_array().unwrap().iter();
         let rules: Vec<&Value> = findings.map(|finding| &finding["rule"]).collect();

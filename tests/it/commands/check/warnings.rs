@@ -5,7 +5,6 @@ use serde_json::Value;
 
 use super::commit;
 use crate::common::Dir;
-use crate::common::sweeps::{is_sampled, sample_sweep};
 
 /// The first manifest on the page of each warning, which is a bad example.
 fn list_examples() -> Vec<(&'static str, &'static str)> {
@@ -39,7 +38,7 @@ fn a_warning_has_the_verdict_that_explain_states() {
     let dir = create_repository();
     let mut ruled_out = 0;
     let mut kept = 0;
-    for (rule, manifest) in sample_sweep(list_examples()) {
+    for (rule, manifest) in list_examples() {
         let (status, warns) = check_addition(&dir, rule, manifest);
         let page = dir.run(&["explain", rule]).stdout;
         if warns && page.ends_with("gets `!`, not `✓`.\n") {
@@ -50,16 +49,14 @@ fn a_warning_has_the_verdict_that_explain_states() {
             kept += 1;
         }
     }
-    if !is_sampled() {
-        assert!(ruled_out >= 30 && kept >= 5, "{ruled_out} and {kept}");
-    }
+    assert!(ruled_out >= 30 && kept >= 5, "{ruled_out} and {kept}");
 }
 
 #[test]
 fn longer_names_never_change_a_verdict() {
     let dir = create_repository();
     let mut compared = 0;
-    for (rule, manifest) in sample_sweep(list_examples()) {
+    for (rule, manifest) in list_examples() {
         let names = ["gardenlinux", "eu-1", "us-1", "small", "bootMode"];
         let longer = names.into_iter().fold(manifest.to_owned(), |text, name| {
             text.replace(name, &format!("{name}{}", "x".repeat(48)))
@@ -72,7 +69,5 @@ fn longer_names_never_change_a_verdict() {
             compared += 1;
         }
     }
-    if !is_sampled() {
-        assert!(compared >= 35, "{compared}");
-    }
+    assert!(compared >= 35, "{compared}");
 }

@@ -12,7 +12,6 @@ use std::process::Command;
 use crate::common::diff::{
     CHILD, PROFILE, SHOOT, diff, find_impacts, find_rejections, json, without,
 };
-use crate::common::sweeps::sample_sweep;
 use crate::common::{Dir, run_in};
 use serde_json::Value;
 
@@ -411,10 +410,10 @@ fn a_revision_is_compared_with_the_work_tree() {
         missing.stderr
     );
     // Two revisions as separate arguments, which `git diff` accepts.
-    for (args, intended) in sample_sweep([
+    for (args, intended) in [
         (["HEAD~1", "HEAD"], "; did you mean `HEAD~1..HEAD`?\n"),
         (["HEAD~1..HEAD", "HEAD"], "HEAD~1 or HEAD\n"),
-    ]) {
+    ] {
         let ran = dir.run(&[&["diff", "--git"], &args[..]].concat());
         assert_eq!(ran.exit.code(), 2, "{}", ran.stderr);
         assert!(ran.stderr.ends_with(intended), "{}", ran.stderr);

@@ -5,7 +5,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 
 use crate::common::Dir;
-use crate::common::sweeps::sample_sweep;
 use cpcap::analysis::landscape::{InputFile, Landscape, parse_files};
 use cpcap::analysis::resolution::effective_profile::EffectiveProfile;
 use cpcap::analysis::resolution::parents::ParentIndex;
@@ -486,7 +485,7 @@ fn impacts_of_many_mutations_reproduce_the_new_results() {
 #[test]
 fn impacts_between_unrelated_profiles_are_complete() {
     let mut rng = fastrand::Rng::with_seed(13);
-    for round in sample_sweep(0..20) {
+    for round in 0..20 {
         let old = Model::new(&mut rng);
         let new = Model::new(&mut rng);
         assert_impacts_complete(&old, &new, &format!("round {round}"), &mut BTreeMap::new());
@@ -774,7 +773,7 @@ fn commented(text: &str, rng: &mut fastrand::Rng) -> String {
 #[test]
 fn comments_and_key_order_are_not_changes() {
     let mut rng = fastrand::Rng::with_seed(14);
-    for _ in sample_sweep(0..30) {
+    for _ in 0..30 {
         let text = Model::new(&mut rng).text();
         let documents = cpcap::base::yaml::read(&text);
         let json = documents[0].tree.to_json(documents[0].tree.root().unwrap());

@@ -6,7 +6,6 @@ use serde_json::Value;
 
 use crate::commands::fix::property::{Case, assert_fix_properties};
 use crate::commands::fix::{settings, whole};
-use crate::common::recorded;
 
 /// A style's name and a function that converts block-style YAML to it.
 pub type Style = (&'static str, fn(&str) -> Option<String>);
@@ -362,7 +361,7 @@ fn two_fixes_can_be_combined() {
                 continue;
             }
             let twice = for_second.iter().fold(once, |text, (from, to)| text.replacen(from, to, 1));
-            for (style, styled) in STYLES.iter().step_by(recorded::step(5)) {
+            for (style, styled) in STYLES {
                 let Some(text) = styled(&twice) else {
                     continue;
                 };

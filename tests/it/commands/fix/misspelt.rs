@@ -4,7 +4,6 @@ use cpcap::base::finding::Severity;
 use cpcap::base::source::FileId;
 
 use super::fixed;
-use crate::common::sweeps::sample_sweep;
 
 /// A profile and a Shoot with no fixable findings.
 const PROFILE: &str = "apiVersion: core.gardener.cloud/v1beta1
@@ -79,7 +78,7 @@ fn with(from: &str, to: &str) -> String {
 #[test]
 fn fixes_misspelt_names() {
     assert_eq!(fixed(PROFILE, true), PROFILE);
-    for (right, wrong) in sample_sweep([
+    for (right, wrong) in [
         ("name: example # the", "name: exampel # the"),
         ("region: europe-west1\n", "region: eurpoe-west1\n"),
         (
@@ -108,7 +107,7 @@ fn fixes_misspelt_names() {
         ("machineImage: {name: linux, v", "machineImage: {name: linxu, v"),
         ("linux, version: 1.0.0}\n    machineType", "linux, version: v1.0.0}\n    machineType"),
         ("machineType: {name: standard}", "machineType: {name: standart}"),
-    ]) {
+    ] {
         let text = with(right, wrong);
         assert_eq!(fixed(&text, false), text, "a person should look at {wrong}");
         let good = if wrong.contains("5Gi") && right.contains("50Gi") {

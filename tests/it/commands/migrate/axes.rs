@@ -3,7 +3,6 @@
 
 use super::{NOW, PROVIDERS, ProfileGenerator, artifacts, aws, code, errors_of, text_of};
 use crate::common::Dir;
-use crate::common::sweeps::sample_sweep;
 
 const AXES: [&str; 10] = [
     "--capability",
@@ -228,7 +227,7 @@ fn advises_against_boolean_capabilities() {
 #[test]
 fn reports_optional_fields() {
     let mut rng = fastrand::Rng::with_seed(41);
-    for provider in sample_sweep(PROVIDERS) {
+    for provider in PROVIDERS {
         let mut generator = ProfileGenerator::new(&mut rng, provider, 0);
         let text = generator.text();
         let dir = Dir::with(&[("profile.yaml", &*text)]);

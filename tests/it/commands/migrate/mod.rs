@@ -9,7 +9,6 @@ use std::collections::BTreeMap;
 use std::fmt::Write;
 use std::fs;
 
-use crate::common::sweeps::sample_sweep;
 use crate::common::{Dir, Ran, root};
 use cpcap::analysis::landscape::{InputFile, Landscape, parse_files};
 use cpcap::analysis::resolution::effective_profile::EffectiveProfile;
@@ -715,7 +714,7 @@ pub(super) fn legacy_profile(provider: &str) -> String {
 
 #[test]
 fn the_example_of_each_provider_keeps_its_images() {
-    for provider in sample_sweep(PROVIDERS) {
+    for provider in PROVIDERS {
         let old = legacy_profile(provider);
         let dir = Dir::with(&[("profile.yaml", old.as_str())]);
         let ran = dir.run(&["migrate", "--now", NOW, "profile.yaml"]);

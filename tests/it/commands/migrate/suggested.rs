@@ -7,7 +7,6 @@ use serde_json::{Value, json};
 
 use super::{NOW, PROVIDERS, artifacts, code, errors_of, legacy_profile, text_of};
 use crate::common::Dir;
-use crate::common::sweeps::sample_sweep;
 
 const GEN2: [&str; 3] = ["--suggested=generation", "--set", "generation=gen1:small"];
 
@@ -74,7 +73,7 @@ fn report(dir: &Dir, args: &[&str]) -> (i32, Value, String) {
 /// it.
 #[test]
 fn suffixed_versions_become_flavors() {
-    for provider in sample_sweep(PROVIDERS) {
+    for provider in PROVIDERS {
         let mut profile = example_profile(provider);
         with_version(&mut profile, "1.0.0-gen2");
         let has_arm = profile["spec"]["machineTypes"].as_array().unwrap().len() > 1;
@@ -132,7 +131,7 @@ fn suffixed_versions_become_flavors() {
 /// Each stage is a valid update of the previous one, and the last equals the full migration.
 #[test]
 fn stages_apply_suggestions() {
-    for provider in sample_sweep(PROVIDERS) {
+    for provider in PROVIDERS {
         let mut profile = example_profile(provider);
         with_version(&mut profile, "1.0.0-gen2");
         let text = yaml(&profile);

@@ -19,8 +19,6 @@ use cpcap::gardener::maintenance::{
 use cpcap::gardener::matching::Matcher;
 use fastrand::Rng;
 
-use crate::common::sweeps::sample_sweep;
-
 const RUNS: u64 = 400;
 const CLASSES: [&str; 4] = ["preview", "supported", "deprecated", "unavailable"];
 const CONSTRAINTS: [&str; 4] = ["< 1.31", ">= 1.31", "1.30.x", "~1"];
@@ -142,7 +140,7 @@ fn text(rng: &mut Rng) -> (String, String) {
 }
 
 fn for_each_case(check: impl Fn(&Maintenance<'_, '_, '_>, &Cluster<'_>, Time, &str)) {
-    for seed in sample_sweep(0..RUNS) {
+    for seed in 0..RUNS {
         let mut rng = Rng::with_seed(seed);
         let (profile, shoot) = text(&mut rng);
         let now = Time::parse(&date(&mut rng)).unwrap();

@@ -6,7 +6,6 @@ use fastrand::Rng;
 
 use self::model::{Capabilities, Profile};
 use crate::common::Dir;
-use crate::common::sweeps::{is_sampled, sample_sweep};
 
 const NOW: &str = "2026-12-01T00:00:00Z";
 
@@ -99,7 +98,7 @@ fn check(dir: &Dir, profile: &Profile, has_shoot: bool) -> String {
 fn a_slip_that_changes_an_image_gets_no_tick() {
     let seeds = if std::env::var_os("CPCAP_ALL_CASES").is_some() { 200 } else { 24 };
     let mut caught = [0; SLIPS.len()];
-    for seed in sample_sweep(0..seeds) {
+    for seed in 0..seeds {
         let rng = &mut Rng::with_seed(seed);
         let base = Profile::generate(rng);
         // With a Shoot, a missing tick cannot be due to unknown users.
@@ -128,7 +127,5 @@ fn a_slip_that_changes_an_image_gets_no_tick() {
             }
         }
     }
-    if !is_sampled() {
-        assert!(caught.iter().all(|count| *count >= seeds / 4), "too few slips matter: {caught:?}");
-    }
+    assert!(caught.iter().all(|count| *count >= seeds / 4), "too few slips matter: {caught:?}");
 }

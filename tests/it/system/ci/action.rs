@@ -11,7 +11,6 @@ use super::{
     bash, directory, example_files, file, misspelled_profile, mock_installers, publish_release,
     pull_request, run, text, yaml,
 };
-use crate::common::sweeps::sample_sweep;
 use crate::common::{Dir, golden};
 
 #[test]
@@ -488,7 +487,7 @@ fn the_action_checks_every_proposed_change_or_warns() {
         GITHUB_EVENT_PATH=.git/push.json; git update-ref refs/remotes/origin/main HEAD
         echo "{\"before\": \"$(git rev-parse HEAD~1)\", \"repository\": {\"default_branch\": \"main\"}}" > .git/push.json"#;
     assert_eq!(outcome(push), checked);
-    for event in sample_sweep(["pull_request", "pull_request_target", "merge_group"]) {
+    for event in ["pull_request", "pull_request_target", "merge_group"] {
         let checkout = format!("git checkout -q topic~1; GITHUB_EVENT_NAME={event}");
         assert_eq!(outcome(&checkout), (2, false, false), "{event}");
     }

@@ -10,7 +10,6 @@ use std::collections::BTreeMap;
 use std::path::Path;
 use std::process::{Command, Output};
 
-use crate::common::sweeps::{is_sampled, sample_sweep};
 use crate::common::{Dir, root};
 use cpcap::analysis::landscape::{InputFile, parse_files};
 use cpcap::base::source::{Source, Sources};
@@ -327,7 +326,7 @@ fn documented_command_lines_parse() {
     pages.push(root().join("README.md"));
     let mut understood = 0;
     let mut wrong = Vec::new();
-    for page in sample_sweep(pages) {
+    for page in pages {
         let page = std::fs::read_to_string(&page).unwrap();
         let mut block = None;
         for line in page.lines() {
@@ -394,5 +393,5 @@ fn documented_command_lines_parse() {
         }
     }
     assert!(wrong.is_empty(), "{wrong:#?}");
-    assert!(is_sampled() || understood > 300, "{understood}");
+    assert!(understood > 300, "{understood}");
 }

@@ -4,7 +4,6 @@ use clap::CommandFactory as _;
 
 use super::{FAULTY, WRITERS, capture_output, faulty, healthy, shell, user};
 use crate::commands::quiet::MORE;
-use crate::common::sweeps::sample_sweep;
 use crate::common::{Dir, recorded, root};
 use crate::output::widths::COMMANDS;
 
@@ -180,7 +179,7 @@ fn a_small_stack_is_enough() {
     dir.write("flow.yaml", "a: ".to_owned() + &"[".repeat(100_000));
     dir.write("json.yaml", "{\"a\":".repeat(10_000));
     dir.write("a.yaml", faulty());
-    for file in sample_sweep(["block.yaml", "flow.yaml", "json.yaml", "a.yaml"]) {
+    for file in ["block.yaml", "flow.yaml", "json.yaml", "a.yaml"] {
         let script = format!("ulimit -s 2048; exec \"$CPCAP\" lint {file}");
         let ran = capture_output(&mut shell(dir.path(), &script));
         assert!(ran.code.is_some(), "{file}: {ran:?}");
@@ -198,7 +197,7 @@ fn a_small_stack_is_enough() {
         "apiVersion: core.gardener.cloud/v1beta1\nkind: NamespacedCloudProfile\nmetadata: \
          {name: c, namespace: garden-p}\nspec:\n  parent: {kind: CloudProfile, name: a}\n",
     );
-    for (args, message) in sample_sweep([
+    for (args, message) in [
         ("lint deep.yaml", "1 document"),
         ("lint deep.yaml --format json", "\"documents\": 1"),
         ("render child.yaml --with deep.yaml", "a: b\n"),
@@ -207,7 +206,7 @@ fn a_small_stack_is_enough() {
         ("table deep.yaml", "gardenlinux"),
         ("add kubernetes 1.34.0 --like 1.33.1 -p deep.yaml --diff", "+    - version: 1.34.0"),
         ("retire kubernetes 1.32.5 -p deep.yaml --diff", "expirationDate"),
-    ]) {
+    ] {
         let script = format!("ulimit -s 2048; exec \"$CPCAP\" {args}");
         let ran = capture_output(&mut shell(dir.path(), &script));
         let findings = ran.stdout.clone() + &ran.stderr;

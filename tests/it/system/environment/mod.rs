@@ -15,7 +15,6 @@ use std::sync::OnceLock;
 
 use crate::commands::quiet::MORE;
 use crate::common::git;
-use crate::common::sweeps::sample_sweep;
 use crate::common::{Dir, Ran, formats};
 use crate::output::widths::COMMANDS;
 
@@ -293,7 +292,7 @@ fn every_writing_command_is_covered() {
 
 #[test]
 fn every_writer_writes() {
-    for writer in sample_sweep(WRITERS) {
+    for writer in WRITERS {
         let dir = writer.dir();
         let before = contents(dir.path());
         let ran = capture_output(&mut cpcap(dir.path(), writer.args));

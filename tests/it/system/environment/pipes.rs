@@ -4,7 +4,6 @@
 use std::io::{self, Write};
 
 use super::{readers, reads_well, shell};
-use crate::common::sweeps::sample_sweep;
 use crate::common::{Dir, recorded, root, run_to};
 
 /// A writer that fails after a given number of bytes.
@@ -113,7 +112,7 @@ fn the_pipe_may_close_at_any_byte_of_lint_output() {
 #[test]
 fn a_real_pipe_breaks_quietly() {
     let dir = Dir::with(&[("a.yaml", super::FAULTY)]);
-    for args in sample_sweep([
+    for args in [
         "lint a.yaml",
         "lint a.yaml --format sarif",
         "table a.yaml --format html",
@@ -122,7 +121,7 @@ fn a_real_pipe_breaks_quietly() {
         "man lint",
         "completions bash",
         "--help",
-    ]) {
+    ] {
         for bytes in [0, 1, 100, 5000, 70_000] {
             let script = format!(
                 "{{ \"$CPCAP\" {args}; echo \"code $?\" >&2; }} 2>said | head -c {bytes} >/dev/null; \

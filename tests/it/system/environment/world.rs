@@ -7,7 +7,6 @@ use cpcap::base::model::time::Time;
 
 use super::{FAULTY, capture_output, cpcap, quiet_world, reads_well, reads_well_all};
 use crate::commands::quiet::MORE;
-use crate::common::sweeps::sample_sweep;
 use crate::common::{Dir, root, run_in, run_to};
 use crate::output::widths::COMMANDS;
 
@@ -48,7 +47,7 @@ fn extreme_times() {
 #[test]
 fn locales_and_time_zones_do_not_affect_output() {
     let dir = Dir::with(&[("a.yaml", FAULTY)]);
-    for args in sample_sweep([
+    for args in [
         "lint a.yaml --now 2026-11-27T23:30:00Z",
         "lint a.yaml --format json --now 2026-11-27T23:30:00Z",
         "maintain -p a.yaml --now 2026-11-27T23:30:00Z",
@@ -56,7 +55,7 @@ fn locales_and_time_zones_do_not_affect_output() {
         "table a.yaml --now 2026-11-27T23:30:00Z",
         "lint no-such-file.yaml",
         "lint a.yaml --no-such-flag",
-    ]) {
+    ] {
         let usual = capture_output(&mut cpcap(dir.path(), args));
         for (language, zone) in [
             ("tr_TR.UTF-8", "Pacific/Kiritimati"),

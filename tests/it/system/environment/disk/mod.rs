@@ -14,7 +14,6 @@ use super::{
     user,
 };
 use crate::common::Dir;
-use crate::common::sweeps::sample_sweep;
 
 impl Writer {
     /// Whether the command overwrites an existing output file.
@@ -26,7 +25,7 @@ impl Writer {
 /// Under a file size limit, every writing command reports an error and changes nothing.
 #[test]
 fn a_full_disk_changes_nothing() {
-    for writer in sample_sweep(WRITERS) {
+    for writer in WRITERS {
         for blocks in [0, 1] {
             let dir = writer.dir();
             if writer.may_be_there() {
@@ -89,7 +88,7 @@ all
         ran.stderr.contains(&format!("cannot write {name}"))
             && ran.stderr.contains("no space left on device")
     };
-    for writer in sample_sweep(WRITERS) {
+    for writer in WRITERS {
         let dir = writer.dir();
         if writer.may_be_there() {
             dir.write(writer.file, "before\n".repeat(1000));
@@ -102,7 +101,7 @@ all
     if !can_mount {
         return;
     }
-    for writer in sample_sweep(WRITERS) {
+    for writer in WRITERS {
         let dir = writer.dir();
         let before = if writer.may_be_there() { writer.file } else { "" };
         let mut command = unshared(dir.path());
@@ -159,12 +158,12 @@ fn unusual_outputs_are_complete_or_unchanged() {
         fs::set_permissions(path, Permissions::from_mode(mode)).unwrap();
     };
     // The output exceeds one block, and is shorter or longer than the existing content.
-    for (before, mode) in sample_sweep([
+    for (before, mode) in [
         ("before\n".repeat(9000), 0o666),
         ("before\n".to_owned(), 0o666),
         ("before\n".to_owned(), 0o222),
         (String::new(), 0o222),
-    ]) {
+    ] {
         let dir = Dir::with(&[("a.yaml", &faulty()), ("out.json", &before)]);
         let out = dir.path().join("out.json");
         set(&out, mode);
@@ -267,7 +266,7 @@ fn permission_errors() {
     let mode = |path: &Path, mode: u32| {
         fs::set_permissions(path, Permissions::from_mode(mode)).unwrap();
     };
-    for writer in sample_sweep(WRITERS.iter().filter(|writer| writer.changes)) {
+    for writer in WRITERS.iter().filter(|writer| writer.changes) {
         let run = || {
             let dir = writer.dir();
             mode(&dir.path().join("a.yaml"), 0o666);
@@ -316,7 +315,7 @@ fn permission_errors() {
         let ran = capture_output(&mut user(dir.path(), &script));
         assert!(ran.code == Some(2) && ran.stderr.contains("a.yaml: permission denied"), "{ran:?}");
     }
-    for writer in sample_sweep(WRITERS.iter().filter(|writer| !writer.changes)) {
+    for writer in WRITERS.iter().filter(|writer| !writer.changes) {
         let dir = writer.dir();
         mode(&dir.path().join("a.yaml"), 0o644);
         mode(dir.path(), 0o555);
@@ -384,7 +383,7 @@ fn concurrent_modifications_are_detected() {
     ];
     // This name only looks like one that is not UTF-8.
     let odd = super::changes("lint --fix b\\xavier.yaml");
-    for writer in sample_sweep(WRITERS.iter().filter(|writer| writer.changes).chain([&odd])) {
+    for writer in WRITERS.iter().filter(|writer| writer.changes).chain([&odd]) {
         let file = writer.args.split(' ').find(|word| word.ends_with(".yaml"));
         let file = file.unwrap();
         for (reason, meanwhile) in MEANWHILE {
@@ -444,7 +443,7 @@ fn a_non_utf8_name_does_not_overwrite_another_file() {
 #[test]
 fn two_runs_at_once() {
     let new = healthy().into_bytes();
-    for _ in sample_sweep(0..5) {
+    for _ in 0..5 {
         let dir = many(8);
         let start = || {
             cpcap(dir.path(), "lint --fix -q .")
