@@ -16,11 +16,24 @@ const READ_GROUPS: [&str; 2] = ["core", "security"];
 const MAX_GROUP_BYTES: usize = 253;
 const ARGO_DOMAIN: &str = "argoproj.io";
 const DEPLOYER_DOMAINS: [&str; 3] = [ARGO_DOMAIN, "fluxcd.io", "fluxcd.controlplane.io"];
+/// The kinds in those domains that deploy manifests.
+const DEPLOYING_KINDS: [&str; 6] = [
+    "Application",
+    "ApplicationSet",
+    "Kustomization",
+    "HelmRelease",
+    "FluxInstance",
+    "ResourceSet",
+];
+/// The start of the groups whose objects supply those manifests.
+const SOURCE_GROUP: &str = "source.";
 
 #[derive(Clone, Copy, Default)]
 pub(crate) struct Mentions {
     pub has_gardener_group: bool,
     pub has_deployer_group: bool,
+    /// Whether that group occurs anywhere but in the header of another kind, such as a Rollout.
+    may_deploy: bool,
     /// The parts of a Shoot's or a profile's type.
     pub gardener: TypeCounts,
     /// The parts of an Argo CD Application's type.
@@ -75,16 +88,22 @@ impl Mentions {
 
     /// Like [`Self::read`], without the counts.
     pub(crate) fn read_groups(text: &str) -> Self {
-        let has_group = |domain: &str| list_groups(text, domain).next().is_some();
+        let has_deployer_group = has_deployer_group(text);
         Self {
             has_gardener_group: has_gardener_group(text) || text.contains(MANAGED_PROFILE),
-            has_deployer_group: DEPLOYER_DOMAINS.into_iter().any(has_group),
+            has_deployer_group,
+            may_deploy: has_deployer_group && may_deploy(text),
             ..Self::default()
         }
     }
 
     pub(crate) fn has_group(self) -> bool {
         self.has_gardener_group || self.has_deployer_group
+    }
+
+    /// Whether a source that cannot be rendered may make or deploy a Gardener object.
+    pub(crate) fn may_lead_to_objects(self) -> bool {
+        self.has_gardener_group || self.may_deploy || self.applications.suggest_object()
     }
 
     /// Adds a Gardener object that is assumed to be in something which cannot be read.
@@ -113,6 +132,7 @@ impl Add for Mentions {
     fn add(mut self, other: Self) -> Self {
         self.has_gardener_group |= other.has_gardener_group;
         self.has_deployer_group |= other.has_deployer_group;
+        self.may_deploy |= other.may_deploy;
         self.gardener += other.gardener;
         self.applications += other.applications;
         self
@@ -147,6 +167,33 @@ fn has_gardener_group(text: &str) -> bool {
         start.ends_with([' ', '"', '\'']) && !name.is_empty() && !READ_GROUPS.contains(&name)
     };
     list_groups(text, GARDENER_DOMAIN).any(|(before, _)| !is_other_group(before))
+}
+
+fn has_deployer_group(text: &str) -> bool {
+    DEPLOYER_DOMAINS.into_iter().any(|domain| list_groups(text, domain).next().is_some())
+}
+
+fn may_deploy(text: &str) -> bool {
+    let lines: Vec<&str> = text.lines().collect();
+    let mut mentions = lines.iter().enumerate().filter(|(_, line)| has_deployer_group(line));
+    mentions.any(|(index, line)| {
+        let mut adjacent = lines.iter().take(index + 2).skip(index.saturating_sub(1));
+        !adjacent.any(|other| is_header_of_other_kind(line, other))
+    })
+}
+
+/// Whether two lines of one map spell out the type of an object that deploys nothing.
+fn is_header_of_other_kind(version_line: &str, kind_line: &str) -> bool {
+    let Some((indentation, version)) = version_line.split_once("apiVersion: ") else {
+        return false;
+    };
+    let kind = kind_line.strip_prefix(indentation).and_then(|rest| rest.strip_prefix("kind: "));
+    let kind = kind.unwrap_or_default().trim().trim_matches(['"', '\'']);
+    indentation.trim().is_empty()
+        && !version.contains(SOURCE_GROUP)
+        && !kind.is_empty()
+        && kind.chars().all(|letter| letter.is_ascii_alphabetic())
+        && !DEPLOYING_KINDS.contains(&kind)
 }
 
 /// Returns the text before and after each occurrence of `domain`, except in a label such as

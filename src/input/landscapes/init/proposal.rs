@@ -38,7 +38,8 @@ use crate::input::landscapes::loading::sources::load_landscape;
 use crate::input::landscapes::rendering::render::RenderOptions;
 use crate::input::landscapes::scanning::charts::Chart;
 use crate::input::landscapes::scanning::inventory::{SourceInventory, values_files};
-use crate::input::landscapes::scanning::values_files::{ValuesFile, ValuesTrials};
+use crate::input::landscapes::scanning::values_files::ValuesFile;
+use crate::input::landscapes::scanning::values_trials::ValuesTrials;
 use crate::input::landscapes::unit_changes::undeployed_sources::list_undeployed_sources;
 use crate::input::repository::{FileTree, is_within, split_path};
 

@@ -32,6 +32,7 @@ pub(crate) struct Chart {
     /// All files except documentation.
     pub files: Vec<ChartFile>,
     keys: OnceCell<HashSet<String>>,
+    defaults: OnceCell<Value>,
 }
 
 impl Chart {
@@ -78,6 +79,7 @@ impl Chart {
             is_incomplete: !unread.is_empty(),
             files,
             keys: OnceCell::new(),
+            defaults: OnceCell::new(),
         })
     }
 
@@ -95,6 +97,15 @@ impl Chart {
     /// Whether a template may read other files of the chart.
     pub(crate) fn may_read_files(&self) -> bool {
         self.has_word("Files")
+    }
+
+    /// Returns the chart's own `values.yaml`.
+    pub(crate) fn defaults(&self) -> &Value {
+        self.defaults.get_or_init(|| {
+            let path = join_path(&self.directory, "values.yaml");
+            let file = self.files.iter().find(|file| Some(&file.path) == path.as_ref());
+            file.and_then(|file| parse_documents(&file.text).pop()).unwrap_or_default()
+        })
     }
 
     /// Whether the chart has a default or a dependency called `key`, or has it in an expression.

@@ -7,3 +7,4 @@ pub(super) mod object_filter;
 pub(super) mod release_state;
 pub(super) mod summary;
 pub(super) mod values_files;
+pub(super) mod values_trials;

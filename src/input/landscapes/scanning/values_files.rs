@@ -1,25 +1,14 @@
-//! Finds out whether a file that no source lists has values for a chart, by rendering it with them.
-
-use std::cell::Cell;
-use std::rc::Rc;
+//! Compares the keys and the location of a file that no source lists with those of a chart's values.
 
 use serde_json::{Map, Value};
 
 use crate::base::yaml::{self, YamlDocument};
-use crate::input::landscapes::deployers::DeployerKind;
-use crate::input::landscapes::files::content::{
-    contains_gardener_objects, has_gardener_values, parse_documents,
-};
-use crate::input::landscapes::files::value_lines::change_value;
-use crate::input::landscapes::rendering::queries::RenderQueries;
-use crate::input::landscapes::rendering::render::RenderJob;
+use crate::input::landscapes::files::content::has_gardener_values;
 use crate::input::landscapes::scanning::charts::Chart;
-use crate::input::repository::{FileTree, is_hidden, split_path};
+use crate::input::repository::{is_hidden, is_manifest_name, is_within, join_path, split_path};
 
 /// Workflows and the settings of other tools have these keys too.
 const COMMON_KEYS: [&str; 4] = ["name", "version", "env", "image"];
-/// Limits the renders of one search. After that, a shared key is enough.
-const MAX_RENDERS: usize = 200;
 
 /// A file that Helm would accept as values, and that is no Kubernetes object.
 #[derive(Clone)]
@@ -28,6 +17,8 @@ pub(crate) struct ValuesFile {
     entries: Map<String, Value>,
     /// Whether it is next to a file of the same format that is known to have values.
     is_beside_values: bool,
+    /// Whether such a file is in a sibling of its directory, as those of landscapes often are.
+    is_near_values: bool,
 }
 
 impl ValuesFile {
@@ -48,31 +39,62 @@ impl ValuesFile {
             path: path.to_owned(),
             entries,
             is_beside_values: false,
+            is_near_values: false,
         })
     }
 
     /// Compares its location with that of the `known` values files. The root of a repository also has
     /// the settings of other tools.
-    pub(crate) fn locate_among<'p>(mut self, mut known: impl Iterator<Item = &'p str>) -> Self {
-        fn locate(path: &str) -> (&str, Option<&str>) {
-            (split_path(path).0, path.rsplit('.').next())
+    pub(crate) fn locate_among<'p>(mut self, known: impl Iterator<Item = &'p str>) -> Self {
+        let directory = split_path(&self.path).0;
+        let parent = split_path(directory).0;
+        let extension = self.path.rsplit('.').next();
+        if directory.is_empty() || is_hidden(&self.path) {
+            return self;
         }
-        self.is_beside_values = self.path.contains('/')
-            && !is_hidden(&self.path)
-            && known.any(|other| locate(other) == locate(&self.path));
+        for other in known.filter(|other| other.rsplit('.').next() == extension) {
+            let other_directory = split_path(other).0;
+            self.is_beside_values |= other_directory == directory;
+            self.is_near_values |= !parent.is_empty() && split_path(other_directory).0 == parent;
+        }
         self
     }
 
-    /// Returns only the keys that differ in the `other` revision, if the file seems to belong to
-    /// something else than `chart`. An edit to the rest of such a file is none to the chart.
-    pub(crate) fn select_edits(&self, other: &Self, chart: &Chart) -> Option<Self> {
-        let named = self.entries.iter().filter(|(key, value)| is_named(chart, key, value));
-        if self.path.contains("values") || 2 * named.count() > self.entries.len() {
-            return None;
+    /// Whether there is strong evidence that the file was written for `chart`.
+    pub(super) fn belongs_to(&self, chart: &Chart) -> bool {
+        let is_test = join_path(&chart.directory, "tests")
+            .is_some_and(|directory| is_within(&self.path, &directory));
+        if is_test || !is_manifest_name(&self.path) {
+            return false;
         }
+        if self.is_beside_values
+            || has_gardener_values(&Value::Object(self.entries.clone()).to_string())
+        {
+            return true;
+        }
+        let ranges_over_values = !self.shares_key(chart);
+        let known = self.entries.iter().filter(|(key, value)| {
+            has_expected_shape(chart, key, value)
+                || ranges_over_values && has_mostly_named_keys(chart, value)
+        });
+        let known: Vec<&str> = known.map(|(key, _)| key.as_str()).collect();
+        let specific = known.iter().filter(|key| !COMMON_KEYS.contains(key)).count();
+        let is_named_values = self.path.contains("values");
+        if is_hidden(&self.path) && !is_named_values {
+            return false;
+        }
+        match self.entries.len() - known.len() {
+            0 => specific > 0 || is_named_values || !self.path.ends_with(".json"),
+            unknown if self.is_near_values => known.len() >= unknown,
+            unknown => specific > 0 && known.len() > 2 * unknown,
+        }
+    }
+
+    /// Returns only the keys that differ in the `other` revision.
+    pub(super) fn select_edits(&self, other: &Self, chart: &Chart) -> Map<String, Value> {
         let mut entries = self.select_entries(chart);
         entries.retain(|key, value| other.entries.get(key) != Some(value));
-        Some(Self { path: self.path.clone(), entries, ..*self })
+        entries
     }
 
     /// Whether `chart` names one of its keys. This selects the files that are worth a render.
@@ -84,9 +106,9 @@ impl ValuesFile {
         self.entries.iter().all(|(key, value)| is_named(chart, key, value))
     }
 
-    /// Leaves out the common keys, unless the file has nothing but values for `chart`. A file such
-    /// as `version.yaml`, which is named after its key, has not.
-    fn select_entries(&self, chart: &Chart) -> Map<String, Value> {
+    /// Leaves out the common keys and the values of another shape, unless the file may have nothing
+    /// but values for `chart`. A file such as `version.yaml`, which is named after its key, has not.
+    pub(super) fn select_entries(&self, chart: &Chart) -> Map<String, Value> {
         let stem = split_path(&self.path).1.split('.').next().unwrap_or_default();
         let is_whole = self.is_beside_values
             || self.path.contains("values")
@@ -94,7 +116,11 @@ impl ValuesFile {
                 && !self.entries.contains_key(stem)
                 && self.shares_all_keys(chart);
         let mut entries = self.entries.clone();
-        entries.retain(|key, _| is_whole || !COMMON_KEYS.contains(&key.as_str()));
+        let is_mostly_foreign = !has_mostly_named_keys(chart, &Value::Object(entries.clone()));
+        entries.retain(|key, value| {
+            let is_homonym = is_mostly_foreign && contradicts_default(chart, key, value);
+            is_whole || !(COMMON_KEYS.contains(&key.as_str()) || is_homonym)
+        });
         entries
     }
 }
@@ -104,93 +130,33 @@ fn is_kubernetes_object(entries: &Map<String, Value>) -> bool {
     has("apiVersion") && has("kind") && (has("metadata") || has("spec") || has("items"))
 }
 
-fn is_named(chart: &Chart, key: &str, value: &Value) -> bool {
+pub(super) fn is_named(chart: &Chart, key: &str, value: &Value) -> bool {
     match value {
         Value::Object(entries) if key == "global" => entries.keys().any(|key| chart.names_key(key)),
         _ => chart.names_key(key),
     }
 }
 
+fn has_expected_shape(chart: &Chart, key: &str, value: &Value) -> bool {
+    is_named(chart, key, value) && !contradicts_default(chart, key, value)
+}
+
+/// Whether a value is of another type than the chart's default, such as a list instead of a map.
+fn contradicts_default(chart: &Chart, key: &str, value: &Value) -> bool {
+    let default = &chart.defaults()[key];
+    !default.is_null()
+        && !value.is_null()
+        && (default.is_object() != value.is_object() || default.is_array() != value.is_array())
+}
+
+fn has_mostly_named_keys(chart: &Chart, value: &Value) -> bool {
+    value.as_object().is_some_and(|entries| {
+        2 * entries.keys().filter(|key| chart.names_key(key)).count() > entries.len()
+    })
+}
+
 /// Whether `chart` names a key in the maps among `values`, as one that ranges over its values does.
-fn shares_inner_key(chart: &Chart, values: &Map<String, Value>) -> bool {
+pub(super) fn shares_inner_key(chart: &Chart, values: &Map<String, Value>) -> bool {
     let mut keys = values.values().filter_map(Value::as_object).flat_map(Map::keys);
     keys.any(|key| chart.names_key(key))
-}
-
-/// A release that has been rendered.
-pub(crate) struct SampleRelease {
-    pub job: RenderJob,
-    pub output: Rc<str>,
-}
-
-/// Tries files with charts.
-pub(crate) struct ValuesTrials<'t> {
-    tree: &'t FileTree,
-    renderer: Option<RenderQueries<'t>>,
-    renders: Cell<usize>,
-}
-
-impl<'t> ValuesTrials<'t> {
-    pub(crate) fn new(tree: &'t FileTree, renderer: Option<RenderQueries<'t>>) -> Self {
-        Self { tree, renderer, renders: Cell::new(0) }
-    }
-
-    /// Returns whether the keys of `file` affect the Gardener or deployer objects of `chart`, in
-    /// one of the `samples` or else with its defaults. If there are none, a shared key decides.
-    pub(crate) fn is_read_by(
-        &self,
-        file: &ValuesFile,
-        chart: &Chart,
-        samples: &[SampleRelease],
-    ) -> bool {
-        let entries = file.select_entries(chart);
-        let shares_key = file.shares_key(chart);
-        let has_inner_key = shares_inner_key(chart, &entries);
-        let values = Value::Object(entries);
-        let is_likely = shares_key || has_gardener_values(&values.to_string());
-        if !is_likely && !has_inner_key {
-            return false;
-        }
-        let Some(renderer) = self.renderer.filter(|_| self.renders.get() < MAX_RENDERS) else {
-            return shares_key;
-        };
-        let render = |job: &RenderJob, values: Option<&Value>| {
-            let mut job = job.duplicate();
-            job.skip_validation();
-            if let Some(values) = values {
-                self.renders.set(self.renders.get() + 1);
-                job.add_values(values.to_string());
-            }
-            renderer.run(&mut job, self.tree).as_deref().ok().map(list_objects)
-        };
-        let defaults = chart.create_job(self.tree, Vec::new());
-        let mut releases: Vec<_> =
-            samples.iter().map(|sample| (&sample.job, list_objects(&sample.output))).collect();
-        if releases.is_empty() && defaults.problem.is_none() {
-            releases.push((&defaults, render(&defaults, None).unwrap_or_default()));
-        }
-        if shares_key && releases.iter().all(|(_, objects)| objects.is_empty()) {
-            return true;
-        }
-        releases.iter().any(|(job, before)| {
-            let after = render(job, Some(&values));
-            if after.as_ref().is_some_and(|after| after.len() > before.len()) {
-                return true;
-            }
-            // The file may repeat the values that the release has anyway.
-            let differs = |after: Option<Vec<Value>>| after.as_ref() != Some(before);
-            is_likely
-                && !before.is_empty()
-                && (differs(after) || differs(render(job, Some(&change_value(&values)))))
-        })
-    }
-}
-
-fn list_objects(output: &str) -> Vec<Value> {
-    let mut objects = parse_documents(output);
-    objects.retain(|object| {
-        DeployerKind::from_object(object).is_some()
-            || contains_gardener_objects(&object.to_string())
-    });
-    objects
 }

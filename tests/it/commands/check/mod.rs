@@ -19,6 +19,7 @@ mod helm_fleet;
 mod image_lists;
 mod layouts;
 mod missing_profile;
+mod mixed_repository;
 mod moved_values;
 mod mutation;
 mod other_tools;

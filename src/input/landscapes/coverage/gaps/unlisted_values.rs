@@ -14,7 +14,8 @@ use crate::input::landscapes::loading::loader::{ManifestLoader, Revision};
 use crate::input::landscapes::loading::search::{GapSearch, LoadMode};
 use crate::input::landscapes::scanning::charts::Chart;
 use crate::input::landscapes::scanning::inventory::{SourceInventory, values_files};
-use crate::input::landscapes::scanning::values_files::{ValuesFile, ValuesTrials};
+use crate::input::landscapes::scanning::values_files::ValuesFile;
+use crate::input::landscapes::scanning::values_trials::{ValuesEffect, ValuesTrials};
 use crate::input::repository::{FileTree, is_manifest_name, is_within, split_path};
 
 /// Finds changed files that were values in the base, but are deleted or have lost their keys.
@@ -86,27 +87,38 @@ pub(super) fn find_values_gaps(
             continue;
         };
         let other = other_tree.and_then(|other| ValuesFile::parse(path, &other.read_lossy(path)));
-        let chart = charts.into_iter().find(|chart| {
-            let samples = loader.cache.find_samples(revision.is_head, &chart.directory);
-            let known = samples.iter().flat_map(|sample| &sample.job.values_files);
-            let file = file.clone().locate_among(known.map(String::as_str));
-            let edits = other.as_ref().and_then(|other| file.select_edits(other, chart));
-            (is_manifest_name(path) || file.shares_all_keys(chart))
-                && trials.is_read_by(edits.as_ref().unwrap_or(&file), chart, samples)
-        });
+        charts.retain(|chart| is_manifest_name(path) || file.shares_all_keys(chart));
+        let mut chart = None;
+        let mut effect = ValuesEffect::Unrelated;
+        for candidate in charts {
+            let samples = loader.cache.find_samples(revision.is_head, &candidate.directory);
+            let locate = |file: &ValuesFile| {
+                let known = samples.iter().flat_map(|sample| &sample.job.values_files);
+                file.clone().locate_among(known.map(String::as_str))
+            };
+            let other = other.as_ref().map(locate);
+            let found = trials.assess_change(&locate(&file), other.as_ref(), candidate, samples);
+            if found > effect {
+                chart = Some(candidate);
+                effect = found;
+            }
+            if effect == ValuesEffect::Likely {
+                break;
+            }
+        }
         if chart.is_some() || is_suggestive {
             let namesake = inventory.find_namesake_chart(&file).filter(|_| !is_suggestive);
-            found.push((path, chart, namesake));
+            found.push((path, chart, namesake, is_suggestive || effect == ValuesEffect::Likely));
         }
     }
-    for (path, chart, namesake) in found {
+    for (path, chart, namesake, is_likely) in found {
         if let Some((chart, namesake)) = chart.zip(namesake) {
             note_ambiguous_values(loader, path, chart, namesake);
             continue;
         }
-        if let Some(chart) = chart.filter(|_| !is_manifest_name(path)) {
+        if let Some(chart) = chart.filter(|_| !is_likely && loader.base.is_some()) {
             let problem = format!(
-                "would change the objects of `{}` as a values file",
+                "could change the objects of `{}` as a values file",
                 loader.display_name(&chart.directory)
             );
             note_possible_values(loader, path, &problem);

@@ -17,7 +17,7 @@ use crate::input::landscapes::scanning::charts::Chart;
 use crate::input::landscapes::scanning::inventory::{FollowedReferences, SourceInventory};
 use crate::input::landscapes::scanning::mirrors::ListedReleases;
 use crate::input::landscapes::scanning::summary::SummaryCache;
-use crate::input::landscapes::scanning::values_files::SampleRelease;
+use crate::input::landscapes::scanning::values_trials::SampleRelease;
 use crate::input::repository::SkipReason;
 
 /// What has been loaded so far.

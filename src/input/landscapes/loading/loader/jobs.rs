@@ -19,7 +19,7 @@ use crate::input::landscapes::rendering::rendered::{
     object_label, split_documents, with_default_namespace,
 };
 use crate::input::landscapes::rendering::secrets::may_hold_secrets;
-use crate::input::landscapes::scanning::values_files::SampleRelease;
+use crate::input::landscapes::scanning::values_trials::SampleRelease;
 use crate::input::repository::{FileTree, is_manifest_name, join_path};
 
 /// Limits the releases of one chart that a file is tried with.

@@ -148,7 +148,9 @@ impl Survey<'_> {
         {
             findings.deployer_charts.undetermined.insert(directory.clone());
         }
-        if let Some(reason) = output.failure.take().filter(|_| is_changed && mentions.has_group()) {
+        if let Some(reason) =
+            output.failure.take().filter(|_| is_changed && mentions.may_lead_to_objects())
+        {
             if is_new {
                 inputs.extend(definition.source_files.iter().chain([&definition.file]).cloned());
                 inputs.extend(self.inventory.value_object_files(&definition).cloned());

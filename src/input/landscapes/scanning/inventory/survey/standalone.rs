@@ -209,7 +209,7 @@ impl Survey<'_> {
         {
             findings.deployer_charts.undetermined.insert(directory.clone());
         }
-        if let Some(reason) = failure.filter(|_| is_changed && mentions.has_group()) {
+        if let Some(reason) = failure.filter(|_| is_changed && mentions.may_lead_to_objects()) {
             let inputs = chart.inputs.clone();
             findings.unrendered.push(UnrenderedSource { file: chart.file.clone(), inputs, reason });
         }
