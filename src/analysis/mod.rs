@@ -9,6 +9,7 @@ pub(crate) mod manifest_gaps;
 pub mod messages;
 pub(crate) mod namesakes;
 pub(crate) mod neighbors;
+pub(crate) mod profile_errors;
 pub(crate) mod projects;
 pub mod resolution;
 pub(crate) mod reused_bindings;

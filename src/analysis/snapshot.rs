@@ -183,6 +183,12 @@ impl<'a> Snapshot<'a> {
         ShootProfiles::build(self.objects.clone(), self.index.clone(), &self.input.all(), effective)
     }
 
+    /// The profile of each Shoot in the input that has one.
+    pub(crate) fn list_shoot_profiles(&self) -> impl Iterator<Item = &'a DecodedObject<'a>> {
+        let shoots = self.input.items.iter().filter(|item| item.object.kind == ObjectKind::Shoot);
+        shoots.filter_map(|shoot| Some(self.objects[self.index.referred_by(shoot)?]))
+    }
+
     /// The nearest profiles that match an object's reference. Several can be equally near.
     pub fn candidates(&self, object: &DecodedObject<'_>) -> Vec<&'a DecodedObject<'a>> {
         self.index

@@ -3,14 +3,21 @@
 use std::collections::{BTreeSet, HashSet};
 
 use crate::analysis::landscape::forms::ShootForm;
-use crate::analysis::landscape::{Landscape, parse_files};
+use crate::analysis::landscape::{DecodedObject, Landscape, parse_files};
+use crate::analysis::messages::{join_truncated, pluralize};
+use crate::analysis::profile_errors::{AnswerKind, ProfileError, UnknownAnswer};
 use crate::analysis::uses::required_fields;
 use crate::analysis::{Manifests, Snapshot, Uncertainty};
-use crate::base::config::Preview;
+use crate::base::config::{Preview, Settings};
+use crate::base::model::object::ObjectKind;
 use crate::base::source::{FileId, Sources};
 use crate::host::{CliResult, Exit, Io};
+use crate::input::input_errors::lint_hint;
 use crate::input::runner::{self, InputRequest, LoadedInputs};
-use crate::linter::lint::describe_uncertainty;
+use crate::linter::lint::{ValidatedProfiles, describe_uncertainty, validate_profiles};
+use crate::output::views::unknown::describe_unknown;
+
+const MAX_FILES: usize = 3;
 
 /// The commands that report uncertainty on stderr. `lint` reports it as findings, and `diff` as
 /// part of its verdict.
@@ -72,6 +79,8 @@ pub(super) struct ProblemReporter<'a> {
     /// The files whose syntax errors the command has already printed in detail.
     pub explained_files: BTreeSet<FileId>,
     messages: Vec<String>,
+    /// The last line, which counts the errors in the profiles.
+    error_count: Option<String>,
     failed: bool,
 }
 
@@ -85,6 +94,45 @@ impl ProblemReporter<'_> {
     /// Records an uncertainty without affecting the exit code.
     pub(crate) fn warn(&mut self, uncertainty: &Uncertainty<'_>) {
         self.messages.push(describe_uncertainty(uncertainty, self.sources));
+    }
+
+    /// Validates the profiles that the command answers from, and records how many errors they have.
+    pub(crate) fn validate<'a>(
+        &mut self,
+        snapshot: &Snapshot<'a>,
+        profiles: impl IntoIterator<Item = &'a DecodedObject<'a>>,
+        settings: &Settings,
+    ) -> ValidatedProfiles<'a> {
+        let validated = validate_profiles(snapshot, profiles, settings);
+        // An example has a note of its own.
+        let counts = validated.counts.iter().filter(|(item, _)| !item.source.is_converted());
+        let errors = pluralize(counts.clone().map(|(_, count)| count).sum(), "error");
+        let files: BTreeSet<&str> = counts.clone().map(|(item, _)| item.source.name()).collect();
+        self.error_count = counts.clone().next().map(|(first, _)| {
+            let is_file = files.len() == 1
+                && first.source.rendered_from().is_none()
+                && first.source.embedding.is_none();
+            // A child can only be validated together with its parent.
+            let hint = if is_file && first.object.kind == ObjectKind::CloudProfile {
+                lint_hint(first.source.name())
+            } else {
+                "run `cpcap lint` for details".to_owned()
+            };
+            format!("{errors} in {}; {hint}", join_truncated(&files, MAX_FILES, MAX_FILES))
+        });
+        validated
+    }
+
+    /// Records the unknown answers that the regular output does not show.
+    pub(crate) fn warn_about_unknown(&mut self, answers: &[UnknownAnswer]) {
+        self.messages.extend(describe_unknown(answers));
+    }
+
+    /// Records a profile that has no answer at all, which fails the command.
+    pub(crate) fn reject_profile(&mut self, profile: &DecodedObject<'_>, error: &ProfileError) {
+        self.failed = true;
+        let name = profile.object.qualified();
+        self.warn_about_unknown(&[UnknownAnswer::new(AnswerKind::Profile, Some(&name), error)]);
     }
 
     /// Records the objects without a valid profile reference, which may use any profile.
@@ -128,7 +176,7 @@ impl ProblemReporter<'_> {
         // If this fails, the final flush fails too and reports it.
         drop(io.stdout.flush());
         let mut printed = HashSet::new();
-        for message in causes.iter().chain(&self.messages) {
+        for message in causes.iter().chain(&self.messages).chain(&self.error_count) {
             if printed.insert(message) {
                 io.complain(message);
             }
@@ -190,6 +238,7 @@ pub(super) fn with_selected_snapshot(
         required_files: None,
         explained_files: BTreeSet::new(),
         messages: Vec::new(),
+        error_count: None,
         failed: false,
     };
     let result = if has_selection { body(&snapshot, &mut problems, io) } else { Ok(Exit::Success) };

@@ -1,31 +1,11 @@
 //! Warnings and exit codes shared by `resolve` and `maintain`.
 
-use std::collections::HashSet;
-
 use crate::analysis::landscape::DecodedObject;
-use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::base::source::Sources;
 use crate::gardener::shoot::ShootError;
 use crate::host::{Exit, Io};
-use crate::input::input_errors;
 
-/// Prints the decoding errors of `profiles` and their parents, once per object.
-pub(super) fn print_profile_decoding_errors(
-    profiles: &[&EffectiveProfile<'_>],
-    sources: &Sources,
-    io: &mut Io<'_>,
-) {
-    let mut reported = HashSet::new();
-    for item in
-        profiles.iter().flat_map(|profile| std::iter::once(profile.item).chain(profile.parent))
-    {
-        if reported.insert((item.file, item.document.index, item.object.prefix.clone())) {
-            input_errors::print_decoding_error(item, sources, io);
-        }
-    }
-}
-
-/// Warns about a Shoot field that the API server cannot default.
+/// Reports a field that the API server cannot default.
 pub(super) fn warn_about_defaulting_error(
     item: &DecodedObject<'_>,
     error: &ShootError<'_>,

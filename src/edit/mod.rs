@@ -8,6 +8,7 @@
 
 mod comments;
 mod copies;
+pub(crate) mod examples;
 mod fill;
 mod fragment;
 mod insert;

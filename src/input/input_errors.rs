@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use crate::analysis::landscape::pairing::AmbiguousPairing;
 use crate::analysis::landscape::{DecodedObject, Landscape, ParsedFile};
+use crate::analysis::profile_errors::ProfileErrors;
 use crate::analysis::resolution::effective_profile::{EffectiveProfile, SHOOT_RELEVANT_FIELDS};
 use crate::analysis::{Snapshot, Uncertainty, messages};
 use crate::base::config::Settings;
@@ -24,7 +25,7 @@ pub(crate) fn print_failures(failures: &[UnreadablePath], io: &mut Io<'_>) {
     }
 }
 
-fn lint_hint(file_name: &str) -> String {
+pub(crate) fn lint_hint(file_name: &str) -> String {
     let argument = if file_name == STDIN { "-" } else { file_name };
     format!("run `cpcap lint {argument}` for details")
 }
@@ -106,25 +107,14 @@ pub(crate) fn print_decoding_error(item: &DecodedObject<'_>, sources: &Sources, 
     io.complain(&format!("{name}: using only the readable fields; {}", lint_hint(name)));
 }
 
-/// Explains why a profile cannot be shown as a table: it or its parent is undecodable or unreadable.
+/// Explains why a profile cannot be shown as a table, if `errors` do not account for a value that
+/// is unreadable in it or its parent.
 pub(crate) fn explain_unusable(
     profile: &EffectiveProfile<'_>,
+    errors: &ProfileErrors,
     sources: &Sources,
 ) -> Option<String> {
-    for (item, owner) in [(Some(profile.item), ""), (profile.parent, " of its parent")] {
-        if let Some(item) = item
-            && let Some(first) = item.shape.iter().min_by_key(|problem| problem.span)
-        {
-            return Some(format!(
-                "{}: cannot show {}: the API server cannot decode {}{owner}; run `cpcap lint` for \
-                 details",
-                item.source.place_of(first.span.start),
-                messages::describe_object(profile.item),
-                first.field
-            ));
-        }
-    }
-    let (item, path) = profile.unread(SHOOT_RELEVANT_FIELDS)?;
+    let (item, path) = profile.unread(SHOOT_RELEVANT_FIELDS).filter(|_| !errors.is_complete)?;
     Some(describe_uncertainty(&Uncertainty::UnreadableField(item, path), sources))
 }
 

@@ -139,6 +139,8 @@ pub struct Source {
     pub(crate) substitution: Substitution,
     pub(crate) helm_feature: Option<Arc<HelmFeatureUse>>,
     stored: Option<Arc<StoredText>>,
+    /// The positions in the file, if the text is an example that was converted to a manifest.
+    converted: Option<Arc<LineOrigins>>,
     /// The objects in this file for which another file stands in, so that each counts once.
     superseded: Option<Arc<HashSet<OwnedObjectKey>>>,
     /// The objects in this export that also have a manifest.
@@ -261,6 +263,15 @@ impl Source {
     }
 
     /// Whether the objects in the text are facts about a cluster, rather than manifests.
+    /// Replaces the text, but keeps reporting the positions in the file.
+    pub(crate) fn convert(&self, text: String, origins: LineOrigins) -> Self {
+        Self { converted: Some(Arc::new(origins)), ..self.with_text(text) }
+    }
+
+    pub(crate) fn is_converted(&self) -> bool {
+        self.converted.is_some()
+    }
+
     pub(crate) fn is_stored(&self) -> bool {
         self.stored.is_some()
     }
@@ -448,9 +459,9 @@ impl Source {
     /// Line and column of a byte offset.
     #[must_use]
     pub fn position(&self, offset: u32) -> LineColumn {
-        if let Some(stored) = &self.stored {
-            let FilePosition { line, column, .. } =
-                stored.origins.position(&self.text, offset as usize);
+        let stored = self.stored.as_ref().map(|stored| &stored.origins);
+        if let Some(origins) = stored.or(self.converted.as_deref()) {
+            let FilePosition { line, column, .. } = origins.position(&self.text, offset as usize);
             return LineColumn { line, column };
         }
         let line = self.line_index(offset);

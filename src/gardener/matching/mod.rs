@@ -43,6 +43,7 @@ pub(crate) use default_image::default_image_in;
 pub use default_image::{
     DefaultFault, DefaultImageVersion, ImageRequest, VersionPrefix, default_image,
 };
+pub(crate) use flavor_names::NameFormatter;
 pub use flavors::{FlavorUse, OutrankedFlavor};
 pub(crate) use incompatibility::Incompatibility;
 pub use names::{NamePattern, VersionPattern};

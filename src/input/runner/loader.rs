@@ -12,6 +12,7 @@ use crate::base::model::time::Time;
 use crate::base::source::{FileId, Sources};
 use crate::host::paths::{identify_path, matches_patterns, normalize_path};
 use crate::host::{CliError, CliResult, Io, memory};
+use crate::input::flags::STDIN;
 use crate::input::inputs::{STANDARD_INPUT, UnreadablePath};
 use crate::input::landscapes::{
     LandscapeManifests, select_landscapes, warn_about_unread_templates,
@@ -19,6 +20,7 @@ use crate::input::landscapes::{
 use crate::input::profile_selection::{ProfileSelection, split_paths_and_names};
 use crate::input::reader::InputReader;
 use crate::input::repository::FileTree;
+use crate::input::runner::examples::convert_examples;
 use crate::input::settings;
 
 /// The manifests of two revisions, as `check` and `diff` find them.
@@ -61,7 +63,14 @@ impl<'a> Loader<'a> {
         exports.take_exports(&mut with, 0, &io.cwd);
         exports.take_exports(&mut paths, request.options.max_file_size, &io.cwd);
         let arguments = [request.paths, request.with, request.old, request.profiles];
-        if exports.reads_stdin() && arguments.concat().iter().any(|path| path.as_os_str() == "-") {
+        let names_stdin =
+            request.reads_stdin || arguments.concat().iter().any(|path| path.as_os_str() == "-");
+        if request.options.stdin_filename != STDIN && !names_stdin && !exports.reads_stdin() {
+            return Err(CliError::usage(
+                "--stdin-filename is set, but nothing reads standard input; pass `-` as the file",
+            ));
+        }
+        if exports.reads_stdin() && names_stdin {
             return Err(CliError::usage("standard input cannot be both an export and a manifest"));
         }
         Ok(Self { request: *request, reader, paths, with })
@@ -192,6 +201,9 @@ impl<'a> Loader<'a> {
                 .map(|file| loaded.sources.get(file).text().len() as u64);
             memory::ensure_available(sizes.sum(), request.memory_factor)
                 .map_err(CliError::operation)?;
+        }
+        for loaded in landscapes.iter_mut().filter(|_| request.reads_examples) {
+            convert_examples(loaded, io);
         }
         if let Some(loaded) = landscapes.first() {
             review_named_files(loaded, request, io)?;

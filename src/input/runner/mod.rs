@@ -2,6 +2,7 @@
 //! command, and reports the files that could not be read.
 
 mod arguments;
+mod examples;
 mod loader;
 mod sections;
 mod stored;
@@ -55,6 +56,10 @@ pub(crate) struct InputRequest<'a> {
     pub subject: CommandSubject,
     /// Whether stored Shoots affect the result.
     pub needs_shoots: bool,
+    /// Whether to read a fragment, or a profile with the field names of GEP-33.
+    pub reads_examples: bool,
+    /// Whether the command reads standard input through arguments other than these.
+    pub reads_stdin: bool,
     /// Whether every input file is validated as a manifest, even if kubectl wrote it.
     pub validates_files: bool,
     /// Whether to print how many Shoots were read, and from where.
@@ -88,6 +93,8 @@ impl<'a> InputRequest<'a> {
             apply: ApplyModeArgs::default(),
             subject: CommandSubject::Manifests,
             needs_shoots: true,
+            reads_examples: false,
+            reads_stdin: false,
             validates_files: false,
             reports_coverage: false,
             notes_missing_export: false,

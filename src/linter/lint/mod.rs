@@ -8,6 +8,7 @@ pub mod namespaced;
 mod outcome;
 mod patched_fields;
 mod postprocess;
+mod profile_errors;
 mod provider;
 mod public;
 mod request;
@@ -30,11 +31,10 @@ use std::collections::{BTreeSet, HashSet};
 use std::sync::LazyLock;
 
 use crate::analysis::Snapshot;
-use crate::analysis::landscape::duplicate_keys;
 use crate::analysis::landscape::pairing::{AmbiguousPairing, StoredObjects};
 use crate::analysis::landscape::rejected_fields::RejectedFields;
 use crate::analysis::landscape::unreadable_fields::ALL_UNREADABLE;
-use crate::analysis::landscape::{DecodedObject, Landscape, ObjectSpec};
+use crate::analysis::landscape::{DecodedObject, Landscape, ObjectSpec, duplicate_keys};
 use crate::analysis::resolution::extension::{self, ProfileExtension};
 use crate::analysis::resolution::parents::ParentIndex;
 use crate::analysis::resolution::projects::ProjectNames;
@@ -69,6 +69,7 @@ pub use outcome::{
     UnreadableUser,
 };
 pub(crate) use postprocess::sort_findings;
+pub(crate) use profile_errors::{ValidatedProfiles, validate_profiles};
 pub use public::{lint, lint_paired, lint_parsed, lint_with_context, lint_with_progress};
 pub(crate) use request::{LintRequest, LintedUpdate};
 pub(crate) use shoot::{build_catalogs, build_planners};
@@ -166,6 +167,7 @@ fn check_snapshot<'a>(
             },
             patches,
             hides_stored: stored.hides_objects,
+            keeps_uncertain: false,
             settings,
             creation_settings: creation_settings.as_ref().unwrap_or(settings),
         };
@@ -290,6 +292,8 @@ struct LintContext<'a> {
     patches: &'a ShootPatches<'a>,
     /// Whether an unreadable document may contain a stored object.
     hides_stored: bool,
+    /// Whether to keep the findings that an unreadable value elsewhere in the object could cause.
+    keeps_uncertain: bool,
     settings: &'a Settings,
     /// The settings for a Shoot that a change creates.
     creation_settings: &'a Settings,
@@ -327,7 +331,11 @@ fn lint_object<'a>(
     let part = extension.as_ref().and_then(|extension| extension.decoded(item));
     let view = ObjectView { item, old, part, apply_mode: item.apply_mode(run.sources), settings };
     let rejected = run_object_rules(item, &view, run, &mut findings);
-    let unread = extension::unreadable_profile_fields(item, extension.as_ref());
+    let unread = if run.keeps_uncertain && item.document.readable() {
+        Default::default()
+    } else {
+        extension::unreadable_profile_fields(item, extension.as_ref())
+    };
     let unread_parent = parent.map(|matched| matched.parent.unread());
     let stored = old.map(|old| &old.unread);
     let mut unreadable = UnreadableParts {

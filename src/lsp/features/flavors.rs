@@ -5,10 +5,14 @@ use super::blocks::{HOVER_OPTIONS, format_code_block};
 use super::fields::EnclosingNode;
 use crate::analysis::embedded::string_field;
 use crate::analysis::landscape::DecodedObject;
+use crate::analysis::profile_errors::AnswerKind;
 use crate::base::model::cloudprofile::read_capabilities;
 use crate::base::model::cursor::Cursor;
 use crate::gardener::matching::Matcher;
+use crate::lsp::features::blocks::format_error;
+use crate::output::markdown::escape_paragraph;
 use crate::output::views::match_ as table;
+use crate::output::views::unknown::describe_unknown;
 
 /// Maximum number of flavors described at once.
 const MAX_FLAVORS: usize = 4;
@@ -32,7 +36,13 @@ pub(super) fn describe_flavors<'v>(
     let flavors = tree.items(levels[list].node);
     let selected = levels.get(list + 1).map(|level| level.node);
     analysis.with_profile(item, |profile| {
-        let matcher = Matcher::new(&profile.profile);
+        let errors = analysis.errors(profile);
+        if let Some(error) = errors.for_profile().or_else(|| errors.for_version(image, version)) {
+            return Some(format_error(error));
+        }
+        let mut valid = profile.profile.clone();
+        let unknown = errors.remove_invalid(AnswerKind::MachineType, &mut valid);
+        let matcher = Matcher::new(&valid);
         let index = matcher
             .versions()
             .iter()
@@ -56,6 +66,7 @@ pub(super) fn describe_flavors<'v>(
                 )))
             })
             .take(MAX_FLAVORS)
+            .chain(describe_unknown(&unknown).iter().map(|text| escape_paragraph(text)))
             .collect();
         (!descriptions.is_empty()).then(|| descriptions.join("\n\n"))
     })?

@@ -10,6 +10,7 @@ use super::positions::touches_cursor;
 use super::{DocumentAnalysis, flavors, pools};
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages;
+use crate::analysis::profile_errors::ErrorScope;
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::analysis::uses::UsageIndex;
 use crate::base::model::cloudprofile::CloudProfile;
@@ -18,11 +19,13 @@ use crate::base::model::shoot::Shoot;
 use crate::base::source::Span;
 use crate::gardener::matching::{Matcher, NamePattern, Query, VersionPattern};
 use crate::linter::lint::describe_uncertainty;
+use crate::lsp::features::blocks::format_error;
+use crate::ops::match_::withhold_answers;
 use crate::output::markdown::escape_paragraph;
 use crate::output::schemas;
-use crate::output::views::match_::{self as table, MatchQuery, MatchView};
-use crate::output::views::resolve as resolve_view;
-use crate::output::views::uses as uses_view;
+use crate::output::views::match_::{self as table, MappedView, MatchQuery, MatchView};
+use crate::output::views::unknown::describe_unknown;
+use crate::output::views::{resolve as resolve_view, uses as uses_view};
 
 /// The hover at an offset, as Markdown.
 #[must_use]
@@ -94,6 +97,9 @@ fn describe_pool<'v>(
 ) -> Option<String> {
     let region = Some(Shoot::region_of(item.cursor()));
     analysis.with_profile(item, |profile| {
+        if let Some(unknown) = pools::find_unknown_answer(analysis, item, profile) {
+            return Some(escape_paragraph(&describe_unknown(&[unknown]).concat()));
+        }
         pools::with_resolved_shoot(analysis, item, profile, true, |shoot| {
             let mut text = format_code_block(&resolve_view::render_pool(shoot, index));
             if let Some(pool) = shoot.pools.get(index).filter(|_| reasons) {
@@ -158,8 +164,19 @@ fn describe_symbol<'v>(
     let uses = analysis.uses();
     let symbol = occurrence.resolved_symbol(item, &uses);
     let descriptions = analysis.with_profile(item, |profile| {
+        let errors = analysis.errors(profile);
+        let error = errors.find(|scope| match (scope, symbol) {
+            (ErrorScope::Profile, _) | (ErrorScope::MachineType(_), ProfileSymbol::Value(..)) => {
+                true
+            }
+            (ErrorScope::KubernetesVersion(own), ProfileSymbol::KubernetesVersion(version)) => {
+                own.matches(version)
+            }
+            _ => false,
+        });
         let describe = |name, value| describe_capability(&profile.profile, name, value);
         let mut paragraphs: Vec<String> = match symbol {
+            _ if error.is_some() => error.map(format_error).into_iter().collect(),
             ProfileSymbol::MachineType(name) => {
                 run_match(analysis, profile, [&[name], &[], &[]], None, render_match)
                     .into_iter()
@@ -172,11 +189,9 @@ fn describe_symbol<'v>(
             }
             ProfileSymbol::ImageVersion(image, version) => {
                 let names = [&[][..], &[image], &[version]];
-                let both = |result: MatchView<'_, '_, '_>| {
+                let both = |result: MappedView<'_>| {
                     let artifacts =
-                        table::artifacts(&table::MappedView::new(&result), HOVER_OPTIONS)
-                            .as_ref()
-                            .map(format_code_block);
+                        table::artifacts(&result, HOVER_OPTIONS).as_ref().map(format_code_block);
                     std::iter::once(render_match(result)).chain(artifacts).collect()
                 };
                 run_match(analysis, profile, names, None, both).unwrap_or_default()
@@ -243,17 +258,17 @@ fn describe_users<'u>(
 }
 
 /// Renders the output of `cpcap match`.
-fn render_match(result: MatchView<'_, '_, '_>) -> String {
+fn render_match(result: MappedView<'_>) -> String {
     format_code_block(&table::render_text(&[result], HOVER_OPTIONS).quiet(true))
 }
 
 /// Runs a `cpcap match` query, limited to `region` if the profile has it.
-fn run_match<T>(
-    analysis: &DocumentAnalysis<'_>,
-    profile: &EffectiveProfile<'_>,
+fn run_match<'v, T>(
+    analysis: &DocumentAnalysis<'v>,
+    profile: &EffectiveProfile<'v>,
     [machine_types, images, versions]: [&[&str]; 3],
     region: Option<&str>,
-    render: impl FnOnce(MatchView<'_, '_, '_>) -> T,
+    render: impl FnOnce(MappedView<'_>) -> T,
 ) -> Option<T> {
     let names = |names: &[&str]| {
         names.iter().map(|name| NamePattern::parse(name)).collect::<Result<_, _>>()
@@ -280,12 +295,15 @@ fn run_match<T>(
         bastion: false,
         now: analysis.settings.now,
     };
+    let errors = analysis.errors(profile);
     let written = analysis.written(profile);
     let catalog = profile.catalog();
     let lookup = (&matcher, catalog.as_ref());
     let file = analysis.sources.get(profile.item.file).name();
     let profile = (profile, &written);
-    Some(render(MatchView::new(profile, lookup, resolved, match_query, file)))
+    let mut view = MatchView::new(profile, lookup, resolved, match_query, file);
+    let unknown = withhold_answers(&mut view.answers, &matcher, query.version(), &errors);
+    Some(render(MappedView::new(&view).with_unknown(&unknown)))
 }
 
 /// Describes a capability and, given a value, the machine types that support it.

@@ -3,7 +3,9 @@
 use super::DocumentAnalysis;
 use super::fields::EnclosingNode;
 use crate::analysis::landscape::{DecodedObject, ParsedFile};
+use crate::analysis::profile_errors::{ShootQuestion, UnknownAnswer};
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
+use crate::analysis::resolution::prepared::PreparedProfile;
 use crate::base::source::Span;
 use crate::base::yaml::{NodeId, NodeValue};
 use crate::ops::resolve::{ResolvedShoot, resolve_single_shoot};
@@ -26,6 +28,18 @@ pub(super) fn find_name_span(item: &DecodedObject<'_>, pool: NodeId) -> Option<S
     matches!(tree.value(name), NodeValue::String(_)).then(|| tree.span(name))
 }
 
+/// Returns why a Shoot cannot be resolved, if it depends on an invalid entry of its profile.
+pub(super) fn find_unknown_answer<'v>(
+    analysis: &DocumentAnalysis<'v>,
+    item: &'v DecodedObject<'v>,
+    profile: &EffectiveProfile<'v>,
+) -> Option<UnknownAnswer> {
+    let errors = Some(analysis.errors(profile)).filter(|errors| !errors.is_empty())?;
+    let matcher = profile.matcher(analysis.settings.preview);
+    let prepared = PreparedProfile::new(profile, &matcher, analysis.settings.now);
+    errors.for_shoot(item, &prepared, ShootQuestion::Admission)
+}
+
 /// Resolves a Shoot's defaults and, if `validate` is set, its admission errors.
 pub(super) fn with_resolved_shoot<'v, T>(
     analysis: &DocumentAnalysis<'v>,
@@ -34,6 +48,9 @@ pub(super) fn with_resolved_shoot<'v, T>(
     validate: bool,
     consume: impl FnOnce(&ResolvedShoot<'_>) -> T,
 ) -> Option<T> {
+    if find_unknown_answer(analysis, item, profile).is_some() {
+        return None;
+    }
     let others: Vec<&ParsedFile<'_>> =
         analysis.files.iter().filter(|file| file.file != analysis.file.file).collect();
     let files: [&[&ParsedFile<'_>]; 2] = [&[analysis.file], &others];

@@ -1,15 +1,20 @@
 //! The analysis of an open document and its workspace folder, built for each request.
 
+use std::collections::HashMap;
+use std::sync::{Mutex, PoisonError};
+
 use super::{PositionConverter, PositionEncoding};
 use crate::analysis::landscape::{
     DecodedObject, InputFile, Landscape, ObjectSpec, ParsedFile, parse_files,
 };
+use crate::analysis::profile_errors::ProfileErrors;
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::analysis::uses::UsageIndex;
 use crate::analysis::{Manifests, Snapshot};
 use crate::base::config::Settings;
 use crate::base::model::cloudprofile::CloudProfile;
-use crate::base::source::{FileId, Sources};
+use crate::base::source::{FileId, Place, Sources};
+use crate::linter::lint::validate_profiles;
 
 /// An open document with its references resolved.
 pub struct DocumentAnalysis<'v> {
@@ -30,6 +35,8 @@ pub struct DocumentAnalysis<'v> {
     /// The unit of columns.
     pub encoding: PositionEncoding,
     pub(super) snapshot: &'v Snapshot<'v>,
+    /// The errors of the profiles that were asked about, by the position of their name.
+    errors: Mutex<HashMap<Place, ProfileErrors>>,
 }
 
 /// Analyses a document and passes the result to a callback. `inputs` is `[folder, context]`.
@@ -55,6 +62,7 @@ pub fn analyze_document<T>(
         settings,
         encoding,
         snapshot: &snapshot,
+        errors: Mutex::default(),
     };
     Some(consume(&analysis))
 }
@@ -79,6 +87,15 @@ impl<'v> DocumentAnalysis<'v> {
         // The snapshot's copy has preview capabilities, which must not be suggested in a profile.
         let profile = EffectiveProfile::new(item, self.snapshot.parents(), self.sources)?.ok()?;
         Some(query(&profile))
+    }
+
+    /// The errors of a profile and its parent.
+    pub(super) fn errors(&self, profile: &EffectiveProfile<'v>) -> ProfileErrors {
+        let mut known = self.errors.lock().unwrap_or_else(PoisonError::into_inner);
+        let validate = || {
+            validate_profiles(self.snapshot, [profile.item], self.settings).errors_of(profile.item)
+        };
+        known.entry(profile.item.name_at()).or_insert_with(validate).clone()
     }
 
     /// The users of all profile entries, as in `cpcap uses`.

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use super::DocumentLocation;
 use crate::analysis::Snapshot;
 use crate::analysis::landscape::{DecodedObject, Landscape};
+use crate::analysis::profile_errors::{AnswerKind, ShootQuestion, UnknownAnswer};
 use crate::analysis::resolution::effective_profile::{EffectiveProfile, SHOOT_RELEVANT_FIELDS};
 use crate::analysis::resolution::prepared::{PreparedProfile, UnresolvedShoot};
 use crate::analysis::resolution::shoot_profiles::ShootProfiles;
@@ -16,6 +17,7 @@ use crate::base::source::Sources;
 use crate::gardener::maintenance::Maintenance;
 use crate::gardener::matching::Matcher;
 use crate::gardener::shoot::ShootError;
+use crate::linter::lint::ValidatedProfiles;
 use crate::ops::maintain::{
     FleetSimulator, ForecastOptions, MaintainReport, ShootForecast, profile,
 };
@@ -96,24 +98,42 @@ pub fn forecast_shoots<T>(
     let snapshot = Snapshot::new(landscape, context, sources, rules);
     let matchers = snapshot.referred().matchers(snapshot.preview);
     let prepared = PreparedProfile::all(&matchers, options.start);
-    consume(&simulate_shoots(&snapshot, snapshot.referred(), &prepared, options))
+    let (forecast, _) = simulate_shoots(
+        &snapshot,
+        snapshot.referred(),
+        &prepared,
+        &ValidatedProfiles::default(),
+        options,
+    );
+    consume(&forecast)
 }
 
 /// Simulates the maintenance of all Shoots in the input. The result borrows from `prepared`, which
 /// has each of the `referred` profiles once, however many Shoots use it.
+/// The Shoots that depend on an error in `validated` are returned separately.
 pub(crate) fn simulate_shoots<'v>(
     snapshot: &'v Snapshot<'_>,
     referred: &'v ShootProfiles<'v>,
     prepared: &'v BTreeMap<usize, PreparedProfile<'v>>,
+    validated: &ValidatedProfiles<'v>,
     options: ForecastOptions,
-) -> MaintenanceForecast<'v> {
+) -> (MaintenanceForecast<'v>, Vec<UnknownAnswer>) {
     link_reused_bindings(snapshot);
     let ties = snapshot.ties();
     let mut shoot_entries = Vec::new();
     let mut shoots = Vec::new();
     let mut unanswered = Vec::new();
+    let mut unknown = Vec::new();
     let mut simulator = FleetSimulator::new(options, snapshot.sources);
     for (item, written) in snapshot.input.shoots() {
+        if let Ok(profile) = PreparedProfile::of(item, (referred, ties), prepared)
+            && let Some(own) = referred.find_object(item)
+            && let Some(answer) =
+                validated.errors_of(own).for_shoot(item, profile, ShootQuestion::Maintenance)
+        {
+            unknown.push(answer);
+            continue;
+        }
         match PreparedProfile::whole_of(item, (referred, ties), prepared) {
             Ok(profile) => {
                 let admitted = profile.stored(&written);
@@ -129,12 +149,13 @@ pub(crate) fn simulate_shoots<'v>(
             Err(reason) => unanswered.push(reason),
         }
     }
-    MaintenanceForecast {
+    let forecast = MaintenanceForecast {
         report: MaintainReport { shoots: shoot_entries, ..MaintainReport::default() },
         profiles: referred.profiles().map(|(_, effective)| effective).collect(),
         shoots,
         unanswered,
-    }
+    };
+    (forecast, unknown)
 }
 
 /// Lists each profile's classification changes within the inclusive `range`, and the versions that
@@ -188,6 +209,28 @@ pub(crate) fn resolve_profiles<'v>(snapshot: &'v Snapshot<'_>) -> InputProfiles<
 }
 
 impl<'v> InputProfiles<'v> {
+    /// Removes the entries and profiles whose upgrade paths depend on an error, and returns them.
+    pub(crate) fn remove_invalid(
+        &mut self,
+        validated: &ValidatedProfiles<'v>,
+    ) -> Vec<UnknownAnswer> {
+        let mut unknown = Vec::new();
+        self.effective.retain_mut(|effective| {
+            let errors = validated.errors_of(effective.item);
+            if let Some(error) = errors.for_whole_matrix() {
+                unknown.push(UnknownAnswer::new(
+                    AnswerKind::Profile,
+                    Some(&effective.name().qualified()),
+                    error,
+                ));
+                return false;
+            }
+            unknown.extend(errors.remove_invalid_upgrades(&mut effective.profile));
+            true
+        });
+        unknown
+    }
+
     /// Builds the matchers that a forecast borrows from.
     pub(crate) fn matchers(&self, preview: Preview) -> Vec<Matcher<'_, 'v>> {
         self.effective.iter().map(|profile| profile.matcher(preview)).collect()

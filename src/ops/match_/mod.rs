@@ -3,6 +3,7 @@
 //! For each pair, `gardener::matching` decides compatibility, `gardener::capability::select` the
 //! preferred flavor, and `gardener::flavor_map` the flavor and provider image in each region.
 
+mod invalid_entries;
 mod unknown_names;
 mod unreadable;
 
@@ -15,6 +16,7 @@ use crate::gardener::capability::WorkerRequirements;
 use crate::gardener::matching::{Matcher, Query, ResolvedQuery};
 use crate::gardener::provider::lookup::Catalog;
 
+pub(crate) use invalid_entries::{find_fatal_error, withhold_answers};
 use unknown_names::{describe_unknown_name, describe_unknown_region, find_unknown_names};
 pub(crate) use unreadable::{COMPATIBILITY_FIELDS, find_unreadable_field};
 

@@ -25,8 +25,8 @@ use crate::gardener::shoot::{AdmittedShoot, DefaultSource, DefaultedField, PoolS
 use crate::ops::maintain::{DocumentLocation, find_pool_reference};
 
 pub(crate) use flavors::PoolFlavor;
-pub(crate) use shoots::resolve_single_shoot;
 pub use shoots::{ResolvedShoots, resolve, resolve_snapshot};
+pub(crate) use shoots::{resolve_single_shoot, resolve_validated};
 pub use write::WriteDefaultsError;
 
 /// A Shoot after defaulting.

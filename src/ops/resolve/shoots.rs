@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, HashMap};
 
 use crate::analysis::landscape::{DecodedObject, Landscape, ParsedFile};
+use crate::analysis::profile_errors::{ShootQuestion, UnknownAnswer};
 use crate::analysis::resolution::effective_profile::{
     EffectiveProfile, IDENTITY_FIELDS, SHOOT_RELEVANT_FIELDS, first_unreadable_field,
 };
@@ -17,7 +18,7 @@ use crate::base::model::shoot::Shoot;
 use crate::base::source::{self, FileId, Sources};
 use crate::base::yaml;
 use crate::gardener::shoot::{IMAGE_SECTIONS, list_defaulted_fields, revert_unreliable_defaults};
-use crate::linter::lint::LintRequest;
+use crate::linter::lint::{LintRequest, ValidatedProfiles};
 use crate::ops::maintain::DocumentLocation;
 use crate::ops::resolve::{
     AdmissionResult, AppliedDefaults, KUBERNETES, ResolvedPool, ResolvedShoot, ShootRejection,
@@ -84,6 +85,18 @@ pub fn resolve_snapshot<T>(
     settings: &Settings,
     consume: impl FnOnce(&ResolvedShoots<'_>) -> T,
 ) -> T {
+    resolve_validated(snapshot, &ValidatedProfiles::default(), settings, |resolved, _| {
+        consume(resolved)
+    })
+}
+
+/// Leaves out the Shoots that depend on an error in `validated`, and passes them separately.
+pub(crate) fn resolve_validated<'a, T>(
+    snapshot: &Snapshot<'a>,
+    validated: &ValidatedProfiles<'a>,
+    settings: &Settings,
+    consume: impl FnOnce(&ResolvedShoots<'_>, &[UnknownAnswer]) -> T,
+) -> T {
     let landscape = snapshot.input;
     let sources = snapshot.sources;
     let referred = snapshot.referred();
@@ -107,10 +120,18 @@ pub fn resolve_snapshot<T>(
         .collect();
     let mut shoots = Vec::new();
     let mut unanswered = Vec::new();
+    let mut unknown = Vec::new();
     for (item, shoot) in landscape.shoots() {
         let lookup = PreparedProfile::of(item, (referred, ties), &prepared);
         match lookup.and_then(|profile| profile.unread(IDENTITY_FIELDS).map_or(Ok(profile), Err)) {
             Ok(profile) => {
+                let profile_errors = validated.errors_of(profile.usable.item);
+                if let Some(answer) =
+                    profile_errors.for_shoot(item, profile, ShootQuestion::Admission)
+                {
+                    unknown.push(answer);
+                    continue;
+                }
                 let errors = rejections.remove(&owned_id(item)).unwrap_or_default();
                 let request =
                     ResolveRequest { item, shoot: &shoot, update: updates.get(&owned_id(item)) };
@@ -129,11 +150,14 @@ pub fn resolve_snapshot<T>(
             Err(reason) => unanswered.push(reason),
         }
     }
-    consume(&ResolvedShoots {
-        profiles: referred.profiles().map(|(_, effective)| effective).collect(),
-        shoots,
-        unanswered,
-    })
+    consume(
+        &ResolvedShoots {
+            profiles: referred.profiles().map(|(_, effective)| effective).collect(),
+            shoots,
+            unanswered,
+        },
+        &unknown,
+    )
 }
 
 /// Resolves one Shoot. `files` is `[input, context]`; pass `None` to skip collecting admission

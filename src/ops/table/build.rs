@@ -3,6 +3,7 @@
 use std::borrow::Cow;
 
 use crate::analysis::messages::artifacts;
+use crate::analysis::profile_errors::ProfileErrors;
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::gardener::flavor_map::FlavorMap;
@@ -10,8 +11,9 @@ use crate::gardener::matching::{Matcher, NamePattern, regions_without_machine_ty
 use crate::gardener::provider::lookup::Catalog;
 use crate::ops::table::cells::CellBuilder;
 use crate::ops::table::{
-    EmptyTable, ProfileTable, TableError, TableFilters, TableKind, TableOptions, TableRegion,
-    TableStyle, TableSubject, availability, compatibility, filter, images, regions, summary,
+    EmptyTable, ProfileTable, TableError, TableFailure, TableFilters, TableKind, TableOptions,
+    TableRegion, TableStyle, TableSubject, availability, compatibility, filter, hardware, images,
+    regions, summary,
 };
 
 /// Everything that determines a table, apart from the profile.
@@ -21,6 +23,7 @@ pub(crate) struct TableRequest<'r, 't> {
     pub filters: &'r TableFilters,
     pub options: TableOptions,
     pub style: TableStyle,
+    pub errors: &'r ProfileErrors,
 }
 
 /// Builds the table for a defaulted profile.
@@ -33,7 +36,14 @@ pub fn build_core_table<'t>(
     filters: &TableFilters,
     options: TableOptions,
 ) -> Result<ProfileTable<'t>, EmptyTable> {
-    TableRequest { subject, filters, options, style: TableStyle::Data }.build(profile, None)
+    TableRequest {
+        subject,
+        filters,
+        options,
+        style: TableStyle::Data,
+        errors: &ProfileErrors::default(),
+    }
+    .build(profile, None)
 }
 
 /// Builds any kind of table for a resolved profile.
@@ -46,8 +56,14 @@ pub fn build_table<'t>(
     filters: &TableFilters,
     options: TableOptions,
 ) -> Result<ProfileTable<'t>, TableError> {
-    TableRequest { subject, filters, options, style: TableStyle::Data }
-        .build_across_regions(profile, &profile.profile)
+    TableRequest {
+        subject,
+        filters,
+        options,
+        style: TableStyle::Data,
+        errors: &ProfileErrors::default(),
+    }
+    .build_across_regions(profile, &profile.profile)
 }
 
 impl<'t> TableRequest<'_, 't> {
@@ -57,29 +73,45 @@ impl<'t> TableRequest<'_, 't> {
         self,
         profile: &EffectiveProfile<'t>,
         patterns: &[NamePattern],
-    ) -> Vec<Result<ProfileTable<'t>, TableError>> {
+    ) -> Vec<Result<ProfileTable<'t>, TableFailure>> {
         let mut core = Cow::Borrowed(&profile.profile);
         if !patterns.is_empty() {
             let regions = &mut core.to_mut().regions.value;
             regions.retain(|region| filter::matches_any(patterns, *region.name));
             if regions.is_empty() {
                 let flags = filter::format_flags("--region", patterns);
-                return vec![Err(TableError::Empty(EmptyTable { what: "region", flags }))];
+                return vec![Err(TableFailure::Unavailable(TableError::Empty(EmptyTable {
+                    what: "region",
+                    flags,
+                })))];
             }
         }
         if patterns.is_empty() || !self.options.kind.is_compatibility() {
-            return vec![self.build_across_regions(profile, &core)];
+            return vec![self.build_one(profile, &core)];
         }
         let core = core.to_mut();
         let mut tables = Vec::new();
         for region in std::mem::take(&mut core.regions.value) {
             core.regions.value = vec![region];
-            tables.push(self.build_for_region(profile, core).map_err(TableError::Empty));
+            tables.push(self.build_validated(core, true, |request, core| {
+                request.build_for_region(profile, core).map_err(TableError::Empty)
+            }));
         }
         tables
     }
 
-    pub(crate) fn build_across_regions(
+    /// Builds one table for all regions of `core`.
+    pub(crate) fn build_one(
+        self,
+        profile: &EffectiveProfile<'t>,
+        core: &CloudProfile<'t>,
+    ) -> Result<ProfileTable<'t>, TableFailure> {
+        self.build_validated(core, false, |request, core| {
+            request.build_across_regions(profile, core)
+        })
+    }
+
+    fn build_across_regions(
         self,
         profile: &EffectiveProfile<'t>,
         core: &CloudProfile<'t>,
@@ -89,15 +121,7 @@ impl<'t> TableRequest<'_, 't> {
             TableStyle::Summary | TableStyle::Page => index_images(profile, core).ok(),
             TableStyle::Data => None,
         };
-        let mut table = self.build(core, catalog.as_ref()).map_err(TableError::Empty)?;
-        if let Some(request) = self.request_embedded_data() {
-            table.data = Some(Box::new(request.build_across_regions(profile, core)?));
-        }
-        Ok(table)
-    }
-
-    fn request_embedded_data(self) -> Option<Self> {
-        (self.style == TableStyle::Page).then_some(Self { style: TableStyle::Data, ..self })
+        self.build(core, catalog.as_ref()).map_err(TableError::Empty)
     }
 
     /// `core` has exactly one region. Machine types that none of its zones offers are left out.
@@ -129,9 +153,6 @@ impl<'t> TableRequest<'_, 't> {
         }
         let unknown_images = catalog.err().map(|error| error.to_string());
         table.region = Some(TableRegion { name, unavailable_types, unknown_images });
-        if let Some(request) = self.request_embedded_data() {
-            table.data = Some(Box::new(request.build_for_region(profile, core)?));
-        }
         Ok(table)
     }
 
@@ -140,7 +161,7 @@ impl<'t> TableRequest<'_, 't> {
         profile: &CloudProfile<'t>,
         catalog: Option<&Catalog<'_, 't>>,
     ) -> Result<ProfileTable<'t>, EmptyTable> {
-        let Self { subject, filters, options, style } = self;
+        let Self { subject, filters, options, style, .. } = self;
         let matcher = &Matcher::new(profile);
         let builder = CellBuilder::new(FlavorMap::new(matcher, catalog), style);
         let mut table = match options.kind {
@@ -165,6 +186,9 @@ impl<'t> TableRequest<'_, 't> {
         }
         if style != TableStyle::Data && options.kind != TableKind::VolumeTypes {
             summary::abbreviate_rows(&mut table, matcher);
+        }
+        if style != TableStyle::Data && options.kind.is_compatibility() {
+            hardware::describe_rows(&mut table, matcher);
         }
         Ok(table)
     }

@@ -24,6 +24,8 @@ pub(crate) enum CellLabel<'t> {
     Incompatible(Incompatibility<'t>),
     /// The version is compatible, but has no provider image.
     NoImage,
+    /// The machine type or the version is invalid.
+    Unknown,
 }
 
 /// Regions that have no provider image for the selected flavor.

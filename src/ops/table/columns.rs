@@ -16,6 +16,9 @@ use crate::ops::table::{ProfileTable, TableColumn, TableKind, TableStyle, Versio
 /// With more columns than this, versions of different classifications share one.
 const MAX_DETAILED_COLUMNS: usize = 5;
 
+/// So they do with more machine types than this, whose labels need the room.
+const MAX_DETAILED_TYPES: usize = 40;
+
 /// A column for one version, or for one flavor of it.
 #[derive(Clone)]
 struct SingleColumn<'t> {
@@ -53,9 +56,11 @@ pub(super) fn merge_columns<'t>(
         let position = table.is_expanded.then_some(index);
         ((merger.identify(single), classification, flavor_index, position), single.clone())
     }));
+    let machine_types: usize = table.rows.iter().map(|row| row.names.len()).sum();
     let is_detailed = table.is_expanded
         || builder.style == TableStyle::Page
-        || detailed.len() <= MAX_DETAILED_COLUMNS;
+        || detailed.len() <= MAX_DETAILED_COLUMNS
+            && (is_by_flavor || machine_types <= MAX_DETAILED_TYPES);
     table.columns = if is_detailed {
         detailed.into_iter().map(|(_, members)| merger.merge(members)).collect()
     } else if is_by_flavor && columns.iter().any(|single| single.column.flavor.is_some()) {

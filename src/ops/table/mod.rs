@@ -9,7 +9,9 @@ mod columns;
 mod compatibility;
 mod filter;
 mod grouping;
+mod hardware;
 mod images;
+mod invalid_entries;
 mod kubernetes_versions;
 mod machine_types;
 mod ranks;
@@ -20,6 +22,7 @@ use std::collections::BTreeSet;
 use std::fmt;
 
 use crate::analysis::messages::list_capabilities;
+use crate::analysis::profile_errors::UnknownAnswer;
 use crate::analysis::resolution::effective_profile::ProfileName;
 use crate::base::model::lifecycle::CurrentClassification;
 use crate::base::model::time::Time;
@@ -29,6 +32,8 @@ pub(crate) use build::TableRequest;
 pub use build::{build_core_table, build_table};
 pub(crate) use cells::{CellDetails, CellLabel, RegionalException};
 pub use filter::{EmptyTable, TableFilters, unmatched_patterns};
+pub(crate) use hardware::RowHardware;
+pub(crate) use invalid_entries::TableFailure;
 pub(crate) use kubernetes_versions::KubernetesVersionDetails;
 pub(crate) use machine_types::MachineTypeDetails;
 pub use regions::{
@@ -143,6 +148,8 @@ pub struct ProfileTable<'t> {
     pub(crate) version_count: usize,
     pub(crate) region: Option<TableRegion<'t>>,
     pub(crate) is_expanded: bool,
+    /// The invalid entries. Only a compatibility table for people has rows and columns for them.
+    pub(crate) unknown: Vec<UnknownAnswer>,
     /// For a page, the same table as the JSON output has it.
     pub(crate) data: Option<Box<Self>>,
     /// The number of column keys.
@@ -169,6 +176,10 @@ pub struct TableRow<'t> {
     pub(crate) patterns: Vec<String>,
     /// Whether the row's versions have different classifications.
     pub(crate) is_mixed: bool,
+    /// Whether its machine types are invalid.
+    pub(crate) is_unknown: bool,
+    /// Set in a summary whose rows have too many names to be identified by them.
+    pub(crate) hardware: Option<RowHardware>,
     key: usize,
 }
 
@@ -201,6 +212,8 @@ pub struct TableColumn<'t> {
 pub(crate) enum VersionHeading {
     /// The heading names all of them. They have the same classification.
     All,
+    /// They are invalid.
+    Unknown,
     /// The heading names the first one, to which the column's classification belongs.
     First {
         /// Whether most machine types get that version by default.
@@ -300,6 +313,7 @@ fn empty_table<'t>(
         version_count: 0,
         region: None,
         is_expanded: options.expand,
+        unknown: Vec::new(),
         data: None,
         column_keys: 0,
     }
@@ -350,6 +364,8 @@ impl<'t> TableRow<'t> {
             flavor: None,
             patterns: Vec::new(),
             is_mixed: false,
+            is_unknown: false,
+            hardware: None,
             key,
         }
     }

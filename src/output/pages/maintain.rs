@@ -15,6 +15,7 @@ use crate::ops::maintain::{ShootForecast, UpdateOutcome, VersionCalendar};
 use crate::output::pages::{PageSection, calendar, fleet_chart, render_page};
 use crate::output::profile_order::order_parents_first;
 use crate::output::views::maintain::{MaintainJson, MaintenanceSummary, list_updates};
+use crate::output::views::unknown::append_unknown;
 use crate::output::views::uses::{UsageFilter, UsesView};
 use crate::output::{Document, add_landscape_to_title};
 
@@ -44,6 +45,10 @@ pub(crate) fn render_maintain_page(
     let report = json.report;
     let MaintainPageOptions { summary, explain, quiet, .. } = options;
     let mut sections = Vec::new();
+    if !json.unknown.is_empty() {
+        let body = append_unknown(Document::default(), json.unknown).html();
+        sections.push(PageSection::new("unknown", "Unknown", body));
+    }
     if report.shoots.len() > usize::from(options.lists_shoots) {
         let updates: Vec<_> = report.shoots.iter().map(list_updates).collect();
         let body = html! {

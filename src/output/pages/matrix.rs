@@ -3,15 +3,16 @@
 use maud::{Markup, html};
 
 use crate::base::model::lifecycle::{Classification, CurrentClassification};
-use crate::base::sanitize::escape_name;
+use crate::base::sanitize::{escape_line, escape_name};
 use crate::ops::table::{
-    ArtifactAvailability, CellValue, ProfileTable, TableColumn, TableKind, TableRow,
+    ArtifactAvailability, CellValue, ProfileTable, TableColumn, TableKind, TableRow, VersionHeading,
 };
 use crate::output::Document;
 use crate::output::html::render_prose;
 use crate::output::views::table::{
     CellTone, ColumnHeading, TableNotation, TableTexts, cell_tone_at, column_group,
 };
+use crate::output::views::unknown::write_unknown;
 
 /// Renders a table with its caption and legend. `position` is its index on the page.
 pub(super) fn render_matrix(
@@ -26,8 +27,9 @@ pub(super) fn render_matrix(
     if !quiet {
         entries.extend(texts.legend.into_iter().chain(texts.footnotes));
     }
-    let has_legend = !entries.is_empty();
+    let has_legend = !entries.is_empty() || !profile_table.unknown.is_empty();
     let mut legend = Document::default();
+    write_unknown(&profile_table.unknown, &mut legend);
     legend.list(entries);
     html! {
         div.scroll.sheet-box tabindex="0" role="group" aria-label=(notation.subtitle(profile_table)) {
@@ -80,7 +82,11 @@ fn render_table(
                         @if let Some(labels) = labels {
                             td.arch { (render_prose(&labels[index])) }
                         }
-                        (render_count(count_row_matches(profile_table, row)))
+                        @if row.is_unknown {
+                            td.count { "?" }
+                        } @else {
+                            (render_count(count_row_matches(profile_table, row)))
+                        }
                         @for column in 0..profile_table.columns.len() { (render_cell(profile_table, texts, row, column)) }
                     }
                 }
@@ -90,7 +96,11 @@ fn render_table(
                     th scope="row" { (totals_heading(profile_table.kind)) }
                     @if second.is_some() { td {} }
                     td.count {}
-                    @for column in &profile_table.columns { (render_count(count_column_matches(profile_table, column))) }
+                    @for column in &profile_table.columns { @if column.heading == VersionHeading::Unknown {
+                            td.count { "?" }
+                        } @else {
+                            (render_count(count_column_matches(profile_table, column)))
+                        } }
                 }
             }
         }
@@ -121,6 +131,9 @@ fn render_row_heading(notation: &TableNotation, row: &TableRow<'_>) -> Markup {
         th scope="row" {
             @if let Some(listed) = &row.listed {
                 span.of { (render_prose(&escape_name(listed.image))) } " "
+            }
+            @if let Some(hardware) = &row.hardware {
+                span.of { (render_prose(&escape_line(&hardware.label))) ":" } " "
             }
             span.names { (render_prose(&notation.row_names(row))) }
             @if !note.is_empty() {
@@ -157,6 +170,7 @@ fn render_cell(
         CellTone::No => "no",
         CellTone::Gap => "gap",
         CellTone::Wrong => "wrong",
+        CellTone::Unknown => "mixed unknown",
     };
     html! {
         td class=(class) data-counts=[(!counts_as_match(value)).then_some("0")] {

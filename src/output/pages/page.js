@@ -284,7 +284,7 @@ const urlState = {
   };
   const open = (sheet, cell) => {
     const place = cellPosition(sheet, cell);
-    if (place) explain(sheet, sheet.shownRows[place.row], sheet.shownColumns[place.column], counts(cell));
+    if (place && !cell.classList.contains('unknown')) explain(sheet, sheet.shownRows[place.row], sheet.shownColumns[place.column], counts(cell));
   };
   const steps = { ArrowUp: [-1, 0], ArrowDown: [1, 0], ArrowLeft: [0, -1], ArrowRight: [0, 1] };
   const listen = (sheet) => {

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use maud::{Markup, html};
 
 use crate::analysis::messages::{artifacts, format_document, pluralize};
+use crate::analysis::profile_errors::ProfileErrors;
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::base::config::Preview;
 use crate::base::model::cloudprofile::CloudProfile;
@@ -13,15 +14,16 @@ use crate::base::sanitize::escape_line;
 use crate::base::source::Sources;
 use crate::gardener::matching::{QueriedSide, ResolvedQuery};
 use crate::ops::table::{
-    self, CellValue, ProfileTable, TableError, TableFilters, TableKind, TableSubject,
+    self, CellValue, ProfileTable, TableFailure, TableFilters, TableKind, TableSubject,
 };
-use crate::output::add_landscape_to_title;
 use crate::output::html::render_prose;
 use crate::output::pages::data::{CellExplanations, PageData, TableLabels, has_explanations};
 use crate::output::pages::{PageSection, matrix, render_page};
 use crate::output::profile_order::Kinship;
 use crate::output::views::match_::{MappedView, MatchQuery, MatchView};
 use crate::output::views::table::{self as tables, TableNotation};
+use crate::output::views::unknown::append_unknown;
+use crate::output::{Document, add_landscape_to_title};
 
 /// The options for a profile page.
 #[derive(Clone, Copy, Debug)]
@@ -38,13 +40,14 @@ impl ProfilePageOptions<'_> {
     pub(crate) fn build_table<'t>(
         self,
         profile: &EffectiveProfile<'t>,
+        errors: &ProfileErrors,
         subject: TableSubject<'t>,
         kind: TableKind,
-    ) -> Result<ProfileTable<'t>, TableError> {
+    ) -> Result<ProfileTable<'t>, TableFailure> {
         let options = table::TableOptions { kind, expand: false, now: self.now };
         let style = table::TableStyle::Page;
-        table::TableRequest { subject, filters: self.filters, options, style }
-            .build_across_regions(profile, &profile.profile)
+        table::TableRequest { subject, filters: self.filters, options, style, errors }
+            .build_one(profile, &profile.profile)
     }
 }
 
@@ -53,7 +56,7 @@ pub(crate) struct ProfilePage<'t> {
     name: String,
     pub kinship: Kinship<'t>,
     place: String,
-    tables: Vec<(TableKind, Result<ProfileTable<'t>, TableError>)>,
+    tables: Vec<(TableKind, Result<ProfileTable<'t>, TableFailure>)>,
     explanations: Option<CellExplanations>,
     /// The reason why there are no tables.
     error: Option<String>,
@@ -77,15 +80,16 @@ impl<'t> ProfilePage<'t> {
     pub(crate) fn new(
         profile: &EffectiveProfile<'t>,
         written: &CloudProfile<'t>,
+        errors: &ProfileErrors,
         subject: TableSubject<'t>,
-        first: Result<ProfileTable<'t>, TableError>,
+        first: Result<ProfileTable<'t>, TableFailure>,
         options: ProfilePageOptions<'_>,
     ) -> Self {
         let kinds: &[TableKind] = match options.kind {
             TableKind::MachineTypes | TableKind::VolumeTypes | TableKind::Regions => &[],
             _ => &[TableKind::MachineTypes, TableKind::Regions],
         };
-        let table = |kind: TableKind| (kind, options.build_table(profile, subject, kind));
+        let table = |kind: TableKind| (kind, options.build_table(profile, errors, subject, kind));
         let explained = first.as_ref().ok().filter(|_| has_explanations(options.kind));
         let reasons = explained.map(|first| explain_cells(profile, written, first));
         let mut tables = vec![(options.kind, first)];
@@ -233,7 +237,10 @@ pub(crate) fn render_profiles_page(
                     tables.push(profile_table);
                     body
                 }
-                Err(error) => {
+                Err(TableFailure::Unknown(unknown)) => {
+                    append_unknown(Document::default(), &unknown).html()
+                }
+                Err(TableFailure::Unavailable(error)) => {
                     html! { p { (render_prose(&escape_line(&error.to_string()))) } }
                 }
             };

@@ -17,6 +17,7 @@ pub mod retire;
 pub(crate) mod risks;
 pub mod rules;
 pub mod table;
+pub(crate) mod unknown;
 pub mod uses;
 pub mod verbs;
 

@@ -14,3 +14,4 @@ pub(crate) mod merging;
 pub(crate) mod retirement;
 pub(crate) mod selection;
 mod slips;
+mod typos;

@@ -26,6 +26,7 @@ pub(in crate::cli) fn run(args: &DiffArgs, io: &mut Io<'_>) -> CliResult {
         with: &args.context.with,
         apply: args.apply,
         validates_files: true,
+        reads_stdin: args.paths.iter().any(|path| path.as_os_str() == "-"),
         gates: Some(&args.gates),
         provider: Some(&args.provider),
         now: args.against_now,

@@ -7,7 +7,9 @@ mod output;
 mod period;
 
 use crate::analysis::Snapshot;
+use crate::analysis::profile_errors::UnknownAnswer;
 use crate::analysis::resolution::prepared::{PreparedProfile, UnresolvedShoot};
+use crate::base::config::Settings;
 use crate::base::model::time::Time;
 use crate::cli::problems::{AnalysisCommand, ProblemReporter};
 use crate::cli::shoots;
@@ -15,6 +17,7 @@ use crate::gardener::matching::Matcher;
 use crate::host::{CliError, CliResult, Exit, Io};
 use crate::input::input_errors;
 use crate::input::runner::{CommandSubject, InputRequest};
+use crate::linter::lint::ValidatedProfiles;
 use crate::ops::maintain::{self, ForecastOptions, MaintenanceForecast, ShootForecast};
 
 use args::{MaintainArgs, MaintainFormat};
@@ -50,7 +53,16 @@ pub(in crate::cli) fn run(args: &MaintainArgs, io: &mut Io<'_>) -> CliResult {
         if has_shoots && mode != MaintainMode::Skip {
             notes::warn_about_context_shoots(args, loaded, snapshot.context, io);
         }
-        MaintainCommand { args, snapshot, period, now: io.now }.run(mode, problems, io)
+        let profiles = match mode {
+            MaintainMode::Shoots => snapshot.list_shoot_profiles().collect(),
+            MaintainMode::Profiles => {
+                snapshot.input.items.iter().filter(|item| item.body.profile().is_some()).collect()
+            }
+            MaintainMode::Skip => Vec::new(),
+        };
+        let settings = Settings { now: period.start, ..loaded.settings.clone() };
+        let validated = &problems.validate(snapshot, profiles, &settings);
+        MaintainCommand { args, snapshot, validated, period, now: io.now }.run(mode, problems, io)
     })?;
     if !modes.is_empty() && modes.iter().all(|mode| *mode == MaintainMode::Skip) {
         io.stdout.flush()?;
@@ -63,6 +75,7 @@ pub(in crate::cli) fn run(args: &MaintainArgs, io: &mut Io<'_>) -> CliResult {
 struct MaintainCommand<'r, 'a> {
     args: &'r MaintainArgs,
     snapshot: &'r Snapshot<'a>,
+    validated: &'r ValidatedProfiles<'a>,
     period: Period,
     now: Time,
 }
@@ -100,7 +113,11 @@ impl MaintainCommand<'_, '_> {
         };
         let matchers = profiles.matchers(snapshot.preview);
         let prepared = PreparedProfile::all(&matchers, period.start);
-        let forecast = maintain::simulate_shoots(snapshot, &profiles, &prepared, options);
+        let (forecast, unknown) =
+            maintain::simulate_shoots(snapshot, &profiles, &prepared, self.validated, options);
+        if args.format == MaintainFormat::Csv {
+            problems.warn_about_unknown(&unknown);
+        }
         for reason in &forecast.unanswered {
             problems.report(&reason.clone().into());
         }
@@ -112,7 +129,7 @@ impl MaintainCommand<'_, '_> {
                     .matcher,
             )
         });
-        let exit = self.report_shoots(&forecast, &used.collect::<Vec<_>>(), io)?;
+        let exit = self.report_shoots(&forecast, &unknown, &used.collect::<Vec<_>>(), io)?;
         notes::warn_about_pending_manifests(snapshot.input, io);
         notes::warn_about_unmatched_shoots(snapshot, io);
         Ok(exit)
@@ -123,7 +140,11 @@ impl MaintainCommand<'_, '_> {
         if args.is_summary() {
             return Err(CliError::input(SUMMARY_WITHOUT_SHOOTS));
         }
-        let profiles = maintain::resolve_profiles(snapshot);
+        let mut profiles = maintain::resolve_profiles(snapshot);
+        let unknown = profiles.remove_invalid(self.validated);
+        if args.format == MaintainFormat::Csv {
+            problems.warn_about_unknown(&unknown);
+        }
         let matchers = profiles.matchers(snapshot.preview);
         let forecast = profiles.forecast(&matchers, period.start, period.range, snapshot.sources);
         for reason in &forecast.unanswered {
@@ -133,21 +154,21 @@ impl MaintainCommand<'_, '_> {
                 _ => problems.report(&reason.clone().into()),
             }
         }
-        self.report_profiles(&forecast, io)
+        self.report_profiles(&forecast, &unknown, io)
     }
 
     fn report_shoots(
         &self,
         forecast: &MaintenanceForecast<'_>,
+        unknown: &[UnknownAnswer],
         matchers: &[&Matcher<'_, '_>],
         io: &mut Io<'_>,
     ) -> CliResult {
-        if forecast.shoots.is_empty() && forecast.unanswered.is_empty() {
+        if forecast.shoots.is_empty() && forecast.unanswered.is_empty() && unknown.is_empty() {
             return Err(CliError::input(
                 "no Shoot found in the input; pass a Shoot, or only a profile",
             ));
         }
-        shoots::print_profile_decoding_errors(&forecast.profiles, self.snapshot.sources, io);
         for (item, problems) in &forecast.shoots {
             input_errors::print_decoding_error(item, self.snapshot.sources, io);
             for problem in problems {
@@ -155,29 +176,33 @@ impl MaintainCommand<'_, '_> {
             }
         }
 
-        if forecast.shoots.is_empty() {
+        if forecast.shoots.is_empty() && unknown.is_empty() {
             return Ok(Exit::Failure);
         }
-        self.print(forecast, matchers, io)?;
+        self.print(forecast, unknown, matchers, io)?;
         notes::warn_about_retained_auto_update(forecast, io);
         let fails = forecast.report.shoots.iter().any(ShootForecast::fails);
-        Ok(shoots::exit_code(true, fails))
+        Ok(shoots::exit_code(unknown.is_empty(), fails))
     }
 
-    fn report_profiles(&self, forecast: &MaintenanceForecast<'_>, io: &mut Io<'_>) -> CliResult {
-        if forecast.profiles.is_empty() && forecast.unanswered.is_empty() {
+    fn report_profiles(
+        &self,
+        forecast: &MaintenanceForecast<'_>,
+        unknown: &[UnknownAnswer],
+        io: &mut Io<'_>,
+    ) -> CliResult {
+        if forecast.profiles.is_empty() && forecast.unanswered.is_empty() && unknown.is_empty() {
             return Err(CliError::input(
                 "no CloudProfile or NamespacedCloudProfile found in the input",
             ));
         }
 
-        shoots::print_profile_decoding_errors(&forecast.profiles, self.snapshot.sources, io);
-        if forecast.profiles.is_empty() {
+        if forecast.profiles.is_empty() && unknown.is_empty() {
             return Ok(Exit::Failure);
         }
-        self.print(forecast, &[], io)?;
+        self.print(forecast, unknown, &[], io)?;
         let has_missing_path =
             forecast.report.profiles.iter().any(|profile| !profile.stuck.is_empty());
-        Ok(shoots::exit_code(true, has_missing_path))
+        Ok(shoots::exit_code(unknown.is_empty(), has_missing_path))
     }
 }

@@ -5,6 +5,7 @@ use std::io;
 use super::MaintainCommand;
 use super::args::MaintainFormat;
 use crate::analysis::landscape::Landscape;
+use crate::analysis::profile_errors::{AnswerKind, UnknownAnswer};
 use crate::analysis::projects::Projects;
 use crate::analysis::uses::collect_in_full;
 use crate::cli::commands::retire::args::GroupBy;
@@ -14,12 +15,14 @@ use crate::input::flags::DisplayArgs;
 use crate::ops::maintain::{MaintenanceForecast, build_calendar};
 use crate::output::pages::{self, MaintainPageOptions};
 use crate::output::views::maintain::{self as view, MaintenanceSummary, ProjectUpdates};
+use crate::output::views::unknown::append_unknown;
 
 impl MaintainCommand<'_, '_> {
     /// Renders the HTML report, with a calendar for each profile.
     fn render_page(
         &self,
         forecast: &MaintenanceForecast<'_>,
+        unknown: &[UnknownAnswer],
         matchers: &[&Matcher<'_, '_>],
     ) -> String {
         let mut uses = collect_in_full(
@@ -34,18 +37,34 @@ impl MaintainCommand<'_, '_> {
             profile.asked =
                 profiles.iter().any(|effective| effective.item.is_same_object(profile.item));
         }
-        let calendars = profiles.iter().map(|effective| {
+        let mut withheld = unknown.to_vec();
+        let reliable = profiles.iter().filter(|effective| {
+            // Without Shoots, the invalid entries are already removed.
+            let error = self
+                .validated
+                .errors_of(effective.item)
+                .for_calendar(&effective.profile)
+                .filter(|_| forecast.report.profiles.is_empty());
+            let name = effective.name().qualified();
+            withheld.extend(
+                error
+                    .as_ref()
+                    .map(|error| UnknownAnswer::new(AnswerKind::Profile, Some(&name), error)),
+            );
+            error.is_none()
+        });
+        let calendars = reliable.map(|effective| {
             build_calendar(effective, self.period.start, self.period.range, self.snapshot.sources)
         });
         let calendars: Vec<_> = calendars.collect();
         let extent = MaintainPageOptions {
-            summary: &self.summary(forecast),
+            summary: &self.summary(forecast, unknown),
             matchers,
             lists_shoots: !self.args.is_summary(),
             explain: self.args.explain,
             quiet: self.args.display.quiet,
         };
-        let json = view::MaintainJson::new(forecast);
+        let json = view::MaintainJson::new(forecast, &withheld);
         pages::render_maintain_page(
             &json,
             &calendars,
@@ -56,8 +75,12 @@ impl MaintainCommand<'_, '_> {
         )
     }
 
-    fn summary<'a>(&self, forecast: &'a MaintenanceForecast<'_>) -> MaintenanceSummary<'a> {
-        let mut summary = MaintenanceSummary::new(forecast);
+    fn summary<'a>(
+        &self,
+        forecast: &'a MaintenanceForecast<'_>,
+        unknown: &'a [UnknownAnswer],
+    ) -> MaintenanceSummary<'a> {
+        let mut summary = MaintenanceSummary::new(forecast, unknown);
         summary.projects = self.args.group_by.map(|GroupBy::Project| self.projects(forecast));
         summary
     }
@@ -72,34 +95,45 @@ impl MaintainCommand<'_, '_> {
     pub(super) fn print(
         &self,
         forecast: &MaintenanceForecast<'_>,
+        unknown: &[UnknownAnswer],
         matchers: &[&Matcher<'_, '_>],
         io: &mut Io<'_>,
     ) -> io::Result<()> {
         let args = self.args;
         let report = &forecast.report;
-        let summary = || self.summary(forecast);
+        let summary = || self.summary(forecast, unknown);
         let DisplayArgs { color, quiet } = args.display;
         let text = match args.format {
             MaintainFormat::Table if args.is_summary() => {
-                io.render(summary().document(!args.explain), quiet, color)
+                io.render(append_unknown(summary().document(!args.explain), unknown), quiet, color)
             }
-            MaintainFormat::Markdown if args.is_summary() => summary()
-                .document(false)
-                .in_landscape(self.snapshot.sources)
-                .quiet(quiet)
-                .markdown(),
+            MaintainFormat::Markdown if args.is_summary() => {
+                append_unknown(summary().document(false), unknown)
+                    .in_landscape(self.snapshot.sources)
+                    .quiet(quiet)
+                    .markdown()
+            }
             MaintainFormat::Json if args.is_summary() => return io.print_json(&summary()),
             MaintainFormat::Csv if args.is_summary() => self.projects(forecast).csv(),
-            MaintainFormat::Table => io.render(report.text(matchers, args.explain), quiet, color),
-            MaintainFormat::Html => self.render_page(forecast, matchers),
-            MaintainFormat::Markdown => {
-                report.markdown(matchers).in_landscape(self.snapshot.sources).markdown()
-            }
-            MaintainFormat::Csv if forecast.shoots.is_empty() => {
+            MaintainFormat::Table => io.render(
+                append_unknown(report.text(matchers, args.explain), unknown),
+                quiet,
+                color,
+            ),
+            MaintainFormat::Html => self.render_page(forecast, unknown, matchers),
+            MaintainFormat::Markdown => append_unknown(report.markdown(matchers), unknown)
+                .in_landscape(self.snapshot.sources)
+                .markdown(),
+            MaintainFormat::Csv
+                if forecast.shoots.is_empty()
+                    && unknown.iter().all(|answer| answer.kind != AnswerKind::Shoot) =>
+            {
                 view::profiles_csv(&report.profiles)
             }
             MaintainFormat::Csv => view::shoots_csv(&report.shoots),
-            MaintainFormat::Json => return io.print_json(&view::MaintainJson::new(forecast)),
+            MaintainFormat::Json => {
+                return io.print_json(&view::MaintainJson::new(forecast, unknown));
+            }
         };
         io.stdout.write_all(text.as_bytes())
     }

@@ -7,6 +7,7 @@ use std::io;
 
 use crate::analysis::landscape::{DecodedObject, Landscape, ObjectSpec};
 use crate::analysis::messages::artifacts;
+use crate::analysis::profile_errors::{AnswerKind, ErrorScope};
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::analysis::{Snapshot, Uncertainty};
 use crate::base::config::Settings;
@@ -18,8 +19,15 @@ use crate::host::{CliError, CliResult, Exit, Io};
 use crate::input::input_errors;
 use crate::input::runner::{CommandSubject, InputRequest, LoadedInputs};
 use crate::input::values::TimeArg;
-use crate::ops::match_::{MatchError, MatchOptions, find_unreadable_field, match_profiles};
-use crate::output::views::match_::{self as view, MatchDisplayOptions, MatchView, QuietColumns};
+use crate::linter::lint::ValidatedProfiles;
+use crate::ops::match_::{
+    MatchError, MatchOptions, find_fatal_error, find_unreadable_field, match_profiles,
+    withhold_answers,
+};
+use crate::output::views::match_::{
+    self as view, MappedView, MatchDisplayOptions, MatchView, QuietColumns,
+};
+use crate::output::views::unknown::describe_error;
 
 use args::{MatchArgs, MatchFormat};
 
@@ -41,6 +49,7 @@ pub(in crate::cli) fn run(args: &MatchArgs, io: &mut Io<'_>) -> CliResult {
         per_landscape: args.format == Default::default(),
         subject: CommandSubject::Profiles,
         needs_shoots: false,
+        reads_examples: true,
         ..InputRequest::new(&args.input, &args.paths)
     };
     let command = (AnalysisCommand::Match, args.preview.enabled());
@@ -59,7 +68,8 @@ fn show_matches(
     io: &mut Io<'_>,
 ) -> CliResult {
     let preview = args.preview.enabled();
-    let mut selected = select_profiles(args, source, options, loaded, snapshot, problems, io)?;
+    let (mut selected, validated) =
+        select_profiles(args, source, options, loaded, snapshot, problems, io)?;
     if selected.is_empty() {
         return Ok(Exit::Failure);
     }
@@ -74,18 +84,38 @@ fn show_matches(
     selected.iter_mut().for_each(|profile| profile.add(preview));
     let matches = match match_profiles(&selected, options, snapshot) {
         Ok(matches) => matches,
-        Err(MatchError::UnknownRegion(message)) => return Err(CliError::input(message)),
-        Err(MatchError::UnknownNames(messages)) => {
-            for message in &messages {
-                io.complain(message);
+        Err(error) => {
+            match &error {
+                MatchError::UnknownRegion(message) => io.complain(message),
+                MatchError::UnknownNames(messages) => {
+                    messages.iter().for_each(|message| io.complain(message))
+                }
+            }
+            // The requested entry may be one whose name is invalid.
+            let cause = selected.iter().find_map(|profile| {
+                validated
+                    .errors_of(profile.item)
+                    .find(ErrorScope::has_uncertain_name)
+                    .map(describe_error)
+            });
+            if let Some(cause) = cause {
+                io.complain(&cause);
             }
             return Ok(Exit::Failure);
         }
     };
-    let views: Vec<_> = matches
-        .iter()
-        .map(|matched| MatchView::from_match(matched, options, loaded.settings.now))
-        .collect();
+    let mut answers = Vec::new();
+    for matched in &matches {
+        let mut view = MatchView::from_match(matched, options, loaded.settings.now);
+        let errors = validated.errors_of(matched.profile.item);
+        let unknown = withhold_answers(&mut view.answers, view.matcher, view.version, &errors);
+        if args.display.quiet {
+            problems.warn_about_unknown(&unknown);
+        }
+        answers.push((view, unknown));
+    }
+    let views: Vec<_> =
+        answers.iter().map(|(view, unknown)| MappedView::new(view).with_unknown(unknown)).collect();
     if views.is_empty() {
         io.complain(
             "no single profile has all of the requested machine types, images and versions",
@@ -95,8 +125,16 @@ fn show_matches(
         }
     }
     print_matches(args, &options.query, &views, selected.len() > 1, io)?;
-    let is_compatible = views.iter().any(MatchView::any_compatible);
-    Ok(Exit::from_findings(!is_compatible))
+    let is_compatible = views.iter().any(MappedView::any_compatible);
+    let mut unknown = answers.iter().flat_map(|(_, unknown)| unknown);
+    let may_be_compatible = unknown.any(|answer| {
+        !matches!(answer.kind, AnswerKind::DefaultImage | AnswerKind::DefaultVersion)
+    });
+    Ok(if may_be_compatible && !is_compatible {
+        Exit::Failure
+    } else {
+        Exit::from_findings(!is_compatible)
+    })
 }
 
 /// Returns the worker pool requirements, or `None` if the preview is disabled.
@@ -126,7 +164,7 @@ fn parse_worker_requirements(args: &MatchArgs) -> CliResult<Option<WorkerRequire
 fn print_matches(
     args: &MatchArgs,
     query: &Query,
-    views: &[MatchView<'_, '_, '_>],
+    views: &[MappedView<'_>],
     multiple_profiles: bool,
     io: &mut Io<'_>,
 ) -> io::Result<()> {
@@ -137,7 +175,7 @@ fn print_matches(
         explain: args.explain,
     };
     let text = match args.format {
-        MatchFormat::Human if args.display.quiet => view::quiet(
+        MatchFormat::Human if args.display.quiet => view::render_quiet(
             views,
             QuietColumns {
                 profile: multiple_profiles,
@@ -149,7 +187,7 @@ fn print_matches(
         }
         MatchFormat::Json => {
             let now = TimeArg::or_now(args.clock.now, io.now);
-            return io.print_json(&view::json(views, now, options));
+            return io.print_json(&view::build_report(views, now, options));
         }
     };
     io.stdout.write_all(text.as_bytes())
@@ -164,7 +202,7 @@ fn select_profiles<'a>(
     snapshot: &Snapshot<'a>,
     problems: &mut ProblemReporter<'_>,
     io: &mut Io<'_>,
-) -> CliResult<Vec<EffectiveProfile<'a>>> {
+) -> CliResult<(Vec<EffectiveProfile<'a>>, ValidatedProfiles<'a>)> {
     let sources = snapshot.sources;
     let parents = snapshot.parents();
     let settings = Settings { preview: args.preview.enabled(), ..Settings::at(io.now) };
@@ -188,26 +226,33 @@ fn select_profiles<'a>(
         .flat_map(|profile| std::iter::once(profile.item).chain(profile.parent))
         .collect();
     let files: Vec<FileId> = objects.iter().map(|item| item.file).collect();
+    let validated = problems.validate(snapshot, objects.iter().copied(), &loaded.settings);
     // A profile with a syntax error is still usable if the relevant lists end before the error.
     selected.retain(|profile| {
-        let result = match find_unreadable_field(profile, options, parents, sources) {
+        let errors = validated.errors_of(profile.item);
+        let is_regional = options.bastion || !options.regions.is_empty();
+        let unreadable = find_unreadable_field(profile, options, parents, sources);
+        let result = match unreadable.filter(|_| is_regional || !errors.is_complete) {
             Some((item, path)) => Err(Uncertainty::UnreadableField(item, path)),
             None => snapshot.require_unambiguous(profile.item),
         };
-        result.inspect_err(|reason| problems.report(reason)).is_ok()
+        if let Err(reason) = result {
+            problems.report(&reason);
+            return false;
+        }
+        let fatal = find_fatal_error(&errors, options);
+        fatal.inspect(|error| problems.reject_profile(profile.item, error)).is_none()
     });
+    let mut unreadable =
+        input_errors::files_with_syntax_problems(&[snapshot.input, snapshot.context]);
+    unreadable.retain(|file| files.contains(file));
     problems.explained_files = input_errors::print_decoding_errors(
         decoded,
         &settings,
-        Some(&files),
+        Some(&unreadable),
         !selected.is_empty(),
         io,
     );
-    for item in objects {
-        if !problems.explained_files.contains(&item.file) {
-            input_errors::print_decoding_error(item, sources, io);
-        }
-    }
     // The user did not ask about the other files that an implicit search finds.
     if source.is_implicit() {
         problems
@@ -215,5 +260,5 @@ fn select_profiles<'a>(
             .retain(|problem| problem.place().is_some_and(|place| files.contains(&place.file)));
     }
     problems.required_files = Some(files);
-    Ok(selected)
+    Ok((selected, validated))
 }

@@ -6,12 +6,12 @@ mod validation_gaps;
 
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::pluralize;
+use crate::analysis::profile_errors::ProfileErrors;
 use crate::analysis::resolution::effective_profile::{EffectiveProfile, ProfileName};
 use crate::analysis::resolution::parents::ParentIndex;
 use crate::analysis::{Snapshot, Uncertainty};
 use crate::apply::StoredForms;
-use crate::base::config::Preview;
-use crate::base::config::Settings;
+use crate::base::config::{Preview, Settings};
 use crate::base::model::time::Time;
 use crate::base::source::Sources;
 use crate::cli::problems::{AnalysisCommand, ProblemReporter, run_analysis};
@@ -19,11 +19,12 @@ use crate::host::{CliError, CliResult, Exit, Io, progress};
 use crate::input::repository::Confinement;
 use crate::input::runner::{CommandSubject, InputRequest, LoadedInputs};
 use crate::input::settings;
-use crate::linter::lint::describe_uncertainty;
+use crate::linter::lint::{describe_uncertainty, validate_profiles};
 use crate::ops::maintain::build_calendar;
 use crate::ops::table::{TableFilters, TableKind, TableSubject};
 use crate::output::findings::summary;
 use crate::output::pages::{self, ProfilePage, ProfilePageOptions, ReportedProfile, SiteContents};
+use crate::output::views::unknown::describe_error;
 
 use args::ReportArgs;
 use validation_gaps::find_gaps;
@@ -71,12 +72,14 @@ fn write_report(
         .items
         .iter()
         .filter(|item| item.body.profile().is_some() && loaded.selection.includes(item));
+    let validated = validate_profiles(snapshot, profiles.clone(), &settings);
     let mut entries = Vec::new();
     for item in profiles {
         let profile = snapshot.profile_for(item).inspect_err(|reason| problems.report(reason));
         entries.push(build_entry(
             item,
             profile.as_ref().copied(),
+            &validated.errors_of(item),
             snapshot.parents(),
             sources,
             options,
@@ -120,11 +123,12 @@ fn write_report(
 fn build_entry<'a>(
     item: &'a DecodedObject<'a>,
     profile: Result<&'a EffectiveProfile<'a>, &Uncertainty<'_>>,
+    errors: &ProfileErrors,
     parents: &'a ParentIndex<'a>,
     sources: &'a Sources,
     options: ProfilePageOptions<'_>,
 ) -> ReportedProfile<'a, 'a> {
-    let gaps = find_gaps(item, profile, parents, sources);
+    let mut gaps = find_gaps(item, profile, errors, parents, sources);
     let subject = |name| TableSubject {
         file: sources.get(item.file).name(),
         document: item.document.index,
@@ -134,10 +138,16 @@ fn build_entry<'a>(
         (None, Ok(profile)) => {
             let subject = subject(profile.name());
             let written = profile.written(parents, sources);
-            let matrix = options.build_table(profile, subject, options.kind);
-            let page = ProfilePage::new(profile, &written, subject, matrix, options);
-            let calendar = build_calendar(profile, options.now, (Time::MIN, Time::MAX), sources);
-            (page, Some(calendar))
+            let matrix = options.build_table(profile, errors, subject, options.kind);
+            let page = ProfilePage::new(profile, &written, errors, subject, matrix, options);
+            let error = errors.for_calendar(&profile.profile);
+            let calendar = error
+                .is_none()
+                .then(|| build_calendar(profile, options.now, (Time::MIN, Time::MAX), sources));
+            gaps.others.extend(error.map(|error| {
+                format!("the calendar depends on an error: {}", describe_error(&error))
+            }));
+            (page, calendar)
         }
         (reason, _) => {
             let name = ProfileName {

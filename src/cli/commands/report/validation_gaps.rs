@@ -3,6 +3,7 @@
 use crate::analysis::Uncertainty;
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::{self, artifacts};
+use crate::analysis::profile_errors::ProfileErrors;
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::analysis::resolution::extension;
 use crate::analysis::resolution::parents::ParentIndex;
@@ -10,13 +11,14 @@ use crate::base::source::{Place, Sources};
 use crate::gardener::provider;
 use crate::input::input_errors;
 use crate::linter::lint::describe_uncertainty;
+use crate::output::views::unknown::describe_error;
 
 /// Messages about the parts of a profile that were not validated.
 #[derive(Debug, Default)]
 pub(super) struct ValidationGaps {
     /// Set if no tables can be shown either.
     pub unusable_reason: Option<String>,
-    others: Vec<String>,
+    pub others: Vec<String>,
 }
 
 impl ValidationGaps {
@@ -29,6 +31,7 @@ impl ValidationGaps {
 pub(super) fn find_gaps(
     item: &DecodedObject<'_>,
     profile: Result<&EffectiveProfile<'_>, &Uncertainty<'_>>,
+    errors: &ProfileErrors,
     parents: &ParentIndex<'_>,
     sources: &Sources,
 ) -> ValidationGaps {
@@ -42,7 +45,8 @@ pub(super) fn find_gaps(
         Ok(profile) => profile,
         Err(reason) => return unusable(describe_uncertainty(reason, sources)),
     };
-    let unusable_reason = input_errors::explain_unusable(profile, sources);
+    let unusable_reason = input_errors::explain_unusable(profile, errors, sources)
+        .or_else(|| errors.for_whole_matrix().map(describe_error));
     let mut others = Vec::new();
     let mut profile_and_parent = std::iter::once(profile.item).chain(profile.parent);
     let is_unread = |item: &&DecodedObject<'_>| {

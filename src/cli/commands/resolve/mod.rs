@@ -5,6 +5,7 @@ pub(in crate::cli) mod args;
 use std::io;
 
 use crate::analysis::Snapshot;
+use crate::analysis::profile_errors::UnknownAnswer;
 use crate::base::config::Settings;
 use crate::base::model::time::Time;
 use crate::cli::problems::{AnalysisCommand, ProblemReporter};
@@ -12,9 +13,10 @@ use crate::cli::shoots;
 use crate::host::{CliError, CliResult, Exit, Io};
 use crate::input::flags::DisplayArgs;
 use crate::input::runner::{CommandSubject, InputRequest, LoadedInputs};
-use crate::ops::resolve::{AdmissionResult, ResolvedShoot, ResolvedShoots, resolve_snapshot};
+use crate::ops::resolve::{AdmissionResult, ResolvedShoot, ResolvedShoots, resolve_validated};
 use crate::output::Document;
 use crate::output::views::resolve as view;
+use crate::output::views::unknown::append_unknown;
 
 use args::{ResolveArgs, ResolveFormat};
 
@@ -56,22 +58,27 @@ fn resolve_landscape(
         preview: args.preview.enabled(),
         ..loaded.settings.clone()
     };
-    resolve_snapshot(snapshot, &settings, |resolved| {
+    let validated = problems.validate(snapshot, snapshot.list_shoot_profiles(), &settings);
+    resolve_validated(snapshot, &validated, &settings, |resolved, unknown| {
+        if args.write || args.format == ResolveFormat::Csv {
+            problems.warn_about_unknown(unknown);
+        }
         let incomplete = resolved.shoots.iter().filter_map(|shoot| shoot.unread.as_ref());
         for reason in resolved.unanswered.iter().chain(incomplete) {
             problems.report(&reason.clone().into());
         }
-        report_results(resolved, args, (snapshot, settings.now), io)
+        report_results(resolved, unknown, args, (snapshot, settings.now), io)
     })
 }
 
 fn report_results(
     resolved: &ResolvedShoots<'_>,
+    unknown: &[UnknownAnswer],
     args: &ResolveArgs,
     (snapshot, now): (&Snapshot<'_>, Time),
     io: &mut Io<'_>,
 ) -> CliResult {
-    if resolved.shoots.is_empty() && resolved.unanswered.is_empty() {
+    if resolved.shoots.is_empty() && resolved.unanswered.is_empty() && unknown.is_empty() {
         let exports = &snapshot.sources.deployment().exports;
         if args.write && exports.iter().any(|export| export.shoots > 0) {
             return Err(CliError::input(
@@ -80,11 +87,10 @@ fn report_results(
         }
         return Err(CliError::input("the input has no Shoot"));
     }
-    shoots::print_profile_decoding_errors(&resolved.profiles, snapshot.sources, io);
     // Only fully defaulted Shoots are printed as manifests.
     let selected: Vec<&ResolvedShoot<'_>> =
         resolved.shoots.iter().filter(|shoot| !args.write || shoot.unread.is_none()).collect();
-    let mut is_complete = true;
+    let mut is_complete = unknown.is_empty();
     let mut manifests = Vec::new();
     for shoot in selected.iter().filter(|_| args.write) {
         match shoot.written() {
@@ -96,7 +102,7 @@ fn report_results(
         }
     }
 
-    if selected.is_empty() {
+    if selected.is_empty() && unknown.is_empty() {
         return Ok(Exit::Failure);
     }
     if args.write {
@@ -108,7 +114,7 @@ fn report_results(
             ));
         }
     } else {
-        print_shoots(args, &resolved.shoots, (snapshot, now), io)?;
+        print_shoots(args, &resolved.shoots, unknown, (snapshot, now), io)?;
     }
     is_complete &=
         !selected.iter().any(|shoot| matches!(shoot.admitted, AdmissionResult::Unknown(_)));
@@ -118,6 +124,7 @@ fn report_results(
 fn print_shoots(
     args: &ResolveArgs,
     selected: &[ResolvedShoot<'_>],
+    unknown: &[UnknownAnswer],
     (snapshot, now): (&Snapshot<'_>, Time),
     io: &mut Io<'_>,
 ) -> io::Result<()> {
@@ -130,13 +137,19 @@ fn print_shoots(
     };
     let DisplayArgs { color, quiet } = args.display;
     let text = match args.format {
-        ResolveFormat::Table => io.render(view::text(selected, &explain), quiet, color),
-        ResolveFormat::Markdown => view::markdown(selected, &explain)
+        ResolveFormat::Table => {
+            io.render(append_unknown(view::text(selected, &explain), unknown), quiet, color)
+        }
+        ResolveFormat::Markdown => append_unknown(view::markdown(selected, &explain), unknown)
             .in_landscape(snapshot.sources)
             .quiet(quiet)
             .markdown(),
         ResolveFormat::Csv => view::csv(selected),
-        ResolveFormat::Json => return io.print_json(&view::json(selected, now)),
+        ResolveFormat::Json => {
+            let mut report = view::json(selected, now);
+            report.unknown = unknown;
+            return io.print_json(&report);
+        }
     };
     io.stdout.write_all(text.as_bytes())
 }

@@ -2,11 +2,9 @@
 
 pub(crate) mod args;
 
-use std::collections::HashSet;
 use std::io;
 
 use crate::analysis::Snapshot;
-use crate::analysis::messages::quoted;
 use crate::analysis::messages::suggestion::format_suggestion;
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::base::config::Preview;
@@ -17,8 +15,10 @@ use crate::gardener::matching::NamePattern;
 use crate::host::{CliError, CliResult, Exit, Io};
 use crate::input::input_errors;
 use crate::input::runner::{self, CommandSubject, InputRequest, LoadedInputs};
+use crate::linter::lint::ValidatedProfiles;
 use crate::ops::table::{
-    self, ProfileTable, TableFilters, TableRegion, TableRequest, TableStyle, TableSubject,
+    self, ProfileTable, TableFailure, TableFilters, TableRegion, TableRequest, TableStyle,
+    TableSubject,
 };
 use crate::output::pages::{self, PageFrame, ProfilePage};
 use crate::output::profile_order::order_parents_first;
@@ -64,6 +64,7 @@ pub(in crate::cli) fn run(args: &TableArgs, io: &mut Io<'_>) -> CliResult {
         per_landscape: args.format == Default::default(),
         subject: CommandSubject::Profiles,
         needs_shoots: false,
+        reads_examples: true,
         ..InputRequest::new(&args.input, &args.paths)
     };
     runner::run(&request, io, |loaded, io| {
@@ -89,14 +90,22 @@ fn tabulate_landscape(
 
     let mut profiles = Vec::new();
     let mut errors = Vec::new();
-    for item in snapshot.input.items.iter().filter(|item| {
+    let items = snapshot.input.items.iter().filter(|item| {
         item.body.profile().is_some() && item.document.readable() && loaded.selection.includes(item)
-    }) {
+    });
+    let validated = problems.validate(snapshot, items.clone(), &loaded.settings);
+    for item in items {
+        let invalid = validated.errors_of(item);
         match snapshot.profile_for(item) {
-            Ok(profile) => match input_errors::explain_unusable(profile, sources) {
-                Some(reason) => errors.push(reason),
-                None => profiles.push(profile),
-            },
+            Ok(profile) => {
+                if let Some(reason) = input_errors::explain_unusable(profile, &invalid, sources) {
+                    errors.push(reason);
+                } else if let Some(error) = invalid.for_whole_matrix() {
+                    problems.reject_profile(item, error);
+                } else {
+                    profiles.push(profile);
+                }
+            }
             Err(reason) => problems.report(&reason),
         }
     }
@@ -140,11 +149,23 @@ fn tabulate_landscape(
             document: item.document.index,
             name,
         };
-        let request = TableRequest { subject, filters: &filters, options, style };
+        let request = TableRequest {
+            subject,
+            filters: &filters,
+            options,
+            style,
+            errors: &validated.errors_of(item),
+        };
         for result in request.build_all(profile, &args.region) {
             match result {
-                Ok(table) => tables.push((profile, *written, table)),
-                Err(reason) => empty.push(format!(
+                Ok(table) => {
+                    if args.format == MatrixFormat::Csv {
+                        problems.warn_about_unknown(&table.unknown);
+                    }
+                    tables.push((profile, *written, table));
+                }
+                Err(TableFailure::Unknown(unknown)) => problems.warn_about_unknown(&unknown),
+                Err(TableFailure::Unavailable(reason)) => empty.push(format!(
                     "nothing to show for {} `{}` in {}: {reason}",
                     name.kind.as_str(),
                     name.qualified(),
@@ -156,7 +177,7 @@ fn tabulate_landscape(
     print_notes(&tables, io);
     let shown = tables.len();
     if shown > 0 {
-        print_tables(args, tables, &filters, options, sources, io)?;
+        print_tables(args, tables, &validated, &filters, options, sources, io)?;
     }
     if unmatched.is_empty() {
         errors.extend(empty);
@@ -173,11 +194,8 @@ fn print_notes(
     io: &mut Io<'_>,
 ) {
     let mut notes = Vec::new();
-    for (_, written, table) in tables {
+    for (_, _, table) in tables {
         let profile = table.subject.name;
-        notes.extend(find_undefined_capability(written).map(|name| {
-            format!("{profile} does not define the capability {}, so the table ignores it; run `cpcap lint` for details", quoted(name))
-        }));
         if let Some(TableRegion { name, unknown_images: Some(reason), .. }) = &table.region {
             notes.push(format!(
                 "the provider images of {profile} in {name} were not checked: {reason}"
@@ -188,18 +206,6 @@ fn print_notes(
     for note in notes {
         io.complain(&format!("note: {note}"));
     }
-}
-
-/// Returns a capability that a machine type sets, although `machineCapabilities` lacks it.
-fn find_undefined_capability<'a>(profile: &CloudProfile<'a>) -> Option<&'a str> {
-    let defined: HashSet<_> =
-        profile.machine_capabilities.iter().map(|definition| *definition.name).collect();
-    profile
-        .machine_types
-        .iter()
-        .flat_map(|machine| machine.capabilities.iter())
-        .map(|capability| *capability.name)
-        .find(|name| !defined.contains(name))
 }
 
 /// Describes the values of `--region` that match no region of any profile.
@@ -226,6 +232,7 @@ type ProfileTables<'p, 't> =
 fn print_tables<'t>(
     args: &TableArgs,
     tables: ProfileTables<'_, 't>,
+    validated: &ValidatedProfiles<'t>,
     filters: &TableFilters,
     options: table::TableOptions,
     sources: &Sources,
@@ -267,7 +274,14 @@ fn print_tables<'t>(
                 ProfileTable<'t>,
             )| {
                 let subject = first.subject;
-                ProfilePage::new(profile, written, subject, Ok(first), options)
+                ProfilePage::new(
+                    profile,
+                    written,
+                    &validated.errors_of(profile.item),
+                    subject,
+                    Ok(first),
+                    options,
+                )
             };
             let pages = tables.into_iter().map(page).collect();
             pages::render_profiles_page(pages, PageFrame::default(), sources, options)

@@ -8,14 +8,14 @@ use crate::gardener::capability::{ARCHITECTURE, BitLayout, CapabilityRow, traits
 /// A longer list of values is named by the values that it lacks, if those are fewer.
 const MAX_VALUES: usize = 3;
 
-pub(super) struct NameFormatter<'m, 't> {
+pub(crate) struct NameFormatter<'m, 't> {
     layout: &'m BitLayout<'t>,
     /// The values that several capabilities define.
     shared: HashSet<&'t str>,
 }
 
 impl<'m, 't> NameFormatter<'m, 't> {
-    pub(super) fn new(layout: &'m BitLayout<'t>) -> Self {
+    pub(crate) fn new(layout: &'m BitLayout<'t>) -> Self {
         let mut seen = HashSet::new();
         let values = layout.bits().map(|(_, bit)| bit.value);
         Self { layout, shared: values.filter(|value| !seen.insert(*value)).collect() }
@@ -33,7 +33,7 @@ impl<'m, 't> NameFormatter<'m, 't> {
     }
 
     /// Whether a value is understood without its capability.
-    pub(super) fn is_clear(&self, value: &str) -> bool {
+    pub(crate) fn is_clear(&self, value: &str) -> bool {
         value.len() > 1
             && value.contains(char::is_alphabetic)
             && !traits::is_boolean(value)

@@ -7,7 +7,7 @@ mod tree;
 
 use std::collections::HashMap;
 
-use self::formatter::NameFormatter;
+pub(crate) use self::formatter::NameFormatter;
 use self::tree::FlavorTree;
 use super::{IndexedImageVersion, Matcher};
 use crate::base::model::cloudprofile::{Capabilities, Capability};

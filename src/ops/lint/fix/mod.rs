@@ -2,6 +2,7 @@
 //! and leaves the rest of the file unchanged.
 
 mod dependencies;
+mod draft_names;
 mod regressions;
 mod running_versions;
 mod selection;
@@ -146,7 +147,8 @@ pub(crate) fn fix_applied(sources: &Sources, outcome: LintOutcome, job: FixJob<'
         .map(|input| input.file)
         .collect();
     let job = FixJob { files: &changeable, ..job };
-    let versions = write_running_versions(sources, outcome, job);
+    let mut versions = write_running_versions(sources, outcome, job);
+    draft_names::rename_draft_fields(&mut versions, job);
     let mut result = fix_in_rounds(&versions.sources, versions.outcome, job);
     for (file, findings) in versions.fixed {
         result.fixed.entry(file).or_default().extend(findings);

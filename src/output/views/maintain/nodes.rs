@@ -3,6 +3,7 @@
 use schemars::JsonSchema;
 use serde::Serialize;
 
+use crate::analysis::profile_errors::UnknownAnswer;
 use crate::base::model::time::Time;
 use crate::gardener::nodes::{NodeAction, NodeRange};
 use crate::ops::maintain::{MaintainReport, MaintenanceForecast, NodesOnDate};
@@ -22,6 +23,9 @@ pub(crate) struct MaintainJson<'a> {
     /// The settings that maintenance removes or rewrites, by date.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     settings: Vec<ChangedSetting>,
+    /// The answers that are left out, because they depend on an entry that Gardener rejects.
+    #[serde(skip_serializing_if = "<[_]>::is_empty")]
+    pub unknown: &'a [UnknownAnswer],
 }
 
 /// What a window does to the nodes of a pool.
@@ -46,7 +50,10 @@ struct JsonPoolUpdate<'a> {
 }
 
 impl<'a> MaintainJson<'a> {
-    pub(crate) fn new(forecast: &'a MaintenanceForecast<'a>) -> Self {
+    pub(crate) fn new(
+        forecast: &'a MaintenanceForecast<'a>,
+        withheld: &'a [UnknownAnswer],
+    ) -> Self {
         let nodes = forecast.pool_updates().into_iter().map(|update| JsonPoolUpdate {
             shoot: update.shoot.qualified_name(),
             pool: update.pool,
@@ -59,6 +66,7 @@ impl<'a> MaintainJson<'a> {
             report: &forecast.report,
             nodes: nodes.collect(),
             settings: list_changed_settings(forecast),
+            unknown: withheld,
         }
     }
 }

@@ -7,6 +7,7 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use crate::analysis::messages::{join_truncated, pluralize};
+use crate::analysis::profile_errors::UnknownAnswer;
 use crate::base::model::time::Time;
 use crate::base::sort::StableSort as _;
 use crate::ops::maintain::{MaintenanceForecast, NodesOnDate, SCHEMA_VERSION, UpdateOutcome};
@@ -36,6 +37,9 @@ pub(crate) struct MaintenanceSummary<'a> {
     /// The settings that maintenance removes or rewrites, by date.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     settings: Vec<ChangedSetting>,
+    /// The answers that are left out, because they depend on an entry that Gardener rejects.
+    #[serde(skip_serializing_if = "<[_]>::is_empty")]
+    unknown: &'a [UnknownAnswer],
     /// With `--group-by project`: the projects that have updates, failures or changed settings, by name.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub projects: Option<ProjectUpdates<'a>>,
@@ -81,9 +85,12 @@ struct UpdateGroup<'a> {
 }
 
 impl<'a> MaintenanceSummary<'a> {
-    pub(crate) fn new(forecast: &'a MaintenanceForecast<'a>) -> Self {
+    pub(crate) fn new(
+        forecast: &'a MaintenanceForecast<'a>,
+        withheld: &'a [UnknownAnswer],
+    ) -> Self {
         let shoots = &forecast.report.shoots;
-        let unknown = forecast.unanswered.len();
+        let unknown = forecast.unanswered.len() + withheld.len();
         let mut groups: Vec<UpdateGroup<'a>> = Vec::new();
         let mut indices = HashMap::new();
         let mut reasons = HashSet::new();
@@ -127,6 +134,7 @@ impl<'a> MaintenanceSummary<'a> {
             groups,
             nodes: forecast.nodes_by_date(),
             settings: list_changed_settings(forecast),
+            unknown: withheld,
             projects: None,
         }
     }

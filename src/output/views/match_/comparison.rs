@@ -255,7 +255,7 @@ fn status_style(status: MatchStatus) -> TextStyle {
         MatchStatus::Yes => TextStyle::new(Color::Green),
         MatchStatus::No => TextStyle::new(Color::Red),
         MatchStatus::Caveat => TextStyle::new(Color::Yellow),
-        MatchStatus::Inactive => TextStyle::PLAIN,
+        MatchStatus::Inactive | MatchStatus::Unknown => TextStyle::PLAIN,
     }
 }
 

@@ -214,12 +214,15 @@ fn exclusion_reason(
     image: &ImageAnswer<'_, '_, '_>,
 ) -> String {
     let matcher = view.matcher;
-    let (_, description) = pairs::image_status(view, group, image);
+    let (status, description) = pairs::image_status(view, group, image);
     let count: usize = image.groups.iter().map(|group| group.versions.len()).sum();
     let Some(newest) = image.groups.first() else {
         return description;
     };
-    if !group.usable || newest.verdict == PairVerdict::UnknownArchitecture {
+    if !group.usable
+        || status == MatchStatus::Unknown
+        || newest.verdict == PairVerdict::UnknownArchitecture
+    {
         return description;
     }
     if let Some(idle) = image.groups.iter().find(|group| group.verdict == PairVerdict::Fits) {

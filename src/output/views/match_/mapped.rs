@@ -3,12 +3,15 @@
 use std::ops::Deref;
 
 use super::MatchView;
+use crate::analysis::profile_errors::{AnswerKind, UnknownAnswer};
 use crate::gardener::flavor_map::{FlavorMap, MapCell};
 
 /// A [`MatchView`] and the provider images in its regions.
 pub(crate) struct MappedView<'v> {
     pub(super) view: &'v MatchView<'v, 'v, 'v>,
     pub(super) map: FlavorMap<'v, 'v>,
+    /// The answers that were removed from `view`.
+    pub(super) unknown: &'v [UnknownAnswer],
 }
 
 impl<'v> Deref for MappedView<'v> {
@@ -24,7 +27,24 @@ impl<'v> MappedView<'v> {
         let context = view.decoded_artifacts();
         let regions = context.map_or(view.regions, |context| context.regions);
         let catalog = context.map(|context| context.catalog);
-        Self { view, map: FlavorMap::for_regions(view.matcher, catalog, regions.to_vec()) }
+        Self {
+            view,
+            map: FlavorMap::for_regions(view.matcher, catalog, regions.to_vec()),
+            unknown: &[],
+        }
+    }
+
+    pub(crate) fn with_unknown(self, unknown: &'v [UnknownAnswer]) -> Self {
+        Self { unknown, ..self }
+    }
+
+    /// Whether a requested version of the image at an index was left out.
+    pub(super) fn has_unknown_version(&self, image: usize) -> bool {
+        let name = Some(self.image_name(image));
+        self.unknown.iter().any(|answer| {
+            answer.is_about(AnswerKind::ImageVersion, name)
+                || answer.is_about(AnswerKind::Image, name)
+        })
     }
 
     /// Returns the provider images for a machine type index and a version index, if they are known.

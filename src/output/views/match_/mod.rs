@@ -32,10 +32,12 @@ use crate::gardener::matching::{
 use crate::output::Document;
 use crate::output::runner_commands::escape_runner_commands;
 use crate::output::views::machine_types::write_machine_types;
+use crate::output::views::unknown::write_unknown;
 
 pub use artifacts::ArtifactContext;
 pub(crate) use artifacts::render_by_machine_type as artifacts;
 pub(crate) use flavors::render_flavor;
+pub(crate) use json::build_report;
 pub use json::{MatchReport, SCHEMA_VERSION, json};
 
 pub(crate) use mapped::MappedView;
@@ -100,7 +102,7 @@ impl<'m, 'a, 't> MatchView<'m, 'a, 't> {
 }
 
 impl MappedView<'_> {
-    fn any_compatible(&self) -> bool {
+    pub(crate) fn any_compatible(&self) -> bool {
         if let Some(bastion) = &self.bastion {
             return bastion::can_start(self, bastion);
         }
@@ -146,13 +148,9 @@ pub struct QuietColumns {
 
 /// Renders the results for a terminal.
 #[must_use]
-pub(crate) fn render_text(
-    views: &[MatchView<'_, '_, '_>],
-    options: MatchDisplayOptions,
-) -> Document {
+pub(crate) fn render_text(views: &[MappedView<'_>], options: MatchDisplayOptions) -> Document {
     let mut out = Document::default();
     for (index, view) in views.iter().enumerate() {
-        let view = &MappedView::new(view);
         if index > 0 {
             out.blank();
         }
@@ -177,6 +175,7 @@ pub(crate) fn render_text(
                 listing::write_machine_types(view, options, &mut out);
             }
         }
+        write_unknown(view.unknown, &mut out);
     }
     out
 }
@@ -185,10 +184,13 @@ pub(crate) fn render_text(
 /// images were requested.
 #[must_use]
 pub fn quiet(views: &[MatchView<'_, '_, '_>], columns: QuietColumns) -> String {
+    render_quiet(&Vec::from_iter(views.iter().map(MappedView::new)), columns)
+}
+
+pub(crate) fn render_quiet(views: &[MappedView<'_>], columns: QuietColumns) -> String {
     let mut out = String::new();
     for view in views {
-        let view = &MappedView::new(view);
-        let same = |other: &&MatchView<'_, '_, '_>| other.name.qualified() == view.name.qualified();
+        let same = |other: &&MappedView<'_>| other.name.qualified() == view.name.qualified();
         let lead = if columns.profile && views.iter().filter(same).count() > 1 {
             let document = match view.document {
                 0 => String::new(),

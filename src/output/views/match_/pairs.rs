@@ -98,6 +98,12 @@ pub(super) fn image_status(
     let (status, description) = capability_status(view, group, image);
     let machine = group.machines[0];
     let mut compatible = image.fitting.iter();
+    if group.usable
+        && view.has_unknown_version(image.image)
+        && !compatible.clone().any(|version| view.can_start(machine, *version))
+    {
+        return (MatchStatus::Unknown, "unknown, because a version is invalid".to_owned());
+    }
     // With `--region`, a version must also be able to start there.
     if image.fitting.is_empty() || compatible.any(|version| view.can_start(machine, *version)) {
         (status, description.to_owned())

@@ -19,6 +19,8 @@ pub(crate) enum MatchStatus {
     /// Compatible, but expired or not yet available.
     Inactive,
     No,
+    /// It depends on an invalid entry.
+    Unknown,
 }
 
 impl MatchStatus {
@@ -28,13 +30,14 @@ impl MatchStatus {
             Self::Caveat => "!",
             Self::Inactive => "–",
             Self::No => "✗",
+            Self::Unknown => "?",
         }
     }
 
     pub(crate) fn style(self) -> TextStyle {
         match self {
             Self::Yes => TextStyle::new(Color::Green).bold(),
-            Self::Caveat => TextStyle::new(Color::Yellow).bold(),
+            Self::Caveat | Self::Unknown => TextStyle::new(Color::Yellow).bold(),
             Self::Inactive => TextStyle::DIMMED,
             Self::No => TextStyle::new(Color::Red).bold(),
         }

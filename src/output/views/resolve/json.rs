@@ -5,6 +5,7 @@ use serde::Serialize;
 
 use crate::analysis::messages::artifacts;
 use crate::analysis::messages::codes::codes;
+use crate::analysis::profile_errors::UnknownAnswer;
 use crate::base::model::lifecycle::CurrentClassification;
 use crate::base::model::path::FieldPath;
 use crate::base::model::time::Time;
@@ -28,6 +29,9 @@ pub struct ResolveReport<'a> {
     now: String,
     /// The Shoots.
     shoots: Vec<JsonShoot<'a>>,
+    /// The answers that are left out, because they depend on an entry that Gardener rejects.
+    #[serde(skip_serializing_if = "<[_]>::is_empty")]
+    pub(crate) unknown: &'a [UnknownAnswer],
 }
 
 /// A Shoot.
@@ -162,6 +166,7 @@ pub fn json<'v>(shoots: &'v [ResolvedShoot<'_>], now: Time) -> ResolveReport<'v>
         schema_version: SCHEMA_VERSION,
         now: now.to_string(),
         shoots: shoots.iter().map(convert_shoot).collect(),
+        unknown: &[],
     }
 }
 

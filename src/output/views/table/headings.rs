@@ -32,7 +32,7 @@ impl ColumnHeading {
         let state = TableNotation::classification(column);
         let count = column.names.len();
         match &column.heading {
-            VersionHeading::All => Self { names, state, detail: None },
+            VersionHeading::All | VersionHeading::Unknown => Self { names, state, detail: None },
             VersionHeading::Flavor { name, .. } if state.is_some() => {
                 Self { names, state, detail: Some(escape_line(name).into_owned()) }
             }
@@ -42,7 +42,7 @@ impl ColumnHeading {
                 Self {
                     names: vec![escape_line(name).into_owned()],
                     state: Some(versions),
-                    detail: None,
+                    detail: find_distinguishing_version(table, column),
                 }
             }
             VersionHeading::First { is_default, precedes_others, .. } => {
@@ -58,6 +58,46 @@ impl ColumnHeading {
             }
         }
     }
+}
+
+/// Returns `(1.2.0)` or `(1.2.0 +3)`, if a flavor has further columns for other versions.
+fn find_distinguishing_version(
+    table: &ProfileTable<'_>,
+    column: &TableColumn<'_>,
+) -> Option<String> {
+    let is_split = matches!(column.heading, VersionHeading::Flavor { .. })
+        && column.classification.is_none()
+        && table.columns.iter().any(|other| {
+            other.group == column.group
+                && other.heading == column.heading
+                && other.names != column.names
+        });
+    match &is_split.then(|| column_names(column))?[..] {
+        [] => None,
+        [only] => Some(format!("({only})")),
+        [first, others @ ..] => Some(format!("({first} +{})", others.len())),
+    }
+}
+
+/// Explains the headings of flavors that stand for several versions.
+pub(super) fn list_heading_legend(table: &ProfileTable<'_>) -> Vec<DefinitionEntry> {
+    let mut legend = Vec::new();
+    let mut columns = table.columns.iter();
+    if columns.clone().any(|column| {
+        matches!(column.heading, VersionHeading::Flavor { .. }) && column.classification.is_none()
+    }) {
+        legend.push(DefinitionEntry::symbol(
+            "in N",
+            "the number of versions that the column stands for",
+        ));
+    }
+    if columns.any(|column| find_distinguishing_version(table, column).is_some()) {
+        legend.push(DefinitionEntry::symbol(
+            "(version)",
+            "the flavor has several columns, because its results differ between versions",
+        ));
+    }
+    legend
 }
 
 /// Returns footnotes that spell out the abbreviated headings.
@@ -85,7 +125,10 @@ pub(super) fn list_footnotes(
                         None => names.join(", "),
                     };
                     let count = pluralize(names.len(), "version");
-                    let term = format!("{group}{}", escape_line(name));
+                    let suffix = find_distinguishing_version(table, column)
+                        .map(|version| format!(" {version}"));
+                    let term =
+                        format!("{group}{}{}", escape_line(name), suffix.unwrap_or_default());
                     notes.push(DefinitionEntry::name(term, format!("in {count}: {versions}")));
                 }
             }
@@ -98,7 +141,7 @@ pub(super) fn list_footnotes(
             // Adjacent flavor columns of the same versions share one footnote.
             _ if last == Some((column.group, &column.names)) => {}
             _ if names.len() <= 2 || column.range.is_some() || lists_all(column) => {}
-            VersionHeading::All | VersionHeading::Flavor { .. } => {
+            VersionHeading::All | VersionHeading::Unknown | VersionHeading::Flavor { .. } => {
                 last = Some((column.group, &column.names));
                 let term = format!("{group}{}", truncate_list(&names, 1, "+ ").join(" "));
                 notes.push(DefinitionEntry::name(term, names.join(", ")));

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use schemars::JsonSchema;
 use serde::Serialize;
 
+use crate::analysis::profile_errors::UnknownAnswer;
 use crate::base::model::time::Time;
 use crate::ops::table::{
     ArtifactAvailability, CellValue, FlavorText, KubernetesVersionDetails, MachineTypeDetails,
@@ -49,6 +50,9 @@ struct JsonTable<'a> {
     region: Option<&'a str>,
     /// Rows and columns.
     table: Content<'a>,
+    /// The answers that are left out, because they depend on an entry that Gardener rejects.
+    #[serde(skip_serializing_if = "<[_]>::is_empty")]
+    unknown: &'a [UnknownAnswer],
 }
 
 /// Rows and columns. The cells of a row are in the order of the columns.
@@ -339,6 +343,7 @@ fn convert_table<'a>(table: &'a ProfileTable<'_>) -> JsonTable<'a> {
         legacy: table.legacy,
         region: table.region.as_ref().map(|region| region.name),
         table: content,
+        unknown: &table.unknown,
     }
 }
 

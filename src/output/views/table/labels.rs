@@ -10,9 +10,9 @@ use crate::ops::table::{
     CellLabel, CellValue, ProfileTable, RegionalException, TableKind, TableRow, VersionHeading,
 };
 use crate::output::DefinitionEntry;
-use crate::output::views::table::headings::list_footnotes;
+use crate::output::views::table::headings::{list_footnotes, list_heading_legend};
 use crate::output::views::table::names::{column_group, column_names};
-use crate::output::views::table::notation::{TableNotation, is_other_flavor};
+use crate::output::views::table::notation::{INVALID, TableNotation, is_other_flavor};
 
 /// With more names than this, a row cannot show them all.
 const LARGE_ROW: usize = 40;
@@ -27,9 +27,22 @@ pub(crate) struct TableTexts {
     pub row_labels: Option<(&'static str, Vec<String>)>,
     /// The reasons and regional exceptions. They are results, so `--quiet` keeps them.
     pub exceptions: Vec<DefinitionEntry>,
+    /// The machine types of the rows that are labelled by their hardware.
+    pub members: Vec<DefinitionEntry>,
     pub legend: Vec<DefinitionEntry>,
     /// The names that the headings abbreviate.
     pub footnotes: Vec<DefinitionEntry>,
+}
+
+/// How much of the flavors' names moves below the table, to make it narrower.
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+pub(super) enum Density {
+    #[default]
+    Full,
+    /// A cell refers to another flavor by a letter.
+    ShortCells,
+    /// In addition, the flavor of each row is listed with its machine types.
+    NoFlavorColumn,
 }
 
 /// The notes below a table, in the order of their first use.
@@ -37,14 +50,24 @@ pub(crate) struct TableTexts {
 struct Notes<'p, 't> {
     reasons: BTreeMap<&'p Incompatibility<'t>, String>,
     regions: BTreeMap<&'p RegionalException<'t>, String>,
+    flavors: BTreeMap<&'p str, String>,
+    density: Density,
     reason_entries: Vec<DefinitionEntry>,
     region_entries: Vec<DefinitionEntry>,
 }
 
 impl TableTexts {
     pub(crate) fn new(table: &ProfileTable<'_>, notation: &TableNotation) -> Self {
+        Self::with_density(table, notation, Density::Full)
+    }
+
+    pub(super) fn with_density(
+        table: &ProfileTable<'_>,
+        notation: &TableNotation,
+        density: Density,
+    ) -> Self {
         let mut cells = vec![Vec::new(); table.cells.len()];
-        let mut notes = Notes::default();
+        let mut notes = Notes { density, ..Notes::default() };
         for row in &table.rows {
             for index in table.columns.iter().map(|column| table.cell_index(row, column)) {
                 if cells[index].is_empty() {
@@ -63,18 +86,21 @@ impl TableTexts {
         }
         let mut footnotes = list_footnotes(table, notation);
         footnotes.extend(list_expired(table));
+        let members = list_members(table, notation, density);
         Self {
             cells,
-            row_labels: list_row_labels(table),
+            row_labels: list_row_labels(table)
+                .filter(|_| density != Density::NoFlavorColumn || members.is_empty()),
+            members,
             exceptions,
-            legend: notation.legend(table),
+            legend: notation.legend(table).into_iter().chain(list_heading_legend(table)).collect(),
             footnotes,
         }
     }
 
     /// Says how to find a name in a row that cannot show them all.
     pub(super) fn explain_large_rows(mut self, table: &ProfileTable<'_>) -> Self {
-        if table.rows.iter().any(|row| row.names.len() > LARGE_ROW) {
+        if self.members.is_empty() && table.rows.iter().any(|row| row.names.len() > LARGE_ROW) {
             let text = "the number of entries; to find one, use --expand or a filter such as --machine-type";
             self.legend.push(DefinitionEntry::symbol("(N)", text));
         }
@@ -97,6 +123,13 @@ impl<'p, 't> Notes<'p, 't> {
         let label = match &details.label {
             CellLabel::None | CellLabel::Incompatible(Incompatibility::Architecture(None)) => None,
             CellLabel::Flavor(_) if *cell == CellValue::Taken => None,
+            CellLabel::Flavor(name)
+                if self.density != Density::Full
+                    && is_other_flavor(row, details)
+                    && matches!(cell, CellValue::Flavor { .. }) =>
+            {
+                Some(self.refer_to_flavor(name, notation))
+            }
             CellLabel::Flavor(name) => {
                 is_other_flavor(row, details).then(|| escape_line(name).into_owned())
             }
@@ -104,6 +137,7 @@ impl<'p, 't> Notes<'p, 't> {
                 Some(format!("no {}", escape_name(name)))
             }
             CellLabel::Incompatible(reason) => Some(self.refer_to_reason(reason, notation)),
+            CellLabel::Unknown => return vec![INVALID.to_owned()],
             CellLabel::NoImage => Some("no image".to_owned()),
         };
         let mut lines = notation.cell(cell, label.as_deref());
@@ -117,6 +151,17 @@ impl<'p, 't> Notes<'p, 't> {
             lines[0] += &format!(" {marker}");
         }
         lines
+    }
+
+    fn refer_to_flavor(&mut self, name: &'p str, notation: &TableNotation) -> String {
+        let letter = self.flavors.entry(name).or_insert_with(|| {
+            let letter = format_letter(self.reason_entries.len());
+            let text = format!("gets the flavor {}", escape_line(name));
+            self.reason_entries
+                .push(DefinitionEntry::symbol(format!("{} {letter}", notation.yes), text));
+            letter
+        });
+        letter.clone()
     }
 
     fn refer_to_reason(
@@ -133,6 +178,22 @@ impl<'p, 't> Notes<'p, 't> {
         });
         letter.clone()
     }
+}
+
+fn list_members(
+    table: &ProfileTable<'_>,
+    notation: &TableNotation,
+    density: Density,
+) -> Vec<DefinitionEntry> {
+    let describe = |row: &TableRow<'_>| {
+        let label = TableNotation::add_note(row, &escape_line(&row.hardware.as_ref()?.label));
+        let mut text = notation.row_names(row);
+        if let Some(flavor) = row.flavor.as_ref().filter(|_| density == Density::NoFlavorColumn) {
+            text = format!("flavor {}; {text}", escape_line(flavor));
+        }
+        Some(DefinitionEntry::name(label, text))
+    };
+    table.rows.iter().filter_map(describe).collect()
 }
 
 fn describe_exception(table: &ProfileTable<'_>, exception: &RegionalException<'_>) -> String {
@@ -182,14 +243,21 @@ fn list_row_labels(table: &ProfileTable<'_>) -> Option<(&'static str, Vec<String
     // By flavor, the columns already name them.
     if has_flavors && table.kind != TableKind::Flavors {
         let label = |row: &TableRow<'_>| {
-            escape_line(row.flavor.as_deref().unwrap_or("(none)")).into_owned()
+            escape_line(row.flavor.as_deref().unwrap_or(if row.is_unknown {
+                "unknown"
+            } else {
+                "(none)"
+            }))
+            .into_owned()
         };
         return Some((heading, table.rows.iter().map(label).collect()));
     }
     let differ = table.rows.windows(2).any(|pair| pair[0].architecture != pair[1].architecture);
     let label =
         |row: &TableRow<'_>| escape_name(row.architecture.unwrap_or("unknown")).into_owned();
-    (differ && !has_flavors).then(|| ("Arch", table.rows.iter().map(label).collect()))
+    let has_hardware = table.rows.iter().any(|row| row.hardware.is_some());
+    (differ && !has_flavors && !has_hardware)
+        .then(|| ("Arch", table.rows.iter().map(label).collect()))
 }
 
 /// Returns a spreadsheet-style label: `a` to `z`, then `aa`.

@@ -6,6 +6,7 @@ use crate::output::views::table::headings::ColumnHeading;
 use crate::output::views::table::labels::TableTexts;
 use crate::output::views::table::names::column_group;
 use crate::output::views::table::notation::TableNotation;
+use crate::output::views::unknown::write_unknown;
 use crate::output::{ColumnWidths, Document, DocumentBlock, DocumentTable, TableCell, TextStyle};
 
 pub(crate) fn render_markdown(tables: &[ProfileTable<'_>], ascii: bool) -> Document {
@@ -24,6 +25,7 @@ fn write_table(profile_table: &ProfileTable<'_>, ascii: bool, out: &mut Document
         write_matrix(profile_table, &notation, out);
     }
     availability::write_details(profile_table, out);
+    write_unknown(&profile_table.unknown, out);
 }
 
 fn write_matrix(profile_table: &ProfileTable<'_>, notation: &TableNotation, out: &mut Document) {
@@ -53,7 +55,7 @@ fn write_matrix(profile_table: &ProfileTable<'_>, notation: &TableNotation, out:
         );
     }
     out.push(DocumentBlock::Table(table));
-    out.list(texts.exceptions);
+    out.list(texts.members.into_iter().chain(texts.exceptions));
     out.remark(|out| out.list(texts.legend.into_iter().chain(texts.footnotes)));
 }
 

@@ -6,17 +6,19 @@ use std::fmt::Write as _;
 use crate::analysis::messages::machine_types::MAX_UNABBREVIATED;
 use crate::analysis::messages::{format_document, numbered_name, pluralize, truncate_list};
 use crate::base::model::lifecycle::{Classification, CurrentClassification};
-use crate::base::sanitize::escape_name;
-use crate::gardener::matching::Incompatibility;
+use crate::base::sanitize::{escape_line, escape_name};
 use crate::ops::table::{
-    ArtifactAvailability, CellDetails, CellLabel, CellValue, ProfileTable, TableColumn, TableKind,
-    TableRow,
+    ArtifactAvailability, CellDetails, CellLabel, CellValue, ProfileTable, RowHardware,
+    TableColumn, TableKind, TableRow,
 };
 use crate::output::DefinitionEntry;
 use crate::output::views::table::names::{column_names, lists_all};
 
 /// The number of names shown in an abbreviated row label.
 const NAMES: usize = 3;
+
+/// The cell of an invalid entry. A bare `?` stands for ambiguous flavors.
+pub(super) const INVALID: &str = "? invalid";
 
 /// A Unicode or ASCII symbol set. The symbols are readable without colour.
 #[derive(Clone, Copy, Debug)]
@@ -67,6 +69,8 @@ pub(crate) enum CellTone {
     Gap,
     /// A mistake in the profile.
     Wrong,
+    /// It depends on an invalid entry.
+    Unknown,
 }
 
 impl TableNotation {
@@ -123,18 +127,34 @@ impl TableNotation {
         let abbreviated = (1..=2 * NAMES).rev().map(|limit| self.abbreviate_names(row, limit));
         let may_abbreviate = row.names.len() > MAX_UNABBREVIATED
             || (1..row.names.len()).contains(&row.patterns.len());
-        let complete = self.list_all_names(row);
-        let may_abbreviate = complete.is_none() || may_abbreviate && row.listed.is_none();
+        let complete = Self::describe_hardware(row).or_else(|| self.list_all_names(row));
+        let may_abbreviate =
+            complete.is_none() || may_abbreviate && row.listed.is_none() && row.hardware.is_none();
         let lists = complete.into_iter().chain(abbreviated.filter(move |_| may_abbreviate));
         lists.map(|names| Self::add_note(row, &names))
     }
 
     /// Formats a row label with its note.
     pub(super) fn short_row(&self, row: &TableRow<'_>) -> String {
-        Self::add_note(row, &self.row_names(row))
+        Self::add_note(row, &Self::describe_hardware(row).unwrap_or_else(|| self.row_names(row)))
     }
 
-    fn add_note(row: &TableRow<'_>, names: &str) -> String {
+    fn describe_hardware(row: &TableRow<'_>) -> Option<String> {
+        Some(format!("{} ({})", escape_line(&row.hardware.as_ref()?.label), row.names.len()))
+    }
+
+    /// Returns `*metal* (94), m4.* (6), …`.
+    fn list_families(&self, row: &TableRow<'_>, hardware: &RowHardware) -> String {
+        let families = hardware.families.iter().map(|(family, count)| match count {
+            1 => escape_name(family).into_owned(),
+            _ => format!("{} ({count})", escape_name(family)),
+        });
+        let listed: usize = hardware.families.iter().map(|(_, count)| count).sum();
+        let rest = (listed < row.names.len()).then(|| self.ellipsis.to_owned());
+        families.chain(rest).collect::<Vec<_>>().join(", ")
+    }
+
+    pub(super) fn add_note(row: &TableRow<'_>, names: &str) -> String {
         match &row.listed {
             Some(listed) => format!("{} {names} ({})", escape_name(listed.image), Self::note(row)),
             None if row.usable => names.to_owned(),
@@ -154,7 +174,10 @@ impl TableNotation {
 
     /// Formats the names in a row as an abbreviated list or a version range.
     pub(crate) fn row_names(&self, row: &TableRow<'_>) -> String {
-        self.list_all_names(row).unwrap_or_else(|| self.abbreviate_names(row, NAMES))
+        self.list_all_names(row).unwrap_or_else(|| match &row.hardware {
+            Some(hardware) if row.patterns.len() > NAMES => self.list_families(row, hardware),
+            _ => self.abbreviate_names(row, NAMES),
+        })
     }
 
     /// Returns a range or a short list. "and 1 more" would not be shorter than the name.
@@ -215,6 +238,7 @@ impl TableNotation {
         match table.kind {
             TableKind::VolumeTypes => "Volume type",
             TableKind::Regions => "Image version",
+            _ if table.rows.iter().any(|row| row.hardware.is_some()) => "Hardware (types)",
             _ => "Machine type",
         }
     }
@@ -319,6 +343,9 @@ impl TableNotation {
                 (no, "no compatible version")
             }
             LegendItem::Incompatible => (no, "incompatible"),
+            LegendItem::Unknown => {
+                (INVALID, "unknown, because Gardener rejects the machine type or a version")
+            }
             LegendItem::Available => (yes, "available"),
             LegendItem::Unavailable => (no, "not available"),
             LegendItem::Expired => {
@@ -358,6 +385,7 @@ enum LegendItem {
     NoDefault,
     Incompatible,
     NoImage,
+    Unknown,
     Available,
     Unavailable,
     Expired,
@@ -371,12 +399,7 @@ impl LegendItem {
     fn for_labelled_cell(cell: &CellValue<'_>, label: Option<&CellLabel<'_>>) -> Vec<Self> {
         match (Self::for_cell(cell), label) {
             (Self::Differs, _) => vec![Self::Flavor, Self::Differs],
-            // The cell or its note has the reason.
-            (Self::Incompatible, Some(CellLabel::Incompatible(reason)))
-                if *reason != Incompatibility::Architecture(None) =>
-            {
-                Vec::new()
-            }
+            (_, Some(CellLabel::Unknown)) => vec![Self::Unknown],
             (Self::Incompatible, Some(CellLabel::NoImage)) => vec![Self::NoImage],
             (item, _) => vec![item],
         }
@@ -417,6 +440,9 @@ pub(crate) fn cell_tone_at(
             || table.kind != TableKind::Flavors && is_other_flavor(row, details)
     };
     match cell_tone(table.mark(row, column)) {
+        _ if details.is_some_and(|details| details.label == CellLabel::Unknown) => {
+            CellTone::Unknown
+        }
         CellTone::Good if column.classification == expired || listed == expired => {
             CellTone::Expired
         }

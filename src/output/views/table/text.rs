@@ -6,12 +6,12 @@ use std::ops::Range;
 use crate::base::model::lifecycle::{Classification, CurrentClassification};
 use crate::base::sanitize::escape_name;
 use crate::ops::table::{ProfileTable, TableColumn, TableKind, TableRow};
-use crate::output::views::table::TableDisplayOptions;
-use crate::output::views::table::availability;
 use crate::output::views::table::headings::ColumnHeading;
-use crate::output::views::table::labels::TableTexts;
+use crate::output::views::table::labels::{Density, TableTexts};
 use crate::output::views::table::names::column_group;
 use crate::output::views::table::notation::{CellTone, TableNotation, cell_tone_at};
+use crate::output::views::table::{TableDisplayOptions, availability};
+use crate::output::views::unknown::write_unknown;
 use crate::output::wrap::{LongWordPolicy, display_width};
 use crate::output::{
     Color, ColumnWidths, Document, DocumentBlock, DocumentTable, TableCell, TextStyle,
@@ -23,6 +23,10 @@ const HEADING: usize = 16;
 const NARROW: usize = 12;
 /// The total horizontal padding of a cell.
 const PADDING: usize = 2;
+/// The usual height of a block without its rows.
+const HEADER_LINES: usize = 6;
+/// Names move below the table only if that saves this many lines.
+const MIN_SAVED_LINES: usize = 3;
 
 pub(crate) fn render_text(tables: &[ProfileTable<'_>], options: TableDisplayOptions) -> Document {
     let mut out = Document::default();
@@ -45,6 +49,7 @@ fn write_table(table: &ProfileTable<'_>, options: TableDisplayOptions, out: &mut
         write_matrix(table, &notation, options.width, out);
     }
     availability::write_details(table, out);
+    write_unknown(&table.unknown, out);
 }
 
 fn write_matrix(
@@ -53,15 +58,34 @@ fn write_matrix(
     width: usize,
     out: &mut Document,
 ) {
-    let texts = TableTexts::new(table, notation).explain_large_rows(table);
-    let layout = TableLayout::new(table, notation, &texts, width);
+    let lay_out = |density| {
+        let texts = TableTexts::with_density(table, notation, density).explain_large_rows(table);
+        (TableLayout::new(table, notation, &texts, width), texts)
+    };
+    let (mut layout, mut texts) = lay_out(Density::Full);
+    for density in [Density::ShortCells, Density::NoFlavorColumn] {
+        if table.kind != TableKind::Versions
+            || layout.count_lines() <= HEADER_LINES + table.rows.len() + MIN_SAVED_LINES
+        {
+            break;
+        }
+        let (denser, notes) = lay_out(density);
+        if denser.count_lines() + notes.exceptions.len() + MIN_SAVED_LINES
+            <= layout.count_lines() + texts.exceptions.len()
+        {
+            layout = denser;
+            texts = notes;
+        }
+    }
     for block in layout.blocks() {
         out.blank();
         layout.write_block(block, out);
     }
-    if !texts.exceptions.is_empty() {
-        out.blank();
-        out.list(texts.exceptions);
+    for entries in [texts.members, texts.exceptions] {
+        if !entries.is_empty() {
+            out.blank();
+            out.list(entries);
+        }
     }
     for entries in [texts.legend, texts.footnotes] {
         if !entries.is_empty() {
@@ -171,6 +195,23 @@ impl<'p, 't> TableLayout<'p, 't> {
         }
         best.widen();
         best
+    }
+
+    /// Estimates the height of all blocks.
+    fn count_lines(&self) -> usize {
+        let mut lines = 0;
+        for block in self.blocks() {
+            lines += HEADER_LINES;
+            for (position, row) in self.table.rows.iter().enumerate() {
+                let cells = self.table.columns[block.clone()]
+                    .iter()
+                    .map(|column| &self.cells[self.table.cell_index(row, column)]);
+                let labels = self.second_labels.iter().map(|(_, labels)| &labels[position]);
+                let texts = cells.chain(labels).chain([&self.names[position]]);
+                lines += texts.map(|text| text.lines().count()).max().unwrap_or(1);
+            }
+        }
+        lines
     }
 
     /// Returns the number of blocks, or `usize::MAX` if a column does not fit even on its own.
@@ -437,7 +478,7 @@ fn max_line_width<'a>(lines: impl Iterator<Item = &'a str>) -> usize {
 fn tone_style(tone: CellTone) -> TextStyle {
     match tone {
         CellTone::Good => TextStyle::new(Color::Green),
-        CellTone::Mixed => TextStyle::new(Color::Yellow),
+        CellTone::Mixed | CellTone::Unknown => TextStyle::new(Color::Yellow),
         CellTone::No | CellTone::Expired => TextStyle::new(Color::Grey),
         CellTone::Gap => TextStyle::new(Color::Red),
         CellTone::Wrong => TextStyle::new(Color::Red).bold(),

@@ -2,6 +2,7 @@
 
 use super::{assert_report, commit, fixture, replace_in};
 use crate::common::Dir;
+use crate::system::ci::yaml;
 
 const SETTINGS: &str = "landscapes: [{name: live, sources: [path: p.yaml, \
                         helm: {chart: charts/shoot, values: [landscapes/live/garden.yaml]}]}]";
@@ -36,7 +37,7 @@ const FILES: &[(&str, &str, &str, &str)] = &[
 ];
 
 fn repository() -> Dir {
-    let mut shoot = cpcap::yaml::read(&fixture("shoot.yaml"))[0].to_json().unwrap();
+    let mut shoot = yaml(&fixture("shoot.yaml"));
     shoot["metadata"]["name"] = "{{ .Values.name }}".into();
     shoot["metadata"]["labels"] = "LABELS".into();
     shoot["spec"]["kubernetes"]["version"] = "{{ .Values.kubernetes.version }}".into();

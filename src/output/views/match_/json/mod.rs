@@ -8,6 +8,7 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use crate::analysis::messages::artifacts;
+use crate::analysis::profile_errors::{AnswerKind, UnknownAnswer};
 use crate::base::model::time::Time;
 use crate::gardener::capability::{self, CapabilityRow, EliminationStep, FlavorSelection};
 use crate::gardener::matching::{
@@ -70,6 +71,9 @@ struct JsonProfile<'a> {
     answers: Vec<JsonAnswer<'a>>,
     /// The defaults for worker pools that omit the image or version.
     defaults: Vec<JsonDefault<'a>>,
+    /// The answers that are left out, because they depend on an entry that Gardener rejects.
+    #[serde(skip_serializing_if = "<[_]>::is_empty")]
+    unknown: &'a [UnknownAnswer],
     /// The bastion selection. Present only with `--bastion`, which leaves `answers` and `defaults`
     /// empty.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -303,6 +307,14 @@ pub fn json<'v>(
     options: MatchDisplayOptions,
 ) -> MatchReport<'v> {
     let views: Vec<_> = profiles.iter().map(MappedView::new).collect();
+    build_report(&views, now, options)
+}
+
+pub(crate) fn build_report<'v>(
+    views: &[MappedView<'v>],
+    now: Time,
+    options: MatchDisplayOptions,
+) -> MatchReport<'v> {
     MatchReport {
         schema_version: SCHEMA_VERSION,
         now: now.to_string(),
@@ -334,6 +346,12 @@ fn convert_profile<'v>(view: &MappedView<'v>, options: MatchDisplayOptions) -> J
             defaults.push(convert_default(view, group, None, &group.default));
         }
     }
+    defaults.retain(|default| {
+        let kind = default.image.map_or(AnswerKind::DefaultImage, |_| AnswerKind::DefaultVersion);
+        default.gets.is_some()
+            || default.refused.is_some()
+            || !view.unknown.iter().any(|answer| answer.is_about(kind, default.image))
+    });
     JsonProfile {
         kind: view.name.kind.as_str(),
         namespace: Some(view.name.namespace).filter(|namespace| !namespace.is_empty()),
@@ -346,6 +364,7 @@ fn convert_profile<'v>(view: &MappedView<'v>, options: MatchDisplayOptions) -> J
         machine_types: regions::describe_machine_types(view),
         answers,
         defaults,
+        unknown: view.unknown,
         bastion: view
             .view
             .bastion

@@ -1,0 +1,205 @@
+//! The errors for which Gardener rejects a profile, and the answers that they leave unknown.
+//!
+//! Decoding drops what it does not understand, and an omitted capability means "every value", so a
+//! typo can make anything compatible. `linter::lint::validate_profiles` finds the errors, and every
+//! command that answers from a profile asks [`ProfileErrors`] which of them it would read.
+
+mod pruning;
+mod scope;
+mod shoots;
+
+use std::sync::Arc;
+
+use schemars::JsonSchema;
+use serde::Serialize;
+
+use crate::base::model::cloudprofile::MachineImage;
+use crate::base::model::lifecycle::Classification;
+use crate::base::model::time::Time;
+use crate::base::model::version::Version;
+use crate::base::source::Place;
+use crate::gardener::matching::VersionPrefix;
+
+pub(crate) use scope::{EntryName, ErrorScope, ImagePart};
+pub(crate) use shoots::ShootQuestion;
+
+/// An error in a profile, as `cpcap lint` reports it.
+#[derive(Clone, Debug, Serialize, JsonSchema)]
+pub(crate) struct ProfileError {
+    /// The name of the rule.
+    pub rule: &'static str,
+    /// The file.
+    pub file: String,
+    /// The one-based line.
+    pub line: u32,
+    /// The one-based column.
+    pub column: u32,
+    /// The field path.
+    pub field: String,
+    /// A human-readable description.
+    pub message: String,
+    #[serde(skip)]
+    pub place: Place,
+    /// The rejected value.
+    #[serde(skip)]
+    pub value: Option<String>,
+    /// The entries that have the error. With YAML aliases, there can be several.
+    #[serde(skip)]
+    pub scopes: Vec<ErrorScope>,
+}
+
+/// An answer that is left out, because it depends on an entry that Gardener rejects.
+#[derive(Clone, Debug, Serialize, JsonSchema)]
+pub(crate) struct UnknownAnswer {
+    /// What the answer is about.
+    pub kind: AnswerKind,
+    /// Its name. For `imageVersion` and `defaultVersion`, that of the image.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub name: Option<String>,
+    /// The version, for `imageVersion`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub version: Option<String>,
+    /// The first error that it depends on.
+    pub error: ProfileError,
+}
+
+/// The subject of an unknown answer.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, JsonSchema)]
+#[serde(rename_all = "camelCase")]
+pub(crate) enum AnswerKind {
+    /// Everything about a profile.
+    Profile,
+    /// A machine type.
+    MachineType,
+    /// All versions of an image.
+    Image,
+    /// One version of an image.
+    ImageVersion,
+    /// The version for a pool that names only the image.
+    DefaultVersion,
+    /// The image for a pool that names none.
+    DefaultImage,
+    /// The Kubernetes versions.
+    Kubernetes,
+    /// A region.
+    Region,
+    /// A volume type.
+    VolumeType,
+    /// A Shoot.
+    Shoot,
+}
+
+/// The errors of a profile, including those of its parent.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct ProfileErrors {
+    pub own: Arc<[ProfileError]>,
+    pub inherited: Arc<[ProfileError]>,
+    /// Whether each unreadable value has an error, so that the other entries can be trusted.
+    pub is_complete: bool,
+}
+
+impl UnknownAnswer {
+    pub(crate) fn new(kind: AnswerKind, name: Option<&str>, error: &ProfileError) -> Self {
+        Self { kind, name: name.map(str::to_owned), version: None, error: error.clone() }
+    }
+
+    pub(crate) fn with_version(self, version: &str) -> Self {
+        Self { version: Some(version.to_owned()), ..self }
+    }
+
+    pub(crate) fn is_about(&self, kind: AnswerKind, name: Option<&str>) -> bool {
+        self.kind == kind && self.name.as_deref() == name
+    }
+}
+
+impl ProfileErrors {
+    pub(crate) fn iter(&self) -> impl Iterator<Item = &ProfileError> {
+        self.own.iter().chain(self.inherited.iter())
+    }
+
+    pub(crate) fn is_empty(&self) -> bool {
+        self.iter().next().is_none()
+    }
+
+    pub(crate) fn find(&self, is_read: impl Fn(&ErrorScope) -> bool) -> Option<&ProfileError> {
+        self.iter().find(|error| error.scopes.iter().any(&is_read))
+    }
+
+    /// Returns an error that leaves no answer at all.
+    pub(crate) fn for_profile(&self) -> Option<&ProfileError> {
+        self.find(|scope| *scope == ErrorScope::Profile)
+    }
+
+    /// Like [`Self::for_profile`], or an error that reaches all machine types or all images.
+    pub(crate) fn for_whole_matrix(&self) -> Option<&ProfileError> {
+        self.for_profile().or_else(|| {
+            self.find(|scope| {
+                matches!(
+                    scope,
+                    ErrorScope::MachineType(EntryName::Any)
+                        | ErrorScope::Image(EntryName::Any, EntryName::Any, ImagePart::Selection)
+                )
+            })
+        })
+    }
+
+    pub(crate) fn for_machine_type(&self, name: &str) -> Option<&ProfileError> {
+        self.find(|scope| matches!(scope, ErrorScope::MachineType(own) if own.matches(name)))
+    }
+
+    pub(crate) fn for_region(&self, name: &str) -> Option<&ProfileError> {
+        self.find(|scope| matches!(scope, ErrorScope::Region(own) if own.matches(name)))
+    }
+
+    /// Returns an error in the flavors, provider images or classification of a version.
+    pub(crate) fn for_version(&self, image: &str, version: &str) -> Option<&ProfileError> {
+        self.find(|scope| scope.version_of(image).is_some_and(|own| own.matches(version)))
+    }
+
+    /// Returns an error in any machine type or image, for an answer that chooses among them.
+    pub(crate) fn for_any_pair(&self) -> Option<&ProfileError> {
+        self.find(|scope| {
+            matches!(
+                scope,
+                ErrorScope::MachineType(_) | ErrorScope::Image(_, _, ImagePart::Selection)
+            )
+        })
+    }
+
+    /// Returns an error in a version that could be the default of `image` once it is corrected.
+    /// `requested` is the version prefix of the pool, and `chosen` the default as it stands.
+    pub(crate) fn for_default_version(
+        &self,
+        image: &MachineImage<'_>,
+        requested: Option<&str>,
+        chosen: Option<&str>,
+        now: Time,
+    ) -> Option<&ProfileError> {
+        let has_classification = |version: &str, classification: Classification| {
+            let mut entries = image.versions.iter().filter(|entry| *entry.version() == version);
+            entries.all(|entry| entry.expirable.classification_at(now) == classification)
+        };
+        let prefix = requested.and_then(VersionPrefix::parse);
+        let chosen =
+            chosen.filter(|chosen| !has_classification(chosen, Classification::Deprecated));
+        let may_win = |name: &EntryName| {
+            let Some((text, version)) = name.as_version() else {
+                return true;
+            };
+            prefix.is_none_or(|prefix| prefix.matches(&version))
+                && chosen.and_then(Version::parse).is_none_or(|chosen| version >= chosen)
+                && !has_classification(text, Classification::Preview)
+        };
+        self.find(|scope| scope.version_of(*image.name).is_some_and(may_win))
+    }
+
+    /// Returns an error in the images that a pool without one tries before it gets `chosen`.
+    pub(crate) fn for_skipped_images(
+        &self,
+        images: &[MachineImage<'_>],
+        chosen: Option<&str>,
+    ) -> Option<&ProfileError> {
+        let mut skipped = images.iter().take_while(|image| Some(*image.name) != chosen);
+        skipped.find_map(|image| self.find(|scope| scope.version_of(*image.name).is_some()))
+    }
+}

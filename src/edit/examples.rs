@@ -1,0 +1,76 @@
+//! Converts the examples of GEP-33 and the operator guide to today's CloudProfiles.
+
+use super::{map_to_definitions, rename_key};
+use crate::base::finding::Edit;
+use crate::base::model::cursor::Cursor;
+use crate::base::model::object::{GROUP, ObjectKind};
+use crate::base::source::Span;
+use crate::base::yaml::{NodeValue, Tree};
+
+const DEFINITIONS: &str = "machineCapabilities";
+const FLAVORS: &str = "capabilityFlavors";
+const DRAFT_DEFINITIONS: &str = "capabilities";
+const DRAFT_FLAVORS: [&str; 2] = ["capabilitySets", "capabilityCombinations"];
+
+/// Whether a text is worth parsing for [`rename_draft_fields`].
+pub(crate) fn may_have_draft_fields(text: &str) -> bool {
+    DRAFT_FLAVORS.iter().any(|name| text.contains(name))
+        || text.contains(DRAFT_DEFINITIONS) && !text.contains(DEFINITIONS)
+}
+
+pub(crate) fn is_draft_field(name: &str) -> bool {
+    name == DRAFT_DEFINITIONS || DRAFT_FLAVORS.contains(&name)
+}
+
+/// Returns the edit that makes a CloudProfile of a `spec` with machine types and images.
+pub(crate) fn complete_fragment(tree: &Tree<'_>, text: &str) -> Option<Edit> {
+    let root = tree.root()?;
+    let object = Cursor::new(tree, text, root);
+    let spec = object.field("spec");
+    if object.has_others(&["spec"])
+        || spec.field("parent").is_set()
+        || !spec.field("machineTypes").is_set()
+        || !spec.field("machineImages").is_set()
+    {
+        return None;
+    }
+    let start = tree.span(tree.get(root, "spec")?.key).start as usize;
+    let separator = if text[tree.span(root).range()].starts_with('{') {
+        ", ".to_owned()
+    } else {
+        format!("\n{}", &text[text[..start].trim_end_matches(' ').len()..start])
+    };
+    let header = [
+        format!(r#""apiVersion": "{GROUP}/v1beta1""#),
+        format!(r#""kind": "{}""#, ObjectKind::CloudProfile.as_str()),
+        r#""metadata": {"name": "fragment"}"#.to_owned(),
+    ];
+    Some(Edit::new(Span::at(start), header.join(&separator) + &separator))
+}
+
+/// Returns the edits that give the fields of a profile's `spec` their current names.
+pub(crate) fn rename_draft_fields(spec: Cursor<'_>, text: &str) -> Vec<Edit> {
+    let tree = spec.tree();
+    let find = |map: Cursor<'_>, old: &str, new: &str| {
+        let node = map.node().filter(|node| tree.get(*node, new).is_none())?;
+        tree.get(node, old)
+    };
+    let definitions = find(spec, DRAFT_DEFINITIONS, DEFINITIONS).and_then(|entry| {
+        let mut edits = vec![rename_key(tree, text, entry.key, DEFINITIONS)?];
+        if tree.value(entry.value) != NodeValue::Sequence {
+            edits.extend(map_to_definitions(tree, text, entry.value)?);
+        }
+        Some(edits)
+    });
+    let mut edits = definitions.unwrap_or_default();
+    for owner in [spec, spec.field("providerConfig")] {
+        let images = owner
+            .field("machineImages")
+            .list(|image| image.field("versions").list(|version| version).value);
+        for version in images.value.into_iter().flatten() {
+            let entry = DRAFT_FLAVORS.iter().find_map(|old| find(version, old, FLAVORS));
+            edits.extend(entry.and_then(|entry| rename_key(tree, text, entry.key, FLAVORS)));
+        }
+    }
+    edits
+}

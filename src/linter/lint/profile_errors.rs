@@ -1,0 +1,273 @@
+//! Validates the profiles that a command answers from, and assigns each error to its entry.
+
+use std::collections::{HashMap, HashSet};
+
+use super::conflicts::UpdateConflicts;
+use super::patched_fields::ShootPatches;
+use super::shoot::ShootLintContext;
+use super::{BATCH_SIZE, LintContext, decisions, lint_object, relative_path};
+use crate::analysis::Snapshot;
+use crate::analysis::landscape::pairing::{ObjectId, StoredObjects};
+use crate::analysis::landscape::{DecodedObject, Landscape};
+use crate::analysis::profile_errors::{ErrorScope, ProfileError, ProfileErrors};
+use crate::analysis::resolution::projects::ProjectNames;
+use crate::analysis::uses::dependents::ShootsByProfile;
+use crate::base::config::{Operation, Settings};
+use crate::base::finding::{ErrorType, Finding, Origin};
+use crate::base::model::object::ObjectKind;
+use crate::base::model::path::{FieldPath, Path, PathStep};
+use crate::base::sort::StableSort as _;
+use crate::base::threads;
+use crate::base::yaml::{NodeId, Tree};
+
+/// The rules for a version that `providerConfig` lacks as a whole.
+const UNMAPPED_RULES: [&str; 2] = ["provider/unmapped-image", "provider/unmapped-version"];
+
+/// These leave the meaning of every entry clear. A missing provider image is part of the answer.
+const HARMLESS_RULES: [&str; 6] = [
+    "capability/disabled-gate",
+    "lifecycle/disabled-gate",
+    "provider/missing-artifact",
+    "provider/missing-config",
+    "provider/missing-region",
+    "provider/unmapped-flavor",
+];
+
+/// The errors of some profiles and their parents.
+#[derive(Default)]
+pub(crate) struct ValidatedProfiles<'a> {
+    profiles: HashMap<ObjectId<'a>, ProfileErrors>,
+    /// The number of errors in each object that has any.
+    pub counts: Vec<(&'a DecodedObject<'a>, usize)>,
+}
+
+impl<'a> ValidatedProfiles<'a> {
+    pub(crate) fn errors_of(&self, profile: &'a DecodedObject<'a>) -> ProfileErrors {
+        self.profiles.get(&profile.object_id()).cloned().unwrap_or_default()
+    }
+}
+
+/// Runs the rules of `lint` on `profiles` and their parents. Suppressions do not apply, because
+/// they make no answer right.
+pub(crate) fn validate_profiles<'a>(
+    snapshot: &Snapshot<'a>,
+    profiles: impl IntoIterator<Item = &'a DecodedObject<'a>>,
+    settings: &Settings,
+) -> ValidatedProfiles<'a> {
+    let find_parent = |item| snapshot.parent_of(item).ok().map(|parent| parent.item);
+    let mut seen = HashSet::new();
+    let items = profiles.into_iter().flat_map(|item| find_parent(item).into_iter().chain([item]));
+    let items: Vec<_> = items.filter(|item| seen.insert(item.object_id())).collect();
+    let mut validated = ValidatedProfiles::default();
+    for (item, findings) in items.iter().zip(find_rejections(snapshot, &items, settings)) {
+        let parent = find_parent(item);
+        let reported: HashSet<_> = findings
+            .iter()
+            .filter(|finding| finding.origin == Origin::Decode)
+            .map(|finding| relative_path(&finding.field, item))
+            .collect();
+        let errors = ProfileErrors {
+            own: convert_findings(item, &findings, snapshot).into(),
+            inherited: parent.map(|parent| validated.errors_of(parent).own).unwrap_or_default(),
+            // A child is not validated against a parent that is partly unreadable.
+            is_complete: parent.is_none_or(|parent| parent.unread.is_settled())
+                && item.document.readable()
+                && !item.unread.is_incomplete()
+                && item.unread.values().all(|path| reported.contains(path)),
+        };
+        validated.counts.extend((!findings.is_empty()).then_some((*item, findings.len())));
+        validated.profiles.insert(item.object_id(), errors);
+    }
+    validated
+}
+
+fn find_rejections<'a>(
+    snapshot: &Snapshot<'a>,
+    items: &[&'a DecodedObject<'a>],
+    settings: &Settings,
+) -> Vec<Vec<Finding>> {
+    let settings = &Settings {
+        gates: settings.gates,
+        operation: Operation::Update,
+        preview: snapshot.preview,
+        provider_rules: settings.provider_rules.clone(),
+        ..Settings::at(settings.now)
+    };
+    let nothing = Landscape::empty();
+    let unrelated = Snapshot::new(nothing, nothing, snapshot.sources, &settings.provider_rules);
+    let pairs = StoredObjects::new(nothing, nothing);
+    let run = LintContext {
+        sources: snapshot.sources,
+        parents: snapshot.parents(),
+        dependents: &ShootsByProfile::from_snapshot(&unrelated),
+        conflicts: &UpdateConflicts::new(&unrelated, nothing, &pairs, settings),
+        shoots: ShootLintContext {
+            ambiguities: snapshot.ties(),
+            profiles: unrelated.referred(),
+            catalogs: &Default::default(),
+            maintenance: &Default::default(),
+            image_lookups: &Default::default(),
+            projects: &ProjectNames::new(&[]),
+            hides_profiles: false,
+        },
+        patches: &ShootPatches::new(&[]),
+        hides_stored: false,
+        keeps_uncertain: true,
+        settings,
+        creation_settings: settings,
+    };
+    let lint = |item: &&'a DecodedObject<'a>| {
+        let mut findings = Vec::new();
+        // The API server has accepted what it stores, and it may be newer than cpcap.
+        if !item.source.is_stored() {
+            lint_object(item, None, run, &mut findings);
+        }
+        findings.retain(|finding| decisions::is_rejection(finding) && !finding.inherited);
+        // A decoding error is often the cause of the others.
+        findings
+            .stable_sort_by_key(|finding| (finding.origin != Origin::Decode, finding.place.span));
+        findings
+    };
+    let lint_batch = |items: &[_]| items.iter().map(lint).collect::<Vec<_>>();
+    let batches =
+        threads::parallel_map(items, threads::MOST, BATCH_SIZE, lint_batch, &mut |_, _| {});
+    batches.into_iter().flatten().collect()
+}
+
+fn convert_findings<'a>(
+    item: &'a DecodedObject<'a>,
+    findings: &[Finding],
+    snapshot: &Snapshot<'a>,
+) -> Vec<ProfileError> {
+    if findings.is_empty() {
+        return Vec::new();
+    }
+    let mut fields =
+        findings.iter().map(|finding| (finding.place.span.start, Vec::new())).collect();
+    collect_fields(&item.document.tree, item.object.node, &Path::ROOT, &mut fields);
+    let derives_flavors = derives_flavors(item, snapshot);
+    let is_child = item.object.kind == ObjectKind::NamespacedCloudProfile;
+    let convert = |finding: &Finding| {
+        let written = &fields[&finding.place.span.start];
+        let mut paths = list_invalid_fields(item, finding, written);
+        if UNMAPPED_RULES.contains(&finding.rule) {
+            // Such a version is left without flavors, and so seems to support everything.
+            paths.retain(|path| derives_flavors && !has_flavors(item, path));
+        }
+        let locate = |path: &FieldPath| ErrorScope::locate(item.cursor(), path.steps(), is_child);
+        let source = snapshot.sources.get(finding.place.file);
+        let position = source.position(finding.place.span.start);
+        ProfileError {
+            rule: finding.rule,
+            file: source.name().to_owned(),
+            line: position.line,
+            column: position.column,
+            field: finding.field.to_string(),
+            message: finding.message.clone(),
+            place: finding.place,
+            value: finding.value.clone(),
+            scopes: paths.iter().filter_map(locate).collect(),
+        }
+    };
+    findings.iter().map(convert).collect()
+}
+
+/// Whether the extension takes flavors with more than an architecture from `providerConfig`.
+fn derives_flavors<'a>(item: &'a DecodedObject<'a>, snapshot: &Snapshot<'a>) -> bool {
+    let root = snapshot.parent_of(item).map_or(item, |parent| parent.item);
+    let extension = snapshot.parents().provided(item, snapshot.sources);
+    root.body.profile().is_some_and(|profile| profile.machine_capabilities.len() > 1)
+        && extension.is_some_and(|extension| extension.provider.derive.is_some())
+}
+
+/// Whether the version at `path`, or each version of the image there, lists its flavors.
+fn has_flavors(item: &DecodedObject<'_>, path: &FieldPath) -> bool {
+    let mut positions = path.steps().iter().filter_map(PathStep::position);
+    let image = positions.next().and_then(|index| item.body.profile()?.machine_images.get(index));
+    let version = positions.next();
+    let mut versions = image.into_iter().flat_map(|image| image.versions.iter().enumerate());
+    versions.all(|(index, entry)| {
+        version.is_some_and(|version| version != index) || !entry.capability_flavors.is_empty()
+    })
+}
+
+/// Returns the fields of the manifest that a finding is about. `written` are those at its position,
+/// which is more reliable than the path that Gardener reports after merging or converting.
+fn list_invalid_fields(
+    item: &DecodedObject<'_>,
+    finding: &Finding,
+    written: &[FieldPath],
+) -> Vec<FieldPath> {
+    let field = relative_path(&finding.field, item);
+    if finding.origin == Origin::Size || HARMLESS_RULES.contains(&finding.rule) {
+        return Vec::new();
+    }
+    if finding.origin == Origin::Decode {
+        let meant = finding.meant.as_ref().map(|meant| relative_path(meant, item));
+        let is_misspelled = meant.as_ref().is_some_and(|meant| meant.parent() == field.parent());
+        return meant.into_iter().chain((!is_misspelled).then_some(field)).collect();
+    }
+    let field = match field.after(["status", "cloudProfileSpec"]) {
+        Some(below) => FieldPath::from("spec").join(&FieldPath::of(below)),
+        None => field,
+    };
+    let is_missing = finding.error_type == Some(ErrorType::Required);
+    let entry_of = |path: &FieldPath| {
+        let end = path.steps().iter().rposition(|step| step.position().is_some())?;
+        Some(FieldPath::of(&path.steps()[..=end]))
+    };
+    let mut entries: Vec<_> = written
+        .iter()
+        .filter(|_| finding.place.file == item.file)
+        .filter_map(|path| Some((path, entry_of(path)?)))
+        .collect();
+    if entries.is_empty() {
+        let section = field.steps().iter().take_while(|step| step.name().is_some()).count();
+        let section = FieldPath::of(&field.steps()[..section]);
+        let is_definition = section.after(["spec", "machineCapabilities"]).is_some();
+        // A section that is simply absent misleads no answer.
+        return Vec::from_iter((!is_missing || is_definition).then_some(section));
+    }
+    // Of the entries that share an anchor, only some may be invalid.
+    if entries.iter().any(|(_, entry)| field.below(entry).is_some()) {
+        entries.retain(|(_, entry)| field.below(entry).is_some());
+    }
+    let is_duplicate = finding.error_type == Some(ErrorType::Duplicate);
+    let paths = entries.into_iter().map(|(path, entry)| {
+        // A finding about a whole entry, or a field that it lacks, points at its name or first key.
+        let is_field = path.parent().as_ref() == Some(&entry);
+        let is_name = matches!(path.last_name(), "name" | "version");
+        if is_field && !is_duplicate && (is_missing || is_name) {
+            entry.field(field.last_name())
+        } else {
+            path.clone()
+        }
+    });
+    paths.collect()
+}
+
+/// Adds the path of each innermost key or value that starts at one of the offsets in `fields`.
+fn collect_fields(
+    tree: &Tree<'_>,
+    node: NodeId,
+    path: &Path<'_>,
+    fields: &mut HashMap<u32, Vec<FieldPath>>,
+) {
+    fn record(offset: u32, path: &Path<'_>, fields: &mut HashMap<u32, Vec<FieldPath>>) {
+        if let Some(paths) = fields.get_mut(&offset) {
+            let path = FieldPath::from(path);
+            paths.pop_if(|outer| path.below(outer).is_some());
+            paths.push(path);
+        }
+    }
+    record(tree.span(node).start, path, fields);
+    record(tree.span(tree.target(node)).start, path, fields);
+    for entry in tree.entries(node) {
+        let path = path.field(tree.key(entry.key));
+        record(tree.span(entry.key).start, &path, fields);
+        collect_fields(tree, entry.value, &path, fields);
+    }
+    for (index, item) in tree.items(node).iter().enumerate() {
+        collect_fields(tree, *item, &path.index(index), fields);
+    }
+}

@@ -1,0 +1,34 @@
+//! Converts the field names of GEP-33, even if that reveals errors in the fields.
+
+use std::collections::BTreeSet;
+
+use super::{FixJob, FixResult, FixRound, group_by_file};
+use crate::base::finding::Finding;
+use crate::edit::examples::is_draft_field;
+
+const RENAMED_FIELD: &str = "schema/renamed-field";
+
+/// The other fixes must not add an error. These only expose those that decoding has hidden.
+pub(super) fn rename_draft_fields(result: &mut FixResult, job: FixJob<'_>) {
+    let is_draft = |finding: &Finding| {
+        finding.rule == RENAMED_FIELD && is_draft_field(finding.field.last_name())
+    };
+    let findings = &result.outcome.findings;
+    if !findings.iter().any(is_draft) {
+        return;
+    }
+    let round = FixRound { sources: &result.sources, before: &result.outcome, job };
+    let mut candidates = round.select_candidates(&BTreeSet::new());
+    candidates
+        .retain(|candidate| candidate.findings.iter().all(|index| is_draft(&findings[*index])));
+    let by_file = group_by_file(round.without_side_effects(candidates, &mut BTreeSet::new()));
+    let fixed: Vec<_> = by_file
+        .iter()
+        .filter_map(|(file, candidates)| round.build_fixed_file(*file, candidates))
+        .collect();
+    for file in fixed {
+        result.sources.replace(file.file, file.text);
+        result.fixed.entry(file.file).or_default().extend(file.findings);
+    }
+    result.lint_again(job);
+}

@@ -1,0 +1,117 @@
+//! Leaves out the answers of `match` that depend on an invalid entry.
+
+use super::MatchOptions;
+use crate::analysis::profile_errors::{
+    AnswerKind, ErrorScope, ProfileError, ProfileErrors, UnknownAnswer,
+};
+use crate::gardener::matching::{DefaultFault, DefaultImageVersion, MatchResults, Matcher};
+
+/// Finds an error on which every answer to the query depends.
+pub(crate) fn find_fatal_error<'e>(
+    errors: &'e ProfileErrors,
+    options: &MatchOptions<'_>,
+) -> Option<&'e ProfileError> {
+    let for_bastion =
+        || errors.find(|scope| *scope == ErrorScope::Bastion).or_else(|| errors.for_any_pair());
+    errors
+        .for_whole_matrix()
+        .or_else(|| options.regions.iter().find_map(|region| errors.for_region(region)))
+        .or_else(|| options.bastion.then(for_bastion).flatten())
+}
+
+/// Removes the machine types, versions and defaults that depend on an error, and returns them.
+/// `requested` is the version or prefix of the query.
+pub(crate) fn withhold_answers(
+    results: &mut MatchResults<'_, '_, '_>,
+    matcher: &Matcher<'_, '_>,
+    requested: Option<&str>,
+    errors: &ProfileErrors,
+) -> Vec<UnknownAnswer> {
+    let mut unknown = Vec::new();
+    if errors.is_empty() {
+        return unknown;
+    }
+    results.machines.retain_mut(|group| {
+        group.machines.retain(|index| {
+            let name = *matcher.machines()[*index].machine_type.name;
+            let error = errors.for_machine_type(name);
+            unknown.extend(
+                error.map(|error| UnknownAnswer::new(AnswerKind::MachineType, Some(name), error)),
+            );
+            error.is_none()
+        });
+        !group.machines.is_empty()
+    });
+    withhold_versions(results, matcher, errors, &mut unknown);
+    let images = &matcher.profile().machine_images;
+    let now = results.now;
+    let mut withhold_default = |default: &mut Result<_, DefaultFault>, image: Option<usize>| {
+        let chosen = match default {
+            Ok(DefaultImageVersion::Kept) => return,
+            Ok(DefaultImageVersion::Chosen { version, .. }) => Some(*version),
+            Err(_) => None,
+        };
+        let entry = image.or(chosen.map(|chosen| chosen.image_index)).map(|index| &images[index]);
+        let name = entry.map(|entry| *entry.name);
+        let version = chosen.map(|chosen| *chosen.version.version());
+        let error =
+            entry.and_then(|entry| errors.for_default_version(entry, requested, version, now));
+        let answer = match image {
+            Some(_) => {
+                error.map(|error| UnknownAnswer::new(AnswerKind::DefaultVersion, name, error))
+            }
+            None => error
+                .or_else(|| errors.for_skipped_images(images, name))
+                .map(|error| UnknownAnswer::new(AnswerKind::DefaultImage, None, error)),
+        };
+        if let Some(answer) = answer {
+            // The views say nothing about a version that is kept.
+            *default = Ok(DefaultImageVersion::Kept);
+            if !unknown.iter().any(|other| other.is_about(answer.kind, answer.name.as_deref())) {
+                unknown.push(answer);
+            }
+        }
+    };
+    for group in &mut results.machines {
+        for image in &mut group.images {
+            withhold_default(&mut image.default, Some(image.image));
+        }
+        withhold_default(&mut group.default, None);
+    }
+    unknown
+}
+
+fn withhold_versions(
+    results: &mut MatchResults<'_, '_, '_>,
+    matcher: &Matcher<'_, '_>,
+    errors: &ProfileErrors,
+    unknown: &mut Vec<UnknownAnswer>,
+) {
+    let mut is_invalid = vec![false; matcher.versions().len()];
+    // Every group of machine types has the same versions.
+    for image in results.machines.iter().take(1).flat_map(|group| &group.images) {
+        let name = *matcher.profile().machine_images[image.image].name;
+        if image.groups.is_empty()
+            && let Some(error) = errors.for_version(name, "")
+        {
+            unknown.push(UnknownAnswer::new(AnswerKind::Image, Some(name), error));
+        }
+        for index in image.groups.iter().flat_map(|group| &group.versions) {
+            let version = *matcher.versions()[*index].version.version();
+            if let Some(error) = errors.for_version(name, version) {
+                is_invalid[*index] = true;
+                unknown.push(
+                    UnknownAnswer::new(AnswerKind::ImageVersion, Some(name), error)
+                        .with_version(version),
+                );
+            }
+        }
+    }
+    for image in results.machines.iter_mut().flat_map(|group| &mut group.images) {
+        image.fitting.retain(|index| !is_invalid[*index]);
+        image.groups.retain_mut(|group| {
+            group.versions.retain(|index| !is_invalid[*index]);
+            !group.versions.is_empty()
+        });
+    }
+}

@@ -1,0 +1,179 @@
+//! Describes the rows of a large table by the hardware that their machine types share.
+
+use std::cmp::Reverse;
+use std::collections::{BTreeMap, BTreeSet, HashMap};
+
+use super::{ProfileTable, TableRow};
+use crate::analysis::messages::machine_types::MAX_UNABBREVIATED;
+use crate::base::grouping::group_by_key;
+use crate::base::sort::StableSort as _;
+use crate::gardener::capability::ARCHITECTURE;
+use crate::gardener::matching::{Matcher, NameFormatter};
+
+/// A label has room for this many names or patterns.
+const MAX_PATTERNS: usize = 3;
+
+/// What a row stands for.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct RowHardware {
+    /// The capability values that set it apart, such as `amd64 gen2 only`.
+    pub label: String,
+    /// Its largest families, each with the number of its types in this row.
+    pub families: Vec<(String, usize)>,
+}
+
+/// The distinct lists of values that the members of a row have for one capability.
+type ValueLists<'t> = BTreeSet<Vec<&'t str>>;
+
+/// Sets the hardware of every row, if the names of any row do not fit into a label.
+pub(super) fn describe_rows<'t>(table: &mut ProfileTable<'t>, matcher: &Matcher<'_, 't>) {
+    let is_large = |row: &TableRow<'_>| {
+        row.names.len() > MAX_UNABBREVIATED && row.patterns.len() > MAX_PATTERNS
+    };
+    if !table.rows.iter().any(is_large) {
+        return;
+    }
+    let classes: HashMap<_, _> = matcher
+        .machines()
+        .iter()
+        .map(|machine| (*machine.machine_type.name, machine.class))
+        .collect();
+    let layout = matcher.layout();
+    let count = matcher.vocabulary().definitions().len();
+    let capabilities: Vec<usize> =
+        (0..count).filter(|index| layout.name(*index) != ARCHITECTURE).collect();
+    let list_values = |row: &TableRow<'t>| -> Vec<ValueLists<'t>> {
+        let members: BTreeSet<usize> = row.names.iter().map(|name| classes[name]).collect();
+        let rows = members.iter().map(|class| &matcher.representative(*class).row);
+        (0..count)
+            .map(|index| rows.clone().map(|row| layout.values(row, index)).collect())
+            .collect()
+    };
+    let values: Vec<_> = table.rows.iter().map(list_values).collect();
+    let formatter = NameFormatter::new(layout);
+    let mut by_architecture: HashMap<_, Vec<&str>> = HashMap::new();
+    for row in &table.rows {
+        by_architecture.entry(row.architecture).or_default().extend(&row.names);
+    }
+    for (index, own) in values.iter().enumerate() {
+        let row = &table.rows[index];
+        let peers = table.rows.iter().zip(&values).filter(|(other, values)| {
+            other.architecture == row.architecture && other.usable == row.usable && *values != own
+        });
+        let peers: Vec<_> = peers.map(|(_, values)| &values[..]).collect();
+        let mut words = vec![row.architecture.unwrap_or("unknown").to_owned()];
+        for capability in select_capabilities(own, &peers, &capabilities) {
+            let others = peers.iter().flat_map(|peer| &peer[capability]);
+            let text = describe_values(&own[capability], others);
+            let is_clear = own[capability].iter().flatten().all(|value| formatter.is_clear(value));
+            words.push(if is_clear { text } else { format!("{}={text}", layout.name(capability)) });
+        }
+        let families = list_families(row, &by_architecture[&row.architecture]);
+        table.rows[index].hardware = Some(RowHardware { label: words.join(" "), families });
+    }
+}
+
+/// Returns a few capabilities that tell a row from all of its `peers`.
+fn select_capabilities(
+    own: &[ValueLists<'_>],
+    peers: &[&[ValueLists<'_>]],
+    capabilities: &[usize],
+) -> BTreeSet<usize> {
+    let mut selected = BTreeSet::new();
+    let mut peers = peers.to_vec();
+    let tests: [fn(&ValueLists<'_>, &ValueLists<'_>) -> bool; 2] =
+        [|own, other| own.is_disjoint(other), |own, other| own != other];
+    for differs in tests {
+        loop {
+            let counts = capabilities.iter().map(|index| {
+                (
+                    peers.iter().filter(|peer| differs(&own[*index], &peer[*index])).count(),
+                    Reverse(*index),
+                )
+            });
+            let Some((1.., Reverse(best))) = counts.max() else {
+                break;
+            };
+            selected.insert(best);
+            peers.retain(|peer| !differs(&own[best], &peer[best]));
+        }
+    }
+    selected
+}
+
+/// Returns `gen2+gen1` for the values that all members have, and `gen2 only` if `others` have more.
+fn describe_values<'v>(
+    own: &ValueLists<'v>,
+    mut others: impl Iterator<Item = &'v Vec<&'v str>>,
+) -> String {
+    let mut shared = own.first().cloned().unwrap_or_default();
+    shared.retain(|value| own.iter().all(|values| values.contains(value)));
+    if shared.is_empty() {
+        return own.iter().map(|values| values.join("+")).collect::<Vec<_>>().join("/");
+    }
+    let has_more = |values: &Vec<&str>| {
+        values.len() > shared.len() && shared.iter().all(|value| values.contains(value))
+    };
+    let suffix = if own.len() == 1 && others.any(has_more) { " only" } else { "" };
+    shared.join("+") + suffix
+}
+
+/// Returns the largest families of a row. `all` are the machine types of its architecture.
+fn list_families(row: &TableRow<'_>, all: &[&str]) -> Vec<(String, usize)> {
+    let mut names = row.names.clone();
+    let mut families = Vec::new();
+    if let Some(word) = find_typical_word(&names, all) {
+        names.retain(|name| !list_words(name).any(|own| own == word));
+        families.push((format!("*{word}*"), row.names.len() - names.len()));
+    }
+    let groups = group_by_key(names.into_iter().map(|name| (format_family(name), name)));
+    families.extend(groups.into_iter().map(|(family, members)| match members[..] {
+        [only] => (only.to_owned(), 1),
+        _ => (family, members.len()),
+    }));
+    families.stable_sort_by_key(|(_, count)| Reverse(*count));
+    families.truncate(MAX_PATTERNS);
+    families
+}
+
+/// Returns a word such as `metal`, which many `names` of several families have, and hardly any other.
+fn find_typical_word<'t>(names: &[&'t str], all: &[&str]) -> Option<&'t str> {
+    let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
+    for word in names.iter().flat_map(|name| list_words(name)) {
+        *counts.entry(word).or_default() += 1;
+    }
+    let others = all.len() - names.len();
+    let is_typical = |(word, count): &(&str, usize)| {
+        let has_word = |name: &&&str| list_words(name).any(|own| own == *word);
+        if 3 * count < names.len() || others == 0 {
+            return false;
+        }
+        let families: BTreeSet<_> =
+            names.iter().filter(has_word).map(|name| format_family(name)).collect();
+        let elsewhere = all.iter().filter(has_word).count().saturating_sub(*count);
+        families.len() > MAX_PATTERNS && 10 * elsewhere < others
+    };
+    counts.into_iter().filter(is_typical).max_by_key(|(_, count)| *count).map(|(word, _)| word)
+}
+
+/// Returns the parts of a name that follow its family and have only letters.
+fn list_words(name: &str) -> impl Iterator<Item = &str> {
+    name.split(['.', '-', '_'])
+        .skip(1)
+        .filter(|word| word.len() > 2 && word.chars().all(char::is_alphabetic))
+}
+
+/// Returns `m5.*` for `m5.large`, `ecs.g6.*` for `ecs.g6.large`, and `Standard_D*_v5` for `Standard_D4s_v5`.
+fn format_family(name: &str) -> String {
+    let digit = name.find(|next: char| next.is_ascii_digit()).unwrap_or(0);
+    let (start, rest) = name.split_at(digit);
+    if start.contains('_') {
+        let suffix = rest.rfind('_').map_or("", |index| &rest[index..]);
+        return format!("{start}*{suffix}");
+    }
+    match rest.find(['.', '-']) {
+        Some(end) if !start.ends_with(['.', '-']) => format!("{start}{}*", &rest[..=end]),
+        _ if start.is_empty() => name.to_owned(),
+        _ => format!("{start}*"),
+    }
+}
