@@ -4,20 +4,16 @@ use std::collections::{BTreeSet, HashSet};
 
 use crate::analysis::landscape::forms::ShootForm;
 use crate::analysis::landscape::{DecodedObject, Landscape, parse_files};
-use crate::analysis::messages::{join_truncated, pluralize};
+use crate::analysis::messages::pluralize;
 use crate::analysis::profile_errors::{AnswerKind, ProfileError, UnknownAnswer};
 use crate::analysis::uses::required_fields;
 use crate::analysis::{Manifests, Snapshot, Uncertainty};
 use crate::base::config::{Preview, Settings};
-use crate::base::model::object::ObjectKind;
 use crate::base::source::{FileId, Sources};
 use crate::host::{CliResult, Exit, Io};
-use crate::input::input_errors::lint_hint;
 use crate::input::runner::{self, InputRequest, LoadedInputs};
 use crate::linter::lint::{ValidatedProfiles, describe_uncertainty, validate_profiles};
 use crate::output::views::unknown::describe_unknown;
-
-const MAX_FILES: usize = 3;
 
 /// The commands that report uncertainty on stderr. `lint` reports it as findings, and `diff` as
 /// part of its verdict.
@@ -104,22 +100,7 @@ impl ProblemReporter<'_> {
         settings: &Settings,
     ) -> ValidatedProfiles<'a> {
         let validated = validate_profiles(snapshot, profiles, settings);
-        // An example has a note of its own.
-        let counts = validated.counts.iter().filter(|(item, _)| !item.source.is_converted());
-        let errors = pluralize(counts.clone().map(|(_, count)| count).sum(), "error");
-        let files: BTreeSet<&str> = counts.clone().map(|(item, _)| item.source.name()).collect();
-        self.error_count = counts.clone().next().map(|(first, _)| {
-            let is_file = files.len() == 1
-                && first.source.rendered_from().is_none()
-                && first.source.embedding.is_none();
-            // A child can only be validated together with its parent.
-            let hint = if is_file && first.object.kind == ObjectKind::CloudProfile {
-                lint_hint(first.source.name())
-            } else {
-                "run `cpcap lint` for details".to_owned()
-            };
-            format!("{errors} in {}; {hint}", join_truncated(&files, MAX_FILES, MAX_FILES))
-        });
+        self.error_count = count_errors(&validated, self.sources);
         validated
     }
 
@@ -183,6 +164,25 @@ impl ProblemReporter<'_> {
         }
         self.failed
     }
+}
+
+fn count_errors(validated: &ValidatedProfiles<'_>, sources: &Sources) -> Option<String> {
+    // An example has a note of its own.
+    let rejected = validated.rejected.iter().filter(|item| !item.source.is_converted());
+    let errors: Vec<_> = rejected.map(|item| validated.errors_of(item).own).collect();
+    let first = errors.first()?.first()?;
+    let count: usize = errors.iter().map(|own| own.len()).sum();
+    let subject = match errors.len() {
+        1 => "the profile has".to_owned(),
+        profiles => format!("{profiles} profiles have"),
+    };
+    Some(format!(
+        "{subject} {}{} at {} ({}); run `cpcap lint` for details",
+        pluralize(count, "error"),
+        if count > 1 { ", the first" } else { "" },
+        sources.place_of(first.place),
+        first.rule
+    ))
 }
 
 /// Loads the inputs, and calls [`with_snapshot`] for each landscape.

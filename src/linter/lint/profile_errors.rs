@@ -1,5 +1,6 @@
 //! Validates the profiles that a command answers from, and assigns each error to its entry.
 
+use std::cell::LazyCell;
 use std::collections::{HashMap, HashSet};
 
 use super::conflicts::UpdateConflicts;
@@ -9,36 +10,46 @@ use super::{BATCH_SIZE, LintContext, decisions, lint_object, relative_path};
 use crate::analysis::Snapshot;
 use crate::analysis::landscape::pairing::{ObjectId, StoredObjects};
 use crate::analysis::landscape::{DecodedObject, Landscape};
-use crate::analysis::profile_errors::{ErrorScope, ProfileError, ProfileErrors};
+use crate::analysis::profile_errors::{
+    EntryName, ErrorScope, ImagePart, ProfileError, ProfileErrors,
+};
+use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::analysis::resolution::projects::ProjectNames;
 use crate::analysis::uses::dependents::ShootsByProfile;
 use crate::base::config::{Operation, Settings};
 use crate::base::finding::{ErrorType, Finding, Origin};
 use crate::base::model::object::ObjectKind;
-use crate::base::model::path::{FieldPath, Path, PathStep};
+use crate::base::model::path::{FieldPath, Path};
 use crate::base::sort::StableSort as _;
 use crate::base::threads;
 use crate::base::yaml::{NodeId, Tree};
+use crate::linter::rules;
 
-/// The rules for a version that `providerConfig` lacks as a whole.
-const UNMAPPED_RULES: [&str; 2] = ["provider/unmapped-image", "provider/unmapped-version"];
+const MISSING_CONFIG: &str = "provider/missing-config";
 
-/// These leave the meaning of every entry clear. A missing provider image is part of the answer.
-const HARMLESS_RULES: [&str; 6] = [
+/// These leave the meaning of every entry clear. A missing provider image is part of the answer, and
+/// so is a bastion that cannot start.
+const HARMLESS_RULES: [&str; 12] = [
     "capability/disabled-gate",
+    "cloudprofile/undetermined-latest-version", // Follows from an error in a version.
+    "cloudprofile/unknown-bastion-image",
+    "cloudprofile/unknown-bastion-machine-type",
+    "cloudprofile/unusable-bastion-image",
     "lifecycle/disabled-gate",
     "provider/missing-artifact",
-    "provider/missing-config",
+    MISSING_CONFIG,
     "provider/missing-region",
     "provider/unmapped-flavor",
+    "provider/unmapped-image",
+    "provider/unmapped-version",
 ];
 
 /// The errors of some profiles and their parents.
 #[derive(Default)]
 pub(crate) struct ValidatedProfiles<'a> {
     profiles: HashMap<ObjectId<'a>, ProfileErrors>,
-    /// The number of errors in each object that has any.
-    pub counts: Vec<(&'a DecodedObject<'a>, usize)>,
+    /// The objects that have errors of their own, with parents before their children.
+    pub rejected: Vec<&'a DecodedObject<'a>>,
 }
 
 impl<'a> ValidatedProfiles<'a> {
@@ -63,7 +74,7 @@ pub(crate) fn validate_profiles<'a>(
         let parent = find_parent(item);
         let reported: HashSet<_> = findings
             .iter()
-            .filter(|finding| finding.origin == Origin::Decode)
+            .filter(|finding| is_decoding_error(finding))
             .map(|finding| relative_path(&finding.field, item))
             .collect();
         let errors = ProfileErrors {
@@ -75,7 +86,7 @@ pub(crate) fn validate_profiles<'a>(
                 && !item.unread.is_incomplete()
                 && item.unread.values().all(|path| reported.contains(path)),
         };
-        validated.counts.extend((!findings.is_empty()).then_some((*item, findings.len())));
+        validated.rejected.extend((!findings.is_empty()).then_some(*item));
         validated.profiles.insert(item.object_id(), errors);
     }
     validated
@@ -124,8 +135,7 @@ fn find_rejections<'a>(
         }
         findings.retain(|finding| decisions::is_rejection(finding) && !finding.inherited);
         // A decoding error is often the cause of the others.
-        findings
-            .stable_sort_by_key(|finding| (finding.origin != Origin::Decode, finding.place.span));
+        findings.stable_sort_by_key(|finding| (!is_decoding_error(finding), finding.place.span));
         findings
     };
     let lint_batch = |items: &[_]| items.iter().map(lint).collect::<Vec<_>>();
@@ -145,16 +155,16 @@ fn convert_findings<'a>(
     let mut fields =
         findings.iter().map(|finding| (finding.place.span.start, Vec::new())).collect();
     collect_fields(&item.document.tree, item.object.node, &Path::ROOT, &mut fields);
-    let derives_flavors = derives_flavors(item, snapshot);
+    let underived = LazyCell::new(|| list_underived_versions(item, snapshot));
     let is_child = item.object.kind == ObjectKind::NamespacedCloudProfile;
     let convert = |finding: &Finding| {
         let written = &fields[&finding.place.span.start];
-        let mut paths = list_invalid_fields(item, finding, written);
-        if UNMAPPED_RULES.contains(&finding.rule) {
-            // Such a version is left without flavors, and so seems to support everything.
-            paths.retain(|path| derives_flavors && !has_flavors(item, path));
-        }
+        let paths = list_invalid_fields(item, finding, written);
         let locate = |path: &FieldPath| ErrorScope::locate(item.cursor(), path.steps(), is_child);
+        let mut scopes: Vec<_> = paths.iter().filter_map(locate).collect();
+        if finding.origin == Origin::Provider && finding.rule != MISSING_CONFIG {
+            scopes.extend(underived.iter().cloned());
+        }
         let source = snapshot.sources.get(finding.place.file);
         let position = source.position(finding.place.span.start);
         ProfileError {
@@ -166,29 +176,44 @@ fn convert_findings<'a>(
             message: finding.message.clone(),
             place: finding.place,
             value: finding.value.clone(),
-            scopes: paths.iter().filter_map(locate).collect(),
+            scopes,
         }
     };
     findings.iter().map(convert).collect()
 }
 
-/// Whether the extension takes flavors with more than an architecture from `providerConfig`.
-fn derives_flavors<'a>(item: &'a DecodedObject<'a>, snapshot: &Snapshot<'a>) -> bool {
-    let root = snapshot.parent_of(item).map_or(item, |parent| parent.item);
-    let extension = snapshot.parents().provided(item, snapshot.sources);
-    root.body.profile().is_some_and(|profile| profile.machine_capabilities.len() > 1)
-        && extension.is_some_and(|extension| extension.provider.derive.is_some())
+/// Returns the versions for which the extension finds no flavors in `providerConfig`. They would seem
+/// to support everything.
+fn list_underived_versions<'a>(
+    item: &'a DecodedObject<'a>,
+    snapshot: &Snapshot<'a>,
+) -> Vec<ErrorScope> {
+    let parents = snapshot.parents();
+    let extension = parents
+        .provided(item, snapshot.sources)
+        .filter(|extension| extension.provider.derive.is_some());
+    let effective =
+        extension.and_then(|_| EffectiveProfile::new(item, parents, snapshot.sources)?.ok());
+    let profile = effective.map(|effective| effective.written(parents, snapshot.sources));
+    let profile = profile.filter(|profile| profile.machine_capabilities.len() > 1);
+    let exact = |name: &str| EntryName::Exact(name.to_owned());
+    let mut scopes = Vec::new();
+    for image in profile.iter().flat_map(|profile| profile.machine_images.iter()) {
+        for version in image.versions.iter().filter(|version| version.capability_flavors.is_empty())
+        {
+            scopes.push(ErrorScope::Image(
+                exact(*image.name),
+                exact(*version.version()),
+                ImagePart::Selection,
+            ));
+        }
+    }
+    scopes
 }
 
-/// Whether the version at `path`, or each version of the image there, lists its flavors.
-fn has_flavors(item: &DecodedObject<'_>, path: &FieldPath) -> bool {
-    let mut positions = path.steps().iter().filter_map(PathStep::position);
-    let image = positions.next().and_then(|index| item.body.profile()?.machine_images.get(index));
-    let version = positions.next();
-    let mut versions = image.into_iter().flat_map(|image| image.versions.iter().enumerate());
-    versions.all(|(index, entry)| {
-        version.is_some_and(|version| version != index) || !entry.capability_flavors.is_empty()
-    })
+/// Decoding errors in `providerConfig` have the origin `Provider`, so this goes by the rule.
+fn is_decoding_error(finding: &Finding) -> bool {
+    rules::find(finding.rule).is_some_and(|rule| rule.origin == Origin::Decode)
 }
 
 /// Returns the fields of the manifest that a finding is about. `written` are those at its position,
@@ -202,7 +227,7 @@ fn list_invalid_fields(
     if finding.origin == Origin::Size || HARMLESS_RULES.contains(&finding.rule) {
         return Vec::new();
     }
-    if finding.origin == Origin::Decode {
+    if is_decoding_error(finding) {
         let meant = finding.meant.as_ref().map(|meant| relative_path(meant, item));
         let is_misspelled = meant.as_ref().is_some_and(|meant| meant.parent() == field.parent());
         return meant.into_iter().chain((!is_misspelled).then_some(field)).collect();
@@ -222,6 +247,11 @@ fn list_invalid_fields(
         .filter_map(|path| Some((path, entry_of(path)?)))
         .collect();
     if entries.is_empty() {
+        // Some errors in the spec are reported for a label that is derived from it.
+        let field = written
+            .first()
+            .filter(|_| !is_missing && field.after(["spec"]).is_none())
+            .unwrap_or(&field);
         let section = field.steps().iter().take_while(|step| step.name().is_some()).count();
         let section = FieldPath::of(&field.steps()[..section]);
         let is_definition = section.after(["spec", "machineCapabilities"]).is_some();
@@ -229,9 +259,12 @@ fn list_invalid_fields(
         return Vec::from_iter((!is_missing || is_definition).then_some(section));
     }
     // Of the entries that share an anchor, only some may be invalid.
-    if entries.iter().any(|(_, entry)| field.below(entry).is_some()) {
-        entries.retain(|(_, entry)| field.below(entry).is_some());
-    }
+    let count_shared_items = |path: &FieldPath| {
+        let shared = path.steps().iter().zip(field.steps()).take_while(|(own, other)| own == other);
+        shared.filter(|(step, _)| step.position().is_some()).count()
+    };
+    let closest = entries.iter().map(|(path, _)| count_shared_items(path)).max();
+    entries.retain(|(path, _)| Some(count_shared_items(path)) == closest);
     let is_duplicate = finding.error_type == Some(ErrorType::Duplicate);
     let paths = entries.into_iter().map(|(path, entry)| {
         // A finding about a whole entry, or a field that it lacks, points at its name or first key.

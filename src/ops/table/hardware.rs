@@ -4,14 +4,15 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
 use super::{ProfileTable, TableRow};
-use crate::analysis::messages::machine_types::MAX_UNABBREVIATED;
 use crate::base::grouping::group_by_key;
 use crate::base::sort::StableSort as _;
-use crate::gardener::capability::ARCHITECTURE;
+use crate::gardener::capability::{ARCHITECTURE, traits};
 use crate::gardener::matching::{Matcher, NameFormatter};
 
-/// A label has room for this many names or patterns.
-const MAX_PATTERNS: usize = 3;
+/// A row is labelled by its names if it has at most this many, or this many patterns.
+const MAX_NAMES: usize = 6;
+const MAX_PATTERNS: usize = 2;
+const MAX_FAMILIES: usize = 3;
 
 /// What a row stands for.
 #[derive(Clone, Debug, PartialEq)]
@@ -25,11 +26,10 @@ pub(crate) struct RowHardware {
 /// The distinct lists of values that the members of a row have for one capability.
 type ValueLists<'t> = BTreeSet<Vec<&'t str>>;
 
-/// Sets the hardware of every row, if the names of any row do not fit into a label.
+/// Sets the hardware of the rows whose names do not fit into a label.
 pub(super) fn describe_rows<'t>(table: &mut ProfileTable<'t>, matcher: &Matcher<'_, 't>) {
-    let is_large = |row: &TableRow<'_>| {
-        row.names.len() > MAX_UNABBREVIATED && row.patterns.len() > MAX_PATTERNS
-    };
+    let is_large =
+        |row: &TableRow<'_>| row.names.len() > MAX_NAMES && row.patterns.len() > MAX_PATTERNS;
     if !table.rows.iter().any(is_large) {
         return;
     }
@@ -55,14 +55,34 @@ pub(super) fn describe_rows<'t>(table: &mut ProfileTable<'t>, matcher: &Matcher<
     for row in &table.rows {
         by_architecture.entry(row.architecture).or_default().extend(&row.names);
     }
-    for (index, own) in values.iter().enumerate() {
-        let row = &table.rows[index];
+    let list_peers = |row: &TableRow<'_>, own: &[ValueLists<'t>]| -> Vec<_> {
         let peers = table.rows.iter().zip(&values).filter(|(other, values)| {
             other.architecture == row.architecture && other.usable == row.usable && *values != own
         });
-        let peers: Vec<_> = peers.map(|(_, values)| &values[..]).collect();
+        peers.map(|(_, values)| &values[..]).collect()
+    };
+    let peers: Vec<_> =
+        table.rows.iter().zip(&values).map(|(row, own)| list_peers(row, own)).collect();
+    // The rows of an architecture name the same capabilities, so that they can be compared.
+    let mut selected: HashMap<_, BTreeSet<usize>> = HashMap::new();
+    for (index, row) in table.rows.iter().enumerate().filter(|(_, row)| is_large(row)) {
+        selected.entry(row.architecture).or_default().extend(select_capabilities(
+            &values[index],
+            &peers[index],
+            &capabilities,
+        ));
+    }
+    for (index, (own, peers)) in values.iter().zip(&peers).enumerate() {
+        let row = &table.rows[index];
+        if !is_large(row) {
+            continue;
+        }
         let mut words = vec![row.architecture.unwrap_or("unknown").to_owned()];
-        for capability in select_capabilities(own, &peers, &capabilities) {
+        for capability in selected[&row.architecture].iter().copied() {
+            // The rows that have an optional feature name it.
+            if own[capability].iter().flatten().all(|value| traits::is_absence(value)) {
+                continue;
+            }
             let others = peers.iter().flat_map(|peer| &peer[capability]);
             let text = describe_values(&own[capability], others);
             let is_clear = own[capability].iter().flatten().all(|value| formatter.is_clear(value));
@@ -132,7 +152,7 @@ fn list_families(row: &TableRow<'_>, all: &[&str]) -> Vec<(String, usize)> {
         _ => (family, members.len()),
     }));
     families.stable_sort_by_key(|(_, count)| Reverse(*count));
-    families.truncate(MAX_PATTERNS);
+    families.truncate(MAX_FAMILIES);
     families
 }
 
@@ -151,7 +171,7 @@ fn find_typical_word<'t>(names: &[&'t str], all: &[&str]) -> Option<&'t str> {
         let families: BTreeSet<_> =
             names.iter().filter(has_word).map(|name| format_family(name)).collect();
         let elsewhere = all.iter().filter(has_word).count().saturating_sub(*count);
-        families.len() > MAX_PATTERNS && 10 * elsewhere < others
+        families.len() > MAX_FAMILIES && 10 * elsewhere < others
     };
     counts.into_iter().filter(is_typical).max_by_key(|(_, count)| *count).map(|(word, _)| word)
 }

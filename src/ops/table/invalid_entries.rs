@@ -1,14 +1,17 @@
 //! Builds a table from the valid entries of a profile, and shows the others as unknown.
 
 use std::borrow::Cow;
+use std::collections::BTreeMap;
 
 use super::filter::matches_any;
+use super::summary::find_usual_flavor;
 use super::{
     CellDetails, CellLabel, CellValue, ProfileTable, TableColumn, TableError, TableKind,
     TableRequest, TableRow, TableStyle, VersionHeading,
 };
 use crate::analysis::profile_errors::{AnswerKind, ErrorScope, ProfileErrors, UnknownAnswer};
 use crate::base::model::cloudprofile::CloudProfile;
+use crate::gardener::matching::count_occurrence;
 
 impl<'t> TableRequest<'_, 't> {
     /// Returns the valid entries of `core`, and the others that the table would show.
@@ -100,6 +103,9 @@ impl<'t> TableRequest<'_, 't> {
             table.unknown.clone_from(&unknown);
             if !self.errors.is_empty() && table.kind.is_compatibility() {
                 withhold_defaults(&mut table, core, self.errors);
+                if table.columns.is_empty() {
+                    return Err(TableFailure::Unknown(table.unknown));
+                }
                 if request.style != TableStyle::Data {
                     add_unknown_cells(&mut table, core);
                 }
@@ -156,6 +162,9 @@ fn withhold_defaults<'t>(
             None => table.columns.push(column),
         }
     }
+    for index in 0..table.rows.len() {
+        table.rows[index].flavor = find_usual_flavor(table, &table.rows[index]);
+    }
 }
 
 /// Adds one row for the unknown machine types, and one column for the unknown versions of each image.
@@ -171,7 +180,11 @@ fn add_unknown_cells<'t>(table: &mut ProfileTable<'t>, core: &CloudProfile<'t>) 
     let names = names.filter(|name| {
         table.unknown.iter().any(|answer| answer.is_about(AnswerKind::MachineType, Some(name)))
     });
-    let rows = names.map(|name| TableRow { is_unknown: true, ..TableRow::new(name, 1, row_key) });
+    let mut occurrences = BTreeMap::new();
+    let rows = names.map(|name| TableRow {
+        is_unknown: true,
+        ..TableRow::new(name, count_occurrence(&mut occurrences, name), row_key)
+    });
     table.rows.extend(super::merge_rows(rows, table.is_expanded));
 
     for image in core.machine_images.iter() {

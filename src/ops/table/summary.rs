@@ -38,7 +38,7 @@ pub(super) fn merge_equivalent_rows(table: &mut ProfileTable<'_>) {
 }
 
 /// Returns the flavor that a row gets in most versions. The first column wins a tie.
-fn find_usual_flavor(table: &ProfileTable<'_>, row: &TableRow<'_>) -> Option<String> {
+pub(super) fn find_usual_flavor(table: &ProfileTable<'_>, row: &TableRow<'_>) -> Option<String> {
     let flavors = table.columns.iter().filter_map(|column| {
         match &table.details[table.cell_index(row, column)].label {
             CellLabel::Flavor(name) => Some((name, column.names.len().max(1))),

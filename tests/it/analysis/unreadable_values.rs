@@ -419,7 +419,7 @@ fn commands_draw_no_conclusions_from_unreadable_fields() {
                 assert!(
                     reported.contains("cannot parse")
                         || reported.contains("cannot read")
-                        || reported.contains("cannot show"),
+                        || reported.contains("no answer for"),
                     "{command}, {key}: {value}: {reported}"
                 );
                 assert!(

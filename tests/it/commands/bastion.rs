@@ -227,7 +227,8 @@ fn follow_on_errors_are_not_reported() {
     let smallest = "architecture: [amd64]\n      machineHostType: [virtual]\n  regions";
     let misspelt =
         with(&[(smallest, "architecture: [amd64]\n      machineHostType: [virtuall]\n  regions")]);
-    assert_eq!(match_bastion(&misspelt, &[]).0["reason"], "noImage");
+    let ran = Dir::with(&[("p.yaml", &misspelt)]).run(&["match", "--bastion", "p.yaml"]);
+    assert!(code(&ran) == 2 && ran.stderr.contains("virtuall"), "{}", ran.stderr);
     assert_eq!(bastion_findings(&[("p.yaml", &misspelt)]), []);
 }
 

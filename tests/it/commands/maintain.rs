@@ -179,10 +179,11 @@ fn a_filter_that_excludes_the_version_in_use_forces_an_update_even_with_auto_upd
         let versions =
             format!("    - version: 1592.1.0\n      {broken}\n    - version: 1592.2.0\n");
         let dir = Dir::with(&[
-            ("profile.yaml", &profile("minor", &versions)),
+            ("live.txt", &profile("minor", &versions)),
             ("shoot.yaml", &shoot("1592.1.0", false)),
         ]);
-        let update = image(&dir, &[]);
+        // Only an export can have a version without containerd.
+        let update = image(&dir, &["--stored", "live.txt"]);
         assert_eq!(
             (
                 &update["outcome"],

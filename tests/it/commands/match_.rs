@@ -15,7 +15,6 @@ fn matched(args: &[&str], width: Option<usize>) -> Ran {
 #[track_caller]
 fn assert_golden(name: &str, args: &[&str]) -> String {
     let ran = matched(args, Some(80));
-    assert_eq!(ran.stderr, "", "{args:?}");
     for line in ran.stdout.lines() {
         assert!(line.chars().count() <= 80 && line.trim_end() == line, "{name}: {line:?}");
     }
@@ -25,7 +24,7 @@ fn assert_golden(name: &str, args: &[&str]) -> String {
         .collect();
     golden(
         format!("testdata/golden/match/{name}.txt"),
-        &format!("$ cpcap match {}\n{}", quoted.join(" "), ran.stdout),
+        &format!("$ cpcap match {}\n{}{}", quoted.join(" "), ran.stdout, ran.stderr),
     );
     ran.stdout
 }
@@ -134,7 +133,7 @@ fn versions_are_collapsed_unless_expanded() {
 fn quiet_output_for_scripts() {
     let quiet = |args: &[&str]| {
         let ran = matched(&[args, &["--quiet"]].concat(), None);
-        assert_eq!(ran.stderr, "");
+        assert_only_profile_errors(&ran.stderr);
         (ran.exit.code(), ran.stdout)
     };
     let lifecycle = ["-p", "testdata/fixtures/match/lifecycle.yaml"];
@@ -257,7 +256,8 @@ fn a_broken_profile_is_matched_on_its_readable_parts() {
     );
     let ran = dir.run(&["match", "-m", "general-medium", "-p", "wrapped.yaml"]);
     assert!(ran.stderr.contains("wrapped.yaml:"), "{}", ran.stderr);
-    assert!(ran.stderr.contains("cannot read spec.machineImages"), "{}", ran.stderr);
+    assert!(ran.stdout.contains("? no answer for local 1.0.0"), "{}", ran.stdout);
+    assert_eq!(ran.exit.code(), 2);
 }
 
 #[test]
@@ -489,7 +489,7 @@ fn a_version_is_unavailable_in_regions_without_a_provider_image() {
             args.extend(["-r", region]);
         }
         let ran = matched(&args, None);
-        assert_eq!(ran.stderr, "");
+        assert_only_profile_errors(&ran.stderr);
         (ran.exit.code(), ran.stdout)
     };
     assert_eq!(query("2.1.0", &["eu-west-1"]), (0, "gardenlinux 2.1.0\n".to_owned()));
@@ -632,7 +632,7 @@ fn a_child_has_its_own_and_inherited_provider_images() {
             AWS,
         ];
         let ran = matched(&args, Some(80));
-        assert_eq!(ran.stderr, "");
+        assert_only_profile_errors(&ran.stderr);
         (ran.exit.code(), ran.stdout)
     };
     let (code, own) = query("4.0.0", "us-east-1");
@@ -640,4 +640,13 @@ fn a_child_has_its_own_and_inherited_provider_images() {
     let (code, parent_part) = query("2.1.0", "us-east-1");
     assert!(code == 0 && parent_part.contains("2.1.0 in us-east-1: ami-21a3"), "{parent_part}");
     assert_eq!(query("4.0.0", "eu-central-1").0, 1);
+}
+
+/// Some fixtures have errors, such as a missing provider image or an image without versions.
+pub(super) fn assert_only_profile_errors(stderr: &str) {
+    let starts = ["cpcap: the profile has ", "cpcap: no answer for image no-versions"];
+    assert!(
+        stderr.lines().all(|line| starts.iter().any(|start| line.starts_with(start))),
+        "{stderr}"
+    );
 }

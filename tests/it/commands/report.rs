@@ -257,8 +257,12 @@ fn leftovers_of_an_interrupted_run_are_removed() {
 fn calendars_draw_nothing_outside_their_range() {
     let dir = Dir::new();
     let old = Regex::new(r"(?m)^    - version: \S+$").unwrap();
-    let text =
-        old.replace(&valid(), "$0\n      expirationDate: \"2999-01-01T00:00:00Z\"").into_owned();
+    let text = old
+        .replace(
+            &valid(),
+            "    - version: 1.38.0\n$0\n      expirationDate: \"2999-01-01T00:00:00Z\"",
+        )
+        .into_owned();
     assert!(text.contains("2999"), "{text}");
     dir.write("a.yaml", text);
     let ran = dir.run(&["maintain", "--format", "html", "-p", "a.yaml"]);

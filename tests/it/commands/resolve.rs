@@ -452,11 +452,10 @@ spec:
     assert_eq!(shoot["kubernetes"]["value"], "1.34");
     let (_, _, shoot) = run(&text.replace("2028-01-01", "\"2028-01-01T00:00:00Z\""));
     assert_eq!(shoot["kubernetes"]["value"], "1.34.2");
-    // Unreadable images provide no defaults.
+    // The unreadable version could be the default, so the Shoot is not resolved.
     let images = text
         .replace(", expirationDate: 2028-01-01", "")
         .replace("versions: [{version: 1.0.0}]", "versions: [{version: 1.0.0}, 7]");
     let (code, _, shoot) = run(&images);
-    assert_eq!((code, shoot["kubernetes"]["value"].as_str()), (2, Some("1.34.2")));
-    assert!(!shoot["filled"].to_string().contains("image.version"), "{shoot}");
+    assert_eq!((code, shoot), (2, Value::Null));
 }

@@ -49,6 +49,11 @@ const FORMS: &[(&str, &str, &[&str])] = &[
 ];
 
 fn table(width: Option<usize>, path: &str, args: &[&str]) -> Ran {
+    // Only an export gets a table for names that cpcap would reject.
+    if path == NAMES {
+        let dir = Dir::with(&[(NAMES, &std::fs::read_to_string(root().join(NAMES)).unwrap())]);
+        return run_at(dir.path(), &[&["table", "--stored", path], args].concat(), "", &[], width);
+    }
     run_at(&root(), &[&["table", path], args].concat(), "", &[], width)
 }
 
@@ -68,7 +73,8 @@ fn every_table_fits_the_terminal() {
     for (name, path, args) in FORMS {
         for width in [80, 160] {
             let ran = table(Some(width), path, args);
-            assert_eq!((ran.exit.code(), ran.stderr.as_str()), (0, ""), "{name}");
+            assert_eq!(ran.exit.code(), 0, "{name}");
+            super::match_::assert_only_profile_errors(&ran.stderr);
             for line in ran.stdout.lines() {
                 assert!(plain(line).chars().count() <= width, "{name} at {width}: {line}");
                 assert!(
@@ -102,7 +108,8 @@ fn document_and_machine_readable_formats() {
     {
         for (format, extension) in [("markdown", "md"), ("csv", "csv"), ("json", "json")] {
             let ran = table(None, path, &["--regions", "--format", format]);
-            assert_eq!((ran.exit.code(), ran.stderr.as_str()), (0, ""), "{format} {name}");
+            assert_eq!(ran.exit.code(), 0, "{format} {name}");
+            super::match_::assert_only_profile_errors(&ran.stderr);
             golden(format!("testdata/golden/table/{name}.{extension}"), &ran.stdout);
         }
     }
@@ -131,7 +138,10 @@ fn json_keeps_its_contract() {
         ];
         for args in kinds {
             let ran = table(None, path, &[&["--format", "json"], args].concat());
-            if ran.exit.code() == 2 {
+            // A profile without an answer fails the command, but the others are printed.
+            if ran.exit.code() == 2
+                && (ran.stdout.is_empty() || !ran.stderr.contains("no answer for profile"))
+            {
                 assert_eq!(ran.stdout, "");
                 continue;
             }

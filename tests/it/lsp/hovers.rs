@@ -146,7 +146,8 @@ fn hovers_reflect_unsaved_edits() {
 fn valid_pools_point_to_the_invalid_one() {
     let bad = "    - {name: red, machine: {type: gone}, minimum: 1, maximum: 2}\n";
     let text = super::SHOOT.to_owned() + bad;
-    let dir = Dir::with(&[("profile.yaml", super::PROFILE), ("web.yaml", &text)]);
+    let profile = super::PROFILE.replace("clasification", "classification");
+    let dir = Dir::with(&[("profile.yaml", &profile), ("web.yaml", &text)]);
     let mut client = Client::new(dir.path(), &json!({}));
     let uri = client.open(&dir.path().join("web.yaml"), &text);
     let findings = joined(&hovered(&mut client, &uri, &text, "- name: bl", false));
@@ -191,5 +192,21 @@ fn counts_are_not_formatted_as_sizes() {
     for (mark, example) in [("    cp", "`4`"), ("    gp", "`4`"), ("    memo", "`16Gi`")] {
         let findings = hovered(&mut client, &uri, super::PROFILE, mark, false);
         assert!(findings.contains(&format!("such as {example}")), "{findings}");
+    }
+}
+
+#[test]
+fn hovers_name_the_error_that_they_depend_on() {
+    let shoot = super::SHOOT.replace("1.0.0", "2.0.0");
+    let dir = Dir::with(&[("profile.yaml", super::PROFILE), ("web.yaml", super::SHOOT)]);
+    let mut client = Client::new(dir.path(), &json!({}));
+    for (file, text, mark) in [
+        ("web.yaml", shoot.as_str(), "- name: bl"),
+        ("profile.yaml", super::PROFILE, "version: 2.0."),
+        ("profile.yaml", super::PROFILE, "name: lar"),
+    ] {
+        let uri = client.open(&dir.path().join(file), text);
+        let hover = joined(&hovered(&mut client, &uri, text, mark, false));
+        assert!(hover.contains("no answer for") && hover.contains("profile.yaml:44:7"), "{hover}");
     }
 }

@@ -250,6 +250,9 @@ fn everything() -> (Dir, String) {
     dir.write("legacy/shoots.yaml", filled(&shoots));
     let child = CHILD.replace("name: <parent>", "name: <legacy>");
     dir.write("legacy/child.yaml", filled(&child));
+    // Only an export gets answers for names that the API server rejects.
+    dir.write("export.txt", [PROFILE, CHILD, SHOOTS].map(filled).join("---\n"));
+    dir.write("none/a.yaml", "{apiVersion: v1, kind: ConfigMap}");
     dir.write("broken/a.yaml", filled("a: <b>\n{<c>: ]\n"));
     dir.write(".cpcap.yaml", filled("exclude: [<pattern>]\n"));
     (dir, name("profile"))
@@ -401,6 +404,13 @@ fn no_hidden_character_reaches_a_terminal() {
             vec![broken, "broken"]
         });
     }
+    for args in commands.clone() {
+        if let [command @ ("table" | "maintain" | "resolve"), "all", rest @ ..]
+        | [command @ "match", "--profile", _, rest @ ..] = &args[..]
+        {
+            commands.push([&[*command, "none", "--stored", "export.txt"], rest].concat());
+        }
+    }
     let mut shown = 0;
     for args in commands {
         let colored = if args[0] == "report" {
@@ -480,10 +490,10 @@ fn data_is_escaped_for_a_terminal_and_unchanged_for_a_pipe() {
     let unseen = unseen();
     let manifest = "# \u{1b}[31m\u{202e}\nkind: Other\n";
     for args in [
-        &["table", "all", "-f", "csv"][..],
+        &["table", "none", "--stored", "export.txt", "-f", "csv"][..],
         &["uses", "all", "-f", "csv"],
-        &["maintain", "all", "-f", "csv"],
-        &["resolve", "all", "-f", "csv"],
+        &["maintain", "none", "--stored", "export.txt", "-f", "csv"],
+        &["resolve", "none", "--stored", "export.txt", "-f", "csv"],
         &["uses", "all", "-f", "json"],
         &["lint", "all", "-f", "json"],
         &["lint", "--fix", "-"],

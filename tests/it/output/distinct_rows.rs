@@ -192,10 +192,28 @@ fn duplicate_names_are_distinguishable() {
         }
     }
     let mut problems = String::new();
-    for line in COMMANDS {
+    // Duplicates in a manifest get no answer, so these commands also read them from an export.
+    dir.write("export/all.txt", PROFILE.to_owned() + CHILD + SHOOT);
+    let from_export = COMMANDS
+        .iter()
+        .filter(|line| {
+            ["match", "table", "resolve", "maintain"].iter().any(|name| line.starts_with(name))
+        })
+        .map(|line| {
+            line.replace("--profile a --profile b", "")
+                .replace("-p a -p b", "-p example")
+                .replace(" a b", "")
+                + " --stored all.txt"
+        });
+    let runs = COMMANDS
+        .iter()
+        .map(|line| ("", (*line).to_owned()))
+        .chain(from_export.map(|line| ("export", line)));
+    for (directory, line) in runs {
         let args: Vec<&str> = line.split_whitespace().collect();
-        let ran = run_at(dir.path(), &args, "", &[], Some(400));
-        assert!(!ran.stdout.is_empty(), "{line}: {}", ran.stderr);
+        let ran = run_at(&dir.path().join(directory), &args, "", &[], Some(400));
+        let is_unknown = directory.is_empty() && ran.stderr.contains("no answer for");
+        assert!(is_unknown || !ran.stdout.is_empty(), "{line}: {}", ran.stderr);
         let mut repeated = |label: &str, lines: &[&str]| {
             let mut known = BTreeMap::new();
             lines.iter().for_each(|line| *known.entry(*line).or_insert(0) += 1);

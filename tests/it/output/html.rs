@@ -467,7 +467,8 @@ fn too_many_pairs_are_left_to_match() {
     let page = |machines: usize, versions: usize| {
         let profile = json!({"apiVersion": "core.gardener.cloud/v1beta1", "kind": "CloudProfile", "metadata": {"name": "wild"}, "spec": {
             "type": "local", "kubernetes": {"versions": [{"version": "1.35.0"}]}, "regions": [{"name": "local"}],
-            "machineCapabilities": bits.iter().map(|name| json!({"name": name, "values": ["a", "b"]})).collect::<Vec<_>>(),
+            "machineCapabilities": bits.iter().map(|name| json!({"name": name, "values": ["a", "b"]}))
+                    .chain([json!({"name": "architecture", "values": ["amd64"]})]).collect::<Vec<_>>(),
             "machineTypes": (0..machines).map(|at| json!({"name": format!("m{at}"), "cpu": "2", "gpu": "0", "memory": "8Gi",
                 "capabilities": differ(at)})).collect::<Vec<_>>(),
             "machineImages": [{"name": "linux", "versions": (0..versions).map(|at| json!({"version": format!("{at}.0.0"),

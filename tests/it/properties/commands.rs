@@ -397,12 +397,13 @@ fn resolve_is_idempotent() {
             ("profiles.yaml", &lines(&objects[..2])),
             ("shoot.yaml", &objects[2].to_string()),
         ]);
-        let first = dir.run(&["resolve", "shoot.yaml", "--with", "profiles.yaml", "--write"]);
+        // Most generated profiles have errors, but an export is taken as accepted.
+        let first = dir.run(&["resolve", "shoot.yaml", "--stored", "profiles.yaml", "--write"]);
         if first.stdout.is_empty() {
             return;
         }
         dir.write("again.yaml", &first.stdout);
-        let second = dir.run(&["resolve", "again.yaml", "--with", "profiles.yaml", "--write"]);
+        let second = dir.run(&["resolve", "again.yaml", "--stored", "profiles.yaml", "--write"]);
         assert_eq!(
             (second.exit.code(), &second.stdout),
             (first.exit.code(), &first.stdout),

@@ -2,6 +2,7 @@
 //! them out and names an error.
 
 use std::collections::BTreeSet;
+use std::convert::identity;
 
 use regex::Regex;
 use serde_json::Value;
@@ -11,15 +12,18 @@ use crate::common::{Dir, root};
 
 const FILES: [&str; 3] = ["profile.yaml", "child.yaml", "shoots.yaml"];
 
-/// Each line of their output is one answer.
-const COMMANDS: [&str; 7] = [
-    "match profile.yaml child.yaml -m * -i * --quiet",
-    "table profile.yaml child.yaml -f csv",
-    "table profile.yaml child.yaml -f csv --by image",
-    "table profile.yaml child.yaml -f csv --availability",
-    "resolve shoots.yaml --with profile.yaml --with child.yaml -f csv",
-    "maintain shoots.yaml --with profile.yaml --with child.yaml --until 2029-01-01 -f csv",
-    "maintain profile.yaml child.yaml -f csv",
+/// Each line of their output is one answer, in so many fields. The rest are explanations.
+const COMMANDS: [(&str, usize); 7] = [
+    ("match profile.yaml child.yaml -m * -i * --quiet", usize::MAX),
+    ("table profile.yaml child.yaml -f csv", usize::MAX),
+    ("table profile.yaml child.yaml -f csv --by image", usize::MAX),
+    ("table profile.yaml child.yaml -f csv --availability", usize::MAX),
+    ("resolve shoots.yaml --with profile.yaml --with child.yaml -f csv", 16),
+    (
+        "maintain shoots.yaml --with profile.yaml --with child.yaml --until 2029-01-01 -f csv",
+        usize::MAX,
+    ),
+    ("maintain profile.yaml child.yaml -f csv", 8),
 ];
 
 fn make_typo(text: &str, random: &mut fastrand::Rng) -> String {
@@ -47,14 +51,22 @@ fn ask(dir: &Dir, command: &str) -> (BTreeSet<String>, String) {
     (answers.collect(), ran.stderr)
 }
 
-fn assert_typos_are_noticed(file: &str, seeds: u64) {
+/// A field that cannot be determined is empty.
+fn agrees(answer: &str, clean: &str, fields: usize) -> bool {
+    let mut pairs = answer.split(',').zip(clean.split(',')).take(fields);
+    pairs.all(|(own, clean)| own == clean || own.is_empty())
+}
+
+/// `respell` is applied to every file before the typo.
+fn assert_typos_are_noticed(file: &str, respell: fn(String) -> String, seeds: u64) {
     let dir = Dir::new();
-    let read =
-        |name| std::fs::read_to_string(root().join("testdata/fixtures/typos").join(name)).unwrap();
+    let read = |name| {
+        respell(std::fs::read_to_string(root().join("testdata/fixtures/typos").join(name)).unwrap())
+    };
     for name in FILES {
         dir.write(name, read(name));
     }
-    let clean = COMMANDS.map(|command| ask(&dir, command).0);
+    let clean = COMMANDS.map(|(command, _)| ask(&dir, command).0);
     assert!(clean.iter().all(|answers| answers.len() > 2), "{clean:#?}");
     let position = Regex::new(r"(profile|child)\.yaml:\d+").unwrap();
     let mut rejected = 0;
@@ -75,9 +87,18 @@ fn assert_typos_are_noticed(file: &str, seeds: u64) {
             continue;
         }
         rejected += 1;
-        for (command, expected) in COMMANDS.iter().zip(&clean) {
+        // A version or image with another valid name only lacks its provider images, which is an answer.
+        let lacks_image = rules.iter().all(|rule| rule.starts_with("provider/unmapped-"));
+        let is_renamed =
+            text.split("providerConfig").next() != read(file).split("providerConfig").next();
+        for ((command, fields), expected) in COMMANDS.iter().zip(&clean) {
             let (answers, stderr) = ask(&dir, command);
-            let wrong = answers.difference(expected).next();
+            let wrong = answers
+                .iter()
+                .find(|answer| !expected.iter().any(|clean| agrees(answer, clean, *fields)));
+            let wrong = wrong.filter(|_| {
+                !(lacks_image && (is_renamed || command.starts_with("maintain shoots")))
+            });
             if wrong.is_some() || answers != *expected && !position.is_match(&stderr) {
                 let clean = read(file);
                 let typo = text.lines().zip(clean.lines()).find(|(new, old)| new != old);
@@ -97,10 +118,23 @@ fn assert_typos_are_noticed(file: &str, seeds: u64) {
 
 #[test]
 fn a_typo_in_a_profile_changes_no_answer() {
-    assert_typos_are_noticed("profile.yaml", if all_cases() { 600 } else { 80 });
+    assert_typos_are_noticed("profile.yaml", identity, if all_cases() { 600 } else { 80 });
 }
 
 #[test]
 fn a_typo_in_a_namespaced_profile_changes_no_answer() {
-    assert_typos_are_noticed("child.yaml", if all_cases() { 300 } else { 40 });
+    assert_typos_are_noticed("child.yaml", identity, if all_cases() { 300 } else { 40 });
+}
+
+/// With one architecture, a version that loses its derived flavors is not an error in itself.
+#[test]
+fn a_typo_in_derived_flavors_changes_no_answer() {
+    let derive_flavors = |text: String| {
+        let flavors = Regex::new(r"(?m)^ {6}capabilityFlavors:\n( {6}[- ] .*\n)+").unwrap();
+        let arm = Regex::new(r" +- capabilities:\n +architecture: \[arm64\]\n(.*\n){4}").unwrap();
+        arm.replace(&flavors.replace_all(&text, ""), "")
+            .replace(", arm64", "")
+            .replace("arm64", "amd64")
+    };
+    assert_typos_are_noticed("profile.yaml", derive_flavors, if all_cases() { 300 } else { 40 });
 }

@@ -102,6 +102,13 @@ impl MaintainCommand<'_, '_> {
         let args = self.args;
         let report = &forecast.report;
         let summary = || self.summary(forecast, unknown);
+        let with_unknown = |document| {
+            let mut document = append_unknown(document, unknown);
+            if !unknown.is_empty() && !report.profiles.is_empty() {
+                document.paragraph(0, "The dates and upgrade paths above leave these entries out.");
+            }
+            document
+        };
         let DisplayArgs { color, quiet } = args.display;
         let text = match args.format {
             MaintainFormat::Table if args.is_summary() => {
@@ -115,13 +122,11 @@ impl MaintainCommand<'_, '_> {
             }
             MaintainFormat::Json if args.is_summary() => return io.print_json(&summary()),
             MaintainFormat::Csv if args.is_summary() => self.projects(forecast).csv(),
-            MaintainFormat::Table => io.render(
-                append_unknown(report.text(matchers, args.explain), unknown),
-                quiet,
-                color,
-            ),
+            MaintainFormat::Table => {
+                io.render(with_unknown(report.text(matchers, args.explain)), quiet, color)
+            }
             MaintainFormat::Html => self.render_page(forecast, unknown, matchers),
-            MaintainFormat::Markdown => append_unknown(report.markdown(matchers), unknown)
+            MaintainFormat::Markdown => with_unknown(report.markdown(matchers))
                 .in_landscape(self.snapshot.sources)
                 .markdown(),
             MaintainFormat::Csv

@@ -156,7 +156,8 @@ the line starts with NAME:FILE.
 Exit codes:
   0  At least one combination is compatible
   1  No combination is compatible
-  2  Unknown machine type, image, version or profile, or unreadable input
+  2  Unknown machine type, image, version or profile, unreadable input, or an error in the profile
+     that the answer depends on
 
 Examples:
   cpcap match --machine-type m5.large --image gardenlinux

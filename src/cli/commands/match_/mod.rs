@@ -218,7 +218,7 @@ fn select_profiles<'a>(
     if source.is_implicit() && selected.len() > 1 {
         selected = profiles::narrow_by_query(selected, args, io)?;
     }
-    for orphan in orphans {
+    for orphan in &orphans {
         problems.report(&Uncertainty::MissingProfile(orphan.item));
     }
     let objects: Vec<&DecodedObject<'_>> = selected
@@ -226,7 +226,11 @@ fn select_profiles<'a>(
         .flat_map(|profile| std::iter::once(profile.item).chain(profile.parent))
         .collect();
     let files: Vec<FileId> = objects.iter().map(|item| item.file).collect();
-    let validated = problems.validate(snapshot, objects.iter().copied(), &loaded.settings);
+    let validated = problems.validate(
+        snapshot,
+        objects.iter().copied().chain(orphans.iter().map(|orphan| orphan.item)),
+        &loaded.settings,
+    );
     // A profile with a syntax error is still usable if the relevant lists end before the error.
     selected.retain(|profile| {
         let errors = validated.errors_of(profile.item);

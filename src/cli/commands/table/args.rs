@@ -116,8 +116,8 @@ pub(in crate::cli) struct TableArgs {
 
 const EXAMPLES: &str = "\
 Exit codes:
-  0  Success
-  2  No profile was found, a filter matches nothing, or the input is unreadable
+  0  Success, even if some entries are invalid and shown as unknown
+  2  No profile was found, a filter matches nothing, the input is unreadable, or an error leaves no answer
 
 Examples:
   cpcap table profile.yaml

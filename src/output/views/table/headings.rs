@@ -1,6 +1,7 @@
 //! The headings of a table's columns, and the footnotes that spell them out.
 
 use crate::analysis::messages::{pluralize, truncate_list};
+use crate::base::grouping::group_by_key;
 use crate::base::sanitize::{escape_line, escape_name};
 use crate::ops::table::{ProfileTable, TableColumn, TableKind, VersionHeading};
 use crate::output::DefinitionEntry;
@@ -42,7 +43,7 @@ impl ColumnHeading {
                 Self {
                     names: vec![escape_line(name).into_owned()],
                     state: Some(versions),
-                    detail: find_distinguishing_version(table, column),
+                    detail: number_version_set(table, column),
                 }
             }
             VersionHeading::First { is_default, precedes_others, .. } => {
@@ -60,23 +61,18 @@ impl ColumnHeading {
     }
 }
 
-/// Returns `(1.2.0)` or `(1.2.0 +3)`, if a flavor has further columns for other versions.
-fn find_distinguishing_version(
-    table: &ProfileTable<'_>,
-    column: &TableColumn<'_>,
-) -> Option<String> {
-    let is_split = matches!(column.heading, VersionHeading::Flavor { .. })
-        && column.classification.is_none()
-        && table.columns.iter().any(|other| {
-            other.group == column.group
-                && other.heading == column.heading
-                && other.names != column.names
-        });
-    match &is_split.then(|| column_names(column))?[..] {
-        [] => None,
-        [only] => Some(format!("({only})")),
-        [first, others @ ..] => Some(format!("({first} +{})", others.len())),
+/// Returns `set 1` or `set 2`, if a flavor has further columns for other versions.
+fn number_version_set(table: &ProfileTable<'_>, column: &TableColumn<'_>) -> Option<String> {
+    if !matches!(column.heading, VersionHeading::Flavor { .. }) || column.classification.is_some() {
+        return None;
     }
+    let same_flavor = table
+        .columns
+        .iter()
+        .filter(|other| other.group == column.group && other.heading == column.heading);
+    let sets = group_by_key(same_flavor.map(|other| (&other.names, ())));
+    let position = sets.iter().position(|(names, _)| **names == column.names)?;
+    (sets.len() > 1).then(|| format!("set {}", position + 1))
 }
 
 /// Explains the headings of flavors that stand for several versions.
@@ -91,9 +87,9 @@ pub(super) fn list_heading_legend(table: &ProfileTable<'_>) -> Vec<DefinitionEnt
             "the number of versions that the column stands for",
         ));
     }
-    if columns.any(|column| find_distinguishing_version(table, column).is_some()) {
+    if columns.any(|column| number_version_set(table, column).is_some()) {
         legend.push(DefinitionEntry::symbol(
-            "(version)",
+            "set N",
             "the flavor has several columns, because its results differ between versions",
         ));
     }
@@ -125,8 +121,7 @@ pub(super) fn list_footnotes(
                         None => names.join(", "),
                     };
                     let count = pluralize(names.len(), "version");
-                    let suffix = find_distinguishing_version(table, column)
-                        .map(|version| format!(" {version}"));
+                    let suffix = number_version_set(table, column).map(|set| format!(", {set}"));
                     let term =
                         format!("{group}{}{}", escape_line(name), suffix.unwrap_or_default());
                     notes.push(DefinitionEntry::name(term, format!("in {count}: {versions}")));

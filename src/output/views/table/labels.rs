@@ -89,8 +89,10 @@ impl TableTexts {
         let members = list_members(table, notation, density);
         Self {
             cells,
-            row_labels: list_row_labels(table)
-                .filter(|_| density != Density::NoFlavorColumn || members.is_empty()),
+            row_labels: list_row_labels(table).filter(|_| {
+                density != Density::NoFlavorColumn
+                    || table.rows.iter().all(|row| row.flavor.is_none())
+            }),
             members,
             exceptions,
             legend: notation.legend(table).into_iter().chain(list_heading_legend(table)).collect(),
@@ -186,11 +188,17 @@ fn list_members(
     density: Density,
 ) -> Vec<DefinitionEntry> {
     let describe = |row: &TableRow<'_>| {
-        let label = TableNotation::add_note(row, &escape_line(&row.hardware.as_ref()?.label));
-        let mut text = notation.row_names(row);
-        if let Some(flavor) = row.flavor.as_ref().filter(|_| density == Density::NoFlavorColumn) {
-            text = format!("flavor {}; {text}", escape_line(flavor));
-        }
+        let flavor = row.flavor.as_ref().filter(|_| density == Density::NoFlavorColumn);
+        let flavor = flavor.map(|name| format!("flavor {}", escape_line(name)));
+        let Some(hardware) = &row.hardware else {
+            return Some(DefinitionEntry::name(notation.short_row(row), flavor?));
+        };
+        let label = TableNotation::add_note(row, &escape_line(&hardware.label));
+        // One family leaves room for the flavor.
+        let text = match flavor {
+            Some(flavor) => format!("{flavor}, for {}", notation.list_families(row, hardware, 1)),
+            None => notation.row_names(row),
+        };
         Some(DefinitionEntry::name(label, text))
     };
     table.rows.iter().filter_map(describe).collect()
@@ -255,7 +263,7 @@ fn list_row_labels(table: &ProfileTable<'_>) -> Option<(&'static str, Vec<String
     let differ = table.rows.windows(2).any(|pair| pair[0].architecture != pair[1].architecture);
     let label =
         |row: &TableRow<'_>| escape_name(row.architecture.unwrap_or("unknown")).into_owned();
-    let has_hardware = table.rows.iter().any(|row| row.hardware.is_some());
+    let has_hardware = table.rows.iter().all(|row| row.hardware.is_some());
     (differ && !has_flavors && !has_hardware)
         .then(|| ("Arch", table.rows.iter().map(label).collect()))
 }

@@ -144,12 +144,17 @@ impl TableNotation {
     }
 
     /// Returns `*metal* (94), m4.* (6), …`.
-    fn list_families(&self, row: &TableRow<'_>, hardware: &RowHardware) -> String {
-        let families = hardware.families.iter().map(|(family, count)| match count {
+    pub(super) fn list_families(
+        &self,
+        row: &TableRow<'_>,
+        hardware: &RowHardware,
+        limit: usize,
+    ) -> String {
+        let families = hardware.families.iter().take(limit).map(|(family, count)| match count {
             1 => escape_name(family).into_owned(),
             _ => format!("{} ({count})", escape_name(family)),
         });
-        let listed: usize = hardware.families.iter().map(|(_, count)| count).sum();
+        let listed: usize = hardware.families.iter().take(limit).map(|(_, count)| count).sum();
         let rest = (listed < row.names.len()).then(|| self.ellipsis.to_owned());
         families.chain(rest).collect::<Vec<_>>().join(", ")
     }
@@ -175,7 +180,9 @@ impl TableNotation {
     /// Formats the names in a row as an abbreviated list or a version range.
     pub(crate) fn row_names(&self, row: &TableRow<'_>) -> String {
         self.list_all_names(row).unwrap_or_else(|| match &row.hardware {
-            Some(hardware) if row.patterns.len() > NAMES => self.list_families(row, hardware),
+            Some(hardware) if row.patterns.len() > NAMES => {
+                self.list_families(row, hardware, NAMES)
+            }
             _ => self.abbreviate_names(row, NAMES),
         })
     }
@@ -238,7 +245,7 @@ impl TableNotation {
         match table.kind {
             TableKind::VolumeTypes => "Volume type",
             TableKind::Regions => "Image version",
-            _ if table.rows.iter().any(|row| row.hardware.is_some()) => "Hardware (types)",
+            _ if table.rows.iter().all(|row| row.hardware.is_some()) => "Hardware (types)",
             _ => "Machine type",
         }
     }

@@ -65,13 +65,21 @@ fn write_matrix(
     let (mut layout, mut texts) = lay_out(Density::Full);
     for density in [Density::ShortCells, Density::NoFlavorColumn] {
         if table.kind != TableKind::Versions
+            || table.is_expanded
             || layout.count_lines() <= HEADER_LINES + table.rows.len() + MIN_SAVED_LINES
         {
             break;
         }
+        // A list of the flavors alone is only worth it if the table splits.
+        if density == Density::NoFlavorColumn
+            && texts.members.is_empty()
+            && layout.blocks().len() == 1
+        {
+            break;
+        }
         let (denser, notes) = lay_out(density);
-        if denser.count_lines() + notes.exceptions.len() + MIN_SAVED_LINES
-            <= layout.count_lines() + texts.exceptions.len()
+        if denser.count_lines() + notes.members.len() + notes.exceptions.len() + MIN_SAVED_LINES
+            <= layout.count_lines() + texts.members.len() + texts.exceptions.len()
         {
             layout = denser;
             texts = notes;
