@@ -97,7 +97,7 @@ pub(super) fn compare_artifacts<'a>(
             let a = &old.matcher.machines()[machine.old];
             let b = &new.matcher.machines()[machine.new];
             let compatible = |revision: &ProfileRevision<'a>, machine, index: usize| {
-                revision.matcher.answer(machine, &revision.matcher.versions()[index]).compatible
+                revision.matcher.is_compatible(machine, &revision.matcher.versions()[index])
             };
             // Compatibility changes are reported separately.
             if !compatible(old, a, *previous) || !compatible(new, b, *index) {

@@ -130,15 +130,47 @@ impl<'a> PoolIndex<'a> {
         machine_types.iter().filter_map(find).flatten()
     }
 
+    /// A pool keeps its flavor if its region lacks the one that was, or now is, preferred.
+    fn find_with_changed_flavor(
+        &self,
+        change: &Change<'a>,
+        comparison: ProfileComparison<'_, 'a>,
+    ) -> Vec<AffectedPool<'a>> {
+        let profiles = Revisions::new(comparison.old, comparison.new);
+        let mut affected = Vec::new();
+        for version in &change.images {
+            for machine_type in &change.machine_types {
+                let mut by_region = HashMap::new();
+                for pool in self.find_running(std::slice::from_ref(machine_type), *version) {
+                    let region = pool.user.region;
+                    let is_changed = *by_region.entry(region).or_insert_with(|| {
+                        profiles
+                            .map(|profile| {
+                                profile.find_regional_flavor(machine_type, *version, region)
+                            })
+                            .is_changed()
+                    });
+                    affected.extend(is_changed.then_some(pool.user));
+                }
+            }
+        }
+        affected
+    }
+
     /// The worker pools that a change affects.
-    fn find_affected(&self, change: &Change<'a>) -> Vec<AffectedPool<'a>> {
+    fn find_affected(
+        &self,
+        change: &Change<'a>,
+        comparison: ProfileComparison<'_, 'a>,
+    ) -> Vec<AffectedPool<'a>> {
         use ImpactEntryKind as Kind;
 
         match (change.kind(), change.list()) {
             (ImpactKind::Artifact | ImpactKind::NoArtifact, _) => {
                 self.find_with_changed_artifact(change)
             }
-            (ImpactKind::Incompatible | ImpactKind::Compatible | ImpactKind::Flavor, _)
+            (ImpactKind::Flavor, _) => self.find_with_changed_flavor(change, comparison),
+            (ImpactKind::Incompatible | ImpactKind::Compatible, _)
             | (ImpactKind::Stuck, Some(Kind::ImageVersion)) => {
                 // An upgrade path may be missing only for some Kubernetes versions, or for in-place
                 // updates.
@@ -225,7 +257,7 @@ pub(super) fn compare_pools<'a>(
         }
     }
     for change in changes.iter_mut() {
-        change.pools = index.find_affected(change);
+        change.pools = index.find_affected(change, comparison);
     }
     add_later_dead_ends(&regressions, changes);
     let mut merger = ChangeMerger::default();

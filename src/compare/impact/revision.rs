@@ -13,6 +13,7 @@ use crate::base::model::time::Time;
 use crate::base::source::{Place, Span};
 use crate::compare::impact::{ChangeValue, ImpactCause, ProfileOutline};
 use crate::gardener::capability::SelectionOutcome;
+use crate::gardener::image_selection::ImageSelector;
 use crate::gardener::maintenance::Maintenance;
 use crate::gardener::matching::{Incompatibility, IndexedImageVersion, Matcher};
 use crate::gardener::provider::lookup::Catalog;
@@ -85,7 +86,20 @@ impl<'a> ProfileRevision<'a> {
 
     pub(super) fn is_compatible(&self, machine: usize, version: usize) -> bool {
         let matcher = self.matcher;
-        matcher.answer(&matcher.machines()[machine], &matcher.versions()[version]).compatible
+        matcher.is_compatible(&matcher.machines()[machine], &matcher.versions()[version])
+    }
+
+    /// The flavor that a machine type gets in a region.
+    pub(super) fn find_regional_flavor(
+        &self,
+        machine_type: &str,
+        version: (&'a str, &'a str),
+        region: &str,
+    ) -> Option<ChangeValue> {
+        let machine = &self.matcher.machines()[*self.machines.get(machine_type)?];
+        let version = &self.matcher.versions()[*self.versions.get(&version)?];
+        let selector = ImageSelector { matcher: self.matcher, catalog: self.catalog.as_ref() };
+        describe_selection(version, &selector.select_in_region(machine, version, region).flavor)
     }
 
     /// Says why machine types cannot run a version, if the reason is the same for all of them.
@@ -219,8 +233,11 @@ pub(super) fn select_flavor(
 ) -> (bool, Option<ChangeValue>) {
     let matcher = revision.matcher;
     let version = &revision.matcher.versions()[version];
-    let compatibility = matcher.answer(&matcher.machines()[machine], version);
-    (compatibility.compatible, describe_selection(version, &compatibility.selected))
+    let machine = &matcher.machines()[machine];
+    (
+        matcher.is_compatible(machine, version),
+        describe_selection(version, matcher.preferred_flavor(machine, version)),
+    )
 }
 
 /// Describes the selected flavor, or those that tie.

@@ -40,7 +40,7 @@ impl<'c, 'a> Pair<'c, 'a> {
     }
 
     fn selection(self) -> &'a SelectionOutcome {
-        &self.profile.matcher.answer(self.machine, self.version).selected
+        self.profile.matcher.preferred_flavor(self.machine, self.version)
     }
 
     fn flavor(self) -> Option<usize> {
@@ -178,7 +178,7 @@ impl<'c, 'a> EffectFinder<'c, 'a> {
             demand: None,
         };
         let name =
-            |version| name_selection(matcher, version, &matcher.answer(machine, version).selected);
+            |version| name_selection(matcher, version, matcher.preferred_flavor(machine, version));
         match default_image(matcher, Some(machine), request, self.comparison.now) {
             Ok(DefaultImageVersion::Chosen { version, .. }) => name(version),
             Ok(DefaultImageVersion::Kept) | Err(_) => matcher.versions().iter().find_map(name),

@@ -157,7 +157,7 @@ impl<'t> MachineResult<'t> {
         version: &IndexedImageVersion<'_, 't>,
     ) -> Self {
         if matcher.verdict(machine, version) == PairVerdict::Fits {
-            let selection = matcher.answer(machine, version).selected.clone();
+            let selection = matcher.preferred_flavor(machine, version).clone();
             Self { architecture: machine.architecture, selection }
         } else {
             Self { architecture: None, selection: SelectionOutcome::Nothing }

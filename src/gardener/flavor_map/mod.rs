@@ -152,6 +152,18 @@ impl<'m, 't> FlavorMap<'m, 't> {
         group_by_key(results.filter(|(_, region)| self.is_offered(class, region)))
     }
 
+    /// Returns the flavor that a class gets: the one that all regions with a provider image fall back
+    /// to, or else the preferred one. There is none if the flavors tie.
+    pub(crate) fn used_flavor(&self, class: usize, version: usize) -> Option<usize> {
+        let mut results = self.list_regional_results(class, version);
+        results.retain(|(result, _)| *result != RegionalResult::NoImage);
+        if let [(RegionalResult::Fallback(fallback), _)] = results[..] {
+            return Some(fallback.used);
+        }
+        let machine = self.matcher.representative(class);
+        self.matcher.preferred_flavor(machine, &self.matcher.versions()[version]).parts().0
+    }
+
     /// Groups the versions at `indices` in which every class gets the same flavor in every region.
     pub(crate) fn classify_versions(
         &self,

@@ -109,7 +109,7 @@ impl<'m, 't> VersionSlice<'m, 't> {
         if !self.catalog.is_by_flavor() {
             return AnswerKey::Architecture(find_architecture(machine));
         }
-        let preferred = &self.matcher.answer(machine, self.version).selected;
+        let preferred = self.matcher.preferred_flavor(machine, self.version);
         let select = |group: &EquivalentRegions<'m, 't, 't>| {
             let has_all_flavors = !group.rows().is_empty() && group.rows() == self.version.flavors;
             if has_all_flavors && *row == machine.row && !self.matcher.vocabulary().is_empty() {

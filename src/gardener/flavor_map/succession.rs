@@ -255,7 +255,7 @@ impl<'t> VersionComparison<'_, 't> {
         if self.matcher.verdict(machine, self.version) != PairVerdict::Fits {
             return Some(Selection::Incompatible);
         }
-        match self.matcher.answer(machine, self.version).selected {
+        match *self.matcher.preferred_flavor(machine, self.version) {
             SelectionOutcome::Nothing => Some(Selection::Compatible),
             SelectionOutcome::One(index) => Some(Selection::Flavor(index)),
             SelectionOutcome::Ambiguous(_) => None,

@@ -266,7 +266,7 @@ impl<'t> Maintenance<'_, '_, 't> {
         for class in self.matcher.list_usable_classes() {
             let machine = class.first;
             let compatible =
-                versions.iter().map(|version| self.matcher.answer(machine, version).compatible);
+                versions.iter().map(|version| self.matcher.is_compatible(machine, version));
             kinds
                 .entry((machine.architecture, compatible.collect()))
                 .or_default()

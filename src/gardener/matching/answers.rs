@@ -126,7 +126,7 @@ impl<'a, 't> Matcher<'a, 't> {
         machine: &IndexedMachineType<'_, '_>,
         version: &IndexedImageVersion<'_, '_>,
     ) -> PairVerdict {
-        Self::decide_verdict(self.answer(machine, version), machine, version)
+        Self::decide_verdict(self.answer_of_classes(machine.class, version.class), machine, version)
     }
 
     /// Returns the admission result for a pair and a worker pool. Pool requirements apply only in

@@ -165,7 +165,7 @@ impl<'a, 't> Matcher<'a, 't> {
             };
         let flavors =
             origins.flavors(self, version).into_iter().zip(&reasons.flavors).map(flavor).collect();
-        let compatibility = self.answer(machine_type, image_version);
+        let compatibility = self.answer_of_classes(machine_type.class, image_version.class);
         let documented = (compatibility.documented != compatibility.selected)
             .then(|| documented_steps(self.layout(), &machine_type.row, &image_version.flavors));
         let requested = |demand: WorkerRequirements| {

@@ -134,7 +134,7 @@ pub(crate) fn default_image_in<'m, 'a, 't>(
         matcher.vocabulary().is_empty()
             || machine.is_none_or(|machine| {
                 let compatibility = request.demand.map_or_else(
-                    || matcher.answer(machine, version),
+                    || matcher.answer_of_classes(machine.class, version.class),
                     |demand| matcher.answer_for(machine, version, demand),
                 );
                 compatibility.compatible

@@ -44,7 +44,7 @@ impl<'a, 't> Matcher<'a, 't> {
             if !is_usable || self.verdict(machine, version) != PairVerdict::Fits || !compatible() {
                 continue;
             }
-            match &self.answer(machine, version).selected {
+            match self.preferred_flavor(machine, version) {
                 SelectionOutcome::Nothing => {}
                 SelectionOutcome::One(winner) if *winner == flavor => usage.wins.push(index),
                 SelectionOutcome::One(winner) => {

@@ -293,6 +293,25 @@ impl<'a, 't> Matcher<'a, 't> {
         self.answer_of_classes(machine.class, version.class)
     }
 
+    /// Whether a machine type has a flavor in a version, in whichever region.
+    pub(crate) fn is_compatible(
+        &self,
+        machine: &IndexedMachineType<'_, '_>,
+        version: &IndexedImageVersion<'_, '_>,
+    ) -> bool {
+        self.answer_of_classes(machine.class, version.class).compatible
+    }
+
+    /// The flavor that a machine type gets if every flavor has a provider image. What it gets in a
+    /// region is `FlavorMap::used_flavor`.
+    pub(crate) fn preferred_flavor(
+        &self,
+        machine: &IndexedMachineType<'_, '_>,
+        version: &IndexedImageVersion<'_, '_>,
+    ) -> &SelectionOutcome {
+        &self.answer_of_classes(machine.class, version.class).selected
+    }
+
     /// Matches a machine type class against a version class.
     #[must_use]
     pub fn answer_of_classes(&self, machine: usize, version: usize) -> &PairCompatibility {
@@ -318,7 +337,7 @@ impl<'a, 't> Matcher<'a, 't> {
         demand: WorkerRequirements,
     ) -> &PairCompatibility {
         let Some(cached) = self.worker_results.get(demand.number()) else {
-            return self.answer(machine, version);
+            return self.answer_of_classes(machine.class, version.class);
         };
         let results = cached[version.class].get_or_init(|| {
             let required = self.layout.machine_row(&demand.capabilities());
@@ -386,7 +405,7 @@ impl<'a, 't> Matcher<'a, 't> {
             };
         let flavors =
             if self.vocabulary.is_empty() || version.flavors.is_empty() && demand.is_none() {
-                let conflict = (!self.answer(machine, version).compatible)
+                let conflict = (!self.is_compatible(machine, version))
                     .then(|| self.legacy_conflict(machine, version));
                 vec![conflict.into_iter().collect()]
             } else if version.flavors.is_empty() {

@@ -87,7 +87,7 @@ fn group_by_selected_flavor(
     let selections = matcher.list_machine_classes(|_| true).into_iter().map(|class| {
         let machine = class.first;
         let compatible = matcher.verdict(machine, version) == PairVerdict::Fits;
-        let flavors = match &matcher.answer(machine, version).selected {
+        let flavors = match matcher.preferred_flavor(machine, version) {
             SelectionOutcome::One(index) if compatible => vec![*index],
             SelectionOutcome::Ambiguous(tied) if compatible => tied.clone(),
             _ => Vec::new(),

@@ -388,8 +388,8 @@ fn compare_artifacts(
             let ([old_images, new_images], same_compatibility) =
                 results.entry(key).or_insert_with(|| {
                     let compatible = (
-                        old.answer(old_machine, version).compatible,
-                        new.answer(new_machine, version_after).compatible,
+                        old.is_compatible(old_machine, version),
+                        new.is_compatible(new_machine, version_after),
                     );
                     let old_images = compatible.0.then(|| {
                         resolve_artifacts(before, old_catalog, old_machine, name, &regions)

@@ -62,7 +62,7 @@ impl<'m, 't> CellBuilder<'m, 't> {
             [(RegionalResult::Fallback(fallback), _)] => {
                 CellValue::Flavor { taken: fallback.used, documented: Vec::new() }
             }
-            _ => convert_to_cell(self.matcher.answer(machine, version)),
+            _ => convert_to_cell(self.matcher.answer_of_classes(machine.class, version.class)),
         };
         if self.style == TableStyle::Data {
             return (value, CellDetails::default());

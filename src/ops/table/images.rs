@@ -76,7 +76,7 @@ fn build_cell<'t>(
                 matcher.versions().iter().filter(|version| version.image_index == column.key);
             let compatible = image_versions.any(|version| {
                 version.architectures.contains(&architecture)
-                    && matcher.answer(machine, version).compatible
+                    && matcher.is_compatible(machine, version)
             });
             let value = if compatible { CellValue::NoDefault } else { CellValue::Unfit };
             (value, CellDetails::default())

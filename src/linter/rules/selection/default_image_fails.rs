@@ -48,7 +48,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let mut failures: BTreeMap<(usize, DefaultingFailure), Vec<usize>> = BTreeMap::new();
     for class in classes.machines().iter().take(MAX_PAIRS / matcher.versions().len().max(1)) {
         let compatible =
-            |version: &IndexedImageVersion<'_, '_>| matcher.answer(class.first, version).compatible;
+            |version: &IndexedImageVersion<'_, '_>| matcher.is_compatible(class.first, version);
         // `selection/machine-type-without-image` reports this.
         if !view.vocabulary.is_empty() && !matcher.versions().iter().any(compatible) {
             continue;

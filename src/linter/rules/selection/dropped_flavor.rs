@@ -75,7 +75,7 @@ fn is_implausible<'a>(
         // If no machine type is left for their flavor, `selection/unreachable-flavor` reports it.
         (Some(from), _, TransitionCause::OmittedCapability(..)) => {
             classes.machines().iter().any(|machine| {
-                matches!(matcher.answer(machine.first, version).selected,
+                matches!(*matcher.preferred_flavor(machine.first, version),
                 SelectionOutcome::One(flavor) if matcher.flavor_name(version, flavor) == from)
             })
         }

@@ -130,7 +130,7 @@ impl<'v> PairAnswer<'_, 'v> {
         if let Some(reason) = selection::describe_rejection(view, self.machine, version) {
             return VersionAnswer::Incompatible(reason);
         }
-        let selected = &matcher.answer(machine, entry).selected;
+        let selected = matcher.preferred_flavor(machine, entry);
         if let SelectionOutcome::Ambiguous(tied) = selected {
             return VersionAnswer::Ambiguous(describe_ambiguity(matcher, entry, tied));
         }
@@ -139,15 +139,14 @@ impl<'v> PairAnswer<'_, 'v> {
         }
         let name = |flavor: usize| matcher.flavor_name(entry, flavor);
         let results = view.map.list_regional_results(machine.class, version);
-        if let [(RegionalResult::Fallback(fallback), _)] = results[..] {
-            return VersionAnswer::Compatible(Some(name(fallback.used)), Vec::new());
-        }
+        let used = view.map.used_flavor(machine.class, version);
         let gaps = results.into_iter().filter_map(|(result, regions)| match result {
             RegionalResult::Preferred => None,
+            RegionalResult::Fallback(fallback) if used == Some(fallback.used) => None,
             RegionalResult::Fallback(fallback) => Some((Some(name(fallback.used)), regions)),
             RegionalResult::NoImage => Some((None, regions)),
         });
-        VersionAnswer::Compatible(selected.parts().0.map(name), gaps.collect())
+        VersionAnswer::Compatible(used.map(name), gaps.collect())
     }
 
     /// Returns `1877.9.0 (default; supported)`.

@@ -103,7 +103,7 @@ fn merge_identical_groups<'v>(
     merged.collect()
 }
 
-/// Returns the name of the flavor that a group prefers in its default version.
+/// Returns the name of the flavor that a group gets in its default version.
 fn find_default_flavor<'v>(
     view: &MappedView<'v>,
     group: &MachineGroup<'_, '_, '_>,
@@ -113,8 +113,7 @@ fn find_default_flavor<'v>(
     let default =
         default_index(matcher, &image.default).filter(|index| image.fitting.contains(index))?;
     let version = &matcher.versions()[default];
-    let (flavor, _) =
-        matcher.answer(&matcher.machines()[group.machines[0]], version).selected.parts();
+    let flavor = view.map.used_flavor(matcher.machines()[group.machines[0]].class, default);
     Some(matcher.flavor_name(version, flavor?))
 }
 
@@ -139,8 +138,9 @@ fn is_available(view: &MappedView<'_>, group: &MachineGroup<'_, '_, '_>, version
         return view.can_start(machine, version);
     }
     let matcher = view.matcher;
-    let answer = matcher.answer(&matcher.machines()[machine], &matcher.versions()[version]);
-    matches!(answer.selected, SelectionOutcome::Ambiguous(_))
+    let preferred =
+        matcher.preferred_flavor(&matcher.machines()[machine], &matcher.versions()[version]);
+    matches!(preferred, SelectionOutcome::Ambiguous(_))
         || !artifacts::is_missing(view, machine, version)
 }
 

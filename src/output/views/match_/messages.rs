@@ -94,7 +94,7 @@ pub(super) fn describe_default(
             let caveat = format!(", which is {state}, so the API server rejects it");
             (MatchStatus::No, caveat)
         } else if let SelectionOutcome::Ambiguous(_) =
-            matcher.answer(&matcher.machines()[machine], version).selected
+            *matcher.preferred_flavor(&matcher.machines()[machine], version)
         {
             let caveat = ", whose flavors are ambiguous, so machine creation fails";
             (MatchStatus::Caveat, caveat.to_owned())

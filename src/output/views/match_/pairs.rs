@@ -205,11 +205,13 @@ pub(super) fn group_status(
     versions: &VersionGroup,
 ) -> MatchStatus {
     let matcher = view.matcher;
-    let result = matcher
-        .answer(&matcher.machines()[group.machines[0]], &matcher.versions()[versions.versions[0]]);
+    let preferred = matcher.preferred_flavor(
+        &matcher.machines()[group.machines[0]],
+        &matcher.versions()[versions.versions[0]],
+    );
     match versions.verdict {
         _ if !group.usable => MatchStatus::No,
-        PairVerdict::Fits if matches!(result.selected, SelectionOutcome::Ambiguous(_)) => {
+        PairVerdict::Fits if matches!(preferred, SelectionOutcome::Ambiguous(_)) => {
             MatchStatus::Caveat
         }
         PairVerdict::Fits => MatchStatus::Yes,

@@ -132,7 +132,8 @@ fn no_format_has_the_password_of_a_provider_image() {
 fn a_quiet_match_prints_no_workflow_command() {
     let dir = plain_repository(&[]);
     replace_in(&dir, "profile.yaml", "m4.large", "'::error::##[a]'");
-    let ran = dir.run(&["match", "-i", "gardenlinux", "--quiet"]);
+    // Such a name gets an answer only in an export.
+    let ran = dir.run(&["match", "-i", "gardenlinux", "--quiet", "--stored", "profile.yaml"]);
     assert_eq!(ran.stdout, "m5.large\n\\::error::##\\[a]\n");
 }
 
