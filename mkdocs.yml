@@ -56,6 +56,7 @@ nav:
   - Validate:
       - linting.md
       - fixes.md
+      - machine-catalogs.md
   - Inspect:
       - flavors.md
       - defaults.md

@@ -4,6 +4,7 @@ pub(crate) mod embedded;
 pub(crate) mod forecast;
 pub(crate) mod garden;
 pub mod landscape;
+pub(crate) mod machine_catalog;
 pub(crate) mod manifest_gaps;
 #[doc(hidden)]
 pub mod messages;

@@ -6,6 +6,7 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use crate::base::field_evidence::FieldEvidence;
+use crate::base::machine_catalog::MachineCatalogs;
 use crate::base::release::{GardenerRelease, SHOOT_FEATURE_GATES};
 
 /// Where and how the manifests in a [`Sources`](crate::base::source::Sources) are deployed.
@@ -42,6 +43,7 @@ pub struct Deployment {
     pub(crate) is_release_published: bool,
     /// Set by `Sources::set_field_evidence`.
     pub(crate) field_evidence: FieldEvidence,
+    pub(crate) machine_catalogs: Option<std::sync::Arc<MachineCatalogs>>,
     /// The release that the landscape moves from, if a Gardener upgrade is being checked.
     pub(crate) previous_release: Option<GardenerRelease>,
     /// The gates of the base revision, if they differ.

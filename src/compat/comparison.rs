@@ -123,6 +123,7 @@ fn rebuild_risk<'a>(change: &Change<'a>, label: Risk) -> ShootRisk<'a> {
     let entries: Vec<_> = change.entry.iter().cloned().chain(images).collect();
     let subject = entries.first().map(|entry| format!("{entry}: "));
     ShootRisk {
+        is_networking: false,
         short_reason: None,
         release: None,
         kind: label.kind,

@@ -147,3 +147,20 @@ pub(crate) fn insert_entry_after(
         )
     })
 }
+
+/// Sets a key of a map to a value in flow style. A new key follows `beside`, if the map has that.
+pub(crate) fn set_value(
+    tree: &Tree<'_>,
+    text: &str,
+    map: NodeId,
+    name: &str,
+    value: serde_json::Value,
+    beside: &str,
+) -> Option<Edit> {
+    SourceLayout::for_collection(tree, text, map).set_entry(
+        map,
+        name,
+        Fragment::Flow(value),
+        (beside, false),
+    )
+}

@@ -28,7 +28,7 @@ pub(crate) use comments::find_dropped_comments;
 pub(crate) use copies::ItemCopy;
 pub use fill::fill;
 pub(crate) use fragment::{Fragment, FragmentEntry, FragmentItem, block_list};
-pub(crate) use insert::{insert_entry_after, prepend_entries};
+pub(crate) use insert::{insert_entry_after, prepend_entries, set_value};
 pub(crate) use layout::SourceLayout;
 pub(crate) use object::{ObjectEditor, finish_all};
 pub(crate) use remove::{remove_duplicate_item, remove_entry, remove_entry_at, remove_list_item};

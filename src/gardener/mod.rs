@@ -6,6 +6,7 @@ pub mod capability;
 pub mod effective;
 pub(crate) mod field_support;
 pub(crate) mod flavor_map;
+pub(crate) mod hardware;
 pub(crate) mod image_selection;
 #[allow(missing_docs)]
 pub mod maintenance;
@@ -13,6 +14,7 @@ pub mod matching;
 #[doc(hidden)]
 pub mod merge;
 pub(crate) mod misplaced_fields;
+pub(crate) mod node_setup;
 pub(crate) mod nodes;
 #[doc(hidden)]
 pub mod provider;

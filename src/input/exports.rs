@@ -157,6 +157,11 @@ impl ExportPlan {
         &self.paths
     }
 
+    /// Treats other data files like exports, which are never taken for manifests.
+    pub(crate) fn skip_in_searches(&mut self, paths: impl Iterator<Item = PathBuf>) {
+        self.paths.extend(paths);
+    }
+
     /// The absolute paths of the files that kubectl wrote, as opposed to plain manifests.
     pub(crate) fn list_paths(&self, cwd: &Path) -> Vec<PathBuf> {
         let lists = self.paths.iter().filter(|path| is_export_file(path, 0, cwd));

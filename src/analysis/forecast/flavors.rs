@@ -2,12 +2,13 @@
 
 use std::sync::Arc;
 
-use super::images::{ACCELERATED_NETWORKING, FlavorValues, SelectedImage, sort_capabilities};
+use super::images::{FlavorValues, SelectedImage, sort_capabilities};
 use super::{Forecast, Forecaster};
 use crate::base::config::risk::RiskKind;
 use crate::base::revisions::Revisions;
 use crate::base::source::Place;
 use crate::gardener::maintenance::MaintainedPool;
+use crate::gardener::node_setup::ACCELERATED_NETWORKING;
 use crate::gardener::shoot::ImageVersion;
 
 /// How the flavor of a pool changes with an update.
@@ -280,8 +281,8 @@ fn overlaps(first: &FlavorValues<'_>, second: &FlavorValues<'_>, ignored: Option
 }
 
 fn compare_networking(old: &SelectedImage<'_>, new: &SelectedImage<'_>) -> Option<ValueChange> {
-    let is_accelerated = Revisions::new(old.fields()?, new.fields()?)
-        .map(|fields| fields.iter().any(|(name, _)| *name == ACCELERATED_NETWORKING));
+    let is_accelerated =
+        Revisions::new(old.setup()?, new.setup()?).map(|setup| setup.accelerated_networking);
     is_accelerated.is_changed().then(|| ValueChange {
         capability: ACCELERATED_NETWORKING.to_owned(),
         value: is_accelerated.map(|is_on| Some(if is_on { "on" } else { "off" }.to_owned())),
@@ -300,5 +301,5 @@ fn is_only_labelled(
     };
     let is_in_suffix =
         old.version.1.split('-').skip(1).any(|word| word.eq_ignore_ascii_case(value));
-    is_in_suffix || old.fields().is_some() && old.fields() == new.fields()
+    is_in_suffix || old.has_same_build(new)
 }

@@ -58,6 +58,8 @@ pub(crate) enum Harm<'a> {
     FlavorChanged(ImageVersion<'a>, Revisions<Vec<FlavorValues<'a>>>),
     /// The old and, if it is known, the new provider image of a version.
     ArtifactChanged(ImageVersion<'a>, ArtifactFields<'a>, Option<ArtifactFields<'a>>),
+    /// The provider image is the same, but accelerated networking is now on or off.
+    NetworkingChanged(ImageVersion<'a>, bool),
     /// The old and the new provider image of an update's target, which have changed places.
     ArtifactSwapped(VersionMove<'a>, Revisions<ArtifactFields<'a>>),
 }
@@ -78,7 +80,9 @@ impl Harm<'_> {
             Self::VariantChanged(_) => RiskKind::VariantChanged,
             Self::WorseFlavor(_, kind, _) => *kind,
             Self::FlavorChanged(..) => RiskKind::FlavorChanged,
-            Self::ArtifactChanged(..) | Self::ArtifactSwapped(..) => RiskKind::ArtifactChanged,
+            Self::ArtifactChanged(..) | Self::NetworkingChanged(..) | Self::ArtifactSwapped(..) => {
+                RiskKind::ArtifactChanged
+            }
         }
     }
 }

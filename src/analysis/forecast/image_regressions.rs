@@ -12,6 +12,7 @@ use crate::base::model::time::Time;
 use crate::base::model::version::Version;
 use crate::base::revisions::Revisions;
 use crate::gardener::capability::traits;
+use crate::gardener::node_setup::NodeField;
 use crate::gardener::provider::lookup::architectures::find_named_architecture;
 use crate::gardener::shoot::{RejectionCause, TypeName};
 
@@ -89,11 +90,11 @@ impl<'a> PoolComparison<'_, 'a> {
             let change =
                 self.new.compare_flavors(self.forecasters.new, self.pool, step.from.1, target)?;
             let kind = change.risk()?;
-            let fields = self.new.find_image(self.pool, target)?.fields();
+            let selected = self.new.find_image(self.pool, target)?;
             let is_known = |known: &UpdateStep<'_, 'a>| {
                 let Some(target) = known.target() else { return false };
                 let image = self.old.find_image(self.previous, target);
-                fields.is_some() && image.is_some_and(|image| image.fields() == fields)
+                image.is_some_and(|image| image.has_same_build(selected))
                     || self
                         .old
                         .compare_flavors(self.forecasters.old, self.previous, known.from.1, target)
@@ -149,12 +150,27 @@ impl<'a> PoolComparison<'_, 'a> {
         if before != after {
             return harms;
         }
-        let is_replaced = match (old.fields(), new.fields()) {
-            (Some(before), after) if new.artifact.is_some() && Some(before) != after => {
-                harms.push(Harm::ArtifactChanged(new.version, before.clone(), after.cloned()));
+        let is_replaced = match (old.setup(), new.setup()) {
+            (Some(before), Some(after)) => {
+                let field = before.find_difference(after);
+                harms.extend(match field {
+                    Some(NodeField::Image) => Some(Harm::ArtifactChanged(
+                        new.version,
+                        before.list_fields(),
+                        Some(after.list_fields()),
+                    )),
+                    Some(NodeField::AcceleratedNetworking) => {
+                        Some(Harm::NetworkingChanged(new.version, after.accelerated_networking))
+                    }
+                    // `change/boot-disk-changed` warns about it.
+                    Some(NodeField::BootDisk) | None => None,
+                });
+                field == Some(NodeField::Image)
+            }
+            (Some(before), None) if new.artifact.is_some() => {
+                harms.push(Harm::ArtifactChanged(new.version, before.list_fields(), None));
                 true
             }
-            (Some(_), Some(_)) => false,
             _ => is_other_flavor(self.forecasters, old, new),
         };
         if is_replaced

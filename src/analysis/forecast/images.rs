@@ -10,13 +10,14 @@ use crate::base::short_strings::strings_equal;
 use crate::gardener::capability::{SelectionOutcome, WorkerRequirements};
 use crate::gardener::image_selection::{ImageSelector, PoolPlacement, RegionalImage};
 use crate::gardener::maintenance::MaintainedPool;
+use crate::gardener::node_setup::{ACCELERATED_NETWORKING, BootDisk, NodeSetup};
 use crate::gardener::provider::config::ProviderVersion;
 use crate::gardener::provider::lookup::references::list_global_references;
 use crate::gardener::provider::lookup::{Artifact, MissingArtifact, architectures};
 use crate::gardener::shoot::ImageVersion;
 
-/// Azure enables it for a pair of machine type and provider image, also without capabilities.
-pub(super) const ACCELERATED_NETWORKING: &str = "accelerated networking";
+/// What the nodes of a pool get.
+pub(crate) type PoolSetup<'a> = NodeSetup<'a, ArtifactFields<'a>>;
 
 /// The fields that identify a provider image, such as `ami` and its value.
 pub(crate) type ArtifactFields<'a> = Vec<(&'static str, &'a str)>;
@@ -42,12 +43,21 @@ pub(crate) struct SelectedImage<'a> {
     /// The preferred flavor, if the region has no provider image for it.
     pub missing_flavor: Option<FlavorValues<'a>>,
     /// `None` if the provider or its `providerConfig` is not known.
-    pub artifact: Option<Result<ArtifactFields<'a>, MissingArtifact>>,
+    pub artifact: Option<Result<PoolSetup<'a>, MissingArtifact>>,
 }
 
 impl<'a> SelectedImage<'a> {
     pub(crate) fn fields(&self) -> Option<&ArtifactFields<'a>> {
+        self.setup().map(|setup| &setup.image)
+    }
+
+    pub(crate) fn setup(&self) -> Option<&PoolSetup<'a>> {
         self.artifact.as_ref()?.as_ref().ok()
+    }
+
+    /// Whether both are known to have the same provider image and networking.
+    pub(crate) fn has_same_build(&self, other: &SelectedImage<'_>) -> bool {
+        self.setup().zip(other.setup()).is_some_and(|(own, other)| own.has_same_build(other))
     }
 
     /// Why there is no provider image, if that is certain.
@@ -104,7 +114,7 @@ impl<'a> Forecaster<'_, 'a> {
             flavors: selected.iter().chain(tied).map(|index| flavors[*index].clone()).collect(),
             missing_flavor: image.fallback.map(|fallback| flavors[fallback.preferred].clone()),
             artifact: image.artifact.map(|result| {
-                result.map(|artifact| list_artifact_fields(profile, machine_type, &artifact))
+                result.map(|artifact| build_pool_setup(profile, machine_type, &artifact))
             }),
         }
     }
@@ -160,19 +170,29 @@ impl<'a> Forecaster<'_, 'a> {
     }
 }
 
-/// The fields that identify a provider image, plus accelerated networking if the machine type gets it.
-pub(crate) fn list_artifact_fields<'a>(
+pub(crate) fn build_pool_setup<'a>(
     profile: &EffectiveProfile<'a>,
     machine_type: Option<&MachineType<'a>>,
     artifact: &Artifact<'a>,
-) -> ArtifactFields<'a> {
-    let mut fields: ArtifactFields<'a> = artifact.names().collect();
-    if let (Some(artifacts), Some(machine_type)) = (&profile.artifacts, machine_type)
-        && artifacts.accelerates(&profile.profile, machine_type, artifact)
-    {
-        fields.push((ACCELERATED_NETWORKING, "on"));
+) -> PoolSetup<'a> {
+    let known = profile.artifacts.as_ref().zip(machine_type);
+    NodeSetup {
+        image: artifact.names().collect(),
+        accelerated_networking: known.is_some_and(|(artifacts, machine_type)| {
+            artifacts.accelerates(&profile.profile, machine_type, artifact)
+        }),
+        boot_disk: known.map_or(BootDisk::Local, |(artifacts, machine_type)| {
+            BootDisk::new(artifacts.provider.name, machine_type)
+        }),
     }
-    fields
+}
+
+impl<'a> PoolSetup<'a> {
+    /// The fields of the provider image and the networking, as reports list them.
+    pub(crate) fn list_fields(&self) -> ArtifactFields<'a> {
+        let networking = self.accelerated_networking.then_some((ACCELERATED_NETWORKING, "on"));
+        self.image.iter().copied().chain(networking).collect()
+    }
 }
 
 /// Returns capabilities and their values in sorted order, so that they can be compared.

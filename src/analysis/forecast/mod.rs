@@ -40,7 +40,7 @@ pub(crate) use equivalence::equivalence_key;
 pub(crate) use flavors::{FlavorChange, ValueChange, format_value_changes};
 pub(crate) use harm::{Harm, ImageArchitecture, Regression, VersionMove};
 pub(crate) use images::{
-    ArtifactFields, FlavorValues, ImageUseCache, list_artifact_fields, sort_capabilities,
+    FlavorValues, ImageUseCache, PoolSetup, build_pool_setup, sort_capabilities,
 };
 pub(crate) use new_updates::{ForecastDifference, ScheduledUpdate};
 pub(crate) use next_window::{NextUpdate, NextWindow, UpdateChange};

@@ -157,10 +157,10 @@ impl<'a> ForecastComparison<'_, 'a> {
         else {
             return true;
         };
-        let before = self.old.find_image(previous, old.to).and_then(|image| image.fields());
-        let after = self.new.find_image(pool, new.to).and_then(|image| image.fields());
+        let before = self.old.find_image(previous, old.to);
+        let after = self.new.find_image(pool, new.to);
         let known = self.old.compare_flavors(self.forecasters.old, previous, old.from.1, old.to);
-        before.is_some() && before == after
+        before.zip(after).is_some_and(|(before, after)| before.has_same_build(after))
             || known.is_some_and(|known| change.is_covered_by(&known))
     }
 

@@ -48,6 +48,7 @@ use crate::base::source::{FileId, Source, Sources, Span};
 use crate::base::threads;
 use crate::base::yaml::{self, JsonSizes, NodeId, TextError, YamlDocument};
 use crate::gardener::field_support::DecodedSection;
+use crate::gardener::hardware::HardwareIndex;
 use crate::gardener::merge::RawObject;
 use crate::gardener::release_fields;
 use crate::gardener::shoot::unmanaged::read_shoot;
@@ -230,6 +231,11 @@ impl<'t> DecodedObject<'t> {
     /// The Gardener release that the object is validated against.
     pub(crate) fn release(&self) -> GardenerRelease {
         self.source.release()
+    }
+
+    /// The facts about the machine types of `profile`, which is this object or its merge.
+    pub(crate) fn hardware(&self, profile: &CloudProfile<'t>) -> HardwareIndex<'t> {
+        HardwareIndex::new(profile, self.source.machine_catalogs.as_deref())
     }
 
     /// Decodes the Shoot fields that depend on the profile. The result is not cached.

@@ -418,6 +418,12 @@ pub(crate) fn describe_shoot(namespace: &str, name: &str, file: &str, document: 
     format!("Shoot {name} ({})", format_document(file, document))
 }
 
+pub(crate) fn capitalize(text: &str) -> String {
+    let mut letters = text.chars();
+    let first = letters.next().map(|first| first.to_ascii_uppercase());
+    first.into_iter().chain(letters).collect()
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

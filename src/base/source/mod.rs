@@ -15,6 +15,7 @@ use crate::base::coverage::GapCode;
 use crate::base::deployment::{Deployment, OwnedObjectKey, ShootGates};
 use crate::base::encoding::FileEncoding;
 use crate::base::field_evidence::FieldEvidence;
+use crate::base::machine_catalog::MachineCatalogs;
 use crate::base::release::GardenerRelease;
 
 pub(crate) use helm_feature::{HelmFeature, HelmFeatureUse};
@@ -128,6 +129,7 @@ pub struct Source {
     release: GardenerRelease,
     shoot_gates: ShootGates,
     pub(crate) field_evidence: FieldEvidence,
+    pub(crate) machine_catalogs: Option<Arc<MachineCatalogs>>,
     encoding: FileEncoding,
     searched: bool,
     is_escaped: bool,
@@ -333,6 +335,7 @@ impl Source {
             release: self.release,
             shoot_gates: self.shoot_gates,
             field_evidence: self.field_evidence.clone(),
+            machine_catalogs: self.machine_catalogs.clone(),
             stored: self.stored.clone(),
             superseded: self.superseded.clone(),
             with_manifest: self.with_manifest.clone(),
@@ -625,6 +628,9 @@ impl Sources {
         if gates != ShootGates::default() {
             source.shoot_gates = gates;
         }
+        if self.deployment.machine_catalogs.is_some() {
+            source.machine_catalogs.clone_from(&self.deployment.machine_catalogs);
+        }
         if !self.deployment.field_evidence.is_empty() {
             source.field_evidence = self.deployment.field_evidence.clone();
         }
@@ -653,6 +659,14 @@ impl Sources {
     pub fn replace(&mut self, id: FileId, text: impl Into<String>) {
         if let Some(source) = self.files.get_mut(id.0 as usize) {
             *source = Arc::new(source.with_text(text));
+        }
+    }
+
+    /// Applies to all files, including those that are added later.
+    pub(crate) fn set_machine_catalogs(&mut self, catalogs: &Arc<MachineCatalogs>) {
+        self.deployment.machine_catalogs = Some(Arc::clone(catalogs));
+        for file in &mut self.files {
+            Arc::make_mut(file).machine_catalogs = Some(Arc::clone(catalogs));
         }
     }
 

@@ -4,12 +4,13 @@
 use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
-use crate::analysis::forecast::{ArtifactFields, list_artifact_fields};
+use crate::analysis::forecast::{PoolSetup, build_pool_setup};
 use crate::analysis::messages::artifacts::format_fields;
 use crate::base::revisions::Revisions;
 use crate::base::source::{Place, Span};
 use crate::compare::impact::causes::{ProfileComparison, selection_causes};
 use crate::compare::impact::compatibility::{MachineTypeGroup, is_defined_locally};
+use crate::compare::impact::flavor_effect::{FlavorEffect, FlavorMove};
 use crate::compare::impact::revision::{select_flavor, version_key};
 use crate::compare::impact::{
     ArtifactReplacement, Change, ImpactCause, ImpactDetail, ProfileRevision,
@@ -17,10 +18,11 @@ use crate::compare::impact::{
 use crate::gardener::flavor_map::{FlavorMap, MapCell};
 use crate::gardener::matching::IndexedMachineType;
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
+use crate::gardener::node_setup::NodeField;
 use crate::gardener::provider::lookup::{Artifact, MissingArtifact, NoArtifact};
 
 /// The fields and location of a provider image, or the reason why there is none.
-type RegionalLookup<'a> = Result<(ArtifactFields<'a>, Span), NoArtifact>;
+type RegionalLookup<'a> = Result<(PoolSetup<'a>, Span), NoArtifact>;
 
 /// The provider image changes of one image version, with their old and new locations.
 struct ArtifactChange<'a> {
@@ -28,6 +30,8 @@ struct ArtifactChange<'a> {
     places: (Option<Place>, Option<Place>),
     /// Why the provider image is now missing. The reason is the same in all these regions.
     missing: Option<MissingArtifact>,
+    /// The new state of accelerated networking, if nothing else differs.
+    networking: Option<bool>,
 }
 
 impl ArtifactChange<'_> {
@@ -37,8 +41,8 @@ impl ArtifactChange<'_> {
 }
 
 /// The machine type group, whether the profile itself defines the version, the reason for a missing
-/// provider image, and the causes.
-type FlavorChangeKey = (usize, bool, Option<&'static str>, Vec<ImpactCause>);
+/// provider image, the causes, and a change of networking.
+type FlavorChangeKey = (usize, bool, Option<&'static str>, Vec<ImpactCause>, Option<bool>);
 
 #[derive(Default)]
 struct ArtifactImpacts<'a> {
@@ -112,7 +116,8 @@ pub(super) fn compare_artifacts<'a>(
             let is = list_lookups(new, b, is);
             // Selecting a different flavor also selects its provider image.
             let mut causes = None;
-            for change in group_regional_changes((old, &was), (new, &is), &regions, version_at) {
+            for mut change in group_regional_changes((old, &was), (new, &is), &regions, version_at)
+            {
                 let causes = causes.get_or_insert_with(|| {
                     let is_other_flavor = select_flavor(old, machine.old, *previous)
                         != select_flavor(new, machine.new, *index);
@@ -122,10 +127,18 @@ pub(super) fn compare_artifacts<'a>(
                         Vec::new()
                     }
                 });
+                let mut causes = causes.clone();
+                if causes.is_empty() && change.networking.is_some() {
+                    causes = selection_causes(machine.changed, false, vocabulary);
+                }
                 let key = (change.moves.clone(), change.code(), machine.own);
+                if change.networking.is_some() && machine.changed {
+                    change.places =
+                        (old.place(a.machine_type.name.span), new.place(b.machine_type.name.span));
+                }
                 if !causes.is_empty() {
                     collected.add_flavor_change(
-                        (position, own, change.code(), causes.clone()),
+                        (position, own, change.code(), causes, change.networking),
                         machine,
                         (image, version),
                         change,
@@ -196,6 +209,8 @@ fn build_artifact_change<'a>(
     let mut result = Change::new(detail, causes);
     result.machine_types.clone_from(&machine.names);
     result.images.push(version);
+    result.flavor =
+        change.networking.map(|is_enabled| FlavorEffect::Moved(FlavorMove::Networking(is_enabled)));
     (result.old, result.new) = change.places;
     result
 }
@@ -208,23 +223,36 @@ fn group_regional_changes<'a>(
     regions: &[&'a str],
     version: Option<Place>,
 ) -> Vec<ArtifactChange<'a>> {
-    let mut changes: BTreeMap<Option<&'static str>, ArtifactChange<'a>> = BTreeMap::new();
+    let mut changes: BTreeMap<_, ArtifactChange<'a>> = BTreeMap::new();
     for ((was, is), region) in was.iter().zip(is).zip(regions) {
         if is_same_artifact(was, is) {
             continue;
         }
         let missing =
             is.as_ref().err().filter(|reason| was.is_ok() && **reason != NoArtifact::Elsewhere);
+        let networking = match (was, is) {
+            (Ok((was, _)), Ok((is, _)))
+                if was.find_difference(is) == Some(NodeField::AcceleratedNetworking) =>
+            {
+                Some(is.accelerated_networking)
+            }
+            _ => None,
+        };
         let change =
-            changes.entry(missing.map(NoArtifact::code)).or_insert_with(|| ArtifactChange {
-                moves: Vec::new(),
-                places: (None, None),
-                missing: missing
-                    .cloned()
-                    .zip(new.catalog.as_ref())
-                    .map(|(reason, catalog)| MissingArtifact::new(reason, catalog.provider())),
+            changes.entry((missing.map(NoArtifact::code), networking)).or_insert_with(|| {
+                ArtifactChange {
+                    networking,
+                    moves: Vec::new(),
+                    places: (None, None),
+                    missing: missing
+                        .cloned()
+                        .zip(new.catalog.as_ref())
+                        .map(|(reason, catalog)| MissingArtifact::new(reason, catalog.provider())),
+                }
             });
-        let text = |lookup: &RegionalLookup<'a>| Some(format_fields(&lookup.as_ref().ok()?.0));
+        let text = |lookup: &RegionalLookup<'a>| {
+            Some(format_fields(&lookup.as_ref().ok()?.0.list_fields()))
+        };
         change.moves.push(ArtifactReplacement {
             image: 0,
             region,
@@ -249,14 +277,14 @@ fn list_lookups<'a>(
     cell: MapCell<'_, '_, 'a>,
 ) -> Vec<RegionalLookup<'a>> {
     let describe = |artifact: Artifact<'a>| {
-        (list_artifact_fields(revision.usable, Some(machine.machine_type), &artifact), artifact.at)
+        (build_pool_setup(revision.usable, Some(machine.machine_type), &artifact), artifact.at)
     };
     cell.list_by_region().into_iter().map(|lookup| lookup.map(describe)).collect()
 }
 
 fn is_same_artifact(a: &RegionalLookup<'_>, b: &RegionalLookup<'_>) -> bool {
     match (a, b) {
-        (Ok((a, _)), Ok((b, _))) => a == b,
+        (Ok((a, _)), Ok((b, _))) => a.has_same_build(b),
         (Err(_), Err(_)) => true,
         _ => false,
     }

@@ -1,6 +1,7 @@
 //! What a change to a profile means in terms of flavors.
 
 use crate::base::revisions::Revisions;
+use crate::gardener::node_setup::describe_networking_change;
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum FlavorEffect {
@@ -28,9 +29,18 @@ pub(crate) enum FlavorMove {
     Gained(String),
     /// They get the provider image that other machine types had.
     Swapped,
+    /// They keep their provider image, but accelerated networking is now on or off.
+    Networking(bool),
 }
 
 impl FlavorEffect {
+    pub(crate) fn networking(&self) -> Option<bool> {
+        match self {
+            Self::Moved(FlavorMove::Networking(is_enabled)) => Some(*is_enabled),
+            _ => None,
+        }
+    }
+
     pub(crate) fn flavor_names(&self) -> Option<&Revisions<String>> {
         match self {
             Self::Relabeled(names) | Self::Moved(FlavorMove::Flavor(names)) => Some(names),
@@ -48,6 +58,9 @@ impl FlavorMove {
             }
             Self::Lost(_) => format!("can no longer run {versions}"),
             Self::Gained(name) => format!("now get{suffix} the flavor {name} in {versions}"),
+            Self::Networking(is_enabled) => {
+                format!("{} in {versions}", describe_networking_change(*is_enabled, suffix))
+            }
             Self::Swapped => {
                 format!("get{suffix} the provider image that other machine types had in {versions}")
             }

@@ -18,6 +18,8 @@ const UNMAPPED_FLAVOR: &str =
 #[derive(Clone, Debug)]
 pub(crate) struct ShootRisk<'a> {
     pub kind: RiskKind,
+    /// Whether a `RiskKind::ArtifactChanged` concerns only accelerated networking.
+    pub is_networking: bool,
     /// The expiration date after which it occurs. `None` means immediately, or in the next
     /// maintenance window.
     pub date: Option<Time>,
@@ -42,6 +44,7 @@ impl<'a> ShootRisk<'a> {
     pub(crate) fn for_release(release: &ReleaseImpact<'a>) -> Option<Self> {
         Some(Self {
             kind: release.effect.risk()?,
+            is_networking: false,
             date: None,
             effect: release.effect.describe(&name_machine_types(&release.list_machine_types())),
             reason: release.effect.explain(),

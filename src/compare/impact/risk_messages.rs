@@ -18,6 +18,7 @@ use crate::base::revisions::Revisions;
 use crate::gardener::maintenance::{
     CandidateExclusion, ExcludedTargets, ImageFilter, MaintainedPool, PoolImage, just_after,
 };
+use crate::gardener::node_setup::describe_networking_change;
 use crate::gardener::shoot::{ImageVersion, RejectionCause};
 
 pub(super) fn describe_regression<'a>(
@@ -37,6 +38,7 @@ pub(super) fn describe_regression<'a>(
         entries,
         pools: vec![located.affected],
         release: None,
+        is_networking: matches!(located.regression.harm, Harm::NetworkingChanged(..)),
     };
     if let Some(release) = find_release_impact(located, profile) {
         risk.attribute_to(release);
@@ -142,6 +144,11 @@ fn describe_effect<'a>(
                 describe_flavor_change(flavors, profiles)
             )
         }
+        Harm::NetworkingChanged(version, is_enabled) => format!(
+            "new nodes of {} {}",
+            format_version(*version),
+            describe_networking_change(*is_enabled, "")
+        ),
         Harm::ArtifactChanged(version, ..) => {
             format!("provider image changed for {}", format_version(*version))
         }
@@ -186,9 +193,10 @@ fn summarize_reason<'a>(
         }
         Harm::FlavorChanged(_, flavors) => describe_reason(located, profile)
             .or_else(|| Some(describe_flavor_change(flavors, profiles))),
-        Harm::WrongArchitecture(..) | Harm::ArtifactChanged(..) | Harm::ArtifactSwapped(..) => {
-            describe_reason(located, profile)
-        }
+        Harm::WrongArchitecture(..)
+        | Harm::NetworkingChanged(..)
+        | Harm::ArtifactChanged(..)
+        | Harm::ArtifactSwapped(..) => describe_reason(located, profile),
         _ => None,
     }
 }
@@ -239,6 +247,11 @@ fn describe_reason<'a>(
                 .or_else(|| explain_downgrade(change))?
         }
         Harm::FlavorChanged(version, _) => describe_regional_gap(located, *version, profile)?,
+        Harm::NetworkingChanged(_, is_enabled) => format!(
+            "{} {}",
+            located.pool()?.machine_type,
+            describe_networking_change(*is_enabled, "s")
+        ),
         Harm::ArtifactChanged(_, old, new) => describe_replacement(old, new.as_deref()),
         Harm::ArtifactSwapped(_, Revisions { old, new }) => describe_replacement(old, Some(new)),
         Harm::Blocked(_)
@@ -341,7 +354,9 @@ fn list_entries<'a>(located: &PoolRegression<'a>) -> Vec<ImpactEntry<'a>> {
                 .chain(obstacles.into_iter().filter_map(rejected))
                 .collect()
         }
-        Harm::FlavorChanged(version, _) | Harm::ArtifactChanged(version, ..) => {
+        Harm::FlavorChanged(version, _)
+        | Harm::NetworkingChanged(version, _)
+        | Harm::ArtifactChanged(version, ..) => {
             vec![version_entry(*version)]
         }
     }

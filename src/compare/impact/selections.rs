@@ -87,7 +87,9 @@ pub(super) fn add_flavor_effects<'a>(
             }
             ImpactKind::Compatible => finder.explain_gain(change),
             ImpactKind::Flavor => finder.compare_flavors(change),
-            ImpactKind::Artifact => finder.explain_replacement(position, change),
+            ImpactKind::Artifact => {
+                change.flavor.take().or_else(|| finder.explain_replacement(position, change))
+            }
             _ => None,
         };
         change.is_out_of_service = change.flavor.is_some() && finder.is_out_of_service(change);
@@ -131,7 +133,9 @@ impl<'c, 'a> EffectFinder<'c, 'a> {
         let mut replaced: HashMap<_, HashSet<_>> = HashMap::new();
         let mut previous_users = HashMap::new();
         for (position, change) in changes.iter().enumerate() {
-            if !change.moves().is_empty() {
+            if !change.moves().is_empty()
+                && change.flavor.as_ref().and_then(FlavorEffect::networking).is_none()
+            {
                 for version in &change.images {
                     replaced.entry(*version).or_default().extend(&change.machine_types);
                 }

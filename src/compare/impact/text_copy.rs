@@ -130,6 +130,7 @@ fn map_pool<'a, 'b>(pool: AffectedPool<'a>, map: TextMap<'_, 'a, 'b>) -> Affecte
 
 fn map_risk<'a, 'b>(risk: ShootRisk<'a>, map: TextMap<'_, 'a, 'b>) -> ShootRisk<'b> {
     ShootRisk {
+        is_networking: risk.is_networking,
         kind: risk.kind,
         date: risk.date,
         effect: risk.effect,

@@ -114,6 +114,7 @@ pub(crate) fn find_potential_risk<'a>(change: &Change<'a>) -> Option<ShootRisk<'
         _ => return None,
     };
     Some(ShootRisk {
+        is_networking: false,
         short_reason: None,
         kind: risk.kind,
         date: risk.date,

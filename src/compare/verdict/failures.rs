@@ -69,6 +69,8 @@ pub(crate) struct FailureScope {
     pub cause: String,
     /// Whether `cause` explains only some of the objects and Shoots.
     pub is_partly_explained: bool,
+    /// Whether all of its risks concern only accelerated networking.
+    pub is_networking: bool,
     /// The releases that lead to risks.
     pub releases: ReleaseTotals,
     /// The lifecycle date of each risk. `None` means now, or in the next window.
@@ -88,6 +90,7 @@ impl FailureScope {
             shoots: BTreeSet::new(),
             cause,
             is_partly_explained: false,
+            is_networking: false,
             releases: ReleaseTotals::default(),
             dates: BTreeSet::new(),
         }
@@ -96,6 +99,7 @@ impl FailureScope {
     fn for_risk(landscape: Option<&str>, risk: &ShootRisk<'_>, cause: String) -> Self {
         let mut scope = Self::new(cause);
         scope.dates.insert(risk.date);
+        scope.is_networking = risk.is_networking;
         scope.shoots.extend(risk.pools.iter().map(|pool| ShootId::new(landscape, pool)));
         if let Some(release) = &risk.release {
             scope.releases.add_impact(landscape, release, &risk.pools);
@@ -111,6 +115,7 @@ impl FailureScope {
             other.objects.is_subset(&self.objects) && other.shoots.is_subset(&self.shoots);
         self.is_partly_explained |=
             !is_covered && (other.is_partly_explained || other.cause != self.cause);
+        self.is_networking &= other.is_networking;
         self.releases.merge(other.releases);
         self.hazards.merge(&other.hazards);
         self.objects.extend(other.objects);

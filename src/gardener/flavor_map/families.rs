@@ -7,17 +7,18 @@ use std::collections::{BTreeSet, HashMap};
 
 use crate::gardener::capability::{CapabilityRow, SelectionOutcome, choose_flavor, traits};
 use crate::gardener::matching::{IndexedImageVersion, IndexedMachineType, Matcher, PairVerdict};
-
-const SEPARATORS: [char; 3] = ['.', '-', '_'];
+use crate::gardener::node_setup::{BootDisk, NodeField, NodeSetup};
+use crate::gardener::provider::azure::{ACCELERATED, NETWORKING};
+use crate::gardener::provider::machine_names::MachineName;
 
 /// How the machine types of a group are related, most closely first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) enum Kinship {
     /// One number differs, and so do the CPUs: `Standard_D4s_v5` and `Standard_D8s_v5`.
     Sizes,
-    /// Only numbers differ, but not in the first word: `g2-standard-4` and `g2-standard-8`.
+    /// Only numbers differ, but not in the stem: `g2-standard-4` and `g2-standard-8`.
     Generation,
-    /// The first word is the same, and so are the words for hardware: `m5.large` and `m5.xlarge`.
+    /// The stem is the same, and so are the words for hardware: `m5.large` and `m5.xlarge`.
     Series,
     /// Only numbers differ: `m5.large` and `m6.large`.
     Family,
@@ -31,6 +32,7 @@ pub(crate) struct Families {
     memberships: Vec<Vec<(Kinship, usize)>>,
     /// The defined capability values in lowercase.
     values: BTreeSet<String>,
+    provider: String,
 }
 
 impl Families {
@@ -38,12 +40,13 @@ impl Families {
         let machines = matcher.machines();
         let values =
             matcher.layout().bits().map(|(_, bit)| bit.value.to_ascii_lowercase()).collect();
+        let provider = *matcher.profile().provider_type;
         let mut ids = HashMap::new();
         let mut groups: Vec<Vec<usize>> = Vec::new();
         let mut kinships = Vec::new();
         let mut memberships = Vec::new();
         for (index, machine) in machines.iter().enumerate() {
-            let own = list_keys(machine, &values).into_iter().map(|key| {
+            let own = list_keys(provider, machine, &values).into_iter().map(|key| {
                 let kinship = key.0;
                 let id = *ids.entry(key).or_insert_with(|| {
                     groups.push(Vec::new());
@@ -64,7 +67,7 @@ impl Families {
                     .any(|index| !have_same_cpus(&machines[*index], &machines[members[0]])),
                 // A word without a number that most names start with is the vendor's, such as `Standard`.
                 Kinship::Series => {
-                    split_first_word(*first.name).0.contains(is_digit)
+                    MachineName::parse(provider, *first.name).stem().contains(is_digit)
                         || 2 * members.len() <= machines.len()
                 }
                 Kinship::Generation | Kinship::Family => true,
@@ -74,14 +77,17 @@ impl Families {
         for own in &mut memberships {
             own.retain(|(_, id)| is_meaningful[*id]);
         }
-        Self { groups, memberships, values }
+        Self { groups, memberships, values, provider: provider.to_owned() }
     }
 
     pub(crate) fn list_hardware_words(
         &self,
         machine: &IndexedMachineType<'_, '_>,
     ) -> BTreeSet<String> {
-        list_hardware_words(*machine.machine_type.name, &self.values)
+        list_hardware_words(
+            MachineName::parse(&self.provider, *machine.machine_type.name),
+            &self.values,
+        )
     }
 
     /// Returns the groups of a machine type, most closely related first. Each has an ID, and its members
@@ -98,10 +104,6 @@ fn is_digit(character: char) -> bool {
     character.is_ascii_digit()
 }
 
-fn split_first_word(name: &str) -> (&str, &str) {
-    name.split_at(name.find(SEPARATORS).unwrap_or(name.len()))
-}
-
 fn have_same_cpus(a: &IndexedMachineType<'_, '_>, b: &IndexedMachineType<'_, '_>) -> bool {
     let count =
         |machine: &IndexedMachineType<'_, '_>| machine.machine_type.cpu.as_ref()?.nano_units();
@@ -113,20 +115,22 @@ pub(crate) fn has_gpus(machine: &IndexedMachineType<'_, '_>) -> bool {
     machine.machine_type.gpu.as_ref().is_some_and(|count| count.sign() > 0)
 }
 
-/// Returns the words of a name that denote hardware, such as `metal`. The first word is the series.
-fn list_hardware_words(name: &str, values: &BTreeSet<String>) -> BTreeSet<String> {
-    traits::words(split_first_word(name).1).filter(|word| traits::is_trait(word, values)).collect()
+/// Returns the words of a name that denote hardware, such as `metal`.
+fn list_hardware_words(name: MachineName<'_>, values: &BTreeSet<String>) -> BTreeSet<String> {
+    traits::words(name.size).filter(|word| traits::is_trait(word, values)).collect()
 }
 
 /// Returns the keys of the groups that a machine type belongs to.
 fn list_keys(
+    provider: &str,
     machine: &IndexedMachineType<'_, '_>,
     values: &BTreeSet<String>,
 ) -> Vec<(Kinship, String)> {
-    let name = *machine.machine_type.name;
-    let (first, rest) = split_first_word(name);
+    let parsed = MachineName::parse(provider, *machine.machine_type.name);
+    let stem = parsed.stem();
+    let name = format!("{stem} {}", parsed.size);
     let mut keys = Vec::new();
-    let mut start = first.len();
+    let mut start = stem.len();
     while let Some(offset) = name[start..].find(is_digit) {
         let (before, after) = name.split_at(start + offset);
         let after = after.trim_start_matches(is_digit);
@@ -134,17 +138,20 @@ fn list_keys(
         start = name.len() - after.len();
     }
     // `m5.xlarge` is a size of `m5.2xlarge`.
-    keys.push((Kinship::Sizes, name.to_owned()));
-    keys.push((Kinship::Generation, first.to_owned() + &rest.replace(is_digit, "")));
-    let hardware = list_hardware_words(name, values);
-    keys.push((Kinship::Series, format!("{first} {hardware:?} {}", has_gpus(machine))));
+    keys.push((Kinship::Sizes, name.clone()));
+    keys.push((Kinship::Generation, format!("{stem} {}", parsed.size.replace(is_digit, ""))));
+    let hardware = list_hardware_words(parsed, values);
+    keys.push((Kinship::Series, format!("{stem} {hardware:?} {}", has_gpus(machine))));
     keys.push((Kinship::Family, name.replace(is_digit, "")));
     keys
 }
 
-/// What a machine type gets in a version. Equal results of one version mean the same image.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct MachineResult<'t> {
+/// What a machine type gets in a version.
+pub(crate) type MachineResult<'t> = NodeSetup<'t, SelectedFlavor<'t>>;
+
+/// Within one version, equal flavors mean the same image.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct SelectedFlavor<'t> {
     /// `None` if the version is incompatible.
     architecture: Option<&'t str>,
     selection: SelectionOutcome,
@@ -156,12 +163,7 @@ impl<'t> MachineResult<'t> {
         machine: &IndexedMachineType<'_, 't>,
         version: &IndexedImageVersion<'_, 't>,
     ) -> Self {
-        if matcher.verdict(machine, version) == PairVerdict::Fits {
-            let selection = matcher.preferred_flavor(machine, version).clone();
-            Self { architecture: machine.architecture, selection }
-        } else {
-            Self { architecture: None, selection: SelectionOutcome::Nothing }
-        }
+        Self::for_capabilities(matcher, machine, &machine.row, version)
     }
 
     /// The result that a machine type would have with the capabilities in `row`.
@@ -171,16 +173,44 @@ impl<'t> MachineResult<'t> {
         row: &CapabilityRow<'t>,
         version: &IndexedImageVersion<'_, 't>,
     ) -> Self {
-        if version.flavors.is_empty() {
-            return Self::new(matcher, machine, version);
-        }
-        let selection = choose_flavor(matcher.layout(), row, &version.flavors);
-        let architecture = machine.architecture.filter(|_| selection != SelectionOutcome::Nothing);
-        Self { architecture, selection }
+        let layout = matcher.layout();
+        let image = if *row != machine.row && !version.flavors.is_empty() {
+            let selection = choose_flavor(layout, row, &version.flavors);
+            let architecture =
+                machine.architecture.filter(|_| selection != SelectionOutcome::Nothing);
+            SelectedFlavor { architecture, selection }
+        } else if matcher.verdict(machine, version) == PairVerdict::Fits {
+            SelectedFlavor {
+                architecture: machine.architecture,
+                selection: matcher.preferred_flavor(machine, version).clone(),
+            }
+        } else {
+            SelectedFlavor { architecture: None, selection: SelectionOutcome::Nothing }
+        };
+        let flavor = image.selection.parts().0.map(|index| &version.flavors[index]);
+        let accelerated_networking = image.architecture.is_some()
+            && layout.position(NETWORKING).is_some_and(|networking| {
+                flavor
+                    .into_iter()
+                    .chain([row])
+                    .all(|row| layout.values(row, networking).contains(&ACCELERATED))
+            });
+        let boot_disk = BootDisk::new(*matcher.profile().provider_type, machine.machine_type);
+        Self { image, accelerated_networking, boot_disk }
+    }
+
+    /// Returns the field in which this may fail although a `relative` works. Slower networking and
+    /// another size of volume are ordinary differences between sizes.
+    pub(crate) fn find_deviation(&self, relative: &Self) -> Option<NodeField> {
+        self.find_difference(relative).filter(|field| match field {
+            NodeField::Image => true,
+            NodeField::AcceleratedNetworking => self.accelerated_networking,
+            NodeField::BootDisk => self.boot_disk == BootDisk::Local,
+        })
     }
 
     pub(crate) fn is_compatible(&self) -> bool {
-        self.architecture.is_some()
+        self.image.architecture.is_some()
     }
 
     /// Names the flavor, or the architecture if the version has no flavors. Returns `None` if the
@@ -190,10 +220,10 @@ impl<'t> MachineResult<'t> {
         matcher: &'m Matcher<'_, 't>,
         version: &IndexedImageVersion<'_, 't>,
     ) -> Option<&'m str> {
-        let (selected, tied) = self.selection.parts();
+        let (selected, tied) = self.image.selection.parts();
         match selected.or(tied.first().copied()) {
             Some(index) => Some(matcher.flavor_name(version, index)),
-            None => self.architecture,
+            None => self.image.architecture,
         }
     }
 }

@@ -1,7 +1,38 @@
-//! What the name of a machine type says about its processor, for providers with a naming scheme.
+//! Reads the name of a machine type by its cloud's documented naming scheme.
 
-/// A processor that a provider's naming scheme denotes with a letter.
-#[derive(Clone, Copy)]
+use std::borrow::Cow;
+
+const SEPARATORS: [char; 3] = ['.', '-', '_'];
+
+/// From this version on, Azure's sizes boot only images of the second generation.
+const FIRST_GEN2_ONLY_VERSION: u32 = 6;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Scheme {
+    /// `ecs.g8y.large`
+    Alicloud,
+    /// `m6g.large`
+    Aws,
+    /// `Standard_D4ps_v5`
+    Azure,
+    /// `t2a-standard-4`
+    Gcp,
+}
+
+/// A name, split into the part that its family shares and the part that gives its size.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct MachineName<'t> {
+    scheme: Option<Scheme>,
+    /// `m6g` or `Standard_D`. Without a scheme, the first word.
+    series: &'t str,
+    /// `.large`, `-standard-4` or `16-4`.
+    pub size: &'t str,
+    /// What follows the size on Azure, such as `ps_v5`.
+    features: &'t str,
+}
+
+/// A processor that a naming scheme denotes with a letter.
+#[derive(Clone, Copy, Debug)]
 pub(crate) struct NamedProcessor {
     pub letter: char,
     /// The vendor or product, such as `Graviton`.
@@ -9,43 +40,117 @@ pub(crate) struct NamedProcessor {
     pub architecture: &'static str,
 }
 
-/// The parts of a name that determine the processor, for the providers with a naming scheme.
-pub(crate) fn find_family<'t>(provider: &str, name: &'t str) -> Option<(&'t str, &'t str)> {
-    let is_digit = |c: char| c.is_ascii_digit();
-    let family = match provider {
-        // `m6g.large`, `ecs.g8y.large`
-        "aws" | "alicloud" => name.rsplit_once('.')?.0,
-        // `t2a-standard-4`
-        "gcp" => name.split_once('-')?.0,
-        // `Standard_D4ps_v5`
-        "azure" => {
-            let (series, rest) = name.split_at(name.find(is_digit)?);
-            let features = rest.trim_start_matches(is_digit);
-            return series.starts_with("Standard_").then_some((series, features));
-        }
-        _ => return None,
-    };
-    family.contains(is_digit).then_some((family, ""))
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum NamedGpus {
+    Exactly(u64),
+    AtLeastOne,
 }
 
-/// Returns the processor that a name denotes. The absence of a letter proves nothing, because
-/// accelerated series have Arm processors without saying so.
-pub(crate) fn find_processor(provider: &str, name: &str) -> Option<NamedProcessor> {
-    let (family, features) = find_family(provider, name)?;
-    let is_digit = |c: char| c.is_ascii_digit();
-    // The letter follows the generation or, on Azure, the number of CPUs.
-    let suffix = match provider {
-        "azure" => features.trim_start_matches(|c| is_digit(c) || c == '-'),
-        _ => family[family.find(is_digit)?..].trim_start_matches(is_digit),
-    };
-    let letter = suffix.chars().next()?;
-    let (name, architecture) = match (provider, letter) {
-        ("aws", 'g') => ("Graviton", "arm64"),
-        ("alicloud", 'y') => ("Yitian", "arm64"),
-        ("azure", 'p') | ("gcp", 'a') => ("Arm", "arm64"),
-        ("alicloud" | "aws" | "azure", 'a') | ("gcp", 'd') => ("AMD", "amd64"),
-        ("aws", 'i') => ("Intel", "amd64"),
-        _ => return None,
-    };
-    Some(NamedProcessor { letter, name, architecture })
+fn is_digit(character: char) -> bool {
+    character.is_ascii_digit()
+}
+
+impl<'t> MachineName<'t> {
+    pub(crate) fn parse(provider: &str, name: &'t str) -> Self {
+        Self::parse_by_scheme(provider, name).unwrap_or_else(|| {
+            let (series, size) = name.split_at(name.find(SEPARATORS).unwrap_or(name.len()));
+            Self { scheme: None, series, size, features: "" }
+        })
+    }
+
+    fn parse_by_scheme(provider: &str, name: &'t str) -> Option<Self> {
+        let (scheme, end) = match provider {
+            "alicloud" => (Scheme::Alicloud, name.rfind('.')?),
+            "aws" => (Scheme::Aws, name.rfind('.')?),
+            "azure" if name.starts_with("Standard_") => (Scheme::Azure, name.find(is_digit)?),
+            "gcp" => (Scheme::Gcp, name.find('-')?),
+            _ => return None,
+        };
+        let (series, rest) = name.split_at(end);
+        if scheme != Scheme::Azure {
+            return series.contains(is_digit).then_some(Self {
+                scheme: Some(scheme),
+                series,
+                size: rest,
+                features: "",
+            });
+        }
+        let features = rest.trim_start_matches(|next| is_digit(next) || next == '-');
+        Some(Self {
+            scheme: Some(scheme),
+            series,
+            size: &rest[..rest.len() - features.len()],
+            features,
+        })
+    }
+
+    /// The name without its size. It includes the generation.
+    pub(crate) fn stem(self) -> Cow<'t, str> {
+        match self.features {
+            "" => self.series.into(),
+            features => format!("{}*{features}", self.series).into(),
+        }
+    }
+
+    /// Identifies the machine types with the same processor, if the name follows a scheme.
+    pub(crate) fn family(self) -> Option<(&'t str, &'t str)> {
+        self.scheme.map(|_| (self.series, self.features))
+    }
+
+    /// The absence of a letter proves nothing, because accelerated series have Arm processors without
+    /// saying so.
+    pub(crate) fn processor(self) -> Option<NamedProcessor> {
+        use Scheme::{Alicloud, Aws, Azure, Gcp};
+        // The letter follows the generation or, on Azure, the number of CPUs.
+        let suffix = match self.scheme? {
+            Azure => self.features,
+            _ => self.series[self.series.find(is_digit)?..].trim_start_matches(is_digit),
+        };
+        let letter = suffix.chars().next()?;
+        let (name, architecture) = match (self.scheme?, letter) {
+            (Aws, 'g') => ("Graviton", "arm64"),
+            (Alicloud, 'y') => ("Yitian", "arm64"),
+            (Azure, 'p') | (Gcp, 'a') => ("Arm", "arm64"),
+            (Alicloud | Aws | Azure, 'a') | (Gcp, 'd') => ("AMD", "amd64"),
+            (Aws, 'i') => ("Intel", "amd64"),
+            _ => return None,
+        };
+        Some(NamedProcessor { letter, name, architecture })
+    }
+
+    /// The 4 of `Standard_E16-4s_v5`, which has the memory of a size with 16 CPUs.
+    pub(crate) fn constrained_cpus(self) -> Option<u64> {
+        self.size.split_once('-').filter(|_| self.scheme == Some(Scheme::Azure))?.1.parse().ok()
+    }
+
+    /// Says nothing about the series that share one GPU among several machines.
+    pub(crate) fn gpus(self) -> Option<NamedGpus> {
+        let letters = self.series.split(is_digit).next()?;
+        match self.scheme? {
+            Scheme::Aws if matches!(letters, "g" | "gr" | "p") && !self.series.ends_with('f') => {
+                Some(NamedGpus::AtLeastOne)
+            }
+            Scheme::Gcp if self.series == "g2" => Some(NamedGpus::AtLeastOne),
+            Scheme::Gcp => {
+                let count = self.size.split_once("gpu-")?.1.split_once('g')?.0;
+                count.parse().ok().map(NamedGpus::Exactly)
+            }
+            _ => None,
+        }
+    }
+
+    pub(crate) fn is_bare_metal(self) -> bool {
+        self.scheme.is_some() && self.size.split(SEPARATORS).any(|word| word == "metal")
+    }
+
+    pub(crate) fn is_gen2_only(self) -> bool {
+        let version =
+            self.features.rsplit_once("_v").and_then(|(_, number)| number.parse::<u32>().ok());
+        version.is_some_and(|version| version >= FIRST_GEN2_ONLY_VERSION)
+    }
+}
+
+/// See [`MachineName::family`].
+pub(crate) fn find_family<'t>(provider: &str, name: &'t str) -> Option<(&'t str, &'t str)> {
+    MachineName::parse(provider, name).family()
 }

@@ -20,6 +20,7 @@ use crate::input::landscapes::{
 use crate::input::profile_selection::{ProfileSelection, split_paths_and_names};
 use crate::input::reader::InputReader;
 use crate::input::repository::FileTree;
+use crate::input::runner::catalogs::{CatalogFile, list_catalogs, load_catalogs};
 use crate::input::runner::examples::convert_examples;
 use crate::input::settings;
 
@@ -43,6 +44,7 @@ pub(crate) struct Loader<'a> {
     /// The positional paths and the paths of `--with`, without the exports among them.
     paths: Vec<PathBuf>,
     with: Vec<PathBuf>,
+    pub catalogs: Vec<CatalogFile>,
 }
 
 impl<'a> Loader<'a> {
@@ -73,7 +75,9 @@ impl<'a> Loader<'a> {
         if exports.reads_stdin() && names_stdin {
             return Err(CliError::usage("standard input cannot be both an export and a manifest"));
         }
-        Ok(Self { request: *request, reader, paths, with })
+        let catalogs = list_catalogs(request, &reader, io);
+        reader.exports_mut().skip_in_searches(catalogs.iter().map(|file| file.path.clone()));
+        Ok(Self { request: *request, reader, paths, with, catalogs })
     }
 
     /// Loads the files that the request names, or the landscapes that they belong to.
@@ -121,7 +125,8 @@ impl<'a> Loader<'a> {
         let folder = std::slice::from_mut(&mut loaded);
         let named = NamedPaths::Everything;
         let stored = load_stored_objects(&self.reader, folder, &self.request, named, io);
-        for result in [stored, loaded.configure(&self.request, io)] {
+        let catalogs = load_catalogs(&self.catalogs, folder, &self.request, io);
+        for result in [stored, catalogs, loaded.configure(&self.request, io)] {
             result.unwrap_or_else(|error| error.report(io));
         }
         loaded
@@ -228,6 +233,7 @@ impl<'a> Loader<'a> {
         for loaded in &mut landscapes {
             loaded.configure(request, io)?;
         }
+        load_catalogs(&self.catalogs, &mut landscapes, request, io)?;
         Ok(landscapes)
     }
 
@@ -320,6 +326,7 @@ impl<'a> Loader<'a> {
             selection: ProfileSelection::default(),
             failures,
             coverage: None,
+            catalog_coverage: None,
             is_partial: false,
             is_limited: false,
             settings: Settings::at(Time::MIN),

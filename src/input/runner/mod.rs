@@ -2,6 +2,7 @@
 //! command, and reports the files that could not be read.
 
 mod arguments;
+mod catalogs;
 mod examples;
 mod loader;
 mod sections;
@@ -74,6 +75,8 @@ pub(crate) struct InputRequest<'a> {
     pub now: Option<TimeArg>,
     /// Set by commands that report findings. Enables rule selection, suppressions and the baseline.
     pub rules: Option<&'a SettingsArgs>,
+    /// The values of `--machine-catalog`, if the command reads catalogs.
+    pub machine_catalogs: Option<&'a [PathBuf]>,
     pub skip_baseline: bool,
     /// Set if the output is text that can be printed once for each landscape.
     pub per_landscape: bool,
@@ -104,6 +107,7 @@ impl<'a> InputRequest<'a> {
             provider: None,
             now: None,
             rules: None,
+            machine_catalogs: None,
             skip_baseline: false,
             per_landscape: false,
             memory_factor: memory::REPORT_FACTOR,
@@ -117,6 +121,7 @@ impl<'a> InputRequest<'a> {
             gates: Some(&rules.gates),
             provider: Some(&rules.provider),
             rules: Some(rules),
+            machine_catalogs: Some(&rules.machine_catalog),
             ..self
         }
     }
@@ -148,6 +153,8 @@ pub(crate) struct LoadedInputs<'a> {
     /// Whether the paths name particular Shoots, so that the other stored Shoots are only context.
     pub is_limited: bool,
     pub settings: Settings,
+    /// What the machine catalogs verify in all landscapes. Only the first one has it.
+    pub catalog_coverage: Option<String>,
 }
 
 impl LoadedInputs<'_> {
@@ -297,6 +304,11 @@ pub(crate) fn run_all(
         // If the flush fails, the final flush fails too and reports it.
         drop(io.stdout.flush());
         landscapes.iter().for_each(|loaded| loaded.report_coverage(request, io));
+        if let Some(line) =
+            landscapes[0].catalog_coverage.as_ref().filter(|_| request.rules.is_some())
+        {
+            io.complain(line);
+        }
     }
     let inputs = &landscapes[0];
     if inputs.failures.is_empty() {

@@ -39,6 +39,12 @@ pub(crate) struct SettingsArgs {
     /// Takes a comma-separated list. Can be repeated.
     #[arg(long, value_name = "RULE=LEVEL", value_delimiter = ',', value_parser = values::parse_severity_override, help_heading = "Rules")]
     pub severity: Vec<(String, Severity)>,
+    /// Verify machine types against the cloud's list.
+    ///
+    /// FILE has the JSON of `aws ec2 describe-instance-types` or `az vm list-skus`, or is CSV with a
+    /// name, sizes and a column for each capability. It may be compressed with gzip. Can be repeated.
+    #[arg(long, value_name = "FILE", help_heading = "Rules")]
+    pub machine_catalog: Vec<PathBuf>,
     /// Suppress the findings recorded in FILE.
     ///
     /// Create the file with `cpcap lint --write-baseline`.

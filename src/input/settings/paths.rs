@@ -65,6 +65,10 @@ impl LoadedConfig {
         self.file.baseline.iter().try_for_each(|path| self.require_inside(path, cwd))
     }
 
+    pub(crate) fn confine_catalogs(&self, cwd: &Path) -> CliResult<()> {
+        self.file.machine_catalogs.iter().try_for_each(|path| self.require_inside(path, cwd))
+    }
+
     /// A file that is in no repository is the user's own. One in another repository may also name
     /// the paths of the repository that cpcap runs in.
     fn require_inside(&self, path: &Spanned<String>, cwd: &Path) -> CliResult<()> {

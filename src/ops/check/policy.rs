@@ -15,6 +15,8 @@ pub(crate) struct PolicyEdits<'a> {
     pub config: Option<Revisions<&'a str>>,
     /// The baseline file, if it changed.
     pub baseline: Option<&'a Path>,
+    /// The names of the machine catalogs that changed.
+    pub catalogs: Vec<&'a str>,
     pub exports: Vec<PolicyChange>,
 }
 
@@ -26,7 +28,11 @@ pub(crate) fn list_policy_changes(edits: PolicyEdits<'_>) -> Vec<PolicyChange> {
         file: path.to_string_lossy().into_owned(),
         description: "the baseline of accepted findings changed".to_owned(),
     });
-    settings.chain(baseline).chain(edits.exports).collect()
+    let catalogs = edits.catalogs.into_iter().map(|name| PolicyChange {
+        file: name.to_owned(),
+        description: "the machine catalog changed".to_owned(),
+    });
+    settings.chain(baseline).chain(catalogs).chain(edits.exports).collect()
 }
 
 /// Describes how two revisions of the configuration file differ. Every setting can weaken the check.

@@ -181,6 +181,8 @@ fn parse_values(text: &str) -> Result<Vec<String>, OptionError> {
 pub(super) struct CapabilityOptions {
     pub capabilities: Vec<CapabilitySpec>,
     pub assignments: Vec<CapabilityAssignment>,
+    /// The number of `assignments` that are from `--set`. The others are suggestions.
+    pub explicit: usize,
 }
 
 impl CapabilityOptions {
@@ -304,6 +306,17 @@ impl CapabilityOptions {
             }
         }
         Ok(merged)
+    }
+
+    /// Returns the first `--set` for a capability that matches a machine type.
+    pub(super) fn find_explicit(
+        &self,
+        name: &str,
+        machine_type: &str,
+    ) -> Option<&CapabilityAssignment> {
+        self.assignments[..self.explicit].iter().find(|assignment| {
+            assignment.axis == name && assignment.machine_types.matches(machine_type)
+        })
     }
 
     /// Returns the first assignment of a capability that matches a machine type.

@@ -22,10 +22,12 @@ use crate::edit::{
 };
 use crate::gardener::capability::{ARCHITECTURE, ARCHITECTURES, declared_values};
 use crate::gardener::effective;
+use crate::gardener::hardware::HardwareIndex;
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
 use crate::gardener::provider::Provider;
-use crate::gardener::provider::azure::NETWORKING;
+use crate::gardener::provider::azure::{ACCELERATED, NETWORKING};
 use crate::gardener::provider::config::ArchitectureAt;
+use crate::ops::migrate::machine_values::ValueSources;
 
 /// The state of one profile's migration.
 pub(super) struct ProfileMigrator<'a> {
@@ -38,7 +40,7 @@ pub(super) struct ProfileMigrator<'a> {
     /// The parent, which defines the capabilities of a NamespacedCloudProfile.
     parent: Option<MigratedParent<'a>>,
     steps: &'a MigrationSteps,
-    options: &'a CapabilityOptions,
+    values: ValueSources<'a>,
     /// The additional capabilities to define or assign.
     capability_specs: Vec<CapabilitySpec>,
     /// The capabilities that are already defined.
@@ -97,7 +99,20 @@ impl<'a> ProfileMigrator<'a> {
         } else {
             defined(NETWORKING).is_some() && provider.accelerates.is_some()
         };
-        let capability_specs = options.merge_with(definitions)?;
+        let mut capability_specs = options.merge_with(definitions)?;
+        let root = parent.map_or(profile_spec, |migrated_parent| &migrated_parent.parent.profile);
+        let mut hardware =
+            HardwareIndex::for_child(root, profile_spec, item.source.machine_catalogs.as_deref());
+        for capability in capability_specs.iter().chain([&define_networking()]) {
+            hardware.add_capability(&capability.name, capability.values.iter().map(String::as_str));
+        }
+        for definition in definitions.iter().filter(|definition| *definition.name != ARCHITECTURE) {
+            if hardware.lists_capability(*definition.name)
+                && capability_specs.iter().all(|known| known.name != *definition.name)
+            {
+                capability_specs.push(CapabilitySpec::from_definition(definition));
+            }
+        }
         if let Some(migrated_parent) = parent
             && let Some(capability_spec) = capability_specs
                 .iter()
@@ -118,7 +133,7 @@ impl<'a> ProfileMigrator<'a> {
             extension,
             parent,
             steps,
-            options,
+            values: ValueSources { options, hardware },
             capability_specs,
             defined: definitions.iter().map(|definition| (*definition.name).to_owned()).collect(),
             is_legacy,
@@ -424,6 +439,29 @@ impl<'a> ProfileMigrator<'a> {
         Some(())
     }
 
+    /// Keeps `providerConfig.machineTypes` from contradicting the capability that replaces it.
+    fn update_legacy_flag(
+        &self,
+        editor: &mut ObjectEditor<'_>,
+        name: &str,
+        is_accelerated: bool,
+    ) -> Option<()> {
+        let part = self.extension.and_then(|extension| extension.part.as_ref());
+        for (index, entry) in part.iter().flat_map(|part| &part.config.machine_types).enumerate() {
+            if *entry.name == name && entry.accelerated_networking.value == Some(!is_accelerated) {
+                let path = FieldPath::from("spec.providerConfig.machineTypes").index(index);
+                editor.set(
+                    &path,
+                    self.item.find_node(&path)?,
+                    "acceleratedNetworking",
+                    Fragment::Flow(is_accelerated.into()),
+                    ("name", false),
+                )?;
+            }
+        }
+        Some(())
+    }
+
     fn migrate_machine_types(
         &self,
         editor: &mut ObjectEditor<'_>,
@@ -440,21 +478,29 @@ impl<'a> ProfileMigrator<'a> {
         let accelerated = |name: &str| {
             let parent_extension =
                 self.parent.and_then(|migrated_parent| migrated_parent.parent.provided.as_ref());
-            let mut configured = [self.extension, parent_extension]
+            let configured = [self.extension, parent_extension]
                 .into_iter()
                 .flatten()
                 .filter_map(|extension| extension.part.as_ref())
                 .flat_map(|part| &part.config.machine_types);
-            configured.any(|machine| {
-                *machine.name == name && machine.accelerated_networking.value == Some(true)
-            })
+            let flag = configured
+                .filter(|machine| *machine.name == name)
+                .filter_map(|machine| machine.accelerated_networking.value)
+                .max();
+            match self.values.list_supported(&define_networking(), name) {
+                Some(values) => {
+                    flag != Some(false) && values.iter().any(|value| value == ACCELERATED)
+                }
+                None => flag == Some(true),
+            }
         };
         let machine_types = self.profile_spec.machine_types.iter();
         let shared = machine_types.clone().all(|machine| accelerated(*machine.name));
         let is_narrow = |capability_spec: &&CapabilitySpec| {
             machine_types.clone().any(|machine| {
-                self.options.values(capability_spec, *machine.name).len()
-                    < capability_spec.values.len()
+                let current = declared_values(&machine.capabilities, &capability_spec.name).len();
+                self.values.decide(capability_spec, machine).len() < capability_spec.values.len()
+                    || (1..capability_spec.values.len()).contains(&current)
             })
         };
         let explicit: Vec<&CapabilitySpec> =
@@ -474,13 +520,23 @@ impl<'a> ProfileMigrator<'a> {
                 declared.push(images::declare_networking(accelerated(*machine.name)));
             }
             for capability_spec in &explicit {
-                let current = declared_values(&machine.capabilities, &capability_spec.name).len();
-                let values = self.options.values(capability_spec, *machine.name);
-                // A machine type that lists every value is as unrestricted as one that lists none.
-                if current == 0 || current == capability_spec.values.len() && values.len() < current
-                {
-                    declared.push((capability_spec.name.clone(), values));
+                let name = &capability_spec.name;
+                let current = declared_values(&machine.capabilities, name);
+                let values = self.values.decide(capability_spec, machine);
+                let is_same = current.len() == values.len()
+                    && current.iter().all(|own| values.iter().any(|value| value == own.value));
+                let is_explicit = self.values.options.find_explicit(name, *machine.name).is_some();
+                if !is_same && (is_explicit || declared.iter().all(|(other, _)| other != name)) {
+                    declared.retain(|(other, _)| other != name);
+                    declared.push((name.clone(), values));
                 }
+            }
+            if let Some((_, values)) = declared.iter().find(|(name, _)| name == NETWORKING) {
+                self.update_legacy_flag(
+                    editor,
+                    *machine.name,
+                    values.iter().any(|value| value == ACCELERATED),
+                )?;
             }
             let finishes = self.includes_step(MigrationStep::Finish);
             if machine.capabilities.is_empty() && !declared.is_empty() {
@@ -538,4 +594,9 @@ fn index_versions<'a>(profile: &CloudProfile<'a>) -> VersionIndex<'a> {
         }
     }
     index
+}
+
+fn define_networking() -> CapabilitySpec {
+    let (name, values) = images::declare_networking(true);
+    CapabilitySpec { name, values }
 }

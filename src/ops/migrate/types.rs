@@ -24,7 +24,11 @@ pub struct MigrationRequest<'r> {
 
 impl MigrationRequest<'_> {
     pub(super) fn capability_options(self) -> CapabilityOptions {
-        CapabilityOptions { capabilities: self.axes.to_vec(), assignments: self.given.to_vec() }
+        CapabilityOptions {
+            capabilities: self.axes.to_vec(),
+            assignments: self.given.to_vec(),
+            explicit: self.given.len(),
+        }
     }
 }
 

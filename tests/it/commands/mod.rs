@@ -12,6 +12,7 @@ pub(crate) mod fix;
 pub(crate) mod help;
 pub(crate) mod lint_formats;
 pub(crate) mod lint_summary;
+mod machine_catalog;
 pub(crate) mod maintain;
 pub(crate) mod match_;
 pub(crate) mod match_regions;

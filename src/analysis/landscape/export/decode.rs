@@ -32,7 +32,7 @@ pub(super) fn is_gzip(head: &[u8]) -> bool {
 }
 
 /// Decompresses gzip and converts UTF-16, which Windows PowerShell writes.
-pub(super) fn decode<'a>(input: impl Read + 'a) -> Result<Box<dyn Read + 'a>, ExportError> {
+pub(crate) fn decode<'a>(input: impl Read + 'a) -> Result<Box<dyn Read + 'a>, ExportError> {
     let (mut head, mut input) = peek(Box::new(input))?;
     if is_gzip(&head) {
         (head, input) = peek(Box::new(GzipReader {

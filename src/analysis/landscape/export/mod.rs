@@ -4,7 +4,7 @@
 //! cpcap never sees the List, the encoding, or a second copy of an object.
 
 mod copies;
-mod decode;
+pub(crate) mod decode;
 mod detect;
 mod document;
 mod error;

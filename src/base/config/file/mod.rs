@@ -1,5 +1,6 @@
 //! Parses `.cpcap.yaml`, keeping source spans and collecting every problem.
 
+mod catalog_capabilities;
 mod extra_fields;
 mod landscapes;
 mod policy;
@@ -12,6 +13,7 @@ use crate::base::config::ProviderRules;
 use crate::base::deployment::ApplyMode;
 use crate::base::field_evidence::DeclaredField;
 use crate::base::finding::Severity;
+use crate::base::machine_catalog::CapabilityMapping;
 use crate::base::model::cursor::Spanned;
 use crate::base::release::GardenerRelease;
 use crate::base::source::Span;
@@ -43,6 +45,10 @@ pub struct Configuration {
     pub(crate) extra_fields: Vec<DeclaredField>,
     /// `stored`: exports of the garden cluster that apply to every landscape.
     pub(crate) stored: Vec<Spanned<String>>,
+    /// `machine-catalog`: the clouds' lists of machine types.
+    pub(crate) machine_catalogs: Vec<Spanned<String>>,
+    /// `catalog-capabilities`: what the values of capabilities are called in those lists.
+    pub(crate) catalog_capabilities: Vec<CapabilityMapping>,
     /// The entries that are valid, but have no effect.
     pub(crate) warnings: Vec<ConfigProblem>,
 }

@@ -28,8 +28,15 @@ pub const KEYS: [&str; 12] = [
     "overrides",
 ];
 /// The top-level keys that [`Configuration`] has in addition to [`KEYS`].
-pub(super) const EXTRA_KEYS: &[&str] =
-    &["apply-mode", "extra-fields", "landscapes", "check", "stored"];
+pub(super) const EXTRA_KEYS: &[&str] = &[
+    "apply-mode",
+    "extra-fields",
+    "landscapes",
+    "check",
+    "stored",
+    "machine-catalog",
+    "catalog-capabilities",
+];
 /// The keys of an override.
 pub(super) const OVERRIDE_KEYS: [&str; 4] = ["paths", "select", "ignore", "severity"];
 
@@ -155,6 +162,12 @@ impl<'t> ConfigParser<'t, '_> {
                 "extra-fields" => configuration.extra_fields = self.extra_fields(node, key),
                 "landscapes" => configuration.landscapes = self.landscapes(node, key),
                 "stored" => configuration.stored = self.strings(node, key, "paths"),
+                "machine-catalog" => {
+                    configuration.machine_catalogs = self.strings(node, key, "paths")
+                }
+                "catalog-capabilities" => {
+                    configuration.catalog_capabilities = self.catalog_capabilities(node, key)
+                }
                 "check" => configuration.policy = self.policy(node, key),
                 _ => file.overrides = self.overrides(node, key),
             }
@@ -223,7 +236,12 @@ impl<'t> ConfigParser<'t, '_> {
     }
 
     /// Returns a scalar's source text, since `off` and `1.140` are meant as strings.
-    fn scalar(&mut self, node: NodeId, field: &str, expected: &str) -> Option<Spanned<&'t str>> {
+    pub(super) fn scalar(
+        &mut self,
+        node: NodeId,
+        field: &str,
+        expected: &str,
+    ) -> Option<Spanned<&'t str>> {
         let target = self.tree.target(node);
         let span = self.tree.span(node);
         let text = match (self.tree.node(target).kind, self.tree.value(node)) {

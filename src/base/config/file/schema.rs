@@ -25,6 +25,10 @@ pub struct Schema {
     feature_gates: Option<BTreeMap<String, bool>>,
     /// Fields that your Gardener or its extensions have, but cpcap does not know.
     extra_fields: Option<ExtraFieldsSchema>,
+    /// Lists of machine types from the cloud, against which profiles are verified.
+    machine_catalog: Option<Texts>,
+    /// For capabilities that cpcap does not recognize, what each value is called in those lists.
+    catalog_capabilities: Option<BTreeMap<String, BTreeMap<String, String>>>,
     /// Provider validation for `providerConfig`: `own` (the profile's type), `off`, or a provider
     /// type.
     provider_rules: Option<Rules>,

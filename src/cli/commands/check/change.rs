@@ -142,12 +142,18 @@ impl LoadedChange {
             new.locate(path, &cwd).is_some_and(|path| !old.is_unchanged(&new, &path))
         };
         let baseline = baseline::configured_path(&args.settings, reader.config(), &cwd);
+        let is_committed = |path| old.locate(path, &cwd).is_some_and(|path| old.contains(&path));
+        let catalogs = loader
+            .catalogs
+            .iter()
+            .filter(|file| is_committed(&file.path) && is_changed(&file.path.as_path()));
         let edits = PolicyEdits {
             config_name,
             config: base_config
                 .as_ref()
                 .map(|(_, text)| Revisions::new(text.as_str(), config_text)),
             baseline: baseline.as_deref().filter(is_changed),
+            catalogs: catalogs.map(|file| file.name.as_str()).collect(),
             exports: export_change.policy_changes,
         };
         review.policy_changes.extend(list_policy_changes(edits));

@@ -219,12 +219,19 @@ impl EffectiveSettings<'_> {
         self.record_origin(vec![key_step(name)], flag, span);
     }
 
-    /// Adds `extra-fields`, `stored`, `landscapes` and `check` as they are written.
+    /// Adds the settings that are shown as they are written.
     fn add_landscapes_and_policy(&mut self) {
         let Some(config) = self.config else { return };
         for document in yaml::read(config.text()) {
             let tree = &document.tree;
-            for name in ["extra-fields", "stored", "landscapes", "check"] {
+            for name in [
+                "extra-fields",
+                "machine-catalog",
+                "catalog-capabilities",
+                "stored",
+                "landscapes",
+                "check",
+            ] {
                 if let Some(entry) = tree.root().and_then(|root| tree.get(root, name)) {
                     self.add_value(
                         name,

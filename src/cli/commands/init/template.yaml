@@ -27,6 +27,11 @@
 #extra-fields:
 #  Shoot: [spec.example]
 
+# The cloud's lists of machine types, and what your capabilities' values are called in them.
+#machine-catalog: [catalogs/azure.json.gz]
+#catalog-capabilities:
+#  firmware: {modern: gen2, classic: gen1}
+
 # Provider validation for `providerConfig`: own (the profile's `spec.type`), off, or a type.
 #provider-rules: own
 

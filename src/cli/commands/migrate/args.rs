@@ -43,9 +43,15 @@ pub(in crate::cli) struct MigrateArgs {
     /// Assign a capability value to machine types.
     ///
     /// GLOB selects machine types by name. Other machine types stay unrestricted: they support
-    /// every value of the capability. Can be repeated; the first matching pattern applies.
+    /// every value of the capability. Can be repeated; the first matching pattern applies. Only an
+    /// exact name replaces values that are already restricted.
     #[arg(long, value_name = "NAME=VALUE:GLOB", value_parser = CapabilityAssignment::parse, help_heading = "Migration")]
     pub set: Vec<CapabilityAssignment>,
+    /// Fill in the capabilities of machine types from the cloud's list.
+    ///
+    /// FILE has the same formats as for `cpcap lint`. `--set` takes precedence. Can be repeated.
+    #[arg(long, value_name = "FILE", help_heading = "Migration")]
+    pub machine_catalog: Vec<PathBuf>,
     /// Add capabilities that cpcap detects in the profile.
     ///
     /// Capabilities are inferred from image versions such as `1.0.0-gen2` and machine types such as

@@ -11,7 +11,7 @@ use crate::host::{CliError, CliResult, Exit, Io};
 use crate::input::runner::{InputRequest, LoadedInputs};
 use crate::ops::migrate::{
     MigrationInputs, MigrationPlan, MigrationRequest, MigrationStep, SuggestionSelection,
-    plan_migration,
+    list_remarks, plan_migration,
 };
 use crate::output::views::migrate as view;
 
@@ -21,6 +21,7 @@ pub(in crate::cli) fn run(args: &MigrateArgs, io: &mut Io<'_>) -> CliResult {
     let request = InputRequest {
         profiles: &args.profile.profiles,
         now: args.clock.now,
+        machine_catalogs: Some(&args.machine_catalog),
         reports_coverage: !args.display.quiet,
         ..args.inputs.request(&args.paths)
     };
@@ -77,6 +78,9 @@ fn migrate_landscape(
     }
     if plan.profiles.is_empty() && args.format != MigrateFormat::Json {
         return Ok(Exit::Failure);
+    }
+    for remark in list_remarks(&plan, migration_inputs, request, settings) {
+        edits.add_hint(&format!("note: {remark}"));
     }
     let holds = plan.holds();
     if holds || args.force {

@@ -1,6 +1,6 @@
 //! Resolves a worker pool against a profile.
 
-use crate::analysis::forecast::list_artifact_fields;
+use crate::analysis::forecast::build_pool_setup;
 use crate::analysis::messages::artifacts::format_fields;
 use crate::analysis::messages::flavors::name_selection;
 use crate::base::model::shoot::{Shoot, Worker};
@@ -48,12 +48,9 @@ pub(super) fn select_pool_image<'a>(
     let (artifact, missing) = match image.artifact {
         None => (None, None),
         Some(Ok(artifact)) => {
-            let fields = list_artifact_fields(
-                revision.usable,
-                Some(revision.machine_type(*machine)),
-                &artifact,
-            );
-            (Some(format_fields(&fields)), None)
+            let setup =
+                build_pool_setup(revision.usable, Some(revision.machine_type(*machine)), &artifact);
+            (Some(format_fields(&setup.list_fields())), None)
         }
         Some(Err(missing)) => (None, Some(missing).filter(MissingArtifact::is_certain)),
     };

@@ -3,6 +3,7 @@
 mod ambiguous_object;
 pub(crate) mod apply_order;
 pub(crate) mod assumed_default;
+pub(crate) mod boot_disk_changed;
 pub(crate) mod circular_dependency;
 mod claimed_image;
 mod discarded_image_config;
@@ -26,6 +27,7 @@ pub(crate) mod repeated_merge_key;
 pub(crate) mod resized_machine_type;
 pub(crate) mod unknown_stored_state;
 pub(crate) mod unusual_machine_type;
+pub(crate) mod unverified_machine_type;
 mod users;
 pub(crate) mod version_drift;
 
@@ -46,6 +48,8 @@ rules! {
     machine_type_in_use,
     resized_machine_type,
     unusual_machine_type,
+    unverified_machine_type,
+    boot_disk_changed,
     landscape_mismatch,
     dropped_vocabulary,
     first_migration,
@@ -80,6 +84,8 @@ pub(super) static ROLES: &[(RuleRole, &[&Rule])] = &[
             &limit_below_nodes::RULE,
             &resized_machine_type::RULE,
             &unusual_machine_type::RULE,
+            &unverified_machine_type::RULE,
+            &boot_disk_changed::RULE,
             &landscape_mismatch::RULE,
             &dropped_vocabulary::RULE,
             &first_migration::RULE,

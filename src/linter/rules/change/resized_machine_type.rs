@@ -5,6 +5,7 @@ use crate::base::model::cursor::Spanned;
 use crate::base::model::path::FieldPath;
 use crate::base::model::quantity::Quantity;
 use crate::base::source::Span;
+use crate::gardener::hardware::{Hardware, Size};
 use crate::gardener::provider::machine_names::find_family;
 use crate::linter::rules::FindingBuilder;
 use crate::linter::rules::design::implausible_machine_type::find_implausible_size;
@@ -27,6 +28,7 @@ pub(crate) struct UsedMachineType<'a> {
     pub old: &'a MachineType<'a>,
     pub new: &'a MachineType<'a>,
     pub provider: &'a str,
+    pub hardware: Hardware<'a>,
     /// All machine types of the old revision.
     pub previous: &'a [MachineType<'a>],
     /// The position in the manifest's `spec.machineTypes`.
@@ -43,11 +45,15 @@ pub(crate) fn check(machine_type: &UsedMachineType<'_>) -> Option<FindingBuilder
         return None;
     }
     let is_repair = restores_family_ratio(machine_type);
-    let edits = [
-        describe_edit("cpu", &old.cpu, &new.cpu).filter(|_| !is_repair),
-        describe_edit("memory", &old.memory, &new.memory).filter(|_| !is_repair),
-        describe_edit("gpu", &old.gpu, &new.gpu),
-    ];
+    // The rules about the hardware report a wrong value, and a right one is a repair.
+    let is_known = |size| {
+        let before = machine_type.hardware.verify_size(size, old);
+        before.is_some_and(|verdict| verdict.actual.is_some() || !verdict.is_right)
+    };
+    let edits = Size::ALL.map(|size| {
+        describe_edit(size.field(), size.read(old), size.read(new))
+            .filter(|_| !is_known(size) && (size == Size::Gpu || !is_repair))
+    });
     let (spans, edits): (Vec<_>, Vec<_>) = edits.into_iter().flatten().unzip();
     let span = *spans.first()?;
     let message = Message::new(format!(

@@ -9,13 +9,16 @@ use crate::base::model::lifecycle::Classification;
 use crate::base::model::path::FieldPath;
 use crate::base::model::time::Time;
 use crate::base::sort::StableSort as _;
+use crate::gardener::capability::ARCHITECTURE;
 use crate::gardener::flavor_map::families::{Families, Kinship, MachineResult, has_gpus};
+use crate::gardener::hardware::{Authority, HardwareIndex};
 use crate::gardener::matching::{IndexedImageVersion, IndexedMachineType, Matcher};
+use crate::gardener::node_setup::{ACCELERATED_NETWORKING, BootDisk, NodeField};
 use crate::linter::rules::FindingBuilder;
 
 rule! {
     name: "change/unusual-machine-type",
-    summary: "A new machine type gets a flavor that none of its relatives gets.",
+    summary: "A new machine type gets a flavor, networking or root disk that none of its relatives gets.",
     since: "1.1.0",
     origin: Change,
     severity: Warning,
@@ -45,6 +48,7 @@ enum Relation {
 struct FamilyComparison<'c, 't> {
     matcher: &'c Matcher<'c, 't>,
     families: Families,
+    hardware: HardwareIndex<'t>,
     added: &'c HashSet<&'c str>,
     /// One version of each class that has not expired. Supported versions come first.
     versions: Vec<&'c IndexedImageVersion<'c, 't>>,
@@ -63,8 +67,13 @@ pub(crate) fn check(
     current.stable_sort_by_key(|index| matcher.current(*index, now) != Classification::Supported);
     let classes = matcher.classify_versions(current, |index| matcher.versions()[index].image_index);
     let versions = classes.iter().map(|class| class.first).collect();
-    let comparison =
-        FamilyComparison { matcher, families: Families::new(matcher), added, versions };
+    let comparison = FamilyComparison {
+        matcher,
+        families: Families::new(matcher),
+        hardware: profile.item.hardware(&profile.profile),
+        added,
+        versions,
+    };
     let positions: HashMap<&str, usize> =
         written.machine_types.iter().map(|machine| *machine.name).zip(0..).collect();
     let candidates = matcher.machines().iter().enumerate().filter_map(|(index, machine)| {
@@ -73,25 +82,33 @@ pub(crate) fn check(
             positions.get(name).filter(|_| added.contains(name) && machine.is_usable())?;
         let relatives =
             comparison.find_relatives(index).or_else(|| comparison.find_same_hardware(index));
-        Some(((machine.class, relatives?), (*position, machine)))
+        let has_volume =
+            BootDisk::new(*profile.profile.provider_type, machine.machine_type) != BootDisk::Local;
+        Some((
+            (machine.class, has_volume, comparison.list_settled(machine), relatives?),
+            (*position, machine),
+        ))
     });
-    let reports = group_by_key(candidates).into_iter().filter_map(|((_, relatives), machines)| {
-        let (position, first) = machines[0];
-        let names = machines.iter().map(|(_, machine)| *machine.machine_type.name);
-        let version = comparison.find_difference(first, &relatives)?;
-        let message = comparison.describe(first, names, &relatives, version);
-        let path = FieldPath::from("spec.machineTypes").index(position);
-        let example = comparison.choose_example(&relatives, version);
-        let span = example.machine_type.name.span;
-        let owner = profile.parent.filter(|_| span.is_elsewhere()).unwrap_or(profile.item);
-        let report = FindingBuilder::new(written.machine_types[position].name.span, path, message);
-        Some(
-            report
-                .value(*first.machine_type.name)
-                .also_in_object(owner, span.unmarked(), "a comparable machine type")
-                .help(comparison.advise(first, example)),
-        )
-    });
+    let reports = group_by_key(candidates).into_iter().filter_map(
+        |((_, _, settled, relatives), machines)| {
+            let (position, first) = machines[0];
+            let names = machines.iter().map(|(_, machine)| *machine.machine_type.name);
+            let version = comparison.find_difference(first, &relatives, &settled)?;
+            let message = comparison.describe(first, names, &relatives, version);
+            let path = FieldPath::from("spec.machineTypes").index(position);
+            let example = comparison.choose_example(&relatives, version);
+            let span = example.machine_type.name.span;
+            let owner = profile.parent.filter(|_| span.is_elsewhere()).unwrap_or(profile.item);
+            let report =
+                FindingBuilder::new(written.machine_types[position].name.span, path, message);
+            Some(
+                report
+                    .value(*first.machine_type.name)
+                    .also_in_object(owner, span.unmarked(), "a comparable machine type")
+                    .help(comparison.advise(first, example)),
+            )
+        },
+    );
     reports.collect()
 }
 
@@ -180,7 +197,7 @@ impl<'c, 't> FamilyComparison<'c, 't> {
         });
         let agree = self.versions.iter().all(|version| {
             let mut results =
-                series.iter().map(|member| self.result(self.machine(*member), version));
+                series.iter().map(|member| self.result(self.machine(*member), version).image);
             results.next().is_some_and(|first| results.all(|result| result == first))
         });
         series.len() > 1 && agree && !has_precedent
@@ -194,19 +211,61 @@ impl<'c, 't> FamilyComparison<'c, 't> {
         MachineResult::new(self.matcher, machine, version)
     }
 
+    /// Lists the capabilities that the catalog gives, or the name confirms.
+    fn list_settled(&self, machine: &IndexedMachineType<'_, 't>) -> Vec<&'t str> {
+        let layout = self.matcher.layout();
+        let hardware = self.hardware.look_up(*machine.machine_type.name);
+        let is_settled = |index: &usize| {
+            hardware.capability(layout.name(*index)).is_some_and(|actual| {
+                actual.authority == Authority::Catalog
+                    || layout.values(&machine.row, *index) == actual.supported
+            })
+        };
+        let settled = (0..layout.capabilities()).filter(is_settled).map(|index| layout.name(index));
+        settled.chain(hardware.is_listed_with(ARCHITECTURE).then_some(ARCHITECTURE)).collect()
+    }
+
     /// Finds a version in which the machine type gets what none of its relatives gets.
     fn find_difference(
         &self,
         machine: &IndexedMachineType<'_, 't>,
         relatives: &Relatives,
+        settled: &[&str],
     ) -> Option<&'c IndexedImageVersion<'c, 't>> {
         let members = relatives.members.iter().map(|index| self.machine(*index));
-        let classes = group_by_key(members.map(|member| (member.class, member)));
+        let layout = self.matcher.layout();
+        // What the relatives would get if they agreed with it on the settled capabilities.
+        let align = |member: &IndexedMachineType<'_, 't>| {
+            let capabilities = settled.iter().filter_map(|name| layout.position(name));
+            capabilities
+                .fold(member.row.clone(), |row, index| layout.replace(&row, index, &machine.row))
+        };
+        let members = members.filter(|member| {
+            member.architecture == machine.architecture || !settled.contains(&ARCHITECTURE)
+        });
+        let provider = *self.matcher.profile().provider_type;
+        let has_volume = |member: &IndexedMachineType<'_, 't>| {
+            BootDisk::new(provider, member.machine_type) != BootDisk::Local
+        };
+        let classes =
+            group_by_key(members.map(|member| ((member.class, has_volume(member)), member)));
+        if classes.is_empty() {
+            return None;
+        }
         let existing = self.list_existing(machine);
         let mut versions = self.versions.iter().copied().enumerate();
         let found = versions.find(|(position, version)| {
             let own = self.result(machine, version);
-            let results = || classes.iter().map(|(_, members)| self.result(members[0], version));
+            let results = || {
+                classes.iter().map(|(_, members)| {
+                    MachineResult::for_capabilities(
+                        self.matcher,
+                        members[0],
+                        &align(members[0]),
+                        version,
+                    )
+                })
+            };
             let is_comparable = match relatives.relation {
                 Relation::SameGeneration => true,
                 Relation::OtherGeneration => {
@@ -217,12 +276,15 @@ impl<'c, 't> FamilyComparison<'c, 't> {
                 Relation::SameHardwareWords | Relation::SameGpus => {
                     own.is_compatible()
                         && results().any(|result| result.is_compatible())
-                        && existing
-                            .iter()
-                            .any(|index| self.result(self.machine(*index), version) == own)
+                        && existing.iter().any(|index| {
+                            self.result(self.machine(*index), version).image == own.image
+                        })
                 }
             };
-            is_comparable && results().all(|result| result != own)
+            // Networking and disks differ between generations.
+            let counts =
+                |field| field == NodeField::Image || relatives.relation == Relation::SameGeneration;
+            is_comparable && results().all(|result| own.find_deviation(&result).is_some_and(counts))
         });
         found.map(|(_, version)| version)
     }
@@ -254,7 +316,8 @@ impl<'c, 't> FamilyComparison<'c, 't> {
         let first = self.choose_example(relatives, version);
         let expected = self.result(first, version);
         let members = relatives.members.iter().map(|index| self.machine(*index));
-        let alike = members.filter(|member| self.result(member, version) == expected).count();
+        let alike =
+            members.filter(|member| self.result(member, version).image == expected.image).count();
         let example = *first.machine_type.name;
         let others = match alike {
             1 => format!("{example} gets"),
@@ -265,9 +328,16 @@ impl<'c, 't> FamilyComparison<'c, 't> {
             _ => format!("{example} and {} get", pluralize(alike - 1, "other relative")),
         };
         let noun = if matcher.vocabulary().is_empty() { "the image for" } else { "the flavor" };
-        let name = |result: MachineResult<'t>| {
-            let name = result.name(matcher, version);
-            name.map_or_else(|| "no image".to_owned(), |name| format!("{noun} {name}"))
+        let field = self.result(machine, version).find_deviation(&expected);
+        let name = |result: MachineResult<'t>| match field {
+            Some(NodeField::AcceleratedNetworking) if result.accelerated_networking => {
+                ACCELERATED_NETWORKING.to_owned()
+            }
+            Some(NodeField::AcceleratedNetworking) => "basic networking".to_owned(),
+            Some(NodeField::BootDisk) => format!("{} as the root disk", result.boot_disk),
+            Some(NodeField::Image) | None => result
+                .name(matcher, version)
+                .map_or_else(|| "no image".to_owned(), |name| format!("{noun} {name}")),
         };
         Message::new(format!(
             "the new {} get{} {} in {}, but {others} {}",
@@ -289,7 +359,11 @@ impl<'c, 't> FamilyComparison<'c, 't> {
         let mut fields: Vec<String> =
             differing.into_iter().map(|index| quoted(layout.name(index))).collect();
         if fields.is_empty() {
-            fields.push(quoted("architecture"));
+            fields.push(quoted(if machine.architecture == example.architecture {
+                "storage"
+            } else {
+                ARCHITECTURE
+            }));
         }
         format!("check {} against the provider's catalog", join_with_and(&fields))
     }

@@ -8,8 +8,9 @@ use crate::base::model::quantity::Quantity;
 use crate::base::source::Span;
 use crate::edit::replace_name;
 use crate::gardener::capability::{ARCHITECTURE, ARCHITECTURES, declared_values};
+use crate::gardener::hardware::{Authority, Size};
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
-use crate::gardener::provider::machine_names::{NamedProcessor, find_family, find_processor};
+use crate::gardener::provider::machine_names::{MachineName, NamedProcessor, find_family};
 use crate::linter::rules::schema::memory_without_unit::find_bytes_without_unit;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, edit, messages, walk};
 
@@ -55,12 +56,22 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         return;
     }
     let outliers = find_outliers(view);
+    let index = view.item.hardware(view.profile);
     walk::machine_types(view.profile, |path, machine_type| {
         if !is_checked(machine_type) {
             return;
         }
         let name = machine_type.name;
+        let hardware = index.look_up(*name);
+        let is_listed = |size| {
+            hardware
+                .verify_size(size, machine_type)
+                .is_some_and(|verdict| verdict.authority == Authority::Catalog)
+        };
         if let Some(size) = find_implausible_size(machine_type)
+            && !(is_listed(Size::Cpu)
+                && is_listed(Size::Memory)
+                && (size.field != "gpu" || is_listed(Size::Gpu)))
             && find_bytes_without_unit(view.item.text, machine_type).is_none()
         {
             let message = Message::new(format!(
@@ -78,7 +89,10 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                     .help("compare the numbers and their units with the provider's catalog"),
             );
         }
-        if let Some(processor) = find_processor(provider, *name) {
+        if hardware.is_listed_with(ARCHITECTURE) {
+            return;
+        }
+        if let Some(processor) = MachineName::parse(provider, *name).processor() {
             if let Some(report) = check_processor(view, path, machine_type, processor) {
                 reporter.report(report);
             }
@@ -147,7 +161,7 @@ fn check_processor(
 }
 
 /// An inherited machine type is reported for the parent.
-fn is_checked(machine_type: &MachineType<'_>) -> bool {
+pub(super) fn is_checked(machine_type: &MachineType<'_>) -> bool {
     !machine_type.name.span.is_elsewhere() && *machine_type.usable != Some(false)
 }
 

@@ -2,9 +2,13 @@
 
 pub(crate) mod boolean_values;
 mod capability_in_version_suffix;
+mod catalog_mismatch;
+mod hardware;
 mod heavy_flavors;
 mod image_names_in_other_case;
 pub(crate) mod implausible_machine_type;
+mod name_mismatch;
+pub(crate) mod not_in_catalog;
 mod redundant_all_values;
 mod single_value_capability;
 mod type_available_nowhere;
@@ -26,6 +30,9 @@ rules! {
     unknown_unavailable_type,
     type_available_nowhere,
     implausible_machine_type,
+    name_mismatch,
+    catalog_mismatch,
+    not_in_catalog,
     image_names_in_other_case,
     capability_in_version_suffix,
     version_of_many_parts,

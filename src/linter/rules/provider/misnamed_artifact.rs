@@ -34,6 +34,7 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
         return;
     }
     named_capabilities::report_contradictions(view, reporter);
+    named_capabilities::report_omissions(view, reporter);
     let mut suspects = Vec::new();
     for (position, image, entry) in view.entries() {
         for (reference, version) in list_names(entry) {

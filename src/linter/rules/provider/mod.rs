@@ -13,6 +13,7 @@ mod flavor_without_architecture;
 pub(crate) mod flavors_share_image;
 pub(super) mod flavors_without_vocabulary;
 mod ignored_architecture;
+mod ignored_networking_flag;
 pub(super) mod incomplete_entry;
 mod lost_in_merge;
 mod malformed_artifact;
@@ -125,6 +126,7 @@ rules! {
     unchecked_in_child,
     ignored_architecture,
     networking_never_accelerated,
+    ignored_networking_flag,
     disallowed_in_shoot,
     unsupported_pool_setting,
     uncertain_rejection,

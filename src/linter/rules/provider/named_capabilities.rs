@@ -1,8 +1,9 @@
-//! Finds provider images whose name states a capability value that their flavor lacks.
+//! Finds provider images whose name states a capability value that their flavor lacks, or does not set.
 
 use std::collections::{HashMap, HashSet};
 
-use crate::gardener::capability::traits;
+use crate::gardener::capability::{ARCHITECTURE, declared_values, traits};
+use crate::gardener::provider::azure::NETWORKING;
 use crate::gardener::provider::config::ProviderVersion;
 use crate::gardener::provider::lookup::references::list_global_references;
 use crate::linter::rules::provider::entry_path;
@@ -50,6 +51,69 @@ pub(super) fn report_contradictions(view: &ProviderConfigView<'_>, reporter: &mu
                         .also(capability.name.span, "the flavor sets the capability here")
                         .help("use the image built for this flavor, or correct the capability"),
                 );
+            }
+        }
+    }
+}
+
+/// Reports the flavors that omit a capability, although their image is named after one of its values
+/// and the other flavors of their architecture set it.
+pub(super) fn report_omissions(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
+    let flavors = || {
+        view.entries().flat_map(|(position, image, entry)| {
+            entry.flavors.iter().map(move |flavor| (position, image, entry, flavor))
+        })
+    };
+    let mut common_words = HashMap::new();
+    for definition in
+        view.vocabulary.definitions().iter().filter(|definition| definition.values.len() > 1)
+    {
+        let capability = *definition.name;
+        // An image for accelerated networking also works without it.
+        if [ARCHITECTURE, NETWORKING].contains(&capability) {
+            continue;
+        }
+        let by_architecture = flavors().map(|found| {
+            (
+                declared_values(&found.3.capabilities, ARCHITECTURE)
+                    .first()
+                    .map(|value| value.value),
+                found,
+            )
+        });
+        for (_, members) in messages::group_by_key(by_architecture) {
+            let omitters: Vec<_> = members
+                .iter()
+                .filter(|(.., flavor)| declared_values(&flavor.capabilities, capability).is_empty())
+                .collect();
+            // An omission without such a name shows that images here can support every value.
+            let named = omitters.iter().map(|(position, image, entry, flavor)| {
+                let name = flavor.references.first()?.value;
+                let [value] = list_named_values(view, capability, *name, entry)[..] else {
+                    return None;
+                };
+                let common = common_words
+                    .entry(*image.name)
+                    .or_insert_with(|| find_common_words(view, *image.name));
+                let is_specific = image.versions.len() == 1
+                    || traits::words(value).any(|word| !common.contains(&word));
+                is_specific.then(|| {
+                    (*position, messages::image_version(*image.name, *entry.version), name, value)
+                })
+            });
+            let named =
+                named.collect::<Option<Vec<_>>>().filter(|named| named.len() < members.len());
+            for (position, version, name, value) in named.into_iter().flatten() {
+                let capability = messages::quoted(capability);
+                let message = format!(
+                    "provider image {} is named after {}, but its flavor omits {capability} and so claims every value. New nodes of {} may not boot",
+                    messages::quoted(*name),
+                    messages::quoted(value),
+                    messages::quoted(&version)
+                );
+                reporter.report(FindingBuilder::new(name.span, entry_path(position), message)
+.summary(format!("a flavor of {version} omits {capability}, although its image is named after {}", messages::quoted(value)))
+.value(*name).help(format!("set {capability} to the values that the image supports, as the other flavors do")));
             }
         }
     }

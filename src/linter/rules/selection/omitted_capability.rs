@@ -7,6 +7,8 @@ use crate::base::sort::StableSort as _;
 use crate::gardener::capability::{ARCHITECTURE, CapabilityRow};
 use crate::gardener::flavor_map::families::{Families, Kinship, MachineResult, has_gpus};
 use crate::gardener::matching::{IndexedImageVersion, IndexedMachineType, Matcher};
+use crate::gardener::node_setup::ACCELERATED_NETWORKING;
+use crate::gardener::provider::azure::NETWORKING;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages, paths};
 
 use super::classes::{ProfileClasses, classify_version};
@@ -14,7 +16,7 @@ use super::names;
 
 rule! {
     name: "selection/omitted-capability",
-    summary: "A machine type omits a capability that comparable types set, and therefore gets another image.",
+    summary: "A machine type omits a capability that comparable types set, and therefore gets another image or networking.",
     since: "1.1.0",
     origin: Selection,
     severity: Warning,
@@ -58,6 +60,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         return;
     };
     let families = Families::new(matcher);
+    let hardware = view.item.hardware(view.profile);
     let is_supported = |version: &&IndexedImageVersion<'_, '_>| {
         classify_version(view, version) == Classification::Supported
     };
@@ -74,6 +77,13 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let mut known = HashMap::new();
     let omissions = candidates.into_iter().filter_map(|(index, capability)| {
         let machine = &matcher.machines()[index];
+        if hardware
+            .look_up(*machine.machine_type.name)
+            .capability(matcher.layout().name(capability))
+            .is_some()
+        {
+            return None;
+        }
         // A family that is alone in omitting a capability is compared with the other types.
         let family = families.list_groups(index).next();
         let is_alone = family.is_some_and(|(_, _, members)| {
@@ -82,6 +92,12 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 && members.iter().all(|member| omits(&matcher.machines()[*member], name))
         });
         let relatives = family.filter(|_| !is_alone);
+        // Newer generations have gained accelerated networking.
+        if matcher.layout().name(capability) == NETWORKING
+            && relatives.is_some_and(|(kinship, ..)| kinship == Kinship::Family)
+        {
+            return None;
+        }
         // Older generations often restrict a capability that newer ones rightly omit.
         if relatives.is_some_and(|(kinship, ..)| kinship == Kinship::Family)
             && omitters[&capability] * SETTERS_PER_OMISSION > matcher.machines().len()
@@ -108,7 +124,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
 }
 
 /// Returns each of the profile's own machine types with the capabilities that it omits, provided that
-/// some other type sets them and some flavor depends on them.
+/// some other type sets them and some flavor, or the networking, depends on them.
 fn list_omissions(matcher: &Matcher<'_, '_>) -> Vec<(usize, usize)> {
     let layout = matcher.layout();
     let unrestricted = layout.machine_row(&Vec::new());
@@ -124,8 +140,9 @@ fn list_omissions(matcher: &Matcher<'_, '_>) -> Vec<(usize, usize)> {
             is_used[capability] = true;
         }
     }
-    let relevant: Vec<usize> =
-        (0..layout.capabilities()).filter(|index| is_set[*index] && is_used[*index]).collect();
+    let relevant: Vec<usize> = (0..layout.capabilities())
+        .filter(|index| is_set[*index] && (is_used[*index] || layout.name(*index) == NETWORKING))
+        .collect();
     let mut omissions = Vec::new();
     for (index, machine) in matcher.machines().iter().enumerate() {
         if machine.is_usable() && !machine.machine_type.name.span.is_elsewhere() {
@@ -219,11 +236,18 @@ fn report<'a>(
         Some(flavor) => format!("instead of {}", messages::quoted(flavor)),
         None => "although that version has no flavor for such machines".to_owned(),
     };
+    let version_name = messages::image_version(*version.image.name, *version.version.version());
+    let effect = if actual.image == expected.image {
+        format!("{ACCELERATED_NETWORKING} with {version_name}")
+    } else {
+        format!(
+            "the flavor {} of {version_name} {alternative}",
+            messages::quoted(actual.name(matcher, version).unwrap_or_default())
+        )
+    };
     let message = Message::new(format!(
-        "{} omit{suffix} {quoted}, and therefore get{suffix} the flavor {} of {} {alternative}",
+        "{} omit{suffix} {quoted}, and therefore get{suffix} {effect}",
         names::format_machine_types(&machines),
-        messages::quoted(actual.name(matcher, version).unwrap_or_default()),
-        messages::image_version(*version.image.name, *version.version.version()),
     ))
     .explain(format!(
         "The comparable {} set{} it to {}",

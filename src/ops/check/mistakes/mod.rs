@@ -45,6 +45,7 @@ impl LandscapeMistakes {
             assessment.comparison,
             request.settings.now,
         ));
+        warnings.extend(profiles::find_changed_boot_disks(assessment.comparison));
         warnings.extend(self.warnings);
         warnings.extend(profiles::find_empty_regions(assessment, &mut mistakes));
         // `lint` does not run the rules about updates.

@@ -1,6 +1,6 @@
 //! The mistakes that the base of a profile reveals.
 
-use std::collections::{BTreeMap, BTreeSet, HashSet};
+use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 
 use super::build_warning;
 use crate::analysis::messages::{quoted, quoted_short_list};
@@ -20,8 +20,10 @@ use crate::gardener::provider::lookup::references::list_global_references;
 use crate::gardener::provider::machine_names::find_family;
 use crate::linter::rules::FindingBuilder;
 use crate::linter::rules::change::resized_machine_type::{self, UsedMachineType};
-use crate::linter::rules::change::unusual_machine_type;
-use crate::linter::rules::design::implausible_machine_type;
+use crate::linter::rules::change::{
+    boot_disk_changed, unusual_machine_type, unverified_machine_type,
+};
+use crate::linter::rules::design::{implausible_machine_type, not_in_catalog};
 use crate::linter::rules::provider::no_artifact;
 
 /// A message names about this many Shoots.
@@ -34,6 +36,7 @@ pub(super) fn find_resized_machine_types(comparison: &Comparison<'_>) -> Vec<Fin
             continue;
         };
         let provider = *old.profile.provider_type;
+        let hardware = object.item.hardware(&old.profile);
         let mut users: BTreeMap<&str, BTreeSet<String>> = BTreeMap::new();
         for change in &object.details.changes {
             if let Some(entry) = &change.entry
@@ -54,6 +57,7 @@ pub(super) fn find_resized_machine_types(comparison: &Comparison<'_>) -> Vec<Fin
                     old,
                     new,
                     provider,
+                    hardware: hardware.look_up(*new.name),
                     previous,
                     index,
                     users: quoted_short_list(shoots.iter().map(String::as_str), NAMED_SHOOTS),
@@ -63,6 +67,27 @@ pub(super) fn find_resized_machine_types(comparison: &Comparison<'_>) -> Vec<Fin
                 warnings.extend(build_warning(rule, object.item, report));
             }
         }
+    }
+    warnings
+}
+
+pub(super) fn find_changed_boot_disks(comparison: &Comparison<'_>) -> Vec<Finding> {
+    let mut warnings = Vec::new();
+    for object in comparison.objects().filter(|object| object.state != ChangeState::Same) {
+        let (Some([old, _]), Some(written)) = (object.profiles, object.item.body.profile()) else {
+            continue;
+        };
+        let provider = old.artifacts.as_ref().map_or("", |artifacts| artifacts.provider.name);
+        let previous: HashMap<_, _> =
+            old.profile.machine_types.iter().map(|entry| (*entry.name, entry)).collect();
+        let entries = written.machine_types.iter().enumerate();
+        let reports = entries.filter_map(|(position, new)| {
+            boot_disk_changed::check(provider, previous.get(*new.name)?, new, position)
+        });
+        warnings.extend(
+            reports
+                .filter_map(|report| build_warning(&boot_disk_changed::RULE, object.item, report)),
+        );
     }
     warnings
 }
@@ -77,6 +102,23 @@ pub(super) fn find_unusual_machine_types(comparison: &Comparison<'_>, now: Time)
         let added = list_added_machine_types(object);
         if added.is_empty() {
             continue;
+        }
+        let hardware = object.item.hardware(&new.profile);
+        for (position, machine_type) in written
+            .machine_types
+            .iter()
+            .enumerate()
+            .filter(|(_, entry)| added.contains(*entry.name))
+        {
+            let report = not_in_catalog::check_machine_type(
+                &hardware,
+                position,
+                machine_type,
+                "the new machine type",
+            );
+            warnings.extend(report.and_then(|report| {
+                build_warning(&unverified_machine_type::RULE, object.item, report)
+            }));
         }
         let reports = unusual_machine_type::check(new, written, &added, now);
         let warn = |report| build_warning(&unusual_machine_type::RULE, object.item, report);

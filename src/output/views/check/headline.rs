@@ -220,6 +220,9 @@ fn describe_risk(kind: RiskKind, scope: &FailureScope, shoots: &str) -> String {
             format!("{shoots} would get a flavor that omits a capability")
         }
         RiskKind::FlavorChanged => format!("{shoots} would get a different image flavor"),
+        RiskKind::ArtifactChanged if scope.is_networking => {
+            format!("{shoots} would get different networking")
+        }
         RiskKind::ArtifactChanged => {
             format!("{shoots} would get a different provider image for the same version")
         }

@@ -34,6 +34,8 @@ pub(crate) struct CheckReport {
     pub base: String,
     /// The name of the new revision, if the user rendered it and its sources were not read.
     pub rendered: Option<String>,
+    /// What the machine catalogs verify.
+    pub catalog_coverage: Option<String>,
     pub summary: Summary,
     /// What was done with each changed file.
     files: Vec<ChangedFile>,

@@ -5,12 +5,11 @@ use std::collections::BTreeSet;
 use super::dry_run::describe_dry_run;
 use super::passing_line::belongs_in_footer;
 use super::{CheckOutcome, CheckReport};
-use crate::analysis::messages::{group_by_key, join_with_and, pluralize};
+use crate::analysis::messages::{capitalize, group_by_key, join_with_and, pluralize};
 use crate::base::config::risk::RiskKind;
 use crate::base::coverage::CoverageGap;
 use crate::compare::changed_files::{ChangedFile, Evidence, Reach};
-use crate::compare::verdict::EditKey;
-use crate::compare::verdict::{Category, Verdict};
+use crate::compare::verdict::{Category, EditKey, Verdict};
 use crate::linter::rules::shoot::unknown_profile;
 use crate::output::views::diff::{
     ChangeReport, ReportStatus, TimelineTable, describe_gaps, merge_entries,
@@ -85,6 +84,7 @@ impl CheckReport {
                 report.summary += &format!("; {errors} (use --expand)");
             }
         }
+        report.coverage.extend(self.catalog_coverage.as_deref().map(capitalize));
         if status != ReportStatus::Failed && self.summary.changed_objects == 0 && !self.expand {
             report.coverage.clear();
         }

@@ -19,6 +19,7 @@ use crate::compare::impact::{
 };
 use crate::compare::plan::{ChangeState, ComparedObject};
 use crate::compare::verdict::is_general_default;
+use crate::gardener::node_setup::ACCELERATED_NETWORKING;
 
 /// A change with the context that is needed to describe it.
 pub(super) struct ChangeDescription<'a> {
@@ -118,7 +119,15 @@ impl<'a> ChangeDescription<'a> {
                 format!("flavor changed for {machines} with {images}: {flavors}")
             }
             ImpactDetail::Artifact(_) => {
-                format!("provider image changed for {}", self.artifact_changes())
+                match change.flavor.as_ref().and_then(FlavorEffect::networking) {
+                    Some(is_enabled) => {
+                        let state = if is_enabled { "on" } else { "off" };
+                        format!(
+                            "{ACCELERATED_NETWORKING} is turned {state} for {machines} with {images}"
+                        )
+                    }
+                    None => format!("provider image changed for {}", self.artifact_changes()),
+                }
             }
             ImpactDetail::NoArtifact(..) => {
                 format!("provider image is missing for {}", self.artifact_changes())
@@ -415,6 +424,11 @@ impl<'a> ChangeDescription<'a> {
             | ImpactDetail::Vocabulary
             | ImpactDetail::Impossible { gone: true, .. } => None,
             _ if is_list_edit => None,
+            _ if cause == ImpactCause::ChangedProviderPart
+                && change.flavor.as_ref().and_then(FlavorEffect::networking).is_some() =>
+            {
+                None
+            }
             _ => describe_cause(cause).map(str::to_owned),
         }
     }

@@ -223,6 +223,7 @@ fn add_explanation<'a>(
     }
     if matches!(first.risk.kind, RiskKind::ArtifactChanged | RiskKind::FlavorChanged)
         && first.risk.date.is_none()
+        && !first.risk.is_networking
     {
         let effect = "running nodes keep the old image, and new nodes get the new one";
         entry.add_detail("effect", Some(effect.to_owned()));
@@ -233,6 +234,9 @@ fn add_explanation<'a>(
         // A changed list is the fallback if no cause was found.
         let cause = change.and_then(|change| change.causes.first().copied());
         let cause = cause.filter(|cause| *cause != ImpactCause::ChangedLists);
+        let cause = cause.filter(|cause| {
+            !first.risk.is_networking || *cause != ImpactCause::ChangedProviderPart
+        });
         let cause = cause.and_then(describe_cause);
         entry.add_detail("cause", cause.map(str::to_owned));
         if entry.location.is_empty() {

@@ -12,7 +12,7 @@ use serde::Serialize;
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::landscape::fleet::describe_partial_fleet;
 use crate::analysis::messages::codes::codes;
-use crate::analysis::messages::{self, join_truncated, pluralize};
+use crate::analysis::messages::{self, capitalize, join_truncated, pluralize};
 use crate::analysis::uses::{self, EntryKey, EntryKind, required_fields};
 use crate::base::model::lifecycle::{Classification, CurrentClassification};
 use crate::base::model::path::FieldPath;
@@ -464,13 +464,6 @@ fn write_step(index: usize, text: &str, out: &mut Document) {
         breaks: true,
         ..Paragraph::default()
     }));
-}
-
-/// Capitalises the first letter.
-fn capitalize(text: &str) -> String {
-    let mut letters = text.chars();
-    let first = letters.next().map(|first| first.to_ascii_uppercase());
-    first.into_iter().chain(letters).collect()
 }
 
 /// `Kubernetes version 1.32.4`

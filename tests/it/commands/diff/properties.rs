@@ -240,6 +240,7 @@ fn flavor(capabilities: &Capabilities<'_>) -> String {
 
 /// Looks up each pair individually. A pool in `pool_region` falls back to a flavor that has a
 /// provider image there.
+#[expect(clippy::disallowed_methods, reason = "the oracle is independent of the flavor map")]
 fn table(text: &str, pool_region: Option<&str>) -> Table {
     let mut sources = Sources::default();
     let input = [InputFile { file: sources.add(Source::new("x.yaml", text)), fault: None }];

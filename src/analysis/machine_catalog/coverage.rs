@@ -1,0 +1,135 @@
+//! Says how much of the profiles the catalogs verify.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::analysis::Snapshot;
+use crate::analysis::landscape::DecodedObject;
+use crate::analysis::messages::{join_truncated, pluralize};
+use crate::base::model::cloudprofile::{CloudProfile, MachineType};
+use crate::gardener::capability::ARCHITECTURE;
+use crate::gardener::hardware::{Authority, HardwareIndex, Size};
+
+const MAX_PROFILES: usize = 3;
+
+#[derive(Clone, Debug, Default)]
+pub(crate) struct CatalogCoverage {
+    /// The names of the catalogs that describe some profile.
+    pub catalogs: BTreeSet<String>,
+    pub has_profiles: bool,
+    verified: usize,
+    unlisted: usize,
+    /// For each field or capability, the number of listed types for which the catalogs lack it.
+    gaps: BTreeMap<String, usize>,
+    /// The profiles that no catalog describes.
+    uncovered: BTreeSet<String>,
+}
+
+/// Returns the CloudProfile that defines the capabilities of a profile, and the facts about its types.
+pub(crate) fn index_hardware<'a>(
+    item: &'a DecodedObject<'a>,
+    snapshot: &Snapshot<'a>,
+) -> Option<(&'a CloudProfile<'a>, HardwareIndex<'a>)> {
+    let own = item.body.profile()?;
+    let Ok(parent) = snapshot.parent_of(item) else {
+        return Some((own, item.hardware(own))).filter(|_| !own.provider_type.is_empty());
+    };
+    let root = parent.item.body.profile()?;
+    Some((root, HardwareIndex::for_child(root, own, item.source.machine_catalogs.as_deref())))
+}
+
+impl CatalogCoverage {
+    /// Counts the usable machine types that the input defines.
+    pub(crate) fn add_profiles(&mut self, snapshot: &Snapshot<'_>) {
+        let inputs = snapshot.input.items.len();
+        for (position, item) in snapshot.objects().iter().enumerate() {
+            let Some(own) = item.body.profile().filter(|own| !own.machine_types.is_empty()) else {
+                continue;
+            };
+            self.has_profiles = true;
+            let indexed =
+                index_hardware(item, snapshot).filter(|(_, index)| !index.catalogs.is_empty());
+            let catalogs = indexed.iter().flat_map(|(_, index)| &index.catalogs);
+            self.catalogs.extend(catalogs.map(|catalog| catalog.name.clone()));
+            if position >= inputs {
+                continue;
+            }
+            let Some((root, index)) = indexed else {
+                self.uncovered.insert(item.object.qualified());
+                continue;
+            };
+            for machine_type in
+                own.machine_types.iter().filter(|machine| *machine.usable != Some(false))
+            {
+                self.add_machine_type(machine_type, root, &index);
+            }
+        }
+    }
+
+    fn add_machine_type(
+        &mut self,
+        machine_type: &MachineType<'_>,
+        root: &CloudProfile<'_>,
+        index: &HardwareIndex<'_>,
+    ) {
+        if index.is_unlisted(*machine_type.name) {
+            self.unlisted += 1;
+            return;
+        }
+        self.verified += 1;
+        let hardware = index.look_up(*machine_type.name);
+        let is_unknown = |size: &Size| {
+            hardware
+                .verify_size(*size, machine_type)
+                .is_none_or(|verdict| verdict.authority != Authority::Catalog)
+        };
+        let mut gaps: BTreeSet<String> =
+            Size::ALL.into_iter().filter(is_unknown).map(|size| size.field().to_owned()).collect();
+        gaps.extend((!hardware.is_listed_with(ARCHITECTURE)).then(|| ARCHITECTURE.to_owned()));
+        for definition in root.machine_capabilities.iter() {
+            let name = *definition.name;
+            if !hardware.is_listed_with(name) {
+                gaps.insert(name.to_owned());
+            } else if let Some(mapping) = index.find_mapping(name) {
+                let unmapped = definition
+                    .values
+                    .iter()
+                    .filter(|value| mapping.values.iter().all(|(own, _)| own != value.value));
+                gaps.extend(unmapped.map(|value| format!("{name}={}", value.value)));
+            }
+        }
+        for gap in gaps {
+            *self.gaps.entry(gap).or_default() += 1;
+        }
+    }
+
+    /// Returns `None` if the input has no machine types.
+    pub(crate) fn describe(&self) -> Option<String> {
+        let total = self.verified + self.unlisted;
+        let gaps = self.gaps.iter().map(|(name, count)| {
+            if *count == self.verified {
+                name.clone()
+            } else {
+                format!("{name} of {}", pluralize(*count, "type"))
+            }
+        });
+        let mut clauses = Vec::new();
+        if total > 0 {
+            clauses.push(format!(
+                "verified {} of {} against {}",
+                self.verified,
+                pluralize(total, "machine type"),
+                join_truncated(&self.catalogs, MAX_PROFILES, MAX_PROFILES)
+            ));
+        }
+        if !self.gaps.is_empty() {
+            clauses.push(format!("not verified: {}", gaps.collect::<Vec<_>>().join(", ")));
+        }
+        if !self.uncovered.is_empty() {
+            clauses.push(format!(
+                "no machine catalog describes {}",
+                join_truncated(&self.uncovered, MAX_PROFILES, MAX_PROFILES)
+            ));
+        }
+        (!clauses.is_empty()).then(|| clauses.join("; "))
+    }
+}

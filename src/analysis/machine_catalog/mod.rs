@@ -1,0 +1,100 @@
+//! Reads a cloud's list of machine types as a stream, so that memory follows the distinct types.
+
+mod clouds;
+pub(crate) mod coverage;
+mod json;
+mod table;
+
+use std::cell::Cell;
+use std::io::{self, BufRead, BufReader, Read};
+
+use crate::analysis::landscape::export::decode::decode;
+use crate::base::machine_catalog::{MachineCatalog, MachineFacts};
+
+const MAX_BYTES: usize = 1 << 30;
+const MAX_RECORD_BYTES: usize = 1 << 20;
+const MAX_TYPES: usize = 50_000;
+const MAX_NAME_BYTES: usize = 253;
+
+const FORMATS: &str = "expected the JSON of `aws ec2 describe-instance-types` or `az vm list-skus`, or CSV with a `name` column";
+
+/// Reads JSON or CSV, which may be compressed with gzip or encoded as UTF-16.
+pub(crate) fn read_catalog(name: &str, input: impl Read) -> io::Result<MachineCatalog> {
+    let record_bytes = Cell::new(0);
+    let input = decode(input).map_err(io::Error::other)?;
+    let mut input = BufReader::new(LimitedReader { input, total: 0, record_bytes: &record_bytes });
+    let head = input.fill_buf()?;
+    let content = head.strip_prefix("\u{feff}".as_bytes()).unwrap_or(head);
+    let first = content.trim_ascii_start().first().copied();
+    let mark = head.len() - content.len();
+    input.consume(mark);
+    let catalog = MachineCatalog { name: name.to_owned(), ..MachineCatalog::default() };
+    let mut collector = Collector { catalog, record_bytes: &record_bytes };
+    match first {
+        None => return Err(io::Error::other("it is empty")),
+        Some(b'[' | b'{') => json::read_json(input, &mut collector)?,
+        Some(_) => table::read_table(input, &mut collector)?,
+    }
+    if collector.catalog.types.is_empty() {
+        return Err(io::Error::other(format!("it describes no machine type; {FORMATS}")));
+    }
+    Ok(collector.catalog)
+}
+
+struct Collector<'c> {
+    catalog: MachineCatalog,
+    /// The bytes that were read since the last record ended.
+    record_bytes: &'c Cell<usize>,
+}
+
+impl Collector<'_> {
+    fn end_record(&self) {
+        self.record_bytes.set(0);
+    }
+
+    fn add(&mut self, name: &str, facts: &MachineFacts) -> io::Result<()> {
+        if *facts == MachineFacts::default() {
+            return Ok(());
+        }
+        if name.len() > MAX_NAME_BYTES {
+            return Err(io::Error::other(format!("a name is longer than {MAX_NAME_BYTES} bytes")));
+        }
+        self.catalog.features.extend(facts.features.keys().cloned());
+        self.catalog.types.entry(name.to_owned()).or_default().merge(facts);
+        if self.catalog.types.len() > MAX_TYPES {
+            return Err(io::Error::other(format!(
+                "it is too large: it has more than {MAX_TYPES} machine types"
+            )));
+        }
+        Ok(())
+    }
+}
+
+struct LimitedReader<'c, R> {
+    input: R,
+    total: usize,
+    record_bytes: &'c Cell<usize>,
+}
+
+impl<R: Read> Read for LimitedReader<'_, R> {
+    fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
+        let count = self.input.read(buffer)?;
+        self.total += count;
+        self.record_bytes.set(self.record_bytes.get() + count);
+        if self.total > MAX_BYTES {
+            return Err(io::Error::other(
+                "it is too large: the limit is 1 GiB, so list fewer regions",
+            ));
+        }
+        if self.record_bytes.get() > MAX_RECORD_BYTES {
+            return Err(io::Error::other("a record is too large: the limit is 1 MiB"));
+        }
+        Ok(count)
+    }
+}
+
+/// Multiplies a decimal number by `factor`.
+fn scale_number(text: &str, factor: f64) -> Option<u64> {
+    let number = text.trim().parse::<f64>().ok()? * factor;
+    (0.0..1e15).contains(&number).then(|| number.round() as u64)
+}

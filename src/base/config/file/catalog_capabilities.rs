@@ -1,0 +1,46 @@
+//! The `catalog-capabilities` setting: what a capability's values are called in a machine catalog.
+
+use crate::base::config::file::read::ConfigParser;
+use crate::base::machine_catalog::{CapabilityMapping, FEATURES};
+use crate::base::yaml::NodeId;
+
+impl ConfigParser<'_, '_> {
+    pub(super) fn catalog_capabilities(
+        &mut self,
+        map: NodeId,
+        field: &str,
+    ) -> Vec<CapabilityMapping> {
+        let mut mappings = Vec::new();
+        for capability in self.entries(map, field, &[]) {
+            let field = format!("{field}.{}", capability.key);
+            let mut written = Vec::new();
+            for entry in self.entries(capability.node, &field, &[]) {
+                written.extend(
+                    self.scalar(entry.node, &field, "a value of the catalog")
+                        .map(|value| (entry.key, value.value)),
+                );
+            }
+            let mapping = FEATURES.iter().filter(|_| !written.is_empty()).find_map(|feature| {
+                let values = written.iter().map(|(own, value)| {
+                    Some(((*own).to_owned(), feature.normalize(value)?.to_owned()))
+                });
+                Some(CapabilityMapping {
+                    capability: capability.key.to_owned(),
+                    feature: feature.name.to_owned(),
+                    values: values.collect::<Option<_>>()?,
+                })
+            });
+            if mapping.is_none() {
+                let pairs = FEATURES.map(|feature| feature.list_values().join(" and "));
+                let help = format!("map them to one of these pairs: {}", pairs.join("; "));
+                let message = format!(
+                    "the values of `{}` describe no single feature of a catalog",
+                    capability.key.escape_debug()
+                );
+                self.report(capability.span, &field, message, Some(&help));
+            }
+            mappings.extend(mapping);
+        }
+        mappings
+    }
+}

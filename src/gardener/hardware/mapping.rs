@@ -1,0 +1,64 @@
+//! Recognizes the feature that a capability describes. Operators choose the names, so the values decide.
+
+use std::collections::HashSet;
+
+use crate::base::machine_catalog::{
+    CapabilityMapping, FEATURES, Feature, GENERATION, MachineCatalog,
+};
+
+pub(super) fn recognize(
+    name: &str,
+    values: &[&str],
+    configured: &[CapabilityMapping],
+    catalogs: &[&MachineCatalog],
+) -> Option<CapabilityMapping> {
+    if let Some(mapping) = configured.iter().find(|mapping| mapping.capability == name) {
+        let mut mapping = mapping.clone();
+        mapping.values.retain(|(own, _)| values.contains(&own.as_str()));
+        return Some(mapping).filter(|mapping| !mapping.values.is_empty());
+    }
+    let build = |feature: &str, pairs: Vec<(&str, &str)>| CapabilityMapping {
+        capability: name.to_owned(),
+        feature: feature.to_owned(),
+        values: pairs
+            .into_iter()
+            .map(|(own, meaning)| (own.to_owned(), meaning.to_owned()))
+            .collect(),
+    };
+    let mut columns = catalogs
+        .iter()
+        .filter(|catalog| catalog.provider.is_none())
+        .flat_map(|catalog| &catalog.features);
+    if let Some(column) = columns.find(|column| column.eq_ignore_ascii_case(name)) {
+        return Some(build(column, values.iter().map(|value| (*value, *value)).collect()));
+    }
+    FEATURES.iter().find_map(|feature| {
+        let pairs: Vec<_> =
+            values.iter().filter_map(|value| Some((*value, feature.normalize(value)?))).collect();
+        is_unmistakable(feature, name, values.len(), &pairs).then(|| build(feature.name, pairs))
+    })
+}
+
+/// Words such as `standard`, `legacy` and `v2` could be about anything.
+fn is_unmistakable(feature: &Feature, name: &str, defined: usize, pairs: &[(&str, &str)]) -> bool {
+    let meanings: HashSet<&str> = pairs.iter().map(|(_, meaning)| *meaning).collect();
+    let has_usual_spelling = pairs.iter().any(|(own, meaning)| own.eq_ignore_ascii_case(meaning));
+    let name = name.to_ascii_lowercase();
+    match meanings.len() {
+        0 => false,
+        1 => name.eq_ignore_ascii_case(feature.name) || defined == 1 && has_usual_spelling,
+        _ => {
+            feature.name != GENERATION.name
+                || has_usual_spelling
+                || name.contains("gen")
+                || name.contains("hyperv")
+        }
+    }
+}
+
+pub(super) fn is_same_value(first: &str, second: &str) -> bool {
+    first.eq_ignore_ascii_case(second)
+        || FEATURES.iter().any(|feature| {
+            feature.normalize(first).is_some_and(|value| feature.normalize(second) == Some(value))
+        })
+}

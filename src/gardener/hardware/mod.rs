@@ -1,0 +1,177 @@
+//! What hardware a machine type really has. Gardener believes whatever a profile says.
+//!
+//! The cloud's catalog has the most authority, then its naming scheme. The rules that compare a machine
+//! type with its relatives are silent about what either of them gives.
+
+mod mapping;
+mod sizes;
+
+use crate::base::machine_catalog::{
+    CapabilityMapping, GENERATION, HOST_TYPE, MachineCatalog, MachineCatalogs, MachineFacts,
+    PROCESSOR,
+};
+use crate::base::model::cloudprofile::CloudProfile;
+use crate::gardener::provider;
+use crate::gardener::provider::machine_names::MachineName;
+
+pub(crate) use sizes::Size;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Authority {
+    Catalog,
+    Name,
+}
+
+/// The sources of facts about the machine types of one profile.
+pub(crate) struct HardwareIndex<'c> {
+    provider: &'c str,
+    pub catalogs: Vec<&'c MachineCatalog>,
+    configured: &'c [CapabilityMapping],
+    /// The capabilities whose meaning is known.
+    mappings: Vec<CapabilityMapping>,
+}
+
+/// The facts about one machine type.
+pub(crate) struct Hardware<'h> {
+    name: MachineName<'h>,
+    /// `None` if no catalog has the type.
+    listed: Option<MachineFacts>,
+    mappings: &'h [CapabilityMapping],
+}
+
+/// The values of a capability that a machine type has and lacks. Other values are not verified.
+pub(crate) struct SupportedValues<'h> {
+    pub authority: Authority,
+    pub supported: Vec<&'h str>,
+    pub lacking: Vec<&'h str>,
+}
+
+/// Whether a catalog describes the cloud of a profile. Names such as `m1.small` exist in several.
+fn describes(catalog: &MachineCatalog, profile: &CloudProfile<'_>) -> bool {
+    let mut shared =
+        profile.machine_types.iter().filter(|machine| catalog.types.contains_key(*machine.name));
+    match catalog.provider {
+        Some(provider) if provider::find(*profile.provider_type).is_some() => {
+            provider == *profile.provider_type
+        }
+        Some(_) => 2 * shared.count() > profile.machine_types.len(),
+        None => shared.next().is_some(),
+    }
+}
+
+impl<'c> HardwareIndex<'c> {
+    pub(crate) fn new(profile: &CloudProfile<'c>, catalogs: Option<&'c MachineCatalogs>) -> Self {
+        Self::for_child(profile, profile, catalogs)
+    }
+
+    /// Also uses the catalogs that describe only the machine types which `child` adds to `profile`.
+    pub(crate) fn for_child(
+        profile: &CloudProfile<'c>,
+        child: &CloudProfile<'_>,
+        catalogs: Option<&'c MachineCatalogs>,
+    ) -> Self {
+        let files = catalogs.iter().flat_map(|catalogs| &catalogs.files);
+        let mut index = Self {
+            provider: *profile.provider_type,
+            catalogs: files
+                .filter(|catalog| {
+                    describes(catalog, profile)
+                        || catalog.provider.is_none() && describes(catalog, child)
+                })
+                .collect(),
+            configured: catalogs.map_or(&[], |catalogs| &catalogs.mappings),
+            mappings: Vec::new(),
+        };
+        for definition in profile.machine_capabilities.iter() {
+            index.add_capability(
+                *definition.name,
+                definition.values.iter().map(|value| value.value),
+            );
+        }
+        index
+    }
+
+    pub(crate) fn add_capability<'v>(
+        &mut self,
+        name: &str,
+        values: impl IntoIterator<Item = &'v str>,
+    ) {
+        if name != PROCESSOR.name && self.find_mapping(name).is_none() {
+            self.mappings.extend(mapping::recognize(
+                name,
+                &Vec::from_iter(values),
+                self.configured,
+                &self.catalogs,
+            ));
+        }
+    }
+
+    pub(crate) fn find_mapping(&self, capability: &str) -> Option<&CapabilityMapping> {
+        self.mappings.iter().find(|mapping| mapping.capability == capability)
+    }
+
+    /// Whether a catalog has the capability for any machine type.
+    pub(crate) fn lists_capability(&self, capability: &str) -> bool {
+        let feature = self.find_mapping(capability).map(|mapping| mapping.feature.as_str());
+        let feature = feature.or((capability == PROCESSOR.name).then_some(capability));
+        feature.is_some_and(|feature| {
+            self.catalogs.iter().any(|catalog| catalog.features.contains(feature))
+        })
+    }
+
+    pub(crate) fn look_up<'h>(&'h self, name: &'h str) -> Hardware<'h> {
+        let mut listed: Option<MachineFacts> = None;
+        for facts in self.catalogs.iter().filter_map(|catalog| catalog.types.get(name)) {
+            listed.get_or_insert_default().merge(facts);
+        }
+        Hardware { name: MachineName::parse(self.provider, name), listed, mappings: &self.mappings }
+    }
+
+    /// Whether there is a catalog, but it lacks the machine type.
+    pub(crate) fn is_unlisted(&self, name: &str) -> bool {
+        !self.catalogs.is_empty()
+            && self.catalogs.iter().all(|catalog| !catalog.types.contains_key(name))
+    }
+
+    pub(crate) fn name_catalogs(&self) -> String {
+        self.catalogs.iter().map(|catalog| catalog.name.as_str()).collect::<Vec<_>>().join(", ")
+    }
+}
+
+impl<'h> Hardware<'h> {
+    /// Returns what the catalog has for a feature.
+    pub(crate) fn listed_values(&self, feature: &str) -> Option<&[String]> {
+        self.listed.as_ref()?.features.get(feature).map(Vec::as_slice)
+    }
+
+    /// Whether the catalog gives a capability, which may be the architecture.
+    pub(crate) fn is_listed_with(&self, capability: &str) -> bool {
+        match self.capability(capability) {
+            Some(values) => values.authority == Authority::Catalog,
+            None => capability == PROCESSOR.name && self.listed_values(capability).is_some(),
+        }
+    }
+
+    pub(crate) fn capability(&self, name: &str) -> Option<SupportedValues<'h>> {
+        let mapping = self.mappings.iter().find(|mapping| mapping.capability == name)?;
+        let (authority, actual) = match self.listed_values(&mapping.feature) {
+            Some(values) => (Authority::Catalog, values.iter().map(String::as_str).collect()),
+            None if mapping.feature == HOST_TYPE.name && self.name.is_bare_metal() => {
+                (Authority::Name, vec!["metal"])
+            }
+            None if mapping.feature == GENERATION.name && self.name.is_gen2_only() => {
+                (Authority::Name, vec!["gen2"])
+            }
+            None => return None,
+        };
+        let mut values = SupportedValues { authority, supported: Vec::new(), lacking: Vec::new() };
+        for (own, meaning) in &mapping.values {
+            if actual.iter().any(|value| mapping::is_same_value(value, meaning)) {
+                values.supported.push(own);
+            } else {
+                values.lacking.push(own);
+            }
+        }
+        Some(values)
+    }
+}

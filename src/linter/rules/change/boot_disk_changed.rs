@@ -1,0 +1,48 @@
+use crate::analysis::messages::quoted;
+use crate::base::message::Message;
+use crate::base::model::cloudprofile::MachineType;
+use crate::base::model::path::FieldPath;
+use crate::gardener::node_setup::BootDisk;
+use crate::linter::rules::FindingBuilder;
+
+rule! {
+    name: "change/boot-disk-changed",
+    summary: "An OpenStack machine type gets another or a smaller root disk.",
+    since: "1.2.0",
+    origin: Change,
+    severity: Warning,
+    verdict: Mistake(WrongValue),
+    check: Apply,
+}
+
+/// `position` is that of `new` in the manifest's `spec.machineTypes`.
+pub(crate) fn check(
+    provider: &str,
+    old: &MachineType<'_>,
+    new: &MachineType<'_>,
+    position: usize,
+) -> Option<FindingBuilder> {
+    let before = BootDisk::new(provider, old);
+    let after = BootDisk::new(provider, new);
+    let help = match (before, after) {
+        (BootDisk::Local, BootDisk::Local) => return None,
+        (
+            BootDisk::Volume { volume_type: old_type, gigabytes: old_size },
+            BootDisk::Volume { volume_type, gigabytes },
+        ) if old_type == volume_type && old_size <= gigabytes => return None,
+        (_, BootDisk::Local) => {
+            "keep a `storage.type` other than `default`, unless the OpenStack flavor has a disk of its own"
+        }
+        _ => {
+            "check that the volume type exists, and that the size is in Gi and below 1024Gi: the extension ignores the unit"
+        }
+    };
+    let message = Message::new(format!(
+        "the root disk of machine type {} changes from {before} to {after}",
+        quoted(*new.name)
+    ))
+    .explain("This affects the new nodes of every pool without `volume`");
+    let span = new.storage.as_ref().map_or(new.name.span, |storage| storage.at);
+    let path = FieldPath::from("spec.machineTypes").index(position).field("storage");
+    Some(FindingBuilder::new(span, path, message).value(*new.name).help(help))
+}

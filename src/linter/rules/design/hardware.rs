@@ -1,0 +1,211 @@
+//! Compares a machine type with its hardware, for the rules about catalogs and about names.
+
+use std::collections::HashSet;
+
+use serde_json::{Value, json};
+
+use super::implausible_machine_type::is_checked;
+use crate::base::finding::Edit;
+use crate::base::message::Message;
+use crate::base::model::cloudprofile::{Capability, MachineType};
+use crate::base::model::cursor::Spanned;
+use crate::base::model::path::FieldPath;
+use crate::base::source::Span;
+use crate::edit::set_value;
+use crate::gardener::capability::{ARCHITECTURE, declared_values};
+use crate::gardener::flavor_map::families::MachineResult;
+use crate::gardener::hardware::{Authority, Hardware, Size};
+use crate::gardener::provider::azure::NETWORKING;
+use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages};
+
+/// A usable machine type that the manifest defines.
+pub(super) struct MachineEntry<'e, 'v> {
+    pub view: &'e ProfileView<'v>,
+    pub position: usize,
+    pub machine_type: &'e MachineType<'v>,
+    pub hardware: Hardware<'e>,
+    /// Names the source of the facts, such as `its name`.
+    pub source: &'e str,
+}
+
+/// Calls `visit` for each entry, unless `authority` is a catalog and there is none.
+pub(super) fn visit_entries(
+    view: &ProfileView<'_>,
+    authority: Authority,
+    mut visit: impl FnMut(&MachineEntry<'_, '_>),
+) {
+    let index = view.item.hardware(view.profile);
+    let source = match authority {
+        Authority::Catalog if index.catalogs.is_empty() => return,
+        Authority::Catalog => "the catalog",
+        Authority::Name => "its name",
+    };
+    for (position, machine_type) in
+        view.profile.machine_types.iter().enumerate().filter(|(_, entry)| is_checked(entry))
+    {
+        visit(&MachineEntry {
+            view,
+            position,
+            machine_type,
+            hardware: index.look_up(*machine_type.name),
+            source,
+        });
+    }
+}
+
+impl MachineEntry<'_, '_> {
+    pub(super) fn path(&self) -> FieldPath {
+        FieldPath::from("spec.machineTypes").index(self.position)
+    }
+
+    /// Returns the span of a value, or that of the name if the entry does not have the value itself.
+    pub(super) fn locate(&self, path: &[&str]) -> Span {
+        let tree = &self.view.item.document.tree;
+        let span = self.machine_type.node.and_then(|entry| {
+            let node = path.iter().try_fold(entry, |map, key| Some(tree.get(map, key)?.value))?;
+            Some(tree.span(node))
+                .filter(|span| tree.span(entry).range().contains(&span.range().start))
+        });
+        span.unwrap_or(self.machine_type.name.span)
+    }
+
+    pub(super) fn set_field(&self, name: &str, value: Value) -> Option<Edit> {
+        let item = self.view.item;
+        set_value(&item.document.tree, item.text, self.machine_type.node?, name, value, "name")
+    }
+
+    pub(super) fn set_capability(&self, name: &str, values: &[&str]) -> Option<Edit> {
+        let tree = &self.view.item.document.tree;
+        let map = tree.get(self.machine_type.node?, "capabilities").map(|entry| entry.value);
+        let mut written = map.map(|map| tree.to_json(map)).filter(Value::is_object);
+        let is_own =
+            written.is_some() && self.locate(&["capabilities"]) != self.machine_type.name.span;
+        if let Some(map) = map.filter(|map| is_own && tree.target(*map) == *map) {
+            return set_value(tree, self.view.item.text, map, name, json!(values), ARCHITECTURE);
+        }
+        // Other entries share an aliased map, so this one gets a copy.
+        written.get_or_insert_default()[name] = json!(values);
+        self.set_field("capabilities", written?)
+    }
+
+    pub(super) fn report_sizes(&self, authority: Authority, reporter: &mut Reporter<'_>) {
+        for size in Size::ALL {
+            let Some(verdict) = self
+                .hardware
+                .verify_size(size, self.machine_type)
+                .filter(|verdict| verdict.authority == authority && !verdict.is_right)
+            else {
+                continue;
+            };
+            let field = size.field();
+            let written =
+                size.read(self.machine_type).as_ref().map_or("0".to_owned(), ToString::to_string);
+            let message = Message::new(format!(
+                "machine type {} has `{field}: {written}`, but {} says {}",
+                messages::quoted(*self.machine_type.name),
+                self.source,
+                verdict.actual.as_deref().unwrap_or("that it has a GPU")
+            ))
+            .explain(
+                "The cluster autoscaler plans with this value when it scales a pool up from zero",
+            );
+            let title = format!("write `{}`", verdict.actual.as_deref().unwrap_or_default());
+            reporter.report(
+                FindingBuilder::new(self.locate(&[field]), self.path().field(field), message)
+                    .value(*self.machine_type.name)
+                    .help(format!("set `{field}` to what a node has"))
+                    .maybe_unsafe_fix(
+                        title,
+                        verdict.actual.and_then(|actual| self.set_field(field, actual.into())),
+                    ),
+            );
+        }
+    }
+
+    pub(super) fn report_capabilities(&self, authority: Authority, reporter: &mut Reporter<'_>) {
+        for definition in self.view.profile.machine_capabilities.iter() {
+            let name = *definition.name;
+            let Some(actual) =
+                self.hardware.capability(name).filter(|actual| actual.authority == authority)
+            else {
+                continue;
+            };
+            let capabilities = &self.machine_type.capabilities;
+            let claimed = self.view.vocabulary.defaulted(capabilities, name).unwrap_or_default();
+            let (wrong, mut right): (Vec<&str>, Vec<&str>) = claimed
+                .iter()
+                .map(|value| value.value)
+                .partition(|value| actual.lacking.contains(value));
+            if wrong.is_empty()
+                || authority == Authority::Name && !self.changes_result(name, &actual.supported)
+            {
+                continue;
+            }
+            if right.iter().all(|value| !actual.supported.contains(value)) {
+                right.extend(&actual.supported);
+            }
+            let capability = messages::quoted(name);
+            let wrong = messages::quoted_list(wrong);
+            let claim = if declared_values(capabilities, name).is_empty() {
+                format!("omits {capability} and so claims {wrong}")
+            } else {
+                format!("has {capability} {wrong}")
+            };
+            let supported = match &actual.supported[..] {
+                [] => "it has none of the defined values".to_owned(),
+                values => format!("it has only {}", messages::quoted_list(values.iter().copied())),
+            };
+            let message = Message::new(format!(
+                "machine type {} {claim}, but {} says that {supported}",
+                messages::quoted(*self.machine_type.name),
+                self.source
+            ))
+            .explain(if name == NETWORKING {
+                "Azure refuses to create such machines"
+            } else {
+                "It can get a flavor that it does not boot"
+            });
+            // `check` reports one mistake per position, and compares relatives at the name.
+            let span = match authority {
+                Authority::Catalog => self.locate(&["capabilities", name]),
+                Authority::Name => self.machine_type.name.span,
+            };
+            let report =
+                FindingBuilder::new(span, self.path().field("capabilities").field(name), message)
+                    .value(*self.machine_type.name);
+            reporter.report(if right.is_empty() {
+                report.help("define the value that the hardware has, or set `usable: false`")
+            } else {
+                let title = format!("set {capability} to `[{}]`", right.join(", "));
+                report.help(&title).maybe_unsafe_fix(title, self.set_capability(name, &right))
+            });
+        }
+    }
+
+    /// Whether the machine type would get something else in any version if it had only these values.
+    fn changes_result(&self, capability: &str, values: &[&str]) -> bool {
+        let Some((matcher, definition)) =
+            self.view.matcher.zip(self.view.vocabulary.get(capability))
+        else {
+            return false;
+        };
+        let Some(machine) = matcher.machines().get(self.position) else {
+            return false;
+        };
+        let kept = definition.values.iter().copied().filter(|value| values.contains(&value.value));
+        let mut capabilities = machine.machine_type.capabilities.value.clone();
+        capabilities.retain(|own| *own.name != capability);
+        capabilities.push(Capability {
+            name: definition.name,
+            values: Spanned::new(kept.collect(), definition.name.span),
+        });
+        let row = matcher.layout().machine_row(&capabilities);
+        let mut classes = HashSet::new();
+        let mut versions =
+            matcher.versions().iter().filter(|version| classes.insert(version.class));
+        versions.any(|version| {
+            MachineResult::new(matcher, machine, version)
+                != MachineResult::for_capabilities(matcher, machine, &row, version)
+        })
+    }
+}

@@ -1,0 +1,44 @@
+use super::implausible_machine_type::is_checked;
+use crate::base::model::cloudprofile::MachineType;
+use crate::base::model::path::FieldPath;
+use crate::gardener::hardware::HardwareIndex;
+use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages};
+
+rule! {
+    name: "design/not-in-catalog",
+    summary: "The cloud's catalog lacks a machine type, so it was not verified.",
+    since: "1.2.0",
+    origin: Design,
+    severity: Note,
+    check: Effective(check),
+}
+
+fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
+    let index = view.item.hardware(view.profile);
+    for (position, machine_type) in view.profile.machine_types.iter().enumerate() {
+        if let Some(report) = check_machine_type(&index, position, machine_type, "machine type") {
+            reporter.report(report);
+        }
+    }
+}
+
+/// `noun` starts the message.
+pub(crate) fn check_machine_type(
+    index: &HardwareIndex<'_>,
+    position: usize,
+    machine_type: &MachineType<'_>,
+    noun: &str,
+) -> Option<FindingBuilder> {
+    let name = machine_type.name;
+    (is_checked(machine_type) && index.is_unlisted(*name)).then(|| {
+        let message = format!(
+            "{noun} {} is not in {}, so it was not verified",
+            messages::quoted(*name),
+            index.name_catalogs()
+        );
+        let path = FieldPath::from("spec.machineTypes").index(position).field("name");
+        FindingBuilder::new(name.span, path, message)
+            .value(*name)
+            .help("check its spelling, or use a newer catalog of a region that sells it")
+    })
+}

@@ -1,0 +1,55 @@
+//! Decides the capability values of a machine type, from `--set`, the catalog and the suggestions.
+
+use super::capability_options::{CapabilityOptions, CapabilitySpec};
+use crate::base::model::cloudprofile::MachineType;
+use crate::gardener::capability::declared_values;
+use crate::gardener::hardware::{Authority, HardwareIndex};
+
+pub(super) struct ValueSources<'a> {
+    pub options: &'a CapabilityOptions,
+    pub hardware: HardwareIndex<'a>,
+}
+
+impl ValueSources<'_> {
+    /// Returns the values that a machine type has after the migration, in definition order.
+    pub(super) fn decide(
+        &self,
+        capability: &CapabilitySpec,
+        machine: &MachineType<'_>,
+    ) -> Vec<String> {
+        let current = declared_values(&machine.capabilities, &capability.name);
+        let mut kept = capability.values.clone();
+        kept.retain(|value| current.is_empty() || current.iter().any(|own| own.value == value));
+        let assignment = self.options.find_explicit(&capability.name, *machine.name);
+        if assignment.is_none()
+            && let Some(mut supported) = self.list_supported(capability, *machine.name)
+        {
+            // A profile may be narrower than the hardware.
+            if supported.iter().any(|value| kept.contains(value)) {
+                supported.retain(|value| kept.contains(value));
+            }
+            return supported;
+        }
+        // A glob leaves earlier restrictions alone, but an exact name corrects them.
+        let is_correction =
+            assignment.is_some_and(|assignment| !assignment.machine_types.is_glob());
+        if is_correction || kept.len() == capability.values.len() {
+            self.options.values(capability, *machine.name)
+        } else {
+            kept
+        }
+    }
+
+    /// Returns the values that the catalog does not rule out, if it has any for the machine type.
+    pub(super) fn list_supported(
+        &self,
+        capability: &CapabilitySpec,
+        machine_type: &str,
+    ) -> Option<Vec<String>> {
+        let actual = self.hardware.look_up(machine_type).capability(&capability.name)?;
+        let values =
+            capability.values.iter().filter(|value| !actual.lacking.contains(&value.as_str()));
+        (actual.authority == Authority::Catalog && !actual.supported.is_empty())
+            .then(|| values.cloned().collect())
+    }
+}

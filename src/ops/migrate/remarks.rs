@@ -1,0 +1,97 @@
+//! Finds the machine types of a migrated profile that `--set` or the catalog did not decide.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::{MigrationInputs, MigrationPlan, MigrationRequest, MigrationStep};
+use crate::analysis::Manifests;
+use crate::analysis::landscape::parse_files;
+use crate::analysis::machine_catalog::coverage::index_hardware;
+use crate::analysis::messages::{pluralize, quoted};
+use crate::base::config::Settings;
+use crate::base::grouping::group_by_key;
+use crate::base::machine_catalog::{BOOT_MODE, GENERATION};
+use crate::gardener::capability::{ARCHITECTURE, declared_values};
+
+pub(crate) fn list_remarks(
+    plan: &MigrationPlan,
+    inputs: MigrationInputs<'_>,
+    request: MigrationRequest<'_>,
+    settings: &Settings,
+) -> Vec<String> {
+    let has_catalogs = inputs.sources.deployment().machine_catalogs.is_some();
+    if request.given.is_empty() && !has_catalogs
+        || request.stage == Some(MigrationStep::Vocabulary)
+        || !plan.refused.is_empty()
+    {
+        return Vec::new();
+    }
+    let mut sources = inputs.sources.clone();
+    for (input, text) in inputs.inputs.iter().zip(&plan.texts) {
+        sources.replace(input.file, text);
+    }
+    let files = parse_files(&sources, inputs.inputs);
+    let context = parse_files(&sources, inputs.context);
+    let manifests = Manifests::new(&files, &context);
+    let snapshot = manifests.snapshot(&sources, &settings.provider_rules);
+    let options = request.capability_options();
+    let mut skipped: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
+    let mut undecided = skipped.clone();
+    let mut hints = BTreeSet::new();
+    for item in &snapshot.input.items {
+        let Some((own, (root, index))) = item.body.profile().zip(index_hardware(item, &snapshot))
+        else {
+            continue;
+        };
+        let names = root.machine_capabilities.iter().map(|definition| *definition.name);
+        for name in names.clone().filter(|name| *name != ARCHITECTURE) {
+            let is_listed = index.lists_capability(name);
+            if !is_listed && !index.catalogs.is_empty() && !options.assigns(name) {
+                hints.insert(format!("the catalog does not describe {}; use --set, or the setting `catalog-capabilities`", quoted(name)));
+            }
+            for machine in own.machine_types.iter() {
+                let values: BTreeSet<&str> = declared_values(&machine.capabilities, name)
+                    .iter()
+                    .map(|value| value.value)
+                    .collect();
+                let list = match options.find_explicit(name, *machine.name) {
+                    Some(assignment)
+                        if !values.is_empty()
+                            && values != assignment.values.iter().map(String::as_str).collect() =>
+                    {
+                        &mut skipped
+                    }
+                    None if is_listed && !index.look_up(*machine.name).is_listed_with(name) => {
+                        &mut undecided
+                    }
+                    _ => continue,
+                };
+                list.entry(name).or_default().insert(*machine.name);
+            }
+        }
+        // These decide whether an image boots.
+        for feature in [&GENERATION, &BOOT_MODE] {
+            let is_defined = names
+                .clone()
+                .filter_map(|name| index.find_mapping(name))
+                .any(|mapping| mapping.feature == feature.name);
+            if !is_defined
+                && index.catalogs.iter().any(|catalog| catalog.features.contains(feature.name))
+            {
+                hints.insert(format!(
+                    "to fill in `{0}` from the catalog too, add `--capability {0}={1}`",
+                    feature.name,
+                    feature.list_values().join(",")
+                ));
+            }
+        }
+    }
+    let list = |types: BTreeSet<&str>| {
+        format!("{}: {}", pluralize(types.len(), "machine type"), Vec::from_iter(types).join(", "))
+    };
+    let skipped = skipped.into_iter().map(|(name, types)| format!("a glob in --set keeps the existing restriction of {}; to correct it, use the exact name. Skipped {}", quoted(name), list(types)));
+    let undecided = group_by_key(undecided.into_iter().map(|(name, types)| (types, quoted(name))));
+    let undecided = undecided.into_iter().map(|(types, names)| {
+        format!("the catalog does not decide {} for {}", names.join(" and "), list(types))
+    });
+    skipped.chain(undecided).chain(hints).collect()
+}

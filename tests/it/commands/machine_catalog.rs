@@ -1,0 +1,164 @@
+//! `--machine-catalog`: its formats, its findings and their fixes.
+
+use std::fmt::Write as _;
+use std::io::Write as _;
+
+use serde_json::{Value, json};
+
+use crate::common::{Dir, Ran, root};
+use crate::lsp::client::Client;
+
+const RULE: &str = "design/catalog-mismatch";
+
+fn fixture(name: &str) -> String {
+    std::fs::read_to_string(root().join("testdata/fixtures/hardware").join(name)).unwrap()
+}
+
+fn prepare(profile: &str, catalog: impl AsRef<[u8]>) -> Dir {
+    let dir = Dir::with(&[("profile.yaml", profile)]);
+    dir.write("catalog", catalog);
+    dir
+}
+
+fn lint(dir: &Dir, args: &[&str]) -> Ran {
+    dir.run(
+        &[&["lint", "profile.yaml", "--machine-catalog", "catalog", "--select", RULE], args]
+            .concat(),
+    )
+}
+
+/// Returns the reported fields, below `spec.machineTypes`.
+fn wrong_fields(dir: &Dir) -> Vec<String> {
+    let ran = lint(dir, &["-f", "json"]);
+    assert_eq!(ran.exit as u8, 0, "{}{}", ran.stdout, ran.stderr);
+    let report: Value = serde_json::from_str(&ran.stdout).unwrap();
+    let findings = report["findings"].as_array().unwrap().iter();
+    findings
+        .map(|finding| finding["field"].as_str().unwrap().replace("spec.machineTypes", ""))
+        .collect()
+}
+
+fn compress(text: &str) -> Vec<u8> {
+    let mut encoder = flate2::write::GzEncoder::new(Vec::new(), flate2::Compression::fast());
+    encoder.write_all(text.as_bytes()).unwrap();
+    encoder.finish().unwrap()
+}
+
+#[test]
+fn reads_a_catalog_however_it_was_saved() {
+    let text = fixture("skus.json");
+    let windows = format!("\u{feff}{}", text.replace('\n', "\r\n"));
+    let other_region = text.replace("Standard_D4s_v6", "Standard_D8s_v6");
+    for (form, catalog) in [
+        ("gzip", compress(&text)),
+        ("UTF-16", windows.encode_utf16().flat_map(u16::to_le_bytes).collect()),
+        ("byte order mark", windows.into()),
+        ("joined", format!("{other_region}{text}").into()),
+        ("joined by jq", format!("[{other_region},{text}]").into()),
+        ("joined gzip", [compress(&other_region), compress(&text)].concat()),
+        ("REST", format!("{{\"value\": {text}}}").into()),
+        (
+            "spreadsheet",
+            "Name;RAM;generation\r\nStandard_D4s_v5;16384;\r\nStandard_D4s_v6;16384;gen2\r\n"
+                .into(),
+        ),
+    ] {
+        let dir = prepare(&fixture("azure.yaml"), catalog);
+        assert_eq!(wrong_fields(&dir), ["[2].capabilities.generation"], "{form}");
+    }
+}
+
+#[test]
+fn refuses_a_catalog_that_it_cannot_use() {
+    let text = fixture("skus.json");
+    let compressed = compress(&text);
+    let mut many = "name,cpu\n".to_owned();
+    for number in 0..=50_000 {
+        writeln!(many, "m{number},1").unwrap();
+    }
+    for (catalog, error) in [
+        (&text.as_bytes()[..text.len() / 2], "cut off"),
+        (&compressed[..compressed.len() / 2], "cut off"),
+        (b"", "it is empty"),
+        (b"[]", "describes no machine type"),
+        (b"ERROR: Please log in\n", "expected the JSON of"),
+        (b"name,cpu\nStandard_A4_v2,four\n", "line 2: `four` is not a number"),
+        (b"name,cpu\nStandard_A4", "line 2: expected 2 columns"),
+        (b"name,cpu\nm5.large,2\n", "fits no profile"),
+        (many.as_bytes(), "too large"),
+        (format!("[{{\"name\": \"{}\"}}]", "a".repeat(2 << 20)).as_bytes(), "too large"),
+    ] {
+        let ran = lint(&prepare(&fixture("azure.yaml"), catalog), &[]);
+        let message = ran.stderr.split_whitespace().collect::<Vec<_>>().join(" ");
+        assert!(ran.exit as u8 == 2 && message.contains(error), "{error}: {message}");
+    }
+}
+
+/// Each row is a machine type in flow style, and the field that is wrong, if any.
+fn assert_findings_and_fixes(
+    provider: &str,
+    capabilities: &str,
+    catalog: &str,
+    rows: &[(&str, &str)],
+) {
+    for (entry, field) in rows {
+        let profile = format!(
+            "apiVersion: core.gardener.cloud/v1beta1\nkind: CloudProfile\nmetadata: {{name: p}}\n\
+             spec:\n  type: {provider}\n  machineCapabilities: [{capabilities}]\n  \
+             machineTypes:\n  - {{name: {entry}}}\n"
+        );
+        let dir = prepare(&profile, catalog);
+        let expected = (!field.is_empty()).then(|| format!("[0].{field}"));
+        assert_eq!(wrong_fields(&dir), Vec::from_iter(expected), "{entry}");
+        lint(&dir, &["--fix", "--unsafe-fixes"]);
+        assert!(wrong_fields(&dir).is_empty(), "{entry}");
+    }
+}
+
+#[test]
+fn verifies_and_fixes_azure_sizes() {
+    let rows = [
+        ("Standard_D4s_v5, cpu: 4, memory: 15Gi", ""),
+        ("Standard_D4s_v5, cpu: 4, memory: 32Gi", "memory"),
+        ("Standard_E8-2s_v5, cpu: 2, memory: 64Gi", ""),
+        ("Standard_E8-2s_v5, cpu: 8, memory: 64Gi", "cpu"),
+        ("Standard_NC4as_T4_v3, cpu: 4, gpu: 1, memory: 28Gi", ""),
+        ("Standard_NC4as_T4_v3, cpu: 4, memory: 28Gi", "gpu"),
+        ("Standard_D4ps_v6, cpu: 4, memory: 16Gi, architecture: arm64", ""),
+        ("Standard_D4ps_v6, cpu: 4, memory: 16Gi", "architecture"),
+        ("Standard_D4ps_v6, cpu: 4, memory: 16Gi, usable: false", ""),
+    ];
+    assert_findings_and_fixes("azure", "", &fixture("skus.json"), &rows);
+}
+
+#[test]
+fn recognizes_aws_capabilities_by_their_values() {
+    let record = |name: &str, is_metal: bool, modes: &[&str]| json!({"InstanceType": name, "BareMetal": is_metal, "SupportedBootModes": modes});
+    let catalog = json!({"InstanceTypes": [
+        record("m5.large", false, &["legacy-bios", "uefi"]),
+        record("m5.metal", true, &["legacy-bios"]),
+    ]});
+    let capabilities = "{name: architecture, values: [amd64]}, {name: boot, values: [UEFI, BIOS]}, \
+                        {name: host, values: [virtualized, metal]}";
+    let rows = [
+        ("m5.large, capabilities: {host: [virtualized]}", ""),
+        ("m5.large, capabilities: {host: [virtualized], boot: [UEFI]}", ""),
+        ("m5.large", "capabilities.host"),
+        ("m5.metal, capabilities: {host: [metal], boot: [BIOS]}", ""),
+        ("m5.metal, capabilities: {host: [metal], boot: [UEFI]}", "capabilities.boot"),
+        ("m5.metal, capabilities: {host: [metal]}", "capabilities.boot"),
+    ];
+    assert_findings_and_fixes("aws", capabilities, &catalog.to_string(), &rows);
+}
+
+#[test]
+fn the_editor_obeys_the_setting() {
+    let profile = fixture("azure.yaml");
+    let dir = prepare(&profile, fixture("skus.json"));
+    dir.write(".cpcap.yaml", "machine-catalog: [catalog]");
+    let mut client = Client::new(dir.path(), &json!({"textDocument": {"diagnostic": {}}}));
+    let uri = client.open(&dir.path().join("profile.yaml"), &profile);
+    let response = client.call("textDocument/diagnostic", &json!({"textDocument": {"uri": uri}}));
+    let items = response["result"]["items"].as_array().unwrap();
+    assert!(items.iter().any(|item| item["code"] == RULE), "{response}");
+}
