@@ -77,10 +77,10 @@ impl fmt::Display for BootDisk<'_> {
         match self {
             Self::Local => f.write_str("the machine's own disk"),
             Self::Volume { volume_type, gigabytes: Some(size) } => {
-                write!(f, "a {volume_type} volume of {size} GB")
+                write!(f, "a volume of type {volume_type} with {size} GB")
             }
             Self::Volume { volume_type, gigabytes: None } => {
-                write!(f, "a {volume_type} volume without a size")
+                write!(f, "a volume of type {volume_type} without a size")
             }
         }
     }

@@ -16,7 +16,8 @@ const MAX_RECORD_BYTES: usize = 1 << 20;
 const MAX_TYPES: usize = 50_000;
 const MAX_NAME_BYTES: usize = 253;
 
-const FORMATS: &str = "expected the JSON of `aws ec2 describe-instance-types` or `az vm list-skus`, or CSV with a `name` column";
+const FORMATS: &str = "expected the JSON of `aws ec2 describe-instance-types` or `az vm \
+    list-skus`, or CSV with a `name` column";
 
 /// Reads JSON or CSV, which may be compressed with gzip or encoded as UTF-16.
 pub(crate) fn read_catalog(name: &str, input: impl Read) -> io::Result<MachineCatalog> {
@@ -87,7 +88,9 @@ impl<R: Read> Read for LimitedReader<'_, R> {
             ));
         }
         if self.record_bytes.get() > MAX_RECORD_BYTES {
-            return Err(io::Error::other("a record is too large: the limit is 1 MiB"));
+            return Err(io::Error::other(format!(
+                "{FORMATS}, but found a record that is too large (over 1 MiB)"
+            )));
         }
         Ok(count)
     }

@@ -57,7 +57,10 @@ impl ProfileErrors {
         }
         let Some(image) = images.iter().find(|image| Some(*image.name) == name) else {
             let name = name.unwrap_or_default();
-            return self.find(|scope| matches!(scope, ErrorScope::Image(own, ..) if own.may_be_meant(name, false)));
+            return self.find(|scope| match scope {
+                ErrorScope::Image(own, ..) => own.may_be_meant(name, false),
+                _ => false,
+            });
         };
         let version = stored.image.and_then(|image| image.version.value).unwrap_or_default();
         let is_listed = image.versions.iter().any(|entry| *entry.version() == version);

@@ -76,7 +76,8 @@ risk_kinds! {
         "A pool gets a different flavor of the same image version.",
         "Keep the flavors of released versions, and the order of `machineCapabilities`. `cpcap match` explains the selection.";
     ArtifactChanged = 10, "artifactChanged",
-        "A pool gets a different provider image, such as an AMI, or gains or loses accelerated networking, for the same image version.",
+        "A pool gets a different provider image, such as an AMI, or gains or \
+         loses accelerated networking, for the same image version.",
         "Release the new provider image as a new version.";
     StageSkipped = 21, "stageSkipped",
         "A version becomes supported before it is in the previous landscape. It is a risk only with `check.promotion-order`.",

@@ -97,6 +97,12 @@ impl<'t> MachineName<'t> {
         self.scheme.map(|_| (self.series, self.features))
     }
 
+    /// The `m` and the 6 of `m6i.large`, if the name follows a scheme that numbers its series.
+    pub(crate) fn lineage(self) -> Option<(&'t str, u32)> {
+        let (letters, rest) = self.series.split_at(self.scheme.and(self.series.find(is_digit))?);
+        Some((letters, rest.split(|next| !is_digit(next)).next()?.parse().ok()?))
+    }
+
     /// The absence of a letter proves nothing, because accelerated series have Arm processors without
     /// saying so.
     pub(crate) fn processor(self) -> Option<NamedProcessor> {

@@ -86,7 +86,8 @@ pub(super) fn load_catalogs(
         files.iter().filter(must_fit).find(|file| !coverage.catalogs.contains(&file.name))
     {
         return Err(CliError::input(format!(
-            "the machine catalog {} fits no profile: no CloudProfile in the input has its provider or its machine types",
+            "the machine catalog {} fits no profile: no CloudProfile in the \
+             input has its provider or its machine types",
             file.name
         )));
     }

@@ -10,7 +10,10 @@ use crate::analysis::messages::{pluralize, quoted};
 use crate::base::config::Settings;
 use crate::base::grouping::group_by_key;
 use crate::base::machine_catalog::{BOOT_MODE, GENERATION};
+use crate::base::model::cloudprofile::CloudProfile;
 use crate::gardener::capability::{ARCHITECTURE, declared_values};
+use crate::gardener::hardware::HardwareIndex;
+use crate::gardener::provider::azure::{ACCELERATED, NETWORKING};
 
 pub(crate) fn list_remarks(
     plan: &MigrationPlan,
@@ -37,6 +40,7 @@ pub(crate) fn list_remarks(
     let mut skipped: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
     let mut undecided = skipped.clone();
     let mut hints = BTreeSet::new();
+    let mut unaccelerated = BTreeSet::new();
     for item in &snapshot.input.items {
         let Some((own, (root, index))) = item.body.profile().zip(index_hardware(item, &snapshot))
         else {
@@ -46,7 +50,18 @@ pub(crate) fn list_remarks(
         for name in names.clone().filter(|name| *name != ARCHITECTURE) {
             let is_listed = index.lists_capability(name);
             if !is_listed && !index.catalogs.is_empty() && !options.assigns(name) {
-                hints.insert(format!("the catalog does not describe {}; use --set, or the setting `catalog-capabilities`", quoted(name)));
+                hints.insert(format!(
+                    "the catalog does not describe {}; use --set, or the setting \
+                     `catalog-capabilities`",
+                    quoted(name)
+                ));
+            }
+            if is_listed && name != NETWORKING && is_omitted_by_all_flavors(own, name) {
+                hints.insert(format!(
+                    "no flavor sets {}, so every image claims all of its values; set the \
+                     ones that each image supports",
+                    quoted(name)
+                ));
             }
             for machine in own.machine_types.iter() {
                 let values: BTreeSet<&str> = declared_values(&machine.capabilities, name)
@@ -68,6 +83,7 @@ pub(crate) fn list_remarks(
                 list.entry(name).or_default().insert(*machine.name);
             }
         }
+        unaccelerated.extend(list_unaccelerated(own, &index));
         // These decide whether an image boots.
         for feature in [&GENERATION, &BOOT_MODE] {
             let is_defined = names
@@ -88,10 +104,39 @@ pub(crate) fn list_remarks(
     let list = |types: BTreeSet<&str>| {
         format!("{}: {}", pluralize(types.len(), "machine type"), Vec::from_iter(types).join(", "))
     };
-    let skipped = skipped.into_iter().map(|(name, types)| format!("a glob in --set keeps the existing restriction of {}; to correct it, use the exact name. Skipped {}", quoted(name), list(types)));
+    let skipped = skipped.into_iter().map(|(name, types)| {
+        format!(
+            "a glob in --set keeps the existing restriction of {}; to correct \
+             it, use the exact name. Skipped {}",
+            quoted(name),
+            list(types)
+        )
+    });
     let undecided = group_by_key(undecided.into_iter().map(|(name, types)| (types, quoted(name))));
     let undecided = undecided.into_iter().map(|(types, names)| {
         format!("the catalog does not decide {} for {}", names.join(" and "), list(types))
     });
-    skipped.chain(undecided).chain(hints).collect()
+    let unaccelerated = (!unaccelerated.is_empty()).then(|| {
+        format!(
+            "accelerated networking stays off, although the catalog allows it, for {}",
+            list(unaccelerated)
+        )
+    });
+    skipped.chain(undecided).chain(unaccelerated).chain(hints).collect()
+}
+
+fn is_omitted_by_all_flavors(profile: &CloudProfile<'_>, capability: &str) -> bool {
+    let versions = profile.machine_images.iter().flat_map(|image| image.versions.iter());
+    let mut flavors = versions.flat_map(|version| version.capability_flavors.iter()).peekable();
+    flavors.peek().is_some()
+        && flavors.all(|flavor| declared_values(&flavor.capabilities, capability).is_empty())
+}
+
+fn list_unaccelerated<'t>(profile: &CloudProfile<'t>, index: &HardwareIndex<'_>) -> Vec<&'t str> {
+    let machine_types = profile.machine_types.iter().filter(|machine| {
+        let hardware = index.look_up(*machine.name);
+        matches!(declared_values(&machine.capabilities, NETWORKING), [only] if only.value != ACCELERATED)
+            && hardware.capability(NETWORKING).is_some_and(|actual| actual.supported.contains(&ACCELERATED))
+    });
+    machine_types.map(|machine| *machine.name).collect()
 }

@@ -59,7 +59,18 @@ pub struct ArtifactDifference {
     pub cause: DifferenceCause,
 }
 
+/// Follows an image reference in [`ArtifactDifference`] if the nodes are accelerated.
+const ACCELERATION_SUFFIX: &str = ", accelerated networking";
+
 impl ArtifactDifference {
+    /// Returns whether networking is accelerated now, if the image itself stays the same.
+    pub(crate) fn networking_change(&self) -> Option<bool> {
+        let (before, after) = self.before.as_deref().zip(self.after.as_deref())?;
+        (before.trim_end_matches(ACCELERATION_SUFFIX)
+            == after.trim_end_matches(ACCELERATION_SUFFIX))
+        .then(|| after.ends_with(ACCELERATION_SUFFIX))
+    }
+
     /// Whether the combination only gains an image, as a result of the migration's purpose.
     pub(crate) fn is_harmless(&self) -> bool {
         self.cause.is_wanted() && self.before.is_none()
@@ -284,7 +295,7 @@ fn resolve_artifacts<'t>(
         if effective.artifacts.as_ref().is_some_and(|artifacts| {
             artifacts.accelerates(&effective.profile, machine.machine_type, &artifact)
         }) {
-            text.push_str(", accelerated networking");
+            text.push_str(ACCELERATION_SUFFIX);
         }
         by_region.insert((*region).to_owned(), text);
     }

@@ -78,7 +78,7 @@ fn refuses_a_catalog_that_it_cannot_use() {
     }
     for (catalog, error) in [
         (&text.as_bytes()[..text.len() / 2], "cut off"),
-        (&compressed[..compressed.len() / 2], "cut off"),
+        (&compressed[..compressed.len() / 2], "truncated"),
         (b"", "it is empty"),
         (b"[]", "describes no machine type"),
         (b"ERROR: Please log in\n", "expected the JSON of"),
@@ -133,7 +133,13 @@ fn verifies_and_fixes_azure_sizes() {
 
 #[test]
 fn recognizes_aws_capabilities_by_their_values() {
-    let record = |name: &str, is_metal: bool, modes: &[&str]| json!({"InstanceType": name, "BareMetal": is_metal, "SupportedBootModes": modes});
+    let record = |name: &str, is_metal: bool, modes: &[&str]| {
+        json!({
+            "InstanceType": name,
+            "BareMetal": is_metal,
+            "SupportedBootModes": modes,
+        })
+    };
     let catalog = json!({"InstanceTypes": [
         record("m5.large", false, &["legacy-bios", "uefi"]),
         record("m5.metal", true, &["legacy-bios"]),

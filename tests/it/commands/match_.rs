@@ -157,10 +157,9 @@ fn quiet_output_for_scripts() {
         )
     );
     assert_eq!(with(&["-i", "expired-only"]), (1, String::new()));
-    assert_eq!(
-        quiet(&["-m", "retired", "-p", "testdata/fixtures/match/rules.yaml"]),
-        (1, String::new())
-    );
+    let retired = ["-m", "retired", "-p", "testdata/fixtures/match/rules.yaml"];
+    assert_eq!(quiet(&[&retired[..], &["-i", "breadth"]].concat()), (1, String::new()));
+    assert_eq!(quiet(&retired), (2, String::new()), "one of the images is invalid");
     let ran = run_in(
         &root(),
         &[

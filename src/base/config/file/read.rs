@@ -163,10 +163,10 @@ impl<'t> ConfigParser<'t, '_> {
                 "landscapes" => configuration.landscapes = self.landscapes(node, key),
                 "stored" => configuration.stored = self.strings(node, key, "paths"),
                 "machine-catalog" => {
-                    configuration.machine_catalogs = self.strings(node, key, "paths")
+                    configuration.machine_catalogs = self.strings(node, key, "paths");
                 }
                 "catalog-capabilities" => {
-                    configuration.catalog_capabilities = self.catalog_capabilities(node, key)
+                    configuration.catalog_capabilities = self.catalog_capabilities(node, key);
                 }
                 "check" => configuration.policy = self.policy(node, key),
                 _ => file.overrides = self.overrides(node, key),

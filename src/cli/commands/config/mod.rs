@@ -174,6 +174,12 @@ impl EffectiveSettings<'_> {
         let with: Vec<String> =
             args.context.with.iter().map(|path| path.display().to_string()).collect();
         self.add_list("with", file.map_or(&[], |file| &file.with), &with);
+        let configured = file.map_or(&[][..], |file| &file.machine_catalogs);
+        let catalogs: Vec<String> =
+            args.machine_catalog.iter().map(|path| path.display().to_string()).collect();
+        if !configured.is_empty() || !catalogs.is_empty() {
+            self.add_list("machine-catalog", configured, &catalogs);
+        }
         self.add_list("exclude", file.map_or(&[], |file| &file.exclude), &[]);
         let baseline = file.and_then(|file| file.baseline.as_ref());
         let flag = args.baseline.as_ref().map(|path| path.display().to_string());
@@ -224,14 +230,7 @@ impl EffectiveSettings<'_> {
         let Some(config) = self.config else { return };
         for document in yaml::read(config.text()) {
             let tree = &document.tree;
-            for name in [
-                "extra-fields",
-                "machine-catalog",
-                "catalog-capabilities",
-                "stored",
-                "landscapes",
-                "check",
-            ] {
+            for name in ["extra-fields", "catalog-capabilities", "stored", "landscapes", "check"] {
                 if let Some(entry) = tree.root().and_then(|root| tree.get(root, name)) {
                     self.add_value(
                         name,

@@ -88,7 +88,7 @@ fn show_matches(
             match &error {
                 MatchError::UnknownRegion(message) => io.complain(message),
                 MatchError::UnknownNames(messages) => {
-                    messages.iter().for_each(|message| io.complain(message))
+                    messages.iter().for_each(|message| io.complain(message));
                 }
             }
             // The requested entry may be one whose name is invalid.

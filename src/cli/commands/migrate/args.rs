@@ -47,7 +47,7 @@ pub(in crate::cli) struct MigrateArgs {
     /// exact name replaces values that are already restricted.
     #[arg(long, value_name = "NAME=VALUE:GLOB", value_parser = CapabilityAssignment::parse, help_heading = "Migration")]
     pub set: Vec<CapabilityAssignment>,
-    /// Fill in the capabilities of machine types from the cloud's list.
+    /// Fill in capabilities from the cloud's list.
     ///
     /// FILE has the same formats as for `cpcap lint`. `--set` takes precedence. Can be repeated.
     #[arg(long, value_name = "FILE", help_heading = "Migration")]

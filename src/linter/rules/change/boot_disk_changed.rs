@@ -31,10 +31,12 @@ pub(crate) fn check(
             BootDisk::Volume { volume_type, gigabytes },
         ) if old_type == volume_type && old_size <= gigabytes => return None,
         (_, BootDisk::Local) => {
-            "keep a `storage.type` other than `default`, unless the OpenStack flavor has a disk of its own"
+            "keep a `storage.type` other than `default`, unless the OpenStack \
+             flavor has a disk of its own"
         }
         _ => {
-            "check that the volume type exists, and that the size is in Gi and below 1024Gi: the extension ignores the unit"
+            "check that the volume type exists, and that the size is in Gi and \
+             below 1024Gi: the extension ignores the unit"
         }
     };
     let message = Message::new(format!(

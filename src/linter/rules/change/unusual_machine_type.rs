@@ -14,6 +14,7 @@ use crate::gardener::flavor_map::families::{Families, Kinship, MachineResult, ha
 use crate::gardener::hardware::{Authority, HardwareIndex};
 use crate::gardener::matching::{IndexedImageVersion, IndexedMachineType, Matcher};
 use crate::gardener::node_setup::{ACCELERATED_NETWORKING, BootDisk, NodeField};
+use crate::gardener::provider::machine_names::MachineName;
 use crate::linter::rules::FindingBuilder;
 
 rule! {
@@ -150,13 +151,35 @@ impl<'c, 't> FamilyComparison<'c, 't> {
         };
         let mut members = find_existing(Kinship::Family);
         let series = find_existing(Kinship::Series);
-        if members.is_empty() && !self.is_typical_of(index, &series) {
+        if members.is_empty() && !self.is_typical_of(index, &series)
+            || series.is_empty() && self.has_precedent_in_lineage(index)
+        {
             return None;
         }
         members.extend(series);
         members.sort_unstable();
         members.dedup();
         Some(Relatives { members, relation: Relation::OtherGeneration })
+    }
+
+    /// Whether an existing type of the previous or a later generation has the same capabilities, as
+    /// `m6i.large` has for `m5.large`.
+    fn has_precedent_in_lineage(&self, index: usize) -> bool {
+        let provider = *self.matcher.profile().provider_type;
+        let lineage =
+            |index| MachineName::parse(provider, *self.machine(index).machine_type.name).lineage();
+        let Some((letters, generation)) = lineage(index) else {
+            return false;
+        };
+        let machine = self.machine(index);
+        let words = self.families.list_hardware_words(machine);
+        self.list_existing(machine).into_iter().any(|other| {
+            self.machine(other).class == machine.class
+                && lineage(other).is_some_and(|(other_letters, other_generation)| {
+                    other_letters == letters && other_generation >= generation.saturating_sub(1)
+                })
+                && self.families.list_hardware_words(self.machine(other)) == words
+        })
     }
 
     /// Finds what the first type of a new family can be compared with.

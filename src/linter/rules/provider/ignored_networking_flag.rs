@@ -33,8 +33,12 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
             continue;
         }
         let state = if is_requested { "off" } else { "on" };
-        let message = Message::new(format!("`acceleratedNetworking: {is_requested}` is ignored for machine type {}, whose capabilities turn it {state}", messages::quoted(*entry.name)))
-.explain("The extension reads this list only without `machineCapabilities`");
+        let message = Message::new(format!(
+            "`acceleratedNetworking: {is_requested}` is ignored for machine type \
+             {}, whose capabilities turn it {state}",
+            messages::quoted(*entry.name)
+        ))
+        .explain("The extension reads this list only without `machineCapabilities`");
         let path = FieldPath::from("spec.providerConfig.machineTypes")
             .index(index)
             .field("acceleratedNetworking");

@@ -74,12 +74,8 @@ pub(super) fn report_omissions(view: &ProviderConfigView<'_>, reporter: &mut Rep
             continue;
         }
         let by_architecture = flavors().map(|found| {
-            (
-                declared_values(&found.3.capabilities, ARCHITECTURE)
-                    .first()
-                    .map(|value| value.value),
-                found,
-            )
+            let architectures = view.vocabulary.defaulted(&found.3.capabilities, ARCHITECTURE);
+            (architectures.unwrap_or_default().first().map(|value| value.value), found)
         });
         for (_, members) in messages::group_by_key(by_architecture) {
             let omitters: Vec<_> = members
@@ -106,14 +102,26 @@ pub(super) fn report_omissions(view: &ProviderConfigView<'_>, reporter: &mut Rep
             for (position, version, name, value) in named.into_iter().flatten() {
                 let capability = messages::quoted(capability);
                 let message = format!(
-                    "provider image {} is named after {}, but its flavor omits {capability} and so claims every value. New nodes of {} may not boot",
+                    "provider image {} is named after {}, but its flavor omits \
+                     {capability} and so claims every value. New nodes of {} may not \
+                     boot",
                     messages::quoted(*name),
                     messages::quoted(value),
                     messages::quoted(&version)
                 );
-                reporter.report(FindingBuilder::new(name.span, entry_path(position), message)
-.summary(format!("a flavor of {version} omits {capability}, although its image is named after {}", messages::quoted(value)))
-.value(*name).help(format!("set {capability} to the values that the image supports, as the other flavors do")));
+                reporter.report(
+                    FindingBuilder::new(name.span, entry_path(position), message)
+                        .summary(format!(
+                            "a flavor of {version} omits {capability}, although its image is \
+                             named after {}",
+                            messages::quoted(value)
+                        ))
+                        .value(*name)
+                        .help(format!(
+                            "set {capability} to the values that the image supports, as the \
+                             other flavors do"
+                        )),
+                );
             }
         }
     }
