@@ -11,11 +11,19 @@ use crate::gardener::hardware::{Authority, HardwareIndex, Size};
 
 const MAX_PROFILES: usize = 3;
 
+/// A profile is not verified if one of these fields is partly unreadable.
+pub(crate) const VERIFIED_FIELDS: &[&str] =
+    &["spec.type", "spec.parent", "spec.machineCapabilities", "spec.machineTypes"];
+
 #[derive(Clone, Debug, Default)]
 pub(crate) struct CatalogCoverage {
     /// The names of the catalogs that describe some profile.
     pub catalogs: BTreeSet<String>,
     pub has_profiles: bool,
+    /// Whether a catalog may describe a profile that could not be read.
+    pub is_uncertain: bool,
+    /// The profiles in the input with unreadable [`VERIFIED_FIELDS`].
+    unreadable: BTreeSet<String>,
     verified: usize,
     unlisted: usize,
     /// For each field or capability, the number of listed types for which the catalogs lack it.
@@ -37,11 +45,27 @@ pub(crate) fn index_hardware<'a>(
     Some((root, HardwareIndex::for_child(root, own, item.source.machine_catalogs.as_deref())))
 }
 
+fn has_unreadable_fields(item: &DecodedObject<'_>) -> bool {
+    item.body.profile().is_some()
+        && item.unread.hides_any(VERIFIED_FIELDS.iter().map(|field| (*field).into()))
+}
+
 impl CatalogCoverage {
     /// Counts the usable machine types that the input defines.
     pub(crate) fn add_profiles(&mut self, snapshot: &Snapshot<'_>) {
         let inputs = snapshot.input.items.len();
+        self.is_uncertain |= snapshot.input.hides_objects;
         for (position, item) in snapshot.objects().iter().enumerate() {
+            if has_unreadable_fields(item)
+                || item.body.profile().is_some()
+                    && snapshot
+                        .parent_of(item)
+                        .is_ok_and(|parent| has_unreadable_fields(parent.item))
+            {
+                self.is_uncertain = true;
+                self.unreadable.extend((position < inputs).then(|| item.object.qualified()));
+                continue;
+            }
             let Some(own) = item.body.profile().filter(|own| !own.machine_types.is_empty()) else {
                 continue;
             };
@@ -128,6 +152,12 @@ impl CatalogCoverage {
             clauses.push(format!(
                 "no machine catalog describes {}",
                 join_truncated(&self.uncovered, MAX_PROFILES, MAX_PROFILES)
+            ));
+        }
+        if !self.unreadable.is_empty() {
+            clauses.push(format!(
+                "unreadable values prevent verifying the machine types of {}",
+                join_truncated(&self.unreadable, MAX_PROFILES, MAX_PROFILES)
             ));
         }
         (!clauses.is_empty()).then(|| clauses.join("; "))

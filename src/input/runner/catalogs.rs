@@ -81,7 +81,9 @@ pub(super) fn load_catalogs(
         loaded.sources.set_machine_catalogs(&catalogs);
         add_coverage(loaded, &mut coverage);
     }
-    let must_fit = |file: &&CatalogFile| !file.is_configured || is_whole && coverage.has_profiles;
+    let must_fit = |file: &&CatalogFile| {
+        !coverage.is_uncertain && (!file.is_configured || is_whole && coverage.has_profiles)
+    };
     if let Some(file) =
         files.iter().filter(must_fit).find(|file| !coverage.catalogs.contains(&file.name))
     {

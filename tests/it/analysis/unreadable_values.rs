@@ -52,7 +52,7 @@ fn add_rule_examples(all: &mut Vec<Example>) {
                 ["yaml"] if good => {
                     drop(files.insert("good.yaml".to_owned(), block.join("\n") + "\n"));
                 }
-                ["yaml", name] if !name.contains('=') && name != "latin-1" => {
+                ["yaml" | "csv", name] if !name.contains('=') && name != "latin-1" => {
                     drop(files.insert(name.to_owned(), block.join("\n") + "\n"));
                 }
                 ["console"] if good => {
@@ -234,9 +234,11 @@ fn new_findings(example: &Example, number: usize, step: usize) -> (usize, Vec<(S
     let mut new = Vec::new();
     let mut position = number;
     for (name, text) in files {
-        // A damaged export stops the command, so it cannot add findings.
-        let is_export = args.windows(2).any(|pair| pair == ["--stored", name]);
-        if is_export || !example.args.iter().any(|arg| arg == name) {
+        // A damaged export or catalog stops the command, so it cannot add findings.
+        let must_be_whole = args
+            .windows(2)
+            .any(|pair| pair == ["--stored", name] || pair == ["--machine-catalog", name]);
+        if must_be_whole || !example.args.iter().any(|arg| arg == name) {
             continue;
         }
         for (span, with) in replacements(text) {

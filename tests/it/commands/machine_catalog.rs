@@ -30,7 +30,7 @@ fn lint(dir: &Dir, args: &[&str]) -> Ran {
 /// Returns the reported fields, below `spec.machineTypes`.
 fn wrong_fields(dir: &Dir) -> Vec<String> {
     let ran = lint(dir, &["-f", "json"]);
-    assert_eq!(ran.exit as u8, 0, "{}{}", ran.stdout, ran.stderr);
+    assert_eq!(ran.exit.code(), 0, "{}{}", ran.stdout, ran.stderr);
     let report: Value = serde_json::from_str(&ran.stdout).unwrap();
     let findings = report["findings"].as_array().unwrap().iter();
     findings
@@ -90,7 +90,7 @@ fn refuses_a_catalog_that_it_cannot_use() {
     ] {
         let ran = lint(&prepare(&fixture("azure.yaml"), catalog), &[]);
         let message = ran.stderr.split_whitespace().collect::<Vec<_>>().join(" ");
-        assert!(ran.exit as u8 == 2 && message.contains(error), "{error}: {message}");
+        assert!(ran.exit.code() == 2 && message.contains(error), "{error}: {message}");
     }
 }
 
@@ -167,4 +167,18 @@ fn the_editor_obeys_the_setting() {
     let response = client.call("textDocument/diagnostic", &json!({"textDocument": {"uri": uri}}));
     let items = response["result"]["items"].as_array().unwrap();
     assert!(items.iter().any(|item| item["code"] == RULE), "{response}");
+}
+
+#[test]
+fn a_profile_with_unreadable_values_is_not_called_verified() {
+    for (old, new) in [
+        ("type: azure", "type: [azure"),
+        ("type: azure", "type: [azure]"),
+        ("memory: 8Gi", "memory: ${MEMORY}"),
+    ] {
+        let dir = prepare(&fixture("azure.yaml").replace(old, new), fixture("skus.json"));
+        let ran = dir.run(&["lint", "profile.yaml", "--machine-catalog", "catalog"]);
+        assert!(ran.stdout.contains("profile.yaml:"), "{new}: {}", ran.stderr);
+        assert!(ran.stderr.contains("unreadable values prevent"), "{new}: {}", ran.stderr);
+    }
 }

@@ -1,4 +1,5 @@
 use super::hardware::{MachineEntry, visit_entries};
+use crate::analysis::machine_catalog::coverage::VERIFIED_FIELDS;
 use crate::base::finding::Edit;
 use crate::base::message::Message;
 use crate::base::model::path::FieldPath;
@@ -15,6 +16,7 @@ rule! {
     severity: Warning,
     verdict: Mistake(WrongImage),
     check: Effective(check),
+    reads: Section(VERIFIED_FIELDS),
 }
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
@@ -59,6 +61,10 @@ fn check_architecture(entry: &MachineEntry<'_, '_>) -> Option<FindingBuilder> {
     let report = FindingBuilder::new(entry.locate(path), field, message)
         .value(*machine_type.name)
         .help(&title);
+    let definition = entry.view.vocabulary.get(ARCHITECTURE);
+    if definition.is_some_and(|defined| defined.values.iter().all(|own| own.value != actual)) {
+        return Some(report.help(format!("add `{actual}` to `machineCapabilities`, and {title}")));
+    }
     Some(if edits.is_empty() { report } else { report.unsafe_fix(title, edit::sort_edits(edits)) })
 }
 

@@ -1,4 +1,5 @@
 use super::implausible_machine_type::is_checked;
+use crate::analysis::machine_catalog::coverage::VERIFIED_FIELDS;
 use crate::base::model::cloudprofile::MachineType;
 use crate::base::model::path::FieldPath;
 use crate::gardener::hardware::HardwareIndex;
@@ -11,6 +12,7 @@ rule! {
     origin: Design,
     severity: Note,
     check: Effective(check),
+    reads: Section(VERIFIED_FIELDS),
 }
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {

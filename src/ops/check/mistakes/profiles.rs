@@ -3,10 +3,11 @@
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 
 use super::build_warning;
+use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::{quoted, quoted_short_list};
 use crate::base::diagnostic::MistakeKind;
 use crate::base::finding::{Finding, Severity};
-use crate::base::model::cloudprofile::MachineType;
+use crate::base::model::cloudprofile::{CloudProfile, MachineType};
 use crate::base::model::object::{ObjectKind, qualified_name};
 use crate::base::model::path::FieldPath;
 use crate::base::model::time::Time;
@@ -95,36 +96,43 @@ pub(super) fn find_changed_boot_disks(comparison: &Comparison<'_>) -> Vec<Findin
 pub(super) fn find_unusual_machine_types(comparison: &Comparison<'_>, now: Time) -> Vec<Finding> {
     let mut warnings = Vec::new();
     for object in comparison.objects().filter(|object| object.state != ChangeState::Same) {
-        let new = object.profiles.map(|[_, new]| new).or(object.details.added_child);
-        let (Some(new), Some(written)) = (new, object.item.body.profile()) else {
+        let Some(written) = object.item.body.profile() else {
+            continue;
+        };
+        let Some(new) = object.profiles.map(|[_, new]| new).or(object.details.added_child) else {
+            if object.state == ChangeState::Added {
+                warnings.extend(find_unverified(object.item, written, |_| true));
+            }
             continue;
         };
         let added = list_added_machine_types(object);
         if added.is_empty() {
             continue;
         }
-        let hardware = object.item.hardware(&new.profile);
-        for (position, machine_type) in written
-            .machine_types
-            .iter()
-            .enumerate()
-            .filter(|(_, entry)| added.contains(*entry.name))
-        {
-            let report = not_in_catalog::check_machine_type(
-                &hardware,
-                position,
-                machine_type,
-                "the new machine type",
-            );
-            warnings.extend(report.and_then(|report| {
-                build_warning(&unverified_machine_type::RULE, object.item, report)
-            }));
-        }
+        warnings.extend(find_unverified(object.item, &new.profile, |name| added.contains(name)));
         let reports = unusual_machine_type::check(new, written, &added, now);
         let warn = |report| build_warning(&unusual_machine_type::RULE, object.item, report);
         warnings.extend(reports.into_iter().filter_map(warn));
     }
     warnings
+}
+
+/// Reports the added machine types of `item` that the catalogs of its effective `profile` lack.
+fn find_unverified<'a>(
+    item: &'a DecodedObject<'a>,
+    profile: &'a CloudProfile<'a>,
+    is_added: impl Fn(&str) -> bool,
+) -> Vec<Finding> {
+    let hardware = item.hardware(profile);
+    let written =
+        item.body.profile().into_iter().flat_map(|own| own.machine_types.iter().enumerate());
+    written
+        .filter(|(_, entry)| is_added(*entry.name))
+        .filter_map(|(position, entry)| {
+            not_in_catalog::check_machine_type(&hardware, position, entry, "the new machine type")
+        })
+        .filter_map(|report| build_warning(&unverified_machine_type::RULE, item, report))
+        .collect()
 }
 
 fn list_added_machine_types(object: ComparedObject<'_>) -> HashSet<&str> {
