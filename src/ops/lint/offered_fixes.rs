@@ -5,7 +5,7 @@ use std::collections::HashSet;
 use crate::base::finding::Finding;
 use crate::base::source::Sources;
 use crate::linter::lint::LintOutcome;
-use crate::ops::lint::fix::{FixJob, fix_applied};
+use crate::ops::lint::fix::{FixJob, fix_applied, is_draft_name};
 
 /// The limit for the size of the input times the number of fixes. Each fix can cost a lint run.
 const MAX_TRIAL_BYTES: usize = 4 << 20;
@@ -36,7 +36,9 @@ pub(super) fn withdraw_failing_fixes(
     };
     let list_remaining = |with_unsafe: bool| -> Option<HashSet<_>> {
         let mut fixes = outcome.findings.iter().flat_map(|finding| &finding.fix);
-        fixes.any(|fix| fix.safe != with_unsafe).then(|| {
+        let has_fixes =
+            fixes.any(|fix| fix.safe != with_unsafe) || outcome.findings.iter().any(is_draft_name);
+        has_fixes.then(|| {
             let result = fix_applied(sources, outcome.clone(), FixJob { with_unsafe, ..job });
             result.outcome.findings.iter().map(key).collect()
         })

@@ -78,6 +78,9 @@ fn cells_match_the_json() {
     ];
     let mut seen = BTreeSet::new();
     for file in &files.map(|file| root().join(file)) {
+        // Some of the profiles have errors, but every cell of an export is answered.
+        dir.write("export.yaml", std::fs::read(file).unwrap());
+        let export = "--stored=export.yaml";
         let file = file.to_str().unwrap();
         for flags in [
             &[][..],
@@ -86,11 +89,11 @@ fn cells_match_the_json() {
             &["--availability"],
             &["--availability=volumes"],
         ] {
-            let ran = dir.run(&[&["table", file, "--format", "json"], flags].concat());
+            let ran = dir.run(&[&["table", export, "--format", "json"], flags].concat());
             if ran.exit.code() != 0 {
                 continue;
             }
-            let (page, json) = both(&dir, &[&[file], flags].concat());
+            let (page, json) = both(&dir, &[&[export], flags].concat());
             compare(&page, &json["tables"][0], 0, &mut seen);
             let embedded = &data(&page)["tables"];
             assert_eq!(embedded["tables"][0], json["tables"][0], "{file} {flags:?}");
@@ -317,7 +320,8 @@ fn names_are_escaped() {
             &[&["--availability"]]
         };
         for flags in flags {
-            let (page, json) = both(&dir, &[&["profile.json"], *flags].concat());
+            // Only an export gets a table for names that the API server rejects.
+            let (page, json) = both(&dir, &[&["--stored", "profile.json"], *flags].concat());
             only_known_elements(&page);
             if *flags != ["--regions"] {
                 assert_eq!(data(&page)["tables"]["tables"][0], json["tables"][0]);
@@ -352,14 +356,15 @@ fn names_are_escaped_in_changes_and_calendars() {
     dir.write("old.json", profile.to_string());
     dir.write("new.json", other.to_string());
     dir.write("shoot.json", shoot.to_string());
-    for args in [
-        "diff old.json new.json --with shoot.json --format html",
-        "diff new.json old.json --with shoot.json --format html",
-        "maintain -p old.json --format html",
-        "maintain shoot.json -p old.json --format html",
+    for (args, is_answered) in [
+        ("diff old.json new.json --with shoot.json --format html", true),
+        ("diff new.json old.json --with shoot.json --format html", true),
+        ("maintain -p old.json --format html", false),
+        ("maintain shoot.json -p old.json --format html", false),
+        ("maintain shoot.json --stored old.json --format html", true),
     ] {
         let ran = dir.run(&args.split(' ').collect::<Vec<_>>());
-        assert!(ran.exit.code() < 2, "{args}: {}", ran.stderr);
+        assert_eq!(ran.exit.code() < 2, is_answered, "{args}: {}", ran.stderr);
         only_known_elements(&ran.stdout);
         assert!(ran.stdout.contains("&lt;img src=x"), "{args}");
         let odd = ['\u{202e}', '\u{2028}', '\u{200b}', '\u{85}'];

@@ -8,25 +8,30 @@ use crate::edit::examples::is_draft_field;
 
 const RENAMED_FIELD: &str = "schema/renamed-field";
 
+pub(crate) fn is_draft_name(finding: &Finding) -> bool {
+    finding.rule == RENAMED_FIELD && is_draft_field(finding.field.last_name())
+}
+
 /// The other fixes must not add an error. These only expose those that decoding has hidden.
 pub(super) fn rename_draft_fields(result: &mut FixResult, job: FixJob<'_>) {
-    let is_draft = |finding: &Finding| {
-        finding.rule == RENAMED_FIELD && is_draft_field(finding.field.last_name())
-    };
     let findings = &result.outcome.findings;
-    if !findings.iter().any(is_draft) {
+    if !findings.iter().any(is_draft_name) {
         return;
     }
     let round = FixRound { sources: &result.sources, before: &result.outcome, job };
     let mut candidates = round.select_candidates(&BTreeSet::new());
-    candidates
-        .retain(|candidate| candidate.findings.iter().all(|index| is_draft(&findings[*index])));
+    candidates.retain(|candidate| {
+        candidate.findings.iter().all(|index| is_draft_name(&findings[*index]))
+    });
     let by_file = group_by_file(round.without_side_effects(candidates, &mut BTreeSet::new()));
     let fixed: Vec<_> = by_file
         .iter()
         .filter_map(|(file, candidates)| round.build_fixed_file(*file, candidates))
         .collect();
-    for file in fixed {
+    for mut file in fixed {
+        for fix in file.findings.iter_mut().flat_map(|finding| &mut finding.fix) {
+            fix.safe = false;
+        }
         result.sources.replace(file.file, file.text);
         result.fixed.entry(file.file).or_default().extend(file.findings);
     }

@@ -21,6 +21,7 @@ use crate::linter::lint::LintOutcome;
 pub use crate::edit::patch::Patch;
 pub use crate::edit::verify::is_kept;
 use dependencies::{FileDependencies, JobScope};
+pub(crate) use draft_names::is_draft_name;
 use regressions::RegressionIndex;
 use running_versions::write_running_versions;
 pub(crate) use running_versions::{is_drift, list_aliased_drifts};
@@ -130,15 +131,25 @@ impl FixResult {
 #[must_use]
 pub fn fix(sources: &Sources, outcome: LintOutcome, job: FixJob<'_>) -> FixResult {
     if job.old.is_empty() {
-        return fix_applied(sources, outcome, job);
+        return apply_fixes(sources, outcome, job, false);
     }
     let mut sources = sources.clone();
     sources.deployment_mut().apply_mode = ApplyMode::Replace;
-    fix_applied(&sources, outcome, job)
+    apply_fixes(&sources, outcome, job, false)
 }
 
-/// Applies the fixes in a result of [`lint_applied`].
+/// Applies the fixes in a result of [`lint_applied`]. The unsafe ones include converting the field
+/// names of GEP-33 where that reveals errors.
 pub(crate) fn fix_applied(sources: &Sources, outcome: LintOutcome, job: FixJob<'_>) -> FixResult {
+    apply_fixes(sources, outcome, job, job.with_unsafe)
+}
+
+fn apply_fixes(
+    sources: &Sources,
+    outcome: LintOutcome,
+    job: FixJob<'_>,
+    renames_drafts: bool,
+) -> FixResult {
     // Rewriting an undecodable file would corrupt it.
     let changeable: BTreeSet<FileId> = job
         .judged
@@ -148,7 +159,9 @@ pub(crate) fn fix_applied(sources: &Sources, outcome: LintOutcome, job: FixJob<'
         .collect();
     let job = FixJob { files: &changeable, ..job };
     let mut versions = write_running_versions(sources, outcome, job);
-    draft_names::rename_draft_fields(&mut versions, job);
+    if renames_drafts {
+        draft_names::rename_draft_fields(&mut versions, job);
+    }
     let mut result = fix_in_rounds(&versions.sources, versions.outcome, job);
     for (file, findings) in versions.fixed {
         result.fixed.entry(file).or_default().extend(findings);

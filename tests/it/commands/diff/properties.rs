@@ -607,8 +607,12 @@ fn shoot_impacts_reproduce_the_new_pools() {
         let report = diff(&old_text, &new_text);
         let mut pools = old.clone();
         let is_edited = |name: &String| old.get(name) != new.get(name);
-        let mut selections = select_for_pools(&old, &before, is_edited);
-        let new_selections = select_for_pools(&new, &after, is_edited);
+        // A change of the preferred flavor does not affect a pool that keeps its flavor in its region.
+        let regional = [&before, &after].map(|text| select_for_pools(&old, text, |_| true));
+        let is_regional =
+            |name: &String| is_edited(name) || regional[0][name].flavor == regional[1][name].flavor;
+        let mut selections = select_for_pools(&old, &before, is_regional);
+        let new_selections = select_for_pools(&new, &after, is_regional);
         let mut unedited = old.clone();
         unedited.retain(|name, _| !is_edited(name));
         *seen.entry("flavorChanged".to_owned()).or_insert(0) +=

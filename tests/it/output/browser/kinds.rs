@@ -203,6 +203,7 @@ fn hostile() -> Dir {
     Dir::with(&[
         ("<b>profile.yaml", &profile(&versions, &types)),
         ("shoot.yaml", &shoot),
+        ("none/a.yaml", "{apiVersion: v1, kind: ConfigMap}"),
         ("old/profile.yaml", &profile(&versions, &types)),
         (
             "new/profile.yaml",
@@ -211,9 +212,11 @@ fn hostile() -> Dir {
     ])
 }
 
+/// Only an export gets answers for such names. With `-p`, the page shows the profile's error instead.
 const HOSTILE_KINDS: &[&[&str]] = &[
-    &["table", "--format", "html", "<b>profile.yaml"],
-    &["table", "--format", "html", "<b>profile.yaml", "--by", "image"],
+    &["table", "--format", "html", "none", "--stored", "<b>profile.yaml"],
+    &["table", "--format", "html", "none", "--stored", "<b>profile.yaml", "--by", "image"],
+    &["maintain", "--format", "html", "shoot.yaml", "--stored", "<b>profile.yaml", "--explain"],
     &["maintain", "--format", "html", "-p", "<b>profile.yaml", "--with", "shoot.yaml"],
     &["maintain", "--format", "html", "shoot.yaml", "-p", "<b>profile.yaml", "--explain"],
     &["diff", "--format", "html", "old", "new", "--with", "shoot.yaml", "--expand"],
@@ -245,7 +248,9 @@ fn untrusted_names_are_rendered_as_text() {
                            object, embed, [style], [onerror], [onclick]').length";
             assert_eq!(tab.eval(strange), 0, "{label}");
             let text = tab.text("document.body.textContent");
-            for name in ["<img src=x onerror=", "</script><script>", "x<b>x<b>x<b>"] {
+            let names = ["<img src=x onerror=", "</script><script>", "x<b>x<b>x<b>"];
+            let shown = if args.contains(&"-p") { &names[..1] } else { &names };
+            for name in shown {
                 assert!(text.contains(name), "{label}: {name}");
             }
             assert!(!text.contains('\u{202e}'), "{label}");
