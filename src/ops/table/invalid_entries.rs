@@ -6,8 +6,8 @@ use std::collections::BTreeMap;
 use super::filter::matches_any;
 use super::summary::find_usual_flavor;
 use super::{
-    CellDetails, CellLabel, CellValue, ProfileTable, TableColumn, TableError, TableKind,
-    TableRequest, TableRow, TableStyle, VersionHeading,
+    CellDetails, CellLabel, CellValue, ProfileTable, TableColumn, TableError, TableFailure,
+    TableKind, TableRequest, TableRow, TableStyle, VersionHeading,
 };
 use crate::analysis::profile_errors::{AnswerKind, ErrorScope, ProfileErrors, UnknownAnswer};
 use crate::base::model::cloudprofile::CloudProfile;
@@ -118,14 +118,6 @@ impl<'t> TableRequest<'_, 't> {
         }
         Ok(table)
     }
-}
-
-/// Why a command has no table to show.
-#[derive(Debug)]
-pub(crate) enum TableFailure {
-    Unavailable(TableError),
-    /// Nothing is left without the invalid entries.
-    Unknown(Vec<UnknownAnswer>),
 }
 
 /// Removes the default versions that an invalid version could replace.

@@ -33,7 +33,6 @@ pub use build::{build_core_table, build_table};
 pub(crate) use cells::{CellDetails, CellLabel, RegionalException};
 pub use filter::{EmptyTable, TableFilters, unmatched_patterns};
 pub(crate) use hardware::RowHardware;
-pub(crate) use invalid_entries::TableFailure;
 pub(crate) use kubernetes_versions::KubernetesVersionDetails;
 pub(crate) use machine_types::MachineTypeDetails;
 pub use regions::{
@@ -98,6 +97,14 @@ pub enum TableError {
     /// The provider is not supported, or its configuration cannot be decoded.
     UnknownArtifacts(String),
     NoProviderConfig,
+}
+
+/// Why a command has no table to show.
+#[derive(Debug)]
+pub(crate) enum TableFailure {
+    Unavailable(TableError),
+    /// Nothing is left without the invalid entries.
+    Unknown(Vec<UnknownAnswer>),
 }
 
 impl fmt::Display for TableError {
