@@ -70,8 +70,10 @@ impl CatalogCoverage {
                 continue;
             };
             self.has_profiles = true;
-            let indexed =
-                index_hardware(item, snapshot).filter(|(_, index)| !index.catalogs.is_empty());
+            let indexed = index_hardware(item, snapshot);
+            // Without its parent, the provider of a NamespacedCloudProfile is unknown.
+            self.is_uncertain |= indexed.is_none();
+            let indexed = indexed.filter(|(_, index)| !index.catalogs.is_empty());
             let catalogs = indexed.iter().flat_map(|(_, index)| &index.catalogs);
             self.catalogs.extend(catalogs.map(|catalog| catalog.name.clone()));
             if position >= inputs {

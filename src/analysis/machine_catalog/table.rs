@@ -4,8 +4,9 @@ use std::io::{self, BufRead, Read};
 
 use super::{Collector, FORMATS, scale_number};
 use crate::analysis::messages::quoted;
-use crate::base::machine_catalog::{MachineFacts, PROCESSOR};
+use crate::base::machine_catalog::{ACCELERATION, MachineFacts, PROCESSOR};
 use crate::base::model::quantity::Quantity;
+use crate::gardener::provider::azure::ACCELERATED;
 
 /// Every cell of an unknown column is kept, so the limit is lower than for JSON.
 const MAX_BYTES: u64 = 16 << 20;
@@ -60,6 +61,10 @@ impl Column {
             Self::Architecture if cell == "ARCHITECTURE_UNSPECIFIED" => {}
             Self::Architecture => facts
                 .set_feature(&PROCESSOR, [PROCESSOR.normalize(cell).ok_or("`amd64` or `arm64`")?]),
+            // Hardware with accelerated networking also works without it.
+            Self::Capability(name) if name == ACCELERATION.name && cell == ACCELERATED => {
+                facts.set_feature(&ACCELERATION, ACCELERATION.list_values());
+            }
             Self::Capability(name) => {
                 facts.features.insert(name.clone(), values.map(str::to_owned).collect());
             }

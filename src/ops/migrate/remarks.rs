@@ -10,9 +10,9 @@ use crate::analysis::messages::{pluralize, quoted};
 use crate::base::config::Settings;
 use crate::base::grouping::group_by_key;
 use crate::base::machine_catalog::{BOOT_MODE, GENERATION};
-use crate::base::model::cloudprofile::CloudProfile;
+use crate::base::model::cloudprofile::{CloudProfile, MachineType};
 use crate::gardener::capability::{ARCHITECTURE, declared_values};
-use crate::gardener::hardware::HardwareIndex;
+use crate::gardener::hardware::{Authority, HardwareIndex, Size};
 use crate::gardener::provider::azure::{ACCELERATED, NETWORKING};
 
 pub(crate) fn list_remarks(
@@ -41,6 +41,7 @@ pub(crate) fn list_remarks(
     let mut undecided = skipped.clone();
     let mut hints = BTreeSet::new();
     let mut unaccelerated = BTreeSet::new();
+    let mut contradicted = BTreeSet::new();
     for item in &snapshot.input.items {
         let Some((own, (root, index))) = item.body.profile().zip(index_hardware(item, &snapshot))
         else {
@@ -84,6 +85,9 @@ pub(crate) fn list_remarks(
             }
         }
         unaccelerated.extend(list_unaccelerated(own, &index));
+        let wrong =
+            own.machine_types.iter().filter(|machine| is_contradicted(machine, root, &index));
+        contradicted.extend(wrong.map(|machine| *machine.name));
         // These decide whether an image boots.
         for feature in [&GENERATION, &BOOT_MODE] {
             let is_defined = names
@@ -122,7 +126,10 @@ pub(crate) fn list_remarks(
             list(unaccelerated)
         )
     });
-    skipped.chain(undecided).chain(unaccelerated).chain(hints).collect()
+    let contradicted = (!contradicted.is_empty()).then(|| {
+        format!("the catalog contradicts {}; run `cpcap lint` with it", list(contradicted))
+    });
+    skipped.chain(contradicted).chain(undecided).chain(unaccelerated).chain(hints).collect()
 }
 
 fn is_omitted_by_all_flavors(profile: &CloudProfile<'_>, capability: &str) -> bool {
@@ -139,4 +146,33 @@ fn list_unaccelerated<'t>(profile: &CloudProfile<'t>, index: &HardwareIndex<'_>)
             && hardware.capability(NETWORKING).is_some_and(|actual| actual.supported.contains(&ACCELERATED))
     });
     machine_types.map(|machine| *machine.name).collect()
+}
+
+/// The migration changes no architecture or size, and `--set` overrides the catalog.
+fn is_contradicted(
+    machine: &MachineType<'_>,
+    root: &CloudProfile<'_>,
+    index: &HardwareIndex<'_>,
+) -> bool {
+    let hardware = index.look_up(*machine.name);
+    let mut sizes = Size::ALL.into_iter().filter_map(|size| hardware.verify_size(size, machine));
+    let has_wrong_size =
+        sizes.any(|verdict| verdict.authority == Authority::Catalog && !verdict.is_right);
+    let has_wrong_value = root.machine_capabilities.iter().any(|definition| {
+        let name = *definition.name;
+        let declared = declared_values(&machine.capabilities, name);
+        let claimed = if declared.is_empty() { &definition.values[..] } else { declared };
+        claimed.iter().any(|own| {
+            if name == ARCHITECTURE {
+                hardware
+                    .listed_values(name)
+                    .is_some_and(|actual| actual.iter().all(|value| value != own.value))
+            } else {
+                hardware.capability(name).is_some_and(|actual| {
+                    actual.authority == Authority::Catalog && actual.lacking.contains(&own.value)
+                })
+            }
+        })
+    });
+    *machine.usable != Some(false) && (has_wrong_size || has_wrong_value)
 }
