@@ -12,10 +12,20 @@ const FLAVORS: &str = "capabilityFlavors";
 const DRAFT_DEFINITIONS: &str = "capabilities";
 const DRAFT_FLAVORS: [&str; 2] = ["capabilitySets", "capabilityCombinations"];
 
+/// Whether a text is worth parsing for [`complete_fragment`].
+pub(crate) fn may_be_fragment(text: &str) -> bool {
+    !has_outside_comments(text, GROUP)
+}
+
 /// Whether a text is worth parsing for [`rename_draft_fields`].
 pub(crate) fn may_have_draft_fields(text: &str) -> bool {
     DRAFT_FLAVORS.iter().any(|name| text.contains(name))
-        || text.contains(DRAFT_DEFINITIONS) && !text.contains(DEFINITIONS)
+        || text.contains(DRAFT_DEFINITIONS) && !has_outside_comments(text, DEFINITIONS)
+}
+
+/// Takes every `#` for the start of a comment, which at worst has a file parsed in vain.
+fn has_outside_comments(text: &str, word: &str) -> bool {
+    text.lines().filter_map(|line| line.split('#').next()).any(|content| content.contains(word))
 }
 
 pub(crate) fn is_draft_field(name: &str) -> bool {

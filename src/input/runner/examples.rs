@@ -3,11 +3,13 @@
 use super::LoadedInputs;
 use crate::base::finding::Edit;
 use crate::base::model::cursor::Cursor;
-use crate::base::model::object::{GROUP, ObjectKind};
+use crate::base::model::object::ObjectKind;
 use crate::base::sort::StableSort as _;
 use crate::base::source::{FilePosition, LineOrigins, Source};
 use crate::base::yaml;
-use crate::edit::examples::{complete_fragment, may_have_draft_fields, rename_draft_fields};
+use crate::edit::examples::{
+    complete_fragment, may_be_fragment, may_have_draft_fields, rename_draft_fields,
+};
 use crate::edit::patch::Patch;
 use crate::host::Io;
 use crate::input::input_errors::lint_hint;
@@ -15,7 +17,7 @@ use crate::input::input_errors::lint_hint;
 const FRAGMENT: &str = "a fragment as a CloudProfile";
 const DRAFT: &str = "the draft names of GEP-33 as `machineCapabilities` and `capabilityFlavors`";
 
-/// Converts the examples among the files, with one note for each.
+/// Converts the examples in the input, with one note for each.
 pub(super) fn convert_examples(loaded: &mut LoadedInputs<'_>, io: &mut Io<'_>) {
     for input in loaded.all().into_iter().filter(|input| input.fault.is_none()) {
         let source = loaded.sources.get(input.file);
@@ -34,9 +36,9 @@ pub(super) fn convert_examples(loaded: &mut LoadedInputs<'_>, io: &mut Io<'_>) {
 fn convert(source: &Source) -> Option<(Source, String)> {
     let text = source.text();
     // In a directory, a fragment is more likely a patch or a values file.
-    let may_be_fragment =
-        !source.was_searched() && source.is_patch_of().is_none() && !text.contains(GROUP);
-    if !may_be_fragment && !may_have_draft_fields(text) {
+    let reads_fragments =
+        !source.was_searched() && source.is_patch_of().is_none() && may_be_fragment(text);
+    if !reads_fragments && !may_have_draft_fields(text) {
         return None;
     }
     let mut headers = Vec::new();
@@ -45,7 +47,7 @@ fn convert(source: &Source) -> Option<(Source, String)> {
         let tree = &document.tree;
         let Some(root) = tree.root() else { continue };
         let object = Cursor::new(tree, text, root);
-        let header = complete_fragment(tree, text).filter(|_| may_be_fragment);
+        let header = complete_fragment(tree, text).filter(|_| reads_fragments);
         let kind = ObjectKind::from_name(*object.field("kind").string());
         if header.is_some() || kind.is_some_and(|kind| kind != ObjectKind::Shoot) {
             renames.extend(rename_draft_fields(object.field("spec"), text));

@@ -19,7 +19,7 @@ pub(super) fn format_code_block(document: &Document) -> String {
     format!("```text\n{}\n```", text.trim().replace("```", "'''"))
 }
 
-/// Stands in for an answer that depends on an invalid entry.
+/// Replaces an answer that depends on an invalid entry.
 pub(super) fn format_error(error: &ProfileError) -> String {
     escape_paragraph(&format!("Unknown, because of an error at {}", describe_error(error)))
 }
