@@ -6,6 +6,7 @@ pub(crate) mod garden;
 pub mod landscape;
 pub(crate) mod machine_catalog;
 pub(crate) mod manifest_gaps;
+pub(crate) mod merged;
 #[doc(hidden)]
 pub mod messages;
 pub(crate) mod namesakes;

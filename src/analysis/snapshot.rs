@@ -7,14 +7,17 @@ use crate::analysis::landscape::forms::{ShootForm, select_shoot_form};
 use crate::analysis::landscape::pairing::ObjectId;
 use crate::analysis::landscape::{DecodedObject, Landscape, ParsedFile};
 use crate::analysis::resolution::ambiguity::ProfileAmbiguities;
-use crate::analysis::resolution::effective_profile::EffectiveProfile;
-use crate::analysis::resolution::equal_children::EqualChildren;
+use crate::analysis::resolution::effective_profile::{
+    EffectiveProfile, MissingParent, ProfileObjects, first_unreadable_field,
+};
 use crate::analysis::resolution::parents::{ParentIndex, ParentProfile, as_namespaced};
+use crate::analysis::resolution::prepared::UnresolvedShoot;
 use crate::analysis::resolution::references::{ProfileIndex, has_shoots};
 use crate::analysis::resolution::shoot_profiles::{SharedProfile, ShootProfiles};
 use crate::analysis::uncertainty::Uncertainty;
 use crate::base::config::{Preview, ProviderRules};
 use crate::base::model::object::ObjectKind;
+use crate::base::pool::TextPool;
 use crate::base::source::Sources;
 
 /// The decoded objects of one revision. Owns the data that a [`Snapshot`] borrows.
@@ -86,6 +89,8 @@ pub struct Snapshot<'a> {
     effective: HashMap<ObjectId<'a>, OnceLock<Option<SharedProfile<'a>>>>,
     /// The few objects with unreadable fields, which `uses` checks against every changed profile.
     pub(super) partly_readable: OnceLock<Vec<&'a DecodedObject<'a>>>,
+    /// The text of the results that outlive a merged profile.
+    pub(crate) text: TextPool,
 }
 
 impl<'a> Snapshot<'a> {
@@ -113,6 +118,7 @@ impl<'a> Snapshot<'a> {
             shoot_profiles: OnceLock::new(),
             effective: profiles.map(|profile| (profile.object_id(), OnceLock::new())).collect(),
             partly_readable: OnceLock::new(),
+            text: TextPool::default(),
         }
     }
 
@@ -162,25 +168,16 @@ impl<'a> Snapshot<'a> {
         ShootProfiles::build(self.objects.clone(), self.index.clone(), &shoots, effective)
     }
 
-    /// The effective profiles of `shoots`. The merges of children last only as long as the result.
-    pub(crate) fn resolve_temporarily(
+    /// Like [`Self::referred`] for `shoots`, but leaves out the profiles that need a merge.
+    pub(crate) fn resolve_without_merging(
         &self,
         shoots: &[&'a DecodedObject<'a>],
     ) -> ShootProfiles<'a> {
-        let effective = |profile: &'a DecodedObject<'a>| match profile.object.kind {
-            ObjectKind::NamespacedCloudProfile => self.compute_effective(profile),
+        let effective = |profile| match self.nearest_profile(profile)? {
+            Ok(ProfileObjects { parent: Some(_), .. }) => None,
             _ => self.effective(profile).cloned(),
         };
         ShootProfiles::build(self.objects.clone(), self.index.clone(), shoots, effective)
-    }
-
-    /// Like [`Self::referred`], but the first of several equal children stands for all of them.
-    pub(crate) fn resolve_sharing_merges(&self) -> ShootProfiles<'a> {
-        let mut children = EqualChildren::default();
-        let effective = |profile| {
-            self.effective(children.find_first(profile, self.parents(), self.sources)).cloned()
-        };
-        ShootProfiles::build(self.objects.clone(), self.index.clone(), &self.input.all(), effective)
     }
 
     /// The profile of each Shoot in the input that has one.
@@ -207,17 +204,49 @@ impl<'a> Snapshot<'a> {
         &self,
         object: &'a DecodedObject<'a>,
     ) -> Result<&EffectiveProfile<'a>, Uncertainty<'_>> {
+        let profile = self.locate_profile(object)?;
+        self.keep_effective(profile.item).ok_or(Uncertainty::MissingProfile(object))
+    }
+
+    /// Like [`Self::profile_for`], without merging.
+    pub(crate) fn locate_profile(
+        &self,
+        object: &'a DecodedObject<'a>,
+    ) -> Result<ProfileObjects<'a>, Uncertainty<'_>> {
         self.require_unambiguous(object)?;
-        let profile = if object.object.kind == ObjectKind::Shoot {
-            self.candidates(object).first().copied()
-        } else {
-            Some(object)
-        };
-        match profile.and_then(|profile| self.effective(profile)).map(|shared| &**shared) {
-            Some(Ok(profile)) => Ok(profile),
-            Some(Err(orphan)) => Err(Uncertainty::MissingProfile(orphan.item)),
-            None => Err(Uncertainty::MissingProfile(object)),
+        let profile = self.nearest_profile(object).ok_or(Uncertainty::MissingProfile(object))?;
+        profile.map_err(|orphan| Uncertainty::MissingProfile(orphan.item))
+    }
+
+    /// Like [`Self::locate_profile`], for a Shoot that has to be readable.
+    pub(crate) fn locate_shoot_profile(
+        &self,
+        shoot: &'a DecodedObject<'a>,
+    ) -> Result<ProfileObjects<'a>, UnresolvedShoot<'_>> {
+        if let Some(path) = first_unreadable_field(shoot) {
+            return Err(UnresolvedShoot::Unread(shoot, path));
         }
+        if let Some(tie) = self.ties().for_user(shoot) {
+            return Err(UnresolvedShoot::Tied(tie));
+        }
+        let profile = self.nearest_profile(shoot).ok_or(UnresolvedShoot::NoProfile(shoot))?;
+        profile.map_err(UnresolvedShoot::NoParent)
+    }
+
+    /// The profile that an object is or references, with its parent. Ignores ambiguity.
+    pub(crate) fn nearest_profile(
+        &self,
+        object: &'a DecodedObject<'a>,
+    ) -> Option<Result<ProfileObjects<'a>, MissingParent<'a>>> {
+        let item =
+            if object.is_shoot() { self.objects[self.index.referred_by(object)?] } else { object };
+        let Some(child) = as_namespaced(item) else {
+            return Some(Ok(ProfileObjects { item, parent: None }));
+        };
+        Some(match self.parents().find(item, child, self.sources) {
+            Some(nearest) => Ok(ProfileObjects { item, parent: Some(nearest.parent.item) }),
+            None => Err(MissingParent { item, parent: *child.parent.name }),
+        })
     }
 
     /// The parent of a NamespacedCloudProfile.
@@ -256,6 +285,21 @@ impl<'a> Snapshot<'a> {
         let mut problems = self.input.input_problems();
         problems.append(&mut self.context.input_problems());
         problems
+    }
+
+    /// Returns an effective profile that lives as long as the snapshot.
+    pub(crate) fn keep_effective(
+        &self,
+        profile: &'a DecodedObject<'a>,
+    ) -> Option<&EffectiveProfile<'a>> {
+        Result::as_ref(self.effective(profile)?).ok()
+    }
+
+    /// Returns the effective profile. Only that of a CloudProfile is kept for the next call.
+    pub(super) fn merge(&self, profile: &'a DecodedObject<'a>) -> Option<SharedProfile<'a>> {
+        let is_kept = profile.object.kind == ObjectKind::CloudProfile;
+        let kept = is_kept.then(|| self.effective(profile).cloned());
+        kept.flatten().or_else(|| self.compute_effective(profile))
     }
 
     fn effective(&self, profile: &'a DecodedObject<'a>) -> Option<&SharedProfile<'a>> {

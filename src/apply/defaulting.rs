@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use crate::analysis::Snapshot;
 use crate::analysis::landscape::{DecodedObject, Landscape, ObjectSpec};
+use crate::analysis::merged::{MergeSharing, visit_merged};
 use crate::analysis::resolution::effective_profile::{
     SHOOT_RELEVANT_FIELDS, first_unreadable_field,
 };
@@ -13,6 +14,7 @@ use crate::analysis::uses::in_use::has_full_versions;
 use crate::apply::object::{MaterializedObjects, MergedRequest, StoredObject};
 use crate::apply::store::Store;
 use crate::base::config::Settings;
+use crate::base::model::cursor::Cursor;
 use crate::base::model::object::ObjectKind;
 use crate::base::model::shoot::Shoot;
 use crate::gardener::apply::{
@@ -21,7 +23,6 @@ use crate::gardener::apply::{
 use crate::gardener::merge::{DroppedVersions, PreviousState};
 use crate::gardener::shoot::unmanaged::{ImagePolicy, read_shoot};
 use crate::gardener::shoot::{self, ProfileAvailability, ProfileCatalog, ShootRequest};
-use crate::linter::lint;
 
 impl<'a> Store<'a> {
     /// Defaults each request. Objects that `already_exist` keep their expired versions.
@@ -40,36 +41,44 @@ impl<'a> Store<'a> {
         let settings = self.settings;
         let input = Landscape::from_objects(requests.iter().map(|request| request.content.item()));
         let snapshot = Snapshot::new(&input, &profiles, self.sources, &settings.provider_rules);
-        let matchers = snapshot.referred().matchers(settings.preview);
-        let catalogs = lint::build_catalogs(&matchers, settings.now);
-        let mut overlays: HashSet<Arc<FieldOverlay>> = HashSet::new();
-        let mut defaulted = Vec::with_capacity(requests.len());
-        for (request, item) in requests.iter().zip(&input.items) {
-            let mut overlay = request.object.overlay_copy();
-            if item.body.profile().is_some() {
-                let previous = request.previous.as_ref().map(|content| content.item());
-                default_profile(&mut overlay, item, previous.as_ref(), already_exist, settings);
-            } else if let Some(catalog) =
-                readable_profile(&snapshot, item).and_then(|index| catalogs.get(&index))
-            {
-                let sent = read_shoot(item.cursor(), item.release());
-                let mut stored = match &request.previous {
-                    Some(previous) if needs_previous(&sent) => {
-                        default_update(&sent, &Shoot::read(previous.cursor()), catalog, settings)
+        let requests: Vec<_> = requests.iter().zip(&input.items).collect();
+        let overlays = visit_merged(
+            [&snapshot],
+            &requests,
+            |(_, item)| [find_readable_profile(&snapshot, item)],
+            MergeSharing::SameProfile,
+            |[profile], group| {
+                let matcher = profile.map(|profile| profile.matcher(settings.preview));
+                let catalog = profile
+                    .zip(matcher.as_ref())
+                    .map(|(profile, matcher)| profile.admission_catalog(matcher, settings.now));
+                let default = |(request, item): &&(&MergedRequest<'_>, &DecodedObject<'_>)| {
+                    let mut overlay = request.object.overlay_copy();
+                    let previous = request.previous.as_ref();
+                    if let Some(catalog) = &catalog {
+                        let previous = previous.map(|content| content.cursor());
+                        default_shoot(&mut overlay, item, previous, catalog, settings);
+                    } else if item.body.profile().is_some() {
+                        let previous = previous.map(|content| content.item());
+                        default_profile(
+                            &mut overlay,
+                            item,
+                            previous.as_ref(),
+                            already_exist,
+                            settings,
+                        );
                     }
-                    _ => shoot::default_shoot(&sent, ProfileAvailability::Offer(catalog)).shoot,
+                    overlay
                 };
-                let images = ImagePolicy::of(item.cursor(), item.release());
-                for (pool, written) in stored.workers.value.iter_mut().zip(sent.workers.iter()) {
-                    if !images.defaults_image_of(written) {
-                        pool.image = written.image;
-                    }
-                }
-                add_shoot_defaults(&mut overlay, &sent, &stored, catalog);
-            }
-            let overlay = overlays.get(&overlay).cloned().unwrap_or_else(|| {
+                group.iter().map(default).collect()
+            },
+        );
+        let mut distinct: HashSet<Arc<FieldOverlay>> = HashSet::new();
+        let mut defaulted = Vec::with_capacity(requests.len());
+        for ((request, _), overlay) in requests.into_iter().zip(overlays) {
+            let overlay = distinct.get(&overlay).cloned().unwrap_or_else(|| {
                 let overlay = Arc::new(overlay);
-                overlays.insert(Arc::clone(&overlay));
+                distinct.insert(Arc::clone(&overlay));
                 overlay
             });
             defaulted.push(StoredObject { overlay: Some(overlay), ..request.object.clone() });
@@ -78,16 +87,36 @@ impl<'a> Store<'a> {
     }
 }
 
-/// The index of a Shoot's profile, provided that it is unambiguous and both can be read.
-pub(super) fn readable_profile<'a>(
+/// The profile of a Shoot, provided that it is unambiguous and both can be read.
+pub(super) fn find_readable_profile<'a>(
     snapshot: &Snapshot<'a>,
-    shoot: &DecodedObject<'a>,
-) -> Option<usize> {
-    snapshot.require_unambiguous(shoot).ok()?;
-    let (index, profile) = snapshot.referred().of(shoot)?;
-    let is_readable = first_unreadable_field(shoot).is_none()
-        && profile.as_ref().ok()?.unread(SHOOT_RELEVANT_FIELDS).is_none();
-    is_readable.then_some(index)
+    item: &'a DecodedObject<'a>,
+) -> Option<&'a DecodedObject<'a>> {
+    let profile = snapshot.locate_shoot_profile(item).ok().filter(|_| item.is_shoot())?;
+    profile.find_unreadable(SHOOT_RELEVANT_FIELDS).is_none().then_some(profile.item)
+}
+
+fn default_shoot<'a>(
+    overlay: &mut FieldOverlay,
+    item: &'a DecodedObject<'a>,
+    previous: Option<Cursor<'a>>,
+    catalog: &ProfileCatalog<'a>,
+    settings: &Settings,
+) {
+    let sent = read_shoot(item.cursor(), item.release());
+    let mut stored = match previous {
+        Some(previous) if needs_previous(&sent) => {
+            default_update(&sent, &Shoot::read(previous), catalog, settings)
+        }
+        _ => shoot::default_shoot(&sent, ProfileAvailability::Offer(catalog)).shoot,
+    };
+    let images = ImagePolicy::of(item.cursor(), item.release());
+    for (pool, written) in stored.workers.value.iter_mut().zip(sent.workers.iter()) {
+        if !images.defaults_image_of(written) {
+            pool.image = written.image;
+        }
+    }
+    add_shoot_defaults(overlay, &sent, &stored, catalog);
 }
 
 /// Whether an update is defaulted differently from a create, which is much cheaper to compute.

@@ -1,18 +1,22 @@
 //! Applies the forecast of the next maintenance window to stored Shoots.
 
-use std::collections::HashMap;
 use std::sync::Arc;
 
 use crate::analysis::Snapshot;
 use crate::analysis::forecast::{ForecastSubject, Forecaster};
-use crate::apply::defaulting::readable_profile;
+use crate::analysis::landscape::DecodedObject;
+use crate::analysis::merged::{MergeSharing, visit_merged};
+use crate::analysis::resolution::effective_profile::EffectiveProfile;
+use crate::apply::defaulting::find_readable_profile;
 use crate::apply::object::{MaterializedObjects, MergedRequest};
 use crate::apply::store::{BATCH_SIZE, Store};
+use crate::base::config::Settings;
 use crate::base::model::object::ObjectKind;
 use crate::base::model::shoot::Shoot;
+use crate::base::pool::TextPool;
 use crate::gardener::apply::{ShootVersions, VersionField};
+use crate::gardener::maintenance::Maintenance;
 use crate::gardener::shoot::validation::plan_cleanup;
-use crate::linter::lint;
 
 /// A version field, and the version to which maintenance updates it.
 pub(super) type VersionUpdate<'t> = (VersionField<'t>, &'t str);
@@ -61,42 +65,50 @@ impl Store<'_> {
             let profiles = profiles.landscape();
             let snapshot =
                 Snapshot::new(&shoots, &profiles, self.sources, &self.settings.provider_rules);
-            let matchers = snapshot.referred().matchers(self.settings.preview);
-            let now = self.settings.now;
-            let planners = lint::build_planners(&matchers, now);
-            let catalogs = lint::build_catalogs(&matchers, now);
-            let mut forecasters = HashMap::new();
-            for (index, (profile, _)) in &matchers {
-                // Whether the provider's webhook accepts a window depends on `providerConfig`.
-                if profile.has_readable_provider_config()
-                    && let Some((plans, catalog)) = planners.get(index).zip(catalogs.get(index))
-                {
-                    let forecaster =
-                        Forecaster::new(profile, plans.maintenance(), catalog, (now, now));
-                    forecasters.insert(*index, forecaster);
-                }
-            }
-            for (id, item) in ids.into_iter().zip(&shoots.items) {
-                let shoot = &Shoot::read(item.cursor());
-                let Some(window) = readable_profile(&snapshot, item)
-                    .and_then(|index| forecasters.get(&index))
-                    .and_then(|forecaster| {
-                        forecaster.forecast_next_window(ForecastSubject { item, shoot })
-                    })
-                else {
-                    continue;
-                };
-                let maintained = window.resulting_cluster();
-                let updates: Vec<_> = ShootVersions::read(item.cursor())
-                    .fields
-                    .into_iter()
-                    .filter_map(|field| Some((field, field.value_in(&maintained)?)))
-                    .filter(|(field, target)| *field.version != *target)
-                    .collect();
+            let updates = visit_merged(
+                [&snapshot],
+                &shoots.items,
+                |item| [find_readable_profile(&snapshot, item)],
+                MergeSharing::SameProfile,
+                |[profile], group| list_updates(group, profile, self.settings, &snapshot.text),
+            );
+            for (id, updates) in ids.into_iter().zip(updates) {
                 if !updates.is_empty() {
                     visit(id, &updates);
                 }
             }
         }
     }
+}
+
+/// Returns the updates of each of the Shoots of one profile.
+fn list_updates<'t>(
+    shoots: &[&'t DecodedObject<'t>],
+    profile: Option<&EffectiveProfile<'_>>,
+    settings: &Settings,
+    pool: &'t TextPool,
+) -> Vec<Vec<VersionUpdate<'t>>> {
+    // Whether the provider's webhook accepts a window depends on `providerConfig`.
+    let Some(profile) = profile.filter(|profile| profile.has_readable_provider_config()) else {
+        return vec![Vec::new(); shoots.len()];
+    };
+    let now = settings.now;
+    let matcher = profile.matcher(settings.preview);
+    let maintenance = Maintenance::new(&matcher);
+    let catalog = profile.admission_catalog(&matcher, now);
+    let forecaster = Forecaster::new(profile, &maintenance, &catalog, (now, now));
+    let forecast = |item: &&'t DecodedObject<'t>| {
+        let shoot = &Shoot::read(item.cursor());
+        let Some(window) = forecaster.forecast_next_window(ForecastSubject { item, shoot }) else {
+            return Vec::new();
+        };
+        let maintained = window.resulting_cluster();
+        ShootVersions::read(item.cursor())
+            .fields
+            .into_iter()
+            .filter_map(|field| Some((field, pool.intern(field.value_in(&maintained)?))))
+            .filter(|(field, target)| *field.version != *target)
+            .collect()
+    };
+    shoots.iter().map(forecast).collect()
 }

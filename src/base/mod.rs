@@ -16,6 +16,7 @@ pub(crate) mod message;
 #[allow(missing_docs)]
 pub mod model;
 pub(crate) mod pairing;
+pub(crate) mod pool;
 pub mod release;
 pub(crate) mod revisions;
 pub(crate) mod sanitize;

@@ -51,6 +51,16 @@ pub fn parallel_map<'i, T: Sync, R: Send>(
     })
 }
 
+/// Like [`parallel_map`], with one result per item.
+pub(crate) fn map_each<'i, T: Sync, R: Send>(
+    items: &'i [T],
+    batch: usize,
+    work: impl Fn(&'i T) -> R + Sync,
+) -> Vec<R> {
+    let map_batch = |items: &'i [T]| items.iter().map(&work).collect::<Vec<_>>();
+    parallel_map(items, MOST, batch, map_batch, &mut |_, _| {}).into_iter().flatten().collect()
+}
+
 #[cfg(test)]
 mod tests {
     use super::parallel_map;

@@ -1,20 +1,21 @@
 //! Warnings and exit codes shared by `resolve` and `maintain`.
 
 use crate::analysis::landscape::DecodedObject;
-use crate::base::source::Sources;
-use crate::gardener::shoot::ShootError;
+use crate::base::model::path::FieldPath;
+use crate::base::source::{Sources, Span};
 use crate::host::{Exit, Io};
 
 /// Reports a field that the API server cannot default.
 pub(super) fn warn_about_defaulting_error(
     item: &DecodedObject<'_>,
-    error: &ShootError<'_>,
+    span: Span,
+    path: &FieldPath,
     sources: &Sources,
     io: &mut Io<'_>,
 ) {
-    let place = sources.get(item.file).place_of(error.span.start);
+    let place = sources.get(item.file).place_of(span.start);
     let problem = "the API server cannot default this field, so it is used as written";
-    io.complain(&format!("{place}: {}: {problem}; run `cpcap lint` for details", error.path));
+    io.complain(&format!("{place}: {path}: {problem}; run `cpcap lint` for details"));
 }
 
 /// Returns the exit code. An incomplete result takes precedence over findings.

@@ -5,7 +5,8 @@ use std::collections::BTreeSet;
 use crate::analysis::landscape::pairing::AmbiguousPairing;
 use crate::analysis::landscape::{DecodedObject, Landscape, ParsedFile};
 use crate::analysis::profile_errors::ProfileErrors;
-use crate::analysis::resolution::effective_profile::{EffectiveProfile, SHOOT_RELEVANT_FIELDS};
+use crate::analysis::resolution::effective_profile::ProfileObjects;
+use crate::analysis::resolution::effective_profile::SHOOT_RELEVANT_FIELDS;
 use crate::analysis::{Snapshot, Uncertainty, messages};
 use crate::base::config::Settings;
 use crate::base::model::object::ObjectKind;
@@ -110,11 +111,12 @@ pub(crate) fn print_decoding_error(item: &DecodedObject<'_>, sources: &Sources, 
 /// Explains why a profile cannot be shown as a table, if `errors` do not account for a value that
 /// is unreadable in it or its parent.
 pub(crate) fn explain_unusable(
-    profile: &EffectiveProfile<'_>,
+    profile: ProfileObjects<'_>,
     errors: &ProfileErrors,
     sources: &Sources,
 ) -> Option<String> {
-    let (item, path) = profile.unread(SHOOT_RELEVANT_FIELDS).filter(|_| !errors.is_complete)?;
+    let (item, path) =
+        profile.find_unreadable(SHOOT_RELEVANT_FIELDS).filter(|_| !errors.is_complete)?;
     Some(describe_uncertainty(&Uncertainty::UnreadableField(item, path), sources))
 }
 

@@ -1,7 +1,7 @@
 //! Selects one flavor and provider image, with the code of `cpcap match`.
 
 use std::collections::BTreeMap;
-use std::{fmt, slice};
+use std::fmt;
 
 use super::ManifestSet;
 use crate::analysis::landscape::parse_files;
@@ -15,7 +15,9 @@ use crate::gardener::image_selection::ImageSelector;
 use crate::gardener::matching::{Query, ValueOrigins, regions_without_machine_type};
 use crate::gardener::provider::lookup::{MissingArtifact, NoArtifact};
 use crate::linter::lint::describe_uncertainty;
-use crate::ops::match_::{MatchOptions, ProfileMatch, find_unreadable_field, match_profiles};
+use crate::ops::match_::{
+    MatchOptions, NameLookup, ProfileMatch, find_unreadable_field, require_known_names,
+};
 
 /// The argument of [`ManifestSet::select_image`].
 #[derive(Clone, Debug)]
@@ -89,9 +91,10 @@ pub(super) fn select_image(
         bastion: false,
     };
     let profile = find_profile(&snapshot, query.profile, &options)?;
-    let matches = match_profiles(slice::from_ref(&profile), &options, &snapshot)
+    let matched = ProfileMatch::new(&profile, &options, &snapshot);
+    require_known_names(&[&NameLookup::new(&matched, &options.query)], &options)
         .map_err(|error| ImageError(error.to_string()))?;
-    select_in_profile(&matches[0], query)
+    select_in_profile(&matched, query)
 }
 
 /// Returns the only profile with that name, if everything that the selection needs is readable.
@@ -110,8 +113,8 @@ fn find_profile<'a>(
         .items
         .iter()
         .filter(|item| name.is_none_or(|name| item.object.qualified() == name))
-        .filter_map(|item| EffectiveProfile::new(item, snapshot.parents(), sources));
-    let Some(profile) = profiles.next() else {
+        .filter(|item| !item.is_shoot());
+    let Some(item) = profiles.next() else {
         let name = name.map(|name| format!(" `{name}`")).unwrap_or_default();
         return Err(ImageError(format!("the files contain no profile{name}")));
     };
@@ -120,7 +123,8 @@ fn find_profile<'a>(
             "several profiles match; pass a unique name to `in_profile`".to_owned(),
         ));
     }
-    let profile = profile.map_err(|orphan| explain(Uncertainty::MissingProfile(orphan.item)))?;
+    let profile = EffectiveProfile::new(item, snapshot.parents(), sources).and_then(Result::ok);
+    let profile = profile.ok_or_else(|| explain(Uncertainty::MissingProfile(item)))?;
     if let Some((item, path)) =
         find_unreadable_field(&profile, options, snapshot.parents(), sources)
     {

@@ -156,7 +156,7 @@ fn summarize_folder(
             ObjectSpec::CloudProfile(_) => continue,
         };
         success.all += 1;
-        match snapshot.profile_for(item) {
+        match snapshot.locate_profile(item) {
             Ok(_) => success.with += 1,
             Err(reason) => {
                 missing.insert(describe_uncertainty(&reason, sources));

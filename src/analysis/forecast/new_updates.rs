@@ -8,6 +8,7 @@ use super::regressions::ForecastComparison;
 use super::steps::{Component, UpdateStep};
 use super::{Forecast, Forecaster};
 use crate::base::model::time::Time;
+use crate::base::pool::impl_detach;
 use crate::gardener::maintenance::{Cluster, UpdateCause};
 use crate::gardener::shoot::ImageVersion;
 
@@ -36,24 +37,9 @@ pub(crate) struct ScheduledUpdate<'a> {
     minor: Option<(u64, u64)>,
 }
 
-impl<'a> ScheduledUpdate<'a> {
-    /// `map` returns an equal string with another lifetime.
-    pub(crate) fn map_text<'b>(
-        self,
-        mut map: impl FnMut(&'a str) -> &'b str,
-    ) -> ScheduledUpdate<'b> {
-        ScheduledUpdate {
-            component: self.component,
-            date: self.date,
-            from: (map(self.from.0), map(self.from.1)),
-            to: map(self.to),
-            is_forced: self.is_forced,
-            unavailable: self.unavailable.map(map),
-            flavor: self.flavor,
-            minor: self.minor,
-        }
-    }
+impl_detach!(ScheduledUpdate { from, to, unavailable; component, date, is_forced, flavor, minor });
 
+impl<'a> ScheduledUpdate<'a> {
     /// Whether nodes are drained. A Kubernetes patch only restarts kubelet.
     pub(crate) fn drains_nodes(&self) -> bool {
         matches!(self.component, Component::Image(_)) || self.minor.is_some()

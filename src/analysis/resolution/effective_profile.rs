@@ -11,14 +11,14 @@ use crate::analysis::landscape::{DecodedObject, ObjectSpec};
 use crate::analysis::resolution::extension::{
     ProfileExtension, ProfileImageReferences, may_be_truncated,
 };
-use crate::analysis::resolution::parents::{MergedChild, ParentIndex, ParentProfile};
+use crate::analysis::resolution::parents::{MergedChild, ParentIndex};
 use crate::base::config::Preview;
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::cursor::Cursor;
-use crate::base::model::namespaced::NamespacedCloudProfile;
 use crate::base::model::object::{ObjectKind, qualified_name};
 use crate::base::model::path::FieldPath;
 use crate::base::model::time::Time;
+use crate::base::pool::impl_detach;
 use crate::base::source::Sources;
 use crate::gardener::capability::worker;
 use crate::gardener::effective;
@@ -38,6 +38,40 @@ pub struct EffectiveProfile<'a> {
     pub profile: CloudProfile<'a>,
     /// The image references, if the provider is supported.
     pub artifacts: Option<ProfileImageReferences<'a>>,
+}
+
+/// The objects that an effective profile is made of.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct ProfileObjects<'a> {
+    pub item: &'a DecodedObject<'a>,
+    pub parent: Option<&'a DecodedObject<'a>>,
+}
+
+impl<'a> ProfileObjects<'a> {
+    /// The profile, then its parent.
+    pub(crate) fn iter(self) -> impl Iterator<Item = &'a DecodedObject<'a>> {
+        std::iter::once(self.item).chain(self.parent)
+    }
+
+    /// The first of `paths` that is unreadable in the profile or its parent.
+    pub(crate) fn find_unreadable(
+        self,
+        paths: &[&'static str],
+    ) -> Option<(&'a DecodedObject<'a>, FieldPath)> {
+        self.iter().find_map(|item| {
+            Some((item, item.unread.first(paths.iter().copied().map(FieldPath::from))?))
+        })
+    }
+
+    pub(crate) fn name(self) -> ProfileName<'a> {
+        let object = &self.item.object;
+        ProfileName {
+            kind: object.kind,
+            namespace: object.namespace(),
+            name: *object.meta.name,
+            parent: self.parent.map(|parent| *parent.object.meta.name),
+        }
+    }
 }
 
 /// The profile fields that affect Shoots.
@@ -143,6 +177,8 @@ pub struct ProfileName<'t> {
     pub parent: Option<&'t str>,
 }
 
+impl_detach!(ProfileName { namespace, name, parent; kind });
+
 /// Applies the provider's mutating webhook to a copy of the spec.
 fn apply_mutation<'a>(
     written: &CloudProfile<'a>,
@@ -180,35 +216,26 @@ impl<'a> EffectiveProfile<'a> {
         let Some(nearest) = parents.find(item, child, sources) else {
             return Some(Err(MissingParent { item, parent: *child.parent.name }));
         };
-        Some(Ok(Self::merge_child(item, child, nearest.parent, parents, None)))
-    }
-
-    /// Merges `child`, which stands for the spec of `item`. The inherited entries are taken from
-    /// `sibling`, another merge of the same parent, instead of being copied.
-    pub(crate) fn merge_child(
-        item: &'a DecodedObject<'a>,
-        child: &NamespacedCloudProfile<'a>,
-        parent: &ParentProfile<'a>,
-        parents: &ParentIndex<'a>,
-        sibling: Option<Self>,
-    ) -> Self {
-        let (spec, references) = sibling.map(|merge| (merge.profile, merge.artifacts)).unzip();
+        let parent = nearest.parent;
         // Inactive versions are kept: the manifest is assumed to describe the stored object.
         let extension = ProfileExtension::new(item, *parent.profile.provider_type, &parents.rules);
         let mut defaulted =
             ProfileExtension::spec_of_child(extension.as_ref(), child, &parent.vocabulary);
         merge::apply_defaults(&mut defaulted);
-        let MergedChild { merged, .. } = MergedChild::reusing(&defaulted, parent, spec);
+        let MergedChild { merged, .. } = MergedChild::new(&defaulted, parent);
         let artifacts = parent.provided.as_ref().map(|in_parent| {
-            ProfileImageReferences::merge_reusing(
+            ProfileImageReferences::merged(
                 in_parent,
                 extension.as_ref(),
                 &merged.profile,
                 &parent.vocabulary,
-                references.flatten(),
             )
         });
-        Self { item, parent: Some(parent.item), profile: merged.profile, artifacts }
+        Some(Ok(Self { item, parent: Some(parent.item), profile: merged.profile, artifacts }))
+    }
+
+    pub(crate) fn objects(&self) -> ProfileObjects<'a> {
+        ProfileObjects { item: self.item, parent: self.parent }
     }
 
     /// The merged spec before defaulting.
@@ -238,10 +265,7 @@ impl<'a> EffectiveProfile<'a> {
     /// The first of `paths` that is unreadable in the profile or its parent.
     #[must_use]
     pub fn unread(&self, paths: &[&'static str]) -> Option<(&'a DecodedObject<'a>, FieldPath)> {
-        let first_unreadable = |item: &'a DecodedObject<'a>| {
-            Some((item, item.unread.first(paths.iter().copied().map(FieldPath::from))?))
-        };
-        first_unreadable(self.item).or_else(|| first_unreadable(self.parent?))
+        self.objects().find_unreadable(paths)
     }
 
     /// Whether everything in `providerConfig` is known. That includes a profile without one.
@@ -350,13 +374,7 @@ impl<'a> EffectiveProfile<'a> {
     /// The kind, namespace and name of the profile.
     #[must_use]
     pub fn name(&self) -> ProfileName<'a> {
-        let object = &self.item.object;
-        ProfileName {
-            kind: object.kind,
-            namespace: object.namespace(),
-            name: *object.meta.name,
-            parent: self.parent.map(|parent| *parent.object.meta.name),
-        }
+        self.objects().name()
     }
 
     /// The path of the spec that Shoots use.

@@ -9,8 +9,6 @@ use crate::analysis::resolution::parents::{ParentIndex, as_namespaced};
 use crate::base::model::cursor::Cursor;
 use crate::base::source::{Place, Sources, Span};
 
-const MACHINE_TYPES: &str = "machineTypes";
-
 #[derive(PartialEq, Eq, Hash)]
 struct MergeKey<'a> {
     parent: ObjectId<'a>,
@@ -22,7 +20,6 @@ struct MergeKey<'a> {
 #[derive(Default)]
 pub(crate) struct EqualChildren<'a> {
     first: HashMap<MergeKey<'a>, &'a DecodedObject<'a>>,
-    ignored_field: Option<&'static str>,
 }
 
 fn list_fields<'a>(item: &'a DecodedObject<'_>) -> Vec<(&'a str, Cursor<'a>)> {
@@ -30,10 +27,6 @@ fn list_fields<'a>(item: &'a DecodedObject<'_>) -> Vec<(&'a str, Cursor<'a>)> {
 }
 
 impl<'a> EqualChildren<'a> {
-    pub(crate) fn ignoring_machine_types() -> Self {
-        Self { first: HashMap::new(), ignored_field: Some(MACHINE_TYPES) }
-    }
-
     /// Returns the first profile so far that has the effective spec of `item`. That may be `item`.
     pub(crate) fn find_first(
         &mut self,
@@ -52,8 +45,7 @@ impl<'a> EqualChildren<'a> {
         else {
             return item;
         };
-        let mut fields = list_fields(item);
-        fields.retain(|(name, _)| Some(*name) != self.ignored_field);
+        let fields = list_fields(item);
         let key = MergeKey {
             parent: nearest.parent.item.object_id(),
             fields: fields

@@ -200,7 +200,7 @@ pub fn unreadable_profile_fields(
 }
 
 /// The provider image references (such as AMIs) of an effective profile.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub struct ProfileImageReferences<'a> {
     /// The provider, which determines how images are looked up.
     pub provider: &'static Provider,
@@ -239,26 +239,13 @@ impl<'a> ProfileImageReferences<'a> {
         profile: &CloudProfile<'a>,
         vocabulary: &Vocabulary<'a>,
     ) -> Self {
-        Self::merge_reusing(parent, own, profile, vocabulary, None)
-    }
-
-    /// Like [`Self::merged`], but takes the inherited entries from the merge of a `sibling`.
-    pub(crate) fn merge_reusing(
-        parent: &ProfileExtension<'a>,
-        own: Option<&ProfileExtension<'a>>,
-        profile: &CloudProfile<'a>,
-        vocabulary: &Vocabulary<'a>,
-        sibling: Option<Self>,
-    ) -> Self {
         let inherited = Self::for_profile(parent, profile);
         // The parent's `providerConfig` applies unchanged unless both have one.
         let own = own.and_then(|own| own.part.as_ref());
         let (Some(part), Some(_)) = (own, &parent.part) else {
             return inherited;
         };
-        let sibling = sibling.and_then(|references| Arc::into_inner(references.config));
-        let config =
-            inherited.provider.merge_reusing(&inherited.config, &part.config, vocabulary, sibling);
+        let config = inherited.provider.merged(&inherited.config, &part.config, vocabulary);
         let undecodable = inherited.undecodable.or_else(|| part.undecodable(Webhook::Controller));
         Self { config: Arc::new(config), undecodable, ..inherited }
     }

@@ -21,4 +21,4 @@ pub use self::{
 };
 
 #[cfg(test)]
-mod reuse_tests;
+mod index_tests;

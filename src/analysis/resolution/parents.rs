@@ -266,22 +266,9 @@ impl<'a> MergedChild<'a> {
     /// Converts a child to its parent's format and merges the two.
     #[must_use]
     pub fn new(child: &CloudProfile<'a>, parent: &ParentProfile<'a>) -> Self {
-        Self::reusing(child, parent, None)
-    }
-
-    /// Like [`Self::new`], but takes the inherited entries from the merge of a `sibling`.
-    pub(crate) fn reusing(
-        child: &CloudProfile<'a>,
-        parent: &ParentProfile<'a>,
-        mut sibling: Option<CloudProfile<'a>>,
-    ) -> Self {
         let mut uniform = child.clone();
         merge::convert_to_parent_format(&mut uniform, &parent.vocabulary);
-        if let Some(sibling) = &mut sibling {
-            merge::reset_to_parent(sibling, &parent.profile);
-        }
-        let inherited = sibling.unwrap_or_else(|| parent.profile.clone());
-        let merged = merge::merge_in(parent.item.release(), inherited, &uniform);
+        let merged = merge::merge_in(parent.item.release(), parent.profile.clone(), &uniform);
         Self { uniform, merged }
     }
 }

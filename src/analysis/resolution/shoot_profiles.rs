@@ -1,6 +1,6 @@
 //! The effective profiles that Shoots reference, each computed once.
 
-use std::collections::{BTreeMap, HashMap};
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use crate::analysis::landscape::{DecodedObject, Landscape, ObjectSpec};
@@ -18,8 +18,6 @@ pub struct ShootProfiles<'a> {
     items: Vec<&'a DecodedObject<'a>>,
     index: ProfileIndex<'a>,
     profiles: BTreeMap<usize, SharedProfile<'a>>,
-    /// For the position of each referenced profile, its key in `profiles`. Several can share one.
-    keys: HashMap<usize, usize>,
     /// The first profile of each kind, name and namespace.
     named: BTreeMap<(ObjectKind, &'a str, &'a str), &'a DecodedObject<'a>>,
 }
@@ -58,17 +56,13 @@ impl<'a> ShootProfiles<'a> {
         mut effective: impl FnMut(&'a DecodedObject<'a>) -> Option<SharedProfile<'a>>,
     ) -> Self {
         let mut profiles = BTreeMap::new();
-        let mut keys = HashMap::new();
-        let mut first_positions = HashMap::new();
         for shoot in users.iter().filter(|item| matches!(item.body, ObjectSpec::Shoot(_))) {
             if let Some(position) = index.referred_by(shoot)
                 && let Some(item) = items.get(position)
-                && !keys.contains_key(&position)
+                && !profiles.contains_key(&position)
                 && let Some(profile) = effective(item)
             {
-                let key = *first_positions.entry(Arc::as_ptr(&profile)).or_insert(position);
-                keys.insert(position, key);
-                profiles.insert(key, profile);
+                profiles.insert(position, profile);
             }
         }
         let mut named = BTreeMap::new();
@@ -80,7 +74,7 @@ impl<'a> ShootProfiles<'a> {
                 named.entry(key).or_insert(item);
             }
         }
-        Self { items, index, profiles, keys, named }
+        Self { items, index, profiles, named }
     }
 
     /// Adds the capability definitions of enabled preview features.
@@ -115,13 +109,13 @@ impl<'a> ShootProfiles<'a> {
         &self,
         shoot: &DecodedObject<'a>,
     ) -> Option<(usize, &Result<EffectiveProfile<'a>, MissingParent<'a>>)> {
-        let position = *self.keys.get(&self.index.referred_by(shoot)?)?;
+        let position = self.position_of(shoot)?;
         Some((position, &**self.profiles.get(&position)?))
     }
 
-    /// The profile that a Shoot names, even if it shares the merge of another.
-    pub(crate) fn find_object(&self, shoot: &DecodedObject<'a>) -> Option<&'a DecodedObject<'a>> {
-        self.items.get(self.index.referred_by(shoot)?).copied()
+    /// The index of a Shoot's profile, whether or not that is resolved.
+    pub(crate) fn position_of(&self, shoot: &DecodedObject<'a>) -> Option<usize> {
+        self.index.referred_by(shoot)
     }
 
     /// Finds a profile by kind and name in any namespace.

@@ -4,7 +4,6 @@ use std::collections::{BTreeMap, HashMap};
 
 use crate::analysis::Snapshot;
 use crate::analysis::landscape::{DecodedObject, Landscape, ObjectSpec};
-use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::analysis::resolution::references::nearest_file;
 use crate::analysis::uses::in_use;
 use crate::analysis::uses::keys::{ShootKey, pending_keys, profile_keys, shoot_keys};
@@ -111,25 +110,11 @@ struct UsageCollector<'s, 'a> {
 impl<'s, 'a> UsageCollector<'s, 'a> {
     fn resolving_prefixes(snapshot: &'s Snapshot<'a>, now: Time) -> Self {
         let mut collector = Self::new(snapshot, Some(now));
-        let mut by_profile: BTreeMap<usize, Vec<&'a DecodedObject<'a>>> = BTreeMap::new();
-        let objects = snapshot.objects().iter().copied();
-        for item in objects.chain(snapshot.other_forms()) {
-            if item.object.kind == ObjectKind::Shoot
-                && snapshot.require_unambiguous(item).is_ok()
-                && let Some(position) = snapshot.index().referred_by(item)
-            {
-                by_profile.entry(position).or_default().push(item);
-            }
-        }
-        for (position, shoots) in by_profile {
-            // Bypasses the snapshot's cache, so that only one merged profile is in memory at a time.
-            let profile = snapshot.objects()[position];
-            if let Some(Ok(profile)) =
-                EffectiveProfile::new(profile, snapshot.parents(), snapshot.sources)
-            {
-                collector.prefixes.add(shoots.into_iter(), &profile, now);
-            }
-        }
+        let objects = snapshot.objects().iter().copied().chain(snapshot.other_forms());
+        let shoots = objects.filter(|item| item.is_shoot());
+        let profile_of = |shoot| Some(snapshot.locate_profile(shoot).ok()?.item);
+        let shoots = shoots.map(|shoot| (shoot, profile_of(shoot)));
+        collector.prefixes = ResolvedPrefixes::for_shoots(snapshot, shoots, now);
         collector
     }
 

@@ -1,10 +1,7 @@
 //! Answers which objects use a profile entry. `uses`, `retire`, `diff`, `lint --old` and the
 //! language server all go through these functions, so they agree.
 
-use std::collections::BTreeMap;
-
 use crate::analysis::landscape::{DecodedObject, ObjectSpec};
-use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::analysis::resolution::references::nearest_file;
 use crate::analysis::uses::in_use::{self, UsageConflict};
 use crate::analysis::uses::required_fields::{self, RequiredFields};
@@ -116,22 +113,11 @@ impl<'a> Snapshot<'a> {
         stored_profile: impl Fn(&'a DecodedObject<'a>) -> &'a DecodedObject<'a>,
         now: Time,
     ) -> ResolvedPrefixes<'a> {
-        let mut by_profile = BTreeMap::new();
-        for shoot in &uses.shoots {
-            let profile = shoot.through.unwrap_or(uses.item);
-            let (_, shoots) =
-                by_profile.entry(profile.object_id()).or_insert((profile, Vec::new()));
-            shoots.push(shoot.item);
-        }
-        let mut versions = ResolvedPrefixes::default();
-        for (profile, shoots) in by_profile.into_values() {
-            if let Some(Ok(profile)) =
-                EffectiveProfile::new(stored_profile(profile), self.parents(), self.sources)
-            {
-                versions.add(shoots.into_iter(), &profile, now);
-            }
-        }
-        versions
+        let shoots = uses
+            .shoots
+            .iter()
+            .map(|shoot| (shoot.item, Some(stored_profile(shoot.through.unwrap_or(uses.item)))));
+        ResolvedPrefixes::for_shoots(self, shoots, now)
     }
 
     /// The uses that conflict with updating a profile from `old` to `new`, which is in this revision.

@@ -3,8 +3,10 @@
 
 use std::collections::BTreeMap;
 
+use crate::analysis::Snapshot;
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::landscape::pairing::ObjectId;
+use crate::analysis::merged::{MergeSharing, visit_merged};
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::analysis::uses::{EntryKey, EntryKind};
 use crate::base::model::shoot::Shoot;
@@ -44,6 +46,30 @@ impl<'a> ResolvedPrefixes<'a> {
         for (item, written) in partial {
             self.0.insert(item.object_id(), resolve_versions(&written, &catalog));
         }
+    }
+
+    /// Resolves the prefixes of Shoots, each with its profile. Merges only the profiles that it needs.
+    pub(super) fn for_shoots(
+        snapshot: &Snapshot<'a>,
+        shoots: impl Iterator<Item = (&'a DecodedObject<'a>, Option<&'a DecodedObject<'a>>)>,
+        now: Time,
+    ) -> Self {
+        let shoots: Vec<_> = shoots.filter(|(item, _)| decode_if_partial(item).is_some()).collect();
+        let sharing = MergeSharing::EqualChildren;
+        let resolved = visit_merged(
+            [snapshot],
+            &shoots,
+            |(_, profile)| [*profile],
+            sharing,
+            |[profile], group| {
+                let mut prefixes = Self::default();
+                if let Some(profile) = profile {
+                    prefixes.add(group.iter().map(|(item, _)| *item), profile, now);
+                }
+                group.iter().map(|(item, _)| prefixes.0.remove_entry(&item.object_id())).collect()
+            },
+        );
+        Self(resolved.into_iter().flatten().collect())
     }
 
     /// The entry that a prefix resolves to. `position` is the pool index, or `None` for the control

@@ -1,5 +1,6 @@
 //! Computes a version's classification at a given time, and when it changes.
 
+use crate::base::pool::impl_detach_for_enum;
 use std::fmt;
 
 use super::time::Time;
@@ -73,6 +74,8 @@ pub enum CurrentClassification<'a> {
     /// Any other word, also the empty one.
     Unknown(&'a str),
 }
+
+impl_detach_for_enum!(CurrentClassification { Unknown; Known(classification) });
 
 impl serde::Serialize for CurrentClassification<'_> {
     fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {

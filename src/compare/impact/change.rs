@@ -10,6 +10,7 @@ use crate::analysis::forecast::FlavorValues;
 use crate::base::config::risk::RiskKind;
 use crate::base::model::lifecycle::{Classification, CurrentClassification};
 use crate::base::model::time::Time;
+use crate::base::pool::impl_detach;
 use crate::base::source::Place;
 use crate::gardener::provider::lookup::MissingArtifact;
 
@@ -44,6 +45,11 @@ pub(crate) struct Change<'a> {
     /// Whether the flavor effect concerns only expired versions or unusable machine types.
     pub is_out_of_service: bool,
 }
+
+impl_detach!(Change {
+    what, entry, machine_types, volume_types, images, regions, pools, forced_targets;
+    causes, before, after, old, new, past_expiration, version_step, flavor, is_out_of_service
+});
 
 /// What the diff of a Shoot does not show about its new Kubernetes or image version.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]

@@ -2,6 +2,7 @@
 
 use super::causes::ProfileComparison;
 use super::compatibility::is_defined_locally;
+use crate::base::pool::impl_detach;
 use crate::gardener::flavor_map::succession::FlavorPairing;
 use crate::gardener::shoot::ImageVersion;
 
@@ -13,6 +14,8 @@ pub(crate) struct FlavorEdit<'a> {
     /// The flavors that have other values of one capability, each with that capability.
     pub edited: Vec<(String, &'a str)>,
 }
+
+impl_detach!(FlavorEdit { version, edited; added, removed });
 
 /// Returns nothing if `machineCapabilities` changes, because that edit accounts for the flavors.
 pub(super) fn list_flavor_edits<'a>(comparison: ProfileComparison<'_, 'a>) -> Vec<FlavorEdit<'a>> {

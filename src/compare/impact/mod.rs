@@ -30,7 +30,6 @@ mod schedule;
 mod selections;
 mod shared;
 mod shoots;
-mod text_copy;
 mod unknown_users;
 mod updates;
 mod upgrade_paths;
@@ -40,6 +39,8 @@ use std::borrow::Cow;
 use std::fmt;
 
 use crate::analysis::forecast::ProfileEdits;
+use crate::base::pool::impl_detach;
+use crate::base::pool::{Detach, TextPool};
 
 pub(crate) use capability_edits::{CapabilityEdit, list_capability_edits};
 pub use change::Risk;
@@ -109,6 +110,32 @@ pub enum ImpactDetail<'a> {
     Added,
 }
 
+impl<'p> Detach<'p> for ImpactDetail<'_> {
+    type Detached = ImpactDetail<'p>;
+
+    fn detach(self, pool: &'p TextPool) -> ImpactDetail<'p> {
+        match self {
+            Self::Impossible { refusal, gone } => ImpactDetail::Impossible { refusal, gone },
+            Self::NoArtifact(missing, moves) => {
+                ImpactDetail::NoArtifact(missing, moves.detach(pool))
+            }
+            Self::Artifact(moves) => ImpactDetail::Artifact(moves.detach(pool)),
+            Self::Stuck(missing) => ImpactDetail::Stuck(missing.detach(pool)),
+            Self::Maintenance(missing) => ImpactDetail::Maintenance(missing),
+            Self::Incompatible => ImpactDetail::Incompatible,
+            Self::Removed => ImpactDetail::Removed,
+            Self::Flavor => ImpactDetail::Flavor,
+            Self::Default => ImpactDetail::Default,
+            Self::Changed => ImpactDetail::Changed,
+            Self::Classification => ImpactDetail::Classification,
+            Self::Format => ImpactDetail::Format,
+            Self::Vocabulary => ImpactDetail::Vocabulary,
+            Self::Compatible => ImpactDetail::Compatible,
+            Self::Added => ImpactDetail::Added,
+        }
+    }
+}
+
 /// Describes the worker pools that have no upgrade path.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct MissingUpgradePath<'a> {
@@ -119,6 +146,8 @@ pub struct MissingUpgradePath<'a> {
     /// The Kubernetes versions of the affected pools. Empty means all.
     pub kubernetes: Vec<&'a str>,
 }
+
+impl_detach!(MissingUpgradePath { kubernetes; fault, in_place });
 
 /// The variants of [`ImpactDetail`] without their details, from most to least severe.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -244,6 +273,8 @@ pub struct ArtifactReplacement<'a> {
     pub after: Option<String>,
 }
 
+impl_detach!(ArtifactReplacement { region; image, before, after });
+
 /// Identifies an entry of a profile or Shoot.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct ImpactEntry<'a> {
@@ -252,6 +283,8 @@ pub struct ImpactEntry<'a> {
     pub of: &'a str,
     pub name: Cow<'a, str>,
 }
+
+impl_detach!(ImpactEntry { of, name; list });
 
 impl ImpactKind {
     /// All kinds, from most to least severe.
@@ -376,6 +409,8 @@ pub(crate) struct ObjectImpact<'a> {
     /// The new revision, if the object is a profile.
     pub profile: Option<ProfileOutline>,
 }
+
+impl_detach!(ObjectImpact { changes, risks, updates, releases, flavor_edits; profile });
 
 /// Compares two revisions of a profile at `now`. `users` are the Shoots that reference it in both.
 pub(crate) fn profile_changes<'a>(

@@ -10,6 +10,7 @@ use crate::analysis::messages::rejections::format_version;
 use crate::analysis::messages::{group_by_key, join_with_and};
 use crate::base::config::risk::RiskKind;
 use crate::base::model::lifecycle::Classification;
+use crate::base::pool::impl_detach;
 use crate::base::revisions::Revisions;
 use crate::base::source::Place;
 use crate::gardener::maintenance::MaintainedPool;
@@ -65,6 +66,8 @@ pub(crate) struct ReleaseImpact<'a> {
     /// Empty if the impact is derived from the profile alone, or belongs to a risk.
     pub pools: Vec<AffectedPool<'a>>,
 }
+
+impl_detach!(ReleaseImpact { machine_types, baseline, pools; effect, place, profile, reason });
 
 impl ReleaseEffectKind {
     pub(crate) fn for_flavor(change: &FlavorChange) -> Self {

@@ -7,6 +7,7 @@ use crate::analysis::forecast::Regression;
 use crate::analysis::messages::group_by_key;
 use crate::base::config::risk::RiskKind;
 use crate::base::model::time::Time;
+use crate::base::pool::impl_detach;
 use crate::base::sort::StableSort as _;
 use crate::base::source::Place;
 use crate::gardener::maintenance::{Cluster, MaintainedPool};
@@ -38,6 +39,11 @@ pub(crate) struct ShootRisk<'a> {
     /// What is wrong with the version that maintenance updates to, if that leads to the risk.
     pub release: Option<ReleaseImpact<'a>>,
 }
+
+impl_detach!(ShootRisk {
+    entries, pools, release;
+    kind, is_networking, date, effect, reason, short_reason, place
+});
 
 impl<'a> ShootRisk<'a> {
     /// The risk to any pool of the machine types that a release concerns.

@@ -4,6 +4,7 @@ use super::AffectedPool;
 use crate::analysis::forecast::{Component, ScheduledUpdate};
 use crate::analysis::landscape::DecodedObject;
 use crate::base::model::shoot::Shoot;
+use crate::base::pool::impl_detach;
 use crate::gardener::nodes::{NodeRange, PoolState, is_hibernated};
 
 /// An update of one Shoot that the old revision does not have.
@@ -15,6 +16,8 @@ pub(crate) struct ShootUpdate<'a> {
     /// Empty if the update drains no nodes, or the Shoot is hibernated.
     pub drained: Vec<DrainedPool>,
 }
+
+impl_detach!(ShootUpdate { update, shoot; drained });
 
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct DrainedPool {

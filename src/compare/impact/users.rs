@@ -5,6 +5,7 @@ use std::cmp::Ordering;
 use crate::analysis::landscape::DecodedObject;
 use crate::base::model::natural::natural_all;
 use crate::base::model::shoot::Shoot;
+use crate::base::pool::impl_detach;
 use crate::base::source::Place;
 
 /// A worker pool, or the whole Shoot if `pool` is empty.
@@ -19,6 +20,8 @@ pub struct AffectedPool<'a> {
     /// landscapes.
     pub at: Place,
 }
+
+impl_detach!(AffectedPool { namespace, shoot, pool, region; at });
 
 impl<'a> AffectedPool<'a> {
     /// Refers to a whole Shoot.

@@ -10,7 +10,6 @@ use super::node_limits::find_capped_shoots;
 use super::pairing::PairedRevisions;
 use super::pairs::objects::{self, ComparedRevisions, ComparisonInputs, MatcherPair, ObjectPair};
 use super::pairs::recreated::RecreatedShoots;
-use super::pairs::shoots::ReferencedProfiles;
 use super::pairs::stored_shoots::{SimulatedShoots, StoredShoots, index_shoots};
 use super::pairs::{added_profiles, deletions, shadows};
 use super::provider_lists::examine_provider_lists;
@@ -24,7 +23,6 @@ use super::{
 use crate::analysis::Snapshot;
 use crate::analysis::landscape::shoot_counts::ShootCounts;
 use crate::analysis::landscape::{DecodedObject, Landscape};
-use crate::analysis::resolution::shoot_profiles::ProfileMatchers;
 use crate::apply::{Decisions, MaterializedObjects, OutdatedExports, Store};
 use crate::base::config::Settings;
 use crate::base::coverage::CoverageGap;
@@ -35,6 +33,8 @@ use crate::compare::plan::hazards::add_hazards;
 /// Owns what the result of [`analyze_pairs`] borrows.
 #[derive(Default)]
 pub(super) struct AnalysisStorage<'a> {
+    /// See [`ComparedRevisions::keeps_merged_children`].
+    pub keeps_merged_children: bool,
     simulation: SimulationStorage<'a>,
     compared: Option<ComparedRevisions<'a>>,
     impacts: ImpactStorage<'a>,
@@ -52,7 +52,6 @@ struct SimulationStorage<'a> {
 struct ImpactStorage<'a> {
     inputs: Option<ComparisonInputs<'a>>,
     matchers: Option<Vec<MatcherPair<'a>>>,
-    shoot_matchers: Option<Revisions<ProfileMatchers<'a, 'a>>>,
 }
 
 /// What the simulated API server makes of a change.
@@ -105,7 +104,7 @@ pub(super) fn analyze_pairs<'a>(
         snapshots,
         sources,
         settings,
-        keeps_merged_children: extent == ComparisonExtent::Deployment,
+        keeps_merged_children: storage.keeps_merged_children,
     });
     let after = &compared.snapshots.new;
     sort_missing_profiles(pairs, after, &mut gaps.unknown, &mut gaps.notes);
@@ -244,18 +243,9 @@ fn compute_impacts<'a>(
     pairs: &[ObjectPair<'a>],
     storage: &'a mut ImpactStorage<'a>,
 ) -> (Vec<ChangedObject<'a>>, Vec<ObjectDetails<'a>>) {
-    let Settings { preview, now, .. } = *compared.settings;
     let inputs = &*storage.inputs.insert(compared.prepare_comparisons(pairs));
     let matchers = &*storage.matchers.insert(objects::build_matchers(inputs));
-    let Some(profiles) = compared.shoot_profiles(pairs) else {
-        return compared.compare(inputs, matchers, None);
-    };
-    let shoot_matchers = profiles.map(|profiles| profiles.matchers(preview));
-    let shoot_matchers = &*storage.shoot_matchers.insert(shoot_matchers);
-    let referenced = profiles
-        .zip(shoot_matchers.as_ref())
-        .map(|(profiles, matchers)| ReferencedProfiles::new(profiles, matchers, now));
-    compared.compare(inputs, matchers, Some(&referenced))
+    compared.compare(inputs, matchers)
 }
 
 /// Accounts for the placeholders in a change, and returns the questions that they leave open.

@@ -55,6 +55,15 @@ pub(crate) struct ComparisonStorage<'a> {
     analysis: AnalysisStorage<'a>,
 }
 
+impl ComparisonStorage<'_> {
+    /// Also keeps the merges of the unchanged children, which callers of the library expect.
+    fn keeping_merged_children() -> Self {
+        let mut storage = Self::default();
+        storage.analysis.keeps_merged_children = true;
+        storage
+    }
+}
+
 /// Compares two revisions like [`diff`], and returns the complete result.
 pub(crate) fn compare_revisions<'a>(
     revisions: ParsedRevisions<'a>,

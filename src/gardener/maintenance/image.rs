@@ -6,6 +6,7 @@ use crate::base::model::lifecycle::Classification;
 use crate::base::model::normalised::NormalisedComparison;
 use crate::base::model::time::Time;
 use crate::base::model::version::Version;
+use crate::base::pool::impl_detach_for_enum;
 use crate::gardener::maintenance::choose::{self, CurrentVersion, UpdateCandidate};
 use crate::gardener::maintenance::{
     Absence, CandidateSkipReason, Cluster, ForcedUpdateScope, KubeletConstraint, MaintainedPool,
@@ -54,6 +55,11 @@ pub enum ImageFilter<'t> {
     InPlace(InPlaceFault<'t>),
 }
 
+impl_detach_for_enum!(ImageFilter {
+    Architecture, ContainerRuntimes, Kubelet, InPlace;
+    Capabilities, Cri
+});
+
 /// Why a version is not a valid in-place update target.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum InPlaceFault<'t> {
@@ -64,6 +70,8 @@ pub enum InPlaceFault<'t> {
     /// The current version is below this minimum.
     BelowMinimum(&'t str),
 }
+
+impl_detach_for_enum!(InPlaceFault { BelowMinimum; Unsupported, NoMinimum });
 
 impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
     /// Plans the image update of the pool at index `pool_index`.

@@ -25,6 +25,9 @@ use crate::base::model::lifecycle::CurrentClassification;
 use crate::base::model::normalised;
 use crate::base::model::time::Time;
 use crate::base::model::version::Version;
+use crate::base::pool::impl_detach;
+use crate::base::pool::impl_detach_for_enum;
+use crate::base::pool::{Detach, TextPool};
 use crate::gardener::capability::WorkerRequirements;
 use crate::gardener::matching::{self, IndexedMachineType, Matcher};
 
@@ -94,6 +97,18 @@ pub enum Outcome<'t> {
     },
 }
 
+impl<'p> Detach<'p> for Outcome<'_> {
+    type Detached = Outcome<'p>;
+
+    fn detach(self, pool: &'p TextPool) -> Outcome<'p> {
+        match self {
+            Self::Stays(reason) => Outcome::Stays(reason),
+            Self::Moves(update) => Outcome::Moves(update.detach(pool)),
+            Self::Fails { cause, fault } => Outcome::Fails { cause: cause.detach(pool), fault },
+        }
+    }
+}
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum NoUpdateReason {
     /// No update is required, and automatic updates are disabled.
@@ -116,6 +131,8 @@ pub struct VersionUpdate<'t> {
     pub how: UpdateMethod,
 }
 
+impl_detach!(VersionUpdate { to, state, cause; index, how });
+
 /// The reason for an update.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum UpdateCause<'t> {
@@ -125,6 +142,8 @@ pub enum UpdateCause<'t> {
     Expired,
     Automatic,
 }
+
+impl_detach_for_enum!(UpdateCause { Missing; Expired, Automatic });
 
 /// Why maintenance does not find the current version.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -136,6 +155,8 @@ pub enum Absence<'t> {
     /// The version is in the profile, but this filter excludes it.
     Filtered(ImageFilter<'t>),
 }
+
+impl_detach_for_enum!(Absence { OtherCase, Filtered; Unlisted });
 
 /// How the target version was selected.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

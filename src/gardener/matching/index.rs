@@ -5,9 +5,10 @@ use std::sync::Arc;
 
 use super::{IndexedImageVersion, IndexedMachineType, Matcher, count_occurrence, empty_cache};
 use crate::base::model::cloudprofile::{CloudProfile, MachineImageVersion, MachineType};
+use crate::base::source::Span;
+use crate::base::yaml::NodeId;
 use crate::gardener::capability::worker::{complete_flavor, implies_update_type};
 use crate::gardener::capability::{BitLayout, CapabilityRow, Vocabulary, architecture};
-use crate::gardener::merge::is_inherited;
 
 impl<'a, 't> Matcher<'a, 't> {
     /// Indexes a profile, which must already be defaulted and canonicalised.
@@ -140,4 +141,9 @@ impl<'a, 't> Matcher<'a, 't> {
         is_inherited(entry.at(), entry.expirable.node, original.version.expirable.node)
             .then(|| original.flavors.clone())
     }
+}
+
+/// Whether the merged entry that was read from `node`, at `span`, is the parent's `original`.
+fn is_inherited(span: Span, node: Option<NodeId>, original: Option<NodeId>) -> bool {
+    span.is_elsewhere() && node.is_some() && node == original
 }

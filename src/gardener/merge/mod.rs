@@ -11,7 +11,6 @@ mod lifecycle;
 mod list;
 mod prepare;
 mod render;
-mod reset;
 mod stored;
 mod verbs;
 
@@ -26,7 +25,6 @@ pub use list::{EntryProvenance, ImageEntry, MergeProvenance, MergedEntry, says_m
 pub use prepare::{DroppedVersion, DroppedVersions, PreviousState, apply_defaults, version_list};
 pub(crate) use render::array_or_null;
 pub use render::{RawObject, render, render_alone};
-pub(crate) use reset::{is_inherited, reset_list, reset_to_parent};
 pub use stored::stored;
 pub use verbs::{Verb, verbs};
 

@@ -11,7 +11,7 @@ use crate::base::model::cursor::Spanned;
 use crate::base::model::schema::Type;
 use crate::base::source::Span;
 use crate::base::yaml::NodeId;
-use crate::gardener::merge::{array_or_null, is_inherited, keep_last_duplicates, reset_list};
+use crate::gardener::merge::{array_or_null, keep_last_duplicates};
 use crate::gardener::provider::Provider;
 use crate::gardener::provider::config::{
     MachineType, ProviderImage, ProviderImages, ProviderVersion,
@@ -38,21 +38,10 @@ pub fn merge_images<'t>(
     parent: &ProviderImages<'t>,
     child: &ProviderImages<'t>,
 ) -> ProviderImages<'t> {
-    merge_reusing(merge, parent, child, None)
-}
-
-/// Like [`merge_images`], but takes the inherited versions from the merge of a `sibling`.
-pub(super) fn merge_reusing<'t>(
-    merge: VersionMergeStrategy,
-    parent: &ProviderImages<'t>,
-    child: &ProviderImages<'t>,
-    sibling: Option<ProviderImages<'t>>,
-) -> ProviderImages<'t> {
     if merge == VersionMergeStrategy::Never {
         return parent.clone();
     }
-    let mut images = sibling.map(|config| config.images.value).unwrap_or_default();
-    reset_list(&mut images, &parent.images, reset_image);
+    let mut images = parent.images.value.clone();
     keep_last_duplicates(&mut images, |image| *image.name);
     let mut child_images = child.images.value.clone();
     keep_last_duplicates(&mut child_images, |image| *image.name);
@@ -67,8 +56,6 @@ pub(super) fn merge_reusing<'t>(
         if merge == VersionMergeStrategy::ByVersion {
             keep_last_duplicates(versions, |version| *version.version);
         }
-        // A landscape keeps hundreds of merged lists in memory.
-        versions.shrink_to_fit();
     }
     let name = |machine_type: &MachineType<'t>| *machine_type.name;
     let in_parent: HashSet<&str> = parent.machine_types.iter().map(name).collect();
@@ -82,16 +69,6 @@ pub(super) fn merge_reusing<'t>(
         of_regions: parent.of_regions.clone(),
         machine_types,
     }
-}
-
-fn reset_image<'t>(image: &mut ProviderImage<'t>, parent: &ProviderImage<'t>) -> bool {
-    if (image.at, image.name.span) != (parent.at, parent.name.span) {
-        return false;
-    }
-    reset_list(&mut image.versions.value, &parent.versions, |entry, original| {
-        is_inherited(entry.at, entry.node, original.node)
-    });
-    true
 }
 
 /// A version entry that the merge discards.

@@ -342,22 +342,11 @@ impl Provider {
         child: &ProviderImages<'t>,
         vocabulary: &Vocabulary<'_>,
     ) -> ProviderImages<'t> {
-        self.merge_reusing(parent, child, vocabulary, None)
-    }
-
-    /// Like [`Self::merged`], but takes the inherited entries from the merge of a `sibling`.
-    pub(crate) fn merge_reusing<'t>(
-        &self,
-        parent: &ProviderImages<'t>,
-        child: &ProviderImages<'t>,
-        vocabulary: &Vocabulary<'_>,
-        sibling: Option<ProviderImages<'t>>,
-    ) -> ProviderImages<'t> {
         let mut child = child.clone();
         if let Some(convert) = self.convert {
             convert(&mut child, !vocabulary.is_empty());
         }
-        merge::merge_reusing(self.merge, parent, &child, sibling)
+        merge::merge_images(self.merge, parent, &child)
     }
 }
 

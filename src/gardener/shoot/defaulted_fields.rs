@@ -3,6 +3,8 @@
 use crate::base::model::cursor::IntOrString;
 use crate::base::model::lifecycle::Classification;
 use crate::base::model::shoot::{Shoot, Worker};
+use crate::base::pool::impl_detach;
+use crate::base::pool::impl_detach_for_enum;
 use crate::base::yaml::AnnotationStep;
 use crate::gardener::shoot::catalog::ProfileCatalog;
 
@@ -17,12 +19,16 @@ pub struct DefaultedField<'a> {
     pub rule: DefaultSource,
 }
 
+impl_detach!(DefaultedField { value; worker, path, rule });
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum DefaultedValue<'a> {
     Text(&'a str),
     Bool(bool),
     Int(i64),
 }
+
+impl_detach_for_enum!(DefaultedValue { Text; Bool(value), Int(value) });
 
 /// How a default was chosen (`docs/gardener/shoot.md#defaulting-by-the-server`,
 /// `docs/gardener/shoot.md#defaulting-by-the-mutator`).

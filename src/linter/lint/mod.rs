@@ -1,5 +1,6 @@
 //! The lint pipeline: decodes the input, runs the rules on each object and collects the findings.
 
+mod by_profile;
 mod conflicts;
 mod cross_object;
 pub(crate) mod decisions;
@@ -12,7 +13,6 @@ mod profile_errors;
 mod provider;
 mod public;
 mod request;
-mod rounds;
 mod shoot;
 mod shoot_forecast;
 mod shoot_hazards;
@@ -38,6 +38,7 @@ use crate::analysis::landscape::{DecodedObject, Landscape, ObjectSpec, duplicate
 use crate::analysis::resolution::extension::{self, ProfileExtension};
 use crate::analysis::resolution::parents::ParentIndex;
 use crate::analysis::resolution::projects::ProjectNames;
+use crate::analysis::resolution::shoot_profiles::ProfileMatchers;
 use crate::analysis::uses::dependents::ShootsByProfile;
 use crate::base::config::{Operation, Settings};
 use crate::base::deployment::ApplyMode;
@@ -72,7 +73,6 @@ pub(crate) use postprocess::sort_findings;
 pub(crate) use profile_errors::{ValidatedProfiles, validate_profiles};
 pub use public::{lint, lint_paired, lint_parsed, lint_with_context, lint_with_progress};
 pub(crate) use request::{LintRequest, LintedUpdate};
-pub(crate) use shoot::{build_catalogs, build_planners};
 pub use uncertainty::describe_uncertainty;
 pub(crate) use update::{introduced_errors, lint_as_update};
 pub(crate) use upgrade::take_upgrade_findings;
@@ -144,13 +144,12 @@ fn check_snapshot<'a>(
     let patches = &ShootPatches::new(&landscape.patches);
     let mut items = landscape.all();
     items.retain(|item| is_rendered(item.file, item.document));
-    let mut batches = Vec::new();
-    let mut finished = 0;
-    for round in rounds::split_into_rounds(&items, snapshot) {
-        let previous = round.iter().filter_map(|item| pairs.of(item));
-        let referred =
-            snapshot.resolve_temporarily(&Vec::from_iter(round.iter().copied().chain(previous)));
-        let matchers = referred.matchers(settings.preview);
+    let previous = items.iter().filter_map(|item| pairs.of(item));
+    let referred =
+        &snapshot.resolve_without_merging(&Vec::from_iter(items.iter().copied().chain(previous)));
+    let lint = |items: &[&'a DecodedObject<'a>],
+                matchers: &ProfileMatchers<'_, '_>,
+                progress: &mut dyn FnMut(usize, usize)| {
         let run = LintContext {
             sources,
             parents: snapshot.parents(),
@@ -158,10 +157,11 @@ fn check_snapshot<'a>(
             conflicts,
             shoots: shoot::ShootLintContext {
                 ambiguities: snapshot.ties(),
-                profiles: &referred,
-                catalogs: &shoot::build_catalogs(&matchers, settings.now),
-                maintenance: &shoot::build_planners(&matchers, settings.now),
-                image_lookups: &shoot::build_image_lookups(&referred),
+                profiles: referred,
+                matchers,
+                catalogs: &shoot::build_catalogs(matchers, settings.now),
+                maintenance: &shoot::build_planners(matchers, settings.now),
+                image_lookups: &shoot::build_image_lookups(matchers),
                 projects,
                 hides_profiles: landscape.hides_profiles() || context.hides_profiles(),
             },
@@ -171,11 +171,21 @@ fn check_snapshot<'a>(
             settings,
             creation_settings: creation_settings.as_ref().unwrap_or(settings),
         };
-        let lint = |items: &[&'a DecodedObject<'a>]| lint_batch(items, pairs, decisions, run);
-        let mut report = |count, _| progress(finished + count, items.len());
-        batches.extend(threads::parallel_map(&round, threads::MOST, BATCH_SIZE, lint, &mut report));
-        finished += round.len();
-    }
+        let lint_batch = |items: &[&'a DecodedObject<'a>]| -> Vec<_> {
+            items.iter().map(|item| lint_item(item, pairs, decisions, run)).collect()
+        };
+        let batches = threads::parallel_map(items, threads::MOST, BATCH_SIZE, lint_batch, progress);
+        batches.into_iter().flatten().collect()
+    };
+    let batches = by_profile::lint_by_profile(
+        &items,
+        snapshot,
+        referred,
+        pairs,
+        settings.preview,
+        lint,
+        progress,
+    );
     let mut partial = Vec::from_iter(templates);
     partial.extend(partly_checked_documents(landscape));
     let mut conditions = Conditions::default();
@@ -189,25 +199,22 @@ fn check_snapshot<'a>(
     BatchResult { findings, conditions, partial, possible_users: conflicts.possible_users.clone() }
 }
 
-fn lint_batch<'a>(
-    items: &[&'a DecodedObject<'a>],
+fn lint_item<'a>(
+    item: &'a DecodedObject<'a>,
     pairs: &StoredObjects<'a>,
     decisions: Option<DecisionLookup<'_>>,
     run: LintContext<'a>,
 ) -> BatchResult {
     let mut out = BatchResult::default();
-    for item in items {
-        let start = out.findings.len();
-        if !lint_object(item, pairs.of(item), run, &mut out.findings) {
-            out.partial.push((item.file, item.document.index));
-        }
-        if let Some(decision) = decisions.map(|decide| decide(item)) {
-            add_conditions(item, decision, &out.findings[start..], run, &mut out.conditions);
-            if decision.is_new_shoot {
-                for warning in find_creation_warnings(item, &out.findings[start..], run) {
-                    out.conditions.insert(&warning, Condition::NewShoot);
-                    out.findings.push(warning);
-                }
+    if !lint_object(item, pairs.of(item), run, &mut out.findings) {
+        out.partial.push((item.file, item.document.index));
+    }
+    if let Some(decision) = decisions.map(|decide| decide(item)) {
+        add_conditions(item, decision, &out.findings, run, &mut out.conditions);
+        if decision.is_new_shoot {
+            for warning in find_creation_warnings(item, &out.findings, run) {
+                out.conditions.insert(&warning, Condition::NewShoot);
+                out.findings.push(warning);
             }
         }
     }
@@ -271,7 +278,7 @@ fn partly_checked_documents(landscape: &Landscape<'_>) -> Vec<(FileId, usize)> {
     broken.chain(patches).chain(unknown).collect()
 }
 
-/// The result of one batch of objects.
+/// The result for some objects.
 #[derive(Default)]
 struct BatchResult {
     findings: Vec<Finding>,

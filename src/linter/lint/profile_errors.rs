@@ -115,6 +115,7 @@ fn find_rejections<'a>(
         shoots: ShootLintContext {
             ambiguities: snapshot.ties(),
             profiles: unrelated.referred(),
+            matchers: &Default::default(),
             catalogs: &Default::default(),
             maintenance: &Default::default(),
             image_lookups: &Default::default(),
@@ -138,10 +139,7 @@ fn find_rejections<'a>(
         findings.stable_sort_by_key(|finding| (!is_decoding_error(finding), finding.place.span));
         findings
     };
-    let lint_batch = |items: &[_]| items.iter().map(lint).collect::<Vec<_>>();
-    let batches =
-        threads::parallel_map(items, threads::MOST, BATCH_SIZE, lint_batch, &mut |_, _| {});
-    batches.into_iter().flatten().collect()
+    threads::map_each(items, BATCH_SIZE, lint)
 }
 
 fn convert_findings<'a>(

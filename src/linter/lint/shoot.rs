@@ -12,7 +12,7 @@ use crate::analysis::landscape::rejected_fields::RejectedFields;
 use crate::analysis::manifest_gaps::ManifestGaps;
 use crate::analysis::resolution::ambiguity::ProfileAmbiguities;
 use crate::analysis::resolution::effective_profile::{
-    EffectiveProfile, IDENTITY_FIELDS, SHOOT_RELEVANT_FIELDS,
+    EffectiveProfile, IDENTITY_FIELDS, MissingParent, SHOOT_RELEVANT_FIELDS,
 };
 use crate::analysis::resolution::projects::ProjectNames;
 use crate::analysis::resolution::shoot_profiles::{ProfileMatchers, ShootProfiles};
@@ -36,6 +36,8 @@ static SHOOT_RULES: LazyLock<Vec<&'static Rule>> =
 #[derive(Clone, Copy)]
 pub(super) struct ShootLintContext<'a> {
     pub(super) profiles: &'a ShootProfiles<'a>,
+    /// The profiles of the Shoots at hand. `profiles` lacks the merged ones.
+    pub(super) matchers: &'a ProfileMatchers<'a, 'a>,
     pub(super) catalogs: &'a BTreeMap<usize, ProfileCatalog<'a>>,
     pub(super) maintenance: &'a BTreeMap<usize, PlanCache<'a>>,
     pub(super) image_lookups: &'a BTreeMap<usize, ImageLookupCache<'a, 'a>>,
@@ -46,7 +48,7 @@ pub(super) struct ShootLintContext<'a> {
 }
 
 /// Builds the admission lookup tables of each referenced profile.
-pub(crate) fn build_catalogs<'a>(
+pub(super) fn build_catalogs<'a>(
     matchers: &'a ProfileMatchers<'a, 'a>,
     now: Time,
 ) -> BTreeMap<usize, ProfileCatalog<'a>> {
@@ -60,7 +62,7 @@ pub(crate) fn build_catalogs<'a>(
 }
 
 /// Builds the maintenance planner of each referenced profile.
-pub(crate) fn build_planners<'a>(
+pub(super) fn build_planners<'a>(
     matchers: &'a ProfileMatchers<'a, 'a>,
     now: Time,
 ) -> BTreeMap<usize, PlanCache<'a>> {
@@ -70,12 +72,11 @@ pub(crate) fn build_planners<'a>(
 
 /// Builds the image lookup of each profile with a supported provider.
 pub(super) fn build_image_lookups<'a>(
-    referred: &'a ShootProfiles<'a>,
+    matchers: &'a ProfileMatchers<'a, 'a>,
 ) -> BTreeMap<usize, ImageLookupCache<'a, 'a>> {
-    let lookup = |(index, effective): (usize, &'a EffectiveProfile<'a>)| {
-        Some((index, build_image_lookup(effective)?))
-    };
-    referred.profiles().filter_map(lookup).collect()
+    let lookups =
+        matchers.iter().map(|(index, (profile, _))| (*index, build_image_lookup(profile)));
+    lookups.filter_map(|(index, lookup)| Some((index, lookup?))).collect()
 }
 
 impl<'a> ShootLintContext<'a> {
@@ -86,6 +87,17 @@ impl<'a> ShootLintContext<'a> {
         shoot: &Shoot<'a>,
     ) -> bool {
         matches!(self.find_profile(item, shoot), ProfileLookup::Known(..))
+    }
+
+    fn resolve_profile(
+        self,
+        item: &DecodedObject<'a>,
+    ) -> Option<(usize, Result<&'a EffectiveProfile<'a>, MissingParent<'a>>)> {
+        let index = self.profiles.position_of(item)?;
+        match self.matchers.get(&index) {
+            Some((profile, _)) => Some((index, Ok(profile))),
+            None => Some((index, Err(*self.profiles.of(item)?.1.as_ref().err()?))),
+        }
     }
 
     fn find_profile(self, item: &'a DecodedObject<'a>, shoot: &Shoot<'a>) -> ProfileLookup<'a> {
@@ -99,7 +111,7 @@ impl<'a> ShootLintContext<'a> {
         if self.ambiguities.for_user(item).is_some() {
             return unknown;
         }
-        match self.profiles.of(item) {
+        match self.resolve_profile(item) {
             None | Some((_, Err(_))) if self.hides_profiles => unknown,
             Some((_, Err(no_parent)))
                 if no_parent.item.unread.hides_any(["spec.parent".into()]) =>
@@ -118,7 +130,7 @@ impl<'a> ShootLintContext<'a> {
                 }
             }
             None => ProfileLookup::Absent(reference),
-            Some((_, Err(no_parent))) => ProfileLookup::NoParent(reference, *no_parent),
+            Some((_, Err(no_parent))) => ProfileLookup::NoParent(reference, no_parent),
             Some((index, Ok(effective))) => {
                 self.catalogs.get(&index).map_or(ProfileLookup::Absent(reference), |catalog| {
                     ProfileLookup::Known(effective, catalog)
@@ -163,8 +175,7 @@ pub(super) fn lint_shoot<'a>(
     let profile = profiles.find_profile(item, written);
     let profile_index = profiles
         .profiles
-        .of(item)
-        .map(|(index, _)| index)
+        .position_of(item)
         .filter(|_| !matches!(profile, ProfileLookup::Unread { .. }));
     let mut extension = ExtensionInputs {
         provider: settings.provider_rules.of(*written.provider.provider_type),

@@ -259,7 +259,7 @@ fn describe_users<'u>(
 
 /// Renders the output of `cpcap match`.
 fn render_match(result: MappedView<'_>) -> String {
-    format_code_block(&table::render_text(&[result], HOVER_OPTIONS).quiet(true))
+    format_code_block(&table::render_text(&result, HOVER_OPTIONS).quiet(true))
 }
 
 /// Runs a `cpcap match` query, limited to `region` if the profile has it.

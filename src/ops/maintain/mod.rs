@@ -5,6 +5,8 @@ mod admission;
 mod artifact;
 mod calendar;
 mod cleanup;
+mod flavor_names;
+mod fleet;
 mod node_totals;
 mod nodes;
 mod profile;
@@ -20,6 +22,7 @@ use crate::analysis::messages::codes::codes;
 use crate::analysis::resolution::effective_profile::ProfileName;
 use crate::base::model::object::qualified_name;
 use crate::base::model::time::Time;
+use crate::base::pool::impl_detach;
 use crate::base::source::Sources;
 use crate::gardener::maintenance::{
     Absence, ImageFilter, ImagesFault, NoUpdateReason, Outcome, Transition, UpdateCause,
@@ -32,11 +35,14 @@ pub(crate) use calendar::{
     TimelineChange, VersionCalendar, VersionTimeline, build_calendar, compare_calendars,
 };
 pub(crate) use cleanup::{SettingChange, WindowCleanup, list_cleanups};
+pub(crate) use flavor_names::FlavorNames;
+pub(crate) use fleet::{
+    FleetForecast, SimulatedShoot, build_calendars, simulate_profiles, simulate_shoots,
+};
 pub(crate) use node_totals::NodesOnDate;
 pub(crate) use profile::find_missing_upgrade_paths;
 pub use shoot::ForecastOptions;
 pub use simulation::{MaintenanceForecast, forecast_profiles, forecast_shoot, forecast_shoots};
-pub(crate) use simulation::{resolve_profiles, simulate_shoots};
 pub(crate) use windows::FleetSimulator;
 
 /// The version of the JSON format. Adding fields does not change it.
@@ -51,6 +57,8 @@ pub struct DocumentLocation<'v> {
     /// Position of the document in the file, from 0.
     pub document: usize,
 }
+
+impl_detach!(DocumentLocation { file; document });
 
 /// The kind of simulation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -113,6 +121,11 @@ pub struct ShootForecast<'a> {
     pub later: Option<Time>,
 }
 
+impl_detach!(ShootForecast {
+    namespace, name, place, profile, windows, profile_place;
+    auto_update, windows_are, has_pools, later
+});
+
 /// The automatic update settings of a Shoot.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
@@ -140,6 +153,8 @@ pub struct WindowForecast<'a> {
     /// The result for the control plane, followed by those for the worker pools.
     pub versions: Vec<VersionForecast<'a>>,
 }
+
+impl_detach!(WindowForecast { versions; date, at, fails });
 
 /// The component that a version belongs to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -231,6 +246,11 @@ pub struct VersionForecast<'a> {
     pub nth: usize,
 }
 
+impl_detach!(VersionForecast {
+    pool, image, before, after, cause, missing, candidates, becomes;
+    what, strategy, outcome, stays, chosen, fault, reason, moves_to_nothing, nth
+});
+
 /// A version before or after a window.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
@@ -255,6 +275,11 @@ pub struct VersionDetails<'a> {
     pub no_artifact: Option<String>,
 }
 
+impl_detach!(VersionDetails {
+    version, classification;
+    flavor, tied_flavors, artifact, no_artifact
+});
+
 /// Why a version is missing.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
@@ -269,6 +294,8 @@ pub struct MissingVersionReport<'a> {
     pub filter: Option<FilterReport<'a>>,
 }
 
+impl_detach!(MissingVersionReport { why, filter });
+
 /// A filter.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
@@ -282,6 +309,8 @@ pub struct FilterReport<'a> {
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub values: Vec<&'a str>,
 }
+
+impl_detach!(FilterReport { name, values });
 
 /// A potential target of an automatic image update.
 #[derive(Debug, Serialize, JsonSchema)]
@@ -305,6 +334,8 @@ pub struct UpdateCandidate<'a> {
     #[serde(skip)]
     pub message: String,
 }
+
+impl_detach!(UpdateCandidate { version, classification, removed_by, values; message });
 
 /// The version lifecycle of a profile.
 #[derive(Debug, Serialize, JsonSchema)]

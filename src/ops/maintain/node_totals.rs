@@ -6,10 +6,11 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::nodes::{list_node_actions, running_pools};
-use super::{MaintenanceForecast, ShootForecast, SimulationMode, VersionForecast, WindowForecast};
+use super::{FleetForecast, ShootForecast, SimulationMode, VersionForecast, WindowForecast};
 use crate::base::model::shoot::Shoot;
 use crate::base::model::time::Time;
 use crate::gardener::nodes::{NodeAction, NodeRange};
+use crate::ops::maintain::SimulatedShoot;
 
 /// What one window does to the nodes of one pool.
 #[derive(Clone, Copy, Debug)]
@@ -39,11 +40,11 @@ pub(crate) struct NodesOnDate {
     pub shoots: usize,
 }
 
-impl<'v> MaintenanceForecast<'v> {
+impl<'v> FleetForecast<'v> {
     /// Lists each pool once for each window that updates it, with the strongest action.
     pub(crate) fn pool_updates(&'v self) -> Vec<PoolUpdate<'v>> {
         let mut updates = Vec::new();
-        for (shoot, (item, _)) in self.report.shoots.iter().zip(&self.shoots) {
+        for (shoot, SimulatedShoot { item, .. }) in self.report.shoots.iter().zip(&self.shoots) {
             let pools = running_pools(item, &Shoot::read(item.cursor()));
             let mut previous: &[VersionForecast<'_>] = &[];
             for window in &shoot.windows {

@@ -7,8 +7,6 @@ mod invalid_entries;
 mod unknown_names;
 mod unreadable;
 
-use std::fmt;
-
 use crate::analysis::Snapshot;
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::base::model::cloudprofile::CloudProfile;
@@ -17,7 +15,7 @@ use crate::gardener::matching::{Matcher, Query, ResolvedQuery};
 use crate::gardener::provider::lookup::Catalog;
 
 pub(crate) use invalid_entries::{find_fatal_error, withhold_answers};
-use unknown_names::{describe_unknown_name, describe_unknown_region, find_unknown_names};
+pub(crate) use unknown_names::{MatchError, NameLookup, require_known_names};
 pub(crate) use unreadable::{COMPATIBILITY_FIELDS, find_unreadable_field};
 
 /// What to match.
@@ -43,49 +41,8 @@ pub(crate) struct ProfileMatch<'p, 't> {
     pub regions: Vec<&'t str>,
 }
 
-/// Something was requested that no profile has. Each message suggests an alternative.
-#[derive(Debug)]
-pub(crate) enum MatchError {
-    UnknownNames(Vec<String>),
-    UnknownRegion(String),
-}
-
-impl fmt::Display for MatchError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::UnknownNames(messages) => f.write_str(&messages.join("; ")),
-            Self::UnknownRegion(message) => f.write_str(message),
-        }
-    }
-}
-
-impl std::error::Error for MatchError {}
-
-/// Returns a match for each profile that has all of the requested names.
-pub(crate) fn match_profiles<'p, 't>(
-    profiles: &'p [EffectiveProfile<'t>],
-    options: &MatchOptions<'_>,
-    snapshot: &Snapshot<'t>,
-) -> Result<Vec<ProfileMatch<'p, 't>>, MatchError> {
-    let mut matches: Vec<_> =
-        profiles.iter().map(|profile| ProfileMatch::new(profile, options, snapshot)).collect();
-    let unknown: Vec<_> = find_unknown_names(&matches)
-        .iter()
-        .map(|name| describe_unknown_name(name, &options.query, &matches))
-        .collect();
-    if !unknown.is_empty() {
-        return Err(MatchError::UnknownNames(unknown));
-    }
-    let is_known = |region: &str| matches.iter().any(|matched| matched.regions.contains(&region));
-    if let Some(region) = options.regions.iter().find(|region| !is_known(region)) {
-        return Err(MatchError::UnknownRegion(describe_unknown_region(region, profiles)));
-    }
-    matches.retain(|matched| matched.entries.missing.is_empty());
-    Ok(matches)
-}
-
 impl<'p, 't> ProfileMatch<'p, 't> {
-    fn new(
+    pub(crate) fn new(
         profile: &'p EffectiveProfile<'t>,
         options: &MatchOptions<'_>,
         snapshot: &Snapshot<'t>,

@@ -6,6 +6,7 @@ use super::documents::MigrationInputs;
 use crate::analysis::Manifests;
 use crate::analysis::landscape::forms::ShootForm;
 use crate::analysis::landscape::{DecodedObject, InputFile, ParsedFile, parse_files};
+use crate::analysis::merged::{MergeSharing, visit_merged};
 use crate::analysis::messages::{self, artifacts};
 use crate::analysis::resolution::effective_profile::SHOOT_RELEVANT_FIELDS;
 use crate::analysis::resolution::prepared::PreparedProfile;
@@ -164,25 +165,33 @@ fn resolve_shoots<'f>(
         Manifests::with_preview(files, [], Preview::default()).with_shoot_form(ShootForm::Stored);
     let snapshot = manifests.snapshot(sources, &settings.provider_rules);
     let landscape = snapshot.input;
-    let referred = snapshot.referred();
-    let matchers = referred.matchers(Preview::default());
-    let prepared = PreparedProfile::all(&matchers, settings.now);
-
     let mut positions: BTreeMap<FileId, usize> = BTreeMap::new();
-    for item in &landscape.items {
+    let shoots = landscape.items.iter().filter_map(|item| {
         let position = count_occurrence(&mut positions, item.file) - 1;
-        let Some((index, _)) = referred.of(item) else {
-            continue;
-        };
-        let Some(shoot) = item.shoot() else {
-            continue;
-        };
-        let is_readable = snapshot
-            .profile_for(item)
-            .is_ok_and(|effective| effective.unread(SHOOT_RELEVANT_FIELDS).is_none())
-            && item.unread.is_empty();
-        let profile = prepared.get(&index).filter(|_| is_readable);
-        let pools = profile.map(|profile| resolve_shoot(item, &shoot, profile));
+        (item.is_shoot() && snapshot.nearest_profile(item).is_some()).then_some((item, position))
+    });
+    let shoots: Vec<_> = shoots.collect();
+    let find_readable_profile = |item| {
+        let profile = snapshot.locate_profile(item).ok().filter(|_| item.unread.is_empty())?;
+        profile.find_unreadable(SHOOT_RELEVANT_FIELDS).is_none().then_some(profile.item)
+    };
+    let resolved = visit_merged(
+        [&snapshot],
+        &shoots,
+        |(item, _)| [find_readable_profile(item)],
+        MergeSharing::SameProfile,
+        |[profile], group| {
+            let matcher = profile.map(|profile| profile.matcher(Preview::default()));
+            let prepared = profile
+                .zip(matcher.as_ref())
+                .map(|(profile, matcher)| PreparedProfile::new(profile, matcher, settings.now));
+            let resolve = |item: &DecodedObject<'_>| {
+                Some(resolve_shoot(item, &item.shoot()?, prepared.as_ref()?))
+            };
+            group.iter().map(|(item, _)| resolve(item)).collect()
+        },
+    );
+    for ((item, position), pools) in shoots.into_iter().zip(resolved) {
         visit(item, position, pools);
     }
 }

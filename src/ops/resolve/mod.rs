@@ -18,6 +18,7 @@ use crate::base::model::lifecycle::CurrentClassification;
 use crate::base::model::path::FieldPath;
 use crate::base::model::shoot::{Shoot, Worker};
 use crate::base::model::time::Time;
+use crate::base::pool::impl_detach;
 use crate::base::yaml::AnnotationStep;
 use crate::gardener::capability::{SelectionOutcome, WorkerRequirements};
 use crate::gardener::provider::lookup::MissingArtifact;
@@ -25,8 +26,8 @@ use crate::gardener::shoot::{AdmittedShoot, DefaultSource, DefaultedField, PoolS
 use crate::ops::maintain::{DocumentLocation, find_pool_reference};
 
 pub(crate) use flavors::PoolFlavor;
+pub(crate) use shoots::{ResolvedFleet, resolve_fleet, resolve_single_shoot};
 pub use shoots::{ResolvedShoots, resolve, resolve_snapshot};
-pub(crate) use shoots::{resolve_single_shoot, resolve_validated};
 pub use write::WriteDefaultsError;
 
 /// A Shoot after defaulting.
@@ -78,6 +79,8 @@ pub struct ResolvedValue<'v> {
     #[schemars(with = "Option<String>", extend("enum" = DefaultSource::CODES))]
     pub rule: Option<DefaultSource>,
 }
+
+impl_detach!(ResolvedValue { value; rule });
 
 /// The defaulting rules that applied, by pool index and field.
 struct AppliedDefaults(BTreeMap<(Option<usize>, String), DefaultSource>);

@@ -3,9 +3,11 @@
 use std::collections::{BTreeMap, HashMap};
 
 use crate::analysis::landscape::{DecodedObject, Landscape, ParsedFile};
+use crate::analysis::merged::{MergeSharing, visit_merged};
 use crate::analysis::profile_errors::{ShootQuestion, UnknownAnswer};
 use crate::analysis::resolution::effective_profile::{
-    EffectiveProfile, IDENTITY_FIELDS, SHOOT_RELEVANT_FIELDS, first_unreadable_field,
+    EffectiveProfile, IDENTITY_FIELDS, ProfileObjects, SHOOT_RELEVANT_FIELDS,
+    first_unreadable_field,
 };
 use crate::analysis::resolution::prepared::{PreparedProfile, UnresolvedShoot};
 use crate::analysis::{Manifests, Snapshot};
@@ -15,8 +17,10 @@ use crate::base::finding::{Finding, Origin, Severity};
 use crate::base::model::object::list_item_path;
 use crate::base::model::path::FieldPath;
 use crate::base::model::shoot::Shoot;
+use crate::base::pool::{Detach as _, Pool, TextPool};
 use crate::base::source::{self, FileId, Sources};
 use crate::base::yaml;
+use crate::gardener::capability::SelectionOutcome;
 use crate::gardener::shoot::{IMAGE_SECTIONS, list_defaulted_fields, revert_unreliable_defaults};
 use crate::linter::lint::{LintRequest, ValidatedProfiles};
 use crate::ops::maintain::DocumentLocation;
@@ -85,29 +89,35 @@ pub fn resolve_snapshot<T>(
     settings: &Settings,
     consume: impl FnOnce(&ResolvedShoots<'_>) -> T,
 ) -> T {
-    resolve_validated(snapshot, &ValidatedProfiles::default(), settings, |resolved, _| {
-        consume(resolved)
-    })
+    let flavors = Pool::default();
+    let ResolvedFleet { shoots, unanswered, .. } =
+        resolve_fleet(snapshot, &ValidatedProfiles::default(), settings, &flavors);
+    let profiles = snapshot.referred().profiles().map(|(_, effective)| effective).collect();
+    consume(&ResolvedShoots { profiles, shoots, unanswered })
 }
 
-/// Leaves out the Shoots that depend on an error in `validated`, and passes them separately.
-pub(crate) fn resolve_validated<'a, T>(
-    snapshot: &Snapshot<'a>,
+/// The Shoots in the input, in their order.
+#[derive(Default)]
+pub(crate) struct ResolvedFleet<'v> {
+    pub shoots: Vec<ResolvedShoot<'v>>,
+    /// The reasons why other Shoots could not be resolved.
+    pub unanswered: Vec<UnresolvedShoot<'v>>,
+    /// The Shoots that depend on an error in their profile.
+    pub unknown: Vec<UnknownAnswer>,
+}
+
+/// Resolves all Shoots in the input. The result borrows its flavor selections from `flavors`.
+pub(crate) fn resolve_fleet<'v, 'a>(
+    snapshot: &'v Snapshot<'a>,
     validated: &ValidatedProfiles<'a>,
     settings: &Settings,
-    consume: impl FnOnce(&ResolvedShoots<'_>, &[UnknownAnswer]) -> T,
-) -> T {
+    flavors: &'v Pool<SelectionOutcome>,
+) -> ResolvedFleet<'v> {
     let landscape = snapshot.input;
-    let sources = snapshot.sources;
-    let referred = snapshot.referred();
-    let ties = snapshot.ties();
-    // Each profile is prepared once, however many Shoots it has.
-    let matchers = referred.matchers(settings.preview);
-    let prepared = PreparedProfile::all(&matchers, settings.now);
     let stored = StoredForms::new(snapshot, settings);
     let has_shoots = landscape.shoots().next().is_some();
     let applied = has_shoots.then(|| stored.apply(snapshot, settings, &mut |_, _| {}));
-    let (mut rejections, updates) = applied
+    let (rejections, updates) = applied
         .map(|applied| (group_rejections(&applied.outcome.findings), applied.shoots))
         .unwrap_or_default();
     let updates = updates.landscape();
@@ -118,46 +128,105 @@ pub(crate) fn resolve_validated<'a, T>(
         .flat_map(Landscape::unclear)
         .flat_map(|copies| copies.places)
         .collect();
-    let mut shoots = Vec::new();
-    let mut unanswered = Vec::new();
-    let mut unknown = Vec::new();
-    for (item, shoot) in landscape.shoots() {
-        let lookup = PreparedProfile::of(item, (referred, ties), &prepared);
-        match lookup.and_then(|profile| profile.unread(IDENTITY_FIELDS).map_or(Ok(profile), Err)) {
-            Ok(profile) => {
-                let profile_errors = validated.errors_of(profile.usable.item);
+    let mut fleet = ResolvedFleet::default();
+    let mut located = Vec::new();
+    for item in landscape.items.iter().filter(|item| item.is_shoot()) {
+        match snapshot.locate_shoot_profile(item) {
+            Ok(profile) => match profile.find_unreadable(IDENTITY_FIELDS) {
+                Some((object, path)) => {
+                    fleet.unanswered.push(UnresolvedShoot::Unread(object, path))
+                }
+                None => located.push((item, profile)),
+            },
+            Err(reason) => fleet.unanswered.push(reason),
+        }
+    }
+    let resolve_group =
+        |effective: &EffectiveProfile<'a>,
+         group: &[&(&'a DecodedObject<'a>, ProfileObjects<'a>)]| {
+            let matcher = effective.matcher(settings.preview);
+            let profile = &PreparedProfile::new(effective, &matcher, settings.now);
+            let profile_errors = validated.errors_of(effective.item);
+            let resolve = |&&(item, objects): &&(&'a DecodedObject<'a>, ProfileObjects<'a>)| {
                 if let Some(answer) =
                     profile_errors.for_shoot(item, profile, ShootQuestion::Admission)
                 {
-                    unknown.push(answer);
-                    continue;
+                    return Some(Err(answer));
                 }
-                let errors = rejections.remove(&owned_id(item)).unwrap_or_default();
+                let id = owned_id(item);
+                let errors = rejections.get(&id).cloned().unwrap_or_default();
                 let request =
-                    ResolveRequest { item, shoot: &shoot, update: updates.get(&owned_id(item)) };
-                let mut resolved = resolve_shoot(request, profile, errors, sources, settings);
-                let profiles = std::iter::once(profile.usable.item).chain(profile.usable.parent);
-                let mut objects = profiles.chain([item]);
-                if objects.any(|item| unclear.contains(&item.name_at())) {
+                    ResolveRequest { item, shoot: &item.shoot()?, update: updates.get(&id) };
+                let mut resolved =
+                    resolve_shoot(request, profile, errors, snapshot.sources, settings);
+                if objects.iter().chain([item]).any(|item| unclear.contains(&item.name_at())) {
                     mark_unknown(&mut resolved, UnknownAdmission::Copies);
                 }
                 let is_marker = |name: &str| yaml::template(name).is_some();
                 if item.hides_key() || is_marker(item.key().2) || is_marker(item.key().1) {
                     mark_unknown(&mut resolved, UnknownAdmission::Unread);
                 }
-                shoots.push(resolved);
-            }
-            Err(reason) => unanswered.push(reason),
+                Some(Ok(detach_shoot(resolved, item, objects, &snapshot.text, flavors)))
+            };
+            group.iter().map(resolve).collect()
+        };
+    let results = visit_merged(
+        [snapshot],
+        &located,
+        |(_, profile)| [Some(profile.item)],
+        MergeSharing::SameProfile,
+        |[profile], group| profile.map_or_else(Vec::new, |profile| resolve_group(profile, group)),
+    );
+    for result in results.into_iter().flatten() {
+        match result {
+            Ok(shoot) => fleet.shoots.push(shoot),
+            Err(answer) => fleet.unknown.push(answer),
         }
     }
-    consume(
-        &ResolvedShoots {
-            profiles: referred.profiles().map(|(_, effective)| effective).collect(),
-            shoots,
-            unanswered,
-        },
-        &unknown,
-    )
+    fleet
+}
+
+/// Lets the result for `item` outlive the merge of its `profile`.
+fn detach_shoot<'v>(
+    shoot: ResolvedShoot<'_>,
+    item: &'v DecodedObject<'v>,
+    profile: ProfileObjects<'v>,
+    text: &'v TextPool,
+    flavors: &'v Pool<SelectionOutcome>,
+) -> ResolvedShoot<'v> {
+    let detach_pool = |pool: ResolvedPool<'_>| ResolvedPool {
+        name: pool.name.detach(text),
+        kubernetes: pool.kubernetes.detach(text),
+        own_kubernetes: pool.own_kubernetes,
+        machine_type: pool.machine_type.detach(text),
+        architecture: pool.architecture.detach(text),
+        image: pool.image.detach(text),
+        version: pool.version.detach(text),
+        classification: pool.classification.detach(text),
+        flavor: pool.flavor.map(|flavor| flavors.intern(flavor)),
+        artifact: pool.artifact,
+        admitted: pool.admitted,
+    };
+    let unread = profile.find_unreadable(SHOOT_RELEVANT_FIELDS);
+    ResolvedShoot {
+        item,
+        unread: unread.map(|(object, path)| UnresolvedShoot::Unread(object, path)),
+        namespace: *item.object.meta.namespace,
+        name: *item.object.meta.name,
+        place: shoot.place.detach(text),
+        profile: profile.name(),
+        profile_place: shoot.profile_place.detach(text),
+        now: shoot.now,
+        kubernetes: shoot.kubernetes.detach(text),
+        pools: shoot.pools.into_iter().map(detach_pool).collect(),
+        filled: shoot.filled.detach(text),
+        admitted: shoot.admitted,
+        refusals: shoot.refusals,
+        region: shoot.region.detach(text),
+        retained: shoot.retained.detach(text),
+        by_pool: shoot.by_pool,
+        flavors: shoot.flavors,
+    }
 }
 
 /// Resolves one Shoot. `files` is `[input, context]`; pass `None` to skip collecting admission

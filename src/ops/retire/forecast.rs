@@ -1,8 +1,15 @@
 //! Forecasts what maintenance does to the Shoots that use a retired entry.
 
-use super::{Retirement, RetirementDetails};
+use super::{AffectedShoots, Retirement};
+use crate::analysis::landscape::DecodedObject;
+use crate::analysis::merged::{MergeSharing, visit_merged};
+use crate::analysis::resolution::prepared::PreparedProfile;
 use crate::analysis::uses::{EntryKey, EntryKind};
+use crate::base::config::Preview;
+use crate::base::model::shoot::Shoot;
 use crate::base::model::time::Time;
+use crate::base::pool::Detach as _;
+use crate::base::revisions::Revisions;
 use crate::gardener::maintenance::just_after;
 use crate::ops::maintain::{
     FleetSimulator, ForecastOptions, ShootForecast, UpdateOutcome, VersionComponent,
@@ -57,40 +64,58 @@ impl<'f> ShootOutlook<'f> {
     }
 }
 
-/// The maintenance from now until a retired version expires.
-pub(crate) struct RetirementForecast<'a> {
-    /// One entry for each of [`Retirement::shoots`].
-    pub shoots: Vec<ShootForecast<'a>>,
-    /// Whether maintenance fails at any point of the plan.
-    pub fails: bool,
+/// The maintenance of a Shoot from now until a retired version expires.
+pub(crate) struct UserForecast<'a> {
+    pub item: &'a DecodedObject<'a>,
+    /// Whether the control plane uses the entry.
+    pub control_plane: bool,
+    /// The worker pools that use the entry.
+    pub pools: &'a [&'a str],
+    pub maintenance: ShootForecast<'a>,
 }
 
-impl<'a> Retirement<'a> {
-    pub(crate) fn forecast(
-        &'a self,
-        details: &RetirementDetails,
-        now: Time,
-    ) -> RetirementForecast<'a> {
+impl Retirement<'_> {
+    pub(super) fn simulator(&self, now: Time) -> FleetSimulator<'_> {
         let options = ForecastOptions {
             start: now,
             until: self.until.map(just_after),
             settle: true,
             explain: true,
         };
-        let mut simulator = FleetSimulator::new(options, self.sources);
-        let mut fails = details.breaks_maintenance || self.fails_for_unknown_shoots();
-        let mut shoots = Vec::new();
-        for user in &self.shoots {
-            let shoot = simulator.forecast(user.item, &user.stored, user.profile);
-            let outlook = ShootOutlook::new(self.entry, &user.pools, &shoot);
-            fails |= matches!(outlook, ShootOutlook::Fails(..));
-            shoots.push(shoot);
-        }
-        RetirementForecast { shoots, fails }
+        FleetSimulator::new(options, self.sources)
     }
+}
 
-    /// Whether the version has no upgrade path and no known Shoots.
-    pub(crate) fn fails_for_unknown_shoots(&self) -> bool {
-        self.is_before_expiration() && self.user_count() == 0 && !self.stuck.is_empty()
+impl AffectedShoots<'_, '_> {
+    pub(crate) fn forecast(&self, plan: &Retirement<'_>, now: Time) -> Vec<UserForecast<'_>> {
+        let Revisions { old, new } = self.snapshots;
+        visit_merged(
+            [old, new],
+            &self.shoots,
+            |shoot| [Some(shoot.profiles.old), Some(shoot.profiles.new)],
+            MergeSharing::SameProfile,
+            |[before, after], group| {
+                let Some(profiles) = Revisions::new(before, after).transpose() else {
+                    return Vec::new();
+                };
+                let matchers = profiles.map(|profile| profile.matcher(Preview::default()));
+                let prepared = Revisions::from_fn(|side| {
+                    PreparedProfile::new(profiles[side], &matchers[side], now)
+                });
+                let mut simulator = plan.simulator(now);
+                let forecasts = group.iter().map(|shoot| {
+                    // The stored Shoot was defaulted before the edit.
+                    let stored = prepared.old.stored(&Shoot::read(shoot.item.cursor())).shoot;
+                    let maintenance = simulator.forecast(shoot.item, &stored, &prepared.new);
+                    UserForecast {
+                        item: shoot.item,
+                        control_plane: shoot.control_plane,
+                        pools: &shoot.pools,
+                        maintenance: maintenance.detach(&new.text),
+                    }
+                });
+                forecasts.collect()
+            },
+        )
     }
 }

@@ -1,6 +1,7 @@
 //! Plans the retirement of a profile entry: its Shoots, the sequence of edits that the API server
 //! accepts, and the resulting maintenance updates.
 
+mod affected_shoots;
 mod deprecation;
 mod expiring;
 mod forecast;
@@ -12,9 +13,10 @@ mod selection;
 mod upgrade_paths;
 mod usage;
 
+pub(crate) use affected_shoots::AffectedShoots;
 pub(super) use deprecation::{build_stages, deprecate_version};
 pub use expiring::{DEFAULT_NOTICE_SECONDS, next_midnight, with_expiration_date};
-pub(crate) use forecast::{RetirementForecast, ShootOutlook};
+pub(crate) use forecast::{ShootOutlook, UserForecast};
 pub(crate) use plan::plan_retirement;
 pub use removal::EntryRemoval;
 
@@ -140,11 +142,6 @@ impl Retirement<'_> {
         self.removal.as_ref().map_or(&self.refused, |removal| &removal.refused)
     }
 
-    /// The number of Shoots that certainly use the entry.
-    pub(crate) fn user_count(&self) -> usize {
-        self.shoots.len() + self.unjudged.len()
-    }
-
     /// Whether the notice period has not ended, or not even begun.
     pub(crate) fn is_before_expiration(&self) -> bool {
         matches!(self.state, RetirementState::Announce | RetirementState::Wait(_))
@@ -239,8 +236,8 @@ pub fn retire<T>(
     settings: &Settings,
     report: impl FnOnce(&Retirement<'_>) -> T,
 ) -> Result<T, EditErrorMessage> {
-    plan_retirement(inputs, request, (!request.replaces, None), settings, |retirement, _, _| {
-        report(retirement)
+    plan_retirement(inputs, request, (!request.replaces, None), settings, |plan, shoots, _, _| {
+        shoots.add_to(plan, settings.now, report)
     })
     .map_err(|error| error.to_string())
 }

@@ -1,23 +1,19 @@
 //! Assembles a retirement plan: the next edit, and its effect on maintenance.
 
-use std::collections::{BTreeMap, HashMap};
-
 use super::next_edit::NextEdit;
 use super::selection::{find_parent, require_unambiguous, select_profile};
 use super::upgrade_paths::find_lost_upgrade_paths;
 use super::usage::EntryUsage;
 use super::{
-    EditInputs, RetireRequest, Retirement, RetirementDetails, RetirementShoot, RetirementState,
+    AffectedShoots, EditInputs, RetireRequest, Retirement, RetirementDetails, RetirementState,
     deprecation,
 };
 use crate::analysis::Manifests;
 use crate::analysis::landscape::forms::ShootForm;
-use crate::analysis::landscape::{DecodedObject, parse_files};
+use crate::analysis::landscape::parse_files;
 use crate::analysis::projects::Projects;
-use crate::analysis::resolution::effective_profile::{EffectiveProfile, SHOOT_RELEVANT_FIELDS};
-use crate::analysis::resolution::prepared::PreparedProfile;
+use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::analysis::resolution::references::shoots_near;
-use crate::analysis::resolution::shoot_profiles::ShootProfiles;
 use crate::analysis::reused_bindings::link_reused_bindings;
 use crate::analysis::uses::{EntryKey, EntryKind, sibling_versions};
 use crate::base::config::{Preview, Settings};
@@ -25,6 +21,7 @@ use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::lifecycle::Classification;
 use crate::base::model::time::Time;
 use crate::base::model::version::Version;
+use crate::base::revisions::Revisions;
 use crate::base::source::Place;
 use crate::compare::verdict::{Assessment, LandscapePolicy};
 use crate::gardener::maintenance::Maintenance;
@@ -36,12 +33,18 @@ use crate::ops::editing::{
 use crate::ops::maintain::{self, MissingUpgradePath};
 
 /// Like [`super::retire`]. Without `allow_removal`, an unused entry is deprecated instead.
+/// [`Retirement::shoots`] is left empty, because it would keep every merged profile.
 pub(crate) fn plan_retirement<T>(
     inputs: EditInputs<'_>,
     request: RetireRequest<'_>,
     (allow_removal, policy): (bool, Option<LandscapePolicy<'_>>),
     settings: &Settings,
-    report: impl FnOnce(&Retirement<'_>, &RetirementDetails, Option<&Assessment<'_>>) -> T,
+    report: impl FnOnce(
+        Retirement<'_>,
+        &AffectedShoots<'_, '_>,
+        &RetirementDetails,
+        Option<&Assessment<'_>>,
+    ) -> T,
 ) -> Result<T, EditError> {
     let sources = inputs.sources;
     let entry = request.entry;
@@ -86,30 +89,12 @@ pub(crate) fn plan_retirement<T>(
     let new_snapshot = new_manifests.snapshot(&edited.sources, &settings.provider_rules);
     // A manifest may refer to a profile that its stored Shoot does not use yet.
     link_reused_bindings(&new_snapshot);
-    let old_referred = snapshot.referred_including(snapshot.input.other_forms());
-    let new_referred = new_snapshot.referred_including(new_snapshot.input.other_forms());
-    let old_matchers = old_referred.matchers(Preview::default());
-    let new_matchers = new_referred.matchers(Preview::default());
-    let old_profiles = PreparedProfile::all(&old_matchers, now);
-    let new_profiles = PreparedProfile::all(&new_matchers, now);
     if is_removable {
-        details.lost_upgrade_paths =
-            find_lost_upgrade_paths(profile, entry, &old_referred, &old_profiles, now);
+        details.lost_upgrade_paths = find_lost_upgrade_paths(profile, entry, &snapshot, now);
     }
+    let (affected, skipped) = AffectedShoots::new(&usage, Revisions::new(&snapshot, &new_snapshot));
     let old_items = &snapshot.input.items;
     let new_items = &new_snapshot.input.items;
-    let old_forms = old_items.iter().chain(snapshot.other_forms());
-    let new_forms = new_items.iter().chain(new_snapshot.other_forms());
-    let counterparts: HashMap<_, _> =
-        old_forms.map(DecodedObject::object_id).zip(new_forms).collect();
-    let (shoots, skipped) = split_affected_shoots(&usage, |old| {
-        let new = counterparts.get(&old.object_id())?;
-        find_readable_profile(old, &old_referred, &old_profiles).zip(find_readable_profile(
-            new,
-            &new_referred,
-            &new_profiles,
-        ))
-    });
     let index = old_items.iter().position(|old| old.is_same_object(item));
     let effective = index.and_then(|index| new_snapshot.profile_for(new_items.get(index)?).ok());
     let others = list_other_versions(merged, entry, now);
@@ -133,7 +118,7 @@ pub(crate) fn plan_retirement<T>(
         removal: edit.removal,
         errors: edit.existing_errors,
         remaining: edit.remaining_errors,
-        shoots,
+        shoots: Vec::new(),
         unjudged: skipped,
         is_open: usage.is_uncertain(),
         children: usage.children,
@@ -152,7 +137,7 @@ pub(crate) fn plan_retirement<T>(
         diff: None,
     };
     if edited.copies.is_empty() {
-        return Ok(report(&retirement, &details, None));
+        return Ok(report(retirement, &affected, &details, None));
     }
     let mut storage = AssessmentStorage::default();
     let assessment = edited.assess(inputs.inputs, policy, settings, &mut storage);
@@ -164,34 +149,7 @@ pub(crate) fn plan_retirement<T>(
     details.needs_force = !details.failing_shoots.is_empty()
         || !retirement.new_errors().is_empty()
         || find_rejections(&assessment).next().is_some();
-    Ok(report(&retirement, &details, Some(&assessment)))
-}
-
-/// Splits the entry's Shoots by whether their maintenance can be simulated. `profiles` returns a
-/// Shoot's profile before and after the edit.
-fn split_affected_shoots<'a>(
-    usage: &EntryUsage<'a>,
-    profiles: impl Fn(
-        &'a DecodedObject<'a>,
-    ) -> Option<(&'a PreparedProfile<'a>, &'a PreparedProfile<'a>)>,
-) -> (Vec<RetirementShoot<'a>>, Vec<&'a DecodedObject<'a>>) {
-    let mut shoots = Vec::new();
-    let mut unknown = Vec::new();
-    for user in &usage.shoots {
-        let item = user.item;
-        match item.shoot().zip(profiles(item)) {
-            // The stored Shoot was defaulted before the edit.
-            Some((shoot, (before, profile))) => shoots.push(RetirementShoot {
-                item,
-                stored: before.stored(&shoot).shoot,
-                profile,
-                whole: user.control_plane,
-                pools: user.pools.clone(),
-            }),
-            None => unknown.push(item),
-        }
-    }
-    (shoots, unknown)
+    Ok(report(retirement, &affected, &details, Some(&assessment)))
 }
 
 fn missing_upgrade_paths<'a>(
@@ -204,18 +162,6 @@ fn missing_upgrade_paths<'a>(
     maintain::find_missing_upgrade_paths(&Maintenance::new(&matcher), now)
         .filter(|missing| (missing.image, missing.version) == (image, entry.name))
         .collect()
-}
-
-/// Returns a Shoot's profile, if all fields that affect its versions are readable.
-fn find_readable_profile<'p, 'v>(
-    shoot: &DecodedObject<'v>,
-    profiles: &ShootProfiles<'v>,
-    prepared: &'p BTreeMap<usize, PreparedProfile<'v>>,
-) -> Option<&'p PreparedProfile<'v>> {
-    let (index, resolved) = profiles.of(shoot)?;
-    let effective = resolved.as_ref().ok()?;
-    let is_readable = shoot.unread.is_empty() && effective.unread(SHOOT_RELEVANT_FIELDS).is_none();
-    prepared.get(&index).filter(|_| is_readable)
 }
 
 /// Whether a version is higher than all others.

@@ -1,10 +1,16 @@
-//! Derives the released results of a retirement from its `Diff`. Commands read the assessment.
+//! The released results of a retirement, which only callers of the library read.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeSet, HashMap};
 
+use crate::analysis::resolution::prepared::PreparedProfile;
+use crate::base::config::Preview;
 use crate::base::model::object::qualified_name;
+use crate::base::model::time::Time;
+use crate::base::revisions::Revisions;
 use crate::compare::impact::{Change, Impact, ImpactKind};
-use crate::ops::retire::{Retirement, RetirementDetails};
+use crate::ops::retire::{
+    AffectedShoots, Retirement, RetirementDetails, RetirementShoot, UserForecast,
+};
 
 impl<'a> Retirement<'a> {
     /// The maintenance failures that the next edit causes for other versions.
@@ -27,6 +33,51 @@ impl<'a> Retirement<'a> {
             _ => false,
         };
         fails && !self.is_own_impact(impact) && (!change.pools.is_empty() || !self.knows_shoots)
+    }
+}
+
+impl<'a> Retirement<'a> {
+    /// Forecasts [`Self::shoots`].
+    pub(crate) fn forecast_shoots(&'a self, now: Time) -> Vec<UserForecast<'a>> {
+        let mut simulator = self.simulator(now);
+        let forecast = |shoot: &'a RetirementShoot<'a>| UserForecast {
+            item: shoot.item,
+            control_plane: shoot.whole,
+            pools: &shoot.pools,
+            maintenance: simulator.forecast(shoot.item, &shoot.stored, shoot.profile),
+        };
+        self.shoots.iter().map(forecast).collect()
+    }
+}
+
+impl AffectedShoots<'_, '_> {
+    /// Passes `plan` to `report` with its [`Retirement::shoots`].
+    pub(super) fn add_to<T>(
+        &self,
+        plan: Retirement<'_>,
+        now: Time,
+        report: impl FnOnce(&Retirement<'_>) -> T,
+    ) -> T {
+        let referred = self.snapshots.map(|side| side.referred_including(side.input.other_forms()));
+        let matchers = referred.as_ref().map(|side| side.matchers(Preview::default()));
+        let prepared = matchers.as_ref().map(|side| PreparedProfile::all(side, now));
+        let prepared = prepared.as_ref().map(|side| {
+            side.values()
+                .map(|profile| (profile.usable.item.object_id(), profile))
+                .collect::<HashMap<_, _>>()
+        });
+        let shoots = self.shoots.iter().filter_map(|shoot| {
+            let find = |side| prepared[side].get(&shoot.profiles[side].object_id()).copied();
+            let Revisions { old, new } = Revisions::from_fn(find).transpose()?;
+            Some(RetirementShoot {
+                item: shoot.item,
+                stored: old.stored(&shoot.item.shoot()?).shoot,
+                profile: new,
+                whole: shoot.control_plane,
+                pools: shoot.pools.clone(),
+            })
+        });
+        report(&Retirement { shoots: shoots.collect(), ..plan })
     }
 }
 

@@ -1,11 +1,14 @@
 //! Finds the Shoots for which a version is the only upgrade target. That is not a risk until their
 //! own version gets an expiration date, so `check` does not report it.
 
-use std::collections::{BTreeMap, BTreeSet, HashMap};
+use std::collections::BTreeSet;
 
+use crate::analysis::Snapshot;
+use crate::analysis::landscape::DecodedObject;
+use crate::analysis::merged::{MergeSharing, visit_merged};
 use crate::analysis::resolution::prepared::PreparedProfile;
-use crate::analysis::resolution::shoot_profiles::ShootProfiles;
 use crate::analysis::uses::{EntryKey, EntryKind, ProfileUses};
+use crate::base::config::Preview;
 use crate::base::model::time::Time;
 use crate::gardener::maintenance::{Cluster, TargetRemoval};
 
@@ -13,8 +16,7 @@ use crate::gardener::maintenance::{Cluster, TargetRemoval};
 pub(super) fn find_lost_upgrade_paths<'a>(
     profile: &ProfileUses<'a>,
     entry: EntryKey<'_>,
-    profiles: &ShootProfiles<'a>,
-    prepared: &BTreeMap<usize, PreparedProfile<'a>>,
+    snapshot: &Snapshot<'a>,
     now: Time,
 ) -> Vec<String> {
     let image = match entry.what {
@@ -22,22 +24,24 @@ pub(super) fn find_lost_upgrade_paths<'a>(
         EntryKind::ImageVersion => Some(entry.image),
         _ => return Vec::new(),
     };
-    let mut removals = HashMap::new();
-    let mut names = BTreeSet::new();
-    for user in &profile.shoots {
-        let found = profiles.of(user.item);
-        let found = found.and_then(|(index, _)| prepared.get_key_value(&index));
-        let (Some((index, profile)), Some(shoot)) = (found, user.item.shoot()) else {
-            continue;
-        };
-        let removal = removals.entry(*index).or_insert_with(|| {
-            TargetRemoval::new(profile.maintenance.matcher(), image, entry.name)
-        });
-        if !user.item.object.meta.is_deleted()
-            && removal.strands(&Cluster::new(&profile.stored(&shoot).shoot), now)
-        {
-            names.insert(user.item.object.qualified());
-        }
-    }
-    names.into_iter().collect()
+    let shoots = profile.shoots.iter().map(|user| user.item);
+    let shoots: Vec<_> = shoots.filter(|item| !item.object.meta.is_deleted()).collect();
+    let stranded = visit_merged(
+        [snapshot],
+        &shoots,
+        |item| [snapshot.nearest_profile(item).and_then(|profile| Some(profile.ok()?.item))],
+        MergeSharing::EqualChildren,
+        |[profile], group| {
+            let Some(profile) = profile else { return Vec::new() };
+            let matcher = profile.matcher(Preview::default());
+            let prepared = PreparedProfile::new(profile, &matcher, now);
+            let removal = TargetRemoval::new(&matcher, image, entry.name);
+            let name_if_stranded = |item: &DecodedObject<'a>| {
+                let cluster = Cluster::new(&prepared.stored(&item.shoot()?).shoot);
+                removal.strands(&cluster, now).then(|| item.object.qualified())
+            };
+            group.iter().map(|item| name_if_stranded(item)).collect()
+        },
+    );
+    BTreeSet::from_iter(stranded.into_iter().flatten()).into_iter().collect()
 }

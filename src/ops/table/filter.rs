@@ -224,12 +224,40 @@ fn has_architecture(
 /// profile.
 #[must_use]
 pub fn unmatched_patterns(filters: &TableFilters, profiles: &[&CloudProfile<'_>]) -> Vec<String> {
-    let images = || profiles.iter().flat_map(|profile| profile.machine_images.iter());
-    let machine_types: Vec<&str> = profiles
-        .iter()
-        .flat_map(|profile| profile.machine_types.iter().map(|machine| *machine.name))
-        .collect();
-    let image_names: Vec<&str> = images().map(|image| *image.name).collect();
+    let names: Vec<_> = profiles.iter().map(|profile| FilterableNames::new(profile)).collect();
+    describe_unmatched_filters(filters, &names)
+}
+
+/// The names in a profile that a filter can match.
+pub(crate) struct FilterableNames<'t> {
+    machine_types: Vec<&'t str>,
+    /// Each with its versions.
+    images: Vec<(&'t str, Vec<&'t str>)>,
+    pub regions: Vec<&'t str>,
+}
+
+impl<'t> FilterableNames<'t> {
+    pub(crate) fn new(profile: &CloudProfile<'t>) -> Self {
+        let images = profile.machine_images.iter().map(|image| {
+            (*image.name, image.versions.iter().map(|version| *version.version()).collect())
+        });
+        Self {
+            machine_types: profile.machine_types.iter().map(|machine| *machine.name).collect(),
+            images: images.collect(),
+            regions: profile.regions.iter().map(|region| *region.name).collect(),
+        }
+    }
+}
+
+/// See [`unmatched_patterns`].
+pub(crate) fn describe_unmatched_filters(
+    filters: &TableFilters,
+    profiles: &[FilterableNames<'_>],
+) -> Vec<String> {
+    let images = || profiles.iter().flat_map(|profile| &profile.images);
+    let machine_types: Vec<&str> =
+        profiles.iter().flat_map(|profile| &profile.machine_types).copied().collect();
+    let image_names: Vec<&str> = images().map(|(name, _)| *name).collect();
 
     let mut messages = Vec::new();
     for (noun, patterns, names) in [
@@ -242,10 +270,8 @@ pub fn unmatched_patterns(filters: &TableFilters, profiles: &[&CloudProfile<'_>]
     }
     for pattern in &filters.versions {
         let versions: Vec<&str> = images()
-            .filter(|image| {
-                matches_any(&filters.images, *image.name) && pattern.applies_to(*image.name)
-            })
-            .flat_map(|image| image.versions.iter().map(|version| *version.version()))
+            .filter(|(name, _)| matches_any(&filters.images, name) && pattern.applies_to(name))
+            .flat_map(|(_, versions)| versions.iter().copied())
             .collect();
         // If no image matches, `versions` is empty and only the image is reported.
         if pattern.among(&versions).is_empty() {

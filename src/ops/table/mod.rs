@@ -32,6 +32,7 @@ pub(crate) use build::TableRequest;
 pub use build::{build_core_table, build_table};
 pub(crate) use cells::{CellDetails, CellLabel, RegionalException};
 pub use filter::{EmptyTable, TableFilters, unmatched_patterns};
+pub(crate) use filter::{FilterableNames, describe_unmatched_filters};
 pub(crate) use hardware::RowHardware;
 pub(crate) use kubernetes_versions::KubernetesVersionDetails;
 pub(crate) use machine_types::MachineTypeDetails;

@@ -44,20 +44,23 @@ pub(crate) struct ReportedProfile<'r, 't> {
     pub unknown: Vec<String>,
 }
 
-/// The contents of a report.
-pub(crate) struct SiteContents<'r, 't> {
-    pub entries: Vec<ReportedProfile<'r, 't>>,
+/// What the pages of a report share.
+#[derive(Clone, Copy)]
+pub(crate) struct Site<'r> {
     /// The lint results.
     pub outcome: &'r LintOutcome,
     pub uses: &'r UsageIndex<'r>,
-    /// Error messages for other unreadable inputs.
-    pub unread: &'r [String],
+    pub sources: &'r Sources,
+    pub options: ProfilePageOptions<'r>,
 }
 
-struct IndexRow<'t> {
+/// The line of a profile in the index.
+pub(crate) struct IndexRow<'t> {
     status: ProfileStatus,
     name: String,
     kinship: Kinship<'t>,
+    /// The positions of the findings on its page.
+    findings: Vec<usize>,
     markup: Markup,
 }
 
@@ -120,36 +123,28 @@ impl ProfileStatus {
     }
 }
 
-/// Returns the HTML of every page, by file name.
-pub(crate) fn render_site(
-    contents: SiteContents<'_, '_>,
-    sources: &Sources,
-    options: ProfilePageOptions<'_>,
-) -> BTreeMap<String, String> {
-    let SiteContents { entries, outcome, uses, unread } = contents;
-    let mut others: Vec<Option<&Finding>> = outcome.findings.iter().map(Some).collect();
-    let names = file_names(&entries, sources);
-    let mut rows = Vec::new();
-    let mut files = BTreeMap::new();
-    for (entry, file) in entries.into_iter().zip(names) {
-        let Some(verdict) = outcome.answers.of(entry.item) else {
-            continue;
-        };
+impl Site<'_> {
+    /// Returns the profile's line in the index, and the HTML of its page, which is named `file`.
+    pub(crate) fn render_profile<'t>(
+        self,
+        entry: ReportedProfile<'_, 't>,
+        verdict: &LintVerdict,
+        file: &str,
+    ) -> (IndexRow<'t>, String) {
+        let Self { outcome, uses, sources, options } = self;
         let shown: Vec<&Finding> =
             verdict.findings.iter().map(|position| &outcome.findings[*position]).collect();
-        for position in &verdict.findings {
-            others[*position] = None;
-        }
         let status = ProfileStatus::for_profile(&entry, verdict, &shown);
         let lead = findings::summarize_counts(&shown, verdict.hidden);
         let hides_warnings = outcome.summary.not_shown.warnings > 0;
-        let markup = render_row(status, &entry, &shown, verdict.hidden, hides_warnings, &file);
-        rows.push(IndexRow {
+        let markup = render_row(status, &entry, &shown, verdict.hidden, hides_warnings, file);
+        let row = IndexRow {
             status,
             name: entry.page.name().to_owned(),
             kinship: entry.page.kinship,
+            findings: verdict.findings.clone(),
             markup,
-        });
+        };
         let body = html! {
             p { (status.draw()) " " (status.meaning()) }
             @if !entry.unknown.is_empty() {
@@ -169,17 +164,23 @@ pub(crate) fn render_site(
             sections: vec![section],
             closing_sections: calendar.into_iter().collect(),
         };
-        files.insert(file, render_profiles_page(vec![entry.page], start, sources, options));
+        (row, render_profiles_page(vec![entry.page], start, sources, options))
     }
-    // The family with the worst status comes first.
-    rows.stable_sort_by(|left, right| {
-        left.status.cmp(&right.status).then_with(|| compare_naturally(&left.name, &right.name))
-    });
-    let rows = order_parents_first(rows, |row| row.kinship);
-    let others: Vec<&Finding> = others.into_iter().flatten().collect();
-    let index = render_index(&rows, &others, outcome, unread, sources, options.now);
-    files.insert(INDEX.to_owned(), index);
-    files
+
+    /// `unread` has the error messages for the unreadable inputs.
+    pub(crate) fn render_index(self, mut rows: Vec<IndexRow<'_>>, unread: &[String]) -> String {
+        let mut others: Vec<Option<&Finding>> = self.outcome.findings.iter().map(Some).collect();
+        for position in rows.iter().flat_map(|row| &row.findings) {
+            others[*position] = None;
+        }
+        // The family with the worst status comes first.
+        rows.stable_sort_by(|left, right| {
+            left.status.cmp(&right.status).then_with(|| compare_naturally(&left.name, &right.name))
+        });
+        let rows = order_parents_first(rows, |row| row.kinship);
+        let others: Vec<&Finding> = others.into_iter().flatten().collect();
+        render_index(&rows, &others, self.outcome, unread, self.sources, self.options.now)
+    }
 }
 
 fn render_row(
@@ -283,21 +284,20 @@ fn render_index(
 }
 
 /// Derives a file name from each profile name, adding a hash if it would be unsafe or not unique.
-fn file_names(entries: &[ReportedProfile<'_, '_>], sources: &Sources) -> Vec<String> {
-    let plain: Vec<(String, bool)> = entries
+pub(crate) fn name_pages(items: &[&DecodedObject<'_>], sources: &Sources) -> Vec<String> {
+    let plain: Vec<(String, bool)> = items
         .iter()
-        .map(|entry| safe_file_stem(entry.item.object.namespace(), *entry.item.object.meta.name))
+        .map(|item| safe_file_stem(item.object.namespace(), *item.object.meta.name))
         .collect();
     let mut numbers: HashMap<&str, usize> = HashMap::new();
     for (name, _) in &plain {
         *numbers.entry(name).or_default() += 1;
     }
-    let name = |(entry, (name, is_exact)): (&ReportedProfile<'_, '_>, &(String, bool))| {
+    let name = |(item, (name, is_exact)): (&&DecodedObject<'_>, &(String, bool))| {
         if *is_exact && numbers.get(name.as_str()) == Some(&1) {
             return format!("{name}.html");
         }
-        let item = entry.item;
-        let file = sources.get(entry.item.file).name();
+        let file = sources.get(item.file).name();
         let identity = format!(
             "{file}\0{}\0{}\0{}\0{}",
             item.document.index,
@@ -309,7 +309,7 @@ fn file_names(entries: &[ReportedProfile<'_, '_>], sources: &Sources) -> Vec<Str
         let digits: String = digest.iter().map(|byte| format!("{byte:02x}")).collect();
         format!("{name}-{}.html", &digits[..HASH_LENGTH])
     };
-    entries.iter().zip(&plain).map(name).collect()
+    items.iter().zip(&plain).map(name).collect()
 }
 
 /// Reduces a name to lowercase letters, digits, hyphens and dots. Also returns whether it is usable

@@ -10,8 +10,9 @@ use crate::base::model::time::Time;
 use crate::base::sanitize::escape_name;
 use crate::base::sort::StableSort as _;
 use crate::base::source::Sources;
-use crate::gardener::matching::Matcher;
-use crate::ops::maintain::{ShootForecast, UpdateOutcome, VersionCalendar};
+use crate::ops::maintain::{
+    FlavorNames, ShootForecast, SimulatedShoot, UpdateOutcome, VersionCalendar,
+};
 use crate::output::pages::{PageSection, calendar, fleet_chart, render_page};
 use crate::output::profile_order::order_parents_first;
 use crate::output::views::maintain::{MaintainJson, MaintenanceSummary, list_updates};
@@ -23,8 +24,8 @@ use crate::output::{Document, add_landscape_to_title};
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct MaintainPageOptions<'a> {
     pub summary: &'a MaintenanceSummary<'a>,
-    /// The profile of each Shoot.
-    pub matchers: &'a [&'a Matcher<'a, 'a>],
+    /// One entry for each Shoot in the report.
+    pub shoots: &'a [SimulatedShoot<'a>],
     /// Whether to show the windows of each Shoot.
     pub lists_shoots: bool,
     /// List all names, and explain why each version is not a target.
@@ -101,25 +102,26 @@ pub(crate) fn render_maintain_page(
 
 /// Lists the Shoots with failing maintenance first, then forced updates, each sorted by name.
 fn render_shoots(forecasts: &[ShootForecast<'_>], options: MaintainPageOptions<'_>) -> Markup {
-    let shoots = forecasts.iter().zip(options.matchers);
-    let mut sorted: Vec<_> =
-        shoots.map(|(shoot, matcher)| (shoot.worst_outcome(), shoot, *matcher)).collect();
+    let shoots = forecasts.iter().zip(options.shoots);
+    let mut sorted: Vec<_> = shoots
+        .map(|(shoot, simulated)| (shoot.worst_outcome(), shoot, &*simulated.flavor_names))
+        .collect();
     sorted.stable_sort_by(|(a, left, _), (b, right, _)| {
         let [left, right] =
             [left, right].map(|shoot| [shoot.namespace.unwrap_or_default(), shoot.name]);
         b.cmp(a).then_with(|| natural_all(left, right))
     });
-    let text = |shoot: &ShootForecast<'_>, matcher: &Matcher<'_, '_>| {
+    let text = |shoot: &ShootForecast<'_>, names: &FlavorNames<'_>| {
         let mut out = Document::default();
-        shoot.text(matcher, options.explain, &mut out);
+        shoot.text(names, options.explain, &mut out);
         out.quiet(options.quiet).html()
     };
     html! {
         div.shoots {
-            @for (worst, shoot, matcher) in &sorted {
+            @for (worst, shoot, names) in &sorted {
                 details.shoot open[forecasts.len() == 1] {
                     summary { (describe_shoot(shoot, *worst)) }
-                    (text(shoot, matcher))
+                    (text(shoot, names))
                 }
             }
         }

@@ -21,7 +21,7 @@ use crate::base::sanitize::{escape_line, hide_url_logins_in_markup};
 use crate::output::html::render_message;
 
 pub(crate) use diff::{ComparedInputs, ComparisonInfo, render_diff_page};
-pub(crate) use index::{ReportedProfile, SiteContents, render_site};
+pub(crate) use index::{INDEX, ReportedProfile, Site, name_pages};
 pub(crate) use maintain::{MaintainPageOptions, render_maintain_page};
 pub(crate) use profile::{PageFrame, ProfilePage, ProfilePageOptions, render_profiles_page};
 

@@ -7,18 +7,16 @@ mod output;
 mod period;
 
 use crate::analysis::Snapshot;
-use crate::analysis::profile_errors::UnknownAnswer;
-use crate::analysis::resolution::prepared::{PreparedProfile, UnresolvedShoot};
+use crate::analysis::resolution::prepared::UnresolvedShoot;
 use crate::base::config::Settings;
 use crate::base::model::time::Time;
 use crate::cli::problems::{AnalysisCommand, ProblemReporter};
 use crate::cli::shoots;
-use crate::gardener::matching::Matcher;
 use crate::host::{CliError, CliResult, Exit, Io};
 use crate::input::input_errors;
 use crate::input::runner::{CommandSubject, InputRequest};
 use crate::linter::lint::ValidatedProfiles;
-use crate::ops::maintain::{self, ForecastOptions, MaintenanceForecast, ShootForecast};
+use crate::ops::maintain::{self, FleetForecast, ForecastOptions, ShootForecast};
 
 use args::{MaintainArgs, MaintainFormat};
 use mode::MaintainMode;
@@ -105,31 +103,14 @@ impl MaintainCommand<'_, '_> {
             settle: args.settle || (args.is_timeline() && !args.per_date),
             explain: !args.is_summary() && (args.explain || args.format == MaintainFormat::Json),
         };
-        // The HTML report has a calendar for every profile.
-        let profiles = if args.format == MaintainFormat::Html {
-            snapshot.referred_including(&[])
-        } else {
-            snapshot.resolve_sharing_merges()
-        };
-        let matchers = profiles.matchers(snapshot.preview);
-        let prepared = PreparedProfile::all(&matchers, period.start);
-        let (forecast, unknown) =
-            maintain::simulate_shoots(snapshot, &profiles, &prepared, self.validated, options);
+        let forecast = maintain::simulate_shoots(snapshot, self.validated, options);
         if args.format == MaintainFormat::Csv {
-            problems.warn_about_unknown(&unknown);
+            problems.warn_about_unknown(&forecast.unknown);
         }
         for reason in &forecast.unanswered {
             problems.report(&reason.clone().into());
         }
-        let used = forecast.shoots.iter().filter_map(|(item, _)| {
-            Some(
-                PreparedProfile::of(item, (&profiles, snapshot.ties()), &prepared)
-                    .ok()?
-                    .offer
-                    .matcher,
-            )
-        });
-        let exit = self.report_shoots(&forecast, &unknown, &used.collect::<Vec<_>>(), io)?;
+        let exit = self.report_shoots(&forecast, io)?;
         notes::warn_about_pending_manifests(snapshot.input, io);
         notes::warn_about_unmatched_shoots(snapshot, io);
         Ok(exit)
@@ -140,13 +121,11 @@ impl MaintainCommand<'_, '_> {
         if args.is_summary() {
             return Err(CliError::input(SUMMARY_WITHOUT_SHOOTS));
         }
-        let mut profiles = maintain::resolve_profiles(snapshot);
-        let unknown = profiles.remove_invalid(self.validated);
+        let forecast =
+            maintain::simulate_profiles(snapshot, self.validated, period.start, period.range);
         if args.format == MaintainFormat::Csv {
-            problems.warn_about_unknown(&unknown);
+            problems.warn_about_unknown(&forecast.unknown);
         }
-        let matchers = profiles.matchers(snapshot.preview);
-        let forecast = profiles.forecast(&matchers, period.start, period.range, snapshot.sources);
         for reason in &forecast.unanswered {
             match reason {
                 // The other profiles are still shown in full.
@@ -154,43 +133,35 @@ impl MaintainCommand<'_, '_> {
                 _ => problems.report(&reason.clone().into()),
             }
         }
-        self.report_profiles(&forecast, &unknown, io)
+        self.report_profiles(&forecast, io)
     }
 
-    fn report_shoots(
-        &self,
-        forecast: &MaintenanceForecast<'_>,
-        unknown: &[UnknownAnswer],
-        matchers: &[&Matcher<'_, '_>],
-        io: &mut Io<'_>,
-    ) -> CliResult {
+    fn report_shoots(&self, forecast: &FleetForecast<'_>, io: &mut Io<'_>) -> CliResult {
+        let unknown = &forecast.unknown;
         if forecast.shoots.is_empty() && forecast.unanswered.is_empty() && unknown.is_empty() {
             return Err(CliError::input(
                 "no Shoot found in the input; pass a Shoot, or only a profile",
             ));
         }
-        for (item, problems) in &forecast.shoots {
-            input_errors::print_decoding_error(item, self.snapshot.sources, io);
-            for problem in problems {
-                shoots::warn_about_defaulting_error(item, problem, self.snapshot.sources, io);
+        let sources = self.snapshot.sources;
+        for shoot in &forecast.shoots {
+            input_errors::print_decoding_error(shoot.item, sources, io);
+            for (span, path) in &shoot.undefaulted {
+                shoots::warn_about_defaulting_error(shoot.item, *span, path, sources, io);
             }
         }
 
         if forecast.shoots.is_empty() && unknown.is_empty() {
             return Ok(Exit::Failure);
         }
-        self.print(forecast, unknown, matchers, io)?;
+        self.print(forecast, io)?;
         notes::warn_about_retained_auto_update(forecast, io);
         let fails = forecast.report.shoots.iter().any(ShootForecast::fails);
         Ok(shoots::exit_code(unknown.is_empty(), fails))
     }
 
-    fn report_profiles(
-        &self,
-        forecast: &MaintenanceForecast<'_>,
-        unknown: &[UnknownAnswer],
-        io: &mut Io<'_>,
-    ) -> CliResult {
+    fn report_profiles(&self, forecast: &FleetForecast<'_>, io: &mut Io<'_>) -> CliResult {
+        let unknown = &forecast.unknown;
         if forecast.profiles.is_empty() && forecast.unanswered.is_empty() && unknown.is_empty() {
             return Err(CliError::input(
                 "no CloudProfile or NamespacedCloudProfile found in the input",
@@ -200,7 +171,7 @@ impl MaintainCommand<'_, '_> {
         if forecast.profiles.is_empty() && unknown.is_empty() {
             return Ok(Exit::Failure);
         }
-        self.print(forecast, unknown, &[], io)?;
+        self.print(forecast, io)?;
         let has_missing_path =
             forecast.report.profiles.iter().any(|profile| !profile.stuck.is_empty());
         Ok(shoots::exit_code(unknown.is_empty(), has_missing_path))

@@ -4,27 +4,22 @@ use std::io;
 
 use super::MaintainCommand;
 use super::args::MaintainFormat;
+use super::period::Period;
 use crate::analysis::landscape::Landscape;
-use crate::analysis::profile_errors::{AnswerKind, UnknownAnswer};
+use crate::analysis::profile_errors::AnswerKind;
 use crate::analysis::projects::Projects;
 use crate::analysis::uses::collect_in_full;
 use crate::cli::commands::retire::args::GroupBy;
-use crate::gardener::matching::Matcher;
 use crate::host::Io;
 use crate::input::flags::DisplayArgs;
-use crate::ops::maintain::{MaintenanceForecast, build_calendar};
+use crate::ops::maintain::{FleetForecast, build_calendars};
 use crate::output::pages::{self, MaintainPageOptions};
 use crate::output::views::maintain::{self as view, MaintenanceSummary, ProjectUpdates};
 use crate::output::views::unknown::append_unknown;
 
 impl MaintainCommand<'_, '_> {
     /// Renders the HTML report, with a calendar for each profile.
-    fn render_page(
-        &self,
-        forecast: &MaintenanceForecast<'_>,
-        unknown: &[UnknownAnswer],
-        matchers: &[&Matcher<'_, '_>],
-    ) -> String {
+    fn render_page(&self, forecast: &FleetForecast<'_>) -> String {
         let mut uses = collect_in_full(
             self.snapshot.input,
             self.snapshot.context,
@@ -32,34 +27,21 @@ impl MaintainCommand<'_, '_> {
             self.now,
         );
         uses.mark_orphaned_users(self.snapshot.sources);
-        let profiles = &forecast.profiles;
         for profile in &mut uses.profiles {
-            profile.asked =
-                profiles.iter().any(|effective| effective.item.is_same_object(profile.item));
+            profile.asked = forecast.profiles.contains(&profile.item.object_id());
         }
-        let mut withheld = unknown.to_vec();
-        let reliable = profiles.iter().filter(|effective| {
-            // Without Shoots, the invalid entries are already removed.
-            let error = self
-                .validated
-                .errors_of(effective.item)
-                .for_calendar(&effective.profile)
-                .filter(|_| forecast.report.profiles.is_empty());
-            let name = effective.name().qualified();
-            withheld.extend(
-                error
-                    .as_ref()
-                    .map(|error| UnknownAnswer::new(AnswerKind::Profile, Some(&name), error)),
-            );
-            error.is_none()
-        });
-        let calendars = reliable.map(|effective| {
-            build_calendar(effective, self.period.start, self.period.range, self.snapshot.sources)
-        });
-        let calendars: Vec<_> = calendars.collect();
+        let Period { start, range, .. } = self.period;
+        let mut withheld = forecast.unknown.clone();
+        let mut calendars = Vec::new();
+        for result in build_calendars(self.snapshot, forecast, self.validated, start, range) {
+            match result {
+                Ok(calendar) => calendars.push(calendar),
+                Err(unknown) => withheld.push(unknown),
+            }
+        }
         let extent = MaintainPageOptions {
-            summary: &self.summary(forecast, unknown),
-            matchers,
+            summary: &self.summary(forecast),
+            shoots: &forecast.shoots,
             lists_shoots: !self.args.is_summary(),
             explain: self.args.explain,
             quiet: self.args.display.quiet,
@@ -75,33 +57,22 @@ impl MaintainCommand<'_, '_> {
         )
     }
 
-    fn summary<'a>(
-        &self,
-        forecast: &'a MaintenanceForecast<'_>,
-        unknown: &'a [UnknownAnswer],
-    ) -> MaintenanceSummary<'a> {
-        let mut summary = MaintenanceSummary::new(forecast, unknown);
+    fn summary<'a>(&self, forecast: &'a FleetForecast<'_>) -> MaintenanceSummary<'a> {
+        let mut summary = MaintenanceSummary::new(forecast);
         summary.projects = self.args.group_by.map(|GroupBy::Project| self.projects(forecast));
         summary
     }
 
-    fn projects<'a>(&self, forecast: &'a MaintenanceForecast<'_>) -> ProjectUpdates<'a> {
+    fn projects<'a>(&self, forecast: &'a FleetForecast<'_>) -> ProjectUpdates<'a> {
         let files =
             [self.snapshot.input, self.snapshot.context].into_iter().flat_map(Landscape::files);
         ProjectUpdates::new(forecast, &Projects::new(files.copied()))
     }
 
-    /// `matchers` has the profile of each Shoot.
-    pub(super) fn print(
-        &self,
-        forecast: &MaintenanceForecast<'_>,
-        unknown: &[UnknownAnswer],
-        matchers: &[&Matcher<'_, '_>],
-        io: &mut Io<'_>,
-    ) -> io::Result<()> {
+    pub(super) fn print(&self, forecast: &FleetForecast<'_>, io: &mut Io<'_>) -> io::Result<()> {
         let args = self.args;
-        let report = &forecast.report;
-        let summary = || self.summary(forecast, unknown);
+        let FleetForecast { report, shoots, unknown, .. } = forecast;
+        let summary = || self.summary(forecast);
         let with_unknown = |document| {
             let mut document = append_unknown(document, unknown);
             if !unknown.is_empty() && !report.profiles.is_empty() {
@@ -123,12 +94,12 @@ impl MaintainCommand<'_, '_> {
             MaintainFormat::Json if args.is_summary() => return io.print_json(&summary()),
             MaintainFormat::Csv if args.is_summary() => self.projects(forecast).csv(),
             MaintainFormat::Table => {
-                io.render(with_unknown(report.text(matchers, args.explain)), quiet, color)
+                io.render(with_unknown(report.text(shoots, args.explain)), quiet, color)
             }
-            MaintainFormat::Html => self.render_page(forecast, unknown, matchers),
-            MaintainFormat::Markdown => with_unknown(report.markdown(matchers))
-                .in_landscape(self.snapshot.sources)
-                .markdown(),
+            MaintainFormat::Html => self.render_page(forecast),
+            MaintainFormat::Markdown => {
+                with_unknown(report.markdown(shoots)).in_landscape(self.snapshot.sources).markdown()
+            }
             MaintainFormat::Csv
                 if forecast.shoots.is_empty()
                     && unknown.iter().all(|answer| answer.kind != AnswerKind::Shoot) =>

@@ -1,34 +1,30 @@
 //! `cpcap match`: finds compatible machine types and images.
 
+mod answers;
 pub(in crate::cli) mod args;
 mod profiles;
 
 use std::io;
 
 use crate::analysis::landscape::{DecodedObject, Landscape, ObjectSpec};
-use crate::analysis::messages::artifacts;
 use crate::analysis::profile_errors::{AnswerKind, ErrorScope};
-use crate::analysis::resolution::effective_profile::EffectiveProfile;
+use crate::analysis::resolution::effective_profile::ProfileObjects;
 use crate::analysis::{Snapshot, Uncertainty};
 use crate::base::config::Settings;
 use crate::base::source::FileId;
 use crate::cli::problems::{AnalysisCommand, ProblemReporter, run_analysis};
 use crate::gardener::capability::WorkerRequirements;
-use crate::gardener::matching::Query;
 use crate::host::{CliError, CliResult, Exit, Io};
 use crate::input::input_errors;
 use crate::input::runner::{CommandSubject, InputRequest, LoadedInputs};
 use crate::input::values::TimeArg;
 use crate::linter::lint::ValidatedProfiles;
-use crate::ops::match_::{
-    MatchError, MatchOptions, find_fatal_error, find_unreadable_field, match_profiles,
-    withhold_answers,
-};
-use crate::output::views::match_::{
-    self as view, MappedView, MatchDisplayOptions, MatchView, QuietColumns,
-};
+use crate::ops::match_::{MatchError, MatchOptions, ProfileMatch, require_known_names};
+use crate::output::Document;
+use crate::output::views::match_::{self as view, MatchDisplayOptions, ProfileViews};
 use crate::output::views::unknown::describe_error;
 
+use answers::{MatchRun, ProfileAnswer, QueriedProfile, UnusableProfile};
 use args::{MatchArgs, MatchFormat};
 
 pub(in crate::cli) fn run(args: &MatchArgs, io: &mut Io<'_>) -> CliResult {
@@ -67,56 +63,35 @@ fn show_matches(
     problems: &mut ProblemReporter<'_>,
     io: &mut Io<'_>,
 ) -> CliResult {
-    let preview = args.preview.enabled();
-    let (mut selected, validated) =
-        select_profiles(args, source, options, loaded, snapshot, problems, io)?;
-    if selected.is_empty() {
+    let (selected, validated) = select_profiles(args, source, loaded, snapshot, problems, io)?;
+    let display = MatchDisplayOptions {
+        color: io.color(io.stdout_terminal, args.display.color),
+        width: io.columns(),
+        expand: args.expand,
+        explain: args.explain,
+    };
+    let now = loaded.settings.now;
+    let run = MatchRun { args, options, display, snapshot, validated: &validated, now };
+    let mut queried = Vec::new();
+    let results = snapshot.visit_profiles(&selected, |profile| run.query(profile));
+    for (profile, result) in selected.iter().zip(results) {
+        match result {
+            Ok(result) => queried.push(result),
+            Err(UnusableProfile::Uncertain(reason)) => problems.report(&reason),
+            Err(UnusableProfile::Rejected(error)) => problems.reject_profile(profile.item, &error),
+        }
+    }
+    report_unreadable_files(&run, &selected, source, !queried.is_empty(), problems, io);
+    if queried.is_empty() || !check_requested_names(&run, &queried, io) {
         return Ok(Exit::Failure);
     }
-    for profile in &selected {
-        if let Some(path) = artifacts::unreadable_lookup_field(profile) {
-            io.complain(&format!(
-                "{}: cannot read {path}; image references are omitted",
-                profile.name()
-            ));
-        }
+    let names_profile = queried.len() > 1;
+    let answers: Vec<_> =
+        queried.into_iter().filter_map(|result| Some((result.profile, result.answer?))).collect();
+    for (_, answer) in answers.iter().filter(|_| args.display.quiet) {
+        problems.warn_about_unknown(&answer.unknown);
     }
-    selected.iter_mut().for_each(|profile| profile.add(preview));
-    let matches = match match_profiles(&selected, options, snapshot) {
-        Ok(matches) => matches,
-        Err(error) => {
-            match &error {
-                MatchError::UnknownRegion(message) => io.complain(message),
-                MatchError::UnknownNames(messages) => {
-                    messages.iter().for_each(|message| io.complain(message));
-                }
-            }
-            // The requested entry may be one whose name is invalid.
-            let cause = selected.iter().find_map(|profile| {
-                validated
-                    .errors_of(profile.item)
-                    .find(ErrorScope::has_uncertain_name)
-                    .map(describe_error)
-            });
-            if let Some(cause) = cause {
-                io.complain(&cause);
-            }
-            return Ok(Exit::Failure);
-        }
-    };
-    let mut answers = Vec::new();
-    for matched in &matches {
-        let mut view = MatchView::from_match(matched, options, loaded.settings.now);
-        let errors = validated.errors_of(matched.profile.item);
-        let unknown = withhold_answers(&mut view.answers, view.matcher, view.version, &errors);
-        if args.display.quiet {
-            problems.warn_about_unknown(&unknown);
-        }
-        answers.push((view, unknown));
-    }
-    let views: Vec<_> =
-        answers.iter().map(|(view, unknown)| MappedView::new(view).with_unknown(unknown)).collect();
-    if views.is_empty() {
+    if answers.is_empty() {
         io.complain(
             "no single profile has all of the requested machine types, images and versions",
         );
@@ -124,17 +99,48 @@ fn show_matches(
             return Ok(Exit::Failure);
         }
     }
-    print_matches(args, &options.query, &views, selected.len() > 1, io)?;
-    let is_compatible = views.iter().any(MappedView::any_compatible);
-    let mut unknown = answers.iter().flat_map(|(_, unknown)| unknown);
+    let is_compatible = answers.iter().any(|(_, answer)| answer.is_compatible);
+    let mut unknown = answers.iter().flat_map(|(_, answer)| &answer.unknown);
     let may_be_compatible = unknown.any(|answer| {
         !matches!(answer.kind, AnswerKind::DefaultImage | AnswerKind::DefaultVersion)
     });
+    print_answers(&run, answers, names_profile, io)?;
     Ok(if may_be_compatible && !is_compatible {
         Exit::Failure
     } else {
         Exit::from_findings(!is_compatible)
     })
+}
+
+/// Says what the profiles cannot show. Returns `false` if a requested name is in none of them.
+fn check_requested_names<'a>(
+    run: &MatchRun<'_, 'a>,
+    queried: &[QueriedProfile<'a>],
+    io: &mut Io<'_>,
+) -> bool {
+    for result in queried {
+        if let Some(path) = &result.unreadable_images {
+            let name = result.profile.name();
+            io.complain(&format!("{name}: cannot read {path}; image references are omitted"));
+        }
+    }
+    let lookups: Vec<_> = queried.iter().map(|result| &result.names).collect();
+    match require_known_names(&lookups, run.options) {
+        Ok(()) => return true,
+        Err(MatchError::UnknownRegion(message)) => io.complain(&message),
+        Err(MatchError::UnknownNames(messages)) => {
+            messages.iter().for_each(|message| io.complain(message));
+        }
+    }
+    // The requested entry may be one whose name is invalid.
+    let cause = queried.iter().find_map(|result| {
+        let errors = run.validated.errors_of(result.profile.item);
+        errors.find(ErrorScope::has_uncertain_name).map(describe_error)
+    });
+    if let Some(cause) = cause {
+        io.complain(&cause);
+    }
+    false
 }
 
 /// Returns the worker pool requirements, or `None` if the preview is disabled.
@@ -161,53 +167,58 @@ fn parse_worker_requirements(args: &MatchArgs) -> CliResult<Option<WorkerRequire
     }
 }
 
-fn print_matches(
-    args: &MatchArgs,
-    query: &Query,
-    views: &[MappedView<'_>],
-    multiple_profiles: bool,
+fn print_answers<'a>(
+    run: &MatchRun<'_, 'a>,
+    answers: Vec<(ProfileObjects<'a>, ProfileAnswer)>,
+    names_profile: bool,
     io: &mut Io<'_>,
 ) -> io::Result<()> {
-    let options = MatchDisplayOptions {
-        color: io.color(io.stdout_terminal, args.display.color),
-        width: io.columns(),
-        expand: args.expand,
-        explain: args.explain,
-    };
+    let args = run.args;
     let text = match args.format {
-        MatchFormat::Human if args.display.quiet => view::render_quiet(
-            views,
-            QuietColumns {
-                profile: multiple_profiles,
-                machine_type: !query.names_one_machine_type(),
-            },
-        ),
+        MatchFormat::Human if args.display.quiet => {
+            let lines: Vec<_> =
+                answers.into_iter().filter_map(|(_, answer)| answer.quiet).collect();
+            view::render_quiet(&lines, names_profile)
+        }
         MatchFormat::Human => {
-            io.render(view::render_text(views, options), false, args.display.color)
+            let mut out = Document::default();
+            for (index, (_, answer)) in answers.into_iter().enumerate() {
+                if index > 0 {
+                    out.blank();
+                }
+                out.append(answer.text);
+            }
+            io.render(out, false, args.display.color)
         }
         MatchFormat::Json => {
+            let views: ProfileViews<'_> = &|write| {
+                for (profile, _) in &answers {
+                    run.snapshot.with_merged(*profile, |profile| {
+                        let matched = ProfileMatch::new(profile, run.options, run.snapshot);
+                        run.with_view(&matched, &mut *write);
+                    });
+                }
+            };
+            let is_compatible = answers.iter().any(|(_, answer)| answer.is_compatible);
             let now = TimeArg::or_now(args.clock.now, io.now);
-            return io.print_json(&view::build_report(views, now, options));
+            return view::write_json(views, is_compatible, now, run.display, io.stdout);
         }
     };
     io.stdout.write_all(text.as_bytes())
 }
 
-/// Selects the profiles to query, and reports those that cannot be queried.
+/// Selects and validates the profiles to query, and reports those that lack their parent.
 fn select_profiles<'a>(
     args: &MatchArgs,
     source: &profiles::ProfileSource,
-    options: &MatchOptions<'_>,
     loaded: &LoadedInputs<'_>,
     snapshot: &Snapshot<'a>,
     problems: &mut ProblemReporter<'_>,
     io: &mut Io<'_>,
-) -> CliResult<(Vec<EffectiveProfile<'a>>, ValidatedProfiles<'a>)> {
-    let sources = snapshot.sources;
-    let parents = snapshot.parents();
+) -> CliResult<(Vec<ProfileObjects<'a>>, ValidatedProfiles<'a>)> {
     let settings = Settings { preview: args.preview.enabled(), ..Settings::at(io.now) };
     let decoded = (snapshot, Landscape::empty());
-    let selection = source.select(snapshot.input, parents, sources, &loaded.selection);
+    let selection = source.select(snapshot, &loaded.selection);
     let is_cloud_profile =
         |item: &DecodedObject<'_>| matches!(item.body, ObjectSpec::CloudProfile(_));
     if selection.is_err() && !snapshot.input.items.iter().any(is_cloud_profile) {
@@ -216,47 +227,36 @@ fn select_profiles<'a>(
     }
     let (mut selected, orphans) = selection?;
     if source.is_implicit() && selected.len() > 1 {
-        selected = profiles::narrow_by_query(selected, args, io)?;
+        selected = profiles::narrow_by_query(selected, snapshot, args, io)?;
     }
     for orphan in &orphans {
         problems.report(&Uncertainty::MissingProfile(orphan.item));
     }
-    let objects: Vec<&DecodedObject<'_>> = selected
-        .iter()
-        .flat_map(|profile| std::iter::once(profile.item).chain(profile.parent))
-        .collect();
-    let files: Vec<FileId> = objects.iter().map(|item| item.file).collect();
-    let validated = problems.validate(
-        snapshot,
-        objects.iter().copied().chain(orphans.iter().map(|orphan| orphan.item)),
-        &loaded.settings,
-    );
-    // A profile with a syntax error is still usable if the relevant lists end before the error.
-    selected.retain(|profile| {
-        let errors = validated.errors_of(profile.item);
-        let is_regional = options.bastion || !options.regions.is_empty();
-        let unreadable = find_unreadable_field(profile, options, parents, sources);
-        let result = match unreadable.filter(|_| is_regional || !errors.is_complete) {
-            Some((item, path)) => Err(Uncertainty::UnreadableField(item, path)),
-            None => snapshot.require_unambiguous(profile.item),
-        };
-        if let Err(reason) = result {
-            problems.report(&reason);
-            return false;
-        }
-        let fatal = find_fatal_error(&errors, options);
-        fatal.inspect(|error| problems.reject_profile(profile.item, error)).is_none()
-    });
+    let objects = selected.iter().flat_map(|profile| profile.iter());
+    let objects = objects.chain(orphans.iter().map(|orphan| orphan.item));
+    let validated = problems.validate(snapshot, objects, &loaded.settings);
+    Ok((selected, validated))
+}
+
+/// Prints the decoding errors in the files of the `selected` profiles.
+fn report_unreadable_files(
+    run: &MatchRun<'_, '_>,
+    selected: &[ProfileObjects<'_>],
+    source: &profiles::ProfileSource,
+    has_result: bool,
+    problems: &mut ProblemReporter<'_>,
+    io: &mut Io<'_>,
+) {
+    let snapshot = run.snapshot;
+    let settings = Settings { preview: snapshot.preview, ..Settings::at(io.now) };
+    let decoded = (snapshot, Landscape::empty());
+    let objects = selected.iter().flat_map(|profile| profile.iter());
+    let files: Vec<FileId> = objects.map(|item| item.file).collect();
     let mut unreadable =
         input_errors::files_with_syntax_problems(&[snapshot.input, snapshot.context]);
     unreadable.retain(|file| files.contains(file));
-    problems.explained_files = input_errors::print_decoding_errors(
-        decoded,
-        &settings,
-        Some(&unreadable),
-        !selected.is_empty(),
-        io,
-    );
+    problems.explained_files =
+        input_errors::print_decoding_errors(decoded, &settings, Some(&unreadable), has_result, io);
     // The user did not ask about the other files that an implicit search finds.
     if source.is_implicit() {
         problems
@@ -264,5 +264,4 @@ fn select_profiles<'a>(
             .retain(|problem| problem.place().is_some_and(|place| files.contains(&place.file)));
     }
     problems.required_files = Some(files);
-    Ok((selected, validated))
 }

@@ -2,13 +2,12 @@
 
 use std::path::PathBuf;
 
+use crate::analysis::Snapshot;
 use crate::analysis::landscape::{DecodedObject, Landscape};
-use crate::analysis::resolution::effective_profile::{EffectiveProfile, MissingParent};
-use crate::analysis::resolution::parents::ParentIndex;
+use crate::analysis::resolution::effective_profile::{MissingParent, ProfileObjects};
 use crate::base::model::object::ObjectKind;
 use crate::base::model::path::FieldPath;
 use crate::base::sort::StableSort as _;
-use crate::base::source::Sources;
 use crate::cli::commands::match_::args::MatchArgs;
 use crate::gardener::matching::Matcher;
 use crate::host::{CliError, CliResult, Io};
@@ -51,11 +50,10 @@ impl ProfileSource {
     /// Returns the usable profiles, and the NamespacedCloudProfiles whose parent is missing.
     pub(crate) fn select<'l>(
         &self,
-        landscape: &'l Landscape<'l>,
-        parents: &ParentIndex<'l>,
-        sources: &Sources,
+        snapshot: &Snapshot<'l>,
         selection: &ProfileSelection,
-    ) -> CliResult<(Vec<EffectiveProfile<'l>>, Vec<MissingParent<'l>>)> {
+    ) -> CliResult<(Vec<ProfileObjects<'l>>, Vec<MissingParent<'l>>)> {
+        let landscape = snapshot.input;
         // An implicit search skips templates and unnamed objects.
         let is_complete = |item: &&DecodedObject<'_>| {
             !item.object.meta.name.is_empty()
@@ -79,7 +77,7 @@ impl ProfileSource {
         let mut profiles = Vec::new();
         let mut orphans = Vec::new();
         for item in by_kind(ObjectKind::CloudProfile).chain(children.into_iter().flatten()) {
-            match EffectiveProfile::new(item, parents, sources) {
+            match snapshot.nearest_profile(item) {
                 Some(Ok(profile)) => profiles.push(profile),
                 Some(Err(orphan)) => orphans.push(orphan),
                 None => {}
@@ -119,19 +117,22 @@ impl ProfileSource {
 /// Chooses among the profiles below the current directory by the requested names. If no profile
 /// has all of them, returns every profile, so that the unknown names can be reported.
 pub(super) fn narrow_by_query<'a>(
-    profiles: Vec<EffectiveProfile<'a>>,
+    profiles: Vec<ProfileObjects<'a>>,
+    snapshot: &Snapshot<'a>,
     args: &MatchArgs,
     io: &mut Io<'_>,
-) -> CliResult<Vec<EffectiveProfile<'a>>> {
+) -> CliResult<Vec<ProfileObjects<'a>>> {
     let query = args.query();
     let total = profiles.len();
-    let (matching, others): (Vec<_>, Vec<_>) = profiles.into_iter().partition(|profile| {
+    let matching = snapshot.visit_profiles(&profiles, |profile| {
         let regions = profile.regions();
-        args.regions.iter().all(|region| regions.contains(&region.as_str()))
-            && query.look_up(&Matcher::new(&profile.profile)).missing.is_empty()
+        let has_names = args.regions.iter().all(|region| regions.contains(&region.as_str()))
+            && query.look_up(&Matcher::new(&profile.profile)).missing.is_empty();
+        has_names.then(|| profile.objects())
     });
+    let matching: Vec<_> = matching.into_iter().flatten().collect();
     if matching.len() > 1 {
-        let candidate = |profile: &EffectiveProfile<'_>| {
+        let candidate = |profile: &ProfileObjects<'_>| {
             format!("{} ({})", profile.name().qualified(), profile.item.source.name())
         };
         return Err(CliError::Ambiguous {
@@ -143,7 +144,7 @@ pub(super) fn narrow_by_query<'a>(
         });
     }
     let Some(profile) = matching.first() else {
-        return Ok(others);
+        return Ok(profiles);
     };
     if !args.display.quiet {
         io.complain(&format!(

@@ -3,10 +3,12 @@
 pub(in crate::cli) mod args;
 
 use std::collections::BTreeMap;
+use std::io;
 
 use crate::analysis::landscape::pairing::StoredObjects;
 use crate::analysis::landscape::{DecodedObject, parse_files};
 use crate::analysis::messages;
+use crate::analysis::resolution::effective_profile::ProfileObjects;
 use crate::analysis::resolution::parents::as_namespaced;
 use crate::analysis::resolution::rendered::{
     ProviderConfigMerge, RenderError, RenderedProfile, render,
@@ -94,9 +96,11 @@ fn render_profiles(
         let old = pairs.of(item).and_then(as_namespaced);
         match render(item, child, old, snapshot.parents(), sources, &settings) {
             Ok(profile) => {
+                print_profile(args, &profile, rendered.is_empty(), loaded, io)?;
                 let errors = rejection_counts.get(&(item.file, (**item.subject()).clone()));
                 rendered.push(RenderedObject {
-                    rendered: profile,
+                    objects: ProfileObjects { item, parent: Some(profile.parent.item) },
+                    notes: list_notes(&profile, loaded, args.diff),
                     errors: errors.copied().unwrap_or_default(),
                 });
             }
@@ -106,7 +110,11 @@ fn render_profiles(
             }
         }
     }
-    let exit = print_profiles(args, &rendered, loaded, io)?;
+    io.stdout.flush()?;
+    for object in &rendered {
+        print_diagnostics(object, loaded, args, io);
+    }
+    let exit = Exit::from_findings(rendered.iter().any(RenderedObject::is_rejected));
     let ambiguous = input_errors::print_ambiguous_pairings(&outcome.ambiguous, sources, io);
     let mut failed = ambiguous
         || has_ambiguous_parent
@@ -155,10 +163,19 @@ fn count_rejections(outcome: &LintOutcome) -> BTreeMap<(FileId, Subject), usize>
     rejection_counts
 }
 
+/// What remains to be said about a profile once it is printed.
 struct RenderedObject<'a> {
-    rendered: RenderedProfile<'a, 'a>,
+    /// The profile and its parent.
+    objects: ProfileObjects<'a>,
+    notes: Vec<String>,
     /// The number of errors that the API server would report.
     errors: usize,
+}
+
+impl RenderedObject<'_> {
+    fn is_rejected(&self) -> bool {
+        self.errors > 0 || self.objects.parent.is_some_and(|parent| !parent.shape.is_empty())
+    }
 }
 
 fn describe_missing_parent(
@@ -175,43 +192,33 @@ fn describe_missing_parent(
     describe_uncertainty(&Uncertainty::MissingProfile(item), snapshot.sources) + &hint
 }
 
-fn print_profiles(
+fn print_profile(
     args: &RenderArgs,
-    objects: &[RenderedObject<'_>],
+    rendered: &RenderedProfile<'_, '_>,
+    is_first: bool,
     loaded: &LoadedInputs<'_>,
     io: &mut Io<'_>,
-) -> CliResult {
-    let mut exit = Exit::Success;
-    for (index, object) in objects.iter().enumerate() {
-        let printed = RenderOutput {
-            rendered: &object.rendered,
-            sources: &loaded.sources,
-            shape: args.shape.into(),
-            provenance: args.provenance,
-        };
-        let text = match args.format {
-            _ if args.diff => render::render_overrides(&object.rendered, &loaded.sources)
-                .text(io.render_options(io.color(io.stdout_terminal, args.display.color))),
-            RenderFormat::Yaml => report::yaml(&printed)?,
-            RenderFormat::Json => report::json(&printed)?,
-        };
-        let separator = match args.format {
-            _ if index == 0 => "",
-            _ if args.diff => "\n",
-            RenderFormat::Yaml => "---\n",
-            RenderFormat::Json => "",
-        };
-        io.stdout.write_all(separator.as_bytes())?;
-        io.stdout.write_all(text.as_bytes())?;
-    }
-    io.stdout.flush()?;
-    for object in objects {
-        if object.errors > 0 || !object.rendered.parent.item.shape.is_empty() {
-            exit = Exit::Findings;
-        }
-        print_diagnostics(object, loaded, args, io);
-    }
-    Ok(exit)
+) -> io::Result<()> {
+    let printed = RenderOutput {
+        rendered,
+        sources: &loaded.sources,
+        shape: args.shape.into(),
+        provenance: args.provenance,
+    };
+    let text = match args.format {
+        _ if args.diff => render::render_overrides(rendered, &loaded.sources)
+            .text(io.render_options(io.color(io.stdout_terminal, args.display.color))),
+        RenderFormat::Yaml => report::yaml(&printed)?,
+        RenderFormat::Json => report::json(&printed)?,
+    };
+    let separator = match args.format {
+        _ if is_first => "",
+        _ if args.diff => "\n",
+        RenderFormat::Yaml => "---\n",
+        RenderFormat::Json => "",
+    };
+    io.stdout.write_all(separator.as_bytes())?;
+    io.stdout.write_all(text.as_bytes())
 }
 
 /// Prints the notes and errors of an object to stderr.
@@ -221,15 +228,13 @@ fn print_diagnostics(
     args: &RenderArgs,
     io: &mut Io<'_>,
 ) {
-    let rendered = &object.rendered;
-    let name = report::name(object.rendered.item, &loaded.sources);
-    if !args.display.quiet {
-        print_notes(rendered, &name, loaded, args.diff, io);
+    let name = report::name(object.objects.item, &loaded.sources);
+    for note in object.notes.iter().filter(|_| !args.display.quiet) {
+        io.complain(&format!("{name}: {note}"));
     }
-    let objects = [rendered.item, rendered.parent.item];
-    objects
-        .into_iter()
-        .for_each(|item| input_errors::print_decoding_error(item, &loaded.sources, io));
+    for item in object.objects.iter() {
+        input_errors::print_decoding_error(item, &loaded.sources, io);
+    }
     if object.errors > 0 {
         let errors = messages::pluralize(object.errors, "error");
         io.complain(&format!(
@@ -239,30 +244,31 @@ fn print_diagnostics(
     }
 }
 
-/// Reports the chosen parent, an omitted `providerConfig` and dropped versions.
-fn print_notes(
+/// Describes the chosen parent, an omitted `providerConfig` and dropped versions.
+fn list_notes(
     rendered: &RenderedProfile<'_, '_>,
-    name: &str,
     loaded: &LoadedInputs<'_>,
     diff: bool,
-    io: &mut Io<'_>,
-) {
+) -> Vec<String> {
+    let mut notes = Vec::new();
     if rendered.namesakes > 0 {
         let parent = *rendered.parent.item.object.meta.name;
         let file = loaded.sources.get(rendered.parent.item.file).name();
-        io.complain(&format!(
-            "{name}: {} CloudProfiles are named `{parent}`; using the nearest one, in {file}",
+        notes.push(format!(
+            "{} CloudProfiles are named `{parent}`; using the nearest one, in {file}",
             rendered.namesakes + 1
         ));
     }
     if rendered.provider_part == ProviderConfigMerge::Unknown && !diff {
-        io.complain(&format!(
-            "{name}: `providerConfig` is omitted, because cpcap cannot merge it for this provider"
-        ));
+        notes.push(
+            "`providerConfig` is omitted, because cpcap cannot merge it for this provider"
+                .to_owned(),
+        );
     }
     if let Some(dropped) = describe_dropped(&rendered.dropped) {
-        io.complain(&format!("{name}: the API server drops {dropped} at {}", loaded.settings.now));
+        notes.push(format!("the API server drops {dropped} at {}", loaded.settings.now));
     }
+    notes
 }
 
 fn describe_dropped(dropped: &DroppedVersions) -> Option<String> {

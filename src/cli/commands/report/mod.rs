@@ -5,6 +5,7 @@ mod site;
 mod validation_gaps;
 
 use crate::analysis::landscape::DecodedObject;
+use crate::analysis::merged::{MergeSharing, visit_merged};
 use crate::analysis::messages::pluralize;
 use crate::analysis::profile_errors::ProfileErrors;
 use crate::analysis::resolution::effective_profile::{EffectiveProfile, ProfileName};
@@ -23,7 +24,9 @@ use crate::linter::lint::{describe_uncertainty, validate_profiles};
 use crate::ops::maintain::build_calendar;
 use crate::ops::table::{TableFilters, TableKind, TableSubject};
 use crate::output::findings::summary;
-use crate::output::pages::{self, ProfilePage, ProfilePageOptions, ReportedProfile, SiteContents};
+use crate::output::pages::{
+    INDEX, ProfilePage, ProfilePageOptions, ReportedProfile, Site, name_pages,
+};
 use crate::output::views::unknown::describe_error;
 
 use args::ReportArgs;
@@ -73,25 +76,18 @@ fn write_report(
         .iter()
         .filter(|item| item.body.profile().is_some() && loaded.selection.includes(item));
     let validated = validate_profiles(snapshot, profiles.clone(), &settings);
-    let mut entries = Vec::new();
-    for item in profiles {
-        let profile = snapshot.profile_for(item).inspect_err(|reason| problems.report(reason));
-        entries.push(build_entry(
-            item,
-            profile.as_ref().copied(),
-            &validated.errors_of(item),
-            snapshot.parents(),
-            sources,
-            options,
-        ));
+    let profiles: Vec<_> = profiles.collect();
+    for item in &profiles {
+        if let Err(reason) = snapshot.locate_profile(item) {
+            problems.report(&reason);
+        }
     }
-    let pages = entries.len();
     for tie in &snapshot.ties().all {
         problems.report(&Uncertainty::AmbiguousProfile(tie));
     }
     let mut unread: Vec<String> =
         problems.input.iter().map(|problem| describe_uncertainty(problem, sources)).collect();
-    if pages == 0 {
+    if profiles.is_empty() {
         if unread.is_empty() && loaded.failures.is_empty() {
             io.complain(
                 "the input has no CloudProfile; `cpcap lint --verbose` lists skipped documents",
@@ -101,17 +97,46 @@ fn write_report(
         return Ok(Exit::Failure);
     }
     unread.splice(0..0, loaded.failures.iter().map(ToString::to_string));
-    let contents = SiteContents { entries, outcome: &outcome, uses: &uses, unread: &unread };
-    let files = pages::render_site(contents, sources, options);
     let name = args.output.display().to_string();
     let name = name.trim_end_matches('/');
     let directory = io.cwd.join(&args.output);
     Confinement::new(&io.cwd)
         .check(&directory)
         .map_err(|error| CliError::write(name, std::io::Error::other(error)))?;
-    site::write_site(&directory, name, &files)?;
+    let pages = profiles.iter().zip(name_pages(&profiles, sources));
+    let pages: Vec<_> =
+        pages.filter_map(|(item, file)| Some((*item, outcome.answers.of(item)?, file))).collect();
+    let files = pages.iter().map(|(_, _, file)| file.clone()).chain([INDEX.to_owned()]);
+    let writer = site::open_site(&directory, name, files.collect())?;
+    let site = Site { outcome: &outcome, uses: &uses, sources, options };
+    let rows = visit_merged(
+        [snapshot],
+        &pages,
+        |(item, ..)| [Some(*item)],
+        MergeSharing::SameProfile,
+        |[merged], group| {
+            let rows = group.iter().map(|(item, verdict, file)| {
+                let profile = snapshot
+                    .locate_profile(item)
+                    .and_then(|_| merged.ok_or(Uncertainty::MissingProfile(item)));
+                let errors = validated.errors_of(item);
+                let profile = profile.as_ref().copied();
+                let entry =
+                    build_entry(item, profile, &errors, snapshot.parents(), sources, options);
+                let (row, page) = site.render_profile(entry, verdict, file);
+                writer.write(file, &page).map(|()| row).map_err(|error| (file.as_str(), error))
+            });
+            rows.collect()
+        },
+    );
+    let describe = |(file, error)| CliError::write(format!("{name}/{file}"), error);
+    let rows = rows.into_iter().collect::<Result<Vec<_>, _>>().map_err(describe)?;
+    writer
+        .write(INDEX, &site.render_index(rows, &unread))
+        .map_err(|error| describe((INDEX, error)))?;
+    writer.finish()?;
     if !args.quiet {
-        let pages = pluralize(pages, "profile");
+        let pages = pluralize(profiles.len(), "profile");
         drop(writeln!(io.stderr, "{}", summary(&outcome.summary)));
         drop(writeln!(io.stderr, "wrote a report for {pages}: {name}/index.html"));
     }
@@ -122,9 +147,9 @@ fn write_report(
 /// Builds the page of a profile. If the profile is unusable, the page explains why.
 fn build_entry<'a>(
     item: &'a DecodedObject<'a>,
-    profile: Result<&'a EffectiveProfile<'a>, &Uncertainty<'_>>,
+    profile: Result<&EffectiveProfile<'a>, &Uncertainty<'_>>,
     errors: &ProfileErrors,
-    parents: &'a ParentIndex<'a>,
+    parents: &ParentIndex<'a>,
     sources: &'a Sources,
     options: ProfilePageOptions<'_>,
 ) -> ReportedProfile<'a, 'a> {

@@ -1,6 +1,6 @@
 //! Writes a report directory. A manifest lists the generated files, and no others are modified.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::fs;
 use std::io;
 use std::path::Path;
@@ -13,12 +13,22 @@ const MANIFEST_FILE: &str = ".cpcap-report";
 /// Identifies the manifest. Changing it would make existing reports unrecognisable.
 const MANIFEST_HEADER: &str = "# cpcap report wrote these files, and the next one replaces them.";
 
-/// Writes `files`, and removes the obsolete files of the previous report.
-pub(super) fn write_site(
-    dir: &Path,
-    name: &str,
-    files: &BTreeMap<String, String>,
-) -> CliResult<()> {
+/// A report directory whose pages are being replaced.
+pub(super) struct SiteWriter<'p> {
+    dir: &'p Path,
+    /// The directory, as the user specified it.
+    name: &'p str,
+    files: BTreeSet<String>,
+    /// The pages of the previous report.
+    previous: BTreeSet<String>,
+}
+
+/// Checks that `files` can be written without replacing foreign ones, and lists them in the manifest.
+pub(super) fn open_site<'p>(
+    dir: &'p Path,
+    name: &'p str,
+    files: BTreeSet<String>,
+) -> CliResult<SiteWriter<'p>> {
     if fs::symlink_metadata(dir).is_ok()
         && fs::metadata(dir).is_err_and(|error| error.kind() == io::ErrorKind::NotFound)
     {
@@ -36,7 +46,7 @@ pub(super) fn write_site(
             "{name} is not empty and does not contain a cpcap report; choose a new or empty directory"
         )));
     };
-    if let Some(foreign) = files.keys().find(|file| {
+    if let Some(foreign) = files.iter().find(|file| {
         !generated_files.contains(*file) && fs::symlink_metadata(dir.join(file)).is_ok()
     }) {
         return Err(CliError::usage(format!(
@@ -44,27 +54,35 @@ pub(super) fn write_site(
         )));
     }
     // Update the manifest first, so that an interrupted run leaves no unlisted files.
-    let all: BTreeSet<&String> = generated_files.iter().chain(files.keys()).collect();
+    let all: BTreeSet<&String> = generated_files.iter().chain(&files).collect();
     write_file(dir, MANIFEST_FILE, &format_manifest(&all))
         .map_err(|error| CliError::write(name, error))?;
-    for (file, text) in files {
-        write_file(dir, file, text)
-            .map_err(|error| CliError::write(format!("{name}/{file}"), error))?;
+    Ok(SiteWriter { dir, name, files, previous: generated_files })
+}
+
+impl SiteWriter<'_> {
+    pub(super) fn write(&self, file: &str, text: &str) -> io::Result<()> {
+        write_file(self.dir, file, text)
     }
-    for old in generated_files.iter().filter(|file| !files.contains_key(*file)) {
-        match fs::remove_file(dir.join(old)) {
-            Err(error) if error.kind() != io::ErrorKind::NotFound => {
-                return Err(CliError::usage(format!(
-                    "cannot remove the obsolete page {name}/{old}: {}",
-                    describe_io_error(&error)
-                )));
+
+    /// Removes the obsolete pages of the previous report.
+    pub(super) fn finish(self) -> CliResult<()> {
+        let Self { dir, name, files, previous } = self;
+        for old in previous.difference(&files) {
+            match fs::remove_file(dir.join(old)) {
+                Err(error) if error.kind() != io::ErrorKind::NotFound => {
+                    return Err(CliError::usage(format!(
+                        "cannot remove the obsolete page {name}/{old}: {}",
+                        describe_io_error(&error)
+                    )));
+                }
+                _ => {}
             }
-            _ => {}
         }
+        write_file(dir, MANIFEST_FILE, &format_manifest(&files.iter().collect()))
+            .map_err(|error| CliError::write(name, error))?;
+        remove_stale_temporary_files(dir).map_err(|error| CliError::write(name, error))
     }
-    write_file(dir, MANIFEST_FILE, &format_manifest(&files.keys().collect()))
-        .map_err(|error| CliError::write(name, error))?;
-    remove_stale_temporary_files(dir).map_err(|error| CliError::write(name, error))
 }
 
 /// The age at which a temporary file counts as abandoned. Its process ID cannot be used for this,

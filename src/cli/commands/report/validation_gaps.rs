@@ -45,7 +45,7 @@ pub(super) fn find_gaps(
         Ok(profile) => profile,
         Err(reason) => return unusable(describe_uncertainty(reason, sources)),
     };
-    let unusable_reason = input_errors::explain_unusable(profile, errors, sources)
+    let unusable_reason = input_errors::explain_unusable(profile.objects(), errors, sources)
         .or_else(|| errors.for_whole_matrix().map(describe_error));
     let mut others = Vec::new();
     let mut profile_and_parent = std::iter::once(profile.item).chain(profile.parent);

@@ -8,13 +8,13 @@ use crate::analysis::Snapshot;
 use crate::analysis::profile_errors::UnknownAnswer;
 use crate::base::config::Settings;
 use crate::base::model::time::Time;
+use crate::base::pool::Pool;
 use crate::cli::problems::{AnalysisCommand, ProblemReporter};
 use crate::cli::shoots;
 use crate::host::{CliError, CliResult, Exit, Io};
 use crate::input::flags::DisplayArgs;
 use crate::input::runner::{CommandSubject, InputRequest, LoadedInputs};
-use crate::ops::resolve::{AdmissionResult, ResolvedShoot, ResolvedShoots, resolve_validated};
-use crate::output::Document;
+use crate::ops::resolve::{AdmissionResult, ResolvedFleet, ResolvedShoot, resolve_fleet};
 use crate::output::views::resolve as view;
 use crate::output::views::unknown::append_unknown;
 
@@ -59,25 +59,25 @@ fn resolve_landscape(
         ..loaded.settings.clone()
     };
     let validated = problems.validate(snapshot, snapshot.list_shoot_profiles(), &settings);
-    resolve_validated(snapshot, &validated, &settings, |resolved, unknown| {
-        if args.write || args.format == ResolveFormat::Csv {
-            problems.warn_about_unknown(unknown);
-        }
-        let incomplete = resolved.shoots.iter().filter_map(|shoot| shoot.unread.as_ref());
-        for reason in resolved.unanswered.iter().chain(incomplete) {
-            problems.report(&reason.clone().into());
-        }
-        report_results(resolved, unknown, args, (snapshot, settings.now), io)
-    })
+    let flavors = Pool::default();
+    let resolved = resolve_fleet(snapshot, &validated, &settings, &flavors);
+    if args.write || args.format == ResolveFormat::Csv {
+        problems.warn_about_unknown(&resolved.unknown);
+    }
+    let incomplete = resolved.shoots.iter().filter_map(|shoot| shoot.unread.as_ref());
+    for reason in resolved.unanswered.iter().chain(incomplete) {
+        problems.report(&reason.clone().into());
+    }
+    report_results(&resolved, args, (snapshot, settings.now), io)
 }
 
 fn report_results(
-    resolved: &ResolvedShoots<'_>,
-    unknown: &[UnknownAnswer],
+    resolved: &ResolvedFleet<'_>,
     args: &ResolveArgs,
     (snapshot, now): (&Snapshot<'_>, Time),
     io: &mut Io<'_>,
 ) -> CliResult {
+    let unknown = &resolved.unknown;
     if resolved.shoots.is_empty() && resolved.unanswered.is_empty() && unknown.is_empty() {
         let exports = &snapshot.sources.deployment().exports;
         if args.write && exports.iter().any(|export| export.shoots > 0) {
@@ -128,19 +128,17 @@ fn print_shoots(
     (snapshot, now): (&Snapshot<'_>, Time),
     io: &mut Io<'_>,
 ) -> io::Result<()> {
-    let preview = args.preview.enabled();
-    let width = io.columns();
-    let explain = |shoot: &ResolvedShoot<'_>, out: &mut Document| {
-        if args.explain {
-            view::explain_pools(shoot, snapshot, preview, width, out);
-        }
+    let details = if args.explain {
+        view::explain_shoots(selected, snapshot, io.columns())
+    } else {
+        Vec::new()
     };
     let DisplayArgs { color, quiet } = args.display;
     let text = match args.format {
         ResolveFormat::Table => {
-            io.render(append_unknown(view::text(selected, &explain), unknown), quiet, color)
+            io.render(append_unknown(view::text(selected, details), unknown), quiet, color)
         }
-        ResolveFormat::Markdown => append_unknown(view::markdown(selected, &explain), unknown)
+        ResolveFormat::Markdown => append_unknown(view::markdown(selected, details), unknown)
             .in_landscape(snapshot.sources)
             .quiet(quiet)
             .markdown(),

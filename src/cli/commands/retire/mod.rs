@@ -19,6 +19,7 @@ use crate::input::landscapes::find_unevaluated_mentions;
 use crate::input::runner::{InputRequest, LoadedInputs};
 use crate::input::values::{self, TimeArg};
 use crate::ops::editing::{EditTarget, list_edit_targets};
+use crate::ops::retire::AffectedShoots;
 use crate::ops::retire::{
     DEFAULT_NOTICE_SECONDS, EditInputs, RetireRequest, Retirement, RetirementDetails,
     plan_retirement,
@@ -151,7 +152,7 @@ impl RetireRun<'_, '_> {
         let needs_notice = |request: &RetireRequest<'_>| {
             let options = (true, None);
             let settings = &loaded.settings;
-            plan_retirement(original, *request, options, settings, |plan, _, _| {
+            plan_retirement(original, *request, options, settings, |plan, _, _, _| {
                 plan.is_before_expiration()
             })
             .unwrap_or(false)
@@ -166,8 +167,8 @@ impl RetireRun<'_, '_> {
                 request,
                 (allow_removal, Some(landscape_policy(loaded))),
                 &loaded.settings,
-                |plan, details, assessment| {
-                    self.add_plan(plan, details, assessment, io)?;
+                |plan, shoots, details, assessment| {
+                    self.add_plan(&plan, shoots, details, assessment, io)?;
                     CliResult::Ok(plan.new_errors().is_empty())
                 },
             )
@@ -183,6 +184,7 @@ impl RetireRun<'_, '_> {
     fn add_plan(
         &mut self,
         plan: &Retirement<'_>,
+        shoots: &AffectedShoots<'_, '_>,
         details: &RetirementDetails,
         assessment: Option<&Assessment<'_>>,
         io: &mut Io<'_>,
@@ -191,7 +193,7 @@ impl RetireRun<'_, '_> {
         let edits = &mut *self.edits;
         let changes =
             assessment.map(|assessment| EditEffects::from_assessment(assessment, plan.sources));
-        let forecast = plan.forecast(details, self.loaded.settings.now);
+        let forecast = shoots.forecast(plan, self.loaded.settings.now);
         let report = RetireReport::from_forecast(plan, details, forecast, changes.as_ref());
         self.notifications.add(plan, &report, &details.projects);
         match args.format {

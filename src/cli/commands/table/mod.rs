@@ -6,19 +6,18 @@ use std::io;
 
 use crate::analysis::Snapshot;
 use crate::analysis::messages::suggestion::format_suggestion;
-use crate::analysis::resolution::effective_profile::EffectiveProfile;
+use crate::analysis::profile_errors::UnknownAnswer;
+use crate::analysis::resolution::effective_profile::ProfileName;
 use crate::base::config::Preview;
-use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::source::Sources;
 use crate::cli::problems::{AnalysisCommand, ProblemReporter, with_snapshot};
 use crate::gardener::matching::NamePattern;
 use crate::host::{CliError, CliResult, Exit, Io};
 use crate::input::input_errors;
 use crate::input::runner::{self, CommandSubject, InputRequest, LoadedInputs};
-use crate::linter::lint::ValidatedProfiles;
 use crate::ops::table::{
-    self, ProfileTable, TableFailure, TableFilters, TableRegion, TableRequest, TableStyle,
-    TableSubject,
+    self, FilterableNames, ProfileTable, TableFailure, TableRegion, TableRequest, TableStyle,
+    TableSubject, describe_unmatched_filters,
 };
 use crate::output::pages::{self, PageFrame, ProfilePage};
 use crate::output::profile_order::order_parents_first;
@@ -78,14 +77,14 @@ pub(in crate::cli) fn run(args: &TableArgs, io: &mut Io<'_>) -> CliResult {
     })
 }
 
-fn tabulate_landscape(
+fn tabulate_landscape<'a>(
     args: &TableArgs,
     loaded: &LoadedInputs<'_>,
-    snapshot: &Snapshot<'_>,
+    snapshot: &Snapshot<'a>,
     problems: &mut ProblemReporter<'_>,
     io: &mut Io<'_>,
 ) -> CliResult {
-    let sources = &loaded.sources;
+    let sources = snapshot.sources;
     let filters = args.filters();
 
     let mut profiles = Vec::new();
@@ -96,7 +95,7 @@ fn tabulate_landscape(
     let validated = problems.validate(snapshot, items.clone(), &loaded.settings);
     for item in items {
         let invalid = validated.errors_of(item);
-        match snapshot.profile_for(item) {
+        match snapshot.locate_profile(item) {
             Ok(profile) => {
                 if let Some(reason) = input_errors::explain_unusable(profile, &invalid, sources) {
                     errors.push(reason);
@@ -119,11 +118,6 @@ fn tabulate_landscape(
                 .to_owned(),
         );
     }
-    let written: Vec<CloudProfile<'_>> =
-        profiles.iter().map(|profile| profile.written(snapshot.parents(), sources)).collect();
-    let written: Vec<&CloudProfile<'_>> = written.iter().collect();
-    let mut unmatched = table::unmatched_patterns(&filters, &written);
-    unmatched.extend(describe_unknown_regions(&args.region, &written));
     let mut empty = Vec::new();
     let options = table::TableOptions {
         kind: args.kind(),
@@ -140,44 +134,66 @@ fn tabulate_landscape(
         MatrixFormat::Html => TableStyle::Page,
         MatrixFormat::Csv | MatrixFormat::Json => TableStyle::Data,
     };
-    let mut tables = Vec::new();
-    for (profile, written) in profiles.iter().copied().zip(&written) {
+    let page_options = pages::ProfilePageOptions {
+        kind: options.kind,
+        filters: &filters,
+        now: options.now,
+        quiet: args.display.quiet,
+    };
+    let built = snapshot.visit_profiles(&profiles, |profile| {
         let item = profile.item;
-        let name = profile.name();
-        let subject = TableSubject {
-            file: sources.get(item.file).name(),
-            document: item.document.index,
-            name,
+        let file = sources.get(item.file).name();
+        let subject = TableSubject { file, document: item.document.index, name: profile.name() };
+        let errors = &validated.errors_of(item);
+        let written = profile.written(snapshot.parents(), sources);
+        let request = TableRequest { subject, filters: &filters, options, style, errors };
+        let present = |table: ProfileTable<'a>| ShownTable {
+            name: subject.name,
+            unknown: table.unknown.clone(),
+            note: describe_unchecked_images(&table),
+            content: if args.format == MatrixFormat::Html {
+                let page =
+                    ProfilePage::new(profile, &written, errors, subject, Ok(table), page_options);
+                TableContent::Page(page)
+            } else {
+                TableContent::Table(Box::new(table))
+            },
         };
-        let request = TableRequest {
-            subject,
-            filters: &filters,
-            options,
-            style,
-            errors: &validated.errors_of(item),
-        };
-        for result in request.build_all(profile, &args.region) {
+        let tables = request.build_all(profile, &args.region).into_iter();
+        let tables: Vec<_> = tables.map(|result| result.map(present)).collect();
+        (FilterableNames::new(&written), (subject, tables))
+    });
+    let (names, built): (Vec<_>, Vec<_>) = built.into_iter().unzip();
+    let mut unmatched = describe_unmatched_filters(&filters, &names);
+    unmatched.extend(describe_unknown_regions(&args.region, &names));
+    let mut tables = Vec::new();
+    for (subject, results) in built {
+        for result in results {
             match result {
                 Ok(table) => {
                     if args.format == MatrixFormat::Csv {
                         problems.warn_about_unknown(&table.unknown);
                     }
-                    tables.push((profile, *written, table));
+                    tables.push(table);
                 }
                 Err(TableFailure::Unknown(unknown)) => problems.warn_about_unknown(&unknown),
                 Err(TableFailure::Unavailable(reason)) => empty.push(format!(
                     "nothing to show for {} `{}` in {}: {reason}",
-                    name.kind.as_str(),
-                    name.qualified(),
+                    subject.name.kind.as_str(),
+                    subject.name.qualified(),
                     subject.file
                 )),
             }
         }
     }
-    print_notes(&tables, io);
+    let mut notes: Vec<_> = tables.iter().filter_map(|table| table.note.as_ref()).collect();
+    notes.dedup();
+    for note in notes {
+        io.complain(&format!("note: {note}"));
+    }
     let shown = tables.len();
     if shown > 0 {
-        print_tables(args, tables, &validated, &filters, options, sources, io)?;
+        print_tables(args, tables, page_options, sources, io)?;
     }
     if unmatched.is_empty() {
         errors.extend(empty);
@@ -188,33 +204,35 @@ fn tabulate_landscape(
     Ok(if shown == 0 || !unmatched.is_empty() { Exit::Failure } else { Exit::Success })
 }
 
-/// Says what the tables do not consider.
-fn print_notes(
-    tables: &[(&EffectiveProfile<'_>, &CloudProfile<'_>, ProfileTable<'_>)],
-    io: &mut Io<'_>,
-) {
-    let mut notes = Vec::new();
-    for (_, _, table) in tables {
-        let profile = table.subject.name;
-        if let Some(TableRegion { name, unknown_images: Some(reason), .. }) = &table.region {
-            notes.push(format!(
-                "the provider images of {profile} in {name} were not checked: {reason}"
-            ));
-        }
-    }
-    notes.dedup();
-    for note in notes {
-        io.complain(&format!("note: {note}"));
-    }
+/// A table, ready to be printed without its profile.
+struct ShownTable<'t> {
+    name: ProfileName<'t>,
+    unknown: Vec<UnknownAnswer>,
+    /// What the table does not consider.
+    note: Option<String>,
+    content: TableContent<'t>,
+}
+
+enum TableContent<'t> {
+    Table(Box<ProfileTable<'t>>),
+    Page(ProfilePage<'t>),
+}
+
+fn describe_unchecked_images(table: &ProfileTable<'_>) -> Option<String> {
+    let TableRegion { name, unknown_images, .. } = table.region.as_ref()?;
+    let reason = unknown_images.as_ref()?;
+    Some(format!(
+        "the provider images of {} in {name} were not checked: {reason}",
+        table.subject.name
+    ))
 }
 
 /// Describes the values of `--region` that match no region of any profile.
 fn describe_unknown_regions(
     patterns: &[NamePattern],
-    profiles: &[&CloudProfile<'_>],
+    profiles: &[FilterableNames<'_>],
 ) -> Vec<String> {
-    let regions = profiles.iter().flat_map(|profile| profile.regions.iter());
-    let names: Vec<&str> = regions.map(|region| *region.name).collect();
+    let names: Vec<&str> = profiles.iter().flat_map(|profile| &profile.regions).copied().collect();
     patterns
         .iter()
         .filter(|pattern| !profiles.is_empty() && !names.iter().any(|name| pattern.matches(name)))
@@ -225,65 +243,39 @@ fn describe_unknown_regions(
         .collect()
 }
 
-/// Each profile after and before defaulting, with its table.
-type ProfileTables<'p, 't> =
-    Vec<(&'p EffectiveProfile<'t>, &'p CloudProfile<'t>, ProfileTable<'t>)>;
-
-fn print_tables<'t>(
+fn print_tables(
     args: &TableArgs,
-    tables: ProfileTables<'_, 't>,
-    validated: &ValidatedProfiles<'t>,
-    filters: &TableFilters,
-    options: table::TableOptions,
+    shown: Vec<ShownTable<'_>>,
+    options: pages::ProfilePageOptions<'_>,
     sources: &Sources,
     io: &mut Io<'_>,
 ) -> io::Result<()> {
-    let tables = match args.format {
-        MatrixFormat::Csv | MatrixFormat::Json => tables,
-        _ => order_parents_first(tables, |(_, _, table)| table.subject.name.into()),
+    let shown = match args.format {
+        MatrixFormat::Csv | MatrixFormat::Json => shown,
+        _ => order_parents_first(shown, |table| table.name.into()),
     };
+    let mut tables = Vec::new();
+    let mut pages = Vec::new();
+    for table in shown {
+        match table.content {
+            TableContent::Table(table) => tables.push(*table),
+            TableContent::Page(page) => pages.push(page),
+        }
+    }
     let ascii = args.ascii;
-    let profile_tables = |tables: ProfileTables<'_, 't>| -> Vec<ProfileTable<'t>> {
-        tables.into_iter().map(|(_, _, table)| table).collect()
-    };
     let text = match args.format {
         MatrixFormat::Table => {
             let width = io.render_options(false).width;
-            let document =
-                view::text(&profile_tables(tables), TableDisplayOptions { width, ascii });
+            let document = view::text(&tables, TableDisplayOptions { width, ascii });
             io.render(document, args.display.quiet, args.display.color)
         }
         MatrixFormat::Markdown => {
-            let document = view::markdown(&profile_tables(tables), ascii);
+            let document = view::markdown(&tables, ascii);
             document.in_landscape(sources).quiet(args.display.quiet).markdown()
         }
-        MatrixFormat::Csv => return view::write_csv(&profile_tables(tables), io.stdout),
-        MatrixFormat::Json => {
-            return io.print_json(&view::json(&profile_tables(tables), options.now));
-        }
+        MatrixFormat::Csv => return view::write_csv(&tables, io.stdout),
+        MatrixFormat::Json => return io.print_json(&view::json(&tables, options.now)),
         MatrixFormat::Html => {
-            let options = pages::ProfilePageOptions {
-                kind: options.kind,
-                filters,
-                now: options.now,
-                quiet: args.display.quiet,
-            };
-            let page = |(profile, written, first): (
-                &EffectiveProfile<'t>,
-                &CloudProfile<'t>,
-                ProfileTable<'t>,
-            )| {
-                let subject = first.subject;
-                ProfilePage::new(
-                    profile,
-                    written,
-                    &validated.errors_of(profile.item),
-                    subject,
-                    Ok(first),
-                    options,
-                )
-            };
-            let pages = tables.into_iter().map(page).collect();
             pages::render_profiles_page(pages, PageFrame::default(), sources, options)
         }
     };

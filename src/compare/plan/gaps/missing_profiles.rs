@@ -71,7 +71,7 @@ pub(crate) fn sort_missing_profiles<'a>(
     }
     let reported: HashSet<_> = unchecked.iter().map(finding_key).collect();
     for (item, is_selected) in dependent {
-        let is_missing = matches!(after.profile_for(item), Err(Uncertainty::MissingProfile(_)));
+        let is_missing = matches!(after.locate_profile(item), Err(Uncertainty::MissingProfile(_)));
         if is_selected && is_missing && !reported.contains(&item_key(item)) {
             unchecked
                 .push(Diagnostic::gap(CoverageGap::MissingProfile, report_hidden_profile(item)));

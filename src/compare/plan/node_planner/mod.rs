@@ -93,7 +93,7 @@ impl<'a> NodePlan<'a> {
             let shoot = shoots.get(&id);
             let is_known = |field: &mut FieldEdit| {
                 !field.is_unknown_field
-                    && (has_known_effect(field, snapshot.profile_for(object.item).is_ok())
+                    && (has_known_effect(field, snapshot.locate_profile(object.item).is_ok())
                         || shoot.is_some_and(|shoot| shoot.explains(&field.path)))
             };
             details.other_edits.extend(fields.extract_if(.., is_known));

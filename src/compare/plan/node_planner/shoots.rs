@@ -7,10 +7,14 @@ use super::rollbacks::find_image_rollbacks;
 use crate::analysis::forecast::{ForecastSubject, Forecaster};
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::landscape::pairing::ObjectId;
-use crate::analysis::resolution::effective_profile::{EffectiveProfile, first_unreadable_field};
+use crate::analysis::merged::{MergeSharing, visit_merged};
+use crate::analysis::resolution::effective_profile::{
+    EffectiveProfile, ProfileObjects, first_unreadable_field,
+};
 use crate::analysis::uses::in_use::has_full_versions;
 use crate::analysis::uses::required_fields::changed_unreadable_field;
 use crate::apply::KeptFields;
+use crate::base::config::Settings;
 use crate::base::deployment::ApplyMode;
 use crate::base::model::cursor::Cursor;
 use crate::base::model::shoot::{SHOOT_PURPOSES, Shoot};
@@ -40,7 +44,7 @@ const SHOOTS_PER_TASK: usize = 256;
 struct ShootRevision<'a> {
     /// The stored or merged object where that is known, and otherwise the manifest.
     content: &'a DecodedObject<'a>,
-    profile: Option<&'a EffectiveProfile<'a>>,
+    profile: Option<ProfileObjects<'a>>,
 }
 
 /// A Shoot whose nodes may be affected.
@@ -57,7 +61,8 @@ struct Candidate<'a> {
 /// The old and the new revision of each changed profile.
 type ChangedProfiles<'a> = HashMap<ObjectId<'a>, Revisions<&'a DecodedObject<'a>>>;
 
-type Catalogs<'m> = HashMap<ObjectId<'m>, ProfileCatalog<'m>>;
+/// The effective profile of a Shoot in each revision.
+type Catalogs<'m> = Revisions<Option<(&'m EffectiveProfile<'m>, ProfileCatalog<'m>)>>;
 
 /// Plans the Shoots that change, and those that a changed profile reaches outside maintenance.
 pub(super) fn plan_shoots<'a>(
@@ -91,32 +96,29 @@ pub(super) fn plan_shoots<'a>(
             && !item.object.meta.is_deleted()
             && !rejected.contains(&(item.file, item.object.qualified()))
     });
-    let profiles = Revisions::from_fn(|side| {
-        let shoots =
-            candidates.iter().filter_map(|shoot| Revisions::new(shoot.old, shoot.new)[side]);
-        let mut seen = HashSet::new();
-        shoots
-            .filter_map(|shoot| shoot.profile)
-            .filter(|profile| seen.insert(profile.item.object_id()))
-            .map(|profile| (profile, profile.matcher(revisions.settings.preview)))
-            .collect::<Vec<_>>()
-    });
-    let now = revisions.settings.now;
-    let catalogs: Revisions<Catalogs<'_>> = profiles.as_ref().map(|profiles| {
-        let catalogs = profiles.iter().map(|(profile, matcher)| {
-            let release = profile.item.release();
-            let catalog = ProfileCatalog::for_release(release, matcher, profile.identity(), now);
-            (profile.item.object_id(), catalog)
-        });
-        catalogs.collect()
-    });
-    let plan = |batch: &[Candidate<'a>]| -> Vec<ShootPlan<'a>> {
-        let plans = batch.iter().filter_map(|shoot| plan_shoot(shoot, &catalogs, revisions));
-        plans.collect()
-    };
-    let batches =
-        threads::parallel_map(&candidates, threads::MOST, SHOOTS_PER_TASK, plan, &mut |_, _| {});
-    batches.into_iter().flatten().collect()
+    let Settings { preview, now, .. } = *revisions.settings;
+    let plans = visit_merged(
+        [&revisions.snapshots.old, &revisions.snapshots.new],
+        &candidates,
+        // A created or deleted Shoot is planned as it is written.
+        |shoot| match shoot.old.zip(shoot.new) {
+            Some((old, new)) => [old, new].map(|side| Some(side.profile?.item)),
+            None => [None, None],
+        },
+        MergeSharing::SameProfile,
+        |[old, new], group| {
+            let profiles = Revisions::new(old, new);
+            let matchers = profiles.map(|profile| Some(profile?.matcher(preview)));
+            let catalogs = Revisions::from_fn(|side| {
+                let profile = profiles[side]?;
+                Some((profile, profile.admission_catalog(matchers[side].as_ref()?, now)))
+            });
+            threads::map_each(group, SHOOTS_PER_TASK, |shoot| {
+                plan_shoot(shoot, &catalogs, revisions)
+            })
+        },
+    );
+    plans.into_iter().flatten().collect()
 }
 
 fn build_candidate<'a>(
@@ -131,7 +133,7 @@ fn build_candidate<'a>(
         stored.filter(|_| manifests.old.is_none() || first_unreadable_field(item).is_none());
     let Revisions { old, new } = Revisions::from_fn(|side| {
         let content = stored.map(|stored| stored[side]).or(manifests[side])?;
-        let profile = revisions.snapshots[side].profile_for(manifests[side].unwrap_or(content));
+        let profile = revisions.snapshots[side].locate_profile(manifests[side].unwrap_or(content));
         Some(ShootRevision { content, profile: profile.ok() })
     });
     Candidate { item, old_manifest: manifests.old, old, new, scope, changed_profile: None }
@@ -220,11 +222,6 @@ fn node_settings<'a>(
 }
 
 impl<'a> ShootRevision<'a> {
-    fn catalog<'c>(self, catalogs: &'c Catalogs<'a>) -> ProfileAvailability<'c, 'a> {
-        let catalog = self.profile.and_then(|profile| catalogs.get(&profile.item.object_id()));
-        catalog.map_or(ProfileAvailability::Absent { family: None }, ProfileAvailability::Offer)
-    }
-
     fn profile_settings(self) -> Option<ProfileNodeSettings<'a>> {
         self.profile.map(|profile| node_settings(profile.item, profile.parent))
     }
@@ -247,7 +244,7 @@ impl<'a> ShootRevision<'a> {
 
 fn plan_shoot<'a: 'm, 'm>(
     shoot: &Candidate<'a>,
-    catalogs: &Revisions<Catalogs<'m>>,
+    catalogs: &Catalogs<'m>,
     revisions: &ComparedRevisions<'_>,
 ) -> Option<ShootPlan<'a>> {
     let mut plan = ShootPlan {
@@ -351,12 +348,15 @@ impl<'a> Candidate<'a> {
 fn updated_states<'m>(
     shoot: &Candidate<'_>,
     Revisions { old, new }: Revisions<ShootRevision<'m>>,
-    catalogs: &Revisions<Catalogs<'m>>,
+    catalogs: &Catalogs<'m>,
     revisions: &ComparedRevisions<'_>,
 ) -> Revisions<ShootState<'m>> {
     let [stored, sent] =
         [old, new].map(|side| read_shoot(side.content.cursor(), side.content.release()));
-    let profiles = Revisions::new(old.catalog(&catalogs.old), new.catalog(&catalogs.new));
+    let profiles = catalogs.as_ref().map(|profile| match profile {
+        Some((_, catalog)) => ProfileAvailability::Offer(catalog),
+        None => ProfileAvailability::Absent { family: None },
+    });
     // An apply deletes a version that the previous manifest had, so the highest one is selected.
     let omits_version =
         |manifest: &DecodedObject<'_>| Shoot::read(manifest.cursor()).kubernetes_version.is_empty();
@@ -393,7 +393,7 @@ fn updated_states<'m>(
     if new.profile.is_none() {
         after.keep_omitted_images(&before);
     }
-    if let (ProfileAvailability::Offer(catalog), Some(profile)) = (profiles.new, new.profile)
+    if let Some((profile, catalog)) = &catalogs.new
         && requests_maintenance(&after)
     {
         let item = new.content;

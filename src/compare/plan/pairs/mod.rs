@@ -3,7 +3,6 @@
 pub(super) mod added_profiles;
 pub(super) mod deletions;
 pub(super) mod inherited;
-mod joint_merges;
 pub(super) mod objects;
 pub(super) mod recreated;
 pub(super) mod selection;

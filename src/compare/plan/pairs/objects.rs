@@ -8,7 +8,6 @@ use crate::analysis::landscape::pairing::{AmbiguousGroup, ObjectId, ObjectKey, R
 use crate::analysis::landscape::{DecodedObject, Landscape, ObjectSpec};
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::analysis::resolution::parents::as_namespaced;
-use crate::analysis::resolution::shoot_profiles::ShootProfiles;
 use crate::analysis::uses::{DanglingReference, ProfileUses, UsageIndex, in_use};
 use crate::base::config::Settings;
 use crate::base::model::object::ObjectKind;
@@ -18,17 +17,17 @@ use crate::base::sort::StableSort as _;
 use crate::base::source::Sources;
 use crate::base::threads;
 use crate::compare::impact::{
-    self, AffectedPool, Change, ProfileRevision, ReferencingShoot, SharedResults, ShootRisk,
+    self, AffectedPool, Change, ObjectImpact, ProfileRevision, ReferencingShoot, SharedResults,
+    ShootRisk,
 };
 use crate::compare::plan::fields::field_edits::add_field_edits;
 use crate::compare::plan::pairs::deletions::UndeletedShoot;
 use crate::compare::plan::pairs::inherited::{self, compare_names};
 use crate::compare::plan::pairs::selection::FileSelection;
-use crate::compare::plan::pairs::shoots::{ReferencedProfiles, ShootComparer};
-use crate::compare::plan::pairs::siblings::UnchangedChild;
+use crate::compare::plan::pairs::shoots::compare_shoots;
 use crate::compare::plan::pairs::stored_shoots::StoredShoots;
 use crate::compare::plan::pairs::unchanged_children::{
-    ChildBatch, Family, group_by_parent, merge_profiles,
+    Family, UnchangedChild, group_by_parent, merge_profiles,
 };
 use crate::compare::plan::pairs::unreadable::HiddenObjects;
 use crate::compare::plan::results::question::OpenQuestion;
@@ -158,12 +157,6 @@ pub(crate) struct ComparisonInputs<'a> {
     families: Vec<Family<'a>>,
 }
 
-/// The work of one thread at a time.
-enum ComparisonTask<'a> {
-    Changed(&'a ObjectComparison<'a>, &'a MatcherPair<'a>),
-    Unchanged(ChildBatch<'a>),
-}
-
 /// The inputs for comparing one changed object.
 struct ObjectComparison<'a> {
     pair: ObjectPair<'a>,
@@ -206,7 +199,7 @@ impl<'a> ComparedRevisions<'a> {
     ) -> impl Iterator<Item = ReferencingShoot<'a>> {
         let id = profile.old.map(DecodedObject::object_id);
         let users = self.undeleted_shoots.iter().filter(move |shoot| {
-            let used = self.snapshots.old.profile_for(shoot.manifest);
+            let used = self.snapshots.old.locate_profile(shoot.manifest);
             used.is_ok_and(|used| Some(used.item.object_id()) == id)
         });
         users.map(|shoot| ReferencingShoot {
@@ -340,44 +333,25 @@ impl<'a> ComparedRevisions<'a> {
         affected
     }
 
-    /// The profiles that Shoots reference in each revision, or `None` if no Shoot changes.
-    pub(crate) fn shoot_profiles(
-        &self,
-        pairs: &[ObjectPair<'a>],
-    ) -> Option<Revisions<&ShootProfiles<'a>>> {
-        let updates_shoot = |pair: &ObjectPair<'_>| {
-            pair.is_selected
-                && matches!(pair.state, ChangeState::Changed | ChangeState::Renamed)
-                && pair.new.is_some_and(|item| item.object.kind == ObjectKind::Shoot)
-        };
-        pairs.iter().any(updates_shoot).then(|| self.snapshots.as_ref().map(Snapshot::referred))
-    }
-
-    pub(crate) fn compare<'m>(
-        &self,
-        inputs: &'m ComparisonInputs<'m>,
-        matchers: &'m [MatcherPair<'m>],
-        shoots: Option<&Revisions<ReferencedProfiles<'m>>>,
-    ) -> (Vec<ChangedObject<'m>>, Vec<ObjectDetails<'m>>) {
+    pub(crate) fn compare(
+        &'a self,
+        inputs: &'a ComparisonInputs<'a>,
+        matchers: &'a [MatcherPair<'a>],
+    ) -> (Vec<ChangedObject<'a>>, Vec<ObjectDetails<'a>>) {
         let now = self.settings.now;
-        let shoots = shoots.map(|sides| ShootComparer::new(sides, now));
-        let changed = inputs.changed.iter().zip(matchers);
-        let unchanged = inputs.families.iter().flat_map(Family::split_into_batches);
-        let tasks: Vec<_> = changed
-            .map(|(job, matchers)| ComparisonTask::Changed(job, matchers))
-            .chain(unchanged.map(ComparisonTask::Unchanged))
-            .collect();
-        let run = |tasks: &[ComparisonTask<'m>]| {
-            let results = tasks.iter().flat_map(|task| match *task {
-                ComparisonTask::Changed(job, matchers) => {
-                    vec![compare_object(job, matchers, shoots.as_ref(), now)]
-                }
-                ComparisonTask::Unchanged(children) => children.compare(now),
-            });
-            results.collect::<Vec<_>>()
-        };
-        let batches = threads::parallel_map(&tasks, threads::MOST, 1, run, &mut |_, _| {});
-        let objects = batches.into_iter().flatten().collect();
+        let (shoots, others): (Vec<_>, Vec<_>) =
+            inputs.changed.iter().zip(matchers).partition(|(job, _)| job.edited_shoot().is_some());
+        let mut objects = threads::map_each(&others, 1, |(job, matchers)| {
+            describe_object(job, compare_profile(job, matchers, now))
+        });
+        let edits: Vec<_> = shoots.iter().filter_map(|(job, _)| job.edited_shoot()).collect();
+        let impacts = compare_shoots(&edits, &self.snapshots, self.settings);
+        for ((job, _), impact) in shoots.into_iter().zip(impacts) {
+            objects.push(describe_object(job, describe_shoot_edit(job, impact)));
+        }
+        for family in &inputs.families {
+            objects.extend(family.compare(now));
+        }
         let objects = inherited::merge_into_parents(objects, |child| {
             let parents = self.snapshots.new.parents();
             let resolved = parents.find(child, as_namespaced(child)?, self.sources)?;
@@ -401,20 +375,11 @@ impl<'a> ComparedRevisions<'a> {
 
 /// Marks the new profiles that omit flavors which their capability definitions require.
 fn mark_lacking_flavors(objects: &mut [ChangedObject<'_>], snapshot: &Snapshot<'_>) {
-    let mut by_parent = HashMap::new();
     for object in objects {
         let Some([_, profile]) = object.profiles else { continue };
-        let check = || {
-            let written = profile.written(snapshot.parents(), snapshot.sources);
-            Vocabulary::new(&written.machine_capabilities).lacking(&written.machine_images) > 0
-        };
-        // Merging is expensive, and the children without images of their own all agree.
-        let has_images =
-            object.item.body.profile().is_some_and(|spec| !spec.machine_images.is_empty());
-        object.lacks_flavors = match profile.parent.filter(|_| !has_images) {
-            Some(parent) => *by_parent.entry(parent.object_id()).or_insert_with(check),
-            None => check(),
-        };
+        let written = profile.written(snapshot.parents(), snapshot.sources);
+        object.lacks_flavors =
+            Vocabulary::new(&written.machine_capabilities).lacking(&written.machine_images) > 0;
     }
 }
 
@@ -432,13 +397,19 @@ fn find_duplicate_keys<'a>(
     duplicates
 }
 
-/// Computes the details of one changed object.
-fn compare_object<'m>(
+impl<'a> ObjectComparison<'a> {
+    /// Both revisions of a Shoot that is neither added nor removed.
+    fn edited_shoot(&self) -> Option<Revisions<&'a DecodedObject<'a>>> {
+        let manifests = Revisions::new(self.pair.old?, self.pair.new?);
+        manifests.new.is_shoot().then(|| self.stored_shoot.unwrap_or(manifests))
+    }
+}
+
+fn compare_profile<'m>(
     job: &'m ObjectComparison<'m>,
     matchers: &'m MatcherPair<'m>,
-    shoots: Option<&ShootComparer<'_, 'm>>,
     now: Time,
-) -> (ChangedObject<'m>, ObjectDetails<'m>) {
+) -> ObjectDetails<'m> {
     let mut details =
         ObjectDetails { added_child: job.added_child.as_deref(), ..ObjectDetails::default() };
     if let (Some(profiles), Some(matchers)) = (job.profiles.as_deref(), matchers.as_deref()) {
@@ -451,15 +422,24 @@ fn compare_object<'m>(
         let items = profiles.as_ref().map(|profile| profile.item);
         add_field_edits(&mut details, items, Some(&profiles.new));
     }
-    if let (Some(before), Some(after)) = (job.pair.old, job.pair.new)
-        && after.object.kind == ObjectKind::Shoot
-    {
-        if let Some(shoots) = shoots {
-            details =
-                shoots.compare(job.stored_shoot.unwrap_or(Revisions::new(before, after))).into();
-        }
-        add_field_edits(&mut details, Revisions::new(before, after), None);
+    details
+}
+
+fn describe_shoot_edit<'m>(
+    job: &ObjectComparison<'_>,
+    impact: ObjectImpact<'m>,
+) -> ObjectDetails<'m> {
+    let mut details = impact.into();
+    if let Some(manifests) = Revisions::new(job.pair.old, job.pair.new).transpose() {
+        add_field_edits(&mut details, manifests, None);
     }
+    details
+}
+
+fn describe_object<'m>(
+    job: &'m ObjectComparison<'m>,
+    mut details: ObjectDetails<'m>,
+) -> (ChangedObject<'m>, ObjectDetails<'m>) {
     if job.pair.state == ChangeState::Removed && !job.referrers.is_empty() {
         let pools = job.referrers.shoots.iter().map(|shoot| AffectedPool::whole(shoot));
         let removal = Change::for_removed_profile(job.item.name_at(), pools.collect());

@@ -1,73 +1,66 @@
 //! Compares changed Shoots.
 
-use std::collections::BTreeMap;
-
-use crate::analysis::forecast::Forecaster;
+use crate::analysis::Snapshot;
 use crate::analysis::landscape::DecodedObject;
-use crate::analysis::resolution::shoot_profiles::{ProfileMatchers, ShootProfiles};
-use crate::base::model::time::Time;
+use crate::analysis::merged::{MergeSharing, visit_merged};
+use crate::analysis::resolution::effective_profile::EffectiveProfile;
+use crate::base::config::Settings;
+use crate::base::pool::{Detach as _, TextPool};
 use crate::base::revisions::Revisions;
+use crate::base::threads;
 use crate::compare::impact::{self, ObjectImpact, ProfileRevision, ShootRevision};
 
-/// The profiles that the Shoots of one revision reference.
-pub(crate) struct ReferencedProfiles<'m> {
-    index: &'m ShootProfiles<'m>,
-    revisions: BTreeMap<usize, ProfileRevision<'m>>,
+/// Fewer Shoots than this are not worth a thread.
+const SHOOTS_PER_TASK: usize = 16;
+
+type ShootPair<'a> = Revisions<&'a DecodedObject<'a>>;
+
+/// Returns the impact of each edit in `shoots`.
+pub(super) fn compare_shoots<'a>(
+    shoots: &[ShootPair<'a>],
+    snapshots: &'a Revisions<Snapshot<'a>>,
+    settings: &Settings,
+) -> Vec<ObjectImpact<'a>> {
+    let find_profile =
+        |snapshot: &Snapshot<'a>, shoot| Some(snapshot.nearest_profile(shoot)?.ok()?.item);
+    visit_merged(
+        [&snapshots.old, &snapshots.new],
+        shoots,
+        |items| [find_profile(&snapshots.old, items.old), find_profile(&snapshots.new, items.new)],
+        MergeSharing::SameProfile,
+        |[old, new], group| {
+            compare_group(group, Revisions::new(old, new), settings, &snapshots.new.text)
+        },
+    )
 }
 
-impl<'m> ReferencedProfiles<'m> {
-    pub(crate) fn new(
-        referred: &'m ShootProfiles<'m>,
-        matchers: &'m ProfileMatchers<'m, 'm>,
-        now: Time,
-    ) -> Self {
-        let sides = matchers
-            .iter()
-            .map(|(index, (profile, matcher))| {
-                (*index, ProfileRevision::new(profile, matcher, now))
-            })
-            .collect();
-        Self { index: referred, revisions: sides }
-    }
-}
-
-/// Compares the two revisions of changed Shoots, which share the forecasters of their profiles.
-pub(crate) struct ShootComparer<'s, 'm> {
-    sides: &'s Revisions<ReferencedProfiles<'m>>,
-    forecasters: Revisions<BTreeMap<usize, Forecaster<'s, 'm>>>,
-}
-
-impl<'s, 'm> ShootComparer<'s, 'm> {
-    pub(crate) fn new(sides: &'s Revisions<ReferencedProfiles<'m>>, now: Time) -> Self {
-        let forecasters = sides.as_ref().map(|side| {
-            side.revisions
-                .iter()
-                .map(|(index, profile)| (*index, profile.forecaster(now)))
-                .collect()
-        });
-        Self { sides, forecasters }
-    }
-
-    pub(crate) fn compare(&self, items: Revisions<&'m DecodedObject<'m>>) -> ObjectImpact<'m> {
-        let indexes = Revisions::from_fn(|side| Some(self.sides[side].index.of(items[side])?.0));
+/// Compares Shoots that have the same profiles, and so share their forecasters.
+fn compare_group<'p>(
+    group: &[&ShootPair<'_>],
+    profiles: Revisions<Option<&EffectiveProfile<'_>>>,
+    settings: &Settings,
+    pool: &'p TextPool,
+) -> Vec<ObjectImpact<'p>> {
+    let Settings { preview, now, .. } = *settings;
+    let matchers = profiles.map(|profile| Some(profile?.matcher(preview)));
+    let revisions = Revisions::from_fn(|side| {
+        Some(ProfileRevision::new(profiles[side]?, matchers[side].as_ref()?, now))
+    });
+    let revisions = revisions.as_ref().map(Option::as_ref);
+    let forecasters = revisions.transpose().map(|sides| sides.map(|side| side.forecaster(now)));
+    let forecasters = forecasters.as_ref().map(Revisions::as_ref);
+    threads::map_each(group, SHOOTS_PER_TASK, |items| {
         let Revisions { old, new } = Revisions::from_fn(|side| ShootRevision {
             item: items[side],
-            profile: indexes[side].and_then(|index| self.sides[side].revisions.get(&index)),
+            profile: revisions[side],
         });
-        let forecasters = Revisions::from_fn(|side| self.forecasters[side].get(&indexes[side]?));
-        let forecasters = forecasters.transpose();
-        let profiles = Revisions::new(old.profile, new.profile).transpose();
-        let (risks, updates) = match (profiles, forecasters) {
-            (Some(profiles), Some(forecasters)) => {
-                impact::forecast_edited_shoot(items, profiles, forecasters)
+        let (risks, updates) = match revisions.transpose().zip(forecasters) {
+            Some((profiles, forecasters)) => {
+                impact::forecast_edited_shoot(**items, profiles, forecasters)
             }
-            _ => Default::default(),
+            None => Default::default(),
         };
-        ObjectImpact {
-            changes: impact::shoot_changes(old, new, forecasters),
-            risks,
-            updates,
-            ..ObjectImpact::default()
-        }
-    }
+        let changes = impact::shoot_changes(old, new, forecasters);
+        ObjectImpact { changes, risks, updates, ..ObjectImpact::default() }.detach(pool)
+    })
 }

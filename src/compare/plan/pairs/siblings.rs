@@ -11,32 +11,16 @@ use crate::analysis::resolution::parents::ParentProfile;
 use crate::base::memo::Memo;
 use crate::base::model::time::Time;
 use crate::base::revisions::Revisions;
-use crate::compare::impact::{ImageResults, ProfileRevision, ProviderResults, ReferencingShoot};
+use crate::compare::impact::{ImageResults, ProfileRevision, ProviderResults};
 use crate::compare::plan::pairs::inherited::child_entries;
 use crate::gardener::matching::Matcher;
-
-pub(super) struct UnchangedChild<'a> {
-    pub items: Revisions<&'a DecodedObject<'a>>,
-    /// The Shoots that reference it in both revisions.
-    pub users: Vec<ReferencingShoot<'a>>,
-    /// Whether another object of the same revision has this kind and name.
-    pub has_namesake: bool,
-}
-
-impl UnchangedChild<'_> {
-    /// Whether it may use the merge of a sibling. The locations in two revisions of its file cannot
-    /// be translated.
-    pub(super) fn may_share(&self) -> bool {
-        self.items.old.object_id() == self.items.new.object_id()
-    }
-}
 
 /// The results that the children of one parent share.
 pub(super) struct SiblingResults<'a> {
     pub parent_matchers: Revisions<Matcher<'a, 'a>>,
-    images: OnceLock<InheritedImages<'a>>,
+    images: OnceLock<Option<InheritedImages<'a>>>,
     /// What `images` refers to.
-    profiles: OnceLock<Revisions<EffectiveProfile<'a>>>,
+    profiles: OnceLock<Option<Revisions<EffectiveProfile<'a>>>>,
     matchers: OnceLock<Revisions<Matcher<'a, 'a>>>,
     provider: ProviderResults,
 }
@@ -61,7 +45,7 @@ impl<'a> SiblingResults<'a> {
     /// Returns `None` if `child` has a `providerConfig` of its own.
     pub(super) fn find_provider_results(
         &self,
-        child: &Revisions<EffectiveProfile<'_>>,
+        child: Revisions<&EffectiveProfile<'_>>,
     ) -> Option<&ProviderResults> {
         (!has_provider_config(child.new.item)).then_some(&self.provider)
     }
@@ -70,25 +54,26 @@ impl<'a> SiblingResults<'a> {
     /// the first child that has them, `merge` supplies a copy that lasts.
     pub(super) fn find_images(
         &'a self,
-        child: &Revisions<EffectiveProfile<'_>>,
-        merge: impl FnOnce() -> Revisions<EffectiveProfile<'a>>,
+        child: Revisions<&EffectiveProfile<'_>>,
+        merge: impl FnOnce() -> Option<Revisions<EffectiveProfile<'a>>>,
         edits: &ProfileEdits<'a>,
         now: Time,
     ) -> Option<&'a InheritedImages<'a>> {
         let compute = || {
-            let profiles = self.profiles.get_or_init(merge).as_ref();
+            let profiles = self.profiles.get_or_init(merge).as_ref()?.as_ref();
             let build = || profiles.map(|effective| Matcher::new(&effective.profile));
             let matchers = self.matchers.get_or_init(build).as_ref();
             let revisions = Revisions::from_fn(|side| {
                 ProfileRevision::new(profiles[side], matchers[side], now)
             });
-            InheritedImages { matchers, results: ImageResults::new(revisions.as_ref(), edits, now) }
+            let results = ImageResults::new(revisions.as_ref(), edits, now);
+            Some(InheritedImages { matchers, results })
         };
-        child.iter().all(has_same_images).then(|| self.images.get_or_init(compute))
+        child.into_iter().all(has_same_images).then(|| self.images.get_or_init(compute))?.as_ref()
     }
 }
 
-pub(super) fn has_provider_config(child: &DecodedObject<'_>) -> bool {
+fn has_provider_config(child: &DecodedObject<'_>) -> bool {
     child.cursor().field("spec").field("providerConfig").is_set()
 }
 

@@ -80,6 +80,6 @@ pub fn diff<T>(
     settings: &Settings,
     consume: impl FnOnce(&Diff<'_>) -> T,
 ) -> T {
-    let mut storage = ComparisonStorage::default();
+    let mut storage = ComparisonStorage::keeping_merged_children();
     consume(&compare_revisions(revisions, settings, &mut storage).diff)
 }

@@ -1,13 +1,11 @@
 //! Renders the maintenance report as terminal text and Markdown.
 
-use crate::analysis::messages::flavors::name_selection;
 use crate::analysis::messages::{self, QuoteStyle, join_truncated};
 use crate::base::model::lifecycle::Classification;
 use crate::base::model::time::Time;
 use crate::base::sanitize::{escape_line, escape_name};
-use crate::gardener::capability::SelectionOutcome;
 use crate::gardener::maintenance::Transition;
-use crate::gardener::matching::Matcher;
+use crate::ops::maintain::{FlavorNames, SimulatedShoot};
 use crate::ops::maintain::{
     MaintainReport, MissingUpgradePath, ProfileForecast, ShootForecast, SimulationMode,
     UPDATE_REJECTED, UpdateOutcome, VersionDetails, VersionForecast, WindowForecast,
@@ -32,14 +30,14 @@ type WindowRow<'v> = (&'v WindowForecast<'v>, &'v VersionForecast<'v>);
 
 impl MaintainReport<'_> {
     /// Renders the report for a terminal. `explain` disables the abbreviation of lists.
-    /// `matchers` has the profile of each Shoot.
-    pub(crate) fn text(&self, matchers: &[&Matcher<'_, '_>], explain: bool) -> Document {
+    /// `shoots` has an entry for each Shoot.
+    pub(crate) fn text(&self, shoots: &[SimulatedShoot<'_>], explain: bool) -> Document {
         let mut out = Document::default();
-        for (index, (shoot, matcher)) in self.shoots.iter().zip(matchers).enumerate() {
+        for (index, (shoot, simulated)) in self.shoots.iter().zip(shoots).enumerate() {
             if index > 0 {
                 out.blank();
             }
-            shoot.text(matcher, explain, &mut out);
+            shoot.text(&simulated.flavor_names, explain, &mut out);
         }
         for (index, profile) in self.ordered_profiles().into_iter().enumerate() {
             if index > 0 {
@@ -54,10 +52,10 @@ impl MaintainReport<'_> {
         order_parents_first(&self.profiles, |profile| profile.name.into())
     }
 
-    pub(crate) fn markdown(&self, matchers: &[&Matcher<'_, '_>]) -> Document {
+    pub(crate) fn markdown(&self, shoots: &[SimulatedShoot<'_>]) -> Document {
         let mut out = Document::default();
-        for (shoot, matcher) in self.shoots.iter().zip(matchers) {
-            shoot.markdown(matcher, &mut out);
+        for (shoot, simulated) in self.shoots.iter().zip(shoots) {
+            shoot.markdown(&simulated.flavor_names, &mut out);
         }
         self.ordered_profiles().into_iter().for_each(|profile| profile.markdown(&mut out));
         out.blank();
@@ -66,7 +64,7 @@ impl MaintainReport<'_> {
 }
 
 impl ShootForecast<'_> {
-    pub(crate) fn text(&self, matcher: &Matcher<'_, '_>, explain: bool, out: &mut Document) {
+    pub(crate) fn text(&self, names: &FlavorNames<'_>, explain: bool, out: &mut Document) {
         let [title, introduction] = self.describe_heading();
         out.heading(title);
         out.wrapped(0, introduction);
@@ -82,7 +80,7 @@ impl ShootForecast<'_> {
             if several && last.replace(window.at) != Some(window.at) {
                 rows.push(GridRow::Between(DocumentBlock::Heading(window.describe_time())));
             }
-            rows.push(GridRow::Cells(version.cells(matcher)));
+            rows.push(GridRow::Cells(version.cells(names)));
             let text = version.reason.as_str().into();
             let remark = Paragraph {
                 text,
@@ -122,7 +120,7 @@ impl ShootForecast<'_> {
         }
     }
 
-    fn markdown(&self, matcher: &Matcher<'_, '_>, out: &mut Document) {
+    fn markdown(&self, names: &FlavorNames<'_>, out: &mut Document) {
         let [title, introduction] = self.describe_heading();
         out.heading(title);
         out.paragraph(0, introduction);
@@ -151,9 +149,9 @@ impl ShootForecast<'_> {
                     .into_owned(),
                 version.component_label(),
                 version.before.version_label(),
-                version.name_flavor(matcher, &version.before),
+                version.name_flavor(names, &version.before),
                 after.map_or_else(String::new, VersionDetails::version_label),
-                after.map_or_else(String::new, |after| version.name_flavor(matcher, after)),
+                after.map_or_else(String::new, |after| version.name_flavor(names, after)),
                 version.outcome_label().to_owned(),
                 version.reason.clone(),
             ]);
@@ -252,20 +250,8 @@ impl VersionForecast<'_> {
     }
 
     /// Names the flavor of the row's version before or after the window.
-    fn name_flavor(&self, matcher: &Matcher<'_, '_>, side: &VersionDetails<'_>) -> String {
-        let selection = match side.flavor {
-            Some(index) => SelectionOutcome::One(index),
-            None if side.tied_flavors.is_empty() => return String::new(),
-            None => SelectionOutcome::Ambiguous(side.tied_flavors.clone()),
-        };
-        let (selected, tied) = selection.parts();
-        let version = matcher.versions().iter().find(|version| {
-            self.image.is_some_and(|image| image.eq_ignore_ascii_case(*version.image.name))
-                && *version.version.version() == side.version
-                && selected.iter().chain(tied).all(|index| *index < version.flavors.len())
-        });
-        let name = version.and_then(|version| name_selection(matcher, version, &selection));
-        escape_line(&name.unwrap_or_default()).into_owned()
+    fn name_flavor(&self, names: &FlavorNames<'_>, side: &VersionDetails<'_>) -> String {
+        escape_line(names.get(self.image, side).unwrap_or_default()).into_owned()
     }
 
     fn component_label(&self) -> String {
@@ -276,13 +262,13 @@ impl VersionForecast<'_> {
         }
     }
 
-    fn cells(&self, matcher: &Matcher<'_, '_>) -> Vec<StyledText> {
+    fn cells(&self, names: &FlavorNames<'_>) -> Vec<StyledText> {
         let after = self.after.as_ref();
         let change = |before: String, after: Option<String>| match after {
             Some(after) if before != after => format!("{before} → {after}"),
             _ => before,
         };
-        let flavor = |side: &VersionDetails<'_>| self.name_flavor(matcher, side);
+        let flavor = |side: &VersionDetails<'_>| self.name_flavor(names, side);
         let artifact =
             |side: &VersionDetails<'_>| short_artifact_name(&side.artifact_cell()).to_owned();
         let style = match self.outcome {

@@ -9,7 +9,8 @@ use crate::analysis::messages::{group_by_key, pluralize};
 use crate::analysis::projects::Projects;
 use crate::base::model::time::Time;
 use crate::base::sort::StableSort as _;
-use crate::ops::maintain::MaintenanceForecast;
+use crate::ops::maintain::FleetForecast;
+use crate::ops::maintain::SimulatedShoot;
 use crate::output::csv::write_record;
 use crate::output::views::maintain::settings::describe_changed_settings;
 use crate::output::views::maintain::updates::{ShootUpdate, describe_date, list_updates};
@@ -50,9 +51,11 @@ struct UpdatedShoot<'a> {
 }
 
 impl<'a> ProjectUpdates<'a> {
-    pub(crate) fn new(forecast: &'a MaintenanceForecast<'_>, projects: &Projects) -> Self {
+    pub(crate) fn new(forecast: &'a FleetForecast<'_>, projects: &Projects) -> Self {
         let mut by_project: BTreeMap<_, Vec<UpdatedShoot<'a>>> = BTreeMap::new();
-        for (shoot, (item, _)) in forecast.report.shoots.iter().zip(&forecast.shoots) {
+        for (shoot, SimulatedShoot { item, .. }) in
+            forecast.report.shoots.iter().zip(&forecast.shoots)
+        {
             let updates = list_updates(shoot);
             let changes = describe_changed_settings(shoot, item);
             if updates.is_empty() && changes.is_empty() {

@@ -7,8 +7,9 @@ use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::group_by_key;
 use crate::base::model::time::Time;
 use crate::base::sort::StableSort as _;
+use crate::ops::maintain::SimulatedShoot;
 use crate::ops::maintain::{
-    MaintenanceForecast, SettingChange, ShootForecast, WindowCleanup, list_cleanups,
+    FleetForecast, SettingChange, ShootForecast, WindowCleanup, list_cleanups,
 };
 use crate::output::views::maintain::updates::{describe_date, write_omitted};
 use crate::output::{ColumnWidths, Document, DocumentBlock, DocumentTable};
@@ -28,9 +29,10 @@ pub(super) struct ChangedSetting {
 }
 
 /// Lists the changed settings of all Shoots by date.
-pub(super) fn list_changed_settings(forecast: &MaintenanceForecast<'_>) -> Vec<ChangedSetting> {
+pub(super) fn list_changed_settings(forecast: &FleetForecast<'_>) -> Vec<ChangedSetting> {
     let mut settings = Vec::new();
-    for (shoot, (item, _)) in forecast.report.shoots.iter().zip(&forecast.shoots) {
+    for (shoot, SimulatedShoot { item, .. }) in forecast.report.shoots.iter().zip(&forecast.shoots)
+    {
         for cleanup in list_cleanups(shoot, item) {
             settings.extend(cleanup.changes.into_iter().map(|change| ChangedSetting {
                 shoot: shoot.qualified_name(),

@@ -10,7 +10,7 @@ use crate::analysis::messages::{join_truncated, pluralize};
 use crate::analysis::profile_errors::UnknownAnswer;
 use crate::base::model::time::Time;
 use crate::base::sort::StableSort as _;
-use crate::ops::maintain::{MaintenanceForecast, NodesOnDate, SCHEMA_VERSION, UpdateOutcome};
+use crate::ops::maintain::{FleetForecast, NodesOnDate, SCHEMA_VERSION, UpdateOutcome};
 use crate::output::views::maintain::nodes::write_nodes;
 use crate::output::views::maintain::projects::ProjectUpdates;
 use crate::output::views::maintain::settings::{
@@ -85,12 +85,9 @@ struct UpdateGroup<'a> {
 }
 
 impl<'a> MaintenanceSummary<'a> {
-    pub(crate) fn new(
-        forecast: &'a MaintenanceForecast<'a>,
-        withheld: &'a [UnknownAnswer],
-    ) -> Self {
+    pub(crate) fn new(forecast: &'a FleetForecast<'a>) -> Self {
         let shoots = &forecast.report.shoots;
-        let unknown = forecast.unanswered.len() + withheld.len();
+        let unknown = forecast.unanswered.len() + forecast.unknown.len();
         let mut groups: Vec<UpdateGroup<'a>> = Vec::new();
         let mut indices = HashMap::new();
         let mut reasons = HashSet::new();
@@ -134,7 +131,7 @@ impl<'a> MaintenanceSummary<'a> {
             groups,
             nodes: forecast.nodes_by_date(),
             settings: list_changed_settings(forecast),
-            unknown: withheld,
+            unknown: &forecast.unknown,
             projects: None,
         }
     }

@@ -238,16 +238,11 @@ pub(super) fn candidate_versions<'t>(
 }
 
 /// Writes `MACHINE-TYPE IMAGE VERSION` for `--quiet`, if a bastion can start.
-pub(super) fn write_quiet(
-    view: &MappedView<'_>,
-    bastion: &BastionSelection<'_>,
-    lead: &str,
-    out: &mut String,
-) {
+pub(super) fn write_quiet(view: &MappedView<'_>, bastion: &BastionSelection<'_>, out: &mut String) {
     if let Some(resolved) = resolve_bastion(view, bastion).filter(|_| can_start(view, bastion)) {
         let machine = *view.matcher.machines()[resolved.machine].machine_type.name;
         *out += &format!(
-            "{lead}{}\n",
+            "{}\n",
             escape_line(&format!("{machine} {} {}", resolved.image, resolved.version))
         );
     }

@@ -11,7 +11,7 @@ pub(crate) struct MappedView<'v> {
     pub(super) view: &'v MatchView<'v, 'v, 'v>,
     pub(super) map: FlavorMap<'v, 'v>,
     /// The answers that were removed from `view`.
-    pub(super) unknown: &'v [UnknownAnswer],
+    pub unknown: &'v [UnknownAnswer],
 }
 
 impl<'v> Deref for MappedView<'v> {

@@ -37,8 +37,8 @@ use crate::output::views::unknown::write_unknown;
 pub use artifacts::ArtifactContext;
 pub(crate) use artifacts::render_by_machine_type as artifacts;
 pub(crate) use flavors::render_flavor;
-pub(crate) use json::build_report;
 pub use json::{MatchReport, SCHEMA_VERSION, json};
+pub(crate) use json::{ProfileViews, write_json};
 
 pub(crate) use mapped::MappedView;
 pub(crate) use printer::MatchStatus;
@@ -146,37 +146,30 @@ pub struct QuietColumns {
     pub machine_type: bool,
 }
 
-/// Renders the results for a terminal.
+/// Renders the result for one profile for a terminal.
 #[must_use]
-pub(crate) fn render_text(views: &[MappedView<'_>], options: MatchDisplayOptions) -> Document {
+pub(crate) fn render_text(view: &MappedView<'_>, options: MatchDisplayOptions) -> Document {
     let mut out = Document::default();
-    for (index, view) in views.iter().enumerate() {
-        if index > 0 {
-            out.blank();
-        }
-        messages::write_heading(view, &mut out);
-        if let Some(bastion) = &view.bastion {
-            bastion::write(view, bastion, options, &mut out);
-            continue;
-        }
-        write_machine_types(&regions::describe_machine_types(view), options.expand, &mut out);
-        let machines = view.answers.machines.len();
-        let images = view.image_count();
-        match view.answers.asked {
-            _ if options.explain => pairs::write(view, options, pairs::write_pair, &mut out),
-            QueriedSide::Pairs if machines * images <= MAX_DETAILED_PAIRS => {
-                pairs::write(view, options, answer::write, &mut out);
-            }
-            QueriedSide::MachineType => listing::write_images(view, options, &mut out),
-            QueriedSide::Pairs if images > machines => {
-                listing::write_images(view, options, &mut out);
-            }
-            QueriedSide::Pairs | QueriedSide::Image => {
-                listing::write_machine_types(view, options, &mut out);
-            }
-        }
-        write_unknown(view.unknown, &mut out);
+    messages::write_heading(view, &mut out);
+    if let Some(bastion) = &view.bastion {
+        bastion::write(view, bastion, options, &mut out);
+        return out;
     }
+    write_machine_types(&regions::describe_machine_types(view), options.expand, &mut out);
+    let machines = view.answers.machines.len();
+    let images = view.image_count();
+    match view.answers.asked {
+        _ if options.explain => pairs::write(view, options, pairs::write_pair, &mut out),
+        QueriedSide::Pairs if machines * images <= MAX_DETAILED_PAIRS => {
+            pairs::write(view, options, answer::write, &mut out);
+        }
+        QueriedSide::MachineType => listing::write_images(view, options, &mut out),
+        QueriedSide::Pairs if images > machines => listing::write_images(view, options, &mut out),
+        QueriedSide::Pairs | QueriedSide::Image => {
+            listing::write_machine_types(view, options, &mut out);
+        }
+    }
+    write_unknown(view.unknown, &mut out);
     out
 }
 
@@ -184,47 +177,58 @@ pub(crate) fn render_text(views: &[MappedView<'_>], options: MatchDisplayOptions
 /// images were requested.
 #[must_use]
 pub fn quiet(views: &[MatchView<'_, '_, '_>], columns: QuietColumns) -> String {
-    render_quiet(&Vec::from_iter(views.iter().map(MappedView::new)), columns)
+    let lines =
+        views.iter().map(|view| QuietLines::new(&MappedView::new(view), columns.machine_type));
+    render_quiet(&lines.collect::<Vec<_>>(), columns.profile)
 }
 
-pub(crate) fn render_quiet(views: &[MappedView<'_>], columns: QuietColumns) -> String {
-    let mut out = String::new();
-    for view in views {
-        let same = |other: &&MappedView<'_>| other.name.qualified() == view.name.qualified();
-        let lead = if columns.profile && views.iter().filter(same).count() > 1 {
-            let document = match view.document {
-                0 => String::new(),
-                other => format!("#{other}"),
-            };
-            let name = format!("{}:{}{document}", view.name.qualified(), view.file);
-            format!("{} ", escape_line(&name))
-        } else if columns.profile {
-            format!("{} ", escape_line(&view.name.qualified()))
-        } else {
-            String::new()
-        };
-        if let Some(bastion) = &view.bastion {
-            bastion::write_quiet(view, bastion, &lead, &mut out);
-            continue;
-        }
+/// The `--quiet` output for one profile.
+pub(crate) struct QuietLines {
+    name: String,
+    /// Tells the profile from others with its name.
+    location: String,
+    /// Without the profile's name.
+    lines: String,
+}
+
+impl QuietLines {
+    pub(crate) fn new(view: &MappedView<'_>, names_machine_type: bool) -> Self {
         let mut lines = String::new();
-        match view.answers.asked {
-            QueriedSide::Image => quiet_machine_types(view, &lead, &mut lines),
-            QueriedSide::Pairs | QueriedSide::MachineType => {
-                quiet_versions(view, columns, &lead, &mut lines);
+        match (&view.bastion, view.answers.asked) {
+            (Some(bastion), _) => bastion::write_quiet(view, bastion, &mut lines),
+            (None, QueriedSide::Image) => quiet_machine_types(view, &mut lines),
+            (None, QueriedSide::Pairs | QueriedSide::MachineType) => {
+                quiet_versions(view, names_machine_type, &mut lines);
             }
         }
+        let location = match view.document {
+            0 => view.file.to_owned(),
+            document => format!("{}#{document}", view.file),
+        };
+        Self { name: view.name.qualified(), location, lines }
+    }
+}
+
+pub(crate) fn render_quiet(profiles: &[QuietLines], names_profile: bool) -> String {
+    let mut out = String::new();
+    for QuietLines { name, location, lines } in profiles {
+        let lead = if !names_profile {
+            String::new()
+        } else if profiles.iter().filter(|other| other.name == *name).count() > 1 {
+            format!("{} ", escape_line(&format!("{name}:{location}")))
+        } else {
+            format!("{} ", escape_line(name))
+        };
         // Duplicate entries in the profile would repeat a line.
         let mut known = HashSet::new();
         for line in lines.lines().filter(|line| known.insert(*line)) {
-            out.push_str(line);
-            out.push('\n');
+            out.extend([&lead, line, "\n"]);
         }
     }
     escape_runner_commands(out)
 }
 
-fn quiet_machine_types(view: &MappedView<'_>, lead: &str, out: &mut String) {
+fn quiet_machine_types(view: &MappedView<'_>, out: &mut String) {
     let compatible =
         |group: &&MachineGroup<'_, '_, '_>| view.compatible_versions(group).next().is_some();
     let groups = view.answers.machines.iter().filter(compatible);
@@ -232,14 +236,11 @@ fn quiet_machine_types(view: &MappedView<'_>, lead: &str, out: &mut String) {
         groups.flat_map(|group| group.machines.iter().copied()).collect();
     compatible_indices.sort_unstable();
     for machine in compatible_indices {
-        *out += &format!(
-            "{lead}{}\n",
-            escape_line(&view.matcher.machines()[machine].machine_type.name)
-        );
+        *out += &format!("{}\n", escape_line(&view.matcher.machines()[machine].machine_type.name));
     }
 }
 
-fn quiet_versions(view: &MappedView<'_>, columns: QuietColumns, lead: &str, out: &mut String) {
+fn quiet_versions(view: &MappedView<'_>, names_machine_type: bool, out: &mut String) {
     let matcher = view.matcher;
     let mut machines: Vec<_> = view
         .answers
@@ -251,11 +252,11 @@ fn quiet_versions(view: &MappedView<'_>, columns: QuietColumns, lead: &str, out:
     for (group, machine) in machines {
         let name = *matcher.machines()[*machine].machine_type.name;
         let name =
-            if columns.machine_type { format!("{} ", escape_line(name)) } else { String::new() };
+            if names_machine_type { format!("{} ", escape_line(name)) } else { String::new() };
         for version in view.compatible_versions(group) {
             let version = &matcher.versions()[version];
             let image = format!("{} {}", *version.image.name, *version.version.version());
-            *out += &format!("{lead}{name}{}\n", escape_line(&image));
+            *out += &format!("{name}{}\n", escape_line(&image));
         }
     }
 }

@@ -1,29 +1,49 @@
 //! `resolve --explain`: shows for each worker pool what `match` shows for its machine type and image.
 
 use crate::analysis::Snapshot;
-use crate::base::config::Preview;
+use crate::analysis::merged::{MergeSharing, visit_merged};
+use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::gardener::capability::WorkerRequirements;
 use crate::gardener::matching::{Matcher, QueriedSide, ResolvedQuery};
 use crate::ops::resolve::{ResolvedPool, ResolvedShoot};
 use crate::output::views::match_::{MappedView, MatchQuery, MatchView, explanations};
 use crate::output::{Document, StyledText, TextStyle};
 
-/// Adds the details of a Shoot below its table.
-pub(crate) type ShootDetails<'d> = &'d dyn Fn(&ResolvedShoot<'_>, &mut Document);
-
-/// Explains the flavor and the provider image of each pool.
-pub(crate) fn explain_pools(
-    shoot: &ResolvedShoot<'_>,
+/// Explains the flavor and the provider image of each pool, in one document per Shoot.
+pub(crate) fn explain_shoots(
+    shoots: &[ResolvedShoot<'_>],
     snapshot: &Snapshot<'_>,
-    preview: Preview,
+    width: usize,
+) -> Vec<Document> {
+    visit_merged(
+        [snapshot],
+        shoots,
+        |shoot| [snapshot.index().referred_by(shoot.item).map(|at| snapshot.objects()[at])],
+        MergeSharing::SameProfile,
+        |[profile], group| {
+            let explain = |shoot: &&ResolvedShoot<'_>| {
+                let mut out = Document::default();
+                if let Some(profile) = profile {
+                    explain_pools(shoot, profile, snapshot, width, &mut out);
+                }
+                out
+            };
+            group.iter().map(explain).collect()
+        },
+    )
+}
+
+fn explain_pools<'a>(
+    shoot: &ResolvedShoot<'_>,
+    profile: &EffectiveProfile<'a>,
+    snapshot: &Snapshot<'a>,
     width: usize,
     out: &mut Document,
 ) {
-    let (Some((_, Ok(profile))), Some(manifest)) =
-        (snapshot.referred().of(shoot.item), shoot.item.shoot())
-    else {
+    let Some(manifest) = shoot.item.shoot() else {
         return;
     };
+    let preview = snapshot.preview;
     let written = profile.written(snapshot.parents(), snapshot.sources);
     let regions = [shoot.region];
     for (pool, worker) in shoot.pools.iter().zip(manifest.workers.iter()) {

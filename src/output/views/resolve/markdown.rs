@@ -1,12 +1,12 @@
 //! The Markdown format of `resolve`: one table per Shoot.
 
 use crate::ops::resolve::ResolvedShoot;
-use crate::output::views::resolve::explanation::ShootDetails;
 use crate::output::views::resolve::messages;
 use crate::output::{ColumnWidths, DefinitionEntry, Document, DocumentBlock, DocumentTable};
 
-/// Renders resolved Shoots for Markdown.
-pub(crate) fn render_markdown(shoots: &[ResolvedShoot<'_>], details: ShootDetails<'_>) -> Document {
+/// Renders resolved Shoots for Markdown. `details` is empty, or has a section for each Shoot.
+pub(crate) fn render_markdown(shoots: &[ResolvedShoot<'_>], details: Vec<Document>) -> Document {
+    let mut details = details.into_iter();
     let mut out = Document::default();
     for shoot in shoots {
         out.heading(messages::format_title(shoot));
@@ -28,7 +28,7 @@ pub(crate) fn render_markdown(shoots: &[ResolvedShoot<'_>], details: ShootDetail
             DefinitionEntry::name(rejection.field.to_string(), &rejection.message)
         });
         out.list(rejections.chain(warnings));
-        details(shoot, &mut out);
+        out.append(details.next().unwrap_or_default());
     }
     if let Some(legend) = messages::describe_legend(shoots) {
         out.remark(|out| out.paragraph(0, legend));

@@ -8,7 +8,7 @@ mod messages;
 mod text;
 
 pub use csv::csv;
-pub(crate) use explanation::explain_pools;
+pub(crate) use explanation::explain_shoots;
 pub use json::{ResolveReport, SCHEMA_VERSION, json};
 pub(crate) use markdown::render_markdown as markdown;
 pub(crate) use messages::describe_default;

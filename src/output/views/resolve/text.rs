@@ -1,7 +1,6 @@
 //! The text format of `resolve`.
 
 use crate::ops::resolve::{AdmissionResult, ResolvedShoot, ShootRejection};
-use crate::output::views::resolve::explanation::ShootDetails;
 use crate::output::views::resolve::messages;
 use crate::output::{
     Color, Document, DocumentBlock, Grid, GridRow, Paragraph, StyledText, TextStyle,
@@ -10,15 +9,16 @@ use crate::output::{
 /// The indentation of pools, and of the details below each pool.
 const INDENT: usize = 2;
 
-/// Renders the results for a terminal.
-pub(crate) fn render_text(shoots: &[ResolvedShoot<'_>], details: ShootDetails<'_>) -> Document {
+/// Renders the results for a terminal. `details` is empty, or has a section for each Shoot.
+pub(crate) fn render_text(shoots: &[ResolvedShoot<'_>], details: Vec<Document>) -> Document {
+    let mut details = details.into_iter();
     let mut out = Document::default();
     for (index, resolved) in shoots.iter().enumerate() {
         if index > 0 {
             out.blank();
         }
         write_shoot(resolved, None, &mut out);
-        details(resolved, &mut out);
+        out.append(details.next().unwrap_or_default());
     }
     write_legend(shoots, &mut out);
     out

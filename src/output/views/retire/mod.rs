@@ -20,7 +20,7 @@ use crate::base::model::time::Time;
 use crate::base::source::{Place, Sources};
 use crate::ops::maintain::{DocumentLocation, MissingUpgradePath, ShootForecast};
 use crate::ops::retire::{
-    Retirement, RetirementDetails, RetirementForecast, RetirementShoot, RetirementState,
+    Retirement, RetirementDetails, RetirementState, ShootOutlook, UserForecast,
 };
 use crate::output::views::diff::{DiffReport, EditEffects};
 use crate::output::{Document, DocumentBlock, ListMarker, Paragraph};
@@ -124,6 +124,9 @@ pub struct RetireReport<'a> {
     pub fails: bool,
     /// The Shoots on lower versions that have no upgrade path once the entry is removed.
     pub lost_upgrade_paths: Vec<String>,
+    /// One entry for each of `shoots`.
+    #[serde(skip)]
+    shoot_objects: Vec<&'a DecodedObject<'a>>,
     /// The Shoots whose maintenance fails because of the next edit.
     #[serde(skip)]
     failing_shoots: Vec<String>,
@@ -256,20 +259,24 @@ impl<'a> RetireReport<'a> {
     #[must_use]
     pub fn new(plan: &'a Retirement<'a>, changes: Option<&'a EditEffects<'a>>, now: Time) -> Self {
         let details = RetirementDetails::from_released(plan);
-        Self::from_forecast(plan, &details, plan.forecast(&details, now), changes)
+        Self::from_forecast(plan, &details, plan.forecast_shoots(now), changes)
     }
 
     pub(crate) fn from_forecast(
         plan: &'a Retirement<'a>,
         details: &RetirementDetails,
-        forecast: RetirementForecast<'a>,
+        forecasts: Vec<UserForecast<'a>>,
         changes: Option<&'a EditEffects<'a>>,
     ) -> Self {
         let object = |item: &'a DecodedObject<'a>| EditedObjectJson::new(item, plan.sources);
-        let user = |(shoot, maintenance): (&'a RetirementShoot<'a>, _)| RetirementShootJson {
-            control_plane: shoot.whole,
-            pools: &shoot.pools,
-            maintenance,
+        let fails = |user: &UserForecast<'_>| {
+            let outlook = ShootOutlook::new(plan.entry, user.pools, &user.maintenance);
+            matches!(outlook, ShootOutlook::Fails(..))
+        };
+        let user = |user: UserForecast<'a>| RetirementShootJson {
+            control_plane: user.control_plane,
+            pools: user.pools,
+            maintenance: user.maintenance,
         };
         let edit = |state| {
             let is_next = state == RetirementState::Announce || plan.removal.is_some();
@@ -295,7 +302,9 @@ impl<'a> RetireReport<'a> {
             until: plan.until,
             edit: edit(RetirementState::Announce),
             namespaced_cloud_profiles: plan.children.iter().copied().map(object).collect(),
-            shoots: plan.shoots.iter().zip(forecast.shoots).map(user).collect(),
+            fails: details.breaks_maintenance || forecasts.iter().any(fails),
+            shoot_objects: forecasts.iter().map(|user| user.item).collect(),
+            shoots: forecasts.into_iter().map(user).collect(),
             unjudged: plan.unjudged.iter().copied().map(object).collect(),
             dangling: plan.dangling.iter().copied().map(object).collect(),
             hides_users: plan.hides_users,
@@ -306,7 +315,6 @@ impl<'a> RetireReport<'a> {
             removal: edit(RetirementState::Removable),
             steps: Vec::new(),
             stuck: &plan.stuck,
-            fails: forecast.fails,
             lost_upgrade_paths: details.lost_upgrade_paths.clone(),
             failing_shoots: details.failing_shoots.clone(),
             is_override: details.is_override,
@@ -315,8 +323,19 @@ impl<'a> RetireReport<'a> {
             is_unannounced_removal: details.is_unannounced_removal,
             diff: changes.map(EditEffects::json),
         };
+        report.fails |= report.fails_for_unknown_shoots(plan);
         report.steps = report.list_steps(plan, &StepSubject::new(plan));
         report
+    }
+
+    /// The number of Shoots that certainly use the entry.
+    fn user_count(&self) -> usize {
+        self.shoots.len() + self.unjudged.len()
+    }
+
+    /// Whether the version has no upgrade path and no known Shoots.
+    fn fails_for_unknown_shoots(&self, plan: &Retirement<'_>) -> bool {
+        plan.is_before_expiration() && self.user_count() == 0 && !self.stuck.is_empty()
     }
 
     fn is_version(&self) -> bool {
@@ -432,9 +451,9 @@ impl<'a> RetireReport<'a> {
             (Some(now), Some(date)) => format!("Currently {now}; expires on {date}. "),
             (Some(now), None) => format!("Currently {now}, with no expiration date. "),
         };
-        let shoots = pluralize(plan.user_count(), "Shoot");
+        let shoots = pluralize(self.user_count(), "Shoot");
         let children = pluralize(plan.children.len(), "NamespacedCloudProfile");
-        let users = match (plan.user_count(), plan.children.len()) {
+        let users = match (self.user_count(), plan.children.len()) {
             (0, 0) if self.state == RetirementState::Removable => self.describe_unused(plan),
             (0, 0) if plan.is_open => "It may be in use.".to_owned(),
             (0, 0) => "No Shoot in the input uses it.".to_owned(),

@@ -32,8 +32,8 @@ impl Notifications {
         report: &RetireReport<'_>,
         projects: &Projects,
     ) {
-        let simulated = plan.shoots.iter().zip(&report.shoots);
-        let simulated = simulated.map(|(shoot, json)| (shoot.item, report.shoot_row(json)));
+        let simulated = report.shoot_objects.iter().zip(&report.shoots);
+        let simulated = simulated.map(|(shoot, json)| (*shoot, report.shoot_row(json)));
         let unknown = plan.unjudged.iter().chain(&plan.dangling);
         for (shoot, row) in simulated.chain(unknown.map(|shoot| (*shoot, ShootRow::unknown()))) {
             let ownership = projects.ownership(shoot);

@@ -41,7 +41,7 @@ impl RetireReport<'_> {
         if self.state == RetirementState::Announce {
             add(RetirementAction::Announce, None, self.describe_deprecation(plan, subject));
         }
-        let has_users = plan.user_count() > 0;
+        let has_users = self.user_count() > 0;
         if self.is_version() && plan.is_before_expiration() {
             let mut text = self.describe_notice_period(plan);
             if let Some(until) = self.until.filter(|until| Some(*until) > self.date) {
@@ -146,7 +146,7 @@ impl RetireReport<'_> {
     fn describe_notice_period(&self, plan: &Retirement<'_>) -> String {
         let day = self.date.map(messages::format_date).unwrap_or_default();
         let manual = "Shoots are upgraded manually";
-        if plan.fails_for_unknown_shoots() {
+        if self.fails_for_unknown_shoots(plan) {
             let failures: Vec<String> = self
                 .stuck
                 .iter()
@@ -172,7 +172,7 @@ impl RetireReport<'_> {
         }
         let names = list_names(&failing);
         let automatic =
-            if plan.user_count() > failing.len() { " or by automatic updates" } else { "" };
+            if self.user_count() > failing.len() { " or by automatic updates" } else { "" };
         format!(
             "Until {day}: {manual}{automatic}. After {day}, maintenance fails for {names}: first \
              {ADD_VERSION}."
@@ -227,9 +227,9 @@ impl RetireReport<'_> {
     /// Explains why there is nothing to edit.
     pub(crate) fn explain_no_edit(&self, plan: &Retirement<'_>) -> String {
         match (self.state, plan.notice_end()) {
-            (RetirementState::InUse, _) if plan.user_count() > 0 => {
-                let verb = if plan.user_count() == 1 { "uses" } else { "use" };
-                format!("{} still {verb} it", pluralize(plan.user_count(), "Shoot"))
+            (RetirementState::InUse, _) if self.user_count() > 0 => {
+                let verb = if self.user_count() == 1 { "uses" } else { "use" };
+                format!("{} still {verb} it", pluralize(self.user_count(), "Shoot"))
             }
             (RetirementState::Removable, _) => "it is already unavailable to new Shoots".to_owned(),
             (_, Some(end)) => {

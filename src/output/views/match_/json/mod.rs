@@ -3,9 +3,11 @@
 mod bastion;
 
 use std::collections::BTreeMap;
+use std::io;
 
 use schemars::JsonSchema;
-use serde::Serialize;
+use serde::ser::SerializeSeq as _;
+use serde::{Serialize, Serializer};
 
 use crate::analysis::messages::artifacts;
 use crate::analysis::profile_errors::{AnswerKind, UnknownAnswer};
@@ -307,19 +309,55 @@ pub fn json<'v>(
     options: MatchDisplayOptions,
 ) -> MatchReport<'v> {
     let views: Vec<_> = profiles.iter().map(MappedView::new).collect();
-    build_report(&views, now, options)
-}
-
-pub(crate) fn build_report<'v>(
-    views: &[MappedView<'v>],
-    now: Time,
-    options: MatchDisplayOptions,
-) -> MatchReport<'v> {
     MatchReport {
         schema_version: SCHEMA_VERSION,
         now: now.to_string(),
         fits: views.iter().any(MappedView::any_compatible),
         profiles: views.iter().map(|view| convert_profile(view, options)).collect(),
+    }
+}
+
+/// Passes the view of each profile in turn.
+pub(crate) type ProfileViews<'p> = &'p dyn Fn(&mut dyn FnMut(&MappedView<'_>));
+
+/// Writes a [`MatchReport`] while only one profile is in memory.
+pub(crate) fn write_json(
+    views: ProfileViews<'_>,
+    is_compatible: bool,
+    now: Time,
+    options: MatchDisplayOptions,
+    out: &mut dyn io::Write,
+) -> io::Result<()> {
+    #[derive(Serialize)]
+    #[serde(rename_all = "camelCase")]
+    struct StreamedReport<'p> {
+        schema_version: u32,
+        now: String,
+        fits: bool,
+        profiles: StreamedProfiles<'p>,
+    }
+    let report = StreamedReport {
+        schema_version: SCHEMA_VERSION,
+        now: now.to_string(),
+        fits: is_compatible,
+        profiles: StreamedProfiles(views, options),
+    };
+    crate::output::json::write(&report, out)
+}
+
+struct StreamedProfiles<'p>(ProfileViews<'p>, MatchDisplayOptions);
+
+impl Serialize for StreamedProfiles<'_> {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        let Self(views, options) = self;
+        let mut list = serializer.serialize_seq(None)?;
+        let mut result = Ok(());
+        views(&mut |view| {
+            if result.is_ok() {
+                result = list.serialize_element(&convert_profile(view, *options));
+            }
+        });
+        result.and_then(|()| list.end())
     }
 }
 

@@ -1,4 +1,4 @@
-//! Reusing the merge of a sibling, or the index of the parent, changes no result.
+//! A child that inherits its parent's index gets the same one as a child that builds its own.
 
 use super::effective_profile::EffectiveProfile;
 use super::parents::{ParentIndex, as_namespaced};
@@ -53,12 +53,11 @@ const OVERRIDES: [&str; 10] = [
      [{version: 2.0.0}, {version: 3.0.0}]}]}",
 ];
 
-fn describe(merged: &EffectiveProfile<'_>, matcher: &Matcher<'_, '_>) -> String {
-    let config = &merged.artifacts.as_ref().unwrap().config;
-    format!("{:?} {config:?} {:?} {:?}", merged.profile, matcher.machines(), matcher.versions())
+fn describe(matcher: &Matcher<'_, '_>) -> String {
+    format!("{:?} {:?}", matcher.machines(), matcher.versions())
 }
 
-fn compare_all_successions(parent: &str) {
+fn compare_indexes(parent: &str) {
     let children = OVERRIDES.iter().enumerate().map(|(index, fields)| {
         format!(
             "---\napiVersion: core.gardener.cloud/v1beta1\nkind: NamespacedCloudProfile\n\
@@ -73,30 +72,18 @@ fn compare_all_successions(parent: &str) {
     let landscape = Landscape::new(&files);
     let context = Landscape::default();
     let parents = ParentIndex::new(&landscape, &context, &ProviderRules::default());
-    let merge = |index: usize, sibling| {
-        let item = &landscape.items[1 + index];
-        let child = as_namespaced(item).unwrap();
-        let parent = parents.find(item, child, &sources).unwrap().parent;
-        (EffectiveProfile::merge_child(item, child, parent, &parents, sibling), parent)
-    };
-    for (index, fields) in OVERRIDES.iter().enumerate() {
-        let (fresh, parent) = merge(index, None);
-        let expected = describe(&fresh, &Matcher::new(&fresh.profile));
-        let parent = Matcher::new(&parent.profile);
-        for (previous, previous_fields) in OVERRIDES.iter().enumerate() {
-            let (reused, _) = merge(index, Some(merge(previous, None).0));
-            let actual = describe(&reused, &parent.inherit(&reused.profile));
-            assert_eq!(actual, expected, "{fields} after {previous_fields}");
-        }
+    for (item, fields) in landscape.items[1..].iter().zip(OVERRIDES) {
+        let merged = EffectiveProfile::new(item, &parents, &sources).unwrap().unwrap();
+        let parent = parents.find(item, as_namespaced(item).unwrap(), &sources).unwrap().parent;
+        let inherited = Matcher::new(&parent.profile).inherit(&merged.profile);
+        assert_eq!(describe(&inherited), describe(&Matcher::new(&merged.profile)), "{fields}");
     }
 }
 
 #[test]
-fn a_merge_leaves_no_trace_in_the_next() {
+fn an_inherited_index_equals_a_new_one() {
     let capabilities = "machineCapabilities: [{name: architecture, values: [amd64, arm64]}]";
     for (provider, capabilities) in [("aws", ""), ("gcp", ""), ("gcp", capabilities)] {
-        compare_all_successions(
-            &PARENT.replace("TYPE", provider).replace("CAPABILITIES", capabilities),
-        );
+        compare_indexes(&PARENT.replace("TYPE", provider).replace("CAPABILITIES", capabilities));
     }
 }

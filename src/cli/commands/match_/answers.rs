@@ -1,0 +1,117 @@
+//! Answers the query for one profile, in a form that outlives its merge.
+
+use super::args::{MatchArgs, MatchFormat};
+use crate::analysis::messages::artifacts;
+use crate::analysis::profile_errors::{ProfileError, UnknownAnswer};
+use crate::analysis::resolution::effective_profile::{EffectiveProfile, ProfileObjects};
+use crate::analysis::{Snapshot, Uncertainty};
+use crate::base::model::path::FieldPath;
+use crate::base::model::time::Time;
+use crate::linter::lint::ValidatedProfiles;
+use crate::ops::match_::{
+    MatchOptions, NameLookup, ProfileMatch, find_fatal_error, find_unreadable_field,
+    withhold_answers,
+};
+use crate::output::Document;
+use crate::output::views::match_::{
+    self as view, MappedView, MatchDisplayOptions, MatchView, QuietLines,
+};
+
+/// The query for one landscape.
+pub(super) struct MatchRun<'r, 'a> {
+    pub args: &'r MatchArgs,
+    pub options: &'r MatchOptions<'r>,
+    pub display: MatchDisplayOptions,
+    pub snapshot: &'r Snapshot<'a>,
+    pub validated: &'r ValidatedProfiles<'a>,
+    pub now: Time,
+}
+
+/// Why a profile cannot be queried.
+pub(super) enum UnusableProfile<'r> {
+    Uncertain(Uncertainty<'r>),
+    Rejected(Box<ProfileError>),
+}
+
+pub(super) struct QueriedProfile<'a> {
+    pub profile: ProfileObjects<'a>,
+    /// The unreadable field that keeps its provider images from being shown.
+    pub unreadable_images: Option<FieldPath>,
+    pub names: NameLookup<'a>,
+    /// `None` if the profile lacks a requested name.
+    pub answer: Option<ProfileAnswer>,
+}
+
+pub(super) struct ProfileAnswer {
+    pub is_compatible: bool,
+    pub unknown: Vec<UnknownAnswer>,
+    /// Empty for another format.
+    pub text: Document,
+    /// Set for `--quiet`.
+    pub quiet: Option<QuietLines>,
+}
+
+impl<'r, 'a> MatchRun<'r, 'a> {
+    pub(super) fn query(
+        &self,
+        profile: &EffectiveProfile<'a>,
+    ) -> Result<QueriedProfile<'a>, UnusableProfile<'r>> {
+        self.require_usable(profile)?;
+        let matched = ProfileMatch::new(profile, self.options, self.snapshot);
+        let has_names = matched.entries.missing.is_empty();
+        Ok(QueriedProfile {
+            profile: profile.objects(),
+            unreadable_images: artifacts::unreadable_lookup_field(profile),
+            names: NameLookup::new(&matched, &self.options.query),
+            answer: has_names.then(|| self.with_view(&matched, |view| self.render(view))),
+        })
+    }
+
+    /// A profile with a syntax error is still usable if the relevant lists end before the error.
+    fn require_usable(&self, profile: &EffectiveProfile<'a>) -> Result<(), UnusableProfile<'r>> {
+        let Self { options, snapshot, .. } = *self;
+        let errors = self.validated.errors_of(profile.item);
+        let is_regional = options.bastion || !options.regions.is_empty();
+        let unreadable = (is_regional || !errors.is_complete)
+            .then(|| find_unreadable_field(profile, options, snapshot.parents(), snapshot.sources));
+        if let Some((item, path)) = unreadable.flatten() {
+            return Err(UnusableProfile::Uncertain(Uncertainty::UnreadableField(item, path)));
+        }
+        snapshot.require_unambiguous(profile.item).map_err(UnusableProfile::Uncertain)?;
+        match find_fatal_error(&errors, options) {
+            Some(error) => Err(UnusableProfile::Rejected(Box::new(error.clone()))),
+            None => Ok(()),
+        }
+    }
+
+    /// Passes the view of a match to `consume`, without the answers that depend on an error.
+    pub(super) fn with_view<T>(
+        &self,
+        matched: &ProfileMatch<'_, 'a>,
+        consume: impl FnOnce(&MappedView<'_>) -> T,
+    ) -> T {
+        let mut view = MatchView::from_match(matched, self.options, self.now);
+        let errors = self.validated.errors_of(matched.profile.item);
+        let unknown = withhold_answers(&mut view.answers, view.matcher, view.version, &errors);
+        consume(&MappedView::new(&view).with_unknown(&unknown))
+    }
+
+    fn render(&self, view: &MappedView<'_>) -> ProfileAnswer {
+        let mut answer = ProfileAnswer {
+            is_compatible: view.any_compatible(),
+            unknown: view.unknown.to_vec(),
+            text: Document::default(),
+            quiet: None,
+        };
+        match self.args.format {
+            MatchFormat::Human if self.args.display.quiet => {
+                let names_machine_type = !self.options.query.names_one_machine_type();
+                answer.quiet = Some(QuietLines::new(view, names_machine_type));
+            }
+            MatchFormat::Human => answer.text = view::render_text(view, self.display),
+            // It can be much larger than the profile, so it is written in a second pass.
+            MatchFormat::Json => {}
+        }
+        answer
+    }
+}

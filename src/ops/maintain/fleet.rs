@@ -1,0 +1,233 @@
+//! Forecasts all Shoots or all profiles in the input.
+
+use std::collections::HashSet;
+use std::sync::Arc;
+
+use super::{
+    DocumentLocation, FlavorNames, FleetSimulator, ForecastOptions, MaintainReport, ShootForecast,
+    VersionCalendar, build_calendar, profile,
+};
+use crate::analysis::Snapshot;
+use crate::analysis::landscape::DecodedObject;
+use crate::analysis::landscape::pairing::ObjectId;
+use crate::analysis::merged::{MergeSharing, visit_merged};
+use crate::analysis::profile_errors::{AnswerKind, ProfileErrors, ShootQuestion, UnknownAnswer};
+use crate::analysis::resolution::effective_profile::{
+    EffectiveProfile, ProfileObjects, SHOOT_RELEVANT_FIELDS,
+};
+use crate::analysis::resolution::prepared::{PreparedProfile, UnresolvedShoot};
+use crate::analysis::reused_bindings::link_reused_bindings;
+use crate::base::model::path::FieldPath;
+use crate::base::model::time::Time;
+use crate::base::pool::Detach as _;
+use crate::base::source::Span;
+use crate::gardener::maintenance::Maintenance;
+use crate::linter::lint::ValidatedProfiles;
+
+/// The forecast for the Shoots in the input, or for its profiles.
+#[derive(Debug, Default)]
+pub(crate) struct FleetForecast<'v> {
+    pub report: MaintainReport<'v>,
+    /// One entry for each Shoot in `report`.
+    pub shoots: Vec<SimulatedShoot<'v>>,
+    /// The profiles of the Shoots, or those in `report`.
+    pub profiles: HashSet<ObjectId<'v>>,
+    /// The objects that could not be simulated.
+    pub unanswered: Vec<UnresolvedShoot<'v>>,
+    /// The answers that depend on an error in a profile.
+    pub unknown: Vec<UnknownAnswer>,
+}
+
+/// What a report needs to know about a Shoot besides its [`ShootForecast`].
+#[derive(Debug)]
+pub(crate) struct SimulatedShoot<'v> {
+    pub item: &'v DecodedObject<'v>,
+    /// The fields that the API server cannot default.
+    pub undefaulted: Vec<(Span, FieldPath)>,
+    pub flavor_names: Arc<FlavorNames<'v>>,
+}
+
+enum ShootResult<'v> {
+    Simulated(Box<ShootForecast<'v>>, SimulatedShoot<'v>),
+    Unanswered(UnresolvedShoot<'v>),
+    Unknown(UnknownAnswer),
+}
+
+/// A Shoot, and its profile.
+type LocatedShoot<'a, 'v> =
+    (&'a DecodedObject<'a>, Result<ProfileObjects<'a>, UnresolvedShoot<'v>>);
+
+/// Simulates the maintenance of all Shoots in the input.
+pub(crate) fn simulate_shoots<'v, 'a>(
+    snapshot: &'v Snapshot<'a>,
+    validated: &ValidatedProfiles<'a>,
+    options: ForecastOptions,
+) -> FleetForecast<'v> {
+    link_reused_bindings(snapshot);
+    let shoots = snapshot.input.items.iter().filter(|item| item.is_shoot());
+    let shoots: Vec<_> = shoots.map(|item| (item, snapshot.locate_shoot_profile(item))).collect();
+    let results = visit_merged(
+        [snapshot],
+        &shoots,
+        |(_, profile)| [profile.as_ref().ok().map(|profile| profile.item)],
+        MergeSharing::EqualChildren,
+        |[profile], group| simulate_group(group, profile, snapshot, validated, options),
+    );
+    let profiles = snapshot.list_shoot_profiles().map(DecodedObject::object_id).collect();
+    let mut forecast = FleetForecast { profiles, ..FleetForecast::default() };
+    for result in results {
+        match result {
+            ShootResult::Simulated(report, shoot) => {
+                forecast.report.shoots.push(*report);
+                forecast.shoots.push(shoot);
+            }
+            ShootResult::Unanswered(reason) => forecast.unanswered.push(reason),
+            ShootResult::Unknown(answer) => forecast.unknown.push(answer),
+        }
+    }
+    forecast
+}
+
+impl FleetForecast<'_> {
+    /// Returns [`Self::profiles`] in the order of the objects, without those that lack their parent.
+    pub(crate) fn list_profiles<'a>(&self, snapshot: &Snapshot<'a>) -> Vec<ProfileObjects<'a>> {
+        let objects = snapshot.objects().iter();
+        let profiles = objects.filter(|item| self.profiles.contains(&item.object_id()));
+        profiles.filter_map(|item| snapshot.nearest_profile(item)?.ok()).collect()
+    }
+}
+
+/// Simulates Shoots whose profiles are equal to `profile`.
+fn simulate_group<'v, 'a>(
+    group: &[&LocatedShoot<'a, 'v>],
+    profile: Option<&EffectiveProfile<'a>>,
+    snapshot: &'v Snapshot<'a>,
+    validated: &ValidatedProfiles<'a>,
+    options: ForecastOptions,
+) -> Vec<ShootResult<'v>> {
+    let matcher = profile.map(|profile| profile.matcher(snapshot.preview));
+    let prepared = profile
+        .zip(matcher.as_ref())
+        .map(|(profile, matcher)| PreparedProfile::new(profile, matcher, options.start));
+    let mut simulator = FleetSimulator::new(options, snapshot.sources);
+    let mut names = FlavorNames::default();
+    let mut simulate = |(item, own): &LocatedShoot<'a, 'v>| {
+        let own = match own {
+            Ok(own) => *own,
+            Err(reason) => return ShootResult::Unanswered(reason.clone()),
+        };
+        let Some((profile, written)) = prepared.as_ref().zip(item.shoot()) else {
+            return ShootResult::Unanswered(UnresolvedShoot::NoProfile(item));
+        };
+        let errors = validated.errors_of(own.item);
+        if let Some(answer) = errors.for_shoot(item, profile, ShootQuestion::Maintenance) {
+            return ShootResult::Unknown(answer);
+        }
+        if let Some((object, path)) = own.find_unreadable(SHOOT_RELEVANT_FIELDS) {
+            return ShootResult::Unanswered(UnresolvedShoot::Unread(object, path));
+        }
+        let admitted = profile.stored(&written);
+        let forecast = ShootForecast {
+            profile: own.name(),
+            profile_place: DocumentLocation::of(own.item, snapshot.sources),
+            ..simulator.forecast(item, &admitted.shoot, profile).detach(&snapshot.text)
+        };
+        names.add(&forecast, profile.offer.matcher);
+        let undefaulted = admitted.mutation.into_iter().map(|error| (error.span, error.path));
+        let shoot = SimulatedShoot {
+            item,
+            undefaulted: undefaulted.collect(),
+            flavor_names: Arc::default(),
+        };
+        ShootResult::Simulated(Box::new(forecast), shoot)
+    };
+    let mut results: Vec<_> = group.iter().map(|shoot| simulate(shoot)).collect();
+    let names = Arc::new(names);
+    for result in &mut results {
+        if let ShootResult::Simulated(_, shoot) = result {
+            shoot.flavor_names = Arc::clone(&names);
+        }
+    }
+    results
+}
+
+/// Lists the classification changes of each profile within the inclusive `range`, and the versions that
+/// lack an upgrade path from `now` onwards.
+pub(crate) fn simulate_profiles<'v, 'a>(
+    snapshot: &'v Snapshot<'a>,
+    validated: &ValidatedProfiles<'a>,
+    now: Time,
+    range: (Time, Time),
+) -> FleetForecast<'v> {
+    let mut profiles = Vec::new();
+    let mut unanswered = Vec::new();
+    let items = snapshot.input.items.iter().filter(|item| !item.is_shoot());
+    for located in items.filter_map(|item| snapshot.nearest_profile(item)) {
+        match located {
+            Ok(profile) => {
+                if let Some((item, path)) = profile.find_unreadable(SHOOT_RELEVANT_FIELDS) {
+                    unanswered.push(UnresolvedShoot::Unread(item, path));
+                } else if let Some(tie) = snapshot.ties().for_user(profile.item) {
+                    unanswered.push(UnresolvedShoot::Tied(tie));
+                } else {
+                    profiles.push(profile);
+                }
+            }
+            Err(orphan) => unanswered.push(UnresolvedShoot::NoParent(orphan)),
+        }
+    }
+    let results = snapshot.visit_profiles(&profiles, |effective| {
+        let errors = validated.errors_of(effective.item);
+        if let Some(error) = errors.for_whole_matrix() {
+            let name = effective.name().qualified();
+            return (None, vec![UnknownAnswer::new(AnswerKind::Profile, Some(&name), error)]);
+        }
+        let (valid, unknown) = remove_invalid_upgrades(effective, &errors);
+        let matcher = valid.matcher(snapshot.preview);
+        let maintenance = Maintenance::new(&matcher);
+        let report = profile::forecast_profile(&valid, &maintenance, now, range, snapshot.sources);
+        (Some(report), unknown)
+    });
+    let mut forecast = FleetForecast { unanswered, ..FleetForecast::default() };
+    for (profile, (report, unknown)) in profiles.into_iter().zip(results) {
+        forecast.profiles.extend(report.is_some().then(|| profile.item.object_id()));
+        forecast.report.profiles.extend(report);
+        forecast.unknown.extend(unknown);
+    }
+    forecast
+}
+
+/// Returns a copy without the entries whose upgrade paths depend on an error, and those entries.
+fn remove_invalid_upgrades<'a>(
+    effective: &EffectiveProfile<'a>,
+    errors: &ProfileErrors,
+) -> (EffectiveProfile<'a>, Vec<UnknownAnswer>) {
+    let mut profile = effective.profile.clone();
+    let unknown = errors.remove_invalid_upgrades(&mut profile);
+    (EffectiveProfile { profile, artifacts: effective.artifacts.clone(), ..*effective }, unknown)
+}
+
+/// Builds the calendar of each profile, or says which error it depends on.
+pub(crate) fn build_calendars<'a>(
+    snapshot: &Snapshot<'a>,
+    forecast: &FleetForecast<'_>,
+    validated: &ValidatedProfiles<'a>,
+    now: Time,
+    range: (Time, Time),
+) -> Vec<Result<VersionCalendar<'a>, UnknownAnswer>> {
+    let is_about_profiles = !forecast.report.profiles.is_empty();
+    snapshot.visit_profiles(&forecast.list_profiles(snapshot), |effective| {
+        let errors = validated.errors_of(effective.item);
+        if is_about_profiles {
+            let (valid, _) = remove_invalid_upgrades(effective, &errors);
+            return Ok(build_calendar(&valid, now, range, snapshot.sources));
+        }
+        match errors.for_calendar(&effective.profile) {
+            Some(error) => {
+                let name = effective.name().qualified();
+                Err(UnknownAnswer::new(AnswerKind::Profile, Some(&name), &error))
+            }
+            None => Ok(build_calendar(effective, now, range, snapshot.sources)),
+        }
+    })
+}
