@@ -4,11 +4,12 @@ use super::{AssessedRisk, Assessment, RiskDecision};
 use crate::base::config::risk::RiskKind;
 use crate::base::finding::Finding;
 use crate::base::model::time::Time;
+use crate::base::revisions::Revisions;
 use crate::compare::impact::{
     Change, ChangeValue, ImpactCause, ImpactEntry, ImpactEntryKind, ImpactKind, VersionStep,
 };
 use crate::compare::plan::{ChangeState, ComparedObject, FieldEdit, PlannedPool};
-use crate::gardener::nodes::{NodeAction, NodeTiming};
+use crate::gardener::nodes::{CauseKind, NodeAction, NodeRange, NodeTiming, PoolChange};
 
 /// Equal for the items that one decision causes in several objects or landscapes.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -27,6 +28,7 @@ pub(crate) enum EditKey {
         rule: &'static str,
         anchor: String,
         value: Option<String>,
+        /// Keeps findings apart that agree in all data. It never joins any.
         message: String,
     },
     /// The removal of an entry, as an error or as the cause of a risk.
@@ -44,14 +46,33 @@ pub(crate) enum EditKey {
     },
     /// What follows from an edit that fails the command.
     Consequences,
-    /// A step of one Shoot's node plan, by its description.
-    NodeStep(Vec<String>),
+    /// A step of one Shoot's node plan.
+    NodeStep(NodeStepKey),
     /// An action in the pools of several Shoots.
     Rollout {
         action: NodeAction,
         timing: NodeTiming,
         fields: Vec<String>,
     },
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum NodeStepKey {
+    Resize {
+        pool: String,
+        zones: Vec<ZoneSize>,
+        /// Each edited field, with its edit and when that takes effect.
+        causes: Vec<(String, CauseKind, NodeTiming)>,
+        timing: NodeTiming,
+    },
+    StaysHibernated,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct ZoneSize {
+    /// Set if the pool loses nodes. Otherwise it does not matter in which region the pool is.
+    name: Option<String>,
+    nodes: Revisions<Option<NodeRange>>,
 }
 
 /// An entry of a profile or Shoot.
@@ -247,6 +268,27 @@ impl EditKey {
         };
         let is_removal = is_in_use || change.kind == ImpactKind::Removed;
         change.entry.clone().filter(|_| is_removal).map(Self::Removal)
+    }
+
+    pub(crate) fn for_resize(change: &PoolChange) -> Self {
+        let loses_nodes = change.removed_nodes().maximum > 0;
+        let zones = change.zones.iter().map(|zone| ZoneSize {
+            name: loses_nodes.then(|| zone.name.clone()),
+            nodes: Revisions::new(zone.before, zone.after),
+        });
+        let causes = change.size_causes();
+        Self::NodeStep(NodeStepKey::Resize {
+            pool: change.name.clone(),
+            zones: zones.collect(),
+            causes: causes
+                .map(|cause| (cause.field.clone(), cause.kind.clone(), cause.timing))
+                .collect(),
+            timing: change.timing,
+        })
+    }
+
+    pub(crate) fn for_hibernated_shoot() -> Self {
+        Self::NodeStep(NodeStepKey::StaysHibernated)
     }
 
     pub(crate) fn for_rollout(pool: PlannedPool<'_>) -> Self {

@@ -73,14 +73,20 @@ pub(crate) struct FailureScope {
     pub is_networking: bool,
     /// The releases that lead to risks.
     pub releases: ReleaseTotals,
-    /// The lifecycle date of each risk. `None` means now, or in the next window.
-    dates: BTreeSet<Option<Time>>,
+    /// The Shoots that are harmed after each lifecycle date. `None` means now, or in the next window.
+    dates: BTreeMap<Option<Time>, BTreeSet<ShootId>>,
 }
 
 impl FailureScope {
     /// The date after which the first Shoot is harmed, unless that is imminent.
     pub(crate) fn first_date(&self) -> Option<Time> {
-        self.dates.first().copied().flatten()
+        *self.dates.first_key_value()?.0
+    }
+
+    /// Whether some Shoots are harmed only after a later date than the first one.
+    pub(crate) fn has_later_shoots(&self) -> bool {
+        let mut dates = self.dates.values();
+        dates.next().is_some_and(|first| dates.any(|later| !later.is_subset(first)))
     }
 
     fn new(cause: String) -> Self {
@@ -92,15 +98,15 @@ impl FailureScope {
             is_partly_explained: false,
             is_networking: false,
             releases: ReleaseTotals::default(),
-            dates: BTreeSet::new(),
+            dates: BTreeMap::new(),
         }
     }
 
     fn for_risk(landscape: Option<&str>, risk: &ShootRisk<'_>, cause: String) -> Self {
         let mut scope = Self::new(cause);
-        scope.dates.insert(risk.date);
         scope.is_networking = risk.is_networking;
         scope.shoots.extend(risk.pools.iter().map(|pool| ShootId::new(landscape, pool)));
+        scope.dates.insert(risk.date, scope.shoots.clone());
         if let Some(release) = &risk.release {
             scope.releases.add_impact(landscape, release, &risk.pools);
         }
@@ -120,7 +126,9 @@ impl FailureScope {
         self.hazards.merge(&other.hazards);
         self.objects.extend(other.objects);
         self.shoots.extend(other.shoots);
-        self.dates.extend(other.dates);
+        for (date, shoots) in other.dates {
+            self.dates.entry(date).or_default().extend(shoots);
+        }
     }
 }
 

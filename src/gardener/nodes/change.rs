@@ -43,7 +43,7 @@ pub(crate) enum NodeEffect {
     Resize,
 }
 
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) enum CauseKind {
     /// The values are `None` if they are unset.
     Value {

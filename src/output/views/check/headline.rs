@@ -177,9 +177,10 @@ fn explain(effect: String, scope: &FailureScope) -> FailureLine {
 
 /// Adds the time, and the release that leads to the risk.
 fn describe_timed_risk(kind: RiskKind, scope: &FailureScope, shoots: &str) -> FailureLine {
+    let first = if scope.has_later_shoots() { ", the first" } else { "" };
     let when = match scope.first_date() {
-        Some(date) => format!(" after {}", date.date()),
-        None if kind.is_update() => " in the next window".to_owned(),
+        Some(date) => format!("{first} after {}", date.date()),
+        None if kind.is_update() => format!("{first} in the next window"),
         None => String::new(),
     };
     let harm = describe_risk(kind, scope, shoots);

@@ -1,7 +1,8 @@
 //! Describes risks: what happens, the edit that causes it, and the affected Shoots.
 
-use std::collections::{BTreeSet, HashSet};
+use std::collections::{BTreeMap, BTreeSet, HashSet};
 
+use super::affected::{AffectedShoot, describe_shoots};
 use super::availability::changes_availability;
 use super::context::{ReportContext, object_finding};
 use super::entry::EntrySubject;
@@ -13,9 +14,12 @@ use crate::analysis::messages::{format_date, group_by_key, pluralize};
 use crate::base::config::risk::RiskKind;
 use crate::base::finding::Finding;
 use crate::base::model::natural::compare_naturally;
+use crate::base::model::time::Time;
 use crate::base::sort::StableSort as _;
 use crate::base::source::Place;
-use crate::compare::impact::{Change, FlavorEffect, ImpactCause, ImpactKind};
+use crate::compare::impact::{
+    AffectedPool, Change, FlavorEffect, ImpactCause, ImpactEntry, ImpactKind, ShootRisk,
+};
 use crate::compare::plan::ComparedObject;
 use crate::compare::verdict::{
     AssessedItem, AssessedRisk, Category, CauseId, EditKey, ItemContent, RiskDecision, RiskEffect,
@@ -103,18 +107,19 @@ fn describe_risks<'a>(
     };
     entry.text.clone_from(&first.risk.effect);
     entry.location = context.location(locate_effect(first));
-    entry.add_detail("when", describe_date(first));
+    let deadlines = Deadlines::new(context, &effects);
+    entry.add_detail("when", deadlines.describe(first));
     entry.add_regions(list_regions(first, &effects), context.expand);
     add_explanation(context, &mut entry, first, risks);
-    let further = effects.iter().filter(|effect| effect.risk.effect != first.risk.effect);
-    let further = further.map(|effect| {
-        let text = &effect.risk.effect;
-        match describe_date(effect).filter(|_| effect.risk.date != first.risk.date) {
-            Some(date) => (effect.risk.kind, format!("{text} ({date})")),
-            None => (effect.risk.kind, text.clone()),
+    let lines = effects.iter().map(|effect| {
+        let ShootRisk { kind, date, effect: text, .. } = effect.risk;
+        match deadlines.describe(effect).filter(|_| *date != first.risk.date) {
+            Some(date) => (*kind, format!("{text} ({date})")),
+            None => (*kind, text.clone()),
         }
     });
-    let further = collect_distinct(further);
+    // The first line is the entry's own.
+    let further = collect_distinct(lines).split_off(1);
     add_further_effects(&mut entry, first.risk.kind, further, context.expand);
     for text in describe_scope(object, &effects, context.expand) {
         entry.add_detail("change", Some(text));
@@ -153,9 +158,39 @@ fn locate_effect(effect: &RiskEffect<'_>) -> Option<Place> {
     change.and_then(|change| change.new).or(effect.risk.place)
 }
 
-fn describe_date(effect: &RiskEffect<'_>) -> Option<String> {
-    let date = effect.risk.date?;
-    Some(format!("after {}", format_date(date)))
+/// A kind of harm, and the profile entry that it concerns.
+type RiskSubject<'e> = (RiskKind, Option<&'e ImpactEntry<'e>>);
+
+/// The Shoots that each harm reaches on each date. A NamespacedCloudProfile can postpone a date.
+struct Deadlines<'e> {
+    context: ReportContext<'e>,
+    pools: BTreeMap<RiskSubject<'e>, BTreeMap<Option<Time>, Vec<AffectedPool<'e>>>>,
+}
+
+impl<'e> Deadlines<'e> {
+    fn new(context: ReportContext<'e>, effects: &[&RiskEffect<'e>]) -> Self {
+        let mut pools: BTreeMap<_, BTreeMap<_, Vec<_>>> = BTreeMap::new();
+        for RiskEffect { risk, .. } in effects {
+            let dates = pools.entry((risk.kind, risk.entries.first())).or_default();
+            dates.entry(risk.date).or_default().extend(&risk.pools);
+        }
+        Self { context, pools }
+    }
+
+    /// Returns the date of an effect, with its Shoots if the same harm reaches others on another date.
+    fn describe(&self, effect: &RiskEffect<'e>) -> Option<String> {
+        let risk = effect.risk;
+        let date = format!("after {}", format_date(risk.date?));
+        let dates = &self.pools[&(risk.kind, risk.entries.first())];
+        let shoots = (dates.len() > 1).then(|| {
+            let shoots = AffectedShoot::list(&dates[&risk.date], self.context.sources);
+            describe_shoots(&shoots, true, self.context.expand)
+        });
+        Some(match shoots.flatten() {
+            Some(shoots) => format!("{date} for {shoots}"),
+            None => date,
+        })
+    }
 }
 
 /// Lists the regions of the effects that are like `first`, if they depend on the region.

@@ -89,7 +89,13 @@ pub(super) fn describe_step<'a>(context: ReportContext<'_>, step: &NodeStep<'a>)
             let timing = pool.change.size_causes().map(|cause| cause.timing).min();
             let timing = describe_timing(pool.shoot, timing.unwrap_or(pool.change.timing), "its");
             let text = format!("in each Shoot ({timing}), {}", described.entry.text);
-            described.entry = allow_merging(context, described.entry, pool.shoot, text);
+            described.entry = allow_merging(
+                context,
+                described.entry,
+                pool.shoot,
+                EditKey::for_resize(pool.change),
+                text,
+            );
             described
         }
         NodeStep::FleetAction(ref pools) => describe_fleet(context, pools, None),
@@ -106,6 +112,7 @@ pub(super) fn describe_step<'a>(context: ReportContext<'_>, step: &NodeStep<'a>)
                     "has no nodes; waking creates them from the new manifest",
                 ),
                 shoot,
+                EditKey::for_hibernated_shoot(),
                 "are hibernated; waking creates their nodes from the new manifests".to_owned(),
             ),
             object: shoot.item,
@@ -115,16 +122,16 @@ pub(super) fn describe_step<'a>(context: ReportContext<'_>, step: &NodeStep<'a>)
     }
 }
 
-/// Lets the Shoots that have the same step for the same causes share an entry with `text`.
+/// Lets the Shoots whose steps have the same `key` share an entry with `text`.
 fn allow_merging(
     context: ReportContext<'_>,
     entry: ReportEntry,
     shoot: &ShootPlan<'_>,
+    key: EditKey,
     text: String,
 ) -> ReportEntry {
-    let causes = entry.details.iter().map(|detail| detail.text.clone());
     ReportEntry {
-        edits: vec![EditKey::NodeStep(causes.chain([text.clone()]).collect())],
+        edits: vec![key],
         subject: Some(EntrySubject::new(shoot.item)),
         affected: AffectedShoot::list(&[shoot.affected()], context.sources),
         merged_text: Some(text),
