@@ -313,6 +313,16 @@ fn validate_with_parent<'a>(
         }
         None | Some(ChildAdmissionStep::Parent | ChildAdmissionStep::Merged) => {}
     }
+    if stage.is_some() {
+        // Such an override replaces the parent's version, which then seems to lack its other fields.
+        let forbidden =
+            SpanSet::new(item.file, overrides::locate_forbidden_overrides(own, family).into_iter());
+        let follows = |finding: &Finding| {
+            super::relative_path(&finding.field, item).after(["status"]).is_some()
+                && forbidden.contains(finding.place)
+        };
+        later.retain(|finding| !follows(finding));
+    }
     added.append(&mut merged);
     for rejected in [&mut added, &mut later] {
         rejected.retain(|finding| !broken.iter().any(|broken| broken.contains(finding.place)));

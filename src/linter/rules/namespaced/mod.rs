@@ -3,6 +3,7 @@
 pub mod admission;
 pub mod kubernetes;
 mod override_diff;
+mod override_origins;
 pub mod overrides;
 pub mod view;
 

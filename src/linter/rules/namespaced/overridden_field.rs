@@ -1,3 +1,4 @@
+use super::override_origins::{OverrideOrigins, SourceField};
 use super::overrides::ImageOverrideErrorKind;
 use crate::base::finding::ErrorType;
 use crate::base::message::Message;
@@ -13,31 +14,54 @@ rule! {
 }
 
 fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
-    for rejected in view.rejected_image_versions() {
-        let ImageOverrideErrorKind::Field { name, span, derived } = *rejected.kind else {
+    let Some(family) = &view.family else { return };
+    for (error, rejected) in view.overrides.iter().zip(view.rejected_image_versions()) {
+        let ImageOverrideErrorKind::Field { name, span, .. } = *rejected.kind else {
             continue;
         };
-        let version_name = rejected.owner.version(*rejected.version.version);
-        let message = if derived {
-            Message::new(format!(
-                "this override of {version_name} sets `architectures`, from which the API server \
-                 derives `capabilityFlavors`"
-            ))
-            .explain("A new override cannot set either field")
-        } else {
-            Message::new(format!(
-                "{version_name} is inherited, but this entry sets {}",
-                messages::quoted(name)
-            ))
-            .explain("A new override can set only the expiration date")
+        let image = &family.new.uniform.machine_images[error.image];
+        let origins = OverrideOrigins::find(view.own, image, &image.versions[error.version]);
+        let sources = match name {
+            "architectures" => origins.architectures,
+            "capabilityFlavors" => origins.flavors,
+            _ => Vec::new(),
         };
-        let field = if derived { "architectures" } else { name };
+        let version = rejected.owner.version(*rejected.version.version);
+        let field = messages::quoted(name);
+        let message = match sources.first().map(|source| source.field) {
+            Some(SourceField::ProviderConfig) => Message::new(format!(
+                "{version} is inherited, but `providerConfig` maps it, from which {field} is derived"
+            ))
+            .explain("A new override can set only the expiration date"),
+            Some(source) if source.name() != name => Message::new(format!(
+                "this override of {version} sets `{}`, from which the API server derives {field}",
+                source.name()
+            ))
+            .explain("A new override cannot set either field"),
+            _ => Message::new(format!("{version} is inherited, but this entry sets {field}"))
+                .explain("A new override can set only the expiration date"),
+        };
+        let mut removals: Vec<_> =
+            sources.iter().map(|source| describe_source(source.field)).collect();
+        if removals.is_empty() {
+            removals.push(field.to_string());
+        }
         reporter.report(
             FindingBuilder::new(span, rejected.path.field(name), message)
                 .error(ErrorType::Forbidden)
                 .help(format!(
-                    "remove `{field}`, or choose a version that the parent does not have"
+                    "remove {}, or choose a version that the parent does not have",
+                    removals.join(" and ")
                 )),
         );
+    }
+}
+
+fn describe_source(field: SourceField) -> String {
+    match field {
+        SourceField::ProviderConfig => "the version's entry in `providerConfig`".to_owned(),
+        SourceField::Architectures | SourceField::CapabilityFlavors => {
+            format!("`{}`", field.name())
+        }
     }
 }

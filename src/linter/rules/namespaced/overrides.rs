@@ -12,6 +12,7 @@ use crate::gardener::merge::{find_replaced_expiration, is_complete_override};
 use crate::linter::rules::ImageAddition;
 
 use super::override_diff;
+use super::override_origins::{OverrideOrigins, SourceField};
 use super::view::{MergeResults, NamespacedView};
 
 /// An invalid override of a parent image.
@@ -129,9 +130,13 @@ pub(super) fn validate_overrides<'a>(
                         problem(version_index, ImageOverrideErrorKind::Changed { fields, old });
                     }
                 }
-                _ => validate_new_override(version, release)
-                    .into_iter()
-                    .for_each(|kind| problem(version_index, kind)),
+                _ => validate_new_override(
+                    version,
+                    &OverrideOrigins::find(own, image, version),
+                    release,
+                )
+                .into_iter()
+                .for_each(|kind| problem(version_index, kind)),
             }
             let status = status.get(*image.name).and_then(|(_, versions)| versions.get(name));
             if let Some(status) = status
@@ -146,24 +151,36 @@ pub(super) fn validate_overrides<'a>(
     problems
 }
 
+/// Returns the spans of the overrides that set a forbidden field.
+pub(crate) fn locate_forbidden_overrides(
+    own: &NamespacedView<'_>,
+    family: &MergeResults<'_>,
+) -> Vec<Span> {
+    let errors = validate_overrides(own, family).into_iter();
+    let forbidden =
+        errors.filter(|error| matches!(error.kind, ImageOverrideErrorKind::Field { .. }));
+    let images = &family.new.uniform.machine_images;
+    let nodes =
+        forbidden.filter_map(|error| images[error.image].versions[error.version].expirable.node);
+    nodes.map(|node| own.item.document.tree.span(node)).collect()
+}
+
 /// Validates a new override, which must set the expiration date or lifecycle and nothing else.
 fn validate_new_override<'a>(
     version: &MachineImageVersion<'_>,
+    origins: &OverrideOrigins,
     release: GardenerRelease,
 ) -> Vec<ImageOverrideErrorKind<'a>> {
     let text = |text: Spanned<Option<&str>>| {
         text.is_some_and(|text| !text.is_empty()).then_some(text.span)
     };
-    // Flavors without a span were derived from `architectures`.
-    let derived = version.capability_flavors.iter().all(|flavor| flavor.span.is_empty());
-    let flavors_span =
-        if derived { version.architectures.span } else { version.capability_flavors.span };
     let field = |name, span: Option<Span>, derived| {
         Some(ImageOverrideErrorKind::Field { name, span: span?, derived })
     };
     let cri = (!version.cri.is_empty()).then_some(version.cri.span);
-    let architectures = (!version.architectures.is_empty()).then_some(version.architectures.span);
-    let flavors = (!version.capability_flavors.is_empty()).then_some(flavors_span);
+    let architectures = (!version.architectures.is_empty()).then(|| origins.architectures[0].span);
+    let flavors = (!version.capability_flavors.is_empty()).then(|| origins.flavors[0].span);
+    let derived = origins.flavors[0].field == SourceField::Architectures;
     let constraint = text(version.kubelet_version_constraint);
     let in_place = version.in_place_updates.as_ref().map(|updates| updates.at);
     let fields = [
