@@ -20,7 +20,11 @@ pub(crate) struct MachineTypePatterns<'t>(HashMap<Pattern<'t>, usize>);
 
 impl<'t> MachineTypePatterns<'t> {
     pub(crate) fn new(profile: &CloudProfile<'t>) -> Self {
-        Self(count_patterns(profile.machine_types.iter().map(|machine| *machine.name)))
+        Self::for_names(profile.machine_types.iter().map(|machine| *machine.name))
+    }
+
+    fn for_names(names: impl Iterator<Item = &'t str>) -> Self {
+        Self(count_patterns(names))
     }
 
     /// Replaces `names` with patterns that match no other machine type of the profile. The patterns
@@ -67,7 +71,7 @@ impl MachineTypeList {
     ) -> Self {
         let names = Vec::from_iter(names);
         let patterns = if names.len() > 1 {
-            MachineTypePatterns(count_patterns(all)).abbreviate(&names)
+            MachineTypePatterns::for_names(all).abbreviate(&names)
         } else {
             names.iter().copied().map(str::to_owned).collect()
         };

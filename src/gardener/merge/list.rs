@@ -91,8 +91,6 @@ fn merge_by_key<'c, 't, T: Clone + 'c, P>(
             provenance.push(new_provenance(entry, EntryProvenance::Child));
         }
     }
-    // A landscape keeps hundreds of merged lists in memory.
-    list.shrink_to_fit();
     provenance
 }
 

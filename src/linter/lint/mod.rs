@@ -565,18 +565,9 @@ fn lint_cloud_profile<'a>(
         }
     }
     if let Some(extension) = extension {
-        // Extensions also receive the worker capability definitions.
-        let core = settings.preview.worker_capabilities.then(|| {
-            let mut core = profile.clone();
-            worker::add_to(&mut core);
-            core
-        });
-        let extended = core.as_ref().map(|core| Vocabulary::new(&core.machine_capabilities));
-        let view = ProfileView {
-            profile: core.as_ref().unwrap_or(&profile),
-            vocabulary: extended.as_ref().unwrap_or(vocabulary),
-            ..view
-        };
+        let core = provider::add_previews(&profile, settings);
+        let vocabulary = &Vocabulary::new(&core.machine_capabilities);
+        let view = ProfileView { profile: &core, vocabulary, ..view };
         findings.extend(provider::validate_profile_config(&view, extension, mutated.as_ref()));
     }
     drop_follow_up_errors(&mut findings, item, rejected);

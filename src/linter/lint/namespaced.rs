@@ -5,7 +5,7 @@ use std::borrow::Cow;
 use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
-use super::provider;
+use super::provider::{self, add_previews};
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::resolution::effective_profile::first_unreadable_field;
 use crate::analysis::resolution::extension::ProfileExtension;
@@ -381,17 +381,6 @@ fn validate_unchanged<'a>(
         extension,
         parent_context,
     )
-}
-
-fn add_previews<'p, 'a>(
-    profile: &'p CloudProfile<'a>,
-    settings: &Settings,
-) -> Cow<'p, CloudProfile<'a>> {
-    let mut profile = Cow::Borrowed(profile);
-    if settings.preview.worker_capabilities {
-        worker::add_to(profile.to_mut());
-    }
-    profile
 }
 
 fn adds_images_or_types(child: &CloudProfile<'_>) -> bool {

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::resolution::extension::{ProfileExtension, ProfileImageReferences};
-use crate::base::config::Operation;
+use crate::base::config::{Operation, Settings};
 use crate::base::finding::Finding;
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::path::FieldPath;
@@ -124,6 +124,18 @@ fn with_architectures<'p, 'a>(
     Cow::Owned(shown)
 }
 
+/// Adds the capability definitions of the enabled previews, which extensions receive too.
+pub(super) fn add_previews<'p, 'a>(
+    profile: &'p CloudProfile<'a>,
+    settings: &Settings,
+) -> Cow<'p, CloudProfile<'a>> {
+    let mut profile = Cow::Borrowed(profile);
+    if settings.preview.worker_capabilities {
+        worker::add_to(profile.to_mut());
+    }
+    profile
+}
+
 /// Validates the `providerConfig` of a NamespacedCloudProfile. `spec` is the mutating webhook's
 /// output, and `core` the validating webhook's input. `matcher` indexes the merged spec, with previews.
 pub(super) fn validate_child_config(
@@ -137,13 +149,8 @@ pub(super) fn validate_child_config(
 ) -> Vec<Finding> {
     let parent = family.parent;
     let whole = matcher.profile();
-    let mut parent_core = Cow::Borrowed(&parent.profile);
-    let mut vocabulary = Cow::Borrowed(&parent.vocabulary);
-    if own.settings.preview.worker_capabilities {
-        worker::add_to(parent_core.to_mut());
-        vocabulary = Cow::Owned(Vocabulary::new(&parent_core.machine_capabilities));
-    }
-    let vocabulary = &*vocabulary;
+    let parent_core = add_previews(&parent.profile, own.settings);
+    let vocabulary = &Vocabulary::new(&parent_core.machine_capabilities);
     let parent_provider = parent.provided.as_ref().unwrap_or(extension);
     let artifacts =
         ProfileImageReferences::merged(parent_provider, Some(extension), whole, vocabulary);

@@ -447,15 +447,10 @@ fn describe_object<'m>(
     }
     let is_renamed = job.pair.state == ChangeState::Renamed;
     let object = ChangedObject {
-        item: job.item,
-        state: job.pair.state,
         profiles: job.profiles.as_deref().map(|Revisions { old, new }| [old, new]),
-        has_namesake: job.has_namesake,
         other: job.pair.old.filter(|_| is_renamed),
-        not_judged: Vec::new(),
         lost: job.referrers.clone(),
-        lacks_flavors: false,
-        impacts: Vec::new(),
+        ..ChangedObject::new(job.item, job.pair.state, job.has_namesake)
     };
     (object, details)
 }

@@ -107,17 +107,7 @@ impl<'a> Family<'a> {
             }
             let mut details = ObjectDetails::from(impact.detach(&self.snapshots.new.text));
             add_field_edits(&mut details, first.items, Some(profiles.new));
-            let object = ChangedObject {
-                item,
-                state: ChangeState::Same,
-                profiles: None,
-                has_namesake: child.has_namesake,
-                other: None,
-                not_judged: Vec::new(),
-                lost: DanglingReferences::default(),
-                lacks_flavors: false,
-                impacts: Vec::new(),
-            };
+            let object = ChangedObject::new(item, ChangeState::Same, child.has_namesake);
             details.has_impact().then_some((object, details))
         })
     }

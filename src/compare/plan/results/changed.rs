@@ -44,6 +44,23 @@ pub struct ChangedObject<'a> {
     pub impacts: Vec<Impact<'a>>,
 }
 
+impl<'a> ChangedObject<'a> {
+    /// An object without profiles or impacts.
+    pub(crate) fn new(item: &'a DecodedObject<'a>, state: ChangeState, has_namesake: bool) -> Self {
+        Self {
+            item,
+            state,
+            profiles: None,
+            has_namesake,
+            other: None,
+            lost: DanglingReferences::default(),
+            lacks_flavors: false,
+            not_judged: Vec::new(),
+            impacts: Vec::new(),
+        }
+    }
+}
+
 /// The objects that still reference a removed profile.
 #[derive(Clone, Debug, Default)]
 pub struct DanglingReferences<'a> {

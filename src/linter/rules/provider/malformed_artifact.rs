@@ -3,7 +3,7 @@ use std::collections::BTreeSet;
 use crate::base::model::cursor::Spanned;
 use crate::base::yaml::template;
 use crate::gardener::provider::config::{ProviderFieldNames, ProviderVersion};
-use crate::gardener::provider::lookup::references::list_global_references;
+use crate::gardener::provider::lookup::references::list_references;
 use crate::gardener::provider::lookup::syntax::{SHAPES, find_defect, is_example, is_name};
 use crate::linter::rules::provider::entry_path;
 use crate::linter::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
@@ -28,7 +28,7 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
         let is_name = is_name(field, fields.in_region.is_some());
         let outliers = if is_name { Vec::new() } else { find_outliers(view, field) };
         for (position, image, entry) in view.entries() {
-            for value in list_values(fields, entry, field) {
+            for value in list_values(view, entry, field) {
                 // Documentation writes `<image-id>`, which stands out only among real references.
                 let defect = find_defect(*value, is_name).filter(|_| !value.contains('<'));
                 let problem = match (defect, outliers.iter().find(|(other, _)| *other == *value)) {
@@ -56,24 +56,18 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
 
 /// Lists the references in one `field` of an entry, unless they are empty.
 fn list_values<'a>(
-    fields: &ProviderFieldNames,
+    view: &ProviderConfigView<'a>,
     entry: &ProviderVersion<'a>,
     field: &str,
 ) -> Vec<Spanned<&'a str>> {
-    let global = list_global_references(entry).filter(|reference| reference.field == field);
-    let mut values: Vec<_> = global.map(|reference| reference.value).collect();
-    if fields.in_region == Some(field) {
-        entry.mappings().for_each(|mapping| values.push(mapping.reference));
-    }
-    values.retain(|value| !value.is_empty());
-    values
+    let references = list_references(&view.provided.provider.fields, view.vocabulary, entry);
+    references.into_iter().filter(|used| used.field == field).map(|used| used.artifact).collect()
 }
 
 /// Returns each value of `field` that alone lacks a shape, with the name of that shape. The
 /// references of a parent count too.
 fn find_outliers<'a>(view: &ProviderConfigView<'a>, field: &str) -> Vec<(&'a str, &'static str)> {
-    let fields = &view.provided.provider.fields;
-    let list = |entry| list_values(fields, entry, field).into_iter().map(|value| value.value);
+    let list = |entry| list_values(view, entry, field).into_iter().map(|value| value.value);
     let own: Vec<&str> = view.entries().flat_map(|(_, _, entry)| list(entry)).collect();
     // A child has few references, and the search among those of its parent mostly ends early.
     let values = || view.artifacts.config.entries().flat_map(|(_, _, entry)| list(entry));
