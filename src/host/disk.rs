@@ -8,6 +8,8 @@ use std::fs::{self, File, Metadata, OpenOptions};
 use std::io::{self, ErrorKind, Read, Seek, SeekFrom, Write};
 use std::path::{Path, PathBuf};
 
+use tempfile::NamedTempFile;
+
 use super::signals::with_signals_deferred;
 
 pub(crate) const PERMISSION_DENIED: &str = "permission denied for the current user";
@@ -189,20 +191,16 @@ pub(crate) fn create_new(path: &Path, bytes: &[u8]) -> io::Result<()> {
         return Err(ErrorKind::AlreadyExists.into());
     }
     with_signals_deferred(|| {
-        let (pending, mut file) = create_temporary(path, false)?;
-        file.write_all(bytes)?;
-        let Some(name) = &pending.0 else {
-            return Ok(());
-        };
-        // A hard link never overwrites a file, but not all file systems support it.
-        match fs::hard_link(name, path) {
-            Err(error) if error.kind() != ErrorKind::AlreadyExists => {
-                fs::rename(name, path)?;
-                pending.keep();
-                Ok(())
+        let mut file = create_temporary(path, false)?;
+        file.as_file_mut().write_all(bytes)?;
+        // Not all file systems can rename without overwriting.
+        match file.persist_noclobber(path) {
+            Err(failed) if failed.error.kind() != ErrorKind::AlreadyExists => {
+                failed.file.persist(path)?
             }
-            linked => linked,
-        }
+            persisted => persisted?,
+        };
+        Ok(())
     })
 }
 
@@ -214,17 +212,15 @@ pub(crate) fn write_atomically(
     original: Option<&Metadata>,
 ) -> io::Result<()> {
     with_signals_deferred(|| {
-        let (pending, mut file) = create_temporary(path, original.is_some())?;
+        let mut temporary = create_temporary(path, original.is_some())?;
+        let file = temporary.as_file_mut();
         file.write_all(bytes)?;
         if let Some(original) = original {
-            copy_owner(&file, original);
+            copy_owner(file, original);
             file.set_permissions(original.permissions())?;
             file.sync_all()?;
         }
-        if let Some(name) = &pending.0 {
-            fs::rename(name, path)?;
-        }
-        pending.keep();
+        temporary.persist(path)?;
         Ok(())
     })
 }
@@ -240,31 +236,12 @@ fn copy_owner(file: &File, original: &Metadata) {
 #[cfg(not(unix))]
 fn copy_owner(_: &File, _: &Metadata) {}
 
-/// A temporary file that is deleted on drop unless it is kept.
-struct PendingFile(Option<PathBuf>);
-
-impl PendingFile {
-    fn keep(mut self) {
-        self.0 = None;
-    }
-}
-
-impl Drop for PendingFile {
-    fn drop(&mut self) {
-        if let Some(name) = &self.0 {
-            drop(fs::remove_file(name));
-        }
-    }
-}
-
-/// Temporary files are named `.cpcap.PID.N.tmp`. A killed process may leave one behind.
+/// Temporary files are named `.cpcap.PID.RANDOM.tmp`. A killed process may leave one behind.
 const TEMP_PREFIX: &str = ".cpcap.";
 const TEMP_SUFFIX: &str = ".tmp";
-/// The maximum number of temporary file names to try.
-const MAX_ATTEMPTS: usize = 1000;
 
 /// Creates a temporary file next to `path`. With `is_private`, only the owner can read it.
-fn create_temporary(path: &Path, is_private: bool) -> io::Result<(PendingFile, File)> {
+fn create_temporary(path: &Path, is_private: bool) -> io::Result<NamedTempFile> {
     let mut options = OpenOptions::new();
     options.write(true).create_new(true);
     #[cfg(unix)]
@@ -273,34 +250,31 @@ fn create_temporary(path: &Path, is_private: bool) -> io::Result<(PendingFile, F
     }
     #[cfg(not(unix))]
     let _ = is_private;
-    let process = std::process::id();
-    let mut number = 0;
-    loop {
-        let name = path.with_file_name(format!("{TEMP_PREFIX}{process}.{number}{TEMP_SUFFIX}"));
-        match options.open(&name) {
-            Ok(file) => return Ok((PendingFile(Some(name)), file)),
-            Err(error) if error.kind() == ErrorKind::AlreadyExists && number < MAX_ATTEMPTS => {
-                number += 1;
-            }
-            Err(error) if error.kind() == ErrorKind::PermissionDenied => {
-                return Err(io::Error::new(
-                    ErrorKind::PermissionDenied,
-                    "no permission to create a temporary file in its directory",
-                ));
-            }
-            Err(error) => return Err(error),
-        }
-    }
+    let prefix = format!("{TEMP_PREFIX}{}.", std::process::id());
+    let directory = path.parent().unwrap_or(path);
+    // Unlike `tempfile_in`, this keeps the temporary name out of error messages.
+    let created = tempfile::Builder::new()
+        .prefix(&prefix)
+        .suffix(TEMP_SUFFIX)
+        .make_in(directory, |name| options.open(name));
+    created.map_err(|error| match error.kind() {
+        ErrorKind::PermissionDenied => io::Error::new(
+            ErrorKind::PermissionDenied,
+            "no permission to create a temporary file in its directory",
+        ),
+        _ => error,
+    })
 }
 
 /// Whether `name` is the name of one of cpcap's temporary files.
 pub(crate) fn is_temporary_file(name: &OsStr) -> bool {
     let middle =
         name.to_str().and_then(|name| name.strip_prefix(TEMP_PREFIX)?.strip_suffix(TEMP_SUFFIX));
-    let is_number = |text: &str| !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit());
-    middle
-        .and_then(|middle| middle.split_once('.'))
-        .is_some_and(|(process, number)| is_number(process) && is_number(number))
+    let consists_of =
+        |text: &str, class: fn(&u8) -> bool| !text.is_empty() && text.as_bytes().iter().all(class);
+    middle.and_then(|middle| middle.split_once('.')).is_some_and(|(process, random)| {
+        consists_of(process, u8::is_ascii_digit) && consists_of(random, u8::is_ascii_alphanumeric)
+    })
 }
 
 /// Creates a temporary directory that only the current user can enter.
@@ -334,8 +308,9 @@ mod tests {
         use std::os::unix::fs::PermissionsExt as _;
         let path = std::env::temp_dir().join("a.yaml");
         let mode = |is_private| {
-            let (_pending, file) = super::create_temporary(&path, is_private).unwrap();
-            file.metadata().unwrap().permissions().mode() & 0o777
+            let file = super::create_temporary(&path, is_private).unwrap();
+            assert!(is_temporary_file(file.path().file_name().unwrap()));
+            file.as_file().metadata().unwrap().permissions().mode() & 0o777
         };
         assert_eq!(mode(true), 0o600);
         assert_ne!(mode(false), 0o600, "the umask hides what this tests");
