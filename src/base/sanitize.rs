@@ -1,4 +1,5 @@
-//! Escapes control and invisible characters in untrusted text before it is displayed.
+//! Prepares untrusted text for display: escapes control and invisible characters, and hides the logins
+//! in URLs. Reports get published, and any value that they quote can be a URL.
 
 use std::borrow::Cow;
 
@@ -34,35 +35,25 @@ pub(crate) fn escape_name(name: &str) -> Cow<'_, str> {
 
 /// Replaces the user and password of each URL in `text`.
 pub(crate) fn hide_url_logins(text: &str) -> Cow<'_, str> {
-    replace_url_logins(text.into(), &[], |_| HIDDEN_LOGIN.to_owned())
-}
-
-/// Like [`hide_url_logins`] for HTML and JSON, in which a quote or a tag ends a URL.
-pub(crate) fn hide_url_logins_in_markup(text: String) -> String {
-    replace_url_logins(text.into(), &['"', '<'], |_| HIDDEN_LOGIN.to_owned()).into_owned()
+    replace_url_logins(text.into(), |_| HIDDEN_LOGIN.to_owned())
 }
 
 /// Like [`hide_url_logins`], but preserves byte offsets.
 pub(crate) fn mask_url_logins(text: Cow<'_, str>) -> Cow<'_, str> {
-    replace_url_logins(text, &[], |login| "*".repeat(login.len()))
+    replace_url_logins(text, |login| "*".repeat(login.len()))
 }
 
 const HIDDEN_LOGIN: &str = "(hidden)";
 
-fn replace_url_logins<'t>(
-    text: Cow<'t, str>,
-    delimiters: &[char],
-    replace: fn(&str) -> String,
-) -> Cow<'t, str> {
-    if !text.contains('@') {
+fn replace_url_logins<'t>(text: Cow<'t, str>, replace: fn(&str) -> String) -> Cow<'t, str> {
+    if !text.contains('@') || !text.contains("://") {
         return text;
     }
-    let is_end = |next: char| " \n`".contains(next) || delimiters.contains(&next);
     let mut parts = text.split("://");
     let mut hidden = parts.next().unwrap_or_default().to_owned();
     for part in parts {
         hidden += "://";
-        match find_login_end(part.split(is_end).next().unwrap_or_default()) {
+        match find_login_end(part.split([' ', '\n', '`']).next().unwrap_or_default()) {
             Some(end) => hidden.extend([&replace(&part[..end]), &part[end..]]),
             None => hidden += part,
         }
@@ -80,8 +71,9 @@ fn find_login_end(url: &str) -> Option<usize> {
 }
 
 fn escape_matching(text: &str, needs_escape: impl Fn(char) -> bool) -> Cow<'_, str> {
+    let text = hide_url_logins(text);
     if !text.contains(&needs_escape) {
-        return Cow::Borrowed(text);
+        return text;
     }
     let mut escaped_text = String::with_capacity(text.len() + 8);
     for character in text.chars() {

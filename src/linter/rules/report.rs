@@ -428,7 +428,7 @@ impl<'a> Reporter<'a> {
     }
 }
 
-/// Findings are posted as comments and uploaded to other services.
+/// The library and the editor pass findings on without preparing them for display.
 fn hide_logins(text: String) -> String {
     if text.contains("://") { hide_url_logins(&text).into_owned() } else { text }
 }

@@ -5,7 +5,6 @@ use std::collections::BTreeSet;
 use crate::analysis::neighbors::object::InputObject;
 use crate::base::model::shoot::SHOOT_PURPOSES;
 use crate::base::revisions::Revisions;
-use crate::base::sanitize::hide_url_logins;
 use crate::base::yaml;
 use crate::compare::plan::{Harm, NeighborHazard};
 use crate::compare::verdict::EditedNeighbor;
@@ -26,7 +25,7 @@ pub(super) fn find_login_hazards<'a>(
     };
     let find_successor = |issuer: &Issuer| new.iter().find(|other| other.url == issuer.url);
     let removed = old.iter().filter(|issuer| find_successor(issuer).is_none());
-    let removed: Vec<_> = removed.map(|issuer| hide_url_logins(&issuer.url).into_owned()).collect();
+    let removed: Vec<_> = removed.map(|issuer| issuer.url.clone()).collect();
     let mut harms = Vec::new();
     if !removed.is_empty() {
         // The URLs may come from a Secret.

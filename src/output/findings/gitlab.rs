@@ -46,7 +46,7 @@ pub(super) fn write(
         .iter()
         .zip(fingerprints)
         .map(|(finding, fingerprint)| build_issue(finding, fingerprint, sources, options));
-    json::write(&issues.collect::<Vec<_>>(), out)
+    json::write_report(&issues.collect::<Vec<_>>(), out)
 }
 
 fn build_issue<'a>(

@@ -8,7 +8,6 @@ use serde::Serialize;
 
 use crate::base::finding::{Finding, Fix, Origin, Severity, Subject};
 use crate::base::model::path::FieldPath;
-use crate::base::sanitize::hide_url_logins;
 use crate::base::source::{Source, Sources, Span};
 use crate::linter::lint::{LintOutcome, SkippedDocument, Summary};
 use crate::linter::rules::shoot::violations::error_type_name;
@@ -107,7 +106,7 @@ struct JsonFinding<'a> {
     follows: Option<JsonFollows<'a>>,
     /// The offending value.
     #[serde(skip_serializing_if = "Option::is_none")]
-    value: Option<Cow<'a, str>>,
+    value: Option<&'a str>,
     /// What is wrong and why it matters.
     message: Cow<'a, str>,
     /// Advice on how to fix the problem.
@@ -210,7 +209,7 @@ pub(super) fn write(
         folded: options.folded.then(|| json_folded(outcome)),
         statistics: options.statistics.then(|| count_by_rule(&outcome.findings)),
     };
-    json::write(&report, out)
+    json::write_report(&report, out)
 }
 
 fn json_skipped<'a>(skipped: &'a SkippedDocument, sources: &'a Sources) -> JsonSkipped<'a> {
@@ -261,7 +260,7 @@ fn json_finding<'a>(finding: &'a Finding, sources: &'a Sources) -> JsonFinding<'
             file: cause.subject.as_ref().map(|_| sources.get(cause.place.file).name()),
             subject: cause.subject.as_deref(),
         }),
-        value: finding.value.as_deref().map(hide_url_logins),
+        value: finding.value.as_deref(),
         message: finding.display_message(),
         help: finding.help.as_deref(),
         span: json_span(source, finding.place.span),

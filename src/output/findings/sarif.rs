@@ -9,7 +9,6 @@ use serde::Serialize;
 
 use crate::base::finding::{Finding, Fix, Origin, Severity, Subject};
 use crate::base::model::path::FieldPath;
-use crate::base::sanitize::hide_url_logins;
 use crate::base::source::{Place, Source, Sources, Span};
 use crate::linter::lint::LintOutcome;
 use crate::linter::rules::shoot::violations::error_type_name;
@@ -228,7 +227,7 @@ struct ResultProperties<'a> {
     #[serde(rename = "type", skip_serializing_if = "Option::is_none")]
     error_type: Option<&'static str>,
     #[serde(skip_serializing_if = "Option::is_none")]
-    value: Option<Cow<'a, str>>,
+    value: Option<&'a str>,
 }
 
 pub(super) fn write(
@@ -275,7 +274,7 @@ pub(super) fn write(
             }]
         }),
     };
-    json::write(&SarifLog { schema: SCHEMA, version: "2.1.0", runs: [run] }, out)
+    json::write_report(&SarifLog { schema: SCHEMA, version: "2.1.0", runs: [run] }, out)
 }
 
 /// Returns a warning if the SARIF output omits findings.
@@ -379,7 +378,7 @@ fn build_result<'a>(
             origin: finding.origin,
             subject: &finding.subject,
             error_type: error_type_name(finding.rule, finding.error_type),
-            value: finding.value.as_deref().map(hide_url_logins),
+            value: finding.value.as_deref(),
         },
     }
 }

@@ -17,7 +17,7 @@ use maud::{DOCTYPE, Markup, PreEscaped, html};
 use serde::Serialize;
 use sha2::{Digest, Sha256};
 
-use crate::base::sanitize::{escape_line, hide_url_logins_in_markup};
+use crate::base::sanitize::escape_line;
 use crate::output::html::render_message;
 
 pub(crate) use diff::{ComparedInputs, ComparisonInfo, render_diff_page};
@@ -112,7 +112,7 @@ fn render_page(
             }
         }
     };
-    hide_url_logins_in_markup(page.into_string())
+    page.into_string()
 }
 
 /// Returns a content security policy that allows only the embedded style and script.
@@ -133,7 +133,7 @@ fn policy_hash(source: &str) -> String {
 
 /// Serializes JSON for a `<script>` element, escaping markup, invisible and control characters.
 fn embed_json(data: &impl Serialize) -> String {
-    let text = serde_json::to_string(data).unwrap_or_else(|_| "{}".to_owned());
+    let text = crate::output::json::to_compact_report(data).unwrap_or_else(|_| "{}".to_owned());
     let mut escaped = String::with_capacity(text.len());
     for character in text.chars() {
         let mut buffer = [0; 4];

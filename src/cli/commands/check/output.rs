@@ -4,7 +4,6 @@ use std::io;
 use std::path::Path;
 
 use crate::base::model::time::Time;
-use crate::base::sanitize::hide_url_logins_in_markup;
 use crate::base::source::{Source, Sources};
 use crate::cli::commands::check::args::{CheckArgs, CheckFormat};
 use crate::cli::destination::{Destination, find_checkout};
@@ -66,9 +65,7 @@ pub(super) fn write_report(
     now: Time,
     io: &mut Io<'_>,
 ) -> CliResult<()> {
-    let render = |format, is_terminal| {
-        format_report(args, format, result, now, is_terminal, io).map(|bytes| hide_logins(&bytes))
-    };
+    let render = |format, is_terminal| format_report(args, format, result, now, is_terminal, io);
     let mut stdout = Vec::new();
     for Destination { format, file } in destinations {
         let bytes = render(*format, file.is_none() && io.stdout_terminal)?;
@@ -82,11 +79,6 @@ pub(super) fn write_report(
         stdout.extend(render(CheckFormat::Github, false)?);
     }
     Ok(io.stdout.write_all(&stdout)?)
-}
-
-/// Reports get published, and any value that they quote can be a URL, even a provider image.
-fn hide_logins(report: &[u8]) -> Vec<u8> {
-    hide_url_logins_in_markup(String::from_utf8_lossy(report).into_owned()).into_bytes()
 }
 
 fn format_report(
@@ -112,7 +104,11 @@ fn format_report(
             return Ok(text.into_bytes());
         }
         CheckFormat::Markdown => return Ok(report.change_report().markdown().into_bytes()),
-        CheckFormat::Json => return Ok(json::to_pretty_string(&report.json(sources))?.into_bytes()),
+        CheckFormat::Json => {
+            let mut bytes = Vec::new();
+            json::write_report(&report.json(sources), &mut bytes)?;
+            return Ok(bytes);
+        }
         CheckFormat::Html => {
             let compared = ComparisonInfo {
                 inputs: match &report.rendered {

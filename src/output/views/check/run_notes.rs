@@ -6,7 +6,6 @@ use super::CheckReport;
 use crate::base::config::file::ConfigProblem;
 use crate::base::coverage::CoverageGap;
 use crate::base::finding::{Finding, Origin, Severity};
-use crate::base::sanitize::hide_url_logins;
 use crate::base::source::{FileId, Place, Source, Sources, Span};
 use crate::compare::verdict::Category;
 use crate::output::views::diff::{ReportEntry, ReportFinding, shorten_path};
@@ -76,7 +75,7 @@ impl CheckReport {
         }
         self.abort_line = Some(format!("Failed: {cause}, so nothing was checked"));
         self.summary.record_abort();
-        let finding = create_finding("check/aborted", place, hide_url_logins(error).into_owned());
+        let finding = create_finding("check/aborted", place, error.to_owned());
         self.add_run_finding(Category::Error, finding, location);
     }
 

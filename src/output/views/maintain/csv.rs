@@ -59,7 +59,7 @@ fn format_cells(details: &VersionDetails<'_>) -> [String; 4] {
         details.version.to_owned(),
         details.classification.unwrap_or_default().to_owned(),
         details.flavor_cell(),
-        details.artifact_cell(),
+        details.artifact.clone().unwrap_or_else(|| details.artifact_cell()),
     ]
 }
 
