@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
-"""Compares `check` with `maintain --summary` on a large profile with many children and varied Shoots.
+"""Runs every command that reads profiles on a large profile with many children and varied Shoots.
 
-Exits with 1 if checking a new version takes more than four times the CPU time, or if it takes more than
-13 times as long as with a tenth of the image versions, machine types, children and Shoots.
+Exits with 1 if a command needs more than 200 MiB, or more than 13 times the CPU time that it takes
+for a tenth of the children and Shoots.
 """
 
 import argparse
@@ -11,7 +11,6 @@ import random
 import subprocess
 import sys
 import tempfile
-from collections.abc import Callable
 from datetime import date, timedelta
 from pathlib import Path
 
@@ -19,21 +18,38 @@ import inputs
 from compare import GROWTH_LIMIT, Command, measure
 from inputs import Manifest
 
-LIMIT = 4
+MEMORY_LIMIT_MIB = 200
 VERSIONS = 62
 MACHINE_TYPES = 242
 SHOOTS_PER_PROJECT = 5
-CHECK = "check --base main --stored ../live.json"
-MAINTAIN = "maintain profile.json --summary --stored ../live.json"
+FLEET = "--stored ../live.json"
+CHILDREN = "profile.json ../children.json"
+COMMANDS = {
+    "lint": f"lint {CHILDREN} ../shoots.json",
+    "check": f"check --base main {FLEET}",
+    "diff": f"diff --git main {FLEET}",
+    "match": f"match {CHILDREN} -m m0.large -i gardenlinux",
+    "table": f"table {CHILDREN}",
+    "render": f"render {CHILDREN}",
+    "verbs": f"verbs {CHILDREN}",
+    "report": f"report {CHILDREN} {FLEET} -o ../site",
+    "uses": f"uses profile.json {FLEET}",
+    "resolve": f"resolve profile.json {FLEET}",
+    "maintain": f"maintain profile.json --summary {FLEET}",
+    "add": f"add kubernetes 1.35.1 --like 1.35.0 -p profile.json {FLEET}",
+    "retire": f"retire kubernetes 1.33.9 -p profile.json {FLEET}",
+    "migrate": "migrate --diff ../legacy.json ../legacy-children.json",
+    "lsp": "lsp --check",
+}
 
 
 def manifest(kind: str, metadata: Manifest, spec: Manifest) -> Manifest:
     return {"apiVersion": "core.gardener.cloud/v1beta1", "kind": kind, "metadata": metadata, "spec": spec}
 
 
-def expiring_profile(divisor: int = 1) -> Manifest:
+def expiring_profile(legacy: bool = False) -> Manifest:
     """All versions but the latest Kubernetes expire, so the forecast of a Shoot has dozens of windows."""
-    spec = inputs.profile_spec(VERSIONS // divisor, MACHINE_TYPES // divisor, legacy=False)
+    spec = inputs.profile_spec(VERSIONS, MACHINE_TYPES, legacy)
     older = [f"1.{minor}.{patch}" for minor in range(34, 29, -1) for patch in range(12, 4, -1)]
     expiring = [{"version": version, "expirationDate": inputs.EXPIRATION} for version in older]
     spec["kubernetes"]["versions"] = [{"version": "1.35.0"}, *expiring]
@@ -64,17 +80,17 @@ def varied_shoot(number: int, profile: Manifest, generator: random.Random) -> Ma
     return spec
 
 
-def child_spec(number: int, own_entries: str | None) -> Manifest:
+def child_spec(number: int, own_entries: str | None, legacy: bool) -> Manifest:
     extended = {"version": "1.30.5", "expirationDate": "2096-01-01T00:00:00Z"}
     spec: Manifest = {"parent": {"kind": "CloudProfile", "name": "aws"}, "kubernetes": {"versions": [extended]}}
     if own_entries in ("machine-type", "all"):
-        spec["machineTypes"] = [inputs.machine_type(1000 + number)]
+        spec["machineTypes"] = [inputs.machine_type(1000 + number, legacy)]
     if own_entries in ("expiration", "all"):
         extended["expirationDate"] = f"{date(2096, 1, 1) + timedelta(days=number)}T00:00:00Z"
     if own_entries in ("image-version", "all"):
         image = inputs.IMAGES[0]
-        version = inputs.image_version(1000 + number, legacy=False) | {"classification": "preview"}
-        references = inputs.provider_version(image, 1000 + number, legacy=False)
+        version = inputs.image_version(1000 + number, legacy) | {"classification": "preview"}
+        references = inputs.provider_version(image, 1000 + number, legacy)
         spec["machineImages"] = [{"name": image, "versions": [version]}]
         spec["providerConfig"] = {
             "apiVersion": inputs.AWS_API,
@@ -84,22 +100,30 @@ def child_spec(number: int, own_entries: str | None) -> Manifest:
     return spec
 
 
-def export(profile: Manifest, projects: int, own_entries: str | None) -> Manifest:
+def write_list(path: Path, items: list[Manifest]) -> None:
+    path.write_text(json.dumps({"apiVersion": "v1", "kind": "List", "items": items}))
+
+
+def write_fleet(directory: Path, profile: Manifest, projects: int, own_entries: str | None) -> None:
+    """Writes the children and the Shoots as manifests, and together as an export."""
     generator = random.Random(1)
 
-    def stored(kind: str, name: str, number: int, spec: Manifest) -> Manifest:
-        namespace = f"garden-p{number % projects}"
-        return manifest(kind, {"name": name, "namespace": namespace, "uid": f"{namespace}-{name}"}, spec)
+    def in_project(kind: str, name: str, number: int, spec: Manifest) -> Manifest:
+        return manifest(kind, {"name": name, "namespace": f"garden-p{number % projects}"}, spec)
 
-    children = [child_spec(number, own_entries) for number in range(projects)]
-    items = [stored("NamespacedCloudProfile", "extended", number, child) for number, child in enumerate(children)]
-    for number in range(projects * SHOOTS_PER_PROJECT):
-        items.append(stored("Shoot", f"s{number}", number, varied_shoot(number, profile, generator)))
-    return {"apiVersion": "v1", "kind": "List", "items": items}
+    def list_children(legacy: bool) -> list[Manifest]:
+        specs = (child_spec(number, own_entries, legacy) for number in range(projects))
+        return [in_project("NamespacedCloudProfile", "extended", number, spec) for number, spec in enumerate(specs)]
 
-
-def add_kubernetes_patch(spec: Manifest) -> None:
-    spec["kubernetes"]["versions"].insert(0, {"version": "1.35.1"})
+    children = list_children(legacy=False)
+    numbers = range(projects * SHOOTS_PER_PROJECT)
+    shoots = [in_project("Shoot", f"s{number}", number, varied_shoot(number, profile, generator)) for number in numbers]
+    write_list(directory / "children.json", children)
+    write_list(directory / "legacy-children.json", list_children(legacy=True))
+    write_list(directory / "shoots.json", shoots)
+    for item in children + shoots:
+        item["metadata"]["uid"] = "{namespace}-{name}".format(**item["metadata"])
+    write_list(directory / "live.json", children + shoots)
 
 
 def add_image_version(spec: Manifest) -> None:
@@ -108,24 +132,23 @@ def add_image_version(spec: Manifest) -> None:
     spec["providerConfig"]["machineImages"][0]["versions"].append(references)
 
 
-def write_profile(repository: Path, spec: Manifest) -> None:
-    (repository / "profile.json").write_text(json.dumps(manifest("CloudProfile", {"name": "aws"}, spec), indent=1))
+def write_profile(path: Path, spec: Manifest) -> None:
+    path.write_text(json.dumps(manifest("CloudProfile", {"name": "aws"}, spec), indent=1))
 
 
-def prepare_change(work: Path, edit: Callable[[Manifest], None], options: argparse.Namespace, divisor: int) -> Path:
-    """Returns a new repository in which the profile is edited. The export is next to it."""
+def prepare_change(work: Path, projects: int, own_entries: str | None) -> Path:
+    """Returns a new repository in which the profile gains an image version. The other files are next to it."""
     repository = Path(tempfile.mkdtemp(dir=work), "repository")
     repository.mkdir()
-    spec = expiring_profile(divisor)
-    write_profile(repository, spec)
-    (repository.parent / "live.json").write_text(
-        json.dumps(export(spec, options.projects // divisor, options.own_entries))
-    )
+    spec = expiring_profile()
+    write_profile(repository / "profile.json", spec)
+    write_profile(repository.parent / "legacy.json", expiring_profile(legacy=True))
+    write_fleet(repository.parent, spec, projects, own_entries)
     identity = ["-c", "user.name=benchmark", "-c", "user.email=benchmark@example.com"]
     for arguments in ("init -q -b main", "add .", "commit -q -m base"):
         subprocess.run(["git", *identity, *arguments.split()], cwd=repository, check=True)
-    edit(spec)
-    write_profile(repository, spec)
+    add_image_version(spec)
+    write_profile(repository / "profile.json", spec)
     return repository
 
 
@@ -141,28 +164,23 @@ def main() -> int:
         help="what each child has of its own (default: machine-type)",
     )
     parser.add_argument("--runs", type=int, default=3, help="runs per command (default: 3)")
+    parser.add_argument("--commands", nargs="+", choices=COMMANDS, default=COMMANDS, help="run only these")
     options = parser.parse_args()
     binary = options.binary.resolve()
-    is_too_slow = False
-    print("| Change | `check` / `maintain --summary` (ms) | Ratio | Peak memory (MiB) | Growth |")
-    print("| --- | --- | --- | --- | --- |")
+    exceeds_limit = False
+    print("| Command | CPU time (s) | Growth | Peak memory (MiB) |\n| --- | --- | --- | --- |")
     with tempfile.TemporaryDirectory() as work:
-        for change, edit in (("Kubernetes patch", add_kubernetes_patch), ("Image version", add_image_version)):
-            large = prepare_change(Path(work), edit, options, divisor=1)
-            small = prepare_change(Path(work), edit, options, divisor=10)
-            check, maintain = measure(Command(binary, CHECK, large), Command(binary, MAINTAIN, large), options.runs)
-            tenth, whole = measure(Command(binary, CHECK, small), Command(binary, CHECK, large), options.runs)
-            if check.exit_code or maintain.exit_code or tenth.exit_code:
-                sys.exit(f"{change}: a command failed: {check}, {maintain}, {tenth}")
-            ratio = check.cpu_seconds / maintain.cpu_seconds
+        small = prepare_change(Path(work), options.projects // 10, options.own_entries)
+        large = prepare_change(Path(work), options.projects, options.own_entries)
+        for name in options.commands:
+            arguments = COMMANDS[name]
+            tenth, whole = measure(Command(binary, arguments, small), Command(binary, arguments, large), options.runs)
+            if 2 in (tenth.exit_code, whole.exit_code):
+                sys.exit(f"`cpcap {arguments}` failed: {tenth}, {whole}")
             growth = whole.cpu_seconds / tenth.cpu_seconds
-            is_too_slow |= ratio > LIMIT or growth > GROWTH_LIMIT
-            print(
-                f"| {change} | {check.cpu_seconds * 1000:.0f} / {maintain.cpu_seconds * 1000:.0f} | {ratio:.1f}"
-                f" | {check.peak_mib:.0f} / {maintain.peak_mib:.0f} | {growth:.0f}× |",
-                flush=True,
-            )
-    return int(is_too_slow)
+            exceeds_limit |= whole.peak_mib > MEMORY_LIMIT_MIB or growth > GROWTH_LIMIT
+            print(f"| `{name}` | {whole.cpu_seconds:.2g} | {growth:.0f}× | {whole.peak_mib:.0f} |", flush=True)
+    return int(exceeds_limit)
 
 
 if __name__ == "__main__":
