@@ -13,6 +13,7 @@ use crate::apply::store::{ApplyResponse, ApplyStatus, BATCH_SIZE, Store};
 use crate::base::deployment::ApplyMode;
 use crate::base::finding::{Finding, Label};
 use crate::base::model::object::ObjectKind;
+use crate::base::reported::Reported;
 use crate::linter::base_findings::{ManifestState, find_in_base};
 use crate::linter::rules::change::{apply_order, circular_dependency, removed_in_use};
 
@@ -31,7 +32,7 @@ fn retry_rejected<'r, 'a>(
     rejected.into_iter().zip(responses).collect()
 }
 
-fn set_help(findings: &mut [Finding], help: &str) {
+fn set_help(findings: &mut [Reported], help: &str) {
     for finding in findings.iter_mut().filter(|finding| is_rejection(finding)) {
         finding.help = Some(help.to_owned());
     }
@@ -122,7 +123,7 @@ pub(super) fn explain_existing_errors<'a>(results: &mut [AppliedObject<'a>], bef
 /// Points the rejection of a removal to the entry in the old manifest instead of the export, which
 /// identifies it with the edit.
 pub(super) fn point_to_old_manifests<'a>(results: &mut [AppliedObject<'a>], store: &Store<'a>) {
-    let is_removal = |finding: &Finding| finding.rule == removed_in_use::RULE.name;
+    let is_removal = |finding: &Reported| finding.rule == removed_in_use::RULE.name;
     for result in results {
         let id = result.request.id;
         let Some(old) = store.get(id).and_then(|stored| stored.last_applied) else {
@@ -138,7 +139,7 @@ pub(super) fn point_to_old_manifests<'a>(results: &mut [AppliedObject<'a>], stor
             twins.iter().filter_map(|twin| Some((&twin.message, twin.related.first()?))).collect();
         for finding in result.findings.iter_mut().filter(|finding| is_removal(finding)) {
             if let Some((label, &twin)) =
-                finding.related.first_mut().zip(labels.get(&finding.message))
+                labels.get(&finding.message).zip(finding.related.first_mut())
             {
                 label.clone_from(twin);
             } else {
@@ -191,7 +192,7 @@ pub(super) fn report_order<'a>(
     results: &[AppliedObject<'a>],
     before: &Store<'a>,
     edited: &HashSet<usize>,
-    findings: &mut Vec<Finding>,
+    findings: &mut Vec<Reported>,
 ) {
     let stored: Vec<_> =
         results.iter().filter(|result| result.status == ApplyStatus::Stored).collect();

@@ -11,6 +11,7 @@ use crate::apply::passes::AppliedObject;
 use crate::apply::store::{ApplyStatus, Store};
 use crate::base::finding::Finding;
 use crate::base::model::object::ObjectKind;
+use crate::base::reported::Reported;
 use crate::base::revisions::Revisions;
 use crate::gardener::apply::{
     Populator, ShootVersions, StoredDependency, VersionField, assume_stored_values, field_at,
@@ -25,7 +26,7 @@ use crate::linter::rules::change::{
 pub(super) fn assume_stored_shoots<'a>(
     store: &mut Store<'a>,
     requests: &[ApplyRequest<'a>],
-) -> HashMap<usize, Vec<Finding>> {
+) -> HashMap<usize, Vec<Reported>> {
     let mut findings = HashMap::new();
     for request in requests.iter().filter(|request| request.kind() == ObjectKind::Shoot) {
         let is_assumed = store.export(request.id).is_none();
@@ -92,7 +93,7 @@ pub(super) fn assume_stored_shoots<'a>(
 /// Adds the findings of [`assume_stored_shoots`] to the results.
 pub(super) fn add_findings(
     results: &mut [AppliedObject<'_>],
-    mut findings: HashMap<usize, Vec<Finding>>,
+    mut findings: HashMap<usize, Vec<Reported>>,
 ) {
     for result in results {
         let new_findings = findings.remove(&result.request.id).unwrap_or_default();
@@ -108,7 +109,7 @@ pub(super) struct AppliedRevision<'a> {
     pub results: Vec<AppliedObject<'a>>,
     pub store: Store<'a>,
     /// Removed versions that a Shoot without a version in its manifest is assumed to run.
-    pub possible_users: Vec<Finding>,
+    pub possible_users: Vec<Reported>,
 }
 
 /// Applies `requests` to a copy of `before`. A profile whose rejection rests on assumed versions is

@@ -9,6 +9,7 @@ use crate::apply::passes::AppliedObject;
 use crate::apply::simulation::{ObjectChange, Simulation, simulate, simulate_changes};
 use crate::apply::store::Store;
 use crate::base::finding::Finding;
+use crate::base::reported::Reported;
 use crate::linter::base_findings::{ManifestState, find_in_base};
 
 /// Like [`simulate_changes`], but sets aside the findings that the change has no part in.
@@ -38,7 +39,7 @@ struct BaseDeployment<'c, 'a> {
     store: Store<'a>,
     changes: &'c [ObjectChange<'a>],
     exports: &'a [DecodedObject<'a>],
-    findings: OnceCell<HashMap<usize, Vec<Finding>>>,
+    findings: OnceCell<HashMap<usize, Vec<Reported>>>,
 }
 
 impl BaseDeployment<'_, '_> {
@@ -50,9 +51,9 @@ impl BaseDeployment<'_, '_> {
     }
 
     /// Removes and returns the findings of an untouched object that the base has too.
-    fn take_existing(&self, object: &mut AppliedObject<'_>) -> Vec<Finding> {
+    fn take_existing(&self, object: &mut AppliedObject<'_>) -> Vec<Reported> {
         let mut marks = self.mark_existing(object).into_iter();
-        let exists = |_: &mut Finding| marks.next() == Some(true);
+        let exists = |_: &mut Reported| marks.next() == Some(true);
         object.findings.extract_if(.., exists).collect()
     }
 
@@ -70,7 +71,7 @@ impl BaseDeployment<'_, '_> {
             .collect()
     }
 
-    fn simulate(&self) -> HashMap<usize, Vec<Finding>> {
+    fn simulate(&self) -> HashMap<usize, Vec<Reported>> {
         let unchanged = self.changes.iter().map(|change| ObjectChange {
             new: change.old,
             is_changed: false,

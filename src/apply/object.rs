@@ -7,6 +7,7 @@ use crate::analysis::landscape::{DecodedObject, Landscape, ObjectSpec};
 use crate::base::finding::Finding;
 use crate::base::model::cursor::Cursor;
 use crate::base::model::object::ObjectKind;
+use crate::base::reported::Reported;
 use crate::base::source::FileId;
 use crate::base::yaml::YamlDocument;
 use crate::gardener::apply::{FieldOverlay, ShootVersions};
@@ -168,7 +169,7 @@ pub(super) struct MergedRequest<'a> {
     /// The stored object that it replaces.
     pub previous: Option<ObjectContent<'a>>,
     /// What the merge revealed that admission cannot see in the merged object.
-    pub findings: Vec<Finding>,
+    pub findings: Vec<Reported>,
 }
 
 impl<'a> MergedRequest<'a> {

@@ -8,6 +8,7 @@ use crate::apply::store::{ApplyStatus, Store};
 use crate::base::deployment::ApplyMode;
 use crate::base::finding::Finding;
 use crate::base::model::object::ObjectKind;
+use crate::base::reported::Reported;
 
 /// The final result for one manifest of a revision.
 #[derive(Clone, Debug)]
@@ -19,7 +20,7 @@ pub struct AppliedObject<'a> {
     /// The pass of the last attempt, from 1. It is 0 if the object's profile was never created.
     pub pass: usize,
     /// The findings of the last attempt.
-    pub findings: Vec<Finding>,
+    pub findings: Vec<Reported>,
 }
 
 impl AppliedObject<'_> {

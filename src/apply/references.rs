@@ -9,6 +9,7 @@ use crate::analysis::neighbors::references::{ReferenceTarget, find_referenced_ki
 use crate::apply::slots::Slot;
 use crate::base::finding::{Finding, Origin, Severity};
 use crate::base::message::Message;
+use crate::base::reported::Reported;
 use crate::base::source::Sources;
 use crate::linter::rules::FindingBuilder;
 use crate::linter::rules::change::{apply_order, dry_run_order};
@@ -18,7 +19,7 @@ use crate::linter::rules::change::{apply_order, dry_run_order};
 pub(crate) fn check_reference_order(
     neighbors: &Neighbors<'_>,
     has_server_dry_run: bool,
-) -> Vec<Finding> {
+) -> Vec<Reported> {
     let sources = neighbors.sources;
     let mut findings = Vec::new();
     for (target, object) in list_first_references(neighbors) {
@@ -54,7 +55,8 @@ pub(crate) fn check_reference_order(
             .also_in(object.name_place(), format!("the new {}", object.kind))
             .help(format!("apply {name} first, and refer to it in a second pull request"));
         let owner = target.owner;
-        rule.reporter(owner.file, &owner.subject(), &owner.prefix(), &mut findings).report(report);
+        rule.text_reporter(owner.file, &owner.subject(), &owner.prefix(), &mut findings)
+            .report(report);
     }
     findings
 }

@@ -17,6 +17,7 @@ use crate::base::finding::{Finding, Label};
 use crate::base::model::cursor::Cursor;
 use crate::base::model::object::ObjectKind;
 use crate::base::model::path::{FieldPath, PathStep};
+use crate::base::reported::Reported;
 use crate::base::sort::StableSort as _;
 use crate::base::source::Place;
 use crate::gardener::apply::merge_key;
@@ -58,7 +59,7 @@ pub(super) fn explain_retained_fields<'a>(results: &mut [AppliedObject<'a>], sto
     }
 }
 
-fn is_field_error(finding: &Finding) -> bool {
+fn is_field_error(finding: &Reported) -> bool {
     finding.error_type.is_some() && is_rejection(finding)
 }
 
@@ -136,7 +137,7 @@ fn explain_batch<'a>(results: &mut [&mut AppliedObject<'a>], store: &Store<'a>) 
     }
 }
 
-fn index_findings(findings: &[Finding]) -> HashSet<(&'static str, &FieldPath)> {
+fn index_findings(findings: &[Reported]) -> HashSet<(&'static str, &FieldPath)> {
     let keys = findings.iter().map(|finding| (finding.rule, &finding.field));
     keys.collect()
 }
@@ -206,7 +207,7 @@ fn describe_fix(fields: &[StaleField], mode: ApplyMode) -> String {
 
 /// Points to a list entry that only the stored object has.
 fn explain_entry(
-    finding: &mut Finding,
+    finding: &mut Reported,
     merged: &MergedRequest<'_>,
     entry: &[PathStep],
     export: Option<&DecodedObject<'_>>,

@@ -15,6 +15,7 @@ use crate::apply::{advice, drift, dry_run, order, retained};
 use crate::base::deployment::ApplyMode;
 use crate::base::finding::Finding;
 use crate::base::model::object::ObjectKind;
+use crate::base::reported::Reported;
 use crate::gardener::apply::{ShootVersions, has_unresolved_versions};
 use crate::linter::rules::change::unknown_stored_state;
 
@@ -46,11 +47,11 @@ pub(crate) struct Simulation<'a> {
     /// The results that the user asked about.
     pub objects: Vec<AppliedObject<'a>>,
     /// Findings about the change as a whole.
-    pub findings: Vec<Finding>,
+    pub findings: Vec<Reported>,
     /// Removed versions that Shoots may be running although their manifests name none.
-    pub possible_users: Vec<Finding>,
+    pub possible_users: Vec<Reported>,
     /// The findings in untouched objects that deploying the base has too.
-    pub existing: Vec<Finding>,
+    pub existing: Vec<Reported>,
     /// The untouched objects that have such findings.
     pub(super) drifted: HashSet<usize>,
     pub drifted_versions: drift::DriftedVersions,
@@ -215,7 +216,7 @@ fn explain_results<'a>(
     after: &Store<'a>,
     edited: &HashSet<usize>,
     is_existing: &dyn Fn(&AppliedObject<'a>) -> bool,
-    findings: &mut Vec<Finding>,
+    findings: &mut Vec<Reported>,
 ) {
     retained::explain_retained_fields(objects, after);
     // An existing rejection must not hide that the change needs an order.
@@ -245,7 +246,7 @@ fn load_exports<'a>(
     store: &mut Store<'a>,
     changes: &[ObjectChange<'a>],
     exports: &'a [DecodedObject<'a>],
-    findings: &mut Vec<Finding>,
+    findings: &mut Vec<Reported>,
 ) {
     if exports.is_empty() {
         return;

@@ -16,6 +16,7 @@ use crate::base::config::{Operation, Settings};
 use crate::base::deployment::ApplyMode;
 use crate::base::finding::{Finding, Origin};
 use crate::base::model::object::ObjectKind;
+use crate::base::reported::Reported;
 use crate::base::source::Sources;
 use crate::gardener::apply::ShootVersions;
 use crate::linter::rules::change::{exported_metadata, repeated_merge_key};
@@ -41,7 +42,7 @@ pub struct ApplyResponse {
     /// Whether the object was stored.
     pub status: ApplyStatus,
     /// The reasons for a rejection, and other findings about the change.
-    pub findings: Vec<Finding>,
+    pub findings: Vec<Reported>,
 }
 
 /// The stored objects. Cloning is cheap, so alternatives can be tried on a copy.
@@ -108,7 +109,7 @@ impl<'a> Store<'a> {
     }
 
     /// Merges a manifest into the stored object as its deployer does. Also returns the conflicts.
-    pub(super) fn merge(&self, request: ApplyRequest<'a>) -> (MergedRequest<'a>, Vec<Finding>) {
+    pub(super) fn merge(&self, request: ApplyRequest<'a>) -> (MergedRequest<'a>, Vec<Reported>) {
         let manifest = request.manifest;
         let (mut merged, mut conflicts) =
             merge_request(request, self.get(request.id), self.mode_of(manifest));
@@ -121,7 +122,7 @@ impl<'a> Store<'a> {
             kept.restore(&mut overlay, stored.cursor(), manifest.cursor());
             merged.object.overlay = Some(Arc::new(overlay));
             merged.content = merged.object.content();
-            let is_kept = |finding: &Finding| {
+            let is_kept = |finding: &Reported| {
                 let field = finding.field.below(&manifest.object.prefix);
                 field.is_some_and(|field| kept.contains(field))
             };
@@ -173,7 +174,11 @@ impl<'a> Store<'a> {
 
     /// A manifest with decoding errors is validated without the stored fields that it would retain.
     /// Drops the findings that are only due to their absence.
-    fn drop_unmerged_errors(&self, requests: &[&MergedRequest<'a>], findings: &mut [Vec<Finding>]) {
+    fn drop_unmerged_errors(
+        &self,
+        requests: &[&MergedRequest<'a>],
+        findings: &mut [Vec<Reported>],
+    ) {
         let mut merged = Vec::new();
         let mut unmerged = Vec::new();
         for (request, findings) in requests.iter().zip(findings) {
@@ -234,7 +239,7 @@ impl<'a> Store<'a> {
     }
 
     /// Validates each request against all other stored objects.
-    pub(super) fn validate(&self, requests: &[&MergedRequest<'a>]) -> Vec<Vec<Finding>> {
+    pub(super) fn validate(&self, requests: &[&MergedRequest<'a>]) -> Vec<Vec<Reported>> {
         let mut findings = vec![Vec::new(); requests.len()];
         for (exists, operation) in [(true, Operation::Update), (false, self.operation_if_absent)] {
             let (positions, group): (Vec<usize>, Vec<&MergedRequest<'a>>) = requests
@@ -264,7 +269,7 @@ impl<'a> Store<'a> {
     }
 
     /// Validates stored objects of one kind as updates that change nothing.
-    pub(super) fn revalidate(&self, ids: &[usize]) -> Vec<Vec<Finding>> {
+    pub(super) fn revalidate(&self, ids: &[usize]) -> Vec<Vec<Reported>> {
         let request = |id: &usize| {
             let stored = self.get(*id)?;
             // Findings are matched to their object by its subject, which copies share.
@@ -343,14 +348,14 @@ impl<'a> Store<'a> {
     }
 
     /// Adds the effects of how a manifest is sent, as opposed to what it says.
-    fn check_transport(&self, request: ApplyRequest<'a>, findings: &mut Vec<Finding>) {
+    fn check_transport(&self, request: ApplyRequest<'a>, findings: &mut Vec<Reported>) {
         let mode = self.mode_of(request.manifest);
         let exists = self.get(request.id).is_some();
         if exists && mode == ApplyMode::Client {
             repeated_merge_key::merge_duplicates(request.manifest, findings);
         }
         if mode == ApplyMode::Client && !self.is_applied_server_side(request.id) {
-            let is_too_large = |finding: &Finding| finding.origin == Origin::Size;
+            let is_too_large = |finding: &Reported| finding.origin == Origin::Size;
             if !findings.iter().any(is_too_large) {
                 client_side_apply::reject_if_too_large(request.manifest, findings);
             }

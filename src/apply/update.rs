@@ -12,6 +12,7 @@ use crate::base::config::{Operation, Settings};
 use crate::base::deployment::ApplyMode;
 use crate::base::finding::{Finding, Severity};
 use crate::base::model::object::ObjectKind;
+use crate::base::reported::Reported;
 use crate::base::source::{FileId, Sources};
 use crate::linter::lint::{self, LintOutcome, LintRequest, LintedUpdate};
 use crate::linter::rules::change::version_drift;
@@ -45,7 +46,7 @@ fn lint_through_store(
     let needs_store = settings.operation == Operation::Update
         && (!deployment.stored_files.is_empty()
             || !request.old.is_empty() && deployment.apply_mode != ApplyMode::Replace);
-    let revise = |update: &LintedUpdate<'_>, findings: &mut Vec<Finding>| {
+    let revise = |update: &LintedUpdate<'_>, findings: &mut Vec<Reported>| {
         if needs_store {
             replace_rejections(simulate_update(update, sources, settings), findings);
             report_uncompared_shoots(update, sources, findings);
@@ -89,8 +90,8 @@ pub(super) fn simulate_update<'a>(
     simulate_changes(store, &object_changes(update), update.exports, is_incomplete)
 }
 
-pub(super) fn replace_rejections(mut simulation: Simulation<'_>, findings: &mut Vec<Finding>) {
-    let is_from_store = |finding: &Finding| {
+pub(super) fn replace_rejections(mut simulation: Simulation<'_>, findings: &mut Vec<Reported>) {
+    let is_from_store = |finding: &Reported| {
         is_rejection(finding)
             || rules::find(finding.rule).is_some_and(|rule| matches!(rule.check, RuleCheck::Apply))
     };
@@ -107,11 +108,12 @@ pub(super) fn replace_rejections(mut simulation: Simulation<'_>, findings: &mut 
     findings.retain(|finding| {
         finding.rule != client_side_apply::RULE.name || !oversized.contains(&finding.place)
     });
-    let key = |finding: &Finding| (finding.rule, finding.place, finding.field.clone());
+    let key = |finding: &Reported| (finding.rule, finding.place, finding.field.clone());
     let superseded = findings.extract_if(.., |finding| {
         subjects.contains(&finding.subject_id()) && is_from_store(finding)
     });
-    let fixes: HashMap<_, _> = superseded.map(|finding| (key(&finding), finding.fix)).collect();
+    let fixes: HashMap<_, _> =
+        superseded.map(|finding| (key(&finding), finding.into_finding().fix)).collect();
     findings.append(&mut simulation.findings);
     findings.append(&mut simulation.possible_users);
     // The API server validates some fields twice.

@@ -8,7 +8,6 @@ use std::sync::Arc;
 use schemars::JsonSchema;
 use serde::{Serialize, Serializer};
 
-use crate::base::message::Message;
 use crate::base::model::object::{list_item_path, qualified_name};
 use crate::base::model::path::FieldPath;
 use crate::base::source::{Place, Sources, Span};
@@ -249,9 +248,9 @@ impl Finding {
         severity: Severity,
         origin: Origin,
         place: Place,
-        message: impl Into<Message>,
+        message: impl Into<String>,
     ) -> Self {
-        let finding = Self {
+        Self {
             rule: code,
             severity,
             origin,
@@ -261,7 +260,7 @@ impl Finding {
             field: FieldPath::ROOT,
             error_type: None,
             value: None,
-            message: String::new(),
+            message: message.into(),
             help: None,
             related: Vec::new(),
             fix: None,
@@ -272,37 +271,7 @@ impl Finding {
             inherited: false,
             cause: None,
             afterwards: false,
-        };
-        finding.with_message(message)
-    }
-
-    /// The short form of the message, for the first line of a report.
-    ///
-    /// The released struct cannot gain a field, so `field`, whose type has private parts, holds the
-    /// summary. Replace the message with [`Self::set_message`], and after any new `field`.
-    pub(crate) fn summary(&self) -> &str {
-        self.field.annotation().unwrap_or(&self.message)
-    }
-
-    /// Returns a copy of the message with its summary.
-    pub(crate) fn to_message(&self) -> Message {
-        Message { text: self.message.clone(), summary: self.field.annotation().map(str::to_owned) }
-    }
-
-    pub(crate) fn set_message(&mut self, message: impl Into<Message>) {
-        let Message { text, summary } = message.into();
-        self.message = text;
-        self.field.annotate(summary);
-    }
-
-    pub(crate) fn with_message(mut self, message: impl Into<Message>) -> Self {
-        self.set_message(message);
-        self
-    }
-
-    /// Adds sentences to the message, but not to its summary.
-    pub(crate) fn explain(&mut self, sentences: impl AsRef<str>) {
-        self.set_message(self.to_message().explain(sentences));
+        }
     }
 
     /// Marks the finding as reported only once earlier errors are fixed.

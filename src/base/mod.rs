@@ -18,6 +18,7 @@ pub mod model;
 pub(crate) mod pairing;
 pub(crate) mod pool;
 pub mod release;
+pub(crate) mod reported;
 pub(crate) mod revisions;
 pub(crate) mod sanitize;
 pub(crate) mod short_strings;

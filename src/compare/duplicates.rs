@@ -9,6 +9,7 @@ use crate::analysis::landscape::{DecodedObject, InputFile, Landscape, ParsedFile
 use crate::analysis::source_map::SourceMap;
 use crate::base::finding::{Finding, Label, Origin, Severity};
 use crate::base::model::object::ObjectKind;
+use crate::base::reported::Reported;
 use crate::base::source::{FileId, Place, Source, Sources, Span};
 use crate::compare::changed_files::{Definitions, RepeatedManifest};
 
@@ -41,7 +42,7 @@ pub(crate) struct LandscapeDefinitions<'a> {
 /// The second definitions that a change adds to one landscape, or edits.
 #[derive(Default)]
 pub(crate) struct Duplicates {
-    pub findings: Vec<Finding>,
+    pub findings: Vec<Reported>,
     /// The number of definitions in each file that are not known to be errors.
     remaining: BTreeMap<FileId, usize>,
 }
@@ -278,21 +279,22 @@ impl Duplicates {
             subject.qualified(),
             duplicate.detail
         );
-        let mut finding = Finding {
+        let mut finding = Reported::without_rule(
+            DUPLICATE_OBJECT,
+            severity,
+            Origin::Change,
+            duplicate.place,
+            message,
+        )
+        .map(|base| Finding {
             subject: Arc::clone(subject),
             help: Some(duplicate.help.to_owned()),
             related: vec![Label {
                 place: duplicate.other,
                 text: "the other definition".to_owned(),
             }],
-            ..Finding::without_rule(
-                DUPLICATE_OBJECT,
-                severity,
-                Origin::Change,
-                duplicate.place,
-                message,
-            )
-        };
+            ..base
+        });
         SourceMap::new(sources).relocate(&mut finding);
         self.findings.push(finding);
     }

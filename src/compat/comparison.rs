@@ -4,6 +4,7 @@ use super::impact_risks::label_changes;
 use crate::apply::Decisions;
 use crate::base::coverage::{self, CoverageGap};
 use crate::base::finding::Finding;
+use crate::base::reported::from_released;
 use crate::base::revisions::Revisions;
 use crate::compare::impact::{
     Change, ImpactEntry, ImpactEntryKind, Risk, ShootRisk, find_potential_risk,
@@ -33,6 +34,8 @@ impl<'a> Comparison<'a> {
         });
         Self {
             details: details.collect(),
+            rejections: from_released(&diff.refused),
+            unreadable: from_released(&diff.unreadable),
             coverage: None,
             nodes: NodePlan::default(),
             neighbor_hazards: Vec::new(),
@@ -75,7 +78,7 @@ fn rebuild_unknown(finding: &Finding) -> Diagnostic {
         _ if finding.rule.starts_with("input/") => CoverageGap::UnreadFile,
         _ => CoverageGap::UnreadDocument,
     };
-    Diagnostic::gap(gap, finding.clone())
+    Diagnostic::gap(gap, finding.clone().into())
 }
 
 fn rebuild_note(finding: &Finding) -> Diagnostic {
@@ -90,7 +93,7 @@ fn rebuild_note(finding: &Finding) -> Diagnostic {
         DiagnosticKind::Gap(CoverageGap::MissingProfile) => DiagnosticKind::Remark,
         kind => kind,
     };
-    Diagnostic { finding: finding.clone(), kind }
+    Diagnostic { finding: finding.clone().into(), kind }
 }
 
 fn rebuild_details<'a>(object: &ChangedObject<'a>, lacks_shoots: bool) -> ObjectDetails<'a> {

@@ -5,6 +5,7 @@ use std::collections::HashMap;
 use crate::base::finding::Finding;
 use crate::base::model::object::list_item_path;
 use crate::base::model::path::FieldPath;
+use crate::base::reported::Reported;
 
 /// What is known about the manifest of an object in the two revisions.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -26,7 +27,7 @@ enum Identity<'f> {
 
 const IDENTITIES: usize = 3;
 
-fn list_identities(finding: &Finding, state: ManifestState) -> [Option<Identity<'_>>; IDENTITIES] {
+fn list_identities(finding: &Reported, state: ManifestState) -> [Option<Identity<'_>>; IDENTITIES] {
     let field = finding.field.below(&list_item_path(&finding.field));
     let field = FieldPath::of(field.unwrap_or_default());
     [
@@ -40,8 +41,8 @@ fn list_identities(finding: &Finding, state: ManifestState) -> [Option<Identity<
 /// Returns, for each of the `findings` of one object, the position of the same finding in `base`.
 /// No position is returned twice.
 pub(crate) fn find_in_base(
-    findings: &[&Finding],
-    base: &[&Finding],
+    findings: &[&Reported],
+    base: &[&Reported],
     state: ManifestState,
 ) -> Vec<Option<usize>> {
     let mut candidates: HashMap<_, Vec<usize>> = HashMap::new();

@@ -1,6 +1,7 @@
 //! Baselines suppress known findings. They are parsed with the manifest parser, so that problems
 //! can point at an entry.
 
+use std::borrow::Borrow;
 use std::collections::BTreeMap;
 
 use schemars::JsonSchema;
@@ -94,8 +95,13 @@ impl Baseline {
     /// Removes suppressed findings and returns their number. Afterwards, `accepted` holds only
     /// unused entries.
     pub fn apply(&mut self, findings: &mut Vec<Finding>) -> usize {
+        self.remove_accepted(findings)
+    }
+
+    pub(crate) fn remove_accepted(&mut self, findings: &mut Vec<impl Borrow<Finding>>) -> usize {
         let before = findings.len();
         findings.retain(|finding| {
+            let finding: &Finding = finding.borrow();
             let Some(name) = self.names.get(&finding.place.file) else {
                 return true;
             };

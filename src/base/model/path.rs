@@ -62,35 +62,7 @@ impl<'p> Path<'p> {
 
 /// An owned field path. Paths sort by their steps, so descendants directly follow their ancestor.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct FieldPath(Vec<PathStep>, Annotation);
-
-/// Text that the owner of a path keeps in it. It is no part of the path, so comparisons ignore it.
-#[derive(Clone, Debug, Default)]
-struct Annotation(Option<Arc<String>>);
-
-impl PartialEq for Annotation {
-    fn eq(&self, _: &Self) -> bool {
-        true
-    }
-}
-
-impl Eq for Annotation {}
-
-impl PartialOrd for Annotation {
-    fn partial_cmp(&self, other: &Self) -> Option<Ordering> {
-        Some(self.cmp(other))
-    }
-}
-
-impl Ord for Annotation {
-    fn cmp(&self, _: &Self) -> Ordering {
-        Ordering::Equal
-    }
-}
-
-impl Hash for Annotation {
-    fn hash<H: Hasher>(&self, _: &mut H) {}
-}
+pub struct FieldPath(Vec<PathStep>);
 
 /// One step of a [`FieldPath`].
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -120,16 +92,7 @@ impl PathStep {
 }
 
 impl FieldPath {
-    pub const ROOT: Self = Self(Vec::new(), Annotation(None));
-
-    /// Only for [`Finding`](crate::base::finding::Finding), which cannot gain a field.
-    pub(in crate::base) fn annotation(&self) -> Option<&str> {
-        self.1.0.as_deref().map(String::as_str)
-    }
-
-    pub(in crate::base) fn annotate(&mut self, text: Option<String>) {
-        self.1 = Annotation(text.map(Arc::new));
-    }
+    pub const ROOT: Self = Self(Vec::new());
 
     /// Whether the path is empty.
     #[must_use]
@@ -187,7 +150,7 @@ impl FieldPath {
     /// A path of these steps.
     #[must_use]
     pub fn of(steps: &[PathStep]) -> Self {
-        Self(steps.to_vec(), Annotation(None))
+        Self(steps.to_vec())
     }
 
     /// The parent path, or `None` for the root.

@@ -16,6 +16,7 @@ use super::provider_lists::examine_provider_lists;
 use super::rejections::findings::{self, ComparisonExtent};
 use super::rejections::repeated_errors;
 use super::results::diagnostics::{Diagnostic, Diagnostics};
+use super::results::rendering::account_for_rendering;
 use super::{
     ChangedObject, Comparison, Diff, NodePlan, ObjectDetails, OpenQuestion, ServerDryRun,
     fold_shared_mistakes, neighbors,
@@ -27,6 +28,7 @@ use crate::apply::{Decisions, MaterializedObjects, OutdatedExports, Store};
 use crate::base::config::Settings;
 use crate::base::coverage::CoverageGap;
 use crate::base::finding::Finding;
+use crate::base::reported::{Reported, to_released};
 use crate::base::revisions::Revisions;
 use crate::compare::plan::hazards::add_hazards;
 
@@ -56,11 +58,11 @@ struct ImpactStorage<'a> {
 
 /// What the simulated API server makes of a change.
 struct SimulatedChange<'a> {
-    rejections: Vec<Finding>,
+    rejections: Vec<Reported>,
     diagnostics: Diagnostics,
     decisions: Decisions,
     /// The findings that the change has no part in.
-    existing: Vec<Finding>,
+    existing: Vec<Reported>,
     outdated: &'a OutdatedExports<'a>,
     /// The exports as they are once the base is deployed.
     exports: &'a [DecodedObject<'a>],
@@ -74,7 +76,7 @@ pub(super) fn analyze_pairs<'a>(
     extent: ComparisonExtent,
     dry_run: Option<&ServerDryRun<'_>>,
     storage: &'a mut AnalysisStorage<'a>,
-) -> (Comparison<'a>, Vec<Finding>) {
+) -> (Comparison<'a>, Vec<Reported>) {
     let sources = paired.sources;
     let pairs = &paired.pairs[..];
     let selection = paired.selection;
@@ -110,7 +112,7 @@ pub(super) fn analyze_pairs<'a>(
     sort_missing_profiles(pairs, after, &mut gaps.unknown, &mut gaps.notes);
     open.extend(open_questions::find_open_questions(pairs, compared));
     let recreated = RecreatedShoots::new(pairs, paired.create_only, sources);
-    let explained: &[Finding] = match extent {
+    let explained: &[Reported] = match extent {
         ComparisonExtent::Deployment => {
             open.extend(find_unreadable_values(pairs, compared, &[], None));
             &[]
@@ -159,23 +161,31 @@ pub(super) fn analyze_pairs<'a>(
     let in_context = unreadable.extract_if(.., |finding| !selection.contains(finding.place.file));
     gaps.unknown
         .extend(in_context.map(|finding| Diagnostic::gap(CoverageGap::UnreadDocument, finding)));
-    let mut diff = Diff {
+    account_for_rendering(
+        &mut rejected,
+        &mut unreadable,
+        &mut gaps,
+        &details,
+        sources,
+        needs_users,
+    );
+    if extent == ComparisonExtent::Change {
+        fold_shared_mistakes(&mut rejected, &[]);
+    }
+    let release = |diagnostic: &Diagnostic| Finding::clone(&diagnostic.finding);
+    let diff = Diff {
         objects,
         has_objects,
-        unreadable,
-        refused: rejected,
-        unchecked: Vec::new(),
+        unreadable: to_released(unreadable.clone()),
+        refused: to_released(rejected.clone()),
+        unchecked: gaps.unknown.iter().map(release).collect(),
         open,
-        notes: Vec::new(),
-    }
-    .with_rendering(&mut gaps, &details, sources, needs_users);
-    diff.unchecked.extend(gaps.unknown.iter().map(|unknown| unknown.finding.clone()));
-    diff.notes.extend(gaps.notes.iter().map(|note| note.finding.clone()));
-    if extent == ComparisonExtent::Change {
-        fold_shared_mistakes(&mut diff.refused, &[]);
-    }
+        notes: gaps.notes.iter().map(release).collect(),
+    };
     let mut comparison = Comparison {
         diff,
+        rejections: rejected,
+        unreadable,
         diagnostics: gaps,
         decisions: simulated.decisions,
         coverage: Some(ShootCounts::for_change(sources, new, shared, exports)),
@@ -253,7 +263,7 @@ fn review_values<'a>(
     mut review: PlaceholderReview<'_, 'a>,
     pairs: &[ObjectPair<'a>],
     compared: &ComparedRevisions<'a>,
-    rejected: &mut Vec<Finding>,
+    rejected: &mut Vec<Reported>,
     gaps: &mut Diagnostics,
 ) -> Vec<OpenQuestion> {
     review.report_literal_placeholders(pairs, rejected, &mut gaps.notes);

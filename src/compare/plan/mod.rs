@@ -20,6 +20,7 @@ mod units;
 use crate::analysis::landscape::ParsedFile;
 use crate::base::config::Settings;
 use crate::base::finding::Finding;
+use crate::base::reported::Reported;
 
 pub(crate) use crate::base::diagnostic::{DiagnosticKind, SideEffect};
 pub(crate) use dry_run::{
@@ -80,7 +81,7 @@ pub(crate) fn compare_revisions<'a>(
 pub(crate) struct BaseComparison<'a> {
     pub comparison: Comparison<'a>,
     /// The problems that the base already has in untouched objects.
-    pub existing: Vec<Finding>,
+    pub existing: Vec<Reported>,
     /// The files of both revisions and the context, without their unreadable documents.
     pub files: Vec<&'a ParsedFile<'a>>,
 }

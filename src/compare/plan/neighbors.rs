@@ -5,14 +5,15 @@ use crate::analysis::neighbors::Neighbors;
 use crate::apply::{check_reference_order, is_rejection};
 use crate::base::config::Settings;
 use crate::base::finding::Finding;
+use crate::base::reported::Reported;
 use crate::linter::neighbors::{NeighborScope, check_neighbors};
-use crate::linter::suppress::set_anchors;
+use crate::linter::suppress::anchor_findings;
 
 pub(super) fn find_rejections(
     paired: &PairedRevisions<'_>,
     settings: &Settings,
     has_server_dry_run: bool,
-) -> Vec<Finding> {
+) -> Vec<Reported> {
     let base: Vec<_> = paired.old.all_files().collect();
     let current: Vec<_> = paired.new.all_files().collect();
     let neighbors = Neighbors::new(paired.sources, &current, Some(&base));
@@ -27,6 +28,6 @@ pub(super) fn find_rejections(
     findings.retain(|finding| {
         is_rejection(finding) && settings.choice.shows(finding.rule, finding.place.file)
     });
-    set_anchors(&mut findings, current.iter().copied());
+    anchor_findings(&mut findings, current.iter().copied());
     findings
 }

@@ -12,6 +12,7 @@ use crate::analysis::landscape::fleet::{describe_partial_fleet, has_whole_fleet}
 use crate::base::config::risk::RiskKind;
 use crate::base::finding::Finding;
 use crate::base::model::cursor::Cursor;
+use crate::base::reported::Reported;
 use crate::base::revisions::Revisions;
 use crate::base::source::{GapEffect, Place};
 use crate::compare::plan::gaps::unseen_shoots::{list_users, report_partial_fleet};
@@ -56,11 +57,11 @@ pub(crate) fn examine_provider_lists<'a>(
     objects: &mut [ChangedObject<'a>],
     details: &mut [ObjectDetails<'a>],
     revisions: &ComparedRevisions<'a>,
-    rejections: &[Finding],
+    rejections: &[Reported],
     notes: &mut Vec<Diagnostic>,
 ) -> Vec<NeighborHazard> {
     let at_risk = list_shoots_at_risk(details);
-    let rejected: HashSet<_> = rejections.iter().map(Finding::subject_id).collect();
+    let rejected: HashSet<_> = rejections.iter().map(|finding| finding.subject_id()).collect();
     let mut hazards = Vec::new();
     for (object, details) in objects.iter_mut().zip(details) {
         let lists = find_edited_lists(object);

@@ -7,6 +7,7 @@ use crate::base::coverage::{CoverageGap, CoverageQuestion};
 use crate::base::deployment::ExportSummary;
 use crate::base::finding::{Finding, Severity, Subject};
 use crate::base::model::object::ObjectKind;
+use crate::base::reported::Reported;
 use crate::base::sort::StableSort as _;
 use crate::base::source::Sources;
 use crate::compare::changed_files::{ChangedFile, Obstacle, Reach};
@@ -88,14 +89,14 @@ impl Coverage {
 
 impl Assessment<'_> {
     /// Adds a finding that rules out a green verdict. `subject` names it in the headline.
-    pub(crate) fn add_gap(&mut self, kind: CoverageGap, subject: String, finding: Finding) {
+    pub(crate) fn add_gap(&mut self, kind: CoverageGap, subject: String, finding: Reported) {
         self.summary.record_gap(kind, subject);
         self.add_findings(Category::Gap, [finding]);
     }
 
     /// Adds the findings that the base has too. If the stored objects lack an unknown field of an
     /// edited manifest, the API server may never have accepted it.
-    pub(crate) fn add_existing(&mut self, findings: Vec<Finding>, sources: &Sources) {
+    pub(crate) fn add_existing(&mut self, findings: Vec<Reported>, sources: &Sources) {
         let deployment = sources.deployment();
         let edited: HashSet<_> = self
             .comparison
@@ -179,7 +180,7 @@ pub(super) fn find_gap(
     }
 }
 
-fn name_gap(kind: CoverageGap, finding: &Finding, sources: &Sources) -> String {
+fn name_gap(kind: CoverageGap, finding: &Reported, sources: &Sources) -> String {
     let is_about_file = matches!(
         kind,
         CoverageGap::UnreadFile | CoverageGap::UnreadDocument | CoverageGap::UnrenderedEdit

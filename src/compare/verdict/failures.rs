@@ -12,6 +12,7 @@ use crate::base::config::risk::RiskKind;
 use crate::base::coverage::CoverageGap;
 use crate::base::finding::Finding;
 use crate::base::model::time::Time;
+use crate::base::reported::Reported;
 use crate::base::source::{Place, Sources};
 use crate::compare::changed_files::DELETED_IN_USE;
 use crate::compare::impact::{AffectedPool, ShootRisk};
@@ -141,8 +142,7 @@ impl Failures {
         let mut failures = Self::default();
         let rejections = assessment
             .comparison
-            .diff
-            .refused
+            .rejections
             .iter()
             .map(|error| (error.rule, error.place))
             .collect();
@@ -260,7 +260,7 @@ fn find_consequence<'a>(
 
 fn classify_error<'a>(
     assessment: &Assessment<'a>,
-    error: &Finding,
+    error: &Reported,
     rejections: &Rejections,
 ) -> (FailureKind, &'a [AffectedPool<'a>]) {
     if let Some(removal) = assessment.rejected_removal(error)

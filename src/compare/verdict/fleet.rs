@@ -3,13 +3,14 @@
 use super::{LandscapePolicy, RiskDecision};
 use crate::analysis::landscape::fleet::describe_partial_fleet;
 use crate::base::finding::Finding;
+use crate::base::reported::Reported;
 use crate::base::source::Sources;
 use crate::compare::impact::find_potential_risk;
 use crate::compare::plan::Comparison;
 
 /// Whether `note` is about a profile change that would fail if an unseen Shoot were affected.
 pub(super) fn depends_on_unseen_shoots(
-    note: &Finding,
+    note: &Reported,
     comparison: &Comparison<'_>,
     sources: &Sources,
     policy: LandscapePolicy<'_>,

@@ -10,6 +10,7 @@ use crate::base::config::risk::RiskKind;
 use crate::base::finding::{Finding, Subject};
 use crate::base::message::Message;
 use crate::base::model::object::qualified_name;
+use crate::base::reported::Reported;
 use crate::base::source::{Place, Sources};
 use crate::compare::impact::AffectedPool;
 use crate::compare::plan::{ComparedObject, Harm, ShootHazards, read_purpose};
@@ -102,7 +103,7 @@ impl<'a> Assessment<'a> {
     }
 
     /// Adds the hazards that the new lint `warnings` report.
-    pub(crate) fn add_harmful_settings(&mut self, warnings: &[Finding], sources: &Sources) {
+    pub(crate) fn add_harmful_settings(&mut self, warnings: &[Reported], sources: &Sources) {
         let objects = self.comparison.objects().filter(|object| object.is_shoot());
         let shoots = group_by_key(objects.map(|shoot| (shoot.item.object.qualified(), shoot)));
         let shoots: HashMap<_, _> = shoots.into_iter().collect();

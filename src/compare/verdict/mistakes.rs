@@ -5,6 +5,7 @@ use crate::base::config::risk::RiskKind;
 use crate::base::diagnostic::{DiagnosticKind, MistakeKind};
 use crate::base::finding::{Finding, Origin, Severity};
 use crate::base::model::object::ObjectKind;
+use crate::base::reported::Reported;
 use crate::linter::rules::find_diagnostic_kind;
 use crate::linter::rules::provider::misnamed_artifact;
 use crate::linter::rules::selection::omitted_capability;
@@ -21,7 +22,7 @@ pub(crate) struct LikelyMistake {
 
 impl LikelyMistake {
     /// Returns the mistake that a new finding stands for, if its rule declares one.
-    pub(crate) fn from_finding(finding: &Finding) -> Option<Self> {
+    pub(crate) fn from_finding(finding: &Reported) -> Option<Self> {
         let DiagnosticKind::Mistake(kind) = find_diagnostic_kind(finding.rule) else {
             return None;
         };
@@ -46,7 +47,7 @@ impl LikelyMistake {
 
 /// A version that becomes supported before it is in the previous stage of the promotion order.
 pub(crate) struct SkippedStage {
-    pub finding: Finding,
+    pub finding: Reported,
 }
 
 impl Assessment<'_> {

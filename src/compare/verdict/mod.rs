@@ -29,6 +29,7 @@ use serde::Serialize;
 
 use crate::base::coverage::CoverageGap;
 use crate::base::finding::Finding;
+use crate::base::reported::Reported;
 use crate::base::sort::StableSort as _;
 use crate::base::source::{FileId, Sources};
 use crate::compare::impact::{Change, ImpactKind, ReleaseImpact};
@@ -138,7 +139,7 @@ impl AssessedItem<'_> {
 }
 
 pub(crate) enum ItemContent<'a> {
-    Finding(Box<Finding>),
+    Finding(Box<Reported>),
     Question(&'a OpenQuestion),
     Risk(AssessedRisk<'a>),
     NodeRisk(AssessedNodeRisk<'a>),
@@ -179,8 +180,8 @@ impl<'a> Assessment<'a> {
         };
         assessment.summary.lacks_shoots =
             comparison.coverage.as_ref().is_some_and(|coverage| coverage.shoots == 0);
-        assessment.add_findings(Category::Error, diff.refused.iter().cloned());
-        for finding in &diff.unreadable {
+        assessment.add_findings(Category::Error, comparison.rejections.iter().cloned());
+        for finding in &comparison.unreadable {
             let unknown = Diagnostic::gap(CoverageGap::UnreadDocument, finding.clone());
             assessment.add_diagnostic(Category::Unknown, unknown);
         }
@@ -236,7 +237,7 @@ impl<'a> Assessment<'a> {
     pub(crate) fn add_findings(
         &mut self,
         category: Category,
-        findings: impl IntoIterator<Item = Finding>,
+        findings: impl IntoIterator<Item = Reported>,
     ) {
         for finding in findings {
             self.add(category, ItemContent::Finding(Box::new(finding)));

@@ -9,6 +9,7 @@ use crate::base::config::risk::RiskKind;
 use crate::base::config::shoot_pattern::{matches_any, select_compared_name};
 use crate::base::coverage::{CoverageGap, PLACEHOLDER};
 use crate::base::finding::{Finding, Origin, Severity, Subject};
+use crate::base::reported::Reported;
 use crate::base::source::{Place, Substitution};
 use crate::base::yaml::{find_placeholders, replace_placeholders};
 use crate::compare::impact::{AffectedPool, Risk};
@@ -129,11 +130,13 @@ impl Assessment<'_> {
             shoot.subject.qualified(),
             kind.code()
         );
-        let finding = Finding {
-            subject: Arc::clone(shoot.subject),
-            help: Some(format!("{PLACEHOLDER_HELP}, or accept the risk")),
-            ..Finding::without_rule(PLACEHOLDER, Severity::Error, Origin::Change, place, message)
-        };
+        let finding =
+            Reported::without_rule(PLACEHOLDER, Severity::Error, Origin::Change, place, message)
+                .map(|base| Finding {
+                    subject: Arc::clone(shoot.subject),
+                    help: Some(format!("{PLACEHOLDER_HELP}, or accept the risk")),
+                    ..base
+                });
         self.add_diagnostic(Category::Unknown, Diagnostic::gap(CoverageGap::Placeholder, finding));
     }
 }

@@ -123,13 +123,13 @@ pub(crate) fn validate_config(
 ) -> (Option<Configuration>, Vec<ConfigProblem>) {
     // Reuse the lint rules for syntax errors and duplicate keys.
     let files = landscape::parse_files(sources, &[input]);
-    let findings = lint::check_syntax(sources, files.iter());
+    let findings = lint::find_syntax_errors(sources, files.iter());
     if !findings.is_empty() {
         // The rest of a message is about kubectl, which only applies to manifests.
         let errors = findings.into_iter().map(|finding| ConfigProblem {
             field: String::new(),
             message: finding.summary().to_owned(),
-            help: finding.help,
+            help: finding.help.clone(),
             span: finding.place.span,
         });
         return (None, errors.collect());

@@ -17,6 +17,7 @@ use crate::base::config::Settings;
 use crate::base::finding::{Finding, Stage};
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::release::Behavior;
+use crate::base::reported::Reported;
 use crate::linter::lint::{UnreadableUser, describe_uncertainty};
 use crate::linter::rules::change::made_unavailable;
 use crate::linter::rules::{self, ReferencesView, RuleCheck};
@@ -118,7 +119,7 @@ impl<'a> UpdateConflicts<'a> {
         &self,
         child: &'a DecodedObject<'a>,
         failed_step: Option<ChildAdmissionStep>,
-        out: &mut Vec<Finding>,
+        out: &mut Vec<Reported>,
     ) {
         let Some((_, users)) = self.unavailable.get(&child.object_id()) else { return };
         let mut errors = Vec::new();
@@ -129,7 +130,7 @@ impl<'a> UpdateConflicts<'a> {
         }
     }
 
-    pub(super) fn report(&self, item: &'a DecodedObject<'a>, out: &mut Vec<Finding>) {
+    pub(super) fn report(&self, item: &'a DecodedObject<'a>, out: &mut Vec<Reported>) {
         let [conflicts, pools] =
             [&self.in_use, &self.pinned_pools].map(|by_profile| by_profile.get(&item.object_id()));
         let (Some((stored, _)), Some(profile)) = (conflicts.or(pools), item.body.profile()) else {
@@ -143,7 +144,7 @@ impl<'a> UpdateConflicts<'a> {
         };
         for rule in rules::all().filter(|rule| rule.applies(item.document.incomplete)) {
             if let RuleCheck::References(check) = rule.check {
-                check(&view, &mut rule.reporter_of(item, out));
+                check(&view, &mut rule.object_reporter(item, out));
             }
         }
     }

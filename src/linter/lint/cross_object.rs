@@ -6,6 +6,7 @@ use crate::analysis::messages;
 use crate::analysis::uses::required_fields::{self, RequiredFields};
 use crate::analysis::{Snapshot, Uncertainty};
 use crate::base::finding::Finding;
+use crate::base::reported::Reported;
 use crate::base::source::FileId;
 use crate::base::yaml::YamlDocument;
 use crate::linter::lint::UnreadableUser;
@@ -15,7 +16,7 @@ use crate::linter::rules::{self, RuleCheck};
 pub(super) fn report_ambiguous_updates(
     [landscape, stored]: [&Landscape<'_>; 2],
     pairs: &StoredObjects<'_>,
-    out: &mut Vec<Finding>,
+    out: &mut Vec<Reported>,
 ) {
     // An unreadable object might resolve the ambiguity, and is reported anyway.
     if landscape.hides_objects || stored.hides_objects {
@@ -32,7 +33,7 @@ pub(super) fn report_ambiguous_updates(
         }
         for rule in rules::all() {
             if let RuleCheck::Pairing(check) = rule.check {
-                check(group, &mut rule.reporter_of(item, out));
+                check(group, &mut rule.object_reporter(item, out));
             }
         }
     }
@@ -42,7 +43,7 @@ pub(super) fn report_ambiguous_updates(
 pub(super) fn report_duplicates(
     landscape: &Landscape<'_>,
     is_linted: impl Fn(FileId, &YamlDocument<'_>) -> bool,
-    out: &mut Vec<Finding>,
+    out: &mut Vec<Reported>,
 ) {
     for (item, last) in landscape.repeated() {
         if !is_linted(item.file, item.document) || !is_linted(last.file, last.document) {
@@ -50,7 +51,7 @@ pub(super) fn report_duplicates(
         }
         for rule in rules::all() {
             if let RuleCheck::Repeated(check) = rule.check {
-                check(item, last, &mut rule.reporter_of(item, out));
+                check(item, last, &mut rule.object_reporter(item, out));
             }
         }
     }

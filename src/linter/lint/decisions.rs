@@ -8,12 +8,13 @@ use std::sync::Arc;
 
 use crate::analysis::landscape::DecodedObject;
 use crate::base::finding::{ErrorType, Finding, Origin, Severity, Subject, SubjectId};
+use crate::base::reported::Reported;
 use crate::base::source::Place;
 use crate::linter::rules::provider::already_in_parent;
 
 /// Whether a finding means that the object is not stored.
 #[must_use]
-pub fn is_rejection(finding: &Finding) -> bool {
+pub fn is_rejection(finding: &Reported) -> bool {
     finding.severity == Severity::Error
         && matches!(
             finding.origin,
@@ -61,7 +62,7 @@ pub(crate) enum Condition {
 }
 
 impl Decision {
-    fn find_condition(self, rejection: &Finding) -> Option<Condition> {
+    fn find_condition(self, rejection: &Reported) -> Option<Condition> {
         let is_simulated = match self {
             // Whether a manifest can be decoded does not depend on the request.
             _ if rejection.origin == Origin::Decode => false,
@@ -85,7 +86,7 @@ impl ObjectDecision {
     pub(super) fn find_condition(
         self,
         item: &DecodedObject<'_>,
-        rejection: &Finding,
+        rejection: &Reported,
         rejects_update: impl FnOnce() -> bool,
     ) -> Option<Condition> {
         if let Some(condition) =
@@ -110,12 +111,12 @@ pub(crate) struct Conditions(HashMap<FindingKey, (Condition, Arc<Subject>)>);
 
 type FindingKey = (SubjectId, &'static str, Place);
 
-fn identify(finding: &Finding) -> FindingKey {
+fn identify(finding: &Reported) -> FindingKey {
     (finding.subject_id(), finding.rule, finding.place)
 }
 
 impl Conditions {
-    pub(super) fn insert(&mut self, finding: &Finding, condition: Condition) {
+    pub(super) fn insert(&mut self, finding: &Reported, condition: Condition) {
         self.0.insert(identify(finding), (condition, Arc::clone(&finding.subject)));
     }
 
@@ -123,7 +124,7 @@ impl Conditions {
         self.0.extend(other.0);
     }
 
-    pub(crate) fn get(&self, finding: &Finding) -> Option<Condition> {
+    pub(crate) fn get(&self, finding: &Reported) -> Option<Condition> {
         self.0.get(&identify(finding)).map(|(condition, _)| *condition)
     }
 }

@@ -8,6 +8,8 @@ use crate::analysis::resolution::parents::ParentIndex;
 use crate::base::config::{Preview, Settings};
 use crate::base::finding::{Finding, Origin, Severity, Subject};
 use crate::base::model::path::FieldPath;
+use crate::base::reported::Reported;
+use crate::base::reported::to_released;
 use crate::base::source::{FileId, Sources};
 use crate::base::yaml::YamlDocument;
 use crate::linter::rules::yaml::hide_secret_values;
@@ -21,6 +23,14 @@ pub fn check_syntax<'f>(
     sources: &Sources,
     files: impl Iterator<Item = &'f ParsedFile<'f>>,
 ) -> Vec<Finding> {
+    to_released(find_syntax_errors(sources, files))
+}
+
+/// Like [`check_syntax`], with the summaries.
+pub(crate) fn find_syntax_errors<'f>(
+    sources: &Sources,
+    files: impl Iterator<Item = &'f ParsedFile<'f>>,
+) -> Vec<Reported> {
     let mut findings = Vec::new();
     files.for_each(|file| run_document_rules(file, &mut findings));
     postprocess::sort_findings(&mut findings, sources);
@@ -30,6 +40,13 @@ pub fn check_syntax<'f>(
 /// Checks documents whose `apiVersion` or `kind` is not recognised.
 #[must_use]
 pub fn check_unknown_kinds<'f>(files: impl Iterator<Item = &'f ParsedFile<'f>>) -> Vec<Finding> {
+    to_released(find_unknown_kinds(files))
+}
+
+/// Like [`check_unknown_kinds`], with the summaries.
+pub(crate) fn find_unknown_kinds<'f>(
+    files: impl Iterator<Item = &'f ParsedFile<'f>>,
+) -> Vec<Reported> {
     let mut findings = Vec::new();
     let files: Vec<&ParsedFile<'_>> = files.collect();
     let templates = find_broken_templates(files.iter().copied());
@@ -60,7 +77,7 @@ impl<'a> DecodingCheck<'_, 'a> {
     #[must_use]
     pub fn faults(&self, sources: &Sources, only: impl Fn(FileId) -> bool) -> Vec<Finding> {
         let files = || self.files.iter().copied().filter(|file| only(file.file));
-        let mut findings = check_syntax(sources, files());
+        let mut findings = find_syntax_errors(sources, files());
         let templates = find_broken_templates(files());
         let is_checked = |file: FileId, document: &YamlDocument<'_>| {
             only(file) && !templates.contains(&(file, document.index))
@@ -83,10 +100,15 @@ impl<'a> DecodingCheck<'_, 'a> {
                 && finding.severity == Severity::Error
         });
         postprocess::sort_findings(&mut findings, sources);
-        findings
+        to_released(findings)
     }
 
-    fn check_object(&self, item: &'a DecodedObject<'a>, sources: &Sources, out: &mut Vec<Finding>) {
+    fn check_object(
+        &self,
+        item: &'a DecodedObject<'a>,
+        sources: &Sources,
+        out: &mut Vec<Reported>,
+    ) {
         let mut findings = Vec::new();
         // The provider determines how `providerConfig` is decoded and what its type is called.
         let extension =
@@ -103,7 +125,7 @@ impl<'a> DecodingCheck<'_, 'a> {
             .filter(|rule| rule.origin == Origin::Decode && rule.applies(item.document.incomplete))
         {
             if let RuleCheck::Object(check) = rule.check {
-                check(&view, &mut rule.reporter_of(item, &mut findings));
+                check(&view, &mut rule.object_reporter(item, &mut findings));
             }
         }
         findings.retain(|finding| !is_in_provider_config(finding, item));
@@ -113,7 +135,7 @@ impl<'a> DecodingCheck<'_, 'a> {
 
 /// Whether a decoding error is inside `providerConfig`. The API server passes that field through,
 /// so the extension reports the error.
-pub(super) fn is_in_provider_config(finding: &Finding, item: &DecodedObject<'_>) -> bool {
+pub(super) fn is_in_provider_config(finding: &Reported, item: &DecodedObject<'_>) -> bool {
     finding.origin == Origin::Decode
         && relative_path(&finding.field, item)
             .after(["spec", "providerConfig"])
@@ -123,7 +145,7 @@ pub(super) fn is_in_provider_config(finding: &Finding, item: &DecodedObject<'_>)
 static DOCUMENT_RULES: LazyLock<Vec<&'static Rule>> =
     LazyLock::new(|| rules::by_check(|check| matches!(check, RuleCheck::Document(_))));
 
-pub(super) fn run_document_rules(file: &ParsedFile<'_>, out: &mut Vec<Finding>) {
+pub(super) fn run_document_rules(file: &ParsedFile<'_>, out: &mut Vec<Reported>) {
     let start = out.len();
     for document in
         file.documents.iter().filter(|document| !file.strangers.contains(&document.index))
@@ -138,14 +160,14 @@ pub(super) fn run_document_rules(file: &ParsedFile<'_>, out: &mut Vec<Finding>) 
         let subject = Arc::new(Subject { document: document.index, ..Subject::default() });
         for rule in DOCUMENT_RULES.iter() {
             if let RuleCheck::Document(check) = rule.check {
-                check(&view, &mut rule.reporter(file.file, &subject, &FieldPath::ROOT, out));
+                check(&view, &mut rule.text_reporter(file.file, &subject, &FieldPath::ROOT, out));
             }
         }
     }
     hide_secret_values(&mut out[start..], file.source);
 }
 
-pub(super) fn run_other_kind_rules(other: &OtherDocument<'_>, out: &mut Vec<Finding>) {
+pub(super) fn run_other_kind_rules(other: &OtherDocument<'_>, out: &mut Vec<Reported>) {
     let (kind, name, prefix) = match &other.what {
         OtherKind::Unknown(unknown) => (Some(*unknown.kind), unknown.name, &unknown.prefix),
         OtherKind::Foreign(foreign) => (foreign.kind, None, &foreign.prefix),
@@ -160,7 +182,7 @@ pub(super) fn run_other_kind_rules(other: &OtherDocument<'_>, out: &mut Vec<Find
     });
     for rule in rules::all() {
         if let RuleCheck::Other(check) = rule.check {
-            check(other, &mut rule.reporter(other.file, &subject, prefix, out));
+            check(other, &mut rule.text_reporter(other.file, &subject, prefix, out));
         }
     }
 }

@@ -46,6 +46,7 @@ use crate::base::finding::{Finding, Origin, Severity};
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::path::FieldPath;
 use crate::base::model::shape::{ActualValue, ShapeKind, ShapeProblem};
+use crate::base::reported::Reported;
 use crate::base::source::{FileId, Sources, Span};
 use crate::base::threads;
 use crate::base::yaml::YamlDocument;
@@ -65,6 +66,8 @@ use crate::linter::rules::{
 
 pub(crate) use decisions::{Condition, Conditions, Decision, DecisionLookup, ObjectDecision};
 pub use decoding::{DecodingCheck, check_syntax, check_unknown_kinds};
+pub(crate) use decoding::{find_syntax_errors, find_unknown_kinds};
+pub(crate) use outcome::LintRun;
 pub use outcome::{
     FixCounts, Fixable, LintOutcome, NotShown, ParserCounts, SkippedDocument, Summary,
     UnreadableUser,
@@ -94,14 +97,14 @@ pub(crate) fn lint_snapshot<'a>(
     pairs: &StoredObjects<'a>,
     settings: &Settings,
     progress: &mut dyn FnMut(usize, usize),
-    revise: impl FnOnce(&mut Vec<Finding>),
+    revise: impl FnOnce(&mut Vec<Reported>),
 ) -> LintOutcome {
     let projects = ProjectNames::new(&[snapshot.input, snapshot.context]);
     let mut checked = check_snapshot(snapshot, stored, pairs, &projects, None, settings, progress);
     revise(&mut checked.findings);
-    let is_stored = |finding: &Finding| snapshot.sources.get(finding.place.file).is_stored();
+    let is_stored = |finding: &Reported| snapshot.sources.get(finding.place.file).is_stored();
     checked.findings.retain(|finding| !is_stored(finding));
-    summarize_findings(checked, snapshot, stored, pairs, settings)
+    summarize_findings(checked, snapshot, stored, pairs, settings).into_outcome()
 }
 
 /// Returns all findings about the input of a snapshot, regardless of rule selection and suppressions.
@@ -111,7 +114,7 @@ pub(crate) fn validate_objects<'a>(
     pairs: &StoredObjects<'a>,
     projects: &ProjectNames<'_>,
     settings: &Settings,
-) -> Vec<Finding> {
+) -> Vec<Reported> {
     check_snapshot(snapshot, stored, pairs, projects, None, settings, &mut |_, _| {}).findings
 }
 
@@ -228,14 +231,15 @@ fn summarize_findings<'a>(
     stored: &'a Landscape<'a>,
     pairs: &StoredObjects<'a>,
     settings: &Settings,
-) -> LintOutcome {
+) -> LintRun {
     let partial = BTreeSet::from_iter(checked.partial);
-    let mut outcome =
+    let mut run =
         postprocess::build_outcome(snapshot, stored, &partial, checked.findings, settings);
+    let outcome = &mut run.outcome;
     outcome.unread_users = cross_object::find_unreadable_users(snapshot, pairs);
     outcome.unread_users.extend(checked.possible_users);
     outcome.ambiguous = pairs.ambiguous.iter().map(AmbiguousPairing::new).collect();
-    outcome
+    run
 }
 
 /// Checks YAML syntax, documents of other kinds and Kustomize patches.
@@ -243,7 +247,7 @@ fn lint_documents(
     landscape: &Landscape<'_>,
     is_rendered: impl Fn(FileId, &YamlDocument<'_>) -> bool,
     settings: &Settings,
-) -> Vec<Finding> {
+) -> Vec<Reported> {
     let mut findings = Vec::new();
     for file in landscape.files() {
         run_document_rules(file, &mut findings);
@@ -281,7 +285,7 @@ fn partly_checked_documents(landscape: &Landscape<'_>) -> Vec<(FileId, usize)> {
 /// The result for some objects.
 #[derive(Default)]
 struct BatchResult {
-    findings: Vec<Finding>,
+    findings: Vec<Reported>,
     conditions: Conditions,
     /// The documents that were only partly validated.
     partial: Vec<(FileId, usize)>,
@@ -307,13 +311,13 @@ struct LintContext<'a> {
 }
 
 /// Checks the field names and types of a Kustomize patch. Omitted fields are not errors.
-fn lint_patch(item: &DecodedObject<'_>, settings: &Settings, out: &mut Vec<Finding>) {
+fn lint_patch(item: &DecodedObject<'_>, settings: &Settings, out: &mut Vec<Reported>) {
     let view =
         ObjectView { item, old: None, part: None, apply_mode: ApplyMode::default(), settings };
     let mut findings = Vec::new();
     for rule in rules::all().filter(|rule| rule.applies(true)) {
         if let RuleCheck::Object(check) = rule.check {
-            check(&view, &mut rule.reporter_of(item, &mut findings));
+            check(&view, &mut rule.object_reporter(item, &mut findings));
         }
     }
     drop_follow_up_errors(&mut findings, item, &item.refused);
@@ -325,7 +329,7 @@ fn lint_object<'a>(
     item: &'a DecodedObject<'a>,
     old: Option<&'a DecodedObject<'a>>,
     run: LintContext<'a>,
-    out: &mut Vec<Finding>,
+    out: &mut Vec<Reported>,
 ) -> bool {
     let settings = run.settings;
     let mut is_complete = true;
@@ -372,7 +376,7 @@ fn lint_object<'a>(
                 lint_cloud_profile(item, written, extension.as_ref(), old, unreadable, settings);
         }
         ObjectSpec::NamespacedCloudProfile(child) => {
-            let validated = namespaced::validate_child(
+            let validated = namespaced::validate_in_stages(
                 item,
                 child,
                 extension.as_ref(),
@@ -418,7 +422,7 @@ fn lint_object<'a>(
 fn add_conditions<'a>(
     item: &'a DecodedObject<'a>,
     decision: ObjectDecision,
-    findings: &[Finding],
+    findings: &[Reported],
     run: LintContext<'a>,
     conditions: &mut Conditions,
 ) {
@@ -430,7 +434,7 @@ fn add_conditions<'a>(
     });
     for rejection in findings.iter().filter(|finding| decisions::is_rejection(finding)) {
         let is_same =
-            |other: &Finding| other.rule == rejection.rule && other.place == rejection.place;
+            |other: &Reported| other.rule == rejection.rule && other.place == rejection.place;
         if let Some(condition) =
             decision.find_condition(item, rejection, || on_update.iter().any(is_same))
         {
@@ -442,9 +446,9 @@ fn add_conditions<'a>(
 /// Returns the warnings that a Shoot gets in addition to the `known` ones if it is created.
 fn find_creation_warnings<'a>(
     item: &'a DecodedObject<'a>,
-    known: &[Finding],
+    known: &[Reported],
     run: LintContext<'a>,
-) -> Vec<Finding> {
+) -> Vec<Reported> {
     let mut warnings = Vec::new();
     lint_object(item, None, LintContext { settings: run.creation_settings, ..run }, &mut warnings);
     warnings.retain(|warning| {
@@ -459,7 +463,7 @@ fn run_object_rules<'a>(
     item: &'a DecodedObject<'a>,
     view: &ObjectView<'_>,
     run: LintContext<'a>,
-    findings: &mut Vec<Finding>,
+    findings: &mut Vec<Reported>,
 ) -> RejectedFields {
     let incomplete = item.document.incomplete;
     let part = view.part;
@@ -470,7 +474,7 @@ fn run_object_rules<'a>(
         previous_release: run.sources.deployment().previous_release,
     };
     for rule in OBJECT_RULES.iter().filter(|rule| rule.applies(incomplete)) {
-        let mut reporter = rule.reporter_of(item, findings);
+        let mut reporter = rule.object_reporter(item, findings);
         match rule.check {
             RuleCheck::Object(check) => check(view, &mut reporter),
             RuleCheck::Used(check) => check(&used, &mut reporter),
@@ -499,7 +503,7 @@ fn lint_cloud_profile<'a>(
     old: Option<StoredProfile<'_>>,
     unreadable: UnreadableParts<'_>,
     settings: &Settings,
-) -> Vec<Finding> {
+) -> Vec<Reported> {
     let mut profile = written.clone();
     if let Some(extension) = extension {
         extension.mutate(&mut profile);
@@ -550,7 +554,7 @@ fn lint_cloud_profile<'a>(
     });
     let mut findings = Vec::new();
     for rule in rules::all().filter(|rule| rule.applies(item.document.incomplete)) {
-        let mut reporter = rule.reporter_of(item, &mut findings).rewritten(rewriting.as_ref());
+        let mut reporter = rule.object_reporter(item, &mut findings).rewritten(rewriting.as_ref());
         match (&rule.check, old) {
             (
                 RuleCheck::CloudProfile(check)
@@ -579,7 +583,7 @@ fn lint_cloud_profile<'a>(
 /// was read as an empty string. A mistyped scalar is read as intended, so only findings on its own
 /// path are dropped.
 fn drop_follow_up_errors(
-    findings: &mut Vec<Finding>,
+    findings: &mut Vec<Reported>,
     item: &DecodedObject<'_>,
     rejected: &RejectedFields,
 ) {
@@ -592,7 +596,7 @@ fn drop_follow_up_errors(
     let spans: HashSet<Span> =
         item.shape.iter().filter(is_unreadable).map(|problem| problem.span).collect();
     let covers = |path: &FieldPath| rejected.covers(relative_path(path, item).steps());
-    let follows = |finding: &Finding| {
+    let follows = |finding: &Reported| {
         spans.contains(&finding.place.span)
             || covers(&finding.field)
             || finding.needs.iter().any(covers)

@@ -8,6 +8,7 @@ use serde::Serialize;
 use crate::analysis::landscape::pairing::AmbiguousPairing;
 use crate::analysis::source_map::SourceMap;
 use crate::base::finding::{Finding, Severity};
+use crate::base::reported::{Reported, to_released};
 use crate::base::sort::StableSort as _;
 use crate::base::source::{FileId, Place, Sources};
 use crate::linter::lint::LintVerdicts;
@@ -33,6 +34,21 @@ pub struct LintOutcome {
     pub unread_users: Vec<UnreadableUser>,
     /// The verdict for each object, if `Settings::answers` is set.
     pub answers: LintVerdicts,
+}
+
+/// A [`LintOutcome`] whose findings still have their summaries.
+pub(crate) struct LintRun {
+    pub findings: Vec<Reported>,
+    /// Lacks the findings and their counts.
+    pub outcome: LintOutcome,
+}
+
+impl LintRun {
+    pub(crate) fn into_outcome(self) -> LintOutcome {
+        let mut outcome = LintOutcome { findings: to_released(self.findings), ..self.outcome };
+        outcome.recount();
+        outcome
+    }
 }
 
 impl LintOutcome {

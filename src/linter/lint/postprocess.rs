@@ -12,11 +12,13 @@ use crate::base::config::baseline::Baseline;
 use crate::base::config::{ProviderRules, Settings, selector_specificity};
 use crate::base::finding::{ErrorType, Finding, Origin, Severity, Subject};
 use crate::base::model::path::FieldPath;
+use crate::base::reported::Reported;
 use crate::base::sort::StableSort as _;
 use crate::base::source::{FileId, Sources};
+use crate::linter::lint::outcome::LintRun;
 use crate::linter::rules::{self, BaselineView, Rule, RuleCheck, RuleRole, SuppressionView};
 use crate::linter::suppress::{
-    SelectorState, Suppression, SuppressionIndex, SuppressionScope, set_anchors,
+    SelectorState, Suppression, SuppressionIndex, SuppressionScope, anchor_findings,
 };
 
 /// Builds the outcome of a run. `partial` holds the documents that were only partly validated,
@@ -25,18 +27,18 @@ pub(super) fn build_outcome(
     snapshot: &Snapshot<'_>,
     stored: &Landscape<'_>,
     partial: &BTreeSet<(FileId, usize)>,
-    mut findings: Vec<Finding>,
+    mut findings: Vec<Reported>,
     settings: &Settings,
-) -> LintOutcome {
+) -> LintRun {
     let sources = snapshot.sources;
     let landscape = snapshot.input;
     let context = snapshot.context;
     let files = landscape.files();
     let selection = &settings.choice;
-    let is_selected = |finding: &Finding| selection.shows(finding.rule, finding.place.file);
+    let is_selected = |finding: &Reported| selection.shows(finding.rule, finding.place.file);
     let all_files = [files, context.files(), stored.files()].concat();
-    let add_anchors = |findings: &mut Vec<Finding>| {
-        set_anchors(findings, all_files.iter().copied());
+    let add_anchors = |findings: &mut Vec<Reported>| {
+        anchor_findings(findings, all_files.iter().copied());
     };
     let objects = landscape.all();
     let tracked = settings.answers.then_some(&objects[..]);
@@ -52,7 +54,7 @@ pub(super) fn build_outcome(
     } else {
         SuppressionIndex::default()
     };
-    let mut ignored = suppressions.apply(&mut findings, sources);
+    let mut ignored = suppressions.remove_suppressed(&mut findings, sources);
     tracker.record_filter(&findings, FilterReason::Suppressed);
     let auditor = SuppressionAuditor {
         settings,
@@ -71,11 +73,11 @@ pub(super) fn build_outcome(
     }
     meta_findings.retain(is_selected);
     add_anchors(&mut meta_findings);
-    ignored += suppressions.apply(&mut meta_findings, sources);
+    ignored += suppressions.remove_suppressed(&mut meta_findings, sources);
     findings.append(&mut meta_findings);
     tracker.recount(&findings);
     if let Some(mut baseline) = settings.baseline.clone() {
-        ignored += baseline.apply(&mut findings);
+        ignored += baseline.remove_accepted(&mut findings);
         tracker.record_filter(&findings, FilterReason::Suppressed);
         auditor.report_stale_entries(&baseline, &mut meta_findings);
         meta_findings.retain(is_selected);
@@ -89,7 +91,7 @@ pub(super) fn build_outcome(
     }
     let not_shown = hide_below_level(&mut findings, settings);
     tracker.record_filter(&findings, FilterReason::NotSelected);
-    rules::causes::link_causes(
+    rules::causes::link_reported_causes(
         &mut findings,
         all_files.iter().copied(),
         objects.iter().copied().chain(&landscape.patches),
@@ -113,28 +115,26 @@ pub(super) fn build_outcome(
             crowded.insert(item.file);
         }
     }
-    let mut outcome = LintOutcome {
+    let outcome = LintOutcome {
         crowded,
         answers: tracker.finish(&findings),
-        findings,
         summary,
         files: files.iter().map(|file| file.file).collect(),
         skipped,
         readers: count_parsers(files),
         ..LintOutcome::default()
     };
-    outcome.recount();
-    outcome
+    LintRun { findings, outcome }
 }
 
 /// Drops `namespaced/shadowed-entry` findings for entries that admission rejects anyway.
-fn drop_rejected_shadows(findings: &mut Vec<Finding>) {
-    let shadows = |finding: &Finding| rules::role(finding.rule) == Some(RuleRole::Shadow);
-    let entry = |finding: &Finding| {
+fn drop_rejected_shadows(findings: &mut Vec<Reported>) {
+    let shadows = |finding: &Reported| rules::role(finding.rule) == Some(RuleRole::Shadow);
+    let entry = |finding: &Reported| {
         let entry = finding.field.parent()?;
         Some((finding.place.file, entry))
     };
-    let forbidden = |finding: &&Finding| {
+    let forbidden = |finding: &&Reported| {
         finding.origin == Origin::Admission && finding.error_type == Some(ErrorType::Forbidden)
     };
     if findings.iter().any(shadows) {
@@ -147,7 +147,7 @@ fn drop_rejected_shadows(findings: &mut Vec<Finding>) {
 }
 
 /// Removes and counts the findings below the minimum severity.
-fn hide_below_level(findings: &mut Vec<Finding>, settings: &Settings) -> NotShown {
+fn hide_below_level(findings: &mut Vec<Reported>, settings: &Settings) -> NotShown {
     let mut count = NotShown::default();
     findings.retain(|finding| {
         let shown = finding.severity >= settings.level
@@ -165,8 +165,8 @@ fn hide_below_level(findings: &mut Vec<Finding>, settings: &Settings) -> NotShow
 }
 
 /// Sorts by file name, document, position and rule. Consequences come after their cause.
-pub(crate) fn sort_findings(findings: &mut [Finding], sources: &Sources) {
-    let key = |finding: &Finding| {
+pub(crate) fn sort_findings(findings: &mut [Reported], sources: &Sources) {
+    let key = |finding: &Reported| {
         let file = sources.get(finding.place.file).name();
         let position = (finding.subject.document, finding.place.span);
         (file, position, finding.follows, finding.rule)
@@ -203,7 +203,7 @@ fn list_skipped_documents(landscape: &Landscape<'_>) -> Vec<SkippedDocument> {
     foreign.collect()
 }
 
-fn run_suppression_rules(suppression: &Suppression, sources: &Sources, out: &mut Vec<Finding>) {
+fn run_suppression_rules(suppression: &Suppression, sources: &Sources, out: &mut Vec<Reported>) {
     let file = suppression.place.file;
     let subject = match &suppression.reach {
         SuppressionScope::Object { subject, .. } => Arc::clone(subject),
@@ -214,7 +214,7 @@ fn run_suppression_rules(suppression: &Suppression, sources: &Sources, out: &mut
     let view = SuppressionView { silence: suppression, source: sources.get(file) };
     for rule in rules::all() {
         if let RuleCheck::Silence(check) = rule.check {
-            check(&view, &mut rule.reporter(file, &subject, &FieldPath::ROOT, out));
+            check(&view, &mut rule.text_reporter(file, &subject, &FieldPath::ROOT, out));
         }
     }
 }
@@ -277,7 +277,7 @@ impl SuppressionAuditor<'_> {
     }
 
     /// Reports the entries of a baseline that match no finding.
-    fn report_stale_entries(&self, baseline: &Baseline, out: &mut Vec<Finding>) {
+    fn report_stale_entries(&self, baseline: &Baseline, out: &mut Vec<Reported>) {
         let subject = Arc::new(Subject::default());
         let is_checked = baseline.names.iter().filter(|(file, _)| self.files.contains(file));
         let named: HashMap<&str, FileId> =
@@ -300,7 +300,7 @@ impl SuppressionAuditor<'_> {
                 if let RuleCheck::Baseline(check) = rule.check {
                     check(
                         &view,
-                        &mut rule.reporter(baseline.file, &subject, &FieldPath::ROOT, out),
+                        &mut rule.text_reporter(baseline.file, &subject, &FieldPath::ROOT, out),
                     );
                 }
             }

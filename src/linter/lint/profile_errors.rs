@@ -20,6 +20,7 @@ use crate::base::config::{Operation, Settings};
 use crate::base::finding::{ErrorType, Finding, Origin};
 use crate::base::model::object::ObjectKind;
 use crate::base::model::path::{FieldPath, Path};
+use crate::base::reported::Reported;
 use crate::base::sort::StableSort as _;
 use crate::base::threads;
 use crate::base::yaml::{NodeId, Tree};
@@ -96,7 +97,7 @@ fn find_rejections<'a>(
     snapshot: &Snapshot<'a>,
     items: &[&'a DecodedObject<'a>],
     settings: &Settings,
-) -> Vec<Vec<Finding>> {
+) -> Vec<Vec<Reported>> {
     let settings = &Settings {
         gates: settings.gates,
         operation: Operation::Update,
@@ -144,7 +145,7 @@ fn find_rejections<'a>(
 
 fn convert_findings<'a>(
     item: &'a DecodedObject<'a>,
-    findings: &[Finding],
+    findings: &[Reported],
     snapshot: &Snapshot<'a>,
 ) -> Vec<ProfileError> {
     if findings.is_empty() {
@@ -155,7 +156,7 @@ fn convert_findings<'a>(
     collect_fields(&item.document.tree, item.object.node, &Path::ROOT, &mut fields);
     let underived = LazyCell::new(|| list_underived_versions(item, snapshot));
     let is_child = item.object.kind == ObjectKind::NamespacedCloudProfile;
-    let convert = |finding: &Finding| {
+    let convert = |finding: &Reported| {
         let written = &fields[&finding.place.span.start];
         let paths = list_invalid_fields(item, finding, written);
         let locate = |path: &FieldPath| ErrorScope::locate(item.cursor(), path.steps(), is_child);
@@ -210,7 +211,7 @@ fn list_underived_versions<'a>(
 }
 
 /// Decoding errors in `providerConfig` have the origin `Provider`, so this goes by the rule.
-fn is_decoding_error(finding: &Finding) -> bool {
+fn is_decoding_error(finding: &Reported) -> bool {
     rules::find(finding.rule).is_some_and(|rule| rule.origin == Origin::Decode)
 }
 
@@ -218,7 +219,7 @@ fn is_decoding_error(finding: &Finding) -> bool {
 /// which is more reliable than the path that Gardener reports after merging or converting.
 fn list_invalid_fields(
     item: &DecodedObject<'_>,
-    finding: &Finding,
+    finding: &Reported,
     written: &[FieldPath],
 ) -> Vec<FieldPath> {
     let field = relative_path(&finding.field, item);

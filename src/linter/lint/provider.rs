@@ -9,6 +9,7 @@ use crate::base::config::{Operation, Settings};
 use crate::base::finding::Finding;
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::path::FieldPath;
+use crate::base::reported::Reported;
 use crate::base::source::Place;
 use crate::gardener::capability::{Vocabulary, worker};
 use crate::gardener::matching::Matcher;
@@ -61,7 +62,7 @@ pub(super) fn validate_profile_config<'a>(
     view: &ProfileView<'a>,
     extension: &'a ProfileExtension<'a>,
     mutated: Option<&'a CloudProfile<'a>>,
-) -> Vec<Finding> {
+) -> Vec<Reported> {
     let (item, Some(matcher)) = (view.item, view.matcher) else {
         return Vec::new();
     };
@@ -146,7 +147,7 @@ pub(super) fn validate_child_config(
     matcher: &Matcher<'_, '_>,
     extension: &ProfileExtension<'_>,
     parent_context: ParentContext<'_>,
-) -> Vec<Finding> {
+) -> Vec<Reported> {
     let parent = family.parent;
     let whole = matcher.profile();
     let parent_core = add_previews(&parent.profile, own.settings);
@@ -181,19 +182,19 @@ pub(super) fn validate_child_config(
 fn run_provider_rules(
     view: &ProviderConfigView<'_>,
     parent_context: Option<ParentContext<'_>>,
-) -> Vec<Finding> {
+) -> Vec<Reported> {
     let item = view.item;
     let mut findings = Vec::new();
     let applies = |rule: &Rule| rule.applies(item.document.incomplete);
     for (rule, rejection) in errors::report_errors(view) {
         if applies(rule) {
-            let mut reporter = rule.reporter_of(item, &mut findings).among(parent_context);
+            let mut reporter = rule.object_reporter(item, &mut findings).among(parent_context);
             reporter.report(rejection);
         }
     }
     for rule in rules::all().filter(|rule| applies(rule)) {
         if let RuleCheck::Provided(check) = rule.check {
-            check(view, &mut rule.reporter_of(item, &mut findings).among(parent_context));
+            check(view, &mut rule.object_reporter(item, &mut findings).among(parent_context));
         }
     }
     // Errors without a type are decoding errors, whose stage depends on the extension's webhooks.

@@ -11,8 +11,10 @@ use crate::analysis::neighbors::Neighbors;
 use crate::analysis::resolution::projects::ProjectNames;
 use crate::base::config::Settings;
 use crate::base::finding::Finding;
+use crate::base::reported::Reported;
 use crate::base::revisions::Revisions;
 use crate::base::source::Sources;
+use crate::linter::lint::outcome::LintRun;
 use crate::linter::neighbors::{NeighborScope, check_neighbors};
 
 /// The files to lint, by role.
@@ -77,17 +79,20 @@ impl<'a> LintRequest<'a> {
     pub(crate) fn run_with(
         self,
         progress: &mut dyn FnMut(usize, usize),
-        revise: &dyn Fn(&LintedUpdate<'_>, &mut Vec<Finding>),
+        revise: &dyn Fn(&LintedUpdate<'_>, &mut Vec<Reported>),
     ) -> LintOutcome {
-        let (outcome, _) = self.execute(None, progress, revise);
-        outcome
+        let (run, _) = self.execute(None, progress, revise);
+        run.into_outcome()
+    }
+
+    /// Like [`Self::run`], but returns only the findings, with their summaries.
+    pub(crate) fn list_findings(self) -> Vec<Reported> {
+        let (run, _) = self.execute(None, &mut |_, _| {}, &|_, _| {});
+        run.findings
     }
 
     /// Lints the new revision of a change that has been simulated.
-    pub(crate) fn run_with_decisions(
-        self,
-        decisions: DecisionLookup<'_>,
-    ) -> (LintOutcome, Conditions) {
+    pub(crate) fn run_with_decisions(self, decisions: DecisionLookup<'_>) -> (LintRun, Conditions) {
         self.execute(Some(decisions), &mut |_, _| {}, &|_, _| {})
     }
 
@@ -95,8 +100,8 @@ impl<'a> LintRequest<'a> {
         self,
         decisions: Option<DecisionLookup<'_>>,
         progress: &mut dyn FnMut(usize, usize),
-        revise: &dyn Fn(&LintedUpdate<'_>, &mut Vec<Finding>),
-    ) -> (LintOutcome, Conditions) {
+        revise: &dyn Fn(&LintedUpdate<'_>, &mut Vec<Reported>),
+    ) -> (LintRun, Conditions) {
         let sources = self.sources;
         let settings = self.settings;
         let known = self.pairing;
@@ -146,7 +151,7 @@ impl<'a> LintRequest<'a> {
         (summarize_findings(checked, &snapshot, &stored, &pairs, settings), conditions)
     }
 
-    fn check_neighbors(self, input: &Landscape<'_>) -> Vec<Finding> {
+    fn check_neighbors(self, input: &Landscape<'_>) -> Vec<Reported> {
         let files: HashSet<_> = self.input.iter().map(|file| file.file).collect();
         let objects = input.items.iter();
         let scope = NeighborScope::Files(&files);

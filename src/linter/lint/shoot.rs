@@ -20,6 +20,7 @@ use crate::base::config::{Deployment, Operation, Settings};
 use crate::base::finding::{Finding, Stage};
 use crate::base::model::shoot::Shoot;
 use crate::base::model::time::Time;
+use crate::base::reported::Reported;
 use crate::gardener::maintenance::{Maintenance, PlanCache};
 use crate::gardener::shoot::{
     self, AdmissionRequest, ExtensionInputs, ImageLookupCache, PreviousShoot, ProfileAvailability,
@@ -160,7 +161,7 @@ pub(super) fn lint_shoot<'a>(
     profiles: ShootLintContext<'a>,
     settings: &'a Settings,
     (deployment, undecodable): (&Deployment, &RejectedFields),
-    findings: &mut Vec<Finding>,
+    findings: &mut Vec<Reported>,
 ) {
     // Fields that look missing may follow the syntax error.
     if item.document.incomplete {
@@ -250,7 +251,7 @@ pub(super) fn lint_shoot<'a>(
 
     for rule in SHOOT_RULES.iter() {
         if let RuleCheck::Shoot(check) = rule.check {
-            check(&view, &mut rule.reporter_of(item, findings));
+            check(&view, &mut rule.object_reporter(item, findings));
         }
     }
     add_errors_of_readable_part(&view, stored, profiles, findings);
@@ -261,7 +262,7 @@ fn add_errors_of_readable_part<'v, 'a: 'v>(
     view: &ShootView<'v>,
     stored: Option<(&'a DecodedObject<'a>, &Shoot<'a>)>,
     profiles: ShootLintContext<'a>,
-    findings: &mut Vec<Finding>,
+    findings: &mut Vec<Reported>,
 ) {
     let ProfileLookup::Unread { rest: Some((effective, catalog)), .. } = view.profile else {
         return;
@@ -285,7 +286,7 @@ fn add_errors_of_readable_part<'v, 'a: 'v>(
         planned: None,
         ..*view
     };
-    let key = |finding: &Finding| (finding.field.clone(), finding.error_type);
+    let key = |finding: &Reported| (finding.field.clone(), finding.error_type);
     let reported: HashSet<_> = findings.iter().map(key).collect();
     findings.extend(
         errors_to_findings(&view).into_iter().filter(|finding| !reported.contains(&key(finding))),
@@ -293,7 +294,7 @@ fn add_errors_of_readable_part<'v, 'a: 'v>(
 }
 
 /// Converts a Shoot's validation errors into findings, stage by stage.
-fn errors_to_findings<'a>(view: &ShootView<'a>) -> Vec<Finding> {
+fn errors_to_findings<'a>(view: &ShootView<'a>) -> Vec<Reported> {
     let item = view.item;
     let admitted = view.judged;
     let convert = |errors: &'a [ShootError<'a>]| {
@@ -301,7 +302,7 @@ fn errors_to_findings<'a>(view: &ShootView<'a>) -> Vec<Finding> {
         for (rule, report) in
             errors.iter().filter_map(|error| shoot_errors::report_error(view, error))
         {
-            rule.reporter_of(item, &mut findings).report(report);
+            rule.object_reporter(item, &mut findings).report(report);
         }
         findings.into_iter()
     };
@@ -310,7 +311,7 @@ fn errors_to_findings<'a>(view: &ShootView<'a>) -> Vec<Finding> {
         .chain(convert(&admitted.statics))
         .chain(convert(&admitted.admission))
         .chain(convert(view.of_extension))
-        .chain(convert(&admitted.afterwards).map(Finding::deferred))
+        .chain(convert(&admitted.afterwards).map(Reported::deferred))
         .collect()
 }
 

@@ -7,6 +7,7 @@ use crate::analysis::messages::rejections::describe_rejection;
 use crate::base::finding::{Finding, Origin, Severity};
 use crate::base::model::path::FieldPath;
 use crate::base::model::shoot::Shoot;
+use crate::base::reported::Reported;
 use crate::gardener::maintenance::SimulatedWindow;
 use crate::gardener::shoot::{ImageLookupCache, Rejection, RejectionCause, TypeName};
 use crate::linter::rules::shoot::view::ProfileLookup;
@@ -19,7 +20,7 @@ pub(super) fn add_forecast_warnings<'a>(
     view: &ShootView<'a>,
     images: Option<&ImageLookupCache<'a, 'a>>,
     is_rejected: bool,
-    findings: &mut Vec<Finding>,
+    findings: &mut Vec<Reported>,
 ) {
     let (ProfileLookup::Known(profile, catalog), Some(maintenance), Some(planned)) =
         (view.profile, view.maintenance, &view.planned)
@@ -37,7 +38,7 @@ pub(super) fn add_forecast_warnings<'a>(
         return;
     }
     // A manifest's own errors already cover this. Those of a Shoot from `--stored` are not shown.
-    let is_reported = |finding: &Finding| {
+    let is_reported = |finding: &Reported| {
         finding.severity == Severity::Error
             && matches!(finding.origin, Origin::Admission | Origin::Provider)
     };
@@ -55,7 +56,7 @@ pub(super) fn add_forecast_warnings<'a>(
             "restore the profile entry, or fix the Shoot in its next update. Until then, \
              maintenance fails too",
         );
-        cannot_be_updated::RULE.reporter_of(item, findings).report(report);
+        cannot_be_updated::RULE.object_reporter(item, findings).report(report);
     }
     if is_forced && blockers.is_empty() {
         let window = SimulatedWindow {
@@ -69,7 +70,7 @@ pub(super) fn add_forecast_warnings<'a>(
             let report = report_rejection(shoot, rejection, effect).help(
                 "no version changes until this is fixed; `cpcap maintain` shows the planned update",
             );
-            failing_maintenance::RULE.reporter_of(item, findings).report(report);
+            failing_maintenance::RULE.object_reporter(item, findings).report(report);
         }
     }
 }

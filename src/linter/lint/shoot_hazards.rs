@@ -2,6 +2,7 @@
 
 use crate::analysis::landscape::DecodedObject;
 use crate::base::finding::{Finding, Severity};
+use crate::base::reported::Reported;
 use crate::gardener::shoot::validation::Hazard;
 use crate::linter::rules::shoot::hazards::hazard_rule;
 use crate::linter::rules::shoot::violations::report_violation_as;
@@ -10,12 +11,12 @@ use crate::linter::rules::shoot::violations::report_violation_as;
 pub(super) fn add_hazards(
     item: &DecodedObject<'_>,
     hazards: &[Hazard],
-    findings: &mut Vec<Finding>,
+    findings: &mut Vec<Reported>,
 ) {
     for Hazard { kind, warning } in hazards {
         let own = findings.iter().rev();
         let mut own = own.take_while(|finding| finding.subject == *item.subject());
-        let is_rejection = |finding: &Finding| {
+        let is_rejection = |finding: &Reported| {
             finding.severity == Severity::Error
                 && (finding.place.span == warning.span || finding.field == warning.manifest_path)
         };

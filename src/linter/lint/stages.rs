@@ -2,14 +2,15 @@
 //! later stages and marks them as deferred.
 
 use crate::base::finding::{Finding, Severity, Stage};
+use crate::base::reported::Reported;
 
 /// Appends an object's findings to `out`, marking those after the first failing stage. Decoding and
 /// profile metadata errors defer nothing: recorded responses list them with other errors.
-pub(super) fn defer_later_stages(findings: Vec<Finding>, out: &mut Vec<Finding>) {
-    let failing_stage = |finding: &Finding| -> Option<Stage> {
+pub(super) fn defer_later_stages(findings: Vec<Reported>, out: &mut Vec<Reported>) {
+    let failing_stage = |finding: &Reported| -> Option<Stage> {
         finding.stage.filter(|_| finding.severity == Severity::Error && !finding.afterwards)
     };
-    let defers = |finding: &&Finding| {
+    let defers = |finding: &&Reported| {
         finding.stage != Some(Stage::Decoding)
             && (finding.field.after(["metadata"]).is_none() || finding.subject.kind() == "Shoot")
     };

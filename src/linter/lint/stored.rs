@@ -3,15 +3,21 @@
 use std::collections::HashSet;
 
 use crate::analysis::landscape::InputFile;
+use crate::analysis::landscape::parse_files;
 use crate::base::config::{Operation, Settings};
 use crate::base::finding::Finding;
 use crate::base::model::object::ObjectKind;
+use crate::base::reported::Reported;
 use crate::base::source::Sources;
-use crate::linter::lint::{lint_with_context, take_upgrade_findings};
+use crate::linter::lint::{LintRequest, take_upgrade_findings};
 use crate::linter::rules::shoot::cannot_be_updated;
 
 /// Returns all findings about the stored Shoots among `files`.
-fn lint_stored_shoots(sources: &Sources, files: &[InputFile], settings: &Settings) -> Vec<Finding> {
+fn lint_stored_shoots(
+    sources: &Sources,
+    files: &[InputFile],
+    settings: &Settings,
+) -> Vec<Reported> {
     let (shoots, others): (Vec<InputFile>, Vec<InputFile>) =
         files.iter().partition(|input| sources.get(input.file).has_stored_shoots());
     if shoots.is_empty() {
@@ -24,7 +30,9 @@ fn lint_stored_shoots(sources: &Sources, files: &[InputFile], settings: &Setting
     for export in &shoots {
         sources.link_manifests(export.file, HashSet::new());
     }
-    let mut findings = lint_with_context(&sources, &shoots, &others, &[], &settings).findings;
+    let files = [&shoots, &others].map(|inputs| parse_files(&sources, inputs));
+    let [input, context] = files.each_ref().map(Vec::from_iter);
+    let mut findings = LintRequest::new(&sources, &input, &context, &settings).list_findings();
     findings.retain(|finding| finding.subject.kind() == ObjectKind::Shoot.as_str());
     for finding in &mut findings {
         finding.fix = None;
@@ -37,7 +45,7 @@ pub(crate) fn find_stored_upgrade_blockers(
     sources: &Sources,
     files: &[InputFile],
     settings: &Settings,
-) -> Vec<Finding> {
+) -> Vec<Reported> {
     let has_target = sources.deployment().target_kubernetes.is_some();
     let mut findings = lint_stored_shoots(sources, files, settings);
     findings.retain(|finding| {
@@ -52,16 +60,16 @@ pub(crate) fn find_stored_release_findings(
     before: (&Sources, &Settings),
     after: (&Sources, &Settings),
     files: &[InputFile],
-) -> Vec<Finding> {
+) -> Vec<Reported> {
     let [existing, mut findings] =
         [before, after].map(|(sources, settings)| lint_stored_shoots(sources, files, settings));
     take_upgrade_findings(&existing, &mut findings, after.0.deployment())
 }
 
 /// Adds findings about stored Shoots, except those that their manifests have too.
-pub(crate) fn add_stored_findings(findings: &mut Vec<Finding>, mut stored: Vec<Finding>) {
+pub(crate) fn add_stored_findings(findings: &mut Vec<Reported>, mut stored: Vec<Reported>) {
     let key =
-        |finding: &Finding| (finding.rule, finding.subject.qualified(), finding.field.clone());
+        |finding: &Reported| (finding.rule, finding.subject.qualified(), finding.field.clone());
     let reported: HashSet<_> = findings.iter().map(key).collect();
     stored.retain(|finding| !reported.contains(&key(finding)));
     findings.append(&mut stored);

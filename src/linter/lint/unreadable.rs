@@ -8,6 +8,7 @@ use crate::analysis::uses::required_fields::unreadable_reference;
 use crate::base::finding::{Finding, Origin};
 use crate::base::model::object::ObjectKind;
 use crate::base::model::path::FieldPath;
+use crate::base::reported::Reported;
 use crate::linter::rules::{self, Rule, RuleScope};
 
 /// The unreadable fields of an object, its parent and its stored revision.
@@ -38,7 +39,7 @@ const PRESENCE_RULES: [&str; 4] = [
 
 /// Whether a finding holds for every value of its field. Shoot validation skips the checks of these
 /// rules that read an unknown value.
-pub(super) fn is_about_presence(finding: &Finding, item: &DecodedObject<'_>) -> bool {
+pub(super) fn is_about_presence(finding: &Reported, item: &DecodedObject<'_>) -> bool {
     PRESENCE_RULES.contains(&finding.rule)
         && !item.unread.is_empty()
         && item.document.readable()
@@ -55,7 +56,7 @@ impl UnreadableParts<'_> {
     }
 
     /// Drops the findings that an unreadable value could invalidate.
-    pub(super) fn retain_certain(self, findings: &mut Vec<Finding>) {
+    pub(super) fn retain_certain(self, findings: &mut Vec<Reported>) {
         if !self.is_empty() {
             findings.retain(|finding| finding.origin == Origin::Decode || self.is_certain(finding));
         }
@@ -75,7 +76,7 @@ impl UnreadableParts<'_> {
         }
     }
 
-    fn is_certain(self, finding: &Finding) -> bool {
+    fn is_certain(self, finding: &Reported) -> bool {
         let Some(rule) = rules::find(finding.rule) else {
             return true;
         };

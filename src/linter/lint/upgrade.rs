@@ -4,16 +4,17 @@ use std::collections::HashSet;
 
 use crate::base::config::Deployment;
 use crate::base::finding::Finding;
+use crate::base::reported::Reported;
 
 /// Removes and returns the findings that the same files did not have `before` moving to `target`.
 pub(crate) fn take_upgrade_findings(
-    before: &[Finding],
-    after: &mut Vec<Finding>,
+    before: &[Reported],
+    after: &mut Vec<Reported>,
     target: &Deployment,
-) -> Vec<Finding> {
-    let key = |finding: &Finding| (finding.rule, finding.place, finding.field.clone());
+) -> Vec<Reported> {
+    let key = |finding: &Reported| (finding.rule, finding.place, finding.field.clone());
     let existing: HashSet<_> = before.iter().map(key).collect();
-    let mut caused: Vec<Finding> =
+    let mut caused: Vec<Reported> =
         after.extract_if(.., |finding| !existing.contains(&key(finding))).collect();
     let cause = if target.previous_release.is_some() {
         format!("after the switch to {}", target.release)

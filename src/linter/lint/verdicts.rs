@@ -5,6 +5,7 @@ use std::collections::HashMap;
 use crate::analysis::landscape::DecodedObject;
 use crate::base::finding::{Finding, Severity, SubjectId};
 use crate::base::model::path::FieldPath;
+use crate::base::reported::Reported;
 use crate::base::source::FileId;
 
 /// The verdict for an object, based on default severities and before any filtering or suppression.
@@ -78,7 +79,7 @@ pub(super) struct FindingTracker {
 
 impl FindingTracker {
     /// Starts tracking. Pass `None` to disable the tracker.
-    pub(crate) fn new(items: Option<&[&DecodedObject<'_>]>, findings: &[Finding]) -> Self {
+    pub(crate) fn new(items: Option<&[&DecodedObject<'_>]>, findings: &[Reported]) -> Self {
         let mut new = Self {
             is_enabled: items.is_some(),
             verdicts: LintVerdicts::default(),
@@ -116,7 +117,7 @@ impl FindingTracker {
         new
     }
 
-    fn find_object(&self, finding: &Finding) -> Option<usize> {
+    fn find_object(&self, finding: &Reported) -> Option<usize> {
         let subject = &finding.subject;
         let by_document = || {
             let document = (finding.place.file, subject.document);
@@ -127,7 +128,7 @@ impl FindingTracker {
         named.or_else(by_document)
     }
 
-    fn count(&self, findings: &[Finding]) -> (Vec<usize>, usize) {
+    fn count(&self, findings: &[Reported]) -> (Vec<usize>, usize) {
         let mut counts = vec![0; self.verdicts.of_objects.len()];
         let mut others = 0;
         for finding in findings {
@@ -140,7 +141,7 @@ impl FindingTracker {
     }
 
     /// Records the findings that a filter removed.
-    pub(crate) fn record_filter(&mut self, findings: &[Finding], step: FilterReason) {
+    pub(crate) fn record_filter(&mut self, findings: &[Reported], step: FilterReason) {
         if !self.is_enabled {
             return;
         }
@@ -162,14 +163,14 @@ impl FindingTracker {
     }
 
     /// Recounts after an internal step, without recording anything as filtered out.
-    pub(crate) fn recount(&mut self, findings: &[Finding]) {
+    pub(crate) fn recount(&mut self, findings: &[Reported]) {
         if self.is_enabled {
             self.remaining = self.count(findings);
         }
     }
 
     /// Links the remaining findings to their objects and returns the verdicts.
-    pub(crate) fn finish(mut self, findings: &[Finding]) -> LintVerdicts {
+    pub(crate) fn finish(mut self, findings: &[Reported]) -> LintVerdicts {
         for (position, finding) in findings.iter().enumerate() {
             if let Some(index) = self.find_object(finding) {
                 self.verdicts.of_objects[index].findings.push(position);

@@ -8,6 +8,7 @@ use crate::analysis::neighbors::ObjectIndex;
 use crate::analysis::neighbors::object::{InputObject, literal};
 use crate::analysis::neighbors::references::ShootReference;
 use crate::base::finding::{Finding, Origin};
+use crate::base::reported::Reported;
 use crate::linter::rules::FindingBuilder;
 use crate::linter::rules::shoot::other_provider_type::RULE;
 
@@ -44,7 +45,7 @@ fn find_mismatch<'a>(
     Some(Mismatch { binding, binding_type, shoot_type, is_in_binding })
 }
 
-pub(super) fn check_bindings(check: NeighborCheck<'_, '_>, out: &mut Vec<Finding>) {
+pub(super) fn check_bindings(check: NeighborCheck<'_, '_>, out: &mut Vec<Reported>) {
     let neighbors = check.neighbors;
     for reference in [ShootReference::CREDENTIALS_BINDING, ShootReference::SECRET_BINDING] {
         let has_bindings = |index: &ObjectIndex<'_>| {
@@ -60,7 +61,7 @@ pub(super) fn check_bindings(check: NeighborCheck<'_, '_>, out: &mut Vec<Finding
                 && check.covers(!neighbors.keeps(shoot, reference.path))
             {
                 let report = describe_in_shoot(shoot, reference, &mismatch);
-                RULE.reporter_of(item, out).report(report);
+                RULE.object_reporter(item, out).report(report);
             }
         }
         // The API server does not compare a binding with the Shoots that use it.

@@ -11,6 +11,7 @@ use crate::base::finding::{ErrorType, Finding, Origin, Severity};
 use crate::base::model::cursor::Cursor;
 use crate::base::model::path::FieldPath;
 use crate::base::release::Behavior;
+use crate::base::reported::Reported;
 use crate::base::sort::StableSort as _;
 use crate::gardener::shoot::unmanaged;
 use crate::linter::rules::FindingBuilder;
@@ -25,7 +26,7 @@ fn parent_domains(domain: &str) -> impl Iterator<Item = &str> {
 }
 
 /// Reports each Shoot whose domain overlaps that of an older Shoot, or of an earlier manifest.
-pub(super) fn check_domains(check: NeighborCheck<'_, '_>, out: &mut Vec<Finding>) {
+pub(super) fn check_domains(check: NeighborCheck<'_, '_>, out: &mut Vec<Reported>) {
     let neighbors = check.neighbors;
     // The positions of the undecided Shoots, by their domain and by its parents.
     let mut by_domain: HashMap<&str, Vec<usize>> = HashMap::new();
@@ -83,7 +84,7 @@ fn report_overlap<'a>(
     check: NeighborCheck<'_, 'a>,
     item: &'a DecodedObject<'a>,
     owner: InputObject<'a>,
-    out: &mut Vec<Finding>,
+    out: &mut Vec<Reported>,
 ) {
     let neighbors = check.neighbors;
     let shoot = InputObject::from(item);
@@ -128,7 +129,7 @@ fn report_overlap<'a>(
         .value(*domain)
         .also_in(owner.place(taken.span), "used here")
         .help("choose a domain that is neither above nor below that of another Shoot, or omit the field to get a default domain");
-    domain_in_use::RULE.reporter_of(item, out).report(report);
+    domain_in_use::RULE.object_reporter(item, out).report(report);
 }
 
 fn is_unmanaged(provider: Cursor<'_>) -> bool {
@@ -163,7 +164,7 @@ fn find_default_domain<'a>(
 }
 
 /// Reports the Shoots that get a primary DNS provider although they have a default domain.
-pub(super) fn check_primary_providers<'a>(check: NeighborCheck<'_, 'a>, out: &mut Vec<Finding>) {
+pub(super) fn check_primary_providers<'a>(check: NeighborCheck<'_, 'a>, out: &mut Vec<Reported>) {
     let neighbors = check.neighbors;
     let mut default_domains: Option<HashSet<&str>> = None;
     for item in check.shoots {
@@ -226,6 +227,6 @@ pub(super) fn check_primary_providers<'a>(check: NeighborCheck<'_, 'a>, out: &mu
             report.origin(Origin::Documented).severity(Severity::Warning)
         };
         let rule = &conflicting_settings::RULE;
-        rule.reporter_of(item, out).report(report);
+        rule.object_reporter(item, out).report(report);
     }
 }

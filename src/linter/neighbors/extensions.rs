@@ -13,6 +13,7 @@ use crate::analysis::neighbors::references::{
     list_registered_types, list_required_types,
 };
 use crate::base::finding::Finding;
+use crate::base::reported::Reported;
 use crate::linter::rules::FindingBuilder;
 use crate::linter::rules::shoot::unregistered_type::RULE;
 
@@ -49,7 +50,7 @@ fn list_all_types<'a>(neighbors: &Neighbors<'a>) -> Option<Vec<ExtensionType<'a>
     Some(types)
 }
 
-pub(super) fn check_extension_types(check: NeighborCheck<'_, '_>, out: &mut Vec<Finding>) {
+pub(super) fn check_extension_types(check: NeighborCheck<'_, '_>, out: &mut Vec<Reported>) {
     let neighbors = check.neighbors;
     let Some(types) = list_all_types(neighbors) else {
         return;
@@ -98,6 +99,6 @@ pub(super) fn check_extension_types(check: NeighborCheck<'_, '_>, out: &mut Vec<
         let report = FindingBuilder::new(used.span, used.path, message)
             .value(name)
             .help("use a registered type, or ask the operator to install the extension first");
-        RULE.reporter_of(item, out).report(report);
+        RULE.object_reporter(item, out).report(report);
     }
 }

@@ -14,6 +14,7 @@ use crate::analysis::neighbors::Neighbors;
 use crate::analysis::neighbors::object::InputObject;
 use crate::base::finding::Finding;
 use crate::base::model::object::ObjectKind;
+use crate::base::reported::Reported;
 use crate::base::source::FileId;
 use crate::linter::rules::{FindingBuilder, Rule};
 
@@ -31,7 +32,7 @@ pub(crate) fn check_neighbors<'a>(
     objects: impl Iterator<Item = &'a DecodedObject<'a>>,
     neighbors: &Neighbors<'a>,
     scope: NeighborScope<'_>,
-) -> Vec<Finding> {
+) -> Vec<Reported> {
     let is_checked = |item: &&DecodedObject<'_>| {
         item.object.kind == ObjectKind::Shoot
             && item.document.readable()
@@ -84,7 +85,7 @@ fn report_in(
     object: InputObject<'_>,
     rule: &'static Rule,
     report: FindingBuilder,
-    out: &mut Vec<Finding>,
+    out: &mut Vec<Reported>,
 ) {
-    rule.reporter(object.file, &object.subject(), &object.prefix(), out).report(report);
+    rule.text_reporter(object.file, &object.subject(), &object.prefix(), out).report(report);
 }

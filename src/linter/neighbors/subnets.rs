@@ -9,6 +9,7 @@ use crate::analysis::neighbors::object::{InputObject, literal};
 use crate::base::finding::Finding;
 use crate::base::model::cursor::Cursor;
 use crate::base::model::path::FieldPath;
+use crate::base::reported::Reported;
 use crate::base::sort::StableSort as _;
 use crate::gardener::apply::field_at;
 use crate::gardener::shoot::validation::{Cidr, NetworkLayout, SubnetField};
@@ -142,7 +143,7 @@ impl<'a> ClaimedRange<'_, 'a> {
 }
 
 /// Reports each Shoot whose ranges overlap those of an older Shoot, or of an earlier manifest.
-pub(super) fn check_shared_networks(check: NeighborCheck<'_, '_>, out: &mut Vec<Finding>) {
+pub(super) fn check_shared_networks(check: NeighborCheck<'_, '_>, out: &mut Vec<Reported>) {
     if check.shoots.is_empty() || matches!(check.scope, NeighborScope::Change) {
         return;
     }
@@ -162,7 +163,7 @@ pub(super) fn check_shared_networks(check: NeighborCheck<'_, '_>, out: &mut Vec<
     for item in check.shoots {
         if let Some(report) = overlaps.remove(&InputObject::from(*item).id()) {
             let rule = &unusable_network_range::RULE;
-            rule.reporter_of(item, out).report(report);
+            rule.object_reporter(item, out).report(report);
         }
     }
 }

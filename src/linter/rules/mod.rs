@@ -49,11 +49,13 @@ use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::path::{FieldPath, Path};
 use crate::base::model::time::Time;
 use crate::base::release::GardenerRelease;
+use crate::base::reported::Reported;
 use crate::base::source::{FileId, Source, Span};
 use crate::base::yaml::YamlDocument;
 use crate::gardener::capability::Vocabulary;
 use crate::gardener::matching::Matcher;
 use crate::gardener::provider::part::ProviderConfigSection as ProviderPart;
+use crate::linter::rules::report::FindingSink;
 use crate::linter::suppress::Suppression;
 
 pub use dependencies::FieldDependencies;
@@ -484,7 +486,13 @@ impl Rule {
         item: &'a DecodedObject<'_>,
         out: &'a mut Vec<Finding>,
     ) -> Reporter<'a> {
-        Reporter::new(self, item.file, FindingTarget::Object(item), &item.object.prefix, out)
+        Reporter::new(
+            self,
+            item.file,
+            FindingTarget::Object(item),
+            &item.object.prefix,
+            FindingSink::Released(out),
+        )
     }
 
     /// Creates a reporter for findings about a file or document.
@@ -496,7 +504,33 @@ impl Rule {
         prefix: &'a FieldPath,
         out: &'a mut Vec<Finding>,
     ) -> Reporter<'a> {
-        Reporter::new(self, file, FindingTarget::Text(subject), prefix, out)
+        Reporter::new(self, file, FindingTarget::Text(subject), prefix, FindingSink::Released(out))
+    }
+
+    /// Like [`Self::reporter_of`], but keeps the summaries.
+    pub(crate) fn object_reporter<'a>(
+        &'static self,
+        item: &'a DecodedObject<'_>,
+        out: &'a mut Vec<Reported>,
+    ) -> Reporter<'a> {
+        Reporter::new(
+            self,
+            item.file,
+            FindingTarget::Object(item),
+            &item.object.prefix,
+            FindingSink::Reported(out),
+        )
+    }
+
+    /// Like [`Self::reporter`], but keeps the summaries.
+    pub(crate) fn text_reporter<'a>(
+        &'static self,
+        file: FileId,
+        subject: &'a Arc<Subject>,
+        prefix: &'a FieldPath,
+        out: &'a mut Vec<Reported>,
+    ) -> Reporter<'a> {
+        Reporter::new(self, file, FindingTarget::Text(subject), prefix, FindingSink::Reported(out))
     }
 }
 

@@ -8,6 +8,7 @@ use crate::base::model::cursor::TimestampField;
 use crate::base::model::path::{FieldPath, element};
 use crate::base::model::version::Version;
 use crate::base::release::{Behavior, CHANGES, ReleaseEffect};
+use crate::base::reported::Reported;
 use crate::base::yaml::NodeValue;
 use crate::gardener::merge::Verb;
 use crate::gardener::release_fields::find_fields;
@@ -18,7 +19,7 @@ use crate::linter::rules::shoot::{node_limit_exceeded, unavailable_in_version};
 use crate::linter::rules::{FindingBuilder, NamespacedView, ShootView, messages};
 
 /// Checks a NamespacedCloudProfile without its parent.
-pub(crate) fn check_namespaced(view: &NamespacedView<'_>, findings: &mut Vec<Finding>) {
+pub(crate) fn check_namespaced(view: &NamespacedView<'_>, findings: &mut Vec<Reported>) {
     let behavior = Behavior::LowerableNamespacedLimit;
     let limit = view.child.spec.max_nodes_total;
     let stored = view.old.and_then(|old| *old.child.spec.max_nodes_total);
@@ -32,7 +33,7 @@ pub(crate) fn check_namespaced(view: &NamespacedView<'_>, findings: &mut Vec<Fin
             .error(ErrorType::Invalid)
             .value(to)
             .help(format!("keep at least {from}"));
-        lowered_node_limit::RULE.reporter_of(view.item, findings).report(report);
+        lowered_node_limit::RULE.object_reporter(view.item, findings).report(report);
     }
 }
 
@@ -40,7 +41,7 @@ pub(crate) fn check_namespaced(view: &NamespacedView<'_>, findings: &mut Vec<Fin
 pub(crate) fn check_against_parent(
     view: &NamespacedView<'_>,
     family: &MergeResults<'_>,
-    findings: &mut Vec<Finding>,
+    findings: &mut Vec<Reported>,
 ) -> bool {
     let release = view.item.release();
     let parent = &family.parent.profile;
@@ -53,7 +54,7 @@ pub(crate) fn check_against_parent(
         );
         let report = FindingBuilder::new(spec.max_nodes_total.span, "spec.limits", message)
             .help("generate a Role with `cpcap verbs --rbac`");
-        required_verbs::RULE.reporter_of(view.item, findings).report(report);
+        required_verbs::RULE.object_reporter(view.item, findings).report(report);
     }
     let count = findings.len();
     if !release.has(Behavior::MachineTypeOverride) {
@@ -68,7 +69,7 @@ pub(crate) fn check_against_parent(
 fn check_machine_type_overrides(
     view: &NamespacedView<'_>,
     parent: &CloudProfile<'_>,
-    findings: &mut Vec<Finding>,
+    findings: &mut Vec<Reported>,
 ) {
     let mut reserved: HashSet<&str> =
         parent.machine_types.iter().map(|entry| *entry.name).collect();
@@ -89,7 +90,7 @@ fn check_machine_type_overrides(
             )
             .value(*entry.name)
             .help("remove the entry, or pass --old if it is already stored");
-            overridden_field::RULE.reporter_of(view.item, findings).report(report);
+            overridden_field::RULE.object_reporter(view.item, findings).report(report);
         }
     }
 }
@@ -109,7 +110,7 @@ fn expiration_dates<'a>(profile: &CloudProfile<'a>) -> HashMap<(&'a str, &'a str
 fn check_override_dates(
     view: &NamespacedView<'_>,
     parent: &CloudProfile<'_>,
-    findings: &mut Vec<Finding>,
+    findings: &mut Vec<Reported>,
 ) {
     let Some(old) = &view.old_profile else { return };
     let inherited = expiration_dates(parent);
@@ -131,14 +132,14 @@ fn check_override_dates(
                     .error(ErrorType::Forbidden)
                     .value(key.1)
                     .help("keep the stored date");
-                changed_override::RULE.reporter_of(view.item, findings).report(report);
+                changed_override::RULE.object_reporter(view.item, findings).report(report);
             }
         }
     }
 }
 
 /// Checks a Shoot, and explains those of its `findings` that the release causes.
-pub(crate) fn check_shoot(view: &ShootView<'_>, findings: &mut Vec<Finding>) {
+pub(crate) fn check_shoot(view: &ShootView<'_>, findings: &mut Vec<Reported>) {
     let release = view.item.release();
     if !release.has(Behavior::InferredArchitecture) {
         explain_default_architecture(view, findings);
@@ -159,7 +160,7 @@ fn pool_index(path: &FieldPath) -> Option<usize> {
     element(path.after(["spec", "provider"])?, "workers").map(|(index, _)| index)
 }
 
-fn explain_default_architecture(view: &ShootView<'_>, findings: &mut [Finding]) {
+fn explain_default_architecture(view: &ShootView<'_>, findings: &mut [Reported]) {
     let Some(catalog) = view.catalog() else {
         return;
     };
@@ -183,7 +184,7 @@ fn explain_default_architecture(view: &ShootView<'_>, findings: &mut [Finding]) 
     }
 }
 
-fn check_pool_maximums(view: &ShootView<'_>, findings: &mut Vec<Finding>) {
+fn check_pool_maximums(view: &ShootView<'_>, findings: &mut Vec<Reported>) {
     let Some(limit) = view.catalog().and_then(|catalog| *catalog.profile().max_nodes_total) else {
         return;
     };
@@ -198,7 +199,7 @@ fn check_pool_maximums(view: &ShootView<'_>, findings: &mut Vec<Finding>) {
                 .error(ErrorType::Forbidden)
                 .value(maximum)
                 .help(format!("lower it to {limit}"));
-            node_limit_exceeded::RULE.reporter_of(view.item, findings).report(report);
+            node_limit_exceeded::RULE.object_reporter(view.item, findings).report(report);
         }
     }
 }
@@ -208,7 +209,7 @@ fn check_legacy_field(
     view: &ShootView<'_>,
     pattern: &str,
     minor: u64,
-    findings: &mut Vec<Finding>,
+    findings: &mut Vec<Reported>,
 ) {
     let shoot = &view.judged.shoot;
     let tree = &view.item.document.tree;
@@ -225,7 +226,7 @@ fn check_legacy_field(
             );
             let report =
                 FindingBuilder::new(tree.span(field.key), field.path, message).help("remove it");
-            unavailable_in_version::RULE.reporter_of(view.item, findings).report(report);
+            unavailable_in_version::RULE.object_reporter(view.item, findings).report(report);
         }
     }
 }

@@ -8,6 +8,7 @@ use crate::analysis::landscape::DecodedObject;
 use crate::base::finding::{Edit, ErrorType, Finding, Fix, Label, Origin, Severity, Subject};
 use crate::base::message::Message;
 use crate::base::model::path::FieldPath;
+use crate::base::reported::Reported;
 use crate::base::sanitize::hide_url_logins;
 use crate::base::source::{FileId, Place, Span};
 use crate::linter::rules::Rule;
@@ -57,7 +58,7 @@ impl FindingBuilder {
     /// Starts a finding at the location of another finding about `item`.
     pub(crate) fn for_finding(
         item: &DecodedObject<'_>,
-        finding: &Finding,
+        finding: &Reported,
         message: impl Into<Message>,
     ) -> Self {
         let steps = finding.field.below(&item.object.prefix).unwrap_or_default();
@@ -209,7 +210,14 @@ pub struct Reporter<'a> {
     prefix: &'a FieldPath,
     parent: Option<ParentContext<'a>>,
     mutation: Option<&'a WebhookMutation>,
-    findings: &'a mut Vec<Finding>,
+    findings: FindingSink<'a>,
+}
+
+#[derive(Debug)]
+pub(super) enum FindingSink<'a> {
+    Reported(&'a mut Vec<Reported>),
+    /// For a caller of the library.
+    Released(&'a mut Vec<Finding>),
 }
 
 /// The parent CloudProfile, when a NamespacedCloudProfile is validated against it.
@@ -298,7 +306,7 @@ impl<'a> Reporter<'a> {
         file: FileId,
         target: FindingTarget<'a>,
         prefix: &'a FieldPath,
-        out: &'a mut Vec<Finding>,
+        out: FindingSink<'a>,
     ) -> Self {
         Self { rule, file, target, prefix, parent: None, mutation: None, findings: out }
     }
@@ -421,10 +429,14 @@ impl<'a> Reporter<'a> {
             cause: None,
             afterwards: false,
         };
-        self.findings.push(finding.with_message(Message {
+        let finding = Reported::from(finding).with_message(Message {
             text: hide_logins(message.text),
             summary: message.summary.map(hide_logins),
-        }));
+        });
+        match &mut self.findings {
+            FindingSink::Reported(findings) => findings.push(finding),
+            FindingSink::Released(findings) => findings.push(finding.into_finding()),
+        }
     }
 }
 

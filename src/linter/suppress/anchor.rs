@@ -4,6 +4,8 @@ use std::collections::HashMap;
 
 use crate::analysis::landscape::ParsedFile;
 use crate::base::finding::Finding;
+use crate::base::reported::Reported;
+use crate::base::reported::edit_released;
 use crate::base::source::{FileId, Span};
 use crate::base::yaml::{NodeId, NodeKind, Tree, TreeStep};
 
@@ -18,6 +20,14 @@ const MAX_CHARS: usize = 100;
 /// text. `files` must include every file that the findings point into.
 pub fn set_anchors<'f, 's: 'f>(
     findings: &mut [Finding],
+    files: impl Iterator<Item = &'f ParsedFile<'s>>,
+) {
+    edit_released(findings, |findings| anchor_findings(findings, files));
+}
+
+/// Like [`set_anchors`], with the summaries.
+pub(crate) fn anchor_findings<'f, 's: 'f>(
+    findings: &mut [Reported],
     files: impl Iterator<Item = &'f ParsedFile<'s>>,
 ) {
     let files: HashMap<FileId, &ParsedFile<'_>> = files.map(|file| (file.file, file)).collect();

@@ -1,5 +1,6 @@
 //! Collects and applies suppressions for a line, a file or an object.
 
+use std::borrow::Borrow;
 use std::collections::{BTreeMap, HashMap};
 use std::sync::Arc;
 
@@ -7,6 +8,7 @@ use super::directive::{self, Directive, DirectiveError, NAME, SelectorState, Sup
 use crate::analysis::landscape::{DecodedObject, ParsedFile};
 use crate::base::config::selector_specificity;
 use crate::base::finding::{Finding, Subject, SubjectId};
+use crate::base::reported::Reported;
 use crate::base::source::{FileId, Place, Source, Sources, Span};
 use crate::base::yaml::{self, Comment, NodeValue};
 
@@ -93,9 +95,17 @@ impl SuppressionIndex {
     /// Removes suppressed findings, marks the matching selectors as used, and returns the number
     /// removed.
     pub fn apply(&mut self, findings: &mut Vec<Finding>, sources: &Sources) -> usize {
+        self.remove_suppressed(findings, sources)
+    }
+
+    pub(crate) fn remove_suppressed(
+        &mut self,
+        findings: &mut Vec<impl Borrow<Finding>>,
+        sources: &Sources,
+    ) -> usize {
         let before = findings.len();
         if !self.all.is_empty() {
-            findings.retain(|finding| !self.suppresses(finding, sources));
+            findings.retain(|finding| !self.suppresses(finding.borrow(), sources));
         }
         before - findings.len()
     }

@@ -5,6 +5,7 @@ mod anchor;
 mod directive;
 mod index;
 
+pub(crate) use anchor::anchor_findings;
 pub use anchor::set_anchors;
 pub use directive::{DirectiveError, FOREIGN_DIRECTIVES, SelectorState, SuppressionSelector};
 pub use index::{Suppression, SuppressionIndex, SuppressionScope};

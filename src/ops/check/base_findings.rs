@@ -6,6 +6,7 @@ use crate::analysis::landscape::{Landscape, ParsedFile};
 use crate::analysis::messages::group_by_key;
 use crate::base::config::Preview;
 use crate::base::finding::{Finding, Subject};
+use crate::base::reported::Reported;
 use crate::base::source::{FileId, Sources};
 use crate::linter::base_findings::{ManifestState, find_in_base};
 
@@ -16,8 +17,8 @@ fn name_object(subject: &Subject) -> String {
 /// Tells for each of `findings` whether it is among those of the `base`. `changed` and `unchanged`
 /// are the files of the new revision.
 pub(super) fn mark_existing(
-    findings: &[Finding],
-    base: &[Finding],
+    findings: &[Reported],
+    base: &[Reported],
     changed: &[&ParsedFile<'_>],
     unchanged: &HashSet<FileId>,
     sources: &Sources,
@@ -26,7 +27,7 @@ pub(super) fn mark_existing(
     if base.is_empty() {
         return marks;
     }
-    let path = |finding: &Finding| sources.get(finding.place.file).path();
+    let path = |finding: &Reported| sources.get(finding.place.file).path();
     let landscape = Landscape::with_preview(changed.iter().copied(), Preview::default());
     let objects: HashSet<_> = landscape
         .items
@@ -34,14 +35,15 @@ pub(super) fn mark_existing(
         .map(|item| (item.source.path(), name_object(item.subject())))
         .collect();
     // Landscapes share names, so only an object that has left its file can be in another one.
-    let has_left = |finding: &Finding| {
+    let has_left = |finding: &Reported| {
         !unchanged.contains(&finding.place.file)
             && !objects.contains(&(path(finding), name_object(&finding.subject)))
     };
     let mut is_matched = vec![false; base.len()];
     for is_moved in [false, true] {
-        let key =
-            |finding: &Finding| (name_object(&finding.subject), (!is_moved).then(|| path(finding)));
+        let key = |finding: &Reported| {
+            (name_object(&finding.subject), (!is_moved).then(|| path(finding)))
+        };
         let mut candidates: HashMap<_, Vec<usize>> = HashMap::new();
         for (index, finding) in base.iter().enumerate() {
             if !is_matched[index] && (!is_moved || has_left(finding)) {

@@ -11,9 +11,10 @@ use crate::analysis::neighbors::object::list_objects;
 use crate::analysis::source_map::SourceMap;
 use crate::base::finding::{Finding, Severity};
 use crate::base::model::object::ObjectKind;
+use crate::base::reported::Reported;
 use crate::base::source::{Sources, Substitution};
 use crate::base::yaml;
-use crate::linter::lint::check_syntax;
+use crate::linter::lint::find_syntax_errors;
 
 impl LintComparison {
     /// An error that the base has too still keeps the edited file from being applied.
@@ -39,7 +40,7 @@ impl LintComparison {
 
 struct BrokenDocument {
     text: String,
-    error: Finding,
+    error: Reported,
 }
 
 fn find_syntax_errors(file: &ParsedFile<'_>, sources: &Sources) -> Vec<BrokenDocument> {
@@ -63,7 +64,7 @@ fn find_syntax_errors(file: &ParsedFile<'_>, sources: &Sources) -> Vec<BrokenDoc
             patch_of: None,
             ..*file
         };
-        let error = check_syntax(sources, std::iter::once(&alone))
+        let error = find_syntax_errors(sources, std::iter::once(&alone))
             .into_iter()
             .find(|finding| finding.severity == Severity::Error);
         broken.extend(error.map(|error| BrokenDocument { text: text.to_owned(), error }));

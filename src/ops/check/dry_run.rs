@@ -6,13 +6,14 @@ use crate::analysis::source_map::SourceMap;
 use crate::base::coverage::CoverageGap;
 use crate::base::finding::{Finding, Label, Origin, Severity};
 use crate::base::model::object::ObjectKind;
+use crate::base::reported::Reported;
 use crate::base::source::Sources;
 use crate::compare::plan::{DRY_RUN_ACCEPTED, DryRunOutcome, DryRunResult, is_refutable};
 use crate::compare::verdict::{Assessment, Category};
 
 impl DryRunResult {
     /// Whether the API server has accepted the object that a lint error is about.
-    pub(super) fn refutes(&self, error: &Finding) -> bool {
+    pub(super) fn refutes(&self, error: &Reported) -> bool {
         // The errors of a binding involve its Shoots, whose changes its dry run does not see.
         let is_binding = ObjectKind::from_name(self.subject.kind()).is_none();
         self.outcome == DryRunOutcome::Accepted
@@ -21,8 +22,8 @@ impl DryRunResult {
             && is_refutable(error)
     }
 
-    pub(super) fn add_overruled(&mut self, error: Finding) {
-        let is_known = |known: &Finding| known.rule == error.rule && known.field == error.field;
+    pub(super) fn add_overruled(&mut self, error: Reported) {
+        let is_known = |known: &Reported| known.rule == error.rule && known.field == error.field;
         if !self.overruled.iter().any(is_known) {
             self.overruled.push(error);
         }
@@ -62,12 +63,10 @@ pub(super) fn add_server_warnings(
     }
 }
 
-fn build_note(result: &DryRunResult, message: String) -> Finding {
+fn build_note(result: &DryRunResult, message: String) -> Reported {
     let place = result.place;
-    Finding {
-        subject: result.subject.clone(),
-        ..Finding::without_rule(DRY_RUN_ACCEPTED, Severity::Note, Origin::Change, place, message)
-    }
+    Reported::without_rule(DRY_RUN_ACCEPTED, Severity::Note, Origin::Change, place, message)
+        .map(|base| Finding { subject: result.subject.clone(), ..base })
 }
 
 /// Reports that the server accepts what cpcap expected it to reject. The verdict is not green then,
@@ -77,7 +76,7 @@ pub(super) fn add_disagreement(
     result: &DryRunResult,
     sources: &Sources,
 ) {
-    let describe = |error: &Finding| Label {
+    let describe = |error: &Reported| Label {
         place: error.place,
         text: format!("{}{} ({})", error.relative_prefix(), error.message, error.rule),
     };
@@ -86,10 +85,8 @@ pub(super) fn add_disagreement(
         1 => "the API server accepted the dry run, which overrules this error of cpcap",
         _ => "the API server accepted the dry run, which overrules these errors of cpcap",
     };
-    let mut note = Finding {
-        related: result.overruled.iter().map(describe).collect(),
-        ..build_note(result, message.to_owned())
-    };
+    let mut note = build_note(result, message.to_owned())
+        .map(|base| Finding { related: result.overruled.iter().map(describe).collect(), ..base });
     SourceMap::new(sources).relocate(&mut note);
     let name = format!("{} {}", result.subject.kind(), result.subject.qualified());
     assessment.summary.record_gap(CoverageGap::OverruledError, name);

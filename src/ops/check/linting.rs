@@ -10,13 +10,15 @@ use crate::analysis::neighbors::Neighbors;
 use crate::analysis::resolution::projects::ProjectNames;
 use crate::base::config::Settings;
 use crate::base::finding::{Finding, Severity};
+use crate::base::reported::Reported;
 use crate::linter::lint::stored::{add_stored_findings, find_stored_release_findings};
 use crate::linter::lint::{
-    Condition, DecisionLookup, LintOutcome, LintRequest, SkippedDocument, take_upgrade_findings,
+    Condition, DecisionLookup, LintOutcome, LintRequest, LintRun, SkippedDocument,
+    take_upgrade_findings,
 };
 
 pub(super) struct LintFinding {
-    pub finding: Finding,
+    pub finding: Reported,
     pub condition: Option<Condition>,
     pub is_in_base: bool,
 }
@@ -42,8 +44,8 @@ pub(super) fn lint_change(
         projects: Some(&projects),
         ..LintRequest::new(request.sources, &files.new, &context, request.settings)
     };
-    let (outcome, conditions) = lint.run_with_decisions(decisions);
-    let LintOutcome { mut findings, summary, skipped, .. } = outcome;
+    let (run, conditions) = lint.run_with_decisions(decisions);
+    let LintRun { mut findings, outcome: LintOutcome { summary, skipped, .. } } = run;
     let upgrade = take_release_findings(request, decisions, &mut findings);
     let total = findings.len();
     findings.retain(|finding| {
@@ -88,8 +90,8 @@ fn select_context<'a>(
 fn lint_base(
     request: CheckRequest<'_>,
     files: &ChangeFiles<'_>,
-    findings: &[Finding],
-) -> Vec<Finding> {
+    findings: &[Reported],
+) -> Vec<Reported> {
     if findings.is_empty() {
         return Vec::new();
     }
@@ -109,7 +111,7 @@ fn lint_base(
         neighbors: Some(&neighbors),
         ..LintRequest::new(request.sources, &input, &context, &settings)
     };
-    lint.run().findings
+    lint.list_findings()
 }
 
 /// Removes and returns the findings that a change of `gardener-version` or of a gate for Shoots
@@ -117,8 +119,8 @@ fn lint_base(
 fn take_release_findings(
     request: CheckRequest<'_>,
     decisions: DecisionLookup<'_>,
-    findings: &mut Vec<Finding>,
-) -> Vec<Finding> {
+    findings: &mut Vec<Reported>,
+) -> Vec<Reported> {
     let deployment = request.sources.deployment();
     if !deployment.changes_server() {
         return Vec::new();

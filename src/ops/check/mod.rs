@@ -22,6 +22,7 @@ use crate::analysis::source_map::SourceMap;
 use crate::base::config::{Gates, RuleSelection, Settings};
 use crate::base::coverage::CoverageGap;
 use crate::base::finding::{Finding, Severity};
+use crate::base::reported::Reported;
 use crate::base::source::{FileId, Sources};
 use crate::compare::plan::{
     BaseComparison, Comparison, ComparisonStorage, DryRunResult, ServerDryRun, compare_with_base,
@@ -57,7 +58,7 @@ pub(crate) struct ChangeFindings {
     /// One for each changed object of another kind that a Shoot depends on.
     neighbor_edits: Vec<neighbors::NeighborChange>,
     /// The names of the unread files that a Shoot may depend on, each with its finding.
-    unread_files: Vec<(String, Finding)>,
+    unread_files: Vec<(String, Reported)>,
     /// One for each changed object, if there was a dry run.
     pub dry_run: Option<Vec<DryRunResult>>,
 }
@@ -75,7 +76,7 @@ impl ChangeFindings {
         sources: &Sources,
         policy: LandscapePolicy<'a>,
     ) -> Assessment<'a> {
-        let errors = comparison.diff.refused.iter().chain(&self.lint.errors);
+        let errors = comparison.rejections.iter().chain(&self.lint.errors);
         let failing: HashSet<_> = errors.map(|error| error.subject.clone()).collect();
         let mut assessment = self.lint.assess(comparison, sources, policy);
         assessment.summary.changed_objects += self.neighbor_edits.len()

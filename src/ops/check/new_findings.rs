@@ -9,6 +9,7 @@ use crate::analysis::source_map::SourceMap;
 use crate::apply::{DeploymentPath, is_rejection};
 use crate::base::finding::{Finding, Origin, Severity};
 use crate::base::message::Message;
+use crate::base::reported::Reported;
 use crate::base::sort::StableSort as _;
 use crate::base::source::Sources;
 use crate::compare::plan::{Comparison, DryRunResult, drop_follow_up_errors, fold_shared_mistakes};
@@ -20,15 +21,15 @@ use crate::linter::rules::schema::unknown_field;
 #[derive(Debug, Default)]
 pub(crate) struct LintComparison {
     /// New findings that fail the check.
-    pub errors: Vec<Finding>,
+    pub errors: Vec<Reported>,
     /// New findings of a lower severity in changed files.
-    pub warnings: Vec<Finding>,
+    pub warnings: Vec<Reported>,
     /// The mistakes among the new warnings, including those that the comparison reports.
     pub mistakes: Vec<LikelyMistake>,
     /// Findings that would fail the check if the base did not have them too.
-    pub existing: Vec<Finding>,
+    pub existing: Vec<Reported>,
     /// The existing errors that keep the change from being deployed.
-    pub blockers: Vec<Finding>,
+    pub blockers: Vec<Reported>,
     /// The number of other findings, which only `lint` lists.
     pub unlisted: usize,
     /// The number of Gardener objects that were linted.
@@ -41,7 +42,7 @@ impl LintComparison {
         request: CheckRequest<'_>,
         mut linted: LintedChange,
         comparison: &Comparison<'_>,
-        existing: Vec<Finding>,
+        existing: Vec<Reported>,
         dry_run: &mut [DryRunResult],
     ) -> Self {
         let mut result =
@@ -92,7 +93,7 @@ impl LintComparison {
                 }
             }
         }
-        let rejections = &comparison.diff.refused;
+        let rejections = &comparison.rejections;
         drop_follow_up_errors(&mut result.errors, rejections);
         drop_inherited_errors(&mut result.errors, rejections);
         fold_shared_mistakes(&mut result.errors, rejections);
@@ -102,9 +103,9 @@ impl LintComparison {
     }
 
     /// Adds the findings of deploying the base, and sets aside all that block the change.
-    fn add_existing(&mut self, mut existing: Vec<Finding>, path: &DeploymentPath<'_>) {
+    fn add_existing(&mut self, mut existing: Vec<Reported>, path: &DeploymentPath<'_>) {
         drop_inherited_errors(&mut self.existing, &existing);
-        let blocks = |finding: &Finding| is_rejection(finding) && path.includes(finding);
+        let blocks = |finding: &Reported| is_rejection(finding) && path.includes(finding);
         self.blockers.extend(existing.extract_if(.., |finding| blocks(finding)));
         // Admission may accept an existing object that `lint` validates as a new one.
         self.blockers.extend(self.existing.extract_if(.., |finding| {
@@ -134,7 +135,7 @@ impl LintComparison {
 }
 
 /// Words a rejection as a warning if only a request that the change does not send would get it.
-fn apply_condition(error: Finding, condition: Option<Condition>) -> Finding {
+fn apply_condition(error: Reported, condition: Option<Condition>) -> Reported {
     let message = match condition {
         _ if error.severity != Severity::Error => return error,
         // The related locations and the help name the limit.
@@ -147,11 +148,15 @@ fn apply_condition(error: Finding, condition: Option<Condition>) -> Finding {
             return error;
         }
     };
-    Finding { severity: Severity::Warning, error_type: None, ..error.with_message(message) }
+    error.with_message(message).map(|base| Finding {
+        severity: Severity::Warning,
+        error_type: None,
+        ..base
+    })
 }
 
 /// Drops the errors that NamespacedCloudProfiles only inherit from a line that is reported already.
-fn drop_inherited_errors(errors: &mut Vec<Finding>, others: &[Finding]) {
+fn drop_inherited_errors(errors: &mut Vec<Reported>, others: &[Reported]) {
     let own = errors.iter().filter(|error| !error.inherited).chain(others);
     let mut reported: HashSet<_> = own.map(|error| (error.rule, error.place)).collect();
     errors.retain(|error| !error.inherited || reported.insert((error.rule, error.place)));

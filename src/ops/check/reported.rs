@@ -6,6 +6,7 @@ use std::sync::Arc;
 use crate::base::coverage::CoverageGap;
 use crate::base::finding::{Finding, Origin, Subject};
 use crate::base::model::object::{ObjectKind, qualified_name};
+use crate::base::reported::Reported;
 use crate::base::source::{FileId, Place};
 use crate::compare::impact::ImpactKind;
 use crate::compare::plan::{ChangeState, ComparedObject, Comparison, FieldEdit};
@@ -26,13 +27,14 @@ pub(super) struct ReportedFindings {
 
 impl ReportedFindings {
     /// `existing` are the findings of deploying the base.
-    pub(super) fn new(comparison: &Comparison<'_>, existing: &[Finding]) -> Self {
+    pub(super) fn new(comparison: &Comparison<'_>, existing: &[Reported]) -> Self {
         let diff = &comparison.diff;
-        let problems = [&diff.refused, &diff.unreadable, &diff.unchecked, existing];
+        let problems = [&diff.refused, &diff.unreadable, &diff.unchecked].into_iter().flatten();
+        let problems = problems.chain(existing.iter().map(|finding| &**finding));
         let placeholders = comparison.diagnostics.list_notes(CoverageGap::Placeholder);
         Self {
             assessed_shoots: list_assessed_shoots(comparison),
-            problems: problems.into_iter().flatten().map(identify).collect(),
+            problems: problems.map(identify).collect(),
             notes: diff.notes.iter().map(identify).collect(),
             files_with_placeholders: placeholders.map(|note| note.place.file).collect(),
             compared_profiles: comparison
@@ -46,7 +48,7 @@ impl ReportedFindings {
     }
 
     /// Whether a finding in a manifest is about the admission of a Shoot that has been assessed.
-    pub(super) fn covers_admission(&self, finding: &Finding) -> bool {
+    pub(super) fn covers_admission(&self, finding: &Reported) -> bool {
         (matches!(finding.origin, Origin::Admission | Origin::Provider)
             || rules::role(finding.rule) == Some(RuleRole::Unchecked))
             && finding.subject.kind() == ObjectKind::Shoot.as_str()
@@ -55,7 +57,7 @@ impl ReportedFindings {
 
     /// Whether a warning compares the entries of an edited profile with each other, and the comparison
     /// with the base says more. It covers the versions that the change touches, and blames no other entry.
-    pub(super) fn supersedes(&self, finding: &Finding) -> bool {
+    pub(super) fn supersedes(&self, finding: &Reported) -> bool {
         let Some(touched) = self.compared_profiles.get(&finding.subject) else {
             return false;
         };
@@ -65,12 +67,12 @@ impl ReportedFindings {
     }
 
     /// `finding` must have been traced to its source.
-    pub(super) fn has_problem(&self, finding: &Finding) -> bool {
+    pub(super) fn has_problem(&self, finding: &Reported) -> bool {
         self.problems.contains(&identify(finding))
     }
 
     /// `finding` must have been traced to its source.
-    pub(super) fn has_note(&self, finding: &Finding) -> bool {
+    pub(super) fn has_note(&self, finding: &Reported) -> bool {
         self.notes.contains(&identify(finding))
             || finding.rule == unrendered_template::RULE.name
                 && self.files_with_placeholders.contains(&finding.place.file)

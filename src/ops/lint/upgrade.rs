@@ -3,6 +3,7 @@
 use super::LintJob;
 use crate::apply::lint_applied;
 use crate::base::config::Settings;
+use crate::base::reported::{from_released, to_released};
 use crate::base::source::Sources;
 use crate::linter::lint::stored::{
     add_stored_findings, find_stored_release_findings, find_stored_upgrade_blockers,
@@ -23,17 +24,20 @@ pub(super) fn add_upgrade_findings(
 ) {
     let inputs = [job.primary, job.context].concat();
     let mut stored = find_stored_upgrade_blockers(job.sources, &inputs, job.settings);
-    if let Some(UpgradeTarget { sources, settings }) = &job.target {
-        let mut findings =
-            lint_applied(sources, job.primary, job.context, job.old, settings, progress).findings;
-        let caused = take_upgrade_findings(&outcome.findings, &mut findings, sources.deployment());
-        outcome.findings.extend(caused);
-        let before = (job.sources, job.settings);
-        stored.extend(find_stored_release_findings(before, (sources, settings), &inputs));
-    } else if stored.is_empty() {
+    if job.target.is_none() && stored.is_empty() {
         return;
     }
-    add_stored_findings(&mut outcome.findings, stored);
-    sort_findings(&mut outcome.findings, job.sources);
+    let mut findings = from_released(&outcome.findings);
+    if let Some(UpgradeTarget { sources, settings }) = &job.target {
+        let target = lint_applied(sources, job.primary, job.context, job.old, settings, progress);
+        let mut upgraded = from_released(&target.findings);
+        let caused = take_upgrade_findings(&findings, &mut upgraded, sources.deployment());
+        findings.extend(caused);
+        let before = (job.sources, job.settings);
+        stored.extend(find_stored_release_findings(before, (sources, settings), &inputs));
+    }
+    add_stored_findings(&mut findings, stored);
+    sort_findings(&mut findings, job.sources);
+    outcome.findings = to_released(findings);
     outcome.recount();
 }

@@ -13,6 +13,7 @@ use crate::analysis::neighbors::references::{
 };
 use crate::base::finding::Finding;
 use crate::base::model::object::ObjectKind;
+use crate::base::reported::Reported;
 use crate::compare::plan::pairing::PairedRevisions;
 
 pub(super) const NAMESPACE: &str = "Namespace";
@@ -21,7 +22,7 @@ pub(super) const NAMESPACE: &str = "Namespace";
 pub(super) struct Dependencies<'d, 'a> {
     pub rejected: &'d ObjectEdit<'a>,
     /// The errors that the simulation predicts for the object alone, but not for the whole change.
-    pub resolved: Vec<&'d Finding>,
+    pub resolved: Vec<&'d Reported>,
     pub edits: &'d [ObjectEdit<'a>],
     pub paired: &'d PairedRevisions<'a>,
     pub quotas: &'d Quotas<'d, 'a>,
@@ -137,7 +138,7 @@ impl<'d, 'a> Dependencies<'d, 'a> {
             return reason.field().is_none() && reason.names_kind(profile.object.kind);
         }
         let needs_volume_type =
-            |error: &&Finding| error.field.to_string().ends_with(".volume.type");
+            |error: &&Reported| error.field.to_string().ends_with(".volume.type");
         if reason.names_kind("VolumeType") && self.resolved.iter().any(needs_volume_type) {
             return true;
         }

@@ -25,6 +25,7 @@ use super::pairing::PairedRevisions;
 use super::{ChangedObject, ObjectDetails};
 use crate::base::finding::{Finding, Origin, Subject};
 use crate::base::model::object::ObjectKind;
+use crate::base::reported::Reported;
 use crate::base::source::Place;
 use crate::compare::plan::results::diagnostics::Diagnostic;
 
@@ -87,13 +88,13 @@ pub(crate) struct DryRunResult {
     pub place: Place,
     pub outcome: DryRunOutcome,
     /// The rejections that the simulation predicted in vain.
-    pub overruled: Vec<Finding>,
+    pub overruled: Vec<Reported>,
     /// Whether the Shoot's risks were dropped, because they follow from an overruled error.
     pub lacks_forecast: bool,
     /// What the API server warned about when it accepted the object.
     pub warnings: Vec<String>,
     /// Why there is no answer, if the outcome is [`DryRunOutcome::Failed`].
-    pub failure: Option<Finding>,
+    pub failure: Option<Reported>,
 }
 
 /// The dry run of one landscape.
@@ -111,7 +112,7 @@ impl<'s> ServerDryRun<'s> {
         self.results.take()
     }
 
-    pub(super) fn list_failures(&self) -> Vec<Finding> {
+    pub(super) fn list_failures(&self) -> Vec<Reported> {
         self.results.borrow().iter().filter_map(|result| result.failure.clone()).collect()
     }
 
@@ -122,7 +123,7 @@ impl<'s> ServerDryRun<'s> {
         details: &mut [ObjectDetails<'_>],
     ) {
         let needs_profile =
-            |error: &Finding| matches!(error.origin, Origin::Admission | Origin::Provider);
+            |error: &Reported| matches!(error.origin, Origin::Admission | Origin::Provider);
         for result in self.results.borrow_mut().iter_mut() {
             if !result.overruled.iter().any(needs_profile) {
                 continue;
@@ -148,8 +149,8 @@ impl<'s> ServerDryRun<'s> {
         &self,
         paired: &PairedRevisions<'a>,
         isolated: &IsolatedSimulation<'_, 'a>,
-        by_neighbors: &[Finding],
-        findings: &mut Vec<Finding>,
+        by_neighbors: &[Reported],
+        findings: &mut Vec<Reported>,
         notes: &mut Vec<Diagnostic>,
     ) {
         let edits = list_edits(paired);

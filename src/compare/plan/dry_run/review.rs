@@ -14,6 +14,7 @@ use crate::apply::is_rejection;
 use crate::base::coverage::{CoverageGap, NO_DRY_RUN};
 use crate::base::finding::{ErrorType, Finding, Origin, Severity};
 use crate::base::message::Message;
+use crate::base::reported::Reported;
 use crate::base::source::{Place, Span};
 use crate::compare::plan::pairing::PairedRevisions;
 use crate::compare::plan::results::diagnostics::Diagnostic;
@@ -25,15 +26,15 @@ const MAX_REASONS: usize = 10;
 
 /// Whether a successful dry run refutes a finding. The server gets no YAML, and a patch merges list
 /// entries of the same name before they are validated.
-pub(crate) fn is_refutable(finding: &Finding) -> bool {
+pub(crate) fn is_refutable(finding: &Reported) -> bool {
     is_server_error(finding) && finding.error_type != Some(ErrorType::Duplicate)
 }
 
-fn is_server_error(finding: &Finding) -> bool {
+fn is_server_error(finding: &Reported) -> bool {
     is_rejection(finding) && !finding.rule.starts_with("yaml/")
 }
 
-fn is_same_error(first: &Finding, second: &Finding) -> bool {
+fn is_same_error(first: &Reported, second: &Reported) -> bool {
     first.rule == second.rule && first.place == second.place
 }
 
@@ -44,13 +45,13 @@ pub(super) struct ReviewContext<'r, 'a> {
     pub isolated: &'r IsolatedSimulation<'r, 'a>,
     pub quotas: Quotas<'r, 'a>,
     /// The predicted rejections that depend on other objects than profiles.
-    pub by_neighbors: &'r [Finding],
+    pub by_neighbors: &'r [Reported],
 }
 
 pub(super) struct ObjectReview<'r, 'a> {
     context: &'r ReviewContext<'r, 'a>,
     edit: &'r ObjectEdit<'a>,
-    findings: &'r mut Vec<Finding>,
+    findings: &'r mut Vec<Reported>,
     notes: &'r mut Vec<Diagnostic>,
     result: DryRunResult,
 }
@@ -59,7 +60,7 @@ impl<'r, 'a> ObjectReview<'r, 'a> {
     pub(super) fn new(
         context: &'r ReviewContext<'r, 'a>,
         edit: &'r ObjectEdit<'a>,
-        findings: &'r mut Vec<Finding>,
+        findings: &'r mut Vec<Reported>,
         notes: &'r mut Vec<Diagnostic>,
     ) -> Self {
         let result = DryRunResult {
@@ -120,17 +121,17 @@ impl<'r, 'a> ObjectReview<'r, 'a> {
         self.fail(message)
     }
 
-    fn is_predicted(&self, finding: &Finding) -> bool {
+    fn is_predicted(&self, finding: &Reported) -> bool {
         Arc::ptr_eq(&finding.subject, &self.edit.subject)
             && is_server_error(finding)
             && finding.rule != REJECTED
     }
 
-    fn list_predicted(&self) -> Vec<&Finding> {
+    fn list_predicted(&self) -> Vec<&Reported> {
         self.findings.iter().filter(|error| self.is_predicted(error)).collect()
     }
 
-    fn list_predicted_alone(&self) -> &'r [Finding] {
+    fn list_predicted_alone(&self) -> &'r [Reported] {
         self.edit.simulated.map_or(&[], |object| self.context.isolated.list_rejections(object))
     }
 
@@ -160,7 +161,7 @@ impl<'r, 'a> ObjectReview<'r, 'a> {
         DryRunOutcome::Accepted
     }
 
-    fn is_refuted(&self, finding: &Finding) -> bool {
+    fn is_refuted(&self, finding: &Reported) -> bool {
         self.is_predicted(finding)
             && is_refutable(finding)
             && (self.list_predicted_alone().iter().any(|error| is_same_error(error, finding))
@@ -168,7 +169,7 @@ impl<'r, 'a> ObjectReview<'r, 'a> {
     }
 
     /// Whether a rejection by a neighbor involves no other changed object.
-    fn is_about_stored(&self, finding: &Finding) -> bool {
+    fn is_about_stored(&self, finding: &Reported) -> bool {
         let object = self.edit.object;
         let own = object.cursor().span();
         let is_changed = |place: Place| {
@@ -182,7 +183,7 @@ impl<'r, 'a> ObjectReview<'r, 'a> {
     fn reject(&mut self, reasons: &[String]) -> DryRunOutcome {
         let predicted = self.list_predicted();
         let is_resolved =
-            |alone: &&Finding| !predicted.iter().any(|error| is_same_error(error, alone));
+            |alone: &&Reported| !predicted.iter().any(|error| is_same_error(error, alone));
         let dependencies = Dependencies {
             rejected: self.edit,
             resolved: self.list_predicted_alone().iter().filter(is_resolved).collect(),
@@ -243,7 +244,7 @@ impl<'r, 'a> ObjectReview<'r, 'a> {
     fn add_rejection(&mut self, reason: &str) {
         let object = self.edit.object;
         let path = find_field_path(reason);
-        let is_same = |error: &Finding| {
+        let is_same = |error: &Reported| {
             error.rule != dry_run_order::RULE.name
                 && path.is_none_or(|path| is_about_field(error, object, path))
         };
@@ -263,8 +264,8 @@ impl<'r, 'a> ObjectReview<'r, 'a> {
     }
 
     /// Quotes the server in the first matching error of the simulation, if there is one.
-    fn confirm_prediction(&mut self, reason: &str, matches: impl Fn(&Finding) -> bool) -> bool {
-        let is_confirmed = |error: &Finding| self.is_predicted(error) && matches(error);
+    fn confirm_prediction(&mut self, reason: &str, matches: impl Fn(&Reported) -> bool) -> bool {
+        let is_confirmed = |error: &Reported| self.is_predicted(error) && matches(error);
         let Some(position) = self.findings.iter().position(is_confirmed) else {
             return false;
         };
@@ -283,12 +284,10 @@ impl<'r, 'a> ObjectReview<'r, 'a> {
             .unwrap_or(self.result.place.span)
     }
 
-    fn build_finding(&self, code: &'static str, message: impl Into<Message>) -> Finding {
+    fn build_finding(&self, code: &'static str, message: impl Into<Message>) -> Reported {
         let place = self.result.place;
-        Finding {
-            subject: Arc::clone(&self.edit.subject),
-            ..Finding::without_rule(code, Severity::Warning, Origin::Change, place, message)
-        }
+        Reported::without_rule(code, Severity::Warning, Origin::Change, place, message)
+            .map(|base| Finding { subject: Arc::clone(&self.edit.subject), ..base })
     }
 
     fn add_gap(&mut self, message: impl Into<Message>) {
@@ -303,13 +302,13 @@ impl<'r, 'a> ObjectReview<'r, 'a> {
         message: impl Into<Message>,
         help: Option<String>,
     ) {
-        let error = Finding {
+        let error = self.build_finding(code, message).map(|base| Finding {
             severity: Severity::Error,
             origin: Origin::Admission,
             place: self.edit.object.place(span),
             help,
-            ..self.build_finding(code, message)
-        };
+            ..base
+        });
         self.findings.push(error);
     }
 }

@@ -8,6 +8,7 @@ use crate::analysis::Uncertainty;
 use crate::analysis::landscape::{DecodedObject, ObjectSpec};
 use crate::base::coverage::CoverageGap;
 use crate::base::finding::{Finding, Origin, Severity};
+use crate::base::reported::Reported;
 use crate::base::source::FileId;
 use crate::compare::plan::ChangeState;
 use crate::compare::plan::pairs::objects::ObjectPair;
@@ -79,22 +80,23 @@ pub(crate) fn sort_missing_profiles<'a>(
     }
 }
 
-fn report_hidden_profile(item: &DecodedObject<'_>) -> Finding {
+fn report_hidden_profile(item: &DecodedObject<'_>) -> Reported {
     let is_shoot = matches!(item.body, ObjectSpec::Shoot(_));
     let message = "the profile that this object refers to is not among the readable objects, so \
                    cpcap did not check the change against it";
-    Finding {
+    Reported::without_rule(
+        MISSING_PROFILE_RULES[usize::from(!is_shoot)],
+        Severity::Warning,
+        Origin::Input,
+        item.name_at(),
+        message.to_owned(),
+    )
+    .map(|base| Finding {
         subject: Arc::clone(item.subject()),
         help: Some(
             "render or fix the file that has the profile, or pass an export with `--stored`"
                 .to_owned(),
         ),
-        ..Finding::without_rule(
-            MISSING_PROFILE_RULES[usize::from(!is_shoot)],
-            Severity::Warning,
-            Origin::Input,
-            item.name_at(),
-            message.to_owned(),
-        )
-    }
+        ..base
+    })
 }

@@ -5,6 +5,7 @@ use std::sync::Arc;
 use crate::analysis::Snapshot;
 use crate::base::diagnostic::DiagnosticKind;
 use crate::base::finding::{Finding, Origin, Severity};
+use crate::base::reported::Reported;
 use crate::compare::impact::{Change, ReleaseImpact, ShootRisk, find_potential_risk, merge_risks};
 use crate::compare::plan::results::diagnostics::Diagnostic;
 use crate::compare::plan::{ChangedObject, ObjectDetails};
@@ -41,17 +42,18 @@ pub(crate) fn add_potential_risks(
             .any(|cause| cause.effect == release.effect)
     });
     details.risks.extend(risks);
-    let finding = Finding {
+    let finding = Reported::without_rule(
+        NO_SHOOTS,
+        Severity::Warning,
+        Origin::Input,
+        object.item.name_at(),
+        "the change may harm Shoots that are not in the input".to_owned(),
+    )
+    .map(|base| Finding {
         subject: Arc::clone(object.item.subject()),
         help: Some("pass the Shoots with --with".to_owned()),
-        ..Finding::without_rule(
-            NO_SHOOTS,
-            Severity::Warning,
-            Origin::Input,
-            object.item.name_at(),
-            "the change may harm Shoots that are not in the input".to_owned(),
-        )
-    };
+        ..base
+    });
     Some(Diagnostic { finding, kind: DiagnosticKind::NoShoots })
 }
 

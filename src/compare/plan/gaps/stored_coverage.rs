@@ -10,6 +10,7 @@ use crate::apply::OutdatedExports;
 use crate::base::coverage::{CoverageGap, EXPORT_DIFFERS, SHOOT_NOT_STORED, UNDEPLOYED_EDIT};
 use crate::base::finding::{Finding, Label, Origin, Severity};
 use crate::base::message::Message;
+use crate::base::reported::Reported;
 use crate::base::source::Sources;
 use crate::compare::plan::pairs::deletions::decide_deletion;
 use crate::compare::plan::pairs::objects::ObjectPair;
@@ -25,13 +26,11 @@ pub(crate) fn report_gap(
     item: &DecodedObject<'_>,
     message: impl Into<Message>,
     help: &str,
-) -> Finding {
+) -> Reported {
     let place = item.name_at();
-    Finding {
-        subject: Arc::clone(item.subject()),
-        help: Some(help.to_owned()),
-        ..Finding::without_rule(code, Severity::Warning, Origin::Input, place, message)
-    }
+    Reported::without_rule(code, Severity::Warning, Origin::Input, place, message).map(|base| {
+        Finding { subject: Arc::clone(item.subject()), help: Some(help.to_owned()), ..base }
+    })
 }
 
 /// Finds the changed Shoots that should be among the stored objects, but are not. `exports` are the
@@ -96,21 +95,19 @@ fn report_unmatched(
     shoot: &DecodedObject<'_>,
     candidates: &[&DecodedObject<'_>],
     sources: &Sources,
-) -> Finding {
+) -> Reported {
     let reason = describe_candidates(shoot, candidates);
     let message = Message::new(reason).append(", so the change was not checked against it");
     let help = advise_key(shoot, sources);
-    Finding {
-        related: label_namesakes(candidates),
-        ..report_gap(SHOOT_NOT_STORED, shoot, message, help)
-    }
+    report_gap(SHOOT_NOT_STORED, shoot, message, help)
+        .map(|base| Finding { related: label_namesakes(candidates), ..base })
 }
 
 fn report_absent(
     shoot: &DecodedObject<'_>,
     namesakes: &[&DecodedObject<'_>],
     sources: &Sources,
-) -> Finding {
+) -> Reported {
     let message = "this existing Shoot is not among the live objects, so the change was checked \
                    only against its old manifest";
     let exports = &sources.deployment().exports;
@@ -124,10 +121,8 @@ fn report_absent(
     } else {
         "check its name and namespace, and that the export is current"
     };
-    Finding {
-        related: label_namesakes(namesakes),
-        ..report_gap(SHOOT_NOT_STORED, shoot, message.to_owned(), help)
-    }
+    report_gap(SHOOT_NOT_STORED, shoot, message.to_owned(), help)
+        .map(|base| Finding { related: label_namesakes(namesakes), ..base })
 }
 
 /// Says which exported objects lack edits of the base, and what was assumed about them.
@@ -151,7 +146,7 @@ pub(crate) fn report_outdated_exports(
         let place = exports[first].name_at();
         let code = OUTDATED_EXPORT;
         let origin = Origin::Input;
-        notes.push(Diagnostic::remark(Finding::without_rule(
+        notes.push(Diagnostic::remark(Reported::without_rule(
             code,
             Severity::Note,
             origin,

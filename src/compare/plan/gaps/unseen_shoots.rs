@@ -13,6 +13,7 @@ use crate::base::model::lifecycle::Classification;
 use crate::base::model::object::ObjectKind;
 use crate::base::model::time::Time;
 use crate::base::model::version::Version;
+use crate::base::reported::Reported;
 use crate::base::revisions::Revisions;
 use crate::compare::impact::{
     Change, ImpactEntryKind, ImpactKind, find_potential_risk, settle_version_comparisons,
@@ -39,7 +40,7 @@ pub(crate) fn find_unseen_users<'a>(
     objects: &[ChangedObject<'_>],
     details: &[ObjectDetails<'_>],
     revisions: &ComparedRevisions<'a>,
-    rejections: &[Finding],
+    rejections: &[Reported],
 ) -> Diagnostics {
     let sources = revisions.sources;
     let after = &revisions.snapshots.new;
@@ -47,7 +48,7 @@ pub(crate) fn find_unseen_users<'a>(
     if has_whole_fleet(sources) {
         return gaps;
     }
-    let rejected: HashSet<_> = rejections.iter().map(Finding::subject_id).collect();
+    let rejected: HashSet<_> = rejections.iter().map(|finding| finding.subject_id()).collect();
     for pair in pairs.iter().filter(|pair| pair.is_selected_change()) {
         let Some(item) = pair.item().filter(|item| {
             item.object.kind != ObjectKind::Shoot && !rejected.contains(&item.subject_id())
@@ -110,7 +111,7 @@ pub(crate) fn select_release_impacts<'a>(
     object: &ChangedObject<'_>,
     details: &mut ObjectDetails<'_>,
     revisions: &ComparedRevisions<'a>,
-    rejections: &[Finding],
+    rejections: &[Reported],
 ) {
     if details.releases.is_empty() {
         return;

@@ -11,6 +11,7 @@ use crate::base::config::risk::RiskKind;
 use crate::base::finding::Finding;
 use crate::base::model::cursor::Cursor;
 use crate::base::model::shoot::SHOOT_PURPOSES;
+use crate::base::reported::Reported;
 use crate::base::revisions::Revisions;
 use crate::base::source::Place;
 use crate::compare::plan::pairs::objects::{ComparedRevisions, ObjectPair};
@@ -30,11 +31,11 @@ pub(super) fn add_hazards<'a>(
     pairs: &[ObjectPair<'a>],
     revisions: &ComparedRevisions<'a>,
     nodes: &NodePlan<'a>,
-    rejections: &[Finding],
+    rejections: &[Reported],
     objects: &[ChangedObject<'a>],
     details: &mut [ObjectDetails<'a>],
 ) {
-    let rejected: HashSet<_> = rejections.iter().map(Finding::subject_id).collect();
+    let rejected: HashSet<_> = rejections.iter().map(|finding| finding.subject_id()).collect();
     let plans: HashMap<_, _> =
         nodes.shoots.iter().map(|plan| (plan.item.object_id(), plan)).collect();
     let updates: HashMap<_, _> = pairs

@@ -11,6 +11,7 @@ use crate::analysis::landscape::DecodedObject;
 use crate::base::coverage::CoverageGap;
 use crate::base::finding::Finding;
 use crate::base::model::object::ObjectKind;
+use crate::base::reported::Reported;
 use crate::base::source::Sources;
 use crate::compare::plan::fields::harmless_edits::has_known_effect;
 use crate::compare::plan::pairs::objects::{ComparedRevisions, ObjectPair};
@@ -33,7 +34,7 @@ impl<'a> NodePlan<'a> {
         pairs: &[ObjectPair<'a>],
         revisions: &'a ComparedRevisions<'a>,
         exports: &'a [DecodedObject<'a>],
-        rejections: &[Finding],
+        rejections: &[Reported],
     ) -> Self {
         let rejected: HashSet<_> = rejections
             .iter()
@@ -52,7 +53,7 @@ impl<'a> NodePlan<'a> {
     /// delays the edits that wait for a sync.
     pub(super) fn account_for_unapplied(&mut self, gaps: &Diagnostics, sources: &Sources) {
         let unapplied = gaps.list_notes(CoverageGap::NotApplied);
-        let unapplied: HashSet<_> = unapplied.map(Finding::subject_id).collect();
+        let unapplied: HashSet<_> = unapplied.map(|finding| finding.subject_id()).collect();
         for shoot in &mut self.shoots {
             if !unapplied.contains(&shoot.item.subject_id()) {
                 continue;

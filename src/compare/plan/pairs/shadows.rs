@@ -9,6 +9,7 @@ use crate::analysis::landscape::{DecodedObject, Landscape, ObjectSpec, ParsedFil
 use crate::base::config::{Operation, RuleSelection, SelectionLayer, Settings};
 use crate::base::finding::Finding;
 use crate::base::model::object::ObjectKind;
+use crate::base::reported::Reported;
 use crate::base::revisions::Revisions;
 use crate::base::source::{FileId, Sources};
 use crate::compare::plan::ChangeState;
@@ -32,7 +33,7 @@ pub(crate) fn find_newly_shadowed_entries(
     new: RevisionFiles<'_, '_>,
     pairs: &[ObjectPair<'_>],
     settings: &Settings,
-) -> Vec<Finding> {
+) -> Vec<Reported> {
     let selection = ChildSelection::new(pairs, new);
     if !new.items().any(|item| selection.contains(item)) {
         return Vec::new();
@@ -45,7 +46,7 @@ pub(crate) fn find_newly_shadowed_entries(
         .collect();
     let mut known: HashMap<(ObjectId<'_>, String), usize> = HashMap::new();
     for (child, finding) in old.find_shadowed_entries(sources, &selection, settings) {
-        *known.entry((child.object_id(), finding.message)).or_default() += 1;
+        *known.entry((child.object_id(), finding.into_finding().message)).or_default() += 1;
     }
     let mut findings = new.find_shadowed_entries(sources, &selection, settings);
     findings.retain(|(child, finding)| {
@@ -117,7 +118,7 @@ impl<'r, 'a> RevisionFiles<'r, 'a> {
         sources: &Sources,
         selection: &ChildSelection<'_>,
         settings: &Settings,
-    ) -> Vec<(&DecodedObject<'a>, Finding)> {
+    ) -> Vec<(&DecodedObject<'a>, Reported)> {
         let children: Vec<&DecodedObject<'a>> =
             self.items().filter(|item| selection.contains(item)).collect();
         let files: HashSet<FileId> = children.iter().map(|item| item.file).collect();
@@ -148,14 +149,13 @@ impl<'r, 'a> RevisionFiles<'r, 'a> {
             let document = (child.file, child.document.index);
             by_document.entry(document).or_default().push(child);
         }
-        let with_child = |finding: Finding| {
+        let with_child = |finding: Reported| {
             let candidates = by_document.get(&(finding.place.file, finding.subject.document))?;
             let child = candidates.iter().find(|child| child.is_meant_by(&finding))?;
             (rules::role(finding.rule) == Some(RuleRole::Shadow)).then_some((*child, finding))
         };
         LintRequest::new(sources, &input, &context, &settings)
-            .run()
-            .findings
+            .list_findings()
             .into_iter()
             .filter_map(with_child)
             .collect()

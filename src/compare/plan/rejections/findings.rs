@@ -12,6 +12,7 @@ use crate::apply::{
 use crate::base::config::Settings;
 use crate::base::diagnostic::DiagnosticKind;
 use crate::base::finding::{Finding, Origin, Severity};
+use crate::base::reported::Reported;
 use crate::base::revisions::Revisions;
 use crate::base::source::Sources;
 use crate::compare::plan::ChangeState;
@@ -23,7 +24,7 @@ use crate::compare::plan::rejections::repeated_errors::{
 use crate::compare::plan::results::diagnostics::{Diagnostic, Diagnostics};
 use crate::linter::lint;
 use crate::linter::rules::{self, RuleRole};
-use crate::linter::suppress::set_anchors;
+use crate::linter::suppress::anchor_findings;
 
 /// What a comparison is responsible for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -36,9 +37,9 @@ pub(crate) enum ComparisonExtent {
 
 /// The result of applying a change.
 pub(crate) struct ApplyPrediction<'a> {
-    pub findings: Vec<Finding>,
+    pub findings: Vec<Reported>,
     /// The findings that the change has no part in.
-    pub existing: Vec<Finding>,
+    pub existing: Vec<Reported>,
     pub decisions: Decisions,
     pub drifted_versions: DriftedVersions,
     /// The Shoots for impact analysis.
@@ -101,7 +102,7 @@ pub(crate) fn predict_apply<'a>(
     fold_repeated_errors(&mut findings, &manifests);
     fold_repeated_errors(&mut existing, &manifests);
     let files = new.files().iter().chain(context.files());
-    set_anchors(&mut existing, files.copied());
+    anchor_findings(&mut existing, files.copied());
     lint::sort_findings(&mut existing, sources);
     let map = SourceMap::new(sources);
     for finding in &mut existing {
@@ -128,7 +129,7 @@ fn collect_findings<'a>(
     context: &'a Landscape<'a>,
     sources: &Sources,
     settings: &Settings,
-) -> Vec<Finding> {
+) -> Vec<Reported> {
     let manifests: Vec<&DecodedObject<'a>> =
         simulation.objects.iter().map(|object| object.request.manifest).collect();
     let documents: HashSet<_> =
@@ -136,7 +137,8 @@ fn collect_findings<'a>(
     let is_applied = |file: &&ParsedFile<'_>| {
         file.documents.iter().any(|document| documents.contains(&(file.file, document.index)))
     };
-    let mut findings = lint::check_syntax(sources, new.files().iter().copied().filter(is_applied));
+    let mut findings =
+        lint::find_syntax_errors(sources, new.files().iter().copied().filter(is_applied));
     findings.retain(|finding| {
         is_rejection(finding) && documents.contains(&(finding.place.file, finding.subject.document))
     });
@@ -146,18 +148,18 @@ fn collect_findings<'a>(
     }
     findings.retain(|finding| settings.choice.shows(finding.rule, finding.place.file));
     let files = || [new, context, old].into_iter().flat_map(|side| side.files().iter().copied());
-    set_anchors(&mut findings, files());
-    rules::causes::link_causes(&mut findings, files(), manifests.into_iter());
+    anchor_findings(&mut findings, files());
+    rules::causes::link_reported_causes(&mut findings, files(), manifests.into_iter());
     lint::sort_findings(&mut findings, sources);
     findings
 }
 
 /// Splits findings into rejections, skipped checks and notes.
 pub(crate) fn partition_findings(
-    findings: Vec<Finding>,
+    findings: Vec<Reported>,
     drifted_versions: &DriftedVersions,
-) -> (Vec<Finding>, Diagnostics) {
-    let has_role = |finding: &Finding, role| rules::role(finding.rule) == Some(role);
+) -> (Vec<Reported>, Diagnostics) {
+    let has_role = |finding: &Reported, role| rules::role(finding.rule) == Some(role);
     let (unchecked, checked): (Vec<_>, Vec<_>) =
         findings.into_iter().partition(|finding| has_role(finding, RuleRole::Unchecked));
     let (errors, notes): (Vec<_>, Vec<_>) =
@@ -167,7 +169,7 @@ pub(crate) fn partition_findings(
         finding.origin == Origin::Admission && has_role(finding, RuleRole::Change)
     });
     rejections.extend(others);
-    let classify = |finding: Finding| {
+    let classify = |finding: Reported| {
         let kind = match drifted_versions.get(&finding) {
             Some(drift) => DiagnosticKind::SideEffect(drift),
             None => rules::find_diagnostic_kind(finding.rule),

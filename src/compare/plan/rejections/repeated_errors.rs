@@ -7,6 +7,7 @@ use crate::analysis::messages::pluralize;
 use crate::base::config::risk::RiskKind;
 use crate::base::finding::{Finding, Severity};
 use crate::base::model::path::{FieldPath, element};
+use crate::base::reported::Reported;
 use crate::base::source::{FileId, Span};
 use crate::compare::impact::ChangeValue;
 use crate::compare::plan::{ChangedObject, ObjectDetails};
@@ -20,10 +21,10 @@ const MISSING_IMAGE_RULES: [&str; 3] =
     ["provider/missing-artifact", "provider/unmapped-flavor", "provider/unmapped-version"];
 
 /// Drops identical findings, and the errors of worker pools that only inherit a rejected version.
-pub(crate) fn fold_repeated_errors(findings: &mut Vec<Finding>, manifests: &[&DecodedObject<'_>]) {
+pub(crate) fn fold_repeated_errors(findings: &mut Vec<Reported>, manifests: &[&DecodedObject<'_>]) {
     let manifests: HashMap<_, _> =
         manifests.iter().map(|manifest| (manifest.subject_id(), *manifest)).collect();
-    let relative_field = |finding: &Finding| {
+    let relative_field = |finding: &Reported| {
         let manifest = *manifests.get(&finding.subject_id())?;
         let field = FieldPath::of(finding.field.below(&manifest.object.prefix)?);
         (finding.severity == Severity::Error).then_some((manifest, field))
@@ -33,7 +34,7 @@ pub(crate) fn fold_repeated_errors(findings: &mut Vec<Finding>, manifests: &[&De
         .filter(|finding| {
             relative_field(finding).is_some_and(|(_, field)| field == "spec.kubernetes.version")
         })
-        .map(Finding::subject_id)
+        .map(|finding| finding.subject_id())
         .collect();
     let mut seen = HashSet::new();
     findings.retain(|finding| {
@@ -58,8 +59,8 @@ fn inherits_version(shoot: &DecodedObject<'_>, field: &FieldPath) -> bool {
 }
 
 /// Merges the warning about a drifted version into the rejection that it causes.
-pub(crate) fn merge_drift_warnings(findings: &mut Vec<Finding>) {
-    let is_error = |finding: &Finding| finding.severity == Severity::Error;
+pub(crate) fn merge_drift_warnings(findings: &mut Vec<Reported>) {
+    let is_error = |finding: &Reported| finding.severity == Severity::Error;
     let errors = findings.iter().filter(|finding| is_error(finding));
     let rejected: HashSet<_> = errors.map(|error| error.place).collect();
     let drifts: HashMap<_, _> = findings
@@ -80,7 +81,7 @@ pub(crate) fn merge_drift_warnings(findings: &mut Vec<Finding>) {
 }
 
 /// Drops the errors that follow from one among `errors` or `others`.
-pub(crate) fn drop_follow_up_errors(errors: &mut Vec<Finding>, others: &[Finding]) {
+pub(crate) fn drop_follow_up_errors(errors: &mut Vec<Reported>, others: &[Reported]) {
     let roots = errors.iter().chain(others);
     let roots = roots.filter(|error| error.cause.is_none() && error.severity == Severity::Error);
     let roots: HashSet<_> = roots.map(|error| (error.rule, error.place)).collect();
@@ -115,7 +116,7 @@ enum MistakeScope {
 }
 
 impl MistakeKey {
-    fn new(error: &Finding) -> Option<Self> {
+    fn new(error: &Reported) -> Option<Self> {
         let scope = match error.rule {
             DISABLED_GATE => MistakeScope::Object,
             SEVERAL_SUPPORTED => MistakeScope::MinorVersion {
@@ -141,7 +142,7 @@ impl MistakeKey {
 
 /// Keeps the first error of a mistake that affects several list entries, unless `others` has one.
 /// The locations must have been traced to their sources.
-pub(crate) fn fold_shared_mistakes(errors: &mut Vec<Finding>, others: &[Finding]) {
+pub(crate) fn fold_shared_mistakes(errors: &mut Vec<Reported>, others: &[Reported]) {
     let reported: HashSet<_> = others.iter().filter_map(MistakeKey::new).collect();
     let mut fields: HashMap<MistakeKey, HashSet<FieldPath>> = HashMap::new();
     errors.retain(|error| {
@@ -174,7 +175,7 @@ pub(crate) fn fold_shared_mistakes(errors: &mut Vec<Finding>, others: &[Finding]
 pub(crate) fn drop_risks_of_rejected_images(
     objects: &[ChangedObject<'_>],
     details: &mut [ObjectDetails<'_>],
-    errors: &[Finding],
+    errors: &[Reported],
 ) {
     let errors = errors.iter().filter(|error| MISSING_IMAGE_RULES.contains(&error.rule));
     let errors: Vec<_> = errors.collect();
@@ -198,7 +199,7 @@ pub(crate) fn drop_risks_of_rejected_images(
 /// The image name and version that an error is about.
 fn find_image_version<'a>(
     profile: &DecodedObject<'a>,
-    error: &Finding,
+    error: &Reported,
 ) -> Option<(&'a str, &'a str)> {
     let field = FieldPath::of(error.field.below(&profile.object.prefix)?);
     let spec = profile.cursor().field("spec");

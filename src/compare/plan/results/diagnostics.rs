@@ -5,23 +5,24 @@
 use crate::base::coverage::{CoverageGap, GapCode};
 use crate::base::diagnostic::{DiagnosticKind, SideEffect};
 use crate::base::finding::Finding;
+use crate::base::reported::Reported;
 
 #[derive(Clone, Debug)]
 pub(crate) struct Diagnostic {
-    pub finding: Finding,
+    pub finding: Reported,
     pub kind: DiagnosticKind,
 }
 
 impl Diagnostic {
-    pub(crate) fn gap(gap: CoverageGap, finding: Finding) -> Self {
+    pub(crate) fn gap(gap: CoverageGap, finding: Reported) -> Self {
         Self { finding, kind: DiagnosticKind::Gap(gap) }
     }
 
-    pub(crate) fn remark(finding: Finding) -> Self {
+    pub(crate) fn remark(finding: Reported) -> Self {
         Self { finding, kind: DiagnosticKind::Remark }
     }
 
-    pub(crate) fn with_code(code: GapCode, finding: Finding) -> Self {
+    pub(crate) fn with_code(code: GapCode, finding: Reported) -> Self {
         Self { finding, kind: code.gap.map_or(DiagnosticKind::Remark, DiagnosticKind::Gap) }
     }
 
@@ -47,7 +48,7 @@ impl Diagnostics {
         self.notes.extend(other.notes);
     }
 
-    pub(crate) fn list_notes(&self, gap: CoverageGap) -> impl Iterator<Item = &Finding> {
+    pub(crate) fn list_notes(&self, gap: CoverageGap) -> impl Iterator<Item = &Reported> {
         self.notes.iter().filter(move |note| note.is_gap(gap)).map(|note| &note.finding)
     }
 

@@ -7,10 +7,11 @@ use crate::analysis::source_map::SourceMap;
 use crate::base::coverage::{CoverageGap, UNRENDERED};
 use crate::base::finding::{ErrorType, Finding, Origin, Severity};
 use crate::base::message::Message;
+use crate::base::reported::Reported;
 use crate::base::source::{GapEffect, HelmFeature, Place, Sources};
 use crate::compare::impact::ImpactKind;
+use crate::compare::plan::ObjectDetails;
 use crate::compare::plan::results::diagnostics::{Diagnostic, Diagnostics};
-use crate::compare::plan::{Diff, ObjectDetails};
 
 /// More unchanged files than this share one note, because every pull request repeats them.
 const MAX_LISTED_GAPS: usize = 3;
@@ -31,7 +32,7 @@ fn summarize_gaps(mut notes: Vec<Diagnostic>, sources: &Sources) -> Vec<Diagnost
 }
 
 /// Helm never sends a hook as an update, and a value may be missing only because `lookup` found nothing.
-fn doubt_helm_rejection(finding: &Finding, sources: &Sources) -> Option<Diagnostic> {
+fn doubt_helm_rejection(finding: &Reported, sources: &Sources) -> Option<Diagnostic> {
     let source = sources.get(finding.place.file);
     let feature = source.helm_feature.as_ref()?.feature;
     let is_missing = finding.error_type == Some(ErrorType::Required)
@@ -47,94 +48,95 @@ fn doubt_helm_rejection(finding: &Finding, sources: &Sources) -> Option<Diagnost
     };
     let finding = finding.clone().with_message(finding.to_message().explain(doubt));
     let code = feature.code();
-    Some(Diagnostic::with_code(code, Finding { rule: code.name, error_type: None, ..finding }))
+    Some(Diagnostic::with_code(
+        code,
+        finding.map(|base| Finding { rule: code.name, error_type: None, ..base }),
+    ))
 }
 
-impl Diff<'_> {
-    /// Reports the files that were not rendered or read, and traces rendered locations to their
-    /// sources. `affects_users` is whether the verdict depends on knowing every Shoot.
-    pub(crate) fn with_rendering(
-        mut self,
-        diagnostics: &mut Diagnostics,
-        details: &[ObjectDetails<'_>],
-        sources: &Sources,
-        affects_users: bool,
-    ) -> Self {
-        let profiles = details.iter().filter(|details| details.profile.is_some());
-        let mut changes = profiles.flat_map(|details| &details.changes);
-        let may_harm_users = changes.any(|change| {
-            matches!(
-                change.kind(),
-                ImpactKind::Flavor
-                    | ImpactKind::Artifact
-                    | ImpactKind::Classification
-                    | ImpactKind::Stuck
-            )
+/// Reports the files that were not rendered or read, and traces rendered locations to their
+/// sources. `affects_users` is whether the verdict depends on knowing every Shoot.
+pub(in crate::compare::plan) fn account_for_rendering(
+    rejections: &mut Vec<Reported>,
+    unreadable: &mut [Reported],
+    diagnostics: &mut Diagnostics,
+    details: &[ObjectDetails<'_>],
+    sources: &Sources,
+    affects_users: bool,
+) {
+    let profiles = details.iter().filter(|details| details.profile.is_some());
+    let mut changes = profiles.flat_map(|details| &details.changes);
+    let may_harm_users = changes.any(|change| {
+        matches!(
+            change.kind(),
+            ImpactKind::Flavor
+                | ImpactKind::Artifact
+                | ImpactKind::Classification
+                | ImpactKind::Stuck
+        )
+    });
+    let mut ignored = Vec::new();
+    for gap in &sources.gaps {
+        let place = Place { file: gap.file, span: sources.get(gap.file).line_span(gap.line - 1) };
+        let mut finding = Reported::without_rule(
+            gap.code.name,
+            Severity::Warning,
+            Origin::Input,
+            place,
+            Message { text: gap.message.clone(), summary: gap.summary.clone() },
+        )
+        .map(|base| Finding {
+            help: Some(gap.help.clone()).filter(|help| !help.is_empty()),
+            ..base
         });
-        let mut ignored = Vec::new();
-        for gap in &sources.gaps {
-            let place =
-                Place { file: gap.file, span: sources.get(gap.file).line_span(gap.line - 1) };
-            let mut finding = Finding {
-                help: Some(gap.help.clone()).filter(|help| !help.is_empty()),
-                ..Finding::without_rule(
-                    gap.code.name,
-                    Severity::Warning,
-                    Origin::Input,
-                    place,
-                    Message { text: gap.message.clone(), summary: gap.summary.clone() },
-                )
-            };
-            let kind = gap.code.gap.unwrap_or(CoverageGap::UnreadFile);
-            match gap.effect {
-                GapEffect::Blocking => diagnostics.unknown.push(Diagnostic::gap(kind, finding)),
-                GapEffect::MayHideUsers if affects_users || may_harm_users => {
-                    diagnostics.unknown.push(Diagnostic::gap(kind, finding));
-                }
-                _ if gap.is_repeated => {}
-                GapEffect::MayHideUsers => {
-                    finding.explain("The verdict does not take this file into account");
-                    ignored.push(Diagnostic::with_code(gap.code, finding));
-                }
-                GapEffect::Note => diagnostics.notes.push(Diagnostic::with_code(gap.code, finding)),
+        let kind = gap.code.gap.unwrap_or(CoverageGap::UnreadFile);
+        match gap.effect {
+            GapEffect::Blocking => diagnostics.unknown.push(Diagnostic::gap(kind, finding)),
+            GapEffect::MayHideUsers if affects_users || may_harm_users => {
+                diagnostics.unknown.push(Diagnostic::gap(kind, finding));
             }
+            _ if gap.is_repeated => {}
+            GapEffect::MayHideUsers => {
+                finding.explain("The verdict does not take this file into account");
+                ignored.push(Diagnostic::with_code(gap.code, finding));
+            }
+            GapEffect::Note => diagnostics.notes.push(Diagnostic::with_code(gap.code, finding)),
         }
-        diagnostics.notes.extend(summarize_gaps(ignored, sources));
-        // An unrendered patch may add the very entry that a Shoot was rejected for.
-        let unreliable: HashSet<&str> =
-            sources.gaps.iter().flat_map(|gap| &gap.unreliable_paths).map(String::as_str).collect();
-        let doubtful = self.refused.extract_if(.., |finding| {
-            finding.origin == Origin::Admission
-                && finding.subject.kind() == "Shoot"
-                && unreliable.contains(sources.get(finding.place.file).path())
-        });
-        let doubtful = doubtful.map(|finding| {
-            let message = finding
-                .to_message()
-                .prepend(&format!("{}: ", sources.place_of(finding.place)))
-                .explain("This error may disappear once the Kustomize patches are applied");
-            let finding = finding.with_message(message);
-            Finding { rule: UNRENDERED.name, help: None, error_type: None, ..finding }
-        });
-        diagnostics
-            .unknown
-            .extend(doubtful.map(|finding| Diagnostic::gap(CoverageGap::UnreadFile, finding)));
-        self.refused.retain(|finding| {
-            let doubt = doubt_helm_rejection(finding, sources);
-            let is_certain = doubt.is_none();
-            diagnostics.unknown.extend(doubt);
-            is_certain
-        });
+    }
+    diagnostics.notes.extend(summarize_gaps(ignored, sources));
+    // An unrendered patch may add the very entry that a Shoot was rejected for.
+    let unreliable: HashSet<&str> =
+        sources.gaps.iter().flat_map(|gap| &gap.unreliable_paths).map(String::as_str).collect();
+    let doubtful = rejections.extract_if(.., |finding| {
+        finding.origin == Origin::Admission
+            && finding.subject.kind() == "Shoot"
+            && unreliable.contains(sources.get(finding.place.file).path())
+    });
+    let doubtful = doubtful.map(|finding| {
+        let message = finding
+            .to_message()
+            .prepend(&format!("{}: ", sources.place_of(finding.place)))
+            .explain("This error may disappear once the Kustomize patches are applied");
+        let finding = finding.with_message(message);
+        finding.map(|base| Finding { rule: UNRENDERED.name, help: None, error_type: None, ..base })
+    });
+    diagnostics
+        .unknown
+        .extend(doubtful.map(|finding| Diagnostic::gap(CoverageGap::UnreadFile, finding)));
+    rejections.retain(|finding| {
+        let doubt = doubt_helm_rejection(finding, sources);
+        let is_certain = doubt.is_none();
+        diagnostics.unknown.extend(doubt);
+        is_certain
+    });
 
-        let map = SourceMap::new(sources);
-        let others = diagnostics
-            .unknown
-            .iter_mut()
-            .chain(&mut diagnostics.notes)
-            .map(|diagnostic| &mut diagnostic.finding);
-        for finding in self.refused.iter_mut().chain(&mut self.unreadable).chain(others) {
-            map.relocate(finding);
-        }
-        self
+    let map = SourceMap::new(sources);
+    let others = diagnostics
+        .unknown
+        .iter_mut()
+        .chain(&mut diagnostics.notes)
+        .map(|diagnostic| &mut diagnostic.finding);
+    for finding in rejections.iter_mut().chain(unreadable).chain(others) {
+        map.relocate(finding);
     }
 }

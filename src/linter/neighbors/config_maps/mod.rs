@@ -11,6 +11,7 @@ use crate::analysis::neighbors::references::ShootReference;
 use crate::base::finding::{Finding, Origin, Severity};
 use crate::base::model::cursor::Cursor;
 use crate::base::model::path::FieldPath;
+use crate::base::reported::Reported;
 use crate::base::source::Span;
 use crate::base::yaml::{self, ProblemKind};
 use crate::linter::rules::FindingBuilder;
@@ -32,7 +33,7 @@ struct UsedConfigMap<'a> {
     users: Vec<InputObject<'a>>,
 }
 
-pub(super) fn check_config_maps(check: NeighborCheck<'_, '_>, out: &mut Vec<Finding>) {
+pub(super) fn check_config_maps(check: NeighborCheck<'_, '_>, out: &mut Vec<Reported>) {
     let neighbors = check.neighbors;
     let indexes = [&neighbors.manifests, &neighbors.stored];
     if indexes.iter().all(|index| index.of_kind(CONFIG_MAP).is_empty()) {
@@ -66,7 +67,7 @@ pub(super) fn check_config_maps(check: NeighborCheck<'_, '_>, out: &mut Vec<Find
 fn report_in_shoots(
     check: NeighborCheck<'_, '_>,
     reference: ShootReference,
-    out: &mut Vec<Finding>,
+    out: &mut Vec<Reported>,
 ) {
     for item in check.shoots {
         let shoot = InputObject::from(*item);
@@ -82,7 +83,7 @@ fn report_in_shoots(
             let path = reference.path;
             let report = FindingBuilder::new(shoot.get(path).span(), path, message)
                 .also_in(object.place(problem.span), "in the ConfigMap");
-            RULE.reporter_of(item, out).report(problem.complete(report));
+            RULE.object_reporter(item, out).report(problem.complete(report));
         }
     }
 }

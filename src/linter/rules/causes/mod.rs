@@ -11,6 +11,8 @@ use crate::analysis::landscape::{DecodedObject, ParsedFile};
 use crate::base::finding::{ErrorType, Finding, FindingCause, Severity, SubjectId};
 use crate::base::model::path::{FieldPath, PathStep};
 use crate::base::model::spelling::{differs_by_one_typo, near};
+use crate::base::reported::Reported;
+use crate::base::reported::edit_released;
 use crate::base::source::{FileId, Place};
 use crate::linter::rules::capability::misspelled_definition;
 use crate::linter::rules::provider::unknown_region;
@@ -28,6 +30,15 @@ type Files<'f, 's> = BTreeMap<FileId, &'f ParsedFile<'s>>;
 /// include every file that the findings point into.
 pub fn link_causes<'f, 's: 'f>(
     findings: &mut [Finding],
+    files: impl Iterator<Item = &'f ParsedFile<'s>>,
+    items: impl Iterator<Item = &'f DecodedObject<'s>>,
+) {
+    edit_released(findings, |findings| link_reported_causes(findings, files, items));
+}
+
+/// Like [`link_causes`], with the summaries.
+pub(crate) fn link_reported_causes<'f, 's: 'f>(
+    findings: &mut [Reported],
     files: impl Iterator<Item = &'f ParsedFile<'s>>,
     items: impl Iterator<Item = &'f DecodedObject<'s>>,
 ) {
@@ -62,8 +73,8 @@ pub fn link_causes<'f, 's: 'f>(
 }
 
 /// Links the findings that point at a misspelled name to the warning about it.
-fn link_misspellings(findings: &mut [Finding]) {
-    let is_misspelling = |finding: &Finding| {
+fn link_misspellings(findings: &mut [Reported]) {
+    let is_misspelling = |finding: &Reported| {
         [unknown_region::RULE.name, misspelled_definition::RULE.name].contains(&finding.rule)
     };
     let causes: HashMap<_, _> = findings
@@ -85,7 +96,7 @@ fn link_misspellings(findings: &mut [Finding]) {
 }
 
 /// Links a value of the wrong type to a syntax error inside it.
-fn link_to_syntax_errors(findings: &mut [Finding]) {
+fn link_to_syntax_errors(findings: &mut [Reported]) {
     let causes: BTreeMap<Place, FindingCause> = findings
         .iter()
         .filter(|finding| finding.rule == syntax_error::RULE.name)
@@ -103,8 +114,8 @@ fn link_to_syntax_errors(findings: &mut [Finding]) {
 
 /// Links inherited errors of a merged profile to the same error in the parent, if that was linted
 /// too.
-fn link_inherited(findings: &mut [Finding]) {
-    let is_error = |finding: &&Finding| finding.severity == Severity::Error;
+fn link_inherited(findings: &mut [Reported]) {
+    let is_error = |finding: &&Reported| finding.severity == Severity::Error;
     if !findings.iter().any(|finding| finding.inherited) {
         return;
     }
@@ -115,7 +126,7 @@ fn link_inherited(findings: &mut [Finding]) {
             parent_errors.entry(key).or_default().push(index);
         }
     }
-    let find_cause = |finding: &Finding| {
+    let find_cause = |finding: &Reported| {
         let same = parent_errors.get(&(finding.rule, finding.place))?;
         let candidates = || same.iter().filter_map(|index| findings.get(*index));
         let mut alike = candidates()
@@ -137,7 +148,7 @@ fn link_inherited(findings: &mut [Finding]) {
 }
 
 /// Refers to `finding` as a cause in the same object.
-fn to_cause(finding: &Finding) -> FindingCause {
+fn to_cause(finding: &Reported) -> FindingCause {
     FindingCause {
         subject: None,
         rule: finding.rule,
@@ -148,7 +159,7 @@ fn to_cause(finding: &Finding) -> FindingCause {
 
 /// An error with the paths of its source locations.
 struct LocatedError<'f> {
-    finding: &'f Finding,
+    finding: &'f Reported,
     /// The document and path of the primary location, then those of the labels.
     locations: Vec<(SourceDocument, FieldPath)>,
 }
@@ -162,7 +173,7 @@ enum SourceDocument {
 }
 
 impl<'f> LocatedError<'f> {
-    fn new(finding: &'f Finding, origin: Option<FileId>, files: &Files<'_, '_>) -> Self {
+    fn new(finding: &'f Reported, origin: Option<FileId>, files: &Files<'_, '_>) -> Self {
         let related = finding.related.iter().map(|label| label.place);
         let path = |place: Place| {
             let file = files.get(&place.file)?;
@@ -282,7 +293,7 @@ impl<'f> ObjectErrors<'f> {
         object_errors
     }
 
-    fn find_cause(&mut self, index: usize) -> Option<&'f Finding> {
+    fn find_cause(&mut self, index: usize) -> Option<&'f Reported> {
         let finding = self.errors.get(index)?.finding;
         if let Some(cause) = self.same_field_cause(index) {
             return Some(cause);
@@ -293,7 +304,7 @@ impl<'f> ObjectErrors<'f> {
 
     /// Finds a more basic error on the same field: `Required` explains any other error, and
     /// `Invalid` explains `NotSupported`.
-    fn same_field_cause(&self, index: usize) -> Option<&'f Finding> {
+    fn same_field_cause(&self, index: usize) -> Option<&'f Reported> {
         let located = self.errors.get(index)?;
         let finding = located.finding;
         let field = located.field();
@@ -310,7 +321,7 @@ impl<'f> ObjectErrors<'f> {
         position: usize,
         rule: &'static str,
         relation: CauseRelation,
-    ) -> Option<&'f Finding> {
+    ) -> Option<&'f Reported> {
         let rule_errors = self.by_rule.get(rule)?;
         let all = &self.errors;
         let located = all.get(position)?;

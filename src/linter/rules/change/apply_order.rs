@@ -2,6 +2,7 @@ use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages;
 use crate::base::finding::{Finding, Origin, Severity};
 use crate::base::message::Message;
+use crate::base::reported::Reported;
 use crate::base::source::units::ApplyUnit;
 use crate::linter::rules::FindingBuilder;
 
@@ -32,7 +33,7 @@ pub(crate) fn report(
     steps: &[Vec<&DecodedObject<'_>>],
     needs_second_pass: bool,
     waits_for_status: bool,
-    out: &mut Vec<Finding>,
+    out: &mut Vec<Reported>,
 ) {
     let help = if waits_for_status {
         "Shoots are validated against the NamespacedCloudProfile's status, so wait until Gardener \
@@ -47,11 +48,11 @@ pub(crate) fn report(
     )
     .severity(if needs_second_pass { Severity::Warning } else { Severity::Note })
     .help(help);
-    RULE.reporter_of(dependent, out).report(report);
+    RULE.object_reporter(dependent, out).report(report);
 }
 
 /// Reports an object that the old profile admits and the new profile rejects.
-pub(crate) fn report_before_profile(item: &DecodedObject<'_>, out: &mut Vec<Finding>) {
+pub(crate) fn report_before_profile(item: &DecodedObject<'_>, out: &mut Vec<Reported>) {
     let message = format!(
         "{} is accepted with the old profile, but not with the new one",
         messages::describe_object(item)
@@ -60,17 +61,17 @@ pub(crate) fn report_before_profile(item: &DecodedObject<'_>, out: &mut Vec<Find
         "if both changes are intended, apply this object first and change the profile in a \
          second pull request",
     );
-    RULE.reporter_of(item, out).report(report);
+    RULE.object_reporter(item, out).report(report);
 }
 
 /// Reports an object that needs a part of the change which waits for it, for the given `reason`.
 /// Without a `rejection`, that part is its profile.
 pub(crate) fn report_deadlock(
     item: &DecodedObject<'_>,
-    rejection: Option<&Finding>,
+    rejection: Option<&Reported>,
     reason: &str,
     help: &str,
-    out: &mut Vec<Finding>,
+    out: &mut Vec<Reported>,
 ) {
     let message = Message::new("the rest of the change has to be applied first, but is not")
         .append(format!(": {reason}"));
@@ -85,11 +86,11 @@ pub(crate) fn report_deadlock(
             FindingBuilder::new(item.name_at().span, "", message)
         }
     };
-    RULE.reporter_of(item, out).report(as_rejection(report).help(help));
+    RULE.object_reporter(item, out).report(as_rejection(report).help(help));
 }
 
 /// Reports an object whose unit never starts, because it is or waits for `unit`.
-pub(crate) fn report_cycle(item: &DecodedObject<'_>, unit: &ApplyUnit, out: &mut Vec<Finding>) {
+pub(crate) fn report_cycle(item: &DecodedObject<'_>, unit: &ApplyUnit, out: &mut Vec<Reported>) {
     let message = format!(
         "this object is never applied, because the dependencies of {} form a cycle",
         unit.id
@@ -99,7 +100,7 @@ pub(crate) fn report_cycle(item: &DecodedObject<'_>, unit: &ApplyUnit, out: &mut
         report = report.also_in(definition, format!("the {}", unit.id.kind));
     }
     let report = as_rejection(report).help("remove one of the dependencies");
-    RULE.reporter_of(item, out).report(report);
+    RULE.object_reporter(item, out).report(report);
 }
 
 fn as_rejection(report: FindingBuilder) -> FindingBuilder {

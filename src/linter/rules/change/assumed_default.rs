@@ -2,6 +2,7 @@ use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::quoted;
 use crate::base::finding::Finding;
 use crate::base::message::Message;
+use crate::base::reported::Reported;
 use crate::gardener::apply::PopulatedField;
 use crate::linter::rules::FindingBuilder;
 
@@ -20,7 +21,7 @@ pub(crate) fn report(
     shoot: &DecodedObject<'_>,
     field: &PopulatedField,
     value: &str,
-    out: &mut Vec<Finding>,
+    out: &mut Vec<Reported>,
 ) {
     let message = Message::new(format!(
         "cpcap assumes that {} is {}",
@@ -35,5 +36,5 @@ pub(crate) fn report(
         "if it is not, keep the field in the manifest"
     };
     let report = FindingBuilder::new(written.at(), field.path, message);
-    RULE.reporter_of(shoot, out).report(report.help(help));
+    RULE.object_reporter(shoot, out).report(report.help(help));
 }

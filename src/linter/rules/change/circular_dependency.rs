@@ -2,6 +2,7 @@ use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages;
 use crate::base::finding::Finding;
 use crate::base::message::Message;
+use crate::base::reported::Reported;
 use crate::linter::rules::FindingBuilder;
 
 rule! {
@@ -15,7 +16,7 @@ rule! {
 }
 
 /// `shares_dry_run` is whether the profile is only applied if a dry run of its users succeeds.
-pub(crate) fn report(profile: &DecodedObject<'_>, shares_dry_run: bool, out: &mut Vec<Finding>) {
+pub(crate) fn report(profile: &DecodedObject<'_>, shares_dry_run: bool, out: &mut Vec<Reported>) {
     let message = Message::new("this change cannot be applied in any order").append(format!(
         ", because the updates to {} and to the objects that use it depend on each other",
         messages::describe_object(profile)
@@ -28,5 +29,5 @@ pub(crate) fn report(profile: &DecodedObject<'_>, shares_dry_run: bool, out: &mu
          update the objects that use it; (2) remove the old entries"
     };
     let report = FindingBuilder::new(profile.name_at().span, "", message).help(help);
-    RULE.reporter_of(profile, out).report(report);
+    RULE.object_reporter(profile, out).report(report);
 }

@@ -2,6 +2,7 @@ use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages;
 use crate::base::finding::Finding;
 use crate::base::message::Message;
+use crate::base::reported::Reported;
 use crate::linter::rules::FindingBuilder;
 use crate::linter::rules::change::apply_order::describe_steps;
 
@@ -31,9 +32,9 @@ pub(crate) fn describe_split(steps: &[Vec<&DecodedObject<'_>>]) -> String {
 /// Reports an object whose dry run fails with `rejection`, or because its profile is new.
 pub(crate) fn report(
     item: &DecodedObject<'_>,
-    rejection: Option<&Finding>,
+    rejection: Option<&Reported>,
     help: &str,
-    out: &mut Vec<Finding>,
+    out: &mut Vec<Reported>,
 ) {
     let report = match rejection {
         Some(rejection) => {
@@ -50,5 +51,5 @@ pub(crate) fn report(
             )),
         ),
     };
-    RULE.reporter_of(item, out).report(report.help(help));
+    RULE.object_reporter(item, out).report(report.help(help));
 }

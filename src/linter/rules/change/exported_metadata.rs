@@ -2,6 +2,7 @@ use crate::analysis::landscape::DecodedObject;
 use crate::base::deployment::ApplyMode;
 use crate::base::finding::{Finding, Origin, Severity};
 use crate::base::model::path::FieldPath;
+use crate::base::reported::Reported;
 use crate::gardener::apply::field_at;
 use crate::linter::rules::FindingBuilder;
 
@@ -21,7 +22,7 @@ pub(crate) fn report(
     export: Option<&DecodedObject<'_>>,
     is_new: bool,
     mode: ApplyMode,
-    out: &mut Vec<Finding>,
+    out: &mut Vec<Reported>,
 ) {
     let metadata = manifest.cursor().field("metadata");
     let mut add = |name: &str, is_rejected: bool, message: &str| {
@@ -34,7 +35,7 @@ pub(crate) fn report(
         if is_rejected {
             report = report.severity(Severity::Error).origin(Origin::Admission);
         }
-        RULE.reporter_of(manifest, out).report(report);
+        RULE.object_reporter(manifest, out).report(report);
     };
     let version = *metadata.field("resourceVersion").string();
     let stored =

@@ -6,6 +6,7 @@ use crate::base::model::object::ObjectKind;
 use crate::base::model::path::{FieldPath, PathStep};
 use crate::base::model::schema::{self, Omit};
 use crate::base::model::version::Version;
+use crate::base::reported::Reported;
 use crate::gardener::apply::{FieldConflict, VersionField, find_conflicts};
 use crate::linter::rules::FindingBuilder;
 
@@ -23,7 +24,7 @@ pub(crate) fn report(
     shoot: &DecodedObject<'_>,
     field: &VersionField<'_>,
     stored: &str,
-    out: &mut Vec<Finding>,
+    out: &mut Vec<Reported>,
 ) {
     let is_rejected_downgrade = field.image.is_none()
         && matches!(
@@ -43,7 +44,7 @@ pub(crate) fn report(
     let report = FindingBuilder::new(field.version.span, field.path(), message)
         .value(field.managed_path())
         .help(help);
-    RULE.reporter_of(shoot, out).report(report);
+    RULE.object_reporter(shoot, out).report(report);
 }
 
 /// Reports the conflicts that the `managedFields` of `stored` show. The versions of a Shoot are left
@@ -51,7 +52,7 @@ pub(crate) fn report(
 pub(crate) fn report_owned_fields(
     manifest: &DecodedObject<'_>,
     stored: Cursor<'_>,
-    out: &mut Vec<Finding>,
+    out: &mut Vec<Reported>,
 ) {
     for conflict in find_conflicts(stored, manifest.cursor()) {
         let path = &conflict.path;
@@ -61,7 +62,7 @@ pub(crate) fn report_owned_fields(
                 .into_iter()
                 .any(|section| path.after(section).is_some());
         if !is_version && !manifest.unread.hides(path) {
-            RULE.reporter_of(manifest, out).report(describe(manifest.object.kind, &conflict));
+            RULE.object_reporter(manifest, out).report(describe(manifest.object.kind, &conflict));
         }
     }
 }

@@ -1,6 +1,7 @@
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::{self, quoted};
 use crate::base::finding::Finding;
+use crate::base::reported::Reported;
 use crate::gardener::apply::VersionField;
 use crate::linter::rules::FindingBuilder;
 
@@ -19,7 +20,7 @@ pub(crate) fn report(
     shoot: &DecodedObject<'_>,
     field: &VersionField<'_>,
     [stored, resolved]: [&str; 2],
-    out: &mut Vec<Finding>,
+    out: &mut Vec<Reported>,
 ) {
     let message = format!(
         "the next apply of {} changes {field} from {} to {}, outside the maintenance window. The \
@@ -32,11 +33,11 @@ pub(crate) fn report(
     let report = FindingBuilder::new(field.version.span, field.path(), message)
         .value(resolved)
         .help(format!("to stay on the current version, set {} in the manifest", quoted(stored)));
-    RULE.reporter_of(shoot, out).report(report);
+    RULE.object_reporter(shoot, out).report(report);
 }
 
 /// Explains the errors at a partial version that the manifest has not changed.
-pub(crate) fn explain_rejection(field: &VersionField<'_>, stored: &str, findings: &mut [Finding]) {
+pub(crate) fn explain_rejection(field: &VersionField<'_>, stored: &str, findings: &mut [Reported]) {
     for finding in findings {
         if finding.error_type.is_some() && finding.place.span == field.version.span {
             finding.help = Some(format!(

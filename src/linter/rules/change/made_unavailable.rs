@@ -7,6 +7,7 @@ use crate::base::finding::{ErrorType, Finding};
 use crate::base::message::Message;
 use crate::base::model::cloudprofile::ExpirableVersion;
 use crate::base::model::lifecycle::Classification;
+use crate::base::reported::Reported;
 use crate::linter::rules::walk::VersionOwner;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, StoredProfile, walk};
 
@@ -68,7 +69,7 @@ fn check(view: &ProfileView<'_>, old: &StoredProfile<'_>, reporter: &mut Reporte
 pub(crate) fn report_users<'a>(
     child: &'a DecodedObject<'a>,
     conflicts: &[UsageConflict<'a>],
-    out: &mut Vec<Finding>,
+    out: &mut Vec<Reported>,
 ) {
     for group in users::group_by_entry(conflicts) {
         let Some(first) = group.first() else { continue };
@@ -91,6 +92,10 @@ pub(crate) fn report_users<'a>(
         let report = FindingBuilder::new(span, path, message)
             .value(version)
             .help("keep a `lifecycle` whose first stage has already started");
-        RULE.reporter_of(child, out).report(users::label_references(report, &group, "used here"));
+        RULE.object_reporter(child, out).report(users::label_references(
+            report,
+            &group,
+            "used here",
+        ));
     }
 }

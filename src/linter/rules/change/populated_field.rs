@@ -4,6 +4,7 @@ use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::quoted;
 use crate::base::finding::{ErrorType, Finding};
 use crate::base::model::cursor::Cursor;
+use crate::base::reported::Reported;
 use crate::gardener::apply::{PopulatedField, Populator, field_at};
 use crate::linter::rules::FindingBuilder;
 use crate::linter::rules::shoot::immutable_field::RULE;
@@ -13,7 +14,7 @@ pub(crate) fn report_removal(
     shoot: &DecodedObject<'_>,
     field: &PopulatedField,
     stored: &str,
-    out: &mut Vec<Finding>,
+    out: &mut Vec<Reported>,
 ) {
     let name = field.path.rsplit('.').next().unwrap_or_default();
     let at = field.value_in(shoot.cursor()).at();
@@ -33,14 +34,14 @@ pub(crate) fn report_removal(
         );
         FindingBuilder::new(at, field.path, message).error(ErrorType::Invalid)
     };
-    RULE.reporter_of(shoot, out).report(report.help("keep the field in the manifest"));
+    RULE.object_reporter(shoot, out).report(report.help("keep the field in the manifest"));
 }
 
 /// Reports a first value for a field that the API server has filled with another one.
 pub(crate) fn report_replacement(
     shoot: &DecodedObject<'_>,
     field: &PopulatedField,
-    out: &mut Vec<Finding>,
+    out: &mut Vec<Reported>,
 ) {
     let message = format!(
         "the Shoot was created without this field, so it has {}, which is immutable",
@@ -52,14 +53,14 @@ pub(crate) fn report_replacement(
             "remove the field. If the live Shoot already has this value, pass an export of it \
              with `--stored FILE`",
         );
-    RULE.reporter_of(shoot, out).report(report);
+    RULE.object_reporter(shoot, out).report(report);
 }
 
 /// Reports a changed failure tolerance. The validator does so only if it sees a `seedName`.
 pub(crate) fn report_failure_tolerance(
     old: &DecodedObject<'_>,
     new: &DecodedObject<'_>,
-    out: &mut Vec<Finding>,
+    out: &mut Vec<Reported>,
 ) {
     const FIELD: &str = "spec.controlPlane.highAvailability.failureTolerance.type";
     let [before, after] = [old, new].map(|shoot| field_at(shoot.cursor(), FIELD).string());
@@ -71,6 +72,6 @@ pub(crate) fn report_failure_tolerance(
             quoted(*before)
         );
         let report = FindingBuilder::new(after.span, FIELD, message).error(ErrorType::Invalid);
-        RULE.reporter_of(new, out).report(report);
+        RULE.object_reporter(new, out).report(report);
     }
 }

@@ -1,5 +1,6 @@
 use crate::analysis::landscape::DecodedObject;
 use crate::base::finding::Finding;
+use crate::base::reported::Reported;
 use crate::linter::rules::FindingBuilder;
 
 rule! {
@@ -12,7 +13,7 @@ rule! {
     check: Apply,
 }
 
-pub(crate) fn report(item: &DecodedObject<'_>, rejection: &Finding, out: &mut Vec<Finding>) {
+pub(crate) fn report(item: &DecodedObject<'_>, rejection: &Reported, out: &mut Vec<Reported>) {
     let message = format!(
         "this update is accepted, but applying the same manifest again will fail. The second \
          apply reports: {}",
@@ -27,5 +28,5 @@ pub(crate) fn report(item: &DecodedObject<'_>, rejection: &Finding, out: &mut Ve
         "cloudProfileName" => "replace `cloudProfileName` with `cloudProfile`",
         _ => "set the full version in the manifest",
     };
-    RULE.reporter_of(item, out).report(report.help(help));
+    RULE.object_reporter(item, out).report(report.help(help));
 }

@@ -6,6 +6,7 @@ use crate::base::finding::Finding;
 use crate::base::message::Message;
 use crate::base::model::path::FieldPath;
 use crate::base::model::time::Time;
+use crate::base::reported::Reported;
 use crate::base::source::Span;
 use crate::gardener::apply::StoredDependency;
 use crate::gardener::merge::{DroppedVersion, DroppedVersions, PreviousState};
@@ -22,7 +23,7 @@ rule! {
 }
 
 /// Reports an exported object that cannot be matched to exactly one manifest.
-pub(crate) fn report_ambiguous_export(export: &DecodedObject<'_>, out: &mut Vec<Finding>) {
+pub(crate) fn report_ambiguous_export(export: &DecodedObject<'_>, out: &mut Vec<Reported>) {
     let message = format!(
         "this `--stored` object was ignored, because several `--stored` files or several \
          manifests define {}",
@@ -30,7 +31,7 @@ pub(crate) fn report_ambiguous_export(export: &DecodedObject<'_>, out: &mut Vec<
     );
     let report = FindingBuilder::new(export.name_at().span, "metadata.name", message)
         .help("check one landscape at a time, with its own `--stored` file");
-    RULE.reporter_of(export, out).report(report);
+    RULE.object_reporter(export, out).report(report);
 }
 
 /// Replaces the rejections of changed dates in overrides that were already expired in `old`. The API
@@ -39,7 +40,7 @@ pub(crate) fn downgrade_expired_overrides<'a>(
     old: &'a DecodedObject<'a>,
     new: &'a DecodedObject<'a>,
     now: Time,
-    findings: &mut Vec<Finding>,
+    findings: &mut Vec<Reported>,
 ) {
     let (ObjectSpec::NamespacedCloudProfile(before), ObjectSpec::NamespacedCloudProfile(after)) =
         (&old.body, &new.body)
@@ -63,7 +64,7 @@ pub(crate) fn downgrade_expired_overrides<'a>(
         .filter(|date| date.is_set())
         .map(|date| date.span)
         .collect();
-    let is_doubtful = |finding: &mut Finding| {
+    let is_doubtful = |finding: &mut Reported| {
         finding.stage.is_some()
             && finding.place.file == new.file
             && dates.contains(&finding.place.span)
@@ -77,7 +78,7 @@ pub(crate) fn downgrade_expired_overrides<'a>(
                  the version is still there, the change is rejected",
             ),
         );
-        RULE.reporter_of(new, findings).report(
+        RULE.object_reporter(new, findings).report(
             report.help(
                 "remove this version's entry, or pass an export of the live profile with `--stored FILE`",
             ),
@@ -90,7 +91,7 @@ pub(crate) fn report_dependency(
     shoot: &DecodedObject<'_>,
     dependency: StoredDependency,
     span: Span,
-    out: &mut Vec<Finding>,
+    out: &mut Vec<Reported>,
 ) {
     const EXPORT: &str = "pass an export of the live Shoot with `--stored FILE`";
     let (field, message, help): (FieldPath, _, _) = match dependency {
@@ -137,19 +138,19 @@ pub(crate) fn report_dependency(
         ),
     };
     let report = FindingBuilder::new(span, field, message).help(help);
-    RULE.reporter_of(shoot, out).report(report);
+    RULE.object_reporter(shoot, out).report(report);
 }
 
 /// Reports a `rejection` of a profile that rests on the assumed versions of its Shoots.
 pub(crate) fn report_assumed_version(
     profile: &DecodedObject<'_>,
-    rejection: &Finding,
-    out: &mut Vec<Finding>,
+    rejection: &Reported,
+    out: &mut Vec<Reported>,
 ) {
     let message = Message::new("a Shoot omits a version")
         .explain(format!("If it runs the default of the old profile, {}", rejection.message));
     let report = FindingBuilder::for_finding(profile, rejection, message).help(
         "set the version in the Shoot, or pass an export of the live Shoot with `--stored FILE`",
     );
-    RULE.reporter_of(profile, out).report(report);
+    RULE.object_reporter(profile, out).report(report);
 }

@@ -4,6 +4,7 @@ use crate::analysis::namesakes::{UnmatchedShoot, advise_key, describe_candidates
 use crate::base::deployment::ApplyMode;
 use crate::base::finding::Finding;
 use crate::base::model::version::Version;
+use crate::base::reported::Reported;
 use crate::base::source::Sources;
 use crate::base::source::units::UnitId;
 use crate::edit::replace_scalar;
@@ -25,7 +26,7 @@ pub(crate) fn report_actual(
     shoot: &DecodedObject<'_>,
     field: &VersionField<'_>,
     (export, stored): (&DecodedObject<'_>, &VersionField<'_>),
-    out: &mut Vec<Finding>,
+    out: &mut Vec<Reported>,
 ) {
     let version = quoted(*stored.version);
     // The finding may move to a source line that several Shoots share.
@@ -63,7 +64,7 @@ pub(crate) fn report_actual(
             report.help("the manifest has an update that is not applied yet")
         }
     };
-    RULE.reporter_of(shoot, out).report(report);
+    RULE.object_reporter(shoot, out).report(report);
 }
 
 /// Reports a version that cannot be compared with the `stored` one, because the deployer supplies it.
@@ -71,7 +72,7 @@ pub(crate) fn report_placeholder(
     shoot: &DecodedObject<'_>,
     field: &VersionField<'_>,
     stored: &VersionField<'_>,
-    out: &mut Vec<Finding>,
+    out: &mut Vec<Reported>,
 ) {
     let message = format!(
         "the live Shoot runs version {} of {field}, and cpcap cannot tell whether the placeholder \
@@ -84,7 +85,7 @@ pub(crate) fn report_placeholder(
     if has_outdated_default(field, stored) {
         report = report.value(*stored.version);
     }
-    RULE.reporter_of(shoot, out).report(report);
+    RULE.object_reporter(shoot, out).report(report);
 }
 
 /// Whether a placeholder has a default that differs from the `stored` version.
@@ -102,7 +103,7 @@ fn find_default(placeholder: &str) -> Option<&str> {
 pub(crate) fn report_unmatched(
     shoot: &UnmatchedShoot<'_>,
     sources: &Sources,
-    out: &mut Vec<Finding>,
+    out: &mut Vec<Reported>,
 ) {
     let manifest = shoot.manifest;
     // The syntax error already says that the document was not checked.
@@ -120,7 +121,7 @@ pub(crate) fn report_unmatched(
         (manifest.name_at().span, "metadata.name")
     };
     let report = FindingBuilder::new(span, field, message).help(advise_key(manifest, sources));
-    RULE.reporter_of(manifest, out).report(report);
+    RULE.object_reporter(manifest, out).report(report);
 }
 
 /// Why a stored Shoot was not compared with a manifest. The strings are file names.
@@ -139,7 +140,7 @@ pub(crate) enum UncomparedReason<'a> {
 pub(crate) fn report_uncompared(
     export: &DecodedObject<'_>,
     reason: UncomparedReason<'_>,
-    out: &mut Vec<Finding>,
+    out: &mut Vec<Reported>,
 ) {
     const SEPARATE: &str = "lint the manifests of one garden at a time, with its own live objects";
     let mut subject = describe_object(export);
@@ -162,7 +163,7 @@ pub(crate) fn report_uncompared(
     };
     let message = format!("the versions of {subject} were not compared: {cause}");
     let report = FindingBuilder::new(export.name_at().span, "metadata.name", message).help(help);
-    RULE.reporter_of(export, out).report(report);
+    RULE.object_reporter(export, out).report(report);
 }
 
 /// The likely reason why a manifest and its stored Shoot have different versions.
@@ -214,7 +215,7 @@ pub(crate) fn report_likely(
     target: &str,
     mode: ApplyMode,
     sources: &Sources,
-    out: &mut Vec<Finding>,
+    out: &mut Vec<Reported>,
 ) {
     let effect = match (mode, field.image) {
         (ApplyMode::Server, _) => "fails with a field conflict",
@@ -233,7 +234,7 @@ pub(crate) fn report_likely(
     };
     let report =
         FindingBuilder::new(field.version.span, field.path(), message).value(target).help(help);
-    RULE.reporter_of(shoot, out).report(report);
+    RULE.object_reporter(shoot, out).report(report);
 }
 
 /// Reports a version that both automatic updates and a self-healing `unit` write. It has not drifted
@@ -242,7 +243,7 @@ pub(crate) fn report_self_healing(
     shoot: &DecodedObject<'_>,
     field: &VersionField<'_>,
     unit: &UnitId,
-    out: &mut Vec<Finding>,
+    out: &mut Vec<Reported>,
 ) {
     let effect = match field.image {
         Some(_) => "rolls the nodes back",
@@ -259,5 +260,5 @@ pub(crate) fn report_self_healing(
         "turn off `spec.maintenance.autoUpdate`, or make the deployer keep the stored version"
     };
     let report = FindingBuilder::new(field.version.span, field.path(), message).help(help);
-    RULE.reporter_of(shoot, out).report(report);
+    RULE.object_reporter(shoot, out).report(report);
 }

@@ -12,6 +12,7 @@ use crate::analysis::landscape::DecodedObject;
 use crate::base::finding::{Edit, ErrorType, Finding, Origin, Severity, Stage};
 use crate::base::model::cursor::Spanned;
 use crate::base::model::path::FieldPath;
+use crate::base::reported::Reported;
 use crate::base::source::Place;
 use crate::base::yaml::NodeId;
 use crate::edit::{remove_entry, rename_key, scalar_to_reference};
@@ -68,7 +69,7 @@ pub(crate) fn report_violation(
     item: &DecodedObject<'_>,
     old: Option<&DecodedObject<'_>>,
     has_upgrade_target: bool,
-    findings: &mut Vec<Finding>,
+    findings: &mut Vec<Reported>,
 ) {
     let rule = rule_for(violation.kind);
     report_violation_as(rule, violation, item, old, has_upgrade_target, findings);
@@ -81,7 +82,7 @@ pub(crate) fn report_violation_as(
     item: &DecodedObject<'_>,
     old: Option<&DecodedObject<'_>>,
     has_upgrade_target: bool,
-    findings: &mut Vec<Finding>,
+    findings: &mut Vec<Reported>,
 ) {
     let report = FindingBuilder::new(violation.span, &violation.reported_path, &violation.message);
     let mut report = match violation.phase {
@@ -111,7 +112,7 @@ pub(crate) fn report_violation_as(
             report.safe_fix(title, edits)
         };
     }
-    rule.reporter_of(item, findings).report(report);
+    rule.object_reporter(item, findings).report(report);
     if let Some(finding) = findings.last_mut() {
         finding.error_type = violation.error_type;
         finding.value.clone_from(&violation.value);

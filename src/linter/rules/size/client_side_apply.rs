@@ -1,6 +1,7 @@
 use crate::analysis::landscape::DecodedObject;
 use crate::base::finding::{Finding, Severity};
 use crate::base::message::Message;
+use crate::base::reported::Reported;
 use crate::linter::rules::{FindingBuilder, ObjectView, Reporter};
 
 use super::measure::{ByteSize, LIMIT, is_small, report_size, stored_size};
@@ -35,12 +36,12 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
 }
 
 /// Rejects a manifest that is applied client-side, if it is too large for that.
-pub(crate) fn reject_if_too_large(manifest: &DecodedObject<'_>, out: &mut Vec<Finding>) {
+pub(crate) fn reject_if_too_large(manifest: &DecodedObject<'_>, out: &mut Vec<Reported>) {
     if let Some(size) = excessive_size(manifest) {
         let report = report_annotations_size(manifest, size)
             .severity(Severity::Error)
             .help("use `kubectl apply --server-side`, and set `apply-mode: server` in .cpcap.yaml");
-        RULE.reporter_of(manifest, out).report(report);
+        RULE.object_reporter(manifest, out).report(report);
     }
 }
 

@@ -6,6 +6,7 @@ use super::{
 };
 use crate::base::finding::Finding;
 use crate::base::message::Message;
+use crate::base::reported::Reported;
 use crate::base::source::Source;
 use crate::edit::find_secret_values;
 use crate::linter::rules::Rule;
@@ -23,7 +24,7 @@ static QUOTING_RULES: [&Rule; 8] = [
 ];
 
 /// Rewords the findings in the secret lines of `source`, and makes them point to no text.
-pub(crate) fn hide_secret_values(findings: &mut [Finding], source: &Source) {
+pub(crate) fn hide_secret_values(findings: &mut [Reported], source: &Source) {
     let mut secret_lines = None;
     for finding in findings {
         if QUOTING_RULES.iter().all(|rule| rule.name != finding.rule) {

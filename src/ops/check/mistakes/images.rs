@@ -9,6 +9,7 @@ use crate::analysis::resolution::extension::ProfileExtension;
 use crate::base::config::ProviderRules;
 use crate::base::finding::Finding;
 use crate::base::model::path::FieldPath;
+use crate::base::reported::Reported;
 use crate::base::yaml::template;
 use crate::gardener::capability::Vocabulary;
 use crate::gardener::provider::lookup::references::{
@@ -62,7 +63,7 @@ struct Mismatch<'a> {
 pub(super) fn compare_images<'a>(
     profile: &LandscapeProfile<'a>,
     others: &[LandscapeProfile<'a>],
-) -> Vec<Finding> {
+) -> Vec<Reported> {
     let own = ImageIndex::new(*profile);
     if !own.images.iter().any(|image| image.is_new) {
         return Vec::new();

@@ -14,9 +14,10 @@ use crate::analysis::landscape::{DecodedObject, InputFile, Landscape, parse_file
 use crate::analysis::source_map::SourceMap;
 use crate::base::coverage::CoverageGap;
 use crate::base::finding::Finding;
+use crate::base::reported::Reported;
 use crate::compare::verdict::{Assessment, Category, ItemContent, LikelyMistake, SkippedStage};
 use crate::linter::rules::{self, FindingBuilder, Rule};
-use crate::linter::suppress::{SuppressionIndex, set_anchors};
+use crate::linter::suppress::{SuppressionIndex, anchor_findings};
 
 pub(crate) use comparison::compare_landscapes;
 pub(crate) use landscapes::LandscapeFiles;
@@ -24,17 +25,17 @@ pub(crate) use landscapes::LandscapeFiles;
 /// What the other landscapes reveal about the change to one.
 #[derive(Default)]
 pub(crate) struct LandscapeMistakes {
-    warnings: Vec<Finding>,
+    warnings: Vec<Reported>,
     skipped_stages: Vec<SkippedStage>,
     /// The versions whose previous stage is not in the input.
-    unchecked: Vec<(String, Finding)>,
+    unchecked: Vec<(String, Reported)>,
 }
 
 impl LandscapeMistakes {
     /// Adds these mistakes, and those that the base or the simulation reveals.
     pub(crate) fn add_to(self, assessment: &mut Assessment<'_>, request: CheckRequest<'_>) {
         profiles::point_at_changed_architectures(assessment);
-        let identify = |finding: &Finding| {
+        let identify = |finding: &Reported| {
             (finding.place, LikelyMistake::from_finding(finding).map(|mistake| mistake.kind))
         };
         let linted = list_findings(assessment, [Category::Error, Category::Warning]);
@@ -80,7 +81,7 @@ impl LandscapeMistakes {
 fn list_findings<'a, const N: usize>(
     assessment: &'a Assessment<'_>,
     categories: [Category; N],
-) -> impl Iterator<Item = &'a Finding> {
+) -> impl Iterator<Item = &'a Reported> {
     assessment.items.iter().filter_map(move |item| match &item.content {
         ItemContent::Finding(finding) if categories.contains(&item.category) => Some(&**finding),
         _ => None,
@@ -88,7 +89,7 @@ fn list_findings<'a, const N: usize>(
 }
 
 /// Applies the rule selection, severities and suppressions, as `lint` does.
-fn apply_settings(mut warnings: Vec<Finding>, request: CheckRequest<'_>) -> Vec<Finding> {
+fn apply_settings(mut warnings: Vec<Reported>, request: CheckRequest<'_>) -> Vec<Reported> {
     let sources = request.sources;
     let settings = request.settings;
     let used: HashSet<_> = warnings.iter().map(|finding| finding.place.file).collect();
@@ -102,10 +103,11 @@ fn apply_settings(mut warnings: Vec<Finding>, request: CheckRequest<'_>) -> Vec<
         let file = finding.place.file;
         let severity = settings.choice.severity(rule, file);
         finding.severity = severity.unwrap_or(finding.severity);
-        set_anchors(std::slice::from_mut(finding), files.iter());
+        anchor_findings(std::slice::from_mut(finding), files.iter());
         settings.choice.shows(rule, file)
             && (finding.severity >= settings.level || settings.choice.selects(rule, file))
-            && (!settings.silences || suppressions.apply(&mut vec![finding.clone()], sources) == 0)
+            && (!settings.silences
+                || suppressions.remove_suppressed(&mut vec![finding.clone()], sources) == 0)
     });
     warnings
 }
@@ -114,8 +116,8 @@ fn build_warning(
     rule: &'static Rule,
     profile: &DecodedObject<'_>,
     report: FindingBuilder,
-) -> Option<Finding> {
+) -> Option<Reported> {
     let mut findings = Vec::new();
-    rule.reporter_of(profile, &mut findings).report(report);
+    rule.object_reporter(profile, &mut findings).report(report);
     findings.pop()
 }

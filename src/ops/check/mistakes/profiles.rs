@@ -11,6 +11,7 @@ use crate::base::model::cloudprofile::{CloudProfile, MachineType};
 use crate::base::model::object::{ObjectKind, qualified_name};
 use crate::base::model::path::FieldPath;
 use crate::base::model::time::Time;
+use crate::base::reported::Reported;
 use crate::compare::impact::{ImpactEntryKind, ImpactKind};
 use crate::compare::plan::{ChangeState, ComparedObject, Comparison};
 use crate::compare::verdict::{Assessment, ItemContent, LikelyMistake};
@@ -30,7 +31,7 @@ use crate::linter::rules::provider::no_artifact;
 /// A message names about this many Shoots.
 const NAMED_SHOOTS: usize = 3;
 
-pub(super) fn find_resized_machine_types(comparison: &Comparison<'_>) -> Vec<Finding> {
+pub(super) fn find_resized_machine_types(comparison: &Comparison<'_>) -> Vec<Reported> {
     let mut warnings = Vec::new();
     for object in comparison.objects() {
         let (Some([old, _]), Some(written)) = (object.profiles, object.item.body.profile()) else {
@@ -72,7 +73,7 @@ pub(super) fn find_resized_machine_types(comparison: &Comparison<'_>) -> Vec<Fin
     warnings
 }
 
-pub(super) fn find_changed_boot_disks(comparison: &Comparison<'_>) -> Vec<Finding> {
+pub(super) fn find_changed_boot_disks(comparison: &Comparison<'_>) -> Vec<Reported> {
     let mut warnings = Vec::new();
     for object in comparison.objects().filter(|object| object.state != ChangeState::Same) {
         let (Some([old, _]), Some(written)) = (object.profiles, object.item.body.profile()) else {
@@ -93,7 +94,7 @@ pub(super) fn find_changed_boot_disks(comparison: &Comparison<'_>) -> Vec<Findin
     warnings
 }
 
-pub(super) fn find_unusual_machine_types(comparison: &Comparison<'_>, now: Time) -> Vec<Finding> {
+pub(super) fn find_unusual_machine_types(comparison: &Comparison<'_>, now: Time) -> Vec<Reported> {
     let mut warnings = Vec::new();
     for object in comparison.objects().filter(|object| object.state != ChangeState::Same) {
         let Some(written) = object.item.body.profile() else {
@@ -122,7 +123,7 @@ fn find_unverified<'a>(
     item: &'a DecodedObject<'a>,
     profile: &'a CloudProfile<'a>,
     is_added: impl Fn(&str) -> bool,
-) -> Vec<Finding> {
+) -> Vec<Reported> {
     let hardware = item.hardware(profile);
     let written =
         item.body.profile().into_iter().flat_map(|own| own.machine_types.iter().enumerate());
@@ -181,7 +182,8 @@ pub(super) fn point_at_changed_architectures(assessment: &mut Assessment<'_>) {
         });
         if let Some((index, name)) = changed {
             let finding = &mut **finding;
-            std::mem::swap(&mut finding.place, &mut finding.related[0].place);
+            let Finding { place, related, .. } = &mut *finding;
+            std::mem::swap(place, &mut related[0].place);
             let message = finding.to_message();
             finding.field = FieldPath::from("spec.machineTypes").index(index).field("name");
             finding.set_message(message);
@@ -203,7 +205,7 @@ fn read_architecture<'t>(machine_type: &MachineType<'t>) -> &'t str {
 pub(super) fn find_empty_regions(
     assessment: &Assessment<'_>,
     mistakes: &mut Vec<LikelyMistake>,
-) -> Vec<Finding> {
+) -> Vec<Reported> {
     let mut warnings = Vec::new();
     for object in assessment.comparison.objects() {
         let Some([old, new]) = object.profiles else {

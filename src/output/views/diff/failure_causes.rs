@@ -9,6 +9,7 @@ use super::{hazards, nodes};
 use crate::analysis::messages::{describe_ambiguous_pairing, join_truncated};
 use crate::base::config::risk::RiskKind;
 use crate::base::finding::Finding;
+use crate::base::reported::Reported;
 use crate::base::source::Sources;
 use crate::compare::changed_files::DELETED_IN_USE;
 use crate::compare::impact::{Change, ImpactCause, ImpactKind};
@@ -49,7 +50,7 @@ pub(crate) fn summarize_cause<'a>(
     }
 }
 
-fn summarize_gap(finding: &Finding, sources: &Sources) -> String {
+fn summarize_gap(finding: &Reported, sources: &Sources) -> String {
     let summary = finding.summary();
     if finding.subject.kind.is_some() {
         format!("for {}, {summary}", name_subject(&finding.subject))

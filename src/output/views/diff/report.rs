@@ -175,7 +175,7 @@ impl<'a> ReportContext<'a> {
                 // The findings of different profiles are merged later, if they have the same cause.
                 let is_shoot = finding.subject.kind() == ObjectKind::Shoot.as_str();
                 let profile = (!is_shoot).then(|| finding.subject.qualified());
-                Some(((item.section(), profile), &**finding))
+                Some(((item.section(), profile), &***finding))
             }
             _ => None,
         });

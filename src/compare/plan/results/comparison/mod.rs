@@ -8,6 +8,7 @@ use crate::analysis::landscape::shoot_counts::ShootCounts;
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::apply::Decisions;
 use crate::base::model::object::ObjectKind;
+use crate::base::reported::Reported;
 use crate::base::source::Place;
 use crate::compare::impact::{
     Change, FlavorEdit, ImpactCause, ImpactKind, ObjectImpact, ProfileOutline, ReleaseImpact,
@@ -22,6 +23,10 @@ use crate::compare::plan::{ChangedObject, Diff, NodePlan, OpenQuestion, ShootHaz
 #[derive(Debug)]
 pub(crate) struct Comparison<'a> {
     pub diff: Diff<'a>,
+    /// The working form of `diff.refused`.
+    pub rejections: Vec<Reported>,
+    /// The working form of `diff.unreadable`.
+    pub unreadable: Vec<Reported>,
     /// The typed form of `diff.unchecked` and `diff.notes`.
     pub diagnostics: Diagnostics,
     pub decisions: Decisions,

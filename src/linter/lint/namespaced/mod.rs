@@ -1,6 +1,8 @@
 //! Validates a NamespacedCloudProfile in the API server's order: first alone, then against its
 //! parent.
 
+mod released;
+
 use std::borrow::Cow;
 use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet, HashSet};
@@ -14,6 +16,7 @@ use crate::base::config::{Operation, Settings};
 use crate::base::finding::{self, Finding, Origin, Severity};
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::namespaced::NamespacedCloudProfile;
+use crate::base::reported::Reported;
 use crate::base::source::{FileId, Place, Span};
 use crate::gardener::capability::{Vocabulary, worker};
 use crate::gardener::matching::Matcher;
@@ -23,6 +26,8 @@ use crate::linter::rules::namespaced::view::{MergeResults, StoredNamespaced};
 use crate::linter::rules::{
     self, AdmissionView, NamespacedView, ParentContext, ProfileView, Rule, RuleCheck, ValidatedPart,
 };
+
+pub use released::{ChildFindings, validate_child};
 
 /// The admission step that rejects a NamespacedCloudProfile.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -37,24 +42,18 @@ pub enum ChildAdmissionStep {
     Merged,
 }
 
-/// The findings, by stage.
+/// The working form of [`ChildFindings`].
 #[derive(Debug, Default)]
-pub struct ChildFindings {
-    /// From validating the object alone, including update checks.
-    pub own: Vec<Finding>,
-    /// From validating it against its parent.
-    pub admission: Vec<Finding>,
-    /// From the stages that the API server reaches only once those errors are fixed.
-    pub afterwards: Vec<Finding>,
-    /// The failing admission step. It is only reached if the object alone is valid.
+pub(super) struct StagedFindings {
+    pub own: Vec<Reported>,
+    pub admission: Vec<Reported>,
+    pub afterwards: Vec<Reported>,
     pub stage: Option<ChildAdmissionStep>,
 }
 
-impl ChildFindings {
-    /// Combines the stages and drops findings that recur after merging. If the object alone is
-    /// invalid, admission errors are marked as deferred. `objects` is `[object, parent]`.
-    #[must_use]
-    pub fn deduplicated(self, objects: [Option<&DecodedObject<'_>>; 2]) -> Vec<Finding> {
+impl StagedFindings {
+    /// See [`ChildFindings::deduplicated`].
+    pub(super) fn deduplicated(self, objects: [Option<&DecodedObject<'_>>; 2]) -> Vec<Reported> {
         let reported: HashSet<_> = self.own.iter().map(finding_identity).collect();
         let new = self
             .admission
@@ -64,12 +63,12 @@ impl ChildFindings {
             .own
             .iter()
             .any(|finding| finding.error_type.is_some() && finding.severity == Severity::Error);
-        let is_late = |finding: &Finding| {
+        let is_late = |finding: &Reported| {
             is_rejected
                 && finding.severity == Severity::Error
                 && finding.stage == Some(finding::Stage::Admission)
         };
-        let (late, new): (Vec<Finding>, Vec<Finding>) = new.partition(is_late);
+        let (late, new): (Vec<Reported>, Vec<Reported>) = new.partition(is_late);
         let mut findings = self.own;
         findings.extend(new);
         let rejected = RejectedValues::new(&findings, objects);
@@ -86,11 +85,11 @@ impl ChildFindings {
 
     /// Keeps only the errors that would also occur on create.
     fn keep_certain(&mut self, created: Self) {
-        let is_rejection = |finding: &Finding| {
+        let is_rejection = |finding: &Reported| {
             finding.severity == Severity::Error
                 && matches!(finding.origin, Origin::Static | Origin::Admission)
         };
-        let keep = |findings: &mut Vec<Finding>, certain: &[Finding]| {
+        let keep = |findings: &mut Vec<Reported>, certain: &[Reported]| {
             let certain: HashSet<_> = certain.iter().map(finding_identity).collect();
             findings.retain(|finding| {
                 !is_rejection(finding) || certain.contains(&finding_identity(finding))
@@ -111,7 +110,7 @@ impl ChildFindings {
 
 /// Identifies a finding across stages. List indices differ between stages, and a missing field is
 /// reported at a sibling key, so this combines the location with the field name.
-fn finding_identity(finding: &Finding) -> (&'static str, Place, String) {
+fn finding_identity(finding: &Reported) -> (&'static str, Place, String) {
     let name = finding.field.last_name().to_owned();
     (finding.rule, finding.place, name)
 }
@@ -123,7 +122,7 @@ struct RejectedValues {
 }
 
 impl RejectedValues {
-    fn new(findings: &[Finding], objects: [Option<&DecodedObject<'_>>; 2]) -> Self {
+    fn new(findings: &[Reported], objects: [Option<&DecodedObject<'_>>; 2]) -> Self {
         let rejected = || findings.iter().filter(|finding| finding.error_type.is_some());
         // A missing field is reported at the entry's first key, which is not itself invalid.
         let is_entry = |place: Place| {
@@ -150,27 +149,22 @@ impl RejectedValues {
         }
     }
 
-    fn covers(&self, finding: &Finding) -> bool {
+    fn covers(&self, finding: &Reported) -> bool {
         let value = (finding.place, finding.field.last_name().to_owned());
         self.values.contains(&value)
             || self.inside.iter().any(|bytes| bytes.strictly_contains(finding.place))
     }
 }
 
-/// Validates a NamespacedCloudProfile, as an update of `old` if given. `extension` is set if the
-/// parent's provider is supported.
-///
-/// The API server drops inactive versions unless the stored object has them. If the stored object
-/// is unknown, only errors that occur both with and without them are reported.
-#[must_use]
-pub fn validate_child<'a>(
+/// See [`validate_child`].
+pub(super) fn validate_in_stages<'a>(
     item: &'a DecodedObject<'a>,
     child: &'a NamespacedCloudProfile<'a>,
     extension: Option<&'a ProfileExtension<'a>>,
     old: Option<&'a DecodedObject<'a>>,
     parents: (Option<ParentMatch<'a, 'a>>, &'a ParentIndex<'a>),
     settings: &'a Settings,
-) -> ChildFindings {
+) -> StagedFindings {
     let mut result = validate_operation(item, child, extension, old, parents, settings);
     let unknown = settings.operation == Operation::Update && old.is_none();
     if unknown
@@ -190,7 +184,7 @@ fn validate_operation<'a>(
     old: Option<&'a DecodedObject<'a>>,
     (parent, parents): (Option<ParentMatch<'a, 'a>>, &'a ParentIndex<'a>),
     settings: &'a Settings,
-) -> ChildFindings {
+) -> StagedFindings {
     let stored = old.and_then(|item| Some(StoredNamespaced { item, child: as_namespaced(item)? }));
     let spec = parent.map_or_else(
         || child.spec.clone(),
@@ -201,7 +195,7 @@ fn validate_operation<'a>(
         rewriting,
         ..NamespacedView::new(item, child, spec.clone(), stored, settings)
     };
-    let mut result = ChildFindings { own: validate_alone(&own), ..ChildFindings::default() };
+    let mut result = StagedFindings { own: validate_alone(&own), ..StagedFindings::default() };
     let broken = undecodable_spans(item);
     result.own.retain(|finding| !broken.contains(finding.place));
     // Admission cannot be predicted if the object, its parent or the stored object is partly
@@ -221,14 +215,14 @@ fn validate_operation<'a>(
     result
 }
 
-fn validate_alone(view: &NamespacedView<'_>) -> Vec<Finding> {
+fn validate_alone(view: &NamespacedView<'_>) -> Vec<Reported> {
     let mut findings = Vec::new();
     let item = view.item;
     let part = ValidatedPart::Namespaced { update: view.old.is_some() };
     run_spec_rules(view, &view.prepared.profile, &Vocabulary::default(), part, None, &mut findings);
     for rule in rules::all().filter(|rule| rule.applies(item.document.incomplete)) {
         if let RuleCheck::Namespaced(check) = rule.check {
-            let reporter = rule.reporter_of(item, &mut findings);
+            let reporter = rule.object_reporter(item, &mut findings);
             check(view, &mut reporter.rewritten(view.rewriting.as_ref()));
         }
     }
@@ -246,7 +240,7 @@ fn validate_with_parent<'a>(
     mutated: &'a CloudProfile<'a>,
     extension: Option<&'a ProfileExtension<'a>>,
     (parent, parents): (Option<ParentMatch<'a, 'a>>, &'a ParentIndex<'a>),
-    result: &mut ChildFindings,
+    result: &mut StagedFindings,
 ) {
     let item = own.item;
     let view = AdmissionView { known: Some(parents.profiles()), ..AdmissionView::new(own, parent) };
@@ -317,7 +311,7 @@ fn validate_with_parent<'a>(
         // Such an override replaces the parent's version, which then seems to lack its other fields.
         let forbidden =
             SpanSet::new(item.file, overrides::locate_forbidden_overrides(own, family).into_iter());
-        let follows = |finding: &Finding| {
+        let follows = |finding: &Reported| {
             super::relative_path(&finding.field, item).after(["status"]).is_some()
                 && forbidden.contains(finding.place)
         };
@@ -334,7 +328,7 @@ fn validate_with_parent<'a>(
 }
 
 /// Runs the rules that compare a child with its parent.
-fn run_admission_rules(view: &AdmissionView<'_>) -> Vec<Finding> {
+fn run_admission_rules(view: &AdmissionView<'_>) -> Vec<Reported> {
     let own = view.own;
     let item = view.own.item;
     let parent_context = view
@@ -351,7 +345,7 @@ fn run_admission_rules(view: &AdmissionView<'_>) -> Vec<Finding> {
     };
     for rule in rules::all().filter(wanted) {
         if let RuleCheck::Admission(check) = rule.check {
-            let reporter = rule.reporter_of(item, &mut findings).among(parent_context);
+            let reporter = rule.object_reporter(item, &mut findings).among(parent_context);
             check(view, &mut reporter.rewritten(own.rewriting.as_ref()));
         }
     }
@@ -366,7 +360,7 @@ fn validate_unchanged<'a>(
     mutated: &'a CloudProfile<'a>,
     extension: Option<&'a ProfileExtension<'a>>,
     parent: Option<ParentMatch<'a, 'a>>,
-) -> Vec<Finding> {
+) -> Vec<Reported> {
     let view = AdmissionView::new(own, parent);
     let (Some(family), Some(extension)) = (&view.family, extension) else {
         return Vec::new();
@@ -396,7 +390,7 @@ fn run_effective_rules(
     family: &MergeResults<'_>,
     matcher: &Matcher<'_, '_>,
     parent_context: ParentContext<'_>,
-) -> Vec<Finding> {
+) -> Vec<Reported> {
     let item = own.item;
     let profile = &family.new.merged.profile;
     let view = ProfileView {
@@ -414,7 +408,7 @@ fn run_effective_rules(
     let mut findings = Vec::new();
     for rule in rules::all() {
         if let RuleCheck::Effective(check) = rule.check {
-            let reporter = rule.reporter_of(item, &mut findings);
+            let reporter = rule.object_reporter(item, &mut findings);
             let reporter = reporter.among(Some(parent_context.merged()));
             check(&view, &mut reporter.rewritten(own.rewriting.as_ref()));
         }
@@ -430,7 +424,7 @@ fn run_spec_rules<'a>(
     vocabulary: &'a Vocabulary<'a>,
     part: ValidatedPart<'a>,
     parent_context: Option<ParentContext<'a>>,
-    findings: &mut Vec<Finding>,
+    findings: &mut Vec<Reported>,
 ) {
     let item = own.item;
     let view = ProfileView {
@@ -447,7 +441,7 @@ fn run_spec_rules<'a>(
     };
     for rule in rules::all().filter(|rule| rule.applies(item.document.incomplete)) {
         if let RuleCheck::Spec(check) = rule.check {
-            let reporter = rule.reporter_of(item, findings).among(parent_context);
+            let reporter = rule.object_reporter(item, findings).among(parent_context);
             check(&view, &mut reporter.rewritten(own.rewriting.as_ref()));
         }
     }

@@ -1,0 +1,139 @@
+//! The form in which findings pass through `lint`, the simulated API server and `check`.
+//!
+//! The released [`Finding`] cannot gain a field, so it is built from this type at the public entry points.
+
+use std::borrow::Borrow;
+use std::ops::{Deref, DerefMut};
+
+use crate::base::finding::{Finding, Origin, Severity, Stage};
+use crate::base::message::Message;
+use crate::base::source::Place;
+
+/// A finding, with the short form of its message.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Reported {
+    finding: Finding,
+    /// `None` if the whole message is the summary.
+    summary: Option<String>,
+}
+
+impl Reported {
+    /// Creates a finding that a command reports itself. `code` takes the place of a rule name.
+    pub(crate) fn without_rule(
+        code: &'static str,
+        severity: Severity,
+        origin: Origin,
+        place: Place,
+        message: impl Into<Message>,
+    ) -> Self {
+        let Message { text, summary } = message.into();
+        Self { finding: Finding::without_rule(code, severity, origin, place, text), summary }
+    }
+
+    /// The short form of the message, for the first line of a report.
+    pub(crate) fn summary(&self) -> &str {
+        self.summary.as_deref().unwrap_or(&self.finding.message)
+    }
+
+    /// Returns a copy of the message with its summary.
+    pub(crate) fn to_message(&self) -> Message {
+        Message { text: self.finding.message.clone(), summary: self.summary.clone() }
+    }
+
+    pub(crate) fn set_message(&mut self, message: impl Into<Message>) {
+        Message { text: self.finding.message, summary: self.summary } = message.into();
+    }
+
+    pub(crate) fn with_message(mut self, message: impl Into<Message>) -> Self {
+        self.set_message(message);
+        self
+    }
+
+    /// Adds sentences to the message, but not to its summary.
+    pub(crate) fn explain(&mut self, sentences: impl AsRef<str>) {
+        self.set_message(self.to_message().explain(sentences));
+    }
+
+    /// Replaces fields of the finding, and keeps the summary.
+    pub(crate) fn map(self, update: impl FnOnce(Finding) -> Finding) -> Self {
+        Self { finding: update(self.finding), ..self }
+    }
+
+    /// See [`Finding::deferred`].
+    pub(crate) fn deferred(self) -> Self {
+        self.map(Finding::deferred)
+    }
+
+    /// See [`Finding::at_stage`].
+    pub(crate) fn at_stage(self, stage: Stage) -> Self {
+        self.map(|finding| finding.at_stage(stage))
+    }
+
+    pub(crate) fn into_finding(self) -> Finding {
+        self.finding
+    }
+}
+
+impl From<Finding> for Reported {
+    fn from(finding: Finding) -> Self {
+        Self { finding, summary: None }
+    }
+}
+
+impl Deref for Reported {
+    type Target = Finding;
+
+    fn deref(&self) -> &Finding {
+        &self.finding
+    }
+}
+
+impl DerefMut for Reported {
+    fn deref_mut(&mut self) -> &mut Finding {
+        &mut self.finding
+    }
+}
+
+impl Borrow<Finding> for Reported {
+    fn borrow(&self) -> &Finding {
+        &self.finding
+    }
+}
+
+/// Drops the summaries, for a released type or function.
+pub(crate) fn to_released(findings: Vec<Reported>) -> Vec<Finding> {
+    findings.into_iter().map(Reported::into_finding).collect()
+}
+
+/// Makes the whole message of each finding its summary.
+pub(crate) fn from_released(findings: &[Finding]) -> Vec<Reported> {
+    findings.iter().cloned().map(Reported::from).collect()
+}
+
+/// Applies a step of the pipeline to the findings that a caller of the library passes in.
+pub(crate) fn edit_released(findings: &mut [Finding], edit: impl FnOnce(&mut [Reported])) {
+    let mut reported = from_released(findings);
+    edit(&mut reported);
+    for (finding, edited) in findings.iter_mut().zip(reported) {
+        *finding = edited.finding;
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::Reported;
+    use crate::base::finding::{Finding, Origin, Severity};
+    use crate::base::message::Message;
+    use crate::base::source::{FileId, Place, Span};
+
+    #[test]
+    fn a_new_field_keeps_the_summary() {
+        let place = Place { file: FileId(0), span: Span::at(0) };
+        let message = Message::new("short").explain("Long");
+        let mut finding =
+            Reported::without_rule("a/b", Severity::Note, Origin::Input, place, message);
+        finding.field = "spec.type".into();
+        let finding = finding.map(|base| Finding { field: "spec.regions".into(), ..base });
+        assert_eq!((finding.summary(), finding.message.as_str()), ("short", "short. Long"));
+    }
+}
