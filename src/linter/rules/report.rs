@@ -7,7 +7,7 @@ use std::sync::Arc;
 use crate::analysis::landscape::DecodedObject;
 use crate::base::finding::{Edit, ErrorType, Finding, Fix, Label, Origin, Severity, Subject};
 use crate::base::message::Message;
-use crate::base::model::path::FieldPath;
+use crate::base::model::path::{FieldPath, element};
 use crate::base::sanitize::hide_url_logins;
 use crate::base::source::{FileId, Place, Span};
 use crate::linter::rules::Rule;
@@ -362,7 +362,27 @@ impl<'a> Reporter<'a> {
         lookalike::suggest_replacement(item.text.get(place.span.range())?)
     }
 
+    /// Translates the path of a machine type in the merged profile, if the child defines it.
+    fn find_written_path(&self, report: &FindingBuilder) -> Option<FieldPath> {
+        let FindingTarget::Object(item) = self.target else {
+            return None;
+        };
+        if !self.parent?.merged || report.span.is_elsewhere() {
+            return None;
+        }
+        let field = &report.field;
+        let steps =
+            field.after(["spec"]).or_else(|| field.after(["status", "cloudProfileSpec"]))?;
+        let (_, below) = element(steps, "machineTypes")?;
+        let position = item.body.profile()?.machine_types.iter().position(|entry| {
+            let span = entry.node.map(|node| item.document.tree.span(node));
+            span.is_some_and(|span| (span.start..span.end).contains(&report.span.start))
+        })?;
+        Some(FieldPath::from("spec.machineTypes").index(position).join(&FieldPath::of(below)))
+    }
+
     pub fn report(&mut self, mut report: FindingBuilder) {
+        let written_path = self.find_written_path(&report);
         let inherited = self.relocate_to_child(&mut report);
         let relation = self.parent.and_then(|context| Some((context.how?, context.parent)));
         let place = self.place(None, report.span);
@@ -406,7 +426,10 @@ impl<'a> Reporter<'a> {
                 FindingTarget::Text(subject) => subject,
             }),
             place,
-            field: prefixed(report.field),
+            field: match written_path {
+                Some(path) => self.prefix.clone().join(&path),
+                None => prefixed(report.field),
+            },
             error_type: report.error_type,
             value: report.value,
             message: String::new(),

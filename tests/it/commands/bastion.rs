@@ -285,10 +285,7 @@ fn a_child_is_merged_and_reports_only_the_problems_it_causes() {
     assert_eq!(files(CHILD), []);
     // The parent has a valid bastion, but the child's smaller machine type makes selection fail.
     let other = CHILD.replace("machineHostType: [virtual]", "machineHostType: [metal]");
-    assert_eq!(
-        files(&other),
-        [warning("selection/bastion-fails", "status.cloudProfileSpec.machineTypes[3]")]
-    );
+    assert_eq!(files(&other), [warning("selection/bastion-fails", "spec.machineTypes[0]")]);
     // Problems caused by the parent are reported only there.
     let lacking = with(&[("          - {name: us-1, ami: ami-02}\n", "")]);
     let findings = bastion_findings(&[
