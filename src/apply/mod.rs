@@ -44,4 +44,5 @@ pub(crate) use simulation::{ObjectChange, Simulation, simulate_changes};
 pub(crate) use slots::DeploymentPath;
 pub(crate) use snapshot::StoredForms;
 pub use store::{ApplyResponse, ApplyStatus, Store};
+pub(crate) use update::lint_with_coverage;
 pub use update::{lint_applied, rejections_caused_by};

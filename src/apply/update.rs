@@ -3,6 +3,7 @@
 use std::collections::{HashMap, HashSet};
 
 use crate::analysis::landscape::{DecodedObject, InputFile, ParsedFile, parse_files};
+use crate::analysis::machine_catalog::coverage::CoverageRecorder;
 use crate::apply::admission::is_rejection;
 use crate::apply::object::object_name;
 use crate::apply::simulation::{ObjectChange, Simulation, simulate_changes};
@@ -28,10 +29,21 @@ pub fn lint_applied(
     settings: &Settings,
     progress: &mut dyn FnMut(usize, usize),
 ) -> LintOutcome {
-    let files = [input, context, old].map(|inputs| parse_files(sources, inputs));
+    lint_with_coverage(sources, [input, context, old], settings, None, progress)
+}
+
+/// Like [`lint_applied`] for `[input, context, old]`, and records what the machine catalogs verify.
+pub(crate) fn lint_with_coverage(
+    sources: &Sources,
+    inputs: [&[InputFile]; 3],
+    settings: &Settings,
+    coverage: Option<&CoverageRecorder>,
+    progress: &mut dyn FnMut(usize, usize),
+) -> LintOutcome {
+    let files = inputs.map(|inputs| parse_files(sources, inputs));
     let [input, context, old] = files.each_ref().map(Vec::from_iter);
     let request = LintRequest::new(sources, &input, &context, settings).updating(&old);
-    lint_through_store(request, progress)
+    lint_through_store(LintRequest { coverage, ..request }, progress)
 }
 
 fn lint_through_store(

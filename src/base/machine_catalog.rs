@@ -2,6 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
+use crate::base::source::Span;
+
 /// A property of hardware that the clouds' lists describe.
 #[derive(Debug)]
 pub(crate) struct Feature {
@@ -35,7 +37,7 @@ pub(crate) const FEATURES: [&Feature; 7] =
 #[derive(Debug, Default, PartialEq, Eq)]
 pub(crate) struct MachineCatalogs {
     pub files: Vec<MachineCatalog>,
-    pub mappings: Vec<CapabilityMapping>,
+    pub mappings: Vec<ConfiguredMapping>,
 }
 
 /// One file.
@@ -47,6 +49,26 @@ pub(crate) struct MachineCatalog {
     pub types: HashMap<String, MachineFacts>,
     /// The keys of [`MachineFacts::features`] that any type has.
     pub features: BTreeSet<String>,
+    /// The columns of a CSV file that are neither a name, a size nor the architecture.
+    pub columns: Vec<CapabilityColumn>,
+}
+
+/// Where a CSV file has a capability and its values.
+#[derive(Debug, PartialEq, Eq)]
+pub(crate) struct CapabilityColumn {
+    pub name: String,
+    /// The line of the heading.
+    pub line: u64,
+    /// The distinct values, in file order.
+    pub values: Vec<ColumnValue>,
+}
+
+#[derive(Debug, PartialEq, Eq)]
+pub(crate) struct ColumnValue {
+    pub value: String,
+    pub first_line: u64,
+    /// How often the column has it.
+    pub count: usize,
 }
 
 /// What a catalog says about a machine type. Each list has every value that a profile may rightly
@@ -67,6 +89,16 @@ pub(crate) struct CapabilityMapping {
     pub feature: String,
     /// Each value of the capability with the value of the feature that it stands for.
     pub values: Vec<(String, String)>,
+}
+
+/// An entry of `catalog-capabilities`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct ConfiguredMapping {
+    pub mapping: CapabilityMapping,
+    /// The key that names the capability.
+    pub span: Span,
+    /// The key of each of the mapping's values.
+    pub value_spans: Vec<Span>,
 }
 
 impl Feature {

@@ -1,22 +1,46 @@
 //! Says how much of the profiles the catalogs verify.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::{Mutex, MutexGuard, PoisonError};
 
+use super::unused::CapabilityUsage;
 use crate::analysis::Snapshot;
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::{join_truncated, pluralize};
+use crate::base::config::RuleSelection;
 use crate::base::model::cloudprofile::{CloudProfile, MachineType};
 use crate::gardener::capability::ARCHITECTURE;
 use crate::gardener::hardware::{Authority, HardwareIndex, Size};
 
 const MAX_PROFILES: usize = 3;
 
+/// The rule that does the verification.
+const MISMATCH_RULE: &str = "design/catalog-mismatch";
+
 /// A profile is not verified if one of these fields is partly unreadable.
 pub(crate) const VERIFIED_FIELDS: &[&str] =
     &["spec.type", "spec.parent", "spec.machineCapabilities", "spec.machineTypes"];
 
+/// Collects the coverage of all landscapes, from the snapshots that a command builds for its own work.
+#[derive(Debug, Default)]
+pub(crate) struct CoverageRecorder(Mutex<CatalogCoverage>);
+
+impl CoverageRecorder {
+    /// Call it once for each landscape.
+    pub(crate) fn record(&self, snapshot: &Snapshot<'_>, selection: &RuleSelection) {
+        self.coverage().add_profiles(snapshot, selection);
+    }
+
+    pub(crate) fn coverage(&self) -> MutexGuard<'_, CatalogCoverage> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
 #[derive(Clone, Debug, Default)]
 pub(crate) struct CatalogCoverage {
+    /// The number of landscapes that were recorded.
+    pub landscapes: usize,
+    pub usage: CapabilityUsage,
     /// The names of the catalogs that describe some profile.
     pub catalogs: BTreeSet<String>,
     pub has_profiles: bool,
@@ -30,6 +54,8 @@ pub(crate) struct CatalogCoverage {
     gaps: BTreeMap<String, usize>,
     /// The profiles that no catalog describes.
     uncovered: BTreeSet<String>,
+    /// The profiles for which [`MISMATCH_RULE`] is disabled.
+    disabled: BTreeSet<String>,
 }
 
 /// Returns the CloudProfile that defines the capabilities of a profile, and the facts about its types.
@@ -52,10 +78,14 @@ fn has_unreadable_fields(item: &DecodedObject<'_>) -> bool {
 
 impl CatalogCoverage {
     /// Counts the usable machine types that the input defines.
-    pub(crate) fn add_profiles(&mut self, snapshot: &Snapshot<'_>) {
+    fn add_profiles(&mut self, snapshot: &Snapshot<'_>, selection: &RuleSelection) {
+        self.landscapes += 1;
         let inputs = snapshot.input.items.len();
         self.is_uncertain |= snapshot.input.hides_objects;
         for (position, item) in snapshot.objects().iter().enumerate() {
+            if let Some(own) = item.body.profile() {
+                self.usage.add_definitions(own);
+            }
             if has_unreadable_fields(item)
                 || item.body.profile().is_some()
                     && snapshot
@@ -76,6 +106,9 @@ impl CatalogCoverage {
             let indexed = indexed.filter(|(_, index)| !index.catalogs.is_empty());
             let catalogs = indexed.iter().flat_map(|(_, index)| &index.catalogs);
             self.catalogs.extend(catalogs.map(|catalog| catalog.name.clone()));
+            if let Some((_, index)) = &indexed {
+                self.usage.add_mappings(index);
+            }
             if position >= inputs {
                 continue;
             }
@@ -83,6 +116,10 @@ impl CatalogCoverage {
                 self.uncovered.insert(item.object.qualified());
                 continue;
             };
+            if !selection.shows(MISMATCH_RULE, item.file) {
+                self.disabled.insert(item.object.qualified());
+                continue;
+            }
             for machine_type in
                 own.machine_types.iter().filter(|machine| *machine.usable != Some(false))
             {
@@ -154,6 +191,12 @@ impl CatalogCoverage {
             clauses.push(format!(
                 "no machine catalog describes {}",
                 join_truncated(&self.uncovered, MAX_PROFILES, MAX_PROFILES)
+            ));
+        }
+        if !self.disabled.is_empty() {
+            clauses.push(format!(
+                "the machine types of {} were not verified, because {MISMATCH_RULE} is disabled",
+                join_truncated(&self.disabled, MAX_PROFILES, MAX_PROFILES)
             ));
         }
         if !self.unreadable.is_empty() {

@@ -4,6 +4,7 @@ mod clouds;
 pub(crate) mod coverage;
 mod json;
 mod table;
+pub(crate) mod unused;
 
 use std::cell::Cell;
 use std::io::{self, BufRead, BufReader, Read};

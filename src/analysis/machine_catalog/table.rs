@@ -4,13 +4,17 @@ use std::io::{self, BufRead, Read};
 
 use super::{Collector, FORMATS, scale_number};
 use crate::analysis::messages::quoted;
-use crate::base::machine_catalog::{ACCELERATION, MachineFacts, PROCESSOR};
+use crate::base::machine_catalog::{
+    ACCELERATION, CapabilityColumn, ColumnValue, FEATURES, MachineFacts, PROCESSOR,
+};
 use crate::base::model::quantity::Quantity;
 use crate::gardener::provider::azure::ACCELERATED;
 
 /// Every cell of an unknown column is kept, so the limit is lower than for JSON.
 const MAX_BYTES: u64 = 16 << 20;
 const MAX_COLUMNS: usize = 64;
+/// A column with more distinct values is no capability, so their positions are not kept.
+const MAX_LOCATED_VALUES: usize = 256;
 
 #[derive(Clone, PartialEq)]
 enum Column {
@@ -34,7 +38,11 @@ impl Column {
             "memory" | "memorygb" | "memorygib" => Self::Memory(1024.0),
             "ram" | "memorymb" | "memorymib" => Self::Memory(1.0),
             "architecture" | "arch" => Self::Architecture,
-            _ => Self::Capability(heading.to_owned()),
+            _ => {
+                let mut features = FEATURES.iter().map(|feature| feature.name);
+                let feature = features.find(|name| name.eq_ignore_ascii_case(heading));
+                Self::Capability(feature.unwrap_or(heading).to_owned())
+            }
         }
     }
 
@@ -61,16 +69,51 @@ impl Column {
             Self::Architecture if cell == "ARCHITECTURE_UNSPECIFIED" => {}
             Self::Architecture => facts
                 .set_feature(&PROCESSOR, [PROCESSOR.normalize(cell).ok_or("`amd64` or `arm64`")?]),
-            // Hardware with accelerated networking also works without it.
-            Self::Capability(name) if name == ACCELERATION.name && cell == ACCELERATED => {
-                facts.set_feature(&ACCELERATION, ACCELERATION.list_values());
+            Self::Capability(name) if name == ACCELERATION.name => {
+                let known = values.map(|value| ACCELERATION.normalize(value));
+                let mut known: Vec<_> =
+                    known.collect::<Option<_>>().ok_or("`accelerated`, `basic` or both")?;
+                // Hardware with accelerated networking also works without it.
+                if known.contains(&ACCELERATED) {
+                    known = ACCELERATION.list_values();
+                }
+                facts.set_feature(&ACCELERATION, known);
             }
             Self::Capability(name) => {
-                facts.features.insert(name.clone(), values.map(str::to_owned).collect());
+                facts.features.entry(name.clone()).or_default().extend(values.map(str::to_owned));
             }
         }
         Ok(())
     }
+}
+
+/// Records where the values of one row are.
+fn locate_values(columns: &mut [CapabilityColumn], facts: &MachineFacts, line: u64) {
+    for column in columns {
+        for value in facts.features.get(&column.name).into_iter().flatten() {
+            if let Some(known) = column.values.iter_mut().find(|known| known.value == *value) {
+                known.count += 1;
+            } else if column.values.len() < MAX_LOCATED_VALUES {
+                column.values.push(ColumnValue {
+                    value: value.clone(),
+                    first_line: line,
+                    count: 1,
+                });
+            }
+        }
+    }
+}
+
+fn list_capability_columns(columns: &[Column], line: u64) -> Vec<CapabilityColumn> {
+    let mut located: Vec<CapabilityColumn> = Vec::new();
+    for column in columns.iter().take(MAX_COLUMNS) {
+        if let Column::Capability(name) = column
+            && located.iter().all(|known| known.name != *name)
+        {
+            located.push(CapabilityColumn { name: name.clone(), line, values: Vec::new() });
+        }
+    }
+    located
 }
 
 pub(super) fn read_table(mut input: impl BufRead, collector: &mut Collector<'_>) -> io::Result<()> {
@@ -101,6 +144,7 @@ pub(super) fn read_table(mut input: impl BufRead, collector: &mut Collector<'_>)
         .iter()
         .position(|column| *column == Column::Name)
         .ok_or_else(|| io::Error::other(FORMATS))?;
+    collector.catalog.columns = list_capability_columns(&columns, skipped + 1);
     for record in reader.byte_records() {
         let record = record?;
         collector.end_record();
@@ -139,6 +183,7 @@ pub(super) fn read_table(mut input: impl BufRead, collector: &mut Collector<'_>)
                 .read(&cell, &mut facts)
                 .map_err(|expected| fail(format!("{} is not {expected}", quoted(&cell))))?;
         }
+        locate_values(&mut collector.catalog.columns, &facts, line);
         collector.add(&String::from_utf8_lossy(&record[name_index]), &facts)?;
     }
     Ok(())

@@ -3,17 +3,18 @@
 use std::collections::HashSet;
 
 use crate::base::machine_catalog::{
-    CapabilityMapping, FEATURES, Feature, GENERATION, MachineCatalog,
+    CapabilityMapping, ConfiguredMapping, FEATURES, Feature, GENERATION, MachineCatalog,
 };
+use crate::base::model::spelling::near_miss;
 
 pub(super) fn recognize(
     name: &str,
     values: &[&str],
-    configured: &[CapabilityMapping],
+    configured: &[ConfiguredMapping],
     catalogs: &[&MachineCatalog],
 ) -> Option<CapabilityMapping> {
-    if let Some(mapping) = configured.iter().find(|mapping| mapping.capability == name) {
-        let mut mapping = mapping.clone();
+    if let Some(setting) = configured.iter().find(|setting| setting.mapping.capability == name) {
+        let mut mapping = setting.mapping.clone();
         mapping.values.retain(|(own, _)| values.contains(&own.as_str()));
         return Some(mapping).filter(|mapping| !mapping.values.is_empty());
     }
@@ -61,4 +62,36 @@ pub(super) fn is_same_value(first: &str, second: &str) -> bool {
         || FEATURES.iter().any(|feature| {
             feature.normalize(first).is_some_and(|value| feature.normalize(second) == Some(value))
         })
+}
+
+/// How a value in a catalog relates to the values that profiles define.
+pub(crate) enum ListedValue<'m> {
+    /// A profile defines it, or it belongs to the feature that the column is named after.
+    Known,
+    /// It is a typo of this value.
+    Misspelled(&'m str),
+    Undefined,
+}
+
+/// `meanings` are the values of `feature` that profiles define.
+pub(crate) fn read_listed_value<'m>(
+    value: &str,
+    feature: &str,
+    meanings: &[&'m str],
+) -> ListedValue<'m> {
+    let built_in = FEATURES.iter().filter(|known| known.name == feature);
+    let known = meanings.iter().copied().chain(built_in.flat_map(|known| known.list_values()));
+    if known.clone().any(|known| is_same_value(value, known)) {
+        return ListedValue::Known;
+    }
+    let candidates = known.filter(|known| have_same_initials(value, known));
+    near_miss(value, candidates).map_or(ListedValue::Undefined, ListedValue::Misspelled)
+}
+
+/// `nvidia-h100` is other hardware than `nvidia-a100`, not a typo of it.
+fn have_same_initials(first: &str, second: &str) -> bool {
+    fn list_initials(text: &str) -> impl Iterator<Item = char> {
+        text.split(['-', '_', '.']).filter_map(|word| word.chars().next())
+    }
+    list_initials(first).zip(list_initials(second)).all(|(a, b)| a.eq_ignore_ascii_case(&b))
 }

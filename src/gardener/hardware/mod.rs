@@ -3,18 +3,21 @@
 //! The cloud's catalog has the most authority, then its naming scheme. The rules that compare a machine
 //! type with its relatives are silent about what either of them gives.
 
+mod contradictions;
 mod mapping;
 mod sizes;
 
 use crate::base::machine_catalog::{
-    CapabilityMapping, GENERATION, HOST_TYPE, MachineCatalog, MachineCatalogs, MachineFacts,
-    PROCESSOR,
+    CapabilityMapping, ConfiguredMapping, GENERATION, HOST_TYPE, MachineCatalog, MachineCatalogs,
+    MachineFacts, PROCESSOR,
 };
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::gardener::provider;
 use crate::gardener::provider::machine_names::MachineName;
 
-pub(crate) use sizes::Size;
+pub(crate) use contradictions::{Contradiction, WrongValues};
+pub(crate) use mapping::{ListedValue, read_listed_value};
+pub(crate) use sizes::{Size, SizeVerdict};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Authority {
@@ -26,9 +29,9 @@ pub(crate) enum Authority {
 pub(crate) struct HardwareIndex<'c> {
     provider: &'c str,
     pub catalogs: Vec<&'c MachineCatalog>,
-    configured: &'c [CapabilityMapping],
+    configured: &'c [ConfiguredMapping],
     /// The capabilities whose meaning is known.
-    mappings: Vec<CapabilityMapping>,
+    pub mappings: Vec<CapabilityMapping>,
 }
 
 /// The facts about one machine type.
@@ -154,7 +157,15 @@ impl<'h> Hardware<'h> {
 
     pub(crate) fn capability(&self, name: &str) -> Option<SupportedValues<'h>> {
         let mapping = self.mappings.iter().find(|mapping| mapping.capability == name)?;
-        let (authority, actual) = match self.listed_values(&mapping.feature) {
+        let meanings: Vec<&str> = mapping.values.iter().map(|(_, meaning)| &**meaning).collect();
+        let is_misspelled = |value: &String| {
+            let value = read_listed_value(value, &mapping.feature, &meanings);
+            matches!(value, ListedValue::Misspelled(_))
+        };
+        // A typo would make the hardware seem to lack the intended value.
+        let listed =
+            self.listed_values(&mapping.feature).filter(|values| !values.iter().any(is_misspelled));
+        let (authority, actual) = match listed {
             Some(values) => (Authority::Catalog, values.iter().map(String::as_str).collect()),
             None if mapping.feature == HOST_TYPE.name && self.name.is_bare_metal() => {
                 (Authority::Name, vec!["metal"])

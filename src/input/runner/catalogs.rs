@@ -8,8 +8,10 @@ use std::sync::Arc;
 use super::{InputRequest, LoadedInputs};
 use crate::analysis::Manifests;
 use crate::analysis::landscape::{InputFile, parse_files};
-use crate::analysis::machine_catalog::coverage::CatalogCoverage;
+use crate::analysis::machine_catalog::coverage::{CatalogCoverage, CoverageRecorder};
 use crate::analysis::machine_catalog::read_catalog;
+use crate::analysis::machine_catalog::unused::CatalogProblem;
+use crate::base::config::file::ConfigProblem;
 use crate::base::machine_catalog::{MachineCatalog, MachineCatalogs};
 use crate::base::model::object::ObjectKind;
 use crate::host::paths::normalize_path;
@@ -18,6 +20,7 @@ use crate::input::reader::InputReader;
 use crate::input::repository::Confinement;
 
 /// A catalog that is yet to be read.
+#[derive(Clone)]
 pub(crate) struct CatalogFile {
     pub name: String,
     pub path: PathBuf,
@@ -48,7 +51,7 @@ pub(super) fn list_catalogs(
     files
 }
 
-/// Gives every landscape the catalogs, and records in the first one what they verify.
+/// Gives every landscape the catalogs.
 pub(super) fn load_catalogs(
     files: &[CatalogFile],
     landscapes: &mut [LoadedInputs<'_>],
@@ -76,24 +79,17 @@ pub(super) fn load_catalogs(
         && !first.is_limited
         && request.profiles.is_empty()
         && request.options.landscapes.landscape.is_none();
-    let mut coverage = CatalogCoverage::default();
-    for loaded in landscapes.iter_mut() {
+    let audit = Arc::new(CatalogAudit {
+        files: files.to_vec(),
+        catalogs: Arc::clone(&catalogs),
+        is_whole,
+        landscapes: landscapes.len(),
+        recorder: CoverageRecorder::default(),
+    });
+    for loaded in landscapes {
         loaded.sources.set_machine_catalogs(&catalogs);
-        add_coverage(loaded, &mut coverage);
+        loaded.catalog_audit = Some(Arc::clone(&audit));
     }
-    let must_fit = |file: &&CatalogFile| {
-        !coverage.is_uncertain && (!file.is_configured || is_whole && coverage.has_profiles)
-    };
-    if let Some(file) =
-        files.iter().filter(must_fit).find(|file| !coverage.catalogs.contains(&file.name))
-    {
-        return Err(CliError::input(format!(
-            "the machine catalog {} fits no profile: no CloudProfile in the \
-             input has its provider or its machine types",
-            file.name
-        )));
-    }
-    landscapes[0].catalog_coverage = coverage.describe();
     Ok(())
 }
 
@@ -102,18 +98,120 @@ fn read_file(file: &CatalogFile, io: &Io<'_>) -> io::Result<MachineCatalog> {
     read_catalog(&file.name, File::open(&file.path)?)
 }
 
-fn add_coverage(loaded: &LoadedInputs<'_>, coverage: &mut CatalogCoverage) {
-    let sources = &loaded.sources;
-    let parse = |inputs: &[InputFile]| {
-        let may_have_profile = |input: &InputFile| {
-            let source = sources.get(input.file);
-            !source.has_stored_shoots() && source.text().contains(ObjectKind::CloudProfile.as_str())
+/// Compares the catalogs with the profiles of all landscapes.
+pub(super) struct CatalogAudit {
+    /// In the order of `catalogs.files`.
+    files: Vec<CatalogFile>,
+    catalogs: Arc<MachineCatalogs>,
+    /// Whether the run has all profiles that the settings serve.
+    is_whole: bool,
+    landscapes: usize,
+    recorder: CoverageRecorder,
+}
+
+/// What the catalogs verify, and which parts of them and of their settings are ignored.
+#[derive(Default)]
+pub(crate) struct CatalogReport {
+    pub coverage: Option<String>,
+    pub catalog_problems: Vec<CatalogProblem>,
+    pub setting_problems: Vec<ConfigProblem>,
+}
+
+impl CatalogAudit {
+    fn has_all_profiles(&self, coverage: &CatalogCoverage) -> bool {
+        !coverage.is_uncertain && self.is_whole && coverage.has_profiles
+    }
+
+    /// Whether `coverage` has every profile that a catalog is meant for.
+    fn is_complete_for(&self, file: &CatalogFile, coverage: &CatalogCoverage) -> bool {
+        if file.is_configured { self.has_all_profiles(coverage) } else { !coverage.is_uncertain }
+    }
+}
+
+impl LoadedInputs<'_> {
+    /// Returns where the command records the profiles of this landscape, if there are catalogs.
+    pub(crate) fn coverage_recorder(&self) -> Option<&CoverageRecorder> {
+        self.catalog_audit.as_ref().map(|audit| &audit.recorder)
+    }
+
+    /// Returns `None` until every landscape is recorded.
+    fn finish_audit(&self) -> Option<(&CatalogAudit, CatalogCoverage)> {
+        let audit = self.catalog_audit.as_deref()?;
+        let coverage = audit.recorder.coverage();
+        (coverage.landscapes >= audit.landscapes).then(|| (audit, coverage.clone()))
+    }
+
+    /// Once every landscape is recorded, fails if a catalog describes none of their profiles.
+    pub(crate) fn require_fitting_catalogs(&self) -> CliResult<()> {
+        let Some((audit, coverage)) = self.finish_audit() else {
+            return Ok(());
         };
-        parse_files(sources, &Vec::from_iter(inputs.iter().copied().filter(may_have_profile)))
-    };
-    let input = parse(&loaded.primary);
-    let context = parse(&loaded.context);
-    coverage.add_profiles(
-        &Manifests::new(&input, &context).snapshot(sources, &loaded.settings.provider_rules),
-    );
+        let unused = audit.files.iter().find(|file| {
+            audit.is_complete_for(file, &coverage) && !coverage.catalogs.contains(&file.name)
+        });
+        unused.map_or(Ok(()), |file| {
+            Err(CliError::input(format!(
+                "the machine catalog {} fits no profile: no CloudProfile in the input has its \
+                 provider or its machine types",
+                file.name
+            )))
+        })
+    }
+
+    pub(crate) fn review_catalogs(&self) -> CatalogReport {
+        let Some((audit, coverage)) = self.finish_audit() else {
+            return CatalogReport::default();
+        };
+        let usage = &coverage.usage;
+        let catalogs = audit.files.iter().zip(&audit.catalogs.files);
+        let settings = audit.catalogs.mappings.iter();
+        CatalogReport {
+            coverage: coverage.describe(),
+            catalog_problems: catalogs
+                .filter(|(file, _)| coverage.catalogs.contains(&file.name))
+                .flat_map(|(file, catalog)| {
+                    usage.check_catalog(catalog, audit.is_complete_for(file, &coverage))
+                })
+                .collect(),
+            setting_problems: settings
+                .flat_map(|setting| usage.check_setting(setting, audit.has_all_profiles(&coverage)))
+                .collect(),
+        }
+    }
+
+    pub(super) fn print_catalog_warnings(&self, report: &CatalogReport, io: &mut Io<'_>) {
+        for CatalogProblem { file, line, message } in &report.catalog_problems {
+            io.complain(&format!("warning: {file}:{line}: {message}"));
+        }
+        let Some(config) = self.reader.config() else {
+            return;
+        };
+        for ConfigProblem { span, field, message, .. } in &report.setting_problems {
+            let location = config.format_location(*span);
+            io.complain(&format!("warning: {location}: {field}: {message}"));
+        }
+    }
+
+    /// Audits the catalogs for the language server, which builds no snapshot when it loads a folder.
+    pub(super) fn audit_folder(&self, io: &mut Io<'_>) -> CliResult<()> {
+        let Some(recorder) = self.coverage_recorder() else {
+            return Ok(());
+        };
+        let sources = &self.sources;
+        let parse = |inputs: &[InputFile]| {
+            let may_have_profile = |input: &InputFile| {
+                let source = sources.get(input.file);
+                !source.has_stored_shoots()
+                    && source.text().contains(ObjectKind::CloudProfile.as_str())
+            };
+            parse_files(sources, &Vec::from_iter(inputs.iter().copied().filter(may_have_profile)))
+        };
+        let input = parse(&self.primary);
+        let context = parse(&self.context);
+        let manifests = Manifests::new(&input, &context);
+        let settings = &self.settings;
+        recorder.record(&manifests.snapshot(sources, &settings.provider_rules), &settings.choice);
+        self.print_catalog_warnings(&self.review_catalogs(), io);
+        self.require_fitting_catalogs()
+    }
 }

@@ -129,6 +129,7 @@ impl<'a> Loader<'a> {
         for result in [stored, catalogs, loaded.configure(&self.request, io)] {
             result.unwrap_or_else(|error| error.report(io));
         }
+        loaded.audit_folder(io).unwrap_or_else(|error| error.report(io));
         loaded
     }
 
@@ -326,7 +327,7 @@ impl<'a> Loader<'a> {
             selection: ProfileSelection::default(),
             failures,
             coverage: None,
-            catalog_coverage: None,
+            catalog_audit: None,
             is_partial: false,
             is_limited: false,
             settings: Settings::at(Time::MIN),

@@ -153,8 +153,8 @@ pub(crate) struct LoadedInputs<'a> {
     /// Whether the paths name particular Shoots, so that the other stored Shoots are only context.
     pub is_limited: bool,
     pub settings: Settings,
-    /// What the machine catalogs verify in all landscapes. Only the first one has it.
-    pub catalog_coverage: Option<String>,
+    /// Shared by all landscapes. `None` without machine catalogs.
+    catalog_audit: Option<Arc<catalogs::CatalogAudit>>,
 }
 
 impl LoadedInputs<'_> {
@@ -300,14 +300,16 @@ pub(crate) fn run_all(
 ) -> CliResult {
     let landscapes = Loader::new(request, io)?.load(io)?;
     let result = command(&landscapes, io);
-    if request.reports_coverage && result.is_ok() {
+    if result.is_ok() && (request.reports_coverage || landscapes[0].catalog_audit.is_some()) {
         // If the flush fails, the final flush fails too and reports it.
         drop(io.stdout.flush());
-        landscapes.iter().for_each(|loaded| loaded.report_coverage(request, io));
-        if let Some(line) =
-            landscapes[0].catalog_coverage.as_ref().filter(|_| request.rules.is_some())
-        {
-            io.complain(line);
+        let catalogs = landscapes[0].review_catalogs();
+        landscapes[0].print_catalog_warnings(&catalogs, io);
+        if request.reports_coverage {
+            landscapes.iter().for_each(|loaded| loaded.report_coverage(request, io));
+            if let Some(line) = catalogs.coverage.filter(|_| request.rules.is_some()) {
+                io.complain(&line);
+            }
         }
     }
     let inputs = &landscapes[0];

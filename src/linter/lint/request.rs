@@ -7,6 +7,7 @@ use super::{Conditions, DecisionLookup, LintOutcome, check_snapshot, summarize_f
 use crate::analysis::Manifests;
 use crate::analysis::landscape::pairing::{KnownPairing, StoredObjects};
 use crate::analysis::landscape::{DecodedObject, Landscape, ParsedFile};
+use crate::analysis::machine_catalog::coverage::CoverageRecorder;
 use crate::analysis::neighbors::Neighbors;
 use crate::analysis::resolution::projects::ProjectNames;
 use crate::base::config::Settings;
@@ -31,6 +32,8 @@ pub(crate) struct LintRequest<'a> {
     pub neighbors: Option<&'a Neighbors<'a>>,
     /// The names of the projects, if other files show more of them.
     pub projects: Option<&'a ProjectNames<'a>>,
+    /// Records what the machine catalogs verify.
+    pub coverage: Option<&'a CoverageRecorder>,
 }
 
 /// The objects of a lint run, paired with their old revisions.
@@ -60,6 +63,7 @@ impl<'a> LintRequest<'a> {
             settings,
             neighbors: None,
             projects: None,
+            coverage: None,
         }
     }
 
@@ -129,6 +133,9 @@ impl<'a> LintRequest<'a> {
             None => StoredObjects::new(&manifests.input, &stored),
         };
         let snapshot = manifests.snapshot(sources, &settings.provider_rules);
+        if let Some(coverage) = self.coverage {
+            coverage.record(&snapshot, &settings.choice);
+        }
         let own_projects = LazyCell::new(|| ProjectNames::new(&[snapshot.input, snapshot.context]));
         let projects = self.projects.unwrap_or_else(|| &own_projects);
         let mut checked =

@@ -40,6 +40,7 @@ pub(super) fn lint_change(
     let lint = LintRequest {
         neighbors: Some(neighbors),
         projects: Some(&projects),
+        coverage: request.coverage,
         ..LintRequest::new(request.sources, &files.new, &context, request.settings)
     };
     let (outcome, conditions) = lint.run_with_decisions(decisions);

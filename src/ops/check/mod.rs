@@ -17,6 +17,7 @@ mod unread_neighbors;
 use std::collections::HashSet;
 
 use crate::analysis::landscape::InputFile;
+use crate::analysis::machine_catalog::coverage::CoverageRecorder;
 use crate::analysis::neighbors::Neighbors;
 use crate::analysis::source_map::SourceMap;
 use crate::base::config::{Gates, RuleSelection, Settings};
@@ -49,6 +50,8 @@ pub(crate) struct CheckRequest<'a> {
     pub unread_files: &'a [UnreadFile],
     /// Set if the API server is to be asked about the changed objects.
     pub dry_run: Option<&'a ServerDryRun<'a>>,
+    /// Records what the machine catalogs verify in the new revision.
+    pub coverage: Option<&'a CoverageRecorder>,
 }
 
 /// What a check finds besides the comparison of profiles and Shoots.

@@ -76,6 +76,7 @@ impl EditedFiles {
             deny: request.deny,
             unread_files: &[],
             dry_run: None,
+            coverage: None,
         };
         let (comparison, lint) = check_change(check, &mut storage.check);
         let comparison = storage.comparison.insert(comparison);

@@ -10,7 +10,8 @@ mod upgrade;
 use std::collections::{BTreeSet, HashSet};
 
 use crate::analysis::landscape::InputFile;
-use crate::apply::lint_applied;
+use crate::analysis::machine_catalog::coverage::CoverageRecorder;
+use crate::apply::lint_with_coverage;
 use crate::base::config::Settings;
 use crate::base::source::{FileId, Sources};
 use crate::linter::lint::LintOutcome;
@@ -33,6 +34,7 @@ pub(crate) struct LintJob<'a> {
     pub target: Option<UpgradeTarget>,
     /// Whether to try the fixes, so that a report offers only those that work.
     pub verifies_fixes: bool,
+    pub coverage: Option<&'a CoverageRecorder>,
 }
 
 /// Lints a landscape, and periodically calls `progress(done, total)` with object counts.
@@ -41,7 +43,8 @@ pub(crate) fn lint_landscape(
     progress: &mut dyn FnMut(usize, usize),
 ) -> LintOutcome {
     let LintJob { sources, primary, context, old, settings, .. } = *job;
-    let mut outcome = lint_applied(sources, primary, context, old, settings, progress);
+    let mut outcome =
+        lint_with_coverage(sources, [primary, context, old], settings, job.coverage, progress);
     upgrade::add_upgrade_findings(&mut outcome, job, progress);
     scope::remove_other_shoots(&mut outcome, job);
     if job.verifies_fixes {

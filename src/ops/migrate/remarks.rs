@@ -3,29 +3,28 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::{MigrationInputs, MigrationPlan, MigrationRequest, MigrationStep};
-use crate::analysis::Manifests;
 use crate::analysis::landscape::parse_files;
-use crate::analysis::machine_catalog::coverage::index_hardware;
+use crate::analysis::machine_catalog::coverage::{CoverageRecorder, index_hardware};
 use crate::analysis::messages::{pluralize, quoted};
+use crate::analysis::{Manifests, Snapshot};
 use crate::base::config::Settings;
 use crate::base::grouping::group_by_key;
 use crate::base::machine_catalog::{BOOT_MODE, GENERATION};
-use crate::base::model::cloudprofile::{CloudProfile, MachineType};
+use crate::base::model::cloudprofile::CloudProfile;
 use crate::gardener::capability::{ARCHITECTURE, declared_values};
-use crate::gardener::hardware::{Authority, HardwareIndex, Size};
+use crate::gardener::hardware::{Authority, HardwareIndex};
+use crate::gardener::matching::Matcher;
 use crate::gardener::provider::azure::{ACCELERATED, NETWORKING};
 
+/// Also records the `coverage` of the migrated profiles, which define the new capabilities.
 pub(crate) fn list_remarks(
     plan: &MigrationPlan,
     inputs: MigrationInputs<'_>,
     request: MigrationRequest<'_>,
     settings: &Settings,
+    coverage: Option<&CoverageRecorder>,
 ) -> Vec<String> {
-    let has_catalogs = inputs.sources.deployment().machine_catalogs.is_some();
-    if request.given.is_empty() && !has_catalogs
-        || request.stage == Some(MigrationStep::Vocabulary)
-        || !plan.refused.is_empty()
-    {
+    if request.given.is_empty() && coverage.is_none() {
         return Vec::new();
     }
     let mut sources = inputs.sources.clone();
@@ -36,6 +35,16 @@ pub(crate) fn list_remarks(
     let context = parse_files(&sources, inputs.context);
     let manifests = Manifests::new(&files, &context);
     let snapshot = manifests.snapshot(&sources, &settings.provider_rules);
+    if let Some(coverage) = coverage {
+        coverage.record(&snapshot, &settings.choice);
+    }
+    if request.stage == Some(MigrationStep::Vocabulary) || !plan.refused.is_empty() {
+        return Vec::new();
+    }
+    describe_profiles(&snapshot, request)
+}
+
+fn describe_profiles(snapshot: &Snapshot<'_>, request: MigrationRequest<'_>) -> Vec<String> {
     let options = request.capability_options();
     let mut skipped: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
     let mut undecided = skipped.clone();
@@ -43,7 +52,7 @@ pub(crate) fn list_remarks(
     let mut unaccelerated = BTreeSet::new();
     let mut contradicted = BTreeSet::new();
     for item in &snapshot.input.items {
-        let Some((own, (root, index))) = item.body.profile().zip(index_hardware(item, &snapshot))
+        let Some((own, (root, index))) = item.body.profile().zip(index_hardware(item, snapshot))
         else {
             continue;
         };
@@ -85,9 +94,9 @@ pub(crate) fn list_remarks(
             }
         }
         unaccelerated.extend(list_unaccelerated(own, &index));
-        let wrong =
-            own.machine_types.iter().filter(|machine| is_contradicted(machine, root, &index));
-        contradicted.extend(wrong.map(|machine| *machine.name));
+        if let Ok(effective) = snapshot.profile_for(item) {
+            contradicted.extend(list_contradicted(&effective.profile, &index));
+        }
         // These decide whether an image boots.
         for feature in [&GENERATION, &BOOT_MODE] {
             let is_defined = names
@@ -149,30 +158,21 @@ fn list_unaccelerated<'t>(profile: &CloudProfile<'t>, index: &HardwareIndex<'_>)
 }
 
 /// The migration changes no architecture or size, and `--set` overrides the catalog.
-fn is_contradicted(
-    machine: &MachineType<'_>,
-    root: &CloudProfile<'_>,
-    index: &HardwareIndex<'_>,
-) -> bool {
-    let hardware = index.look_up(*machine.name);
-    let mut sizes = Size::ALL.into_iter().filter_map(|size| hardware.verify_size(size, machine));
-    let has_wrong_size =
-        sizes.any(|verdict| verdict.authority == Authority::Catalog && !verdict.is_right);
-    let has_wrong_value = root.machine_capabilities.iter().any(|definition| {
-        let name = *definition.name;
-        let declared = declared_values(&machine.capabilities, name);
-        let claimed = if declared.is_empty() { &definition.values[..] } else { declared };
-        claimed.iter().any(|own| {
-            if name == ARCHITECTURE {
-                hardware
-                    .listed_values(name)
-                    .is_some_and(|actual| actual.iter().all(|value| value != own.value))
-            } else {
-                hardware.capability(name).is_some_and(|actual| {
-                    actual.authority == Authority::Catalog && actual.lacking.contains(&own.value)
-                })
-            }
-        })
+fn list_contradicted<'t>(profile: &CloudProfile<'t>, index: &HardwareIndex<'_>) -> Vec<&'t str> {
+    if index.catalogs.is_empty() {
+        return Vec::new();
+    }
+    let matcher = Matcher::new(profile);
+    let machines = matcher.machines().iter().filter(|machine| {
+        let entry = machine.machine_type;
+        let hardware = index.look_up(*entry.name);
+        let contradictions = hardware.list_contradictions(
+            entry,
+            machine.architecture,
+            matcher.vocabulary(),
+            Authority::Catalog,
+        );
+        machine.is_usable() && !entry.name.span.is_elsewhere() && !contradictions.is_empty()
     });
-    *machine.usable != Some(false) && (has_wrong_size || has_wrong_value)
+    machines.map(|machine| *machine.machine_type.name).collect()
 }

@@ -60,7 +60,7 @@ pub(crate) const CODES: &[CodeDescription] = &[
     ),
     row(
         "check/ineffective-setting",
-        "An entry in .cpcap.yaml does not match what it is meant for.",
+        "An entry in .cpcap.yaml or in a machine catalog does not match what it is meant for.",
         "Correct or remove the entry. Until then, it protects and accepts nothing.",
     ),
     row(

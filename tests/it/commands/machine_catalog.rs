@@ -170,6 +170,15 @@ fn the_editor_obeys_the_setting() {
 }
 
 #[test]
+fn a_similar_model_is_other_hardware_and_not_a_typo() {
+    let capabilities =
+        "{name: architecture, values: [amd64]}, {name: card, values: [nvidia-a100, none]}";
+    let catalog = "name,card\nhopper,nvidia-h100 none\nampere,nvidia-a100 none\ntypo,nvidai-a100\n";
+    let rows = [("hopper", "capabilities.card"), ("ampere", ""), ("typo", "")];
+    assert_findings_and_fixes("local", capabilities, catalog, &rows);
+}
+
+#[test]
 fn a_profile_with_unreadable_values_is_not_called_verified() {
     for (old, new) in [
         ("type: azure", "type: [azure"),

@@ -1,7 +1,7 @@
 //! The `catalog-capabilities` setting: what a capability's values are called in a machine catalog.
 
 use crate::base::config::file::read::ConfigParser;
-use crate::base::machine_catalog::{CapabilityMapping, FEATURES};
+use crate::base::machine_catalog::{CapabilityMapping, ConfiguredMapping, FEATURES, PROCESSOR};
 use crate::base::yaml::NodeId;
 
 impl ConfigParser<'_, '_> {
@@ -9,19 +9,24 @@ impl ConfigParser<'_, '_> {
         &mut self,
         map: NodeId,
         field: &str,
-    ) -> Vec<CapabilityMapping> {
+    ) -> Vec<ConfiguredMapping> {
         let mut mappings = Vec::new();
         for capability in self.entries(map, field, &[]) {
             let field = format!("{field}.{}", capability.key);
+            if capability.key == PROCESSOR.name {
+                let message = "this entry is ignored, because the architecture needs no mapping";
+                self.warn(capability.span, &field, message.to_owned());
+                continue;
+            }
             let mut written = Vec::new();
             for entry in self.entries(capability.node, &field, &[]) {
                 written.extend(
                     self.scalar(entry.node, &field, "a value of the catalog")
-                        .map(|value| (entry.key, value.value)),
+                        .map(|value| (entry.key, entry.span, value.value)),
                 );
             }
             let mapping = FEATURES.iter().filter(|_| !written.is_empty()).find_map(|feature| {
-                let values = written.iter().map(|(own, value)| {
+                let values = written.iter().map(|(own, _, value)| {
                     Some(((*own).to_owned(), feature.normalize(value)?.to_owned()))
                 });
                 Some(CapabilityMapping {
@@ -39,7 +44,11 @@ impl ConfigParser<'_, '_> {
                 );
                 self.report(capability.span, &field, message, Some(&help));
             }
-            mappings.extend(mapping);
+            mappings.extend(mapping.map(|mapping| ConfiguredMapping {
+                mapping,
+                span: capability.span,
+                value_spans: written.iter().map(|(_, span, _)| *span).collect(),
+            }));
         }
         mappings
     }

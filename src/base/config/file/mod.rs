@@ -13,7 +13,7 @@ use crate::base::config::ProviderRules;
 use crate::base::deployment::ApplyMode;
 use crate::base::field_evidence::DeclaredField;
 use crate::base::finding::Severity;
-use crate::base::machine_catalog::CapabilityMapping;
+use crate::base::machine_catalog::ConfiguredMapping;
 use crate::base::model::cursor::Spanned;
 use crate::base::release::GardenerRelease;
 use crate::base::source::Span;
@@ -48,7 +48,7 @@ pub struct Configuration {
     /// `machine-catalog`: the clouds' lists of machine types.
     pub(crate) machine_catalogs: Vec<Spanned<String>>,
     /// `catalog-capabilities`: what the values of capabilities are called in those lists.
-    pub(crate) catalog_capabilities: Vec<CapabilityMapping>,
+    pub(crate) catalog_capabilities: Vec<ConfiguredMapping>,
     /// The entries that are valid, but have no effect.
     pub(crate) warnings: Vec<ConfigProblem>,
 }

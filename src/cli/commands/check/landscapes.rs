@@ -8,7 +8,7 @@ use super::args::CheckArgs;
 use crate::base::config::Gates;
 use crate::base::config::file::{CheckPolicy, Configuration};
 use crate::base::model::time::Time;
-use crate::base::source::Sources;
+use crate::base::source::{Source, Sources};
 use crate::compare::changed_files::{ChangedFile, Definitions};
 use crate::compare::duplicates::{Duplicates, LandscapeDefinitions};
 use crate::compare::plan::ServerDryRun;
@@ -61,7 +61,6 @@ impl LandscapeCheck<'_> {
         }
         let now = landscapes[0].settings.now;
         let mut report = CheckReport::new(self.base_label, args.expand, self.has_json);
-        report.catalog_coverage = landscapes[0].catalog_coverage.take();
         let policy = reader.config().map(|config| &config.file.policy);
         let deny = settings::failing_severity(&args.settings, reader.config());
         let all: Vec<_> = landscapes
@@ -94,6 +93,7 @@ impl LandscapeCheck<'_> {
                 deny,
                 unread_files: self.unread_files,
                 dry_run: dry_run.as_ref(),
+                coverage: loaded.coverage_recorder(),
             };
             let policy = LandscapePolicy::new(policy, loaded.landscape(), now);
             let mut storage = CheckStorage::default();
@@ -118,7 +118,7 @@ impl LandscapeCheck<'_> {
             }
         }
         report.add_changed_files(files);
-        let sources = landscapes.swap_remove(0).sources;
+        let sources = add_catalog_report(landscapes.swap_remove(0), &mut report)?;
         Ok(CheckResult { report, sources, now })
     }
 
@@ -144,6 +144,24 @@ impl LandscapeCheck<'_> {
         let result = self.run(loader, revisions, &mut silent).ok()?;
         (result.report.summary.exit_code() != 0).then_some(result)
     }
+}
+
+/// Returns the sources that the findings of `report` refer to.
+fn add_catalog_report(loaded: LoadedInputs<'_>, report: &mut CheckReport) -> CliResult<Sources> {
+    loaded.require_fitting_catalogs()?;
+    let catalogs = loaded.review_catalogs();
+    let mut sources = loaded.sources;
+    report.catalog_coverage = catalogs.coverage;
+    for problem in catalogs.catalog_problems {
+        report.add_catalog_problem(problem, &mut sources);
+    }
+    if let Some(config) = loaded.reader.config().filter(|_| !catalogs.setting_problems.is_empty()) {
+        let file = sources.add(Source::new(config.name(), config.text()));
+        for problem in &catalogs.setting_problems {
+            report.add_ineffective_setting(problem, file, &sources);
+        }
+    }
+    Ok(sources)
 }
 
 /// Returns the feature gates of the base revision, and records its release and its gates for

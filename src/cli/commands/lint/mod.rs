@@ -65,6 +65,7 @@ fn lint_and_report(
 
     let deny = settings::failing_severity(&args.settings, loaded.reader.config());
     let mut outcome = lint_landscapes(args, landscapes, io)?;
+    loaded.require_fitting_catalogs()?;
     if args.write_baseline {
         return write_baseline(args, landscapes, &outcome, io);
     }
@@ -158,6 +159,7 @@ fn lint_landscapes(
             is_limited: loaded.is_limited,
             target,
             verifies_fixes: !(args.fix || args.diff || args.write_baseline),
+            coverage: loaded.coverage_recorder(),
         };
         CliResult::Ok(lint_landscape(&job, &mut progress::set_count))
     });

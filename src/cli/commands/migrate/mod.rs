@@ -67,6 +67,9 @@ fn migrate_landscape(
         force: args.force,
     };
     let plan = plan_migration(migration_inputs, request, settings).map_err(CliError::operation)?;
+    let remarks =
+        list_remarks(&plan, migration_inputs, request, settings, loaded.coverage_recorder());
+    loaded.require_fitting_catalogs()?;
     let name = |input: usize| inputs.get(input).map_or("", |input| sources.get(input.file).name());
     let is_complete = !is_incomplete && loaded.failures.is_empty();
     let failed = !plan.refused.is_empty() || !is_complete;
@@ -79,7 +82,7 @@ fn migrate_landscape(
     if plan.profiles.is_empty() && args.format != MigrateFormat::Json {
         return Ok(Exit::Failure);
     }
-    for remark in list_remarks(&plan, migration_inputs, request, settings) {
+    for remark in remarks {
         edits.add_hint(&format!("note: {remark}"));
     }
     let holds = plan.holds();

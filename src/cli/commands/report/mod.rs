@@ -56,6 +56,10 @@ fn write_report(
     problems: &mut ProblemReporter<'_>,
     io: &mut Io<'_>,
 ) -> CliResult {
+    if let Some(coverage) = loaded.coverage_recorder() {
+        coverage.record(snapshot, &loaded.settings.choice);
+    }
+    loaded.require_fitting_catalogs()?;
     let sources = &loaded.sources;
     let now = loaded.settings.now;
     let settings =

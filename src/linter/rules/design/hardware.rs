@@ -14,52 +14,62 @@ use crate::base::source::Span;
 use crate::edit::set_value;
 use crate::gardener::capability::{ARCHITECTURE, declared_values};
 use crate::gardener::flavor_map::families::MachineResult;
-use crate::gardener::hardware::{Authority, Hardware, Size};
+use crate::gardener::hardware::{Authority, Contradiction, Size, SizeVerdict, WrongValues};
 use crate::gardener::provider::azure::NETWORKING;
-use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages};
+use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, edit, messages};
 
 /// A usable machine type that the manifest defines.
-pub(super) struct MachineEntry<'e, 'v> {
-    pub view: &'e ProfileView<'v>,
-    pub position: usize,
-    pub machine_type: &'e MachineType<'v>,
-    pub hardware: Hardware<'e>,
-    /// Names the source of the facts, such as `its name`.
-    pub source: &'e str,
+struct MachineEntry<'e, 'v> {
+    view: &'e ProfileView<'v>,
+    position: usize,
+    machine_type: &'e MachineType<'v>,
+    authority: Authority,
 }
 
-/// Calls `visit` for each entry, unless `authority` is a catalog and there is none.
-pub(super) fn visit_entries(
+/// Reports everything that `authority` contradicts.
+pub(super) fn report_contradictions(
     view: &ProfileView<'_>,
     authority: Authority,
-    mut visit: impl FnMut(&MachineEntry<'_, '_>),
+    reporter: &mut Reporter<'_>,
 ) {
     let index = view.item.hardware(view.profile);
-    let source = match authority {
-        Authority::Catalog if index.catalogs.is_empty() => return,
-        Authority::Catalog => "the catalog",
-        Authority::Name => "its name",
-    };
+    if authority == Authority::Catalog && index.catalogs.is_empty() {
+        return;
+    }
     for (position, machine_type) in
         view.profile.machine_types.iter().enumerate().filter(|(_, entry)| is_checked(entry))
     {
-        visit(&MachineEntry {
-            view,
-            position,
-            machine_type,
-            hardware: index.look_up(*machine_type.name),
-            source,
-        });
+        let entry = MachineEntry { view, position, machine_type, authority };
+        let hardware = index.look_up(*machine_type.name);
+        let architecture =
+            view.matcher.and_then(|matcher| matcher.machines().get(position)?.architecture);
+        for contradiction in
+            hardware.list_contradictions(machine_type, architecture, view.vocabulary, authority)
+        {
+            reporter.report(match contradiction {
+                Contradiction::Architecture { claimed, actual } => {
+                    entry.describe_architecture(claimed, actual)
+                }
+                Contradiction::Size(size, verdict) => entry.describe_size(size, verdict),
+                Contradiction::Capability(values)
+                    if authority == Authority::Name
+                        && !entry.changes_result(values.capability, &values.supported) =>
+                {
+                    continue;
+                }
+                Contradiction::Capability(values) => entry.describe_capability(values),
+            });
+        }
     }
 }
 
 impl MachineEntry<'_, '_> {
-    pub(super) fn path(&self) -> FieldPath {
+    fn path(&self) -> FieldPath {
         FieldPath::from("spec.machineTypes").index(self.position)
     }
 
     /// Returns the span of a value, or that of the name if the entry does not have the value itself.
-    pub(super) fn locate(&self, path: &[&str]) -> Span {
+    fn locate(&self, path: &[&str]) -> Span {
         let tree = &self.view.item.document.tree;
         let span = self.machine_type.node.and_then(|entry| {
             let node = path.iter().try_fold(entry, |map, key| Some(tree.get(map, key)?.value))?;
@@ -69,12 +79,12 @@ impl MachineEntry<'_, '_> {
         span.unwrap_or(self.machine_type.name.span)
     }
 
-    pub(super) fn set_field(&self, name: &str, value: Value) -> Option<Edit> {
+    fn set_field(&self, name: &str, value: Value) -> Option<Edit> {
         let item = self.view.item;
         set_value(&item.document.tree, item.text, self.machine_type.node?, name, value, "name")
     }
 
-    pub(super) fn set_capability(&self, name: &str, values: &[&str]) -> Option<Edit> {
+    fn set_capability(&self, name: &str, values: &[&str]) -> Option<Edit> {
         let tree = &self.view.item.document.tree;
         let map = tree.get(self.machine_type.node?, "capabilities").map(|entry| entry.value);
         let mut written = map.map(|map| tree.to_json(map)).filter(Value::is_object);
@@ -88,97 +98,107 @@ impl MachineEntry<'_, '_> {
         self.set_field("capabilities", written?)
     }
 
-    pub(super) fn report_sizes(&self, authority: Authority, reporter: &mut Reporter<'_>) {
-        for size in Size::ALL {
-            let Some(verdict) = self
-                .hardware
-                .verify_size(size, self.machine_type)
-                .filter(|verdict| verdict.authority == authority && !verdict.is_right)
-            else {
-                continue;
-            };
-            let field = size.field();
-            let written =
-                size.read(self.machine_type).as_ref().map_or("0".to_owned(), ToString::to_string);
-            let message = Message::new(format!(
-                "machine type {} has `{field}: {written}`, but {} says {}",
-                messages::quoted(*self.machine_type.name),
-                self.source,
-                verdict.actual.as_deref().unwrap_or("that it has a GPU")
-            ))
-            .explain(
-                "The cluster autoscaler plans with this value when it scales a pool up from zero",
-            );
-            let title = format!("write `{}`", verdict.actual.as_deref().unwrap_or_default());
-            reporter.report(
-                FindingBuilder::new(self.locate(&[field]), self.path().field(field), message)
-                    .value(*self.machine_type.name)
-                    .help(format!("set `{field}` to what a node has"))
-                    .maybe_unsafe_fix(
-                        title,
-                        verdict.actual.and_then(|actual| self.set_field(field, actual.into())),
-                    ),
-            );
+    fn name_source(&self) -> &'static str {
+        match self.authority {
+            Authority::Catalog => "the catalog",
+            Authority::Name => "its name",
         }
     }
 
-    pub(super) fn report_capabilities(&self, authority: Authority, reporter: &mut Reporter<'_>) {
-        for definition in self.view.profile.machine_capabilities.iter() {
-            let name = *definition.name;
-            let Some(actual) =
-                self.hardware.capability(name).filter(|actual| actual.authority == authority)
-            else {
-                continue;
-            };
-            let capabilities = &self.machine_type.capabilities;
-            let claimed = self.view.vocabulary.defaulted(capabilities, name).unwrap_or_default();
-            let (wrong, mut right): (Vec<&str>, Vec<&str>) = claimed
-                .iter()
-                .map(|value| value.value)
-                .partition(|value| actual.lacking.contains(value));
-            if wrong.is_empty()
-                || authority == Authority::Name && !self.changes_result(name, &actual.supported)
-            {
-                continue;
-            }
-            if right.iter().all(|value| !actual.supported.contains(value)) {
-                right.extend(&actual.supported);
-            }
-            let capability = messages::quoted(name);
-            let wrong = messages::quoted_list(wrong);
-            let claim = if declared_values(capabilities, name).is_empty() {
-                format!("omits {capability} and so claims {wrong}")
-            } else {
-                format!("has {capability} {wrong}")
-            };
-            let supported = match &actual.supported[..] {
-                [] => "it has none of the defined values".to_owned(),
-                values => format!("it has only {}", messages::quoted_list(values.iter().copied())),
-            };
-            let message = Message::new(format!(
-                "machine type {} {claim}, but {} says that {supported}",
-                messages::quoted(*self.machine_type.name),
-                self.source
-            ))
-            .explain(if name == NETWORKING {
-                "Azure refuses to create such machines"
-            } else {
-                "It can get a flavor that it does not boot"
-            });
-            // `check` reports one mistake per position, and compares relatives at the name.
-            let span = match authority {
-                Authority::Catalog => self.locate(&["capabilities", name]),
-                Authority::Name => self.machine_type.name.span,
-            };
-            let report =
-                FindingBuilder::new(span, self.path().field("capabilities").field(name), message)
-                    .value(*self.machine_type.name);
-            reporter.report(if right.is_empty() {
-                report.help("define the value that the hardware has, or set `usable: false`")
-            } else {
-                let title = format!("set {capability} to `[{}]`", right.join(", "));
-                report.help(&title).maybe_unsafe_fix(title, self.set_capability(name, &right))
-            });
+    fn describe_architecture(&self, claimed: &str, actual: &str) -> FindingBuilder {
+        let machine_type = self.machine_type;
+        let message = Message::new(format!(
+            "machine type {} has the architecture `{claimed}`, but {} says `{actual}`",
+            messages::quoted(*machine_type.name),
+            self.name_source()
+        ))
+        .explain("Its pools get an image that does not boot");
+        let is_legacy = self.view.vocabulary.is_empty();
+        let tree = &self.view.item.document.tree;
+        let mut edits = Vec::new();
+        if is_legacy || machine_type.node.is_some_and(|node| tree.get(node, ARCHITECTURE).is_some())
+        {
+            edits.extend(self.set_field(ARCHITECTURE, actual.into()));
+        }
+        let path: &[&str] = if is_legacy {
+            &[ARCHITECTURE]
+        } else {
+            edits.extend(self.set_capability(ARCHITECTURE, &[actual]));
+            &["capabilities", ARCHITECTURE]
+        };
+        let field = path.iter().fold(self.path(), |field, name| field.field(name));
+        let title = format!("set its architecture to `{actual}`");
+        let report = FindingBuilder::new(self.locate(path), field, message)
+            .value(*machine_type.name)
+            .help(&title);
+        let definition = self.view.vocabulary.get(ARCHITECTURE);
+        if definition.is_some_and(|defined| defined.values.iter().all(|own| own.value != actual)) {
+            return report.help(format!("add `{actual}` to `machineCapabilities`, and {title}"));
+        }
+        if edits.is_empty() { report } else { report.unsafe_fix(title, edit::sort_edits(edits)) }
+    }
+
+    fn describe_size(&self, size: Size, verdict: SizeVerdict) -> FindingBuilder {
+        let field = size.field();
+        let written =
+            size.read(self.machine_type).as_ref().map_or("0".to_owned(), ToString::to_string);
+        let message = Message::new(format!(
+            "machine type {} has `{field}: {written}`, but {} says {}",
+            messages::quoted(*self.machine_type.name),
+            self.name_source(),
+            verdict.actual.as_deref().unwrap_or("that it has a GPU")
+        ))
+        .explain("The cluster autoscaler plans with this value when it scales a pool up from zero");
+        let title = format!("write `{}`", verdict.actual.as_deref().unwrap_or_default());
+        FindingBuilder::new(self.locate(&[field]), self.path().field(field), message)
+            .value(*self.machine_type.name)
+            .help(format!("set `{field}` to what a node has"))
+            .maybe_unsafe_fix(
+                title,
+                verdict.actual.and_then(|actual| self.set_field(field, actual.into())),
+            )
+    }
+
+    fn describe_capability(&self, values: WrongValues<'_>) -> FindingBuilder {
+        let name = values.capability;
+        let mut right = values.remaining;
+        if right.iter().all(|value| !values.supported.contains(value)) {
+            right.extend(&values.supported);
+        }
+        let capability = messages::quoted(name);
+        let wrong = messages::quoted_list(values.wrong);
+        let claim = if declared_values(&self.machine_type.capabilities, name).is_empty() {
+            format!("omits {capability} and so claims {wrong}")
+        } else {
+            format!("has {capability} {wrong}")
+        };
+        let supported = match &values.supported[..] {
+            [] => "it has none of the defined values".to_owned(),
+            values => format!("it has only {}", messages::quoted_list(values.iter().copied())),
+        };
+        let message = Message::new(format!(
+            "machine type {} {claim}, but {} says that {supported}",
+            messages::quoted(*self.machine_type.name),
+            self.name_source()
+        ))
+        .explain(if name == NETWORKING {
+            "Azure refuses to create such machines"
+        } else {
+            "It can get a flavor that it does not boot"
+        });
+        // `check` reports one mistake per position, and compares relatives at the name.
+        let span = match self.authority {
+            Authority::Catalog => self.locate(&["capabilities", name]),
+            Authority::Name => self.machine_type.name.span,
+        };
+        let report =
+            FindingBuilder::new(span, self.path().field("capabilities").field(name), message)
+                .value(*self.machine_type.name);
+        if right.is_empty() {
+            report.help("define the value that the hardware has, or set `usable: false`")
+        } else {
+            let title = format!("set {capability} to `[{}]`", right.join(", "));
+            report.help(&title).maybe_unsafe_fix(title, self.set_capability(name, &right))
         }
     }
 

@@ -1,4 +1,4 @@
-use super::hardware::visit_entries;
+use super::hardware::report_contradictions;
 use crate::gardener::hardware::Authority;
 use crate::linter::rules::{ProfileView, Reporter};
 
@@ -13,8 +13,5 @@ rule! {
 }
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
-    visit_entries(view, Authority::Name, |entry| {
-        entry.report_sizes(Authority::Name, reporter);
-        entry.report_capabilities(Authority::Name, reporter);
-    });
+    report_contradictions(view, Authority::Name, reporter);
 }

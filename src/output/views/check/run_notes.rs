@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::CheckReport;
+use crate::analysis::machine_catalog::unused::CatalogProblem;
 use crate::base::config::file::ConfigProblem;
 use crate::base::coverage::CoverageGap;
 use crate::base::finding::{Finding, Origin, Severity};
@@ -63,6 +64,17 @@ impl CheckReport {
         let message = format!("{}: {}", problem.field, problem.message);
         let finding = create_finding("check/ineffective-setting", place, message);
         self.add_run_finding(Category::Warning, finding, sources.place_of(place));
+    }
+
+    pub(crate) fn add_catalog_problem(&mut self, problem: CatalogProblem, sources: &mut Sources) {
+        // The text of a catalog is not kept, so blank lines give annotations their line number.
+        let offset = u32::try_from(problem.line.saturating_sub(1)).unwrap_or_default();
+        let text = "\n".repeat(offset as usize + 1);
+        let file = sources.add(Source::new(&problem.file, text));
+        let place = Place { file, span: Span { start: offset, end: offset } };
+        let finding = create_finding("check/ineffective-setting", place, problem.message);
+        let location = format!("{}:{}", problem.file, problem.line);
+        self.add_run_finding(Category::Warning, finding, location);
     }
 
     /// Makes this the report of a check that could not run. `is_source` is whether that is due to

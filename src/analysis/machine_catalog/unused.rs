@@ -1,0 +1,163 @@
+//! Finds the columns and values of CSV catalogs, and the keys of `catalog-capabilities`, that match
+//! nothing in the profiles.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::analysis::messages::{closest_match, pluralize, quoted, suggest_alternatives};
+use crate::base::config::file::ConfigProblem;
+use crate::base::machine_catalog::{CapabilityColumn, ConfiguredMapping, FEATURES, MachineCatalog};
+use crate::base::model::cloudprofile::CloudProfile;
+use crate::gardener::hardware::{HardwareIndex, ListedValue, Size, read_listed_value};
+
+/// The other columns of `gcloud compute machine-types list` and `openstack flavor list`.
+const CLI_COLUMNS: [&str; 10] = [
+    "deprecated",
+    "disk",
+    "ephemeral",
+    "id",
+    "is public",
+    "properties",
+    "rxtx factor",
+    "shared_cpu",
+    "swap",
+    "zone",
+];
+
+const MAX_PROBLEMS_PER_COLUMN: usize = 10;
+
+/// A part of a CSV catalog that is ignored.
+pub(crate) struct CatalogProblem {
+    pub file: String,
+    pub line: u64,
+    pub message: String,
+}
+
+/// The capabilities that the profiles define, and what they read from the catalogs.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct CapabilityUsage {
+    definitions: BTreeMap<String, BTreeSet<String>>,
+    /// The values that capabilities stand for, by the names of a catalog and of its feature.
+    meanings: BTreeMap<(String, String), BTreeSet<String>>,
+}
+
+impl CapabilityUsage {
+    pub(super) fn add_definitions(&mut self, profile: &CloudProfile<'_>) {
+        for definition in profile.machine_capabilities.iter() {
+            let values = definition.values.iter().map(|value| value.value.to_owned());
+            self.definitions.entry((*definition.name).to_owned()).or_default().extend(values);
+        }
+    }
+
+    pub(super) fn add_mappings(&mut self, index: &HardwareIndex<'_>) {
+        for catalog in &index.catalogs {
+            for mapping in &index.mappings {
+                let key = (catalog.name.clone(), mapping.feature.clone());
+                let values = mapping.values.iter().map(|(_, meaning)| meaning.clone());
+                self.meanings.entry(key).or_default().extend(values);
+            }
+        }
+    }
+
+    /// Unless the run `is_complete`, another profile may use a column, so only typos are reported.
+    pub(crate) fn check_catalog(
+        &self,
+        catalog: &MachineCatalog,
+        is_complete: bool,
+    ) -> Vec<CatalogProblem> {
+        let mut problems = Vec::new();
+        for column in catalog.columns.iter().filter(|column| !column.values.is_empty()) {
+            let meanings = self.meanings.get(&(catalog.name.clone(), column.name.clone()));
+            if meanings.is_some() || FEATURES.iter().any(|feature| feature.name == column.name) {
+                let meanings = Vec::from_iter(meanings.into_iter().flatten().map(String::as_str));
+                problems.extend(check_values(catalog, column, &meanings));
+            } else if let Some(message) = self.describe_unused_column(&column.name, is_complete) {
+                let file = catalog.name.clone();
+                problems.push(CatalogProblem { file, line: column.line, message });
+            }
+        }
+        problems
+    }
+
+    fn describe_unused_column(&self, name: &str, is_complete: bool) -> Option<String> {
+        if CLI_COLUMNS.iter().any(|known| known.eq_ignore_ascii_case(name)) {
+            return None;
+        }
+        let headings = self.definitions.keys().map(String::as_str);
+        let headings = headings.chain(FEATURES.map(|feature| feature.name));
+        let advice = match closest_match(name, headings.chain(Size::ALL.map(Size::field))) {
+            Some(intended) => format!("did you mean {}?", quoted(intended)),
+            None if is_complete => "rename or remove it".to_owned(),
+            None => return None,
+        };
+        Some(format!(
+            "the column {} is ignored, because it matches no size or capability; {advice}",
+            quoted(name)
+        ))
+    }
+
+    /// Unless the run `is_complete`, another profile may use a key, so only typos are reported.
+    pub(crate) fn check_setting(
+        &self,
+        setting: &ConfiguredMapping,
+        is_complete: bool,
+    ) -> Vec<ConfigProblem> {
+        let capability = &setting.mapping.capability;
+        let field = format!("catalog-capabilities.{capability}");
+        let check = |key: &str, span, known: &BTreeSet<&str>, [noun, plural]: [&str; 2]| {
+            let is_typo = || closest_match(key, known.iter().copied()).is_some();
+            (!known.contains(key) && (is_complete || is_typo())).then(|| ConfigProblem {
+                span,
+                field: field.clone(),
+                message: format!(
+                    "{} is ignored, because no profile defines this {noun}{}",
+                    quoted(key),
+                    suggest_alternatives(key, plural, known)
+                ),
+                help: None,
+            })
+        };
+        let Some(defined) = self.definitions.get(capability) else {
+            let names = self.definitions.keys().map(String::as_str).collect();
+            let nouns = ["capability", "capabilities"];
+            return Vec::from_iter(check(capability, setting.span, &names, nouns));
+        };
+        let defined = defined.iter().map(String::as_str).collect();
+        let keys = setting.mapping.values.iter().zip(&setting.value_spans);
+        keys.filter_map(|((key, _), span)| check(key, *span, &defined, ["value", "values"]))
+            .collect()
+    }
+}
+
+fn check_values(
+    catalog: &MachineCatalog,
+    column: &CapabilityColumn,
+    meanings: &[&str],
+) -> Vec<CatalogProblem> {
+    let name = quoted(&column.name);
+    let problems = column.values.iter().filter_map(|listed| {
+        let mut subject = format!("{} in the column {name}", quoted(&listed.value));
+        if listed.count > 1 {
+            subject += &format!(" (also in {})", pluralize(listed.count - 1, "later row"));
+        }
+        let message = match read_listed_value(&listed.value, &column.name, meanings) {
+            ListedValue::Known => return None,
+            ListedValue::Misspelled(intended) => format!(
+                "{subject} looks misspelled, so its cell is ignored; did you mean {}?",
+                quoted(intended)
+            ),
+            ListedValue::Undefined => format!(
+                "{subject} is ignored, because no profile defines this value{}",
+                suggest_alternatives(&listed.value, "values", &meanings.iter().copied().collect())
+            ),
+        };
+        Some(CatalogProblem { file: catalog.name.clone(), line: listed.first_line, message })
+    });
+    let mut problems: Vec<_> = problems.collect();
+    let omitted = problems.len().saturating_sub(MAX_PROBLEMS_PER_COLUMN);
+    if omitted > 1 {
+        problems.truncate(MAX_PROBLEMS_PER_COLUMN + 1);
+        problems[MAX_PROBLEMS_PER_COLUMN].message =
+            format!("{omitted} more values in the column {name} are ignored, from this line on");
+    }
+    problems
+}
