@@ -1,6 +1,7 @@
 //! Verifies that a migrated profile selects the same images, and that the API server accepts it.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
+use std::fmt;
 
 use super::suggest::VersionMerge;
 use super::unrestricted::describe_unrestricted_versions;
@@ -12,8 +13,11 @@ use crate::base::config::{Operation, Settings};
 use crate::base::deployment::ApplyMode;
 use crate::base::finding::{Finding, Origin, Severity};
 use crate::base::source::{Source, Sources};
+use crate::gardener::capability::Vocabulary;
+use crate::gardener::hardware::{Authority, HardwareIndex};
 use crate::gardener::matching::{IndexedMachineType, Matcher};
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
+use crate::gardener::node_setup::ACCELERATED_NETWORKING;
 use crate::gardener::provider::lookup::Catalog;
 use crate::linter::lint::LintOutcome;
 use crate::linter::rules::size::client_side_apply;
@@ -59,18 +63,7 @@ pub struct ArtifactDifference {
     pub cause: DifferenceCause,
 }
 
-/// Follows an image reference in [`ArtifactDifference`] if the nodes are accelerated.
-const ACCELERATION_SUFFIX: &str = ", accelerated networking";
-
 impl ArtifactDifference {
-    /// Returns whether networking is accelerated now, if the image itself stays the same.
-    pub(crate) fn networking_change(&self) -> Option<bool> {
-        let (before, after) = self.before.as_deref().zip(self.after.as_deref())?;
-        (before.trim_end_matches(ACCELERATION_SUFFIX)
-            == after.trim_end_matches(ACCELERATION_SUFFIX))
-        .then(|| after.ends_with(ACCELERATION_SUFFIX))
-    }
-
     /// Whether the combination only gains an image, as a result of the migration's purpose.
     pub(crate) fn is_harmless(&self) -> bool {
         self.cause.is_wanted() && self.before.is_none()
@@ -89,6 +82,15 @@ pub enum DifferenceCause {
     LostInMerge,
     /// The version was merged, and a different flavor is selected.
     United,
+    /// The machine type loses values that the machine catalog contradicts, and so selects a different
+    /// flavor or none.
+    Catalog,
+    /// The machine type gets other values in another way, such as `--set`.
+    Capabilities,
+    /// The image is the same, but its nodes become accelerated.
+    NetworkingOn,
+    /// The image is the same, but its nodes lose their acceleration.
+    NetworkingOff,
 }
 
 impl DifferenceCause {
@@ -105,7 +107,16 @@ impl DifferenceCause {
                 "the version was merged with others, and the machine type selects a \
                  different flavor"
             }
+            Self::Catalog => "the machine catalog restricts the machine type's capabilities",
+            Self::Capabilities => "the machine type's capabilities have changed",
+            Self::NetworkingOn => "accelerated networking is turned on",
+            Self::NetworkingOff => "accelerated networking is turned off",
         }
+    }
+
+    /// Whether the image itself stays the same.
+    pub(crate) fn is_networking(self) -> bool {
+        matches!(self, Self::NetworkingOn | Self::NetworkingOff)
     }
 
     /// Whether the change is an improvement or was requested. It passes verification only if the
@@ -263,8 +274,22 @@ pub(super) fn verify_migration(
     Some(result)
 }
 
+/// What the nodes of a machine type get in one region.
+#[derive(PartialEq, Eq)]
+struct ResolvedArtifact {
+    reference: String,
+    is_accelerated: bool,
+}
+
+impl fmt::Display for ResolvedArtifact {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.reference)?;
+        if self.is_accelerated { write!(f, ", {ACCELERATED_NETWORKING}") } else { Ok(()) }
+    }
+}
+
 /// The artifacts of a machine type, by region.
-type ArtifactsByRegion = BTreeMap<String, String>;
+type ArtifactsByRegion = BTreeMap<String, ResolvedArtifact>;
 
 fn resolve_artifacts<'t>(
     effective: &EffectiveProfile<'t>,
@@ -292,12 +317,11 @@ fn resolve_artifacts<'t>(
         if let Some(skip) = artifact.skip_marketplace_agreement {
             text.push_str(&format!(", skipMarketplaceAgreement {skip}"));
         }
-        if effective.artifacts.as_ref().is_some_and(|artifacts| {
+        let is_accelerated = effective.artifacts.as_ref().is_some_and(|artifacts| {
             artifacts.accelerates(&effective.profile, machine.machine_type, &artifact)
-        }) {
-            text.push_str(ACCELERATION_SUFFIX);
-        }
-        by_region.insert((*region).to_owned(), text);
+        });
+        by_region
+            .insert((*region).to_owned(), ResolvedArtifact { reference: text, is_accelerated });
     }
     by_region
 }
@@ -342,10 +366,37 @@ fn accelerated_machine_types<'a>(effective: &'a EffectiveProfile<'_>) -> BTreeSe
         .collect()
 }
 
+/// Returns the cause if only the networking differs.
+fn find_networking_change(
+    old: Option<&ResolvedArtifact>,
+    new: Option<&ResolvedArtifact>,
+) -> Option<DifferenceCause> {
+    let (_, new) = old.zip(new).filter(|(old, new)| old.reference == new.reference)?;
+    Some(if new.is_accelerated {
+        DifferenceCause::NetworkingOn
+    } else {
+        DifferenceCause::NetworkingOff
+    })
+}
+
+/// Returns why a machine type has other capabilities than before.
+fn find_capability_source(
+    hardware: &HardwareIndex<'_>,
+    vocabulary: &Vocabulary<'_>,
+    old: &IndexedMachineType<'_, '_>,
+    new: &IndexedMachineType<'_, '_>,
+) -> DifferenceCause {
+    let hardware = hardware.look_up(*new.machine_type.name);
+    let old = hardware.list_wrong_values(old.machine_type, vocabulary, Authority::Catalog);
+    let new = hardware.list_wrong_values(new.machine_type, vocabulary, Authority::Catalog);
+    let is_corrected = old.iter().any(|old| new.iter().all(|new| new.capability != old.capability));
+    if is_corrected { DifferenceCause::Catalog } else { DifferenceCause::Capabilities }
+}
+
 /// Compares all combinations. Returns `None` if a side lacks image references, a version or a
 /// machine type.
-fn compare_artifacts(
-    (before, after): (&EffectiveProfile<'_>, &EffectiveProfile<'_>),
+fn compare_artifacts<'t>(
+    (before, after): (&EffectiveProfile<'t>, &EffectiveProfile<'t>),
     merges: &[VersionMerge],
     result: &mut MigrationVerification,
 ) -> Option<()> {
@@ -383,6 +434,7 @@ fn compare_artifacts(
         members.entry(index).or_default().extend(variants);
     }
     let accelerated = accelerated_machine_types(before);
+    let hardware = after.item.hardware(&after.profile);
     for (version, name, index, was_merged) in successors {
         let version_after = &new.versions()[index];
         let name_after = (name.0, *version_after.version.version());
@@ -428,19 +480,40 @@ fn compare_artifacts(
                 if is_merged && name != name_after {
                     continue;
                 }
+                let old_image = old_images.get(*region);
+                let new_image = new_images.get(*region);
+                // The migrated images would still give the unchanged machine type what it had.
+                let is_due_to_machine_type = || {
+                    let kept =
+                        resolve_artifacts(after, new_catalog, old_machine, name_after, &[region]);
+                    kept.get(*region).map(|image| &image.reference)
+                        == old_image.map(|image| &image.reference)
+                };
+                let cause = match find_networking_change(old_image, new_image) {
+                    Some(cause) => cause,
+                    None if is_merged => DifferenceCause::United,
+                    None if old_image.is_some() && is_due_to_machine_type() => {
+                        find_capability_source(
+                            &hardware,
+                            new.vocabulary(),
+                            old_machine,
+                            new_machine,
+                        )
+                    }
+                    None if !*same_compatibility => DifferenceCause::Fit,
+                    None if old_image.is_none() && before.parent.is_some() => {
+                        DifferenceCause::LostInMerge
+                    }
+                    None => DifferenceCause::Offer,
+                };
                 result.differences.push(ArtifactDifference {
                     machine_type: (*old_machine.machine_type.name).to_owned(),
                     image: name.0.to_owned(),
                     version: name.1.to_owned(),
                     region: (*region).to_owned(),
-                    before: old_images.get(*region).cloned(),
-                    after: new_images.get(*region).cloned(),
-                    cause: match (*same_compatibility, old_images.get(*region)) {
-                        _ if is_merged => DifferenceCause::United,
-                        (false, _) => DifferenceCause::Fit,
-                        (true, None) if before.parent.is_some() => DifferenceCause::LostInMerge,
-                        (true, _) => DifferenceCause::Offer,
-                    },
+                    before: old_image.map(ToString::to_string),
+                    after: new_image.map(ToString::to_string),
+                    cause,
                 });
             }
         }

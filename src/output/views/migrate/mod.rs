@@ -297,9 +297,10 @@ fn add_verification(
     let listed = if changed.is_empty() { gained } else { changed };
     for difference in listed.iter().take(MAX_LISTED) {
         let change = describe_difference(difference);
-        lines.push(match difference.networking_change() {
-            Some(_) => format!("  {change}"),
-            None => format!("  {change}; {}", difference.cause.words()),
+        lines.push(if difference.cause.is_networking() {
+            format!("  {change}")
+        } else {
+            format!("  {change}; {}", difference.cause.words())
         });
     }
     lines.extend(describe_omitted(listed.len()));
@@ -332,11 +333,9 @@ fn add_verification(
 fn describe_difference(difference: &ArtifactDifference) -> String {
     let ArtifactDifference { machine_type, image, version, region, .. } = difference;
     let region = if region.is_empty() { String::new() } else { format!(" in {region}") };
-    if let Some(is_accelerated) = difference.networking_change() {
-        let state = if is_accelerated { "on" } else { "off" };
-        return format!(
-            "{machine_type} with {image} {version}{region}: accelerated networking is turned {state}"
-        );
+    if difference.cause.is_networking() {
+        let change = difference.cause.words();
+        return format!("{machine_type} with {image} {version}{region}: {change}");
     }
     let before = difference.before.as_deref().unwrap_or("none");
     let after = difference.after.as_deref().unwrap_or("none");

@@ -137,7 +137,7 @@ fn describe_failure(profile: &ProfileMigration) -> Option<String> {
     let changed = proof.differences.iter().find(|difference| !difference.is_harmless());
     if let Some(difference) = changed.filter(|_| proof.update.is_empty()) {
         let change = describe_difference(difference);
-        let subject = if difference.networking_change().is_some() { "networking" } else { "image" };
+        let subject = if difference.cause.is_networking() { "networking" } else { "image" };
         return Some(format!("migrating {title} changes the {subject} of {change}"));
     }
     let count = if proof.update.is_empty() { proof.create.len() } else { proof.update.len() };
