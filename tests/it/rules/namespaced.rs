@@ -185,7 +185,7 @@ fn selection_rules_apply_to_the_child() {
     let lines: Vec<&str> = ran.stdout.lines().filter(|line| line.contains("[selection/")).collect();
     assert_eq!(lines.len(), 1, "{}", ran.stdout);
     let wanted = "child.yaml:7:12: warning[selection/machine-type-without-image] \
-        status.cloudProfileSpec.machineTypes[1]:";
+        spec.machineTypes[0]:";
     assert!(lines[0].starts_with(wanted), "{}", lines[0]);
 }
 
