@@ -138,7 +138,7 @@ pub(super) fn point_to_old_manifests<'a>(results: &mut [AppliedObject<'a>], stor
         let labels: HashMap<_, _> =
             twins.iter().filter_map(|twin| Some((&twin.message, twin.related.first()?))).collect();
         for finding in result.findings.iter_mut().filter(|finding| is_removal(finding)) {
-            if let Some((label, &twin)) =
+            if let Some((&twin, label)) =
                 labels.get(&finding.message).zip(finding.related.first_mut())
             {
                 label.clone_from(twin);

@@ -181,8 +181,7 @@ pub(super) fn point_at_changed_architectures(assessment: &mut Assessment<'_>) {
                 .then(|| (*index, (*member.name).to_owned()))
         });
         if let Some((index, name)) = changed {
-            let finding = &mut **finding;
-            let Finding { place, related, .. } = &mut *finding;
+            let Finding { place, related, .. } = &mut ***finding;
             std::mem::swap(place, &mut related[0].place);
             let message = finding.to_message();
             finding.field = FieldPath::from("spec.machineTypes").index(index).field("name");
