@@ -23,9 +23,9 @@ VERSIONS = 62
 MACHINE_TYPES = 242
 SHOOTS_PER_PROJECT = 5
 FLEET = "--stored ../live.json"
-CHILDREN = "profile.json ../children.json"
+CHILDREN = "profile.json ../children.yaml"
 COMMANDS = {
-    "lint": f"lint {CHILDREN} ../shoots.json",
+    "lint": f"lint {CHILDREN} ../shoots.yaml",
     "check": f"check --base main {FLEET}",
     "diff": f"diff --git main {FLEET}",
     "match": f"match {CHILDREN} -m m0.large -i gardenlinux",
@@ -38,7 +38,7 @@ COMMANDS = {
     "maintain": f"maintain profile.json --summary {FLEET}",
     "add": f"add kubernetes 1.35.1 --like 1.35.0 -p profile.json {FLEET}",
     "retire": f"retire kubernetes 1.33.9 -p profile.json {FLEET}",
-    "migrate": "migrate --diff ../legacy.json ../legacy-children.json",
+    "migrate": "migrate --diff ../legacy.json ../legacy-children.yaml",
     "lsp": "lsp --check",
 }
 
@@ -100,8 +100,8 @@ def child_spec(number: int, own_entries: str | None, legacy: bool) -> Manifest:
     return spec
 
 
-def write_list(path: Path, items: list[Manifest]) -> None:
-    path.write_text(json.dumps({"apiVersion": "v1", "kind": "List", "items": items}))
+def write_documents(path: Path, items: list[Manifest]) -> None:
+    path.write_text("".join(inputs.document(item["kind"], item["metadata"], item["spec"]) for item in items))
 
 
 def write_fleet(directory: Path, profile: Manifest, projects: int, own_entries: str | None) -> None:
@@ -118,12 +118,12 @@ def write_fleet(directory: Path, profile: Manifest, projects: int, own_entries: 
     children = list_children(legacy=False)
     numbers = range(projects * SHOOTS_PER_PROJECT)
     shoots = [in_project("Shoot", f"s{number}", number, varied_shoot(number, profile, generator)) for number in numbers]
-    write_list(directory / "children.json", children)
-    write_list(directory / "legacy-children.json", list_children(legacy=True))
-    write_list(directory / "shoots.json", shoots)
+    write_documents(directory / "children.yaml", children)
+    write_documents(directory / "legacy-children.yaml", list_children(legacy=True))
+    write_documents(directory / "shoots.yaml", shoots)
     for item in children + shoots:
         item["metadata"]["uid"] = "{namespace}-{name}".format(**item["metadata"])
-    write_list(directory / "live.json", children + shoots)
+    (directory / "live.json").write_text(json.dumps({"apiVersion": "v1", "kind": "List", "items": children + shoots}))
 
 
 def add_image_version(spec: Manifest) -> None:

@@ -14,7 +14,7 @@ use crate::base::model::object::ObjectKind;
 use crate::base::reported::Reported;
 use crate::base::source::{Sources, Substitution};
 use crate::base::yaml;
-use crate::linter::lint::find_syntax_errors;
+use crate::linter::lint;
 
 impl LintComparison {
     /// An error that the base has too still keeps the edited file from being applied.
@@ -64,7 +64,7 @@ fn find_syntax_errors(file: &ParsedFile<'_>, sources: &Sources) -> Vec<BrokenDoc
             patch_of: None,
             ..*file
         };
-        let error = find_syntax_errors(sources, std::iter::once(&alone))
+        let error = lint::find_syntax_errors(sources, std::iter::once(&alone))
             .into_iter()
             .find(|finding| finding.severity == Severity::Error);
         broken.extend(error.map(|error| BrokenDocument { text: text.to_owned(), error }));

@@ -2,6 +2,7 @@
 //! pool keeps its image.
 
 mod capability_options;
+mod context_children;
 mod documents;
 mod failure;
 mod family;

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
+use super::context_children::find_changed_children;
 use super::documents::{MigrationInputs, SplitDocuments};
 use super::failure::MigrationFailure;
 use super::family::{ChildRequirements, MigratedParent, MigrationRole, OriginalParent};
@@ -23,6 +24,7 @@ use crate::analysis::messages;
 use crate::analysis::resolution::parents::{ParentProfile, as_namespaced};
 use crate::base::config::Settings;
 use crate::base::finding::Finding;
+use crate::base::revisions::Revisions;
 use crate::base::source::{FileId, Source, Sources};
 use crate::linter::lint::lint_with_context;
 
@@ -186,37 +188,23 @@ impl MigrationRun<'_> {
     /// Fails a CloudProfile's migration if it changes the images of a child that is not migrated.
     fn verify_context_children(&mut self) {
         let mut rejected = Vec::new();
-        for child in self.context.iter().filter(|_| !self.request.force) {
-            let Some(parent) = child.origin.input else {
-                continue;
-            };
+        let children = self.context.iter().filter(|_| !self.request.force);
+        let children =
+            children.filter_map(|child| Some(((child.origin.input?, child.file), child)));
+        for ((parent, file), children) in messages::group_by_key(children) {
             let [old, new] = self.revisions(parent);
             if old.text == new.text {
                 continue;
             }
-            let merges = self.version_merges(parent);
-            let source = self.documents.sources.get(child.file);
-            let own = FileRevision::original(source);
-            let verification = VerificationRequest {
-                before: own,
-                stored: own,
-                after: own,
-                around: Some([old, new]),
-                position: child.position,
-                united: &merges,
-                users: &[],
-            };
-            // Removing a version that the child overrides is already reported as a rejection.
-            let is_merged = |difference: &ArtifactDifference| {
-                merges.iter().any(|merge| merge.contains(&difference.image, &difference.version))
-            };
-            let changes = self.verify(&verification).is_some_and(|proof| {
-                proof
-                    .differences
-                    .iter()
-                    .any(|difference| !difference.is_harmless() && !is_merged(difference))
-            });
-            if changes {
+            let source = self.documents.sources.get(file);
+            let changed = find_changed_children(
+                FileRevision::original(source),
+                &Vec::from_iter(children.iter().map(|child| child.position)),
+                Revisions::new(old, new),
+                &self.version_merges(parent),
+                &self.settings.provider_rules,
+            );
+            for (child, _) in children.iter().zip(changed).filter(|(_, is_changed)| *is_changed) {
                 let reason = format!(
                     "worker pools that use {} ({}) would get different images, because it \
                      remains in the legacy format; migrate both together",

@@ -260,18 +260,27 @@ pub(super) fn verify_migration(
         let errors = errors.iter().filter(|error| !exceeds_apply_limit(error));
         errors.map(Finding::field_and_message).collect()
     };
+    let ArtifactComparison { compared, with_artifact, differences } =
+        compare_artifacts((old_profile, new_profile), verification.united)?;
     let mut result = MigrationVerification {
-        compared: 0,
-        with_artifact: 0,
-        differences: Vec::new(),
+        compared,
+        with_artifact,
+        differences,
         update: describe_errors(&update),
         create: describe_errors(&create),
         advice: collect_advice(&update, document),
         size: (old_item.size(), new_item.size()),
     };
     result.advice.extend(describe_unrestricted_versions(new_profile));
-    compare_artifacts((old_profile, new_profile), verification.united, &mut result)?;
     Some(result)
+}
+
+/// See [`MigrationVerification`].
+#[derive(Default)]
+pub(super) struct ArtifactComparison {
+    compared: usize,
+    with_artifact: usize,
+    pub differences: Vec<ArtifactDifference>,
 }
 
 /// What the nodes of a machine type get in one region.
@@ -395,11 +404,10 @@ fn find_capability_source(
 
 /// Compares all combinations. Returns `None` if a side lacks image references, a version or a
 /// machine type.
-fn compare_artifacts<'t>(
+pub(super) fn compare_artifacts<'t>(
     (before, after): (&EffectiveProfile<'t>, &EffectiveProfile<'t>),
     merges: &[VersionMerge],
-    result: &mut MigrationVerification,
-) -> Option<()> {
+) -> Option<ArtifactComparison> {
     let [old, new] = [before, after].map(|effective| Matcher::new(&effective.profile));
     let catalogs = [before, after].map(|effective| {
         effective.artifacts.as_ref().map(|artifacts| artifacts.catalog(&effective.profile))
@@ -435,21 +443,28 @@ fn compare_artifacts<'t>(
     }
     let accelerated = accelerated_machine_types(before);
     let hardware = after.item.hardware(&after.profile);
+    // Equivalent machine types share their results.
+    let mut groups = HashMap::new();
+    let mut machines = Vec::new();
+    for (old_machine, new_machine) in old.machines().iter().zip(new.machines()) {
+        let architectures = [old_machine, new_machine].map(defaulted_architecture);
+        let rows = (
+            old_catalog.machine_row(old_machine.machine_type, architectures[0]),
+            new_catalog.machine_row(new_machine.machine_type, architectures[1]),
+        );
+        let accelerated = accelerated.contains(*old_machine.machine_type.name);
+        let key = (old_machine.class, new_machine.class, architectures, rows, accelerated);
+        let next = groups.len();
+        machines.push((old_machine, new_machine, *groups.entry(key).or_insert(next)));
+    }
+    let mut result = ArtifactComparison::default();
     for (version, name, index, was_merged) in successors {
         let version_after = &new.versions()[index];
         let name_after = (name.0, *version_after.version.version());
-        // Equivalent machine types share their result.
-        let mut results: HashMap<_, ([ArtifactsByRegion; 2], bool)> = HashMap::new();
-        for (old_machine, new_machine) in old.machines().iter().zip(new.machines()) {
-            let architectures = [old_machine, new_machine].map(defaulted_architecture);
-            let rows = (
-                old_catalog.machine_row(old_machine.machine_type, architectures[0]),
-                new_catalog.machine_row(new_machine.machine_type, architectures[1]),
-            );
-            let accelerated = accelerated.contains(*old_machine.machine_type.name);
-            let key = (old_machine.class, new_machine.class, architectures, rows, accelerated);
-            let ([old_images, new_images], same_compatibility) =
-                results.entry(key).or_insert_with(|| {
+        let mut results: Vec<_> = std::iter::repeat_with(|| None).take(groups.len()).collect();
+        for &(old_machine, new_machine, group) in &machines {
+            let ([old_images, new_images], same_compatibility, changed_regions) = results[group]
+                .get_or_insert_with(|| {
                     let compatible = (
                         old.is_compatible(old_machine, version),
                         new.is_compatible(new_machine, version_after),
@@ -461,13 +476,13 @@ fn compare_artifacts<'t>(
                         resolve_artifacts(after, new_catalog, new_machine, name_after, &regions)
                     });
                     let images = [old_images, new_images].map(Option::unwrap_or_default);
-                    (images, compatible.0 == compatible.1)
+                    let mut changed = regions.clone();
+                    changed.retain(|region| images[0].get(*region) != images[1].get(*region));
+                    (images, compatible.0 == compatible.1, changed)
                 });
             result.compared += regions.len();
             result.with_artifact += old_images.len();
-            for region in
-                regions.iter().filter(|region| old_images.get(**region) != new_images.get(**region))
-            {
+            for region in &*changed_regions {
                 // After a merge, the new image must come from one of the merged versions.
                 let is_merged = was_merged
                     && new_images.contains_key(*region)
@@ -519,5 +534,5 @@ fn compare_artifacts<'t>(
         }
     }
     // A version without a predecessor cannot be verified.
-    (successor_count == new.versions().len()).then_some(())
+    (successor_count == new.versions().len()).then_some(result)
 }

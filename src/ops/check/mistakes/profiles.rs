@@ -183,9 +183,7 @@ pub(super) fn point_at_changed_architectures(assessment: &mut Assessment<'_>) {
         if let Some((index, name)) = changed {
             let Finding { place, related, .. } = &mut ***finding;
             std::mem::swap(place, &mut related[0].place);
-            let message = finding.to_message();
             finding.field = FieldPath::from("spec.machineTypes").index(index).field("name");
-            finding.set_message(message);
             finding.value = Some(name);
         }
     }

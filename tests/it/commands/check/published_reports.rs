@@ -129,6 +129,23 @@ fn no_format_has_the_password_of_a_provider_image() {
 }
 
 #[test]
+fn only_data_formats_have_the_password_of_a_provider_image() {
+    let dir = plain_repository(&[]);
+    replace_in(&dir, "profile.yaml", "ami-0000002a", "'https://bot:hunter2@images.example/a'");
+    for (command, is_data) in [
+        ("match -m m5.large -i gardenlinux", false),
+        ("match -m m5.large -i gardenlinux -f json", true),
+        ("resolve . -f markdown", false),
+        ("resolve . -f csv", true),
+        ("maintain . -f csv", true),
+    ] {
+        let output = dir.run(&Vec::from_iter(command.split(' '))).stdout;
+        assert!(output.contains("@images.example"), "{command}: {output}");
+        assert_eq!(output.contains("hunter2"), is_data, "{command}: {output}");
+    }
+}
+
+#[test]
 fn a_quiet_match_prints_no_workflow_command() {
     let dir = plain_repository(&[]);
     replace_in(&dir, "profile.yaml", "m4.large", "'::error::##[a]'");

@@ -1,0 +1,51 @@
+//! Finds the NamespacedCloudProfiles that are not migrated, and get other images from their migrated parent.
+
+use super::suggest::VersionMerge;
+use super::verification::{ArtifactDifference, FileRevision, compare_artifacts};
+use crate::analysis::Manifests;
+use crate::analysis::landscape::parse_files;
+use crate::analysis::merged::{MergeSharing, visit_merged};
+use crate::base::config::ProviderRules;
+use crate::base::revisions::{Revisions, Side};
+use crate::base::source::Sources;
+
+/// Returns, for each object of `file` at one of `positions`, whether its images depend on the revision
+/// of `parent`.
+pub(super) fn find_changed_children(
+    file: FileRevision<'_>,
+    positions: &[usize],
+    parent: Revisions<FileRevision<'_>>,
+    merges: &[VersionMerge],
+    rules: &ProviderRules,
+) -> Vec<bool> {
+    let mut sources = Sources::default();
+    let file = file.add_to(&mut sources);
+    let parent = parent.map(|revision| revision.add_to(&mut sources));
+    let children = parse_files(&sources, &[file]);
+    let parent = parent.map(|input| parse_files(&sources, &[input]));
+    let manifests = parent.as_ref().map(|parent| Manifests::new(&children, parent));
+    let snapshots = manifests.as_ref().map(|side| side.snapshot(&sources, rules));
+    let objects = snapshots.as_ref().map(|snapshot| snapshot.input.all());
+    let find_profile = |side, position: usize| {
+        let item = *objects[side].get(position)?;
+        Some(snapshots[side].locate_profile(item).ok()?.item)
+    };
+    let is_harmful = |difference: &ArtifactDifference| {
+        // Removing a version that the child overrides is already reported as a rejection.
+        let mut merges = merges.iter();
+        !difference.is_harmless()
+            && !merges.any(|merge| merge.contains(&difference.image, &difference.version))
+    };
+    visit_merged(
+        [&snapshots.old, &snapshots.new],
+        positions,
+        |position| [Side::Old, Side::New].map(|side| find_profile(side, *position)),
+        MergeSharing::EqualChildren,
+        |[old, new], group| {
+            let comparison = old.zip(new).and_then(|profiles| compare_artifacts(profiles, merges));
+            let is_changed =
+                comparison.is_some_and(|found| found.differences.iter().any(is_harmful));
+            vec![is_changed; group.len()]
+        },
+    )
+}
