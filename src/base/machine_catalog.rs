@@ -2,8 +2,6 @@
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
-use crate::base::source::Span;
-
 /// A property of hardware that the clouds' lists describe.
 #[derive(Debug)]
 pub(crate) struct Feature {
@@ -37,7 +35,7 @@ pub(crate) const FEATURES: [&Feature; 7] =
 #[derive(Debug, Default, PartialEq, Eq)]
 pub(crate) struct MachineCatalogs {
     pub files: Vec<MachineCatalog>,
-    pub mappings: Vec<ConfiguredMapping>,
+    pub mappings: Vec<CapabilityMapping>,
 }
 
 /// One file.
@@ -89,16 +87,6 @@ pub(crate) struct CapabilityMapping {
     pub feature: String,
     /// Each value of the capability with the value of the feature that it stands for.
     pub values: Vec<(String, String)>,
-}
-
-/// An entry of `catalog-capabilities`.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct ConfiguredMapping {
-    pub mapping: CapabilityMapping,
-    /// The key that names the capability.
-    pub span: Span,
-    /// The key of each of the mapping's values.
-    pub value_spans: Vec<Span>,
 }
 
 impl Feature {

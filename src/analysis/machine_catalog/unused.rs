@@ -4,8 +4,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::analysis::messages::{closest_match, pluralize, quoted, suggest_alternatives};
-use crate::base::config::file::ConfigProblem;
-use crate::base::machine_catalog::{CapabilityColumn, ConfiguredMapping, FEATURES, MachineCatalog};
+use crate::base::config::file::{ConfigProblem, ConfiguredMapping};
+use crate::base::machine_catalog::{CapabilityColumn, FEATURES, MachineCatalog};
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::gardener::hardware::{HardwareIndex, ListedValue, Size, read_listed_value};
 

@@ -3,18 +3,18 @@
 use std::collections::HashSet;
 
 use crate::base::machine_catalog::{
-    CapabilityMapping, ConfiguredMapping, FEATURES, Feature, GENERATION, MachineCatalog,
+    CapabilityMapping, FEATURES, Feature, GENERATION, MachineCatalog,
 };
 use crate::base::model::spelling::near_miss;
 
 pub(super) fn recognize(
     name: &str,
     values: &[&str],
-    configured: &[ConfiguredMapping],
+    configured: &[CapabilityMapping],
     catalogs: &[&MachineCatalog],
 ) -> Option<CapabilityMapping> {
-    if let Some(setting) = configured.iter().find(|setting| setting.mapping.capability == name) {
-        let mut mapping = setting.mapping.clone();
+    if let Some(mapping) = configured.iter().find(|mapping| mapping.capability == name) {
+        let mut mapping = mapping.clone();
         mapping.values.retain(|(own, _)| values.contains(&own.as_str()));
         return Some(mapping).filter(|mapping| !mapping.values.is_empty());
     }

@@ -8,8 +8,8 @@ mod mapping;
 mod sizes;
 
 use crate::base::machine_catalog::{
-    CapabilityMapping, ConfiguredMapping, GENERATION, HOST_TYPE, MachineCatalog, MachineCatalogs,
-    MachineFacts, PROCESSOR,
+    CapabilityMapping, GENERATION, HOST_TYPE, MachineCatalog, MachineCatalogs, MachineFacts,
+    PROCESSOR,
 };
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::gardener::provider;
@@ -29,7 +29,7 @@ pub(crate) enum Authority {
 pub(crate) struct HardwareIndex<'c> {
     provider: &'c str,
     pub catalogs: Vec<&'c MachineCatalog>,
-    configured: &'c [ConfiguredMapping],
+    configured: &'c [CapabilityMapping],
     /// The capabilities whose meaning is known.
     pub mappings: Vec<CapabilityMapping>,
 }

@@ -70,9 +70,10 @@ pub(super) fn load_catalogs(
             CliError::input(format!("cannot read the machine catalog {}: {error}", file.name))
         })
     };
+    let settings = config.iter().flat_map(|config| &config.file.catalog_capabilities);
     let catalogs = Arc::new(MachineCatalogs {
         files: files.iter().map(read).collect::<CliResult<_>>()?,
-        mappings: config.map(|config| config.file.catalog_capabilities.clone()).unwrap_or_default(),
+        mappings: settings.map(|setting| setting.mapping.clone()).collect(),
     });
     // The setting also serves the profiles that this run leaves out.
     let is_whole = !first.is_partial
@@ -164,7 +165,8 @@ impl LoadedInputs<'_> {
         };
         let usage = &coverage.usage;
         let catalogs = audit.files.iter().zip(&audit.catalogs.files);
-        let settings = audit.catalogs.mappings.iter();
+        let config = self.reader.config();
+        let settings = config.iter().flat_map(|config| &config.file.catalog_capabilities);
         CatalogReport {
             coverage: coverage.describe(),
             catalog_problems: catalogs

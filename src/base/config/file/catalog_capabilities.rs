@@ -1,8 +1,19 @@
 //! The `catalog-capabilities` setting: what a capability's values are called in a machine catalog.
 
 use crate::base::config::file::read::ConfigParser;
-use crate::base::machine_catalog::{CapabilityMapping, ConfiguredMapping, FEATURES, PROCESSOR};
+use crate::base::machine_catalog::{CapabilityMapping, FEATURES, PROCESSOR};
+use crate::base::source::Span;
 use crate::base::yaml::NodeId;
+
+/// An entry of `catalog-capabilities`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct ConfiguredMapping {
+    pub mapping: CapabilityMapping,
+    /// The key that names the capability.
+    pub span: Span,
+    /// The key of each of the mapping's values.
+    pub value_spans: Vec<Span>,
+}
 
 impl ConfigParser<'_, '_> {
     pub(super) fn catalog_capabilities(

@@ -13,12 +13,12 @@ use crate::base::config::ProviderRules;
 use crate::base::deployment::ApplyMode;
 use crate::base::field_evidence::DeclaredField;
 use crate::base::finding::Severity;
-use crate::base::machine_catalog::ConfiguredMapping;
 use crate::base::model::cursor::Spanned;
 use crate::base::release::GardenerRelease;
 use crate::base::source::Span;
 
 pub use super::risk::RISK_NAMES;
+pub(crate) use catalog_capabilities::ConfiguredMapping;
 pub use landscapes::{HelmRelease, LandscapeConfig, ManifestSource};
 pub use policy::{AcceptedRisk, CheckPolicy};
 pub use read::{KEYS, ValueParsers, read, read_configuration};
