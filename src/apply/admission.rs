@@ -9,7 +9,6 @@ use crate::analysis::landscape::pairing::{KnownPairing, StoredObjects};
 use crate::analysis::resolution::projects::ProjectNames;
 use crate::apply::object::MergedRequest;
 use crate::base::config::{Operation, Settings};
-use crate::base::finding::Finding;
 use crate::base::reported::Reported;
 use crate::base::source::Sources;
 use crate::linter::lint;

@@ -5,13 +5,13 @@ use std::collections::{HashMap, HashSet};
 use crate::analysis::landscape::DecodedObject;
 use crate::apply::admission::is_rejection;
 use crate::apply::object::{ApplyRequest, ObjectName, StoredObject, object_name};
-use crate::apply::passes::AppliedObject;
+use crate::apply::passes::SimulatedObject;
 use crate::apply::request::merge_request;
 use crate::apply::slots::Slot;
 use crate::apply::steps::retain_edited;
-use crate::apply::store::{ApplyResponse, ApplyStatus, BATCH_SIZE, Store};
+use crate::apply::store::{ApplyStatus, BATCH_SIZE, SimulatedResponse, Store};
 use crate::base::deployment::ApplyMode;
-use crate::base::finding::{Finding, Label};
+use crate::base::finding::Label;
 use crate::base::model::object::ObjectKind;
 use crate::base::reported::Reported;
 use crate::linter::base_findings::{ManifestState, find_in_base};
@@ -19,10 +19,10 @@ use crate::linter::rules::change::{apply_order, circular_dependency, removed_in_
 
 /// Tries the rejected objects of one kind against `store`, without changing it.
 fn retry_rejected<'r, 'a>(
-    results: &'r mut [AppliedObject<'a>],
+    results: &'r mut [SimulatedObject<'a>],
     kind: ObjectKind,
     store: &Store<'a>,
-) -> Vec<(&'r mut AppliedObject<'a>, (ApplyResponse, StoredObject<'a>))> {
+) -> Vec<(&'r mut SimulatedObject<'a>, (SimulatedResponse, StoredObject<'a>))> {
     let rejected: Vec<_> = results
         .iter_mut()
         .filter(|result| result.is_rejected() && result.request.kind() == kind)
@@ -40,7 +40,7 @@ fn set_help(findings: &mut [Reported], help: &str) {
 
 /// Finds objects that are rejected only because their profile is, and profiles that in turn are
 /// rejected only because of those objects.
-pub(super) fn explain_dependencies<'a>(results: &mut [AppliedObject<'a>], store: &Store<'a>) {
+pub(super) fn explain_dependencies<'a>(results: &mut [SimulatedObject<'a>], store: &Store<'a>) {
     let rejected = results.iter().filter(|result| result.is_rejected());
     let kinds: HashSet<_> = rejected.map(|result| result.request.kind()).collect();
     if kinds.len() < 2 {
@@ -92,7 +92,7 @@ pub(super) fn explain_dependencies<'a>(results: &mut [AppliedObject<'a>], store:
 }
 
 /// Points out the errors that the old manifest of a rejected object has too.
-pub(super) fn explain_existing_errors<'a>(results: &mut [AppliedObject<'a>], before: &Store<'a>) {
+pub(super) fn explain_existing_errors<'a>(results: &mut [SimulatedObject<'a>], before: &Store<'a>) {
     for kind in ObjectKind::ALL {
         let rejected: Vec<_> = results
             .iter_mut()
@@ -122,7 +122,7 @@ pub(super) fn explain_existing_errors<'a>(results: &mut [AppliedObject<'a>], bef
 
 /// Points the rejection of a removal to the entry in the old manifest instead of the export, which
 /// identifies it with the edit.
-pub(super) fn point_to_old_manifests<'a>(results: &mut [AppliedObject<'a>], store: &Store<'a>) {
+pub(super) fn point_to_old_manifests<'a>(results: &mut [SimulatedObject<'a>], store: &Store<'a>) {
     let is_removal = |finding: &Reported| finding.rule == removed_in_use::RULE.name;
     for result in results {
         let id = result.request.id;
@@ -155,7 +155,7 @@ pub(super) fn point_to_old_manifests<'a>(results: &mut [AppliedObject<'a>], stor
 
 /// Points out objects that the old profiles admit and the new ones do not.
 pub(super) fn explain_profile_restrictions<'a>(
-    results: &mut [AppliedObject<'a>],
+    results: &mut [SimulatedObject<'a>],
     before: &Store<'a>,
 ) {
     let created = created_profiles(results, before);
@@ -177,7 +177,7 @@ pub(super) fn explain_profile_restrictions<'a>(
 }
 
 fn created_profiles<'a>(
-    results: &[AppliedObject<'a>],
+    results: &[SimulatedObject<'a>],
     before: &Store<'a>,
 ) -> HashSet<ObjectName<'a>> {
     let requests = results.iter().map(|result| result.request);
@@ -189,7 +189,7 @@ fn created_profiles<'a>(
 
 /// Reports the order of an accepted change, unless every order works.
 pub(super) fn report_order<'a>(
-    results: &[AppliedObject<'a>],
+    results: &[SimulatedObject<'a>],
     before: &Store<'a>,
     edited: &HashSet<usize>,
     findings: &mut Vec<Reported>,

@@ -7,9 +7,8 @@ use std::sync::Arc;
 use crate::analysis::landscape::DecodedObject;
 use crate::apply::admission::is_rejection;
 use crate::apply::object::ApplyRequest;
-use crate::apply::passes::AppliedObject;
+use crate::apply::passes::SimulatedObject;
 use crate::apply::store::{ApplyStatus, Store};
-use crate::base::finding::Finding;
 use crate::base::model::object::ObjectKind;
 use crate::base::reported::Reported;
 use crate::base::revisions::Revisions;
@@ -92,12 +91,12 @@ pub(super) fn assume_stored_shoots<'a>(
 
 /// Adds the findings of [`assume_stored_shoots`] to the results.
 pub(super) fn add_findings(
-    results: &mut [AppliedObject<'_>],
+    results: &mut [SimulatedObject<'_>],
     mut findings: HashMap<usize, Vec<Reported>>,
 ) {
     for result in results {
         let new_findings = findings.remove(&result.request.id).unwrap_or_default();
-        if new_findings.iter().any(is_rejection) {
+        if new_findings.iter().any(|finding| is_rejection(finding)) {
             result.status = ApplyStatus::Rejected;
         }
         result.findings.extend(new_findings);
@@ -106,7 +105,7 @@ pub(super) fn add_findings(
 
 /// A revision that was applied to a copy of a store.
 pub(super) struct AppliedRevision<'a> {
-    pub results: Vec<AppliedObject<'a>>,
+    pub results: Vec<SimulatedObject<'a>>,
     pub store: Store<'a>,
     /// Removed versions that a Shoot without a version in its manifest is assumed to run.
     pub possible_users: Vec<Reported>,
@@ -121,14 +120,14 @@ pub(super) fn apply_without_guessing<'a>(
     let apply = |before: &Store<'a>| {
         let mut store = before.clone();
         AppliedRevision {
-            results: store.apply_revision(requests),
+            results: store.simulate_revision(requests),
             store,
             possible_users: Vec::new(),
         }
     };
     let assumed = apply(before);
     let is_rejected_profile =
-        |result: &AppliedObject<'a>| result.is_rejected() && !result.is_shoot();
+        |result: &SimulatedObject<'a>| result.is_rejected() && !result.is_shoot();
     if !assumed.results.iter().any(is_rejected_profile)
         || before.iter().all(|(_, object)| object.assumed_versions.is_empty())
     {

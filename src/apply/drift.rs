@@ -7,10 +7,9 @@ use crate::analysis::landscape::placeholders::has_placeholder;
 use crate::analysis::messages::quoted;
 use crate::apply::admission::find_rejection;
 use crate::apply::kept::KeptFields;
-use crate::apply::passes::AppliedObject;
+use crate::apply::passes::SimulatedObject;
 use crate::apply::store::{ApplyStatus, Store};
 use crate::base::diagnostic::SideEffect;
-use crate::base::finding::Finding;
 use crate::base::model::object::ObjectKind;
 use crate::base::reported::Reported;
 use crate::base::source::Place;
@@ -46,7 +45,7 @@ fn has_readable_spec(shoot: &DecodedObject<'_>) -> bool {
 /// Compares each Shoot manifest with the versions stored `before` and `after` the change. Returns
 /// the versions that differ from an export.
 pub(super) fn report_version_changes<'a>(
-    results: &mut [AppliedObject<'a>],
+    results: &mut [SimulatedObject<'a>],
     before: &Store<'a>,
     after: &Store<'a>,
 ) -> DriftedVersions {
@@ -117,7 +116,7 @@ pub(super) fn report_version_changes<'a>(
 
 /// Warns about changed Shoots that pin a version which maintenance has probably replaced by now.
 pub(super) fn report_likely_drift<'a>(
-    results: &mut [AppliedObject<'a>],
+    results: &mut [SimulatedObject<'a>],
     before: &Store<'a>,
     drifted: &mut DriftedVersions,
 ) {
@@ -166,7 +165,7 @@ pub(super) fn report_likely_drift<'a>(
 /// Only two things can change: a partial version whose profile was stored in a later pass, and a
 /// `cloudProfileName` that the API server has dropped.
 pub(super) fn reapply_shoots<'a>(
-    results: &mut [AppliedObject<'a>],
+    results: &mut [SimulatedObject<'a>],
     store: &Store<'a>,
 ) -> Store<'a> {
     let was_retried = results.iter().any(|result| result.pass > 1 && !result.is_rejected());
@@ -182,7 +181,7 @@ pub(super) fn reapply_shoots<'a>(
         .collect();
     let requests: Vec<_> = shoots.iter().map(|result| result.request).collect();
     let mut next = store.clone();
-    for (result, response) in shoots.into_iter().zip(next.apply(&requests)) {
+    for (result, response) in shoots.into_iter().zip(next.send(&requests)) {
         if let Some(rejection) = find_rejection(&response.findings) {
             rejected_on_reapply::report(result.request.manifest, rejection, &mut result.findings);
         }
@@ -192,7 +191,7 @@ pub(super) fn reapply_shoots<'a>(
 
 /// Where a rejected profile points to a Shoot's partial version, says which version that
 /// Shoot is assumed to run.
-pub(super) fn explain_assumed_versions<'a>(results: &mut [AppliedObject<'a>], store: &Store<'a>) {
+pub(super) fn explain_assumed_versions<'a>(results: &mut [SimulatedObject<'a>], store: &Store<'a>) {
     let profiles = results.iter_mut().filter(|result| result.is_rejected() && !result.is_shoot());
     let mut labels: HashMap<Place, Vec<&mut String>> = HashMap::new();
     for label in

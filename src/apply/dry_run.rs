@@ -5,10 +5,10 @@ use std::collections::HashSet;
 use crate::analysis::landscape::DecodedObject;
 use crate::apply::admission::is_rejection;
 use crate::apply::object::{ApplyRequest, object_name};
-use crate::apply::passes::AppliedObject;
+use crate::apply::passes::SimulatedObject;
 use crate::apply::slots::Slot;
 use crate::apply::steps::retain_edited;
-use crate::apply::store::{ApplyResponse, ApplyStatus, BATCH_SIZE, Store};
+use crate::apply::store::{ApplyStatus, BATCH_SIZE, SimulatedResponse, Store};
 use crate::base::deployment::OwnedObjectKey;
 use crate::base::finding::Origin;
 use crate::base::model::object::ObjectKind;
@@ -20,7 +20,7 @@ pub(super) fn dry_run_all<'a>(
     store: &Store<'a>,
     requests: &[ApplyRequest<'a>],
     pending: &[ApplyRequest<'a>],
-) -> Vec<ApplyResponse> {
+) -> Vec<SimulatedResponse> {
     let uncreated: HashSet<_> = pending
         .iter()
         .filter(|request| store.get(request.id).is_none())
@@ -60,7 +60,7 @@ pub(super) fn split_change<'a>(
         if ready.is_empty() {
             ready = std::mem::take(&mut blocked);
         }
-        store.apply_revision(&ready);
+        store.simulate_revision(&ready);
         steps.push(ready);
         pending = blocked;
     }
@@ -74,7 +74,7 @@ pub(super) fn split_change<'a>(
 /// and the conversion to the parent's format, but webhooks still run. For Shoots, the forecast
 /// reports this as blocked updates.
 pub(super) fn resend_unchanged<'a>(
-    results: &mut [AppliedObject<'a>],
+    results: &mut [SimulatedObject<'a>],
     before: &Store<'a>,
     after: &Store<'a>,
 ) {
@@ -108,7 +108,7 @@ pub(super) fn resend_unchanged<'a>(
             }
             _ => {}
         }
-        if findings.iter().any(is_rejection) {
+        if findings.iter().any(|finding| is_rejection(finding)) {
             result.status = ApplyStatus::Rejected;
         }
     }

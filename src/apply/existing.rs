@@ -5,10 +5,9 @@ use std::collections::HashMap;
 
 use crate::analysis::landscape::DecodedObject;
 use crate::apply::admission::is_rejection;
-use crate::apply::passes::AppliedObject;
+use crate::apply::passes::SimulatedObject;
 use crate::apply::simulation::{ObjectChange, Simulation, simulate, simulate_changes};
 use crate::apply::store::Store;
-use crate::base::finding::Finding;
 use crate::base::reported::Reported;
 use crate::linter::base_findings::{ManifestState, find_in_base};
 
@@ -44,20 +43,20 @@ struct BaseDeployment<'c, 'a> {
 
 impl BaseDeployment<'_, '_> {
     /// Whether the change leaves the object alone, and the base has all reasons for its rejection.
-    fn explains_rejection(&self, object: &AppliedObject<'_>) -> bool {
+    fn explains_rejection(&self, object: &SimulatedObject<'_>) -> bool {
         let mut findings = object.findings.iter().zip(self.mark_existing(object));
         !self.changes[object.request.id].is_changed
             && findings.all(|(finding, exists)| exists || !is_rejection(finding))
     }
 
     /// Removes and returns the findings of an untouched object that the base has too.
-    fn take_existing(&self, object: &mut AppliedObject<'_>) -> Vec<Reported> {
+    fn take_existing(&self, object: &mut SimulatedObject<'_>) -> Vec<Reported> {
         let mut marks = self.mark_existing(object).into_iter();
         let exists = |_: &mut Reported| marks.next() == Some(true);
         object.findings.extract_if(.., exists).collect()
     }
 
-    fn mark_existing(&self, object: &AppliedObject<'_>) -> Vec<bool> {
+    fn mark_existing(&self, object: &SimulatedObject<'_>) -> Vec<bool> {
         let id = object.request.id;
         // Without an export, applying an unchanged manifest again changes nothing.
         if self.changes[id].is_changed || object.findings.is_empty() || self.exports.is_empty() {

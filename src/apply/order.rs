@@ -7,9 +7,9 @@ use crate::analysis::messages::describe_object;
 use crate::apply::admission::find_rejection;
 use crate::apply::dry_run::{dry_run_all, split_change};
 use crate::apply::object::ApplyRequest;
-use crate::apply::passes::AppliedObject;
+use crate::apply::passes::SimulatedObject;
 use crate::apply::slots::Slot;
-use crate::apply::store::{ApplyResponse, ApplyStatus, Store};
+use crate::apply::store::{ApplyStatus, SimulatedResponse, Store};
 use crate::base::deployment::ApplyMode;
 use crate::base::sort::StableSort as _;
 use crate::base::source::units::{ApplyUnit, RevisionUnits, UnitId};
@@ -40,13 +40,13 @@ struct Rollout<'a> {
 
 /// One attempt to apply the pending objects.
 struct Round<'a> {
-    sent: Vec<(Pending<'a>, ApplyResponse)>,
+    sent: Vec<(Pending<'a>, SimulatedResponse)>,
     waiting: Vec<(Pending<'a>, Wait<'a>)>,
 }
 
 /// Rejects the objects of an otherwise accepted change that their deployers never get applied.
 pub(super) fn require_order<'a>(
-    results: &mut [AppliedObject<'a>],
+    results: &mut [SimulatedObject<'a>],
     before: &Store<'a>,
     edited: &HashSet<usize>,
 ) {
@@ -86,7 +86,7 @@ pub(super) fn require_order<'a>(
 
 /// Rejects one object for each set of units that wait for each other, and returns whether any do.
 fn reject_cycles<'a>(
-    results: &mut [AppliedObject<'a>],
+    results: &mut [SimulatedObject<'a>],
     pending: &[Pending<'a>],
     dependencies: &HashMap<&'a UnitId, Vec<&'a ApplyUnit>>,
     units: &'a RevisionUnits,
@@ -155,7 +155,7 @@ impl<'a> Rollout<'a> {
         let positions: HashSet<_> = accepted.iter().map(|object| object.position).collect();
         self.pending.retain(|object| !positions.contains(&object.position));
         if !self.pending.is_empty() {
-            self.store.apply_revision(&list_requests(&accepted));
+            self.store.simulate_revision(&list_requests(&accepted));
         }
         !accepted.is_empty()
     }
@@ -165,14 +165,14 @@ impl<'a> Rollout<'a> {
         &self,
         round: &Round<'a>,
         edited: &HashSet<usize>,
-        results: &mut [AppliedObject<'a>],
+        results: &mut [SimulatedObject<'a>],
     ) {
         if round.failures().next().is_none() {
             return;
         }
         let sent: Vec<_> = round.sent.iter().map(|(object, _)| *object).collect();
         let mut store = self.store.clone();
-        let without_dry_run = store.apply_revision(&list_requests(&sent));
+        let without_dry_run = store.simulate_revision(&list_requests(&sent));
         let deadlocked = sent.iter().zip(&without_dry_run);
         let deadlocked = deadlocked.filter(|(_, result)| result.is_rejected());
         let deadlocked: HashSet<_> = deadlocked.map(|(object, _)| object.position).collect();
@@ -216,7 +216,7 @@ impl<'a> Rollout<'a> {
 }
 
 impl<'a> Round<'a> {
-    fn failures(&self) -> impl Iterator<Item = &(Pending<'a>, ApplyResponse)> {
+    fn failures(&self) -> impl Iterator<Item = &(Pending<'a>, SimulatedResponse)> {
         self.sent.iter().filter(|(_, response)| response.status == ApplyStatus::Rejected)
     }
 

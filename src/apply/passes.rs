@@ -6,13 +6,12 @@ use crate::apply::admission::is_rejection;
 use crate::apply::object::{ApplyRequest, object_name};
 use crate::apply::store::{ApplyStatus, Store};
 use crate::base::deployment::ApplyMode;
-use crate::base::finding::Finding;
 use crate::base::model::object::ObjectKind;
 use crate::base::reported::Reported;
 
 /// The final result for one manifest of a revision.
 #[derive(Clone, Debug)]
-pub struct AppliedObject<'a> {
+pub(crate) struct SimulatedObject<'a> {
     /// The manifest.
     pub request: ApplyRequest<'a>,
     /// The result of the last attempt.
@@ -23,10 +22,9 @@ pub struct AppliedObject<'a> {
     pub findings: Vec<Reported>,
 }
 
-impl AppliedObject<'_> {
+impl SimulatedObject<'_> {
     /// Whether the object is still rejected after the last pass.
-    #[must_use]
-    pub fn is_rejected(&self) -> bool {
+    pub(crate) fn is_rejected(&self) -> bool {
         self.status == ApplyStatus::Rejected
     }
 
@@ -38,11 +36,14 @@ impl AppliedObject<'_> {
 impl<'a> Store<'a> {
     /// Applies CloudProfiles, then NamespacedCloudProfiles, then Shoots, and repeats that for the
     /// rejected ones until a pass stores nothing.
-    pub fn apply_revision(&mut self, requests: &[ApplyRequest<'a>]) -> Vec<AppliedObject<'a>> {
+    pub(crate) fn simulate_revision(
+        &mut self,
+        requests: &[ApplyRequest<'a>],
+    ) -> Vec<SimulatedObject<'a>> {
         if self.mode == ApplyMode::Replace {
             return self.replace_all(requests);
         }
-        let pending = |&request| AppliedObject {
+        let pending = |&request| SimulatedObject {
             request,
             status: ApplyStatus::Rejected,
             pass: 0,
@@ -67,7 +68,7 @@ impl<'a> Store<'a> {
     /// Applies the pending objects of one kind, and returns whether any was stored.
     fn apply_pending(
         &mut self,
-        results: &mut [AppliedObject<'a>],
+        results: &mut [SimulatedObject<'a>],
         kind: ObjectKind,
         pass: usize,
     ) -> bool {
@@ -83,7 +84,7 @@ impl<'a> Store<'a> {
             .collect();
         let requests: Vec<_> = pending.iter().map(|result| result.request).collect();
         let mut has_stored = false;
-        for (result, response) in pending.into_iter().zip(self.apply(&requests)) {
+        for (result, response) in pending.into_iter().zip(self.send(&requests)) {
             has_stored |= response.status == ApplyStatus::Stored;
             result.status = response.status;
             result.pass = pass;
@@ -93,15 +94,15 @@ impl<'a> Store<'a> {
     }
 
     /// Replaces all objects at once, and validates each against the new state of the others.
-    fn replace_all(&mut self, requests: &[ApplyRequest<'a>]) -> Vec<AppliedObject<'a>> {
+    fn replace_all(&mut self, requests: &[ApplyRequest<'a>]) -> Vec<SimulatedObject<'a>> {
         let merged: Vec<_> = requests.iter().map(|request| self.merge(*request).0).collect();
         for request in &merged {
             self.set(request.id, Some(request.object.clone()));
         }
         let findings = self.validate(&merged.iter().collect::<Vec<_>>());
-        let results = requests.iter().zip(findings).map(|(&request, findings)| AppliedObject {
+        let results = requests.iter().zip(findings).map(|(&request, findings)| SimulatedObject {
             request,
-            status: if findings.iter().any(is_rejection) {
+            status: if findings.iter().any(|finding| is_rejection(finding)) {
                 ApplyStatus::Rejected
             } else {
                 ApplyStatus::Stored

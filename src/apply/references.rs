@@ -7,7 +7,7 @@ use crate::analysis::neighbors::Neighbors;
 use crate::analysis::neighbors::object::InputObject;
 use crate::analysis::neighbors::references::{ReferenceTarget, find_referenced_kind, list_targets};
 use crate::apply::slots::Slot;
-use crate::base::finding::{Finding, Origin, Severity};
+use crate::base::finding::{Origin, Severity};
 use crate::base::message::Message;
 use crate::base::reported::Reported;
 use crate::base::source::Sources;

@@ -5,7 +5,6 @@ use std::sync::Arc;
 use crate::analysis::landscape::DecodedObject;
 use crate::apply::object::{ApplyRequest, MergedRequest, StoredObject};
 use crate::base::deployment::ApplyMode;
-use crate::base::finding::Finding;
 use crate::base::model::cursor::Cursor;
 use crate::base::model::object::ObjectKind;
 use crate::base::reported::Reported;

@@ -9,11 +9,11 @@ use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::{join_with_and, quoted};
 use crate::apply::admission::is_rejection;
 use crate::apply::object::{MergedRequest, StoredObject};
-use crate::apply::passes::AppliedObject;
+use crate::apply::passes::SimulatedObject;
 use crate::apply::request::merge_request;
 use crate::apply::store::{BATCH_SIZE, Store};
 use crate::base::deployment::ApplyMode;
-use crate::base::finding::{Finding, Label};
+use crate::base::finding::Label;
 use crate::base::model::cursor::Cursor;
 use crate::base::model::object::ObjectKind;
 use crate::base::model::path::{FieldPath, PathStep};
@@ -44,7 +44,7 @@ struct Suspect {
 }
 
 /// Names the retained field or list entry that causes a rejection, where one does.
-pub(super) fn explain_retained_fields<'a>(results: &mut [AppliedObject<'a>], store: &Store<'a>) {
+pub(super) fn explain_retained_fields<'a>(results: &mut [SimulatedObject<'a>], store: &Store<'a>) {
     for kind in ObjectKind::ALL {
         // Admitting a profile is expensive, and retained fields only ever cause field errors.
         let mut rejected: Vec<_> = results
@@ -63,8 +63,8 @@ fn is_field_error(finding: &Reported) -> bool {
     finding.error_type.is_some() && is_rejection(finding)
 }
 
-fn explain_batch<'a>(results: &mut [&mut AppliedObject<'a>], store: &Store<'a>) {
-    let merge = |result: &&mut AppliedObject<'a>| {
+fn explain_batch<'a>(results: &mut [&mut SimulatedObject<'a>], store: &Store<'a>) {
+    let merge = |result: &&mut SimulatedObject<'a>| {
         let request = result.request;
         let stored = store.get(result.request.id);
         let replacement = merge_request(request, stored, ApplyMode::Replace).0;

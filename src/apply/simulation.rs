@@ -8,12 +8,11 @@ use crate::apply::assumptions::{self, AppliedRevision};
 use crate::apply::object::{
     ApplyRequest, MaterializedObjects, MergedRequest, StoredObject, object_name,
 };
-use crate::apply::passes::AppliedObject;
+use crate::apply::passes::SimulatedObject;
 use crate::apply::request::foreign_fields;
 use crate::apply::store::{ApplyStatus, BATCH_SIZE, Store};
 use crate::apply::{advice, drift, dry_run, order, retained};
 use crate::base::deployment::ApplyMode;
-use crate::base::finding::Finding;
 use crate::base::model::object::ObjectKind;
 use crate::base::reported::Reported;
 use crate::gardener::apply::{ShootVersions, has_unresolved_versions};
@@ -45,7 +44,7 @@ impl<'a> ObjectChange<'a> {
 #[derive(Debug)]
 pub(crate) struct Simulation<'a> {
     /// The results that the user asked about.
-    pub objects: Vec<AppliedObject<'a>>,
+    pub objects: Vec<SimulatedObject<'a>>,
     /// Findings about the change as a whole.
     pub findings: Vec<Reported>,
     /// Removed versions that Shoots may be running although their manifests name none.
@@ -136,7 +135,7 @@ pub(super) fn simulate<'a>(
     mut store: Store<'a>,
     changes: &[ObjectChange<'a>],
     exports: &'a [DecodedObject<'a>],
-    is_existing: &dyn Fn(&AppliedObject<'a>) -> bool,
+    is_existing: &dyn Fn(&SimulatedObject<'a>) -> bool,
 ) -> Simulation<'a> {
     let mut findings = Vec::new();
     for (id, change) in changes.iter().enumerate() {
@@ -190,7 +189,7 @@ pub(super) fn simulate<'a>(
                 );
             }
         }
-    } else if !objects.iter().any(AppliedObject::is_rejected) {
+    } else if !objects.iter().any(SimulatedObject::is_rejected) {
         order::require_order(&mut objects, &before, &edited);
     }
     // An unchanged Shoot in the context is affected by a selected profile, so it is reported too.
@@ -211,17 +210,17 @@ pub(super) fn simulate<'a>(
 
 /// Adds the advice on order and rejections, and the effects of the requests that follow an apply.
 fn explain_results<'a>(
-    objects: &mut [AppliedObject<'a>],
+    objects: &mut [SimulatedObject<'a>],
     before: &Store<'a>,
     after: &Store<'a>,
     edited: &HashSet<usize>,
-    is_existing: &dyn Fn(&AppliedObject<'a>) -> bool,
+    is_existing: &dyn Fn(&SimulatedObject<'a>) -> bool,
     findings: &mut Vec<Reported>,
 ) {
     retained::explain_retained_fields(objects, after);
     // An existing rejection must not hide that the change needs an order.
     let is_newly_rejected =
-        |object: &AppliedObject<'a>| object.is_rejected() && !is_existing(object);
+        |object: &SimulatedObject<'a>| object.is_rejected() && !is_existing(object);
     if objects.iter().any(is_newly_rejected) {
         drift::explain_assumed_versions(objects, after);
         advice::explain_dependencies(objects, after);
@@ -230,7 +229,7 @@ fn explain_results<'a>(
     } else {
         order::require_order(objects, before, edited);
         // A deployer retries by itself.
-        let is_applied_by_hand = |object: &AppliedObject<'a>| {
+        let is_applied_by_hand = |object: &SimulatedObject<'a>| {
             object.status == ApplyStatus::Stored
                 && object.request.manifest.membership(before.sources).is_none()
         };

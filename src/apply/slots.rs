@@ -4,7 +4,6 @@ use std::collections::{HashMap, HashSet};
 
 use crate::analysis::landscape::DecodedObject;
 use crate::base::deployment::{ApplyMode, OwnedObjectKey};
-use crate::base::finding::Finding;
 use crate::base::model::object::ObjectKind;
 use crate::base::reported::Reported;
 use crate::base::source::Sources;

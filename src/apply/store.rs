@@ -14,7 +14,7 @@ use crate::apply::object::{ApplyRequest, MaterializedObjects, MergedRequest, Sto
 use crate::apply::request::{merge_fields, merge_request};
 use crate::base::config::{Operation, Settings};
 use crate::base::deployment::ApplyMode;
-use crate::base::finding::{Finding, Origin};
+use crate::base::finding::Origin;
 use crate::base::model::object::ObjectKind;
 use crate::base::reported::Reported;
 use crate::base::source::Sources;
@@ -38,7 +38,7 @@ pub enum ApplyStatus {
 
 /// The API server's response to one manifest.
 #[derive(Clone, Debug)]
-pub struct ApplyResponse {
+pub(crate) struct SimulatedResponse {
     /// Whether the object was stored.
     pub status: ApplyStatus,
     /// The reasons for a rejection, and other findings about the change.
@@ -91,7 +91,7 @@ impl<'a> Store<'a> {
     /// Merges, defaults, admits and stores manifests of one kind.
     ///
     /// Objects of one kind never refer to each other, so this equals applying them one at a time.
-    pub fn apply(&mut self, requests: &[ApplyRequest<'a>]) -> Vec<ApplyResponse> {
+    pub(crate) fn send(&mut self, requests: &[ApplyRequest<'a>]) -> Vec<SimulatedResponse> {
         let mut responses = Vec::with_capacity(requests.len());
         for batch in requests.chunks(BATCH_SIZE) {
             for (request, (response, object)) in batch.iter().zip(self.dry_run(batch)) {
@@ -136,7 +136,7 @@ impl<'a> Store<'a> {
     pub(super) fn dry_run(
         &self,
         requests: &[ApplyRequest<'a>],
-    ) -> Vec<(ApplyResponse, StoredObject<'a>)> {
+    ) -> Vec<(SimulatedResponse, StoredObject<'a>)> {
         let merge = |request: &ApplyRequest<'a>| self.merge(*request);
         let (merged, conflicts): (Vec<_>, Vec<_>) = requests.iter().map(merge).unzip();
         let defaulted = self.with_defaults(&merged, self.operation_if_absent == Operation::Update);
@@ -161,12 +161,13 @@ impl<'a> Store<'a> {
                         findings.extend(merged.findings);
                         self.check_transport(*request, &mut findings);
                     }
-                    let status = match (findings.iter().any(is_rejection), is_changed) {
-                        (true, _) => ApplyStatus::Rejected,
-                        (false, true) => ApplyStatus::Stored,
-                        (false, false) => ApplyStatus::Unchanged,
-                    };
-                    ApplyResponse { status, findings }
+                    let status =
+                        match (findings.iter().any(|finding| is_rejection(finding)), is_changed) {
+                            (true, _) => ApplyStatus::Rejected,
+                            (false, true) => ApplyStatus::Stored,
+                            (false, false) => ApplyStatus::Unchanged,
+                        };
+                    SimulatedResponse { status, findings }
                 },
             );
         responses.zip(defaulted).collect()

@@ -5,7 +5,6 @@ use std::collections::{HashMap, HashSet};
 
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::namesakes::find_unmatched_shoots;
-use crate::base::finding::Finding;
 use crate::base::reported::Reported;
 use crate::base::source::{GapEffect, Sources};
 use crate::linter::lint::LintedUpdate;

@@ -2,7 +2,6 @@
 
 use std::collections::HashMap;
 
-use crate::base::finding::Finding;
 use crate::base::model::object::list_item_path;
 use crate::base::model::path::FieldPath;
 use crate::base::reported::Reported;

@@ -5,7 +5,6 @@ use std::collections::{BTreeMap, BTreeSet, HashMap};
 use crate::base::model::cloudprofile::{ExpirableVersion, MachineImage};
 use crate::base::model::lifecycle::CurrentClassification;
 use crate::base::model::time::Time;
-use crate::base::reported::Reported;
 use crate::base::revisions::Revisions;
 use crate::base::sort::StableSort as _;
 use crate::compare::impact::causes::ProfileComparison;

@@ -19,7 +19,6 @@ mod units;
 
 use crate::analysis::landscape::ParsedFile;
 use crate::base::config::Settings;
-use crate::base::finding::Finding;
 use crate::base::reported::Reported;
 
 pub(crate) use crate::base::diagnostic::{DiagnosticKind, SideEffect};

@@ -4,7 +4,6 @@ use super::pairing::PairedRevisions;
 use crate::analysis::neighbors::Neighbors;
 use crate::apply::{check_reference_order, is_rejection};
 use crate::base::config::Settings;
-use crate::base::finding::Finding;
 use crate::base::reported::Reported;
 use crate::linter::neighbors::{NeighborScope, check_neighbors};
 use crate::linter::suppress::anchor_findings;

@@ -10,7 +10,6 @@ use serde_json::Value;
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::landscape::fleet::{describe_partial_fleet, has_whole_fleet};
 use crate::base::config::risk::RiskKind;
-use crate::base::finding::Finding;
 use crate::base::model::cursor::Cursor;
 use crate::base::reported::Reported;
 use crate::base::revisions::Revisions;

@@ -5,7 +5,7 @@ use std::collections::HashSet;
 use super::{AssessedItem, Assessment, Category, ItemContent};
 use crate::base::coverage::{CoverageGap, CoverageQuestion};
 use crate::base::deployment::ExportSummary;
-use crate::base::finding::{Finding, Severity, Subject};
+use crate::base::finding::{Severity, Subject};
 use crate::base::model::object::ObjectKind;
 use crate::base::reported::Reported;
 use crate::base::sort::StableSort as _;

@@ -4,7 +4,6 @@ use super::{AssessedRisk, Assessment, RiskDecision};
 use crate::base::config::risk::RiskKind;
 use crate::base::finding::Finding;
 use crate::base::model::time::Time;
-use crate::base::reported::Reported;
 use crate::base::revisions::Revisions;
 use crate::compare::impact::{
     Change, ChangeValue, ImpactCause, ImpactEntry, ImpactEntryKind, ImpactKind, VersionStep,

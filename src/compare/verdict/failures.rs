@@ -10,7 +10,6 @@ use super::timeline::ShootId;
 use super::{AssessedItem, Assessment, Category, HazardTotals, ItemContent};
 use crate::base::config::risk::RiskKind;
 use crate::base::coverage::CoverageGap;
-use crate::base::finding::Finding;
 use crate::base::model::time::Time;
 use crate::base::reported::Reported;
 use crate::base::source::{Place, Sources};

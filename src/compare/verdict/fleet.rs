@@ -2,7 +2,6 @@
 
 use super::{LandscapePolicy, RiskDecision};
 use crate::analysis::landscape::fleet::describe_partial_fleet;
-use crate::base::finding::Finding;
 use crate::base::reported::Reported;
 use crate::base::source::Sources;
 use crate::compare::impact::find_potential_risk;

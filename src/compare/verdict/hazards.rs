@@ -7,7 +7,7 @@ use super::protection::{Protection, ShootName};
 use super::{Assessment, Category, Coverage, DeniedKind, ItemContent, RiskDecision, unite_pools};
 use crate::analysis::messages::group_by_key;
 use crate::base::config::risk::RiskKind;
-use crate::base::finding::{Finding, Subject};
+use crate::base::finding::Subject;
 use crate::base::message::Message;
 use crate::base::model::object::qualified_name;
 use crate::base::reported::Reported;

@@ -3,7 +3,7 @@
 use super::{Assessment, Category, ItemContent, RiskDecision, name_subject};
 use crate::base::config::risk::RiskKind;
 use crate::base::diagnostic::{DiagnosticKind, MistakeKind};
-use crate::base::finding::{Finding, Origin, Severity};
+use crate::base::finding::{Origin, Severity};
 use crate::base::model::object::ObjectKind;
 use crate::base::reported::Reported;
 use crate::linter::rules::find_diagnostic_kind;

@@ -3,7 +3,6 @@
 use std::collections::HashMap;
 
 use crate::base::finding::Finding;
-use crate::base::reported::Reported;
 use crate::base::source::{Place, Sources};
 use crate::compare::impact::{Change, ImpactEntryKind, ImpactKind};
 use crate::compare::plan::{ComparedObject, Diff, OpenReason};

@@ -14,7 +14,7 @@ use crate::analysis::uses::required_fields::is_fully_readable;
 use crate::analysis::uses::{ProfileUses, unchecked};
 use crate::analysis::{Snapshot, Uncertainty, messages};
 use crate::base::config::Settings;
-use crate::base::finding::{Finding, Stage};
+use crate::base::finding::Stage;
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::release::Behavior;
 use crate::base::reported::Reported;

@@ -5,7 +5,6 @@ use crate::analysis::landscape::{DecodedObject, Landscape};
 use crate::analysis::messages;
 use crate::analysis::uses::required_fields::{self, RequiredFields};
 use crate::analysis::{Snapshot, Uncertainty};
-use crate::base::finding::Finding;
 use crate::base::reported::Reported;
 use crate::base::source::FileId;
 use crate::base::yaml::YamlDocument;

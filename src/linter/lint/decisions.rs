@@ -14,7 +14,7 @@ use crate::linter::rules::provider::already_in_parent;
 
 /// Whether a finding means that the object is not stored.
 #[must_use]
-pub fn is_rejection(finding: &Reported) -> bool {
+pub fn is_rejection(finding: &Finding) -> bool {
     finding.severity == Severity::Error
         && matches!(
             finding.origin,

@@ -42,7 +42,7 @@ use crate::analysis::resolution::shoot_profiles::ProfileMatchers;
 use crate::analysis::uses::dependents::ShootsByProfile;
 use crate::base::config::{Operation, Settings};
 use crate::base::deployment::ApplyMode;
-use crate::base::finding::{Finding, Origin, Severity};
+use crate::base::finding::{Origin, Severity};
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::path::FieldPath;
 use crate::base::model::shape::{ActualValue, ShapeKind, ShapeProblem};
@@ -429,7 +429,7 @@ fn add_conditions<'a>(
     let on_update = LazyCell::new(|| {
         let mut findings = Vec::new();
         lint_object(item, Some(item), run, &mut findings);
-        findings.retain(decisions::is_rejection);
+        findings.retain(|finding| decisions::is_rejection(finding));
         findings
     });
     for rejection in findings.iter().filter(|finding| decisions::is_rejection(finding)) {

@@ -10,7 +10,7 @@ use crate::analysis::Snapshot;
 use crate::analysis::landscape::{Landscape, OtherKind, ParsedFile};
 use crate::base::config::baseline::Baseline;
 use crate::base::config::{ProviderRules, Settings, selector_specificity};
-use crate::base::finding::{ErrorType, Finding, Origin, Severity, Subject};
+use crate::base::finding::{ErrorType, Origin, Severity, Subject};
 use crate::base::model::path::FieldPath;
 use crate::base::reported::Reported;
 use crate::base::sort::StableSort as _;

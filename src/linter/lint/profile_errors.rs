@@ -17,7 +17,7 @@ use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::analysis::resolution::projects::ProjectNames;
 use crate::analysis::uses::dependents::ShootsByProfile;
 use crate::base::config::{Operation, Settings};
-use crate::base::finding::{ErrorType, Finding, Origin};
+use crate::base::finding::{ErrorType, Origin};
 use crate::base::model::object::ObjectKind;
 use crate::base::model::path::{FieldPath, Path};
 use crate::base::reported::Reported;

@@ -6,7 +6,6 @@ use std::collections::BTreeSet;
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::resolution::extension::{ProfileExtension, ProfileImageReferences};
 use crate::base::config::{Operation, Settings};
-use crate::base::finding::Finding;
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::path::FieldPath;
 use crate::base::reported::Reported;

@@ -11,7 +11,6 @@ use crate::analysis::machine_catalog::coverage::CoverageRecorder;
 use crate::analysis::neighbors::Neighbors;
 use crate::analysis::resolution::projects::ProjectNames;
 use crate::base::config::Settings;
-use crate::base::finding::Finding;
 use crate::base::reported::Reported;
 use crate::base::revisions::Revisions;
 use crate::base::source::Sources;

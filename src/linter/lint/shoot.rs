@@ -17,7 +17,7 @@ use crate::analysis::resolution::effective_profile::{
 use crate::analysis::resolution::projects::ProjectNames;
 use crate::analysis::resolution::shoot_profiles::{ProfileMatchers, ShootProfiles};
 use crate::base::config::{Deployment, Operation, Settings};
-use crate::base::finding::{Finding, Stage};
+use crate::base::finding::Stage;
 use crate::base::model::shoot::Shoot;
 use crate::base::model::time::Time;
 use crate::base::reported::Reported;

@@ -4,7 +4,7 @@
 use crate::analysis::forecast::{ForecastSubject, Forecaster, UpdateSimulator};
 use crate::analysis::messages::quoted;
 use crate::analysis::messages::rejections::describe_rejection;
-use crate::base::finding::{Finding, Origin, Severity};
+use crate::base::finding::{Origin, Severity};
 use crate::base::model::path::FieldPath;
 use crate::base::model::shoot::Shoot;
 use crate::base::reported::Reported;

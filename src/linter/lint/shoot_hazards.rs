@@ -1,7 +1,7 @@
 //! Converts the harmful settings that the API server accepts into findings.
 
 use crate::analysis::landscape::DecodedObject;
-use crate::base::finding::{Finding, Severity};
+use crate::base::finding::Severity;
 use crate::base::reported::Reported;
 use crate::gardener::shoot::validation::Hazard;
 use crate::linter::rules::shoot::hazards::hazard_rule;

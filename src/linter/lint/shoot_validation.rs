@@ -3,7 +3,7 @@
 use super::relative_path;
 use crate::analysis::landscape::DecodedObject;
 use crate::base::config::Deployment;
-use crate::base::finding::{Finding, Origin, Severity, Stage};
+use crate::base::finding::{Origin, Severity, Stage};
 use crate::base::reported::Reported;
 use crate::gardener::shoot::validation::{ValidationOutcome, ValidationPhase};
 use crate::linter::rules::shoot::violations::report_violation;

@@ -1,7 +1,7 @@
 //! The API server stops at the first stage that rejects a request. cpcap also reports the errors of
 //! later stages and marks them as deferred.
 
-use crate::base::finding::{Finding, Severity, Stage};
+use crate::base::finding::{Severity, Stage};
 use crate::base::reported::Reported;
 
 /// Appends an object's findings to `out`, marking those after the first failing stage. Decoding and

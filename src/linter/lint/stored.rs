@@ -5,7 +5,6 @@ use std::collections::HashSet;
 use crate::analysis::landscape::InputFile;
 use crate::analysis::landscape::parse_files;
 use crate::base::config::{Operation, Settings};
-use crate::base::finding::Finding;
 use crate::base::model::object::ObjectKind;
 use crate::base::reported::Reported;
 use crate::base::source::Sources;

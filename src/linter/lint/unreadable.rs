@@ -5,7 +5,7 @@ use crate::analysis::landscape::DecodedObject;
 use crate::analysis::landscape::rejected_fields::RejectedFields;
 use crate::analysis::landscape::unreadable_fields::UnreadableFields;
 use crate::analysis::uses::required_fields::unreadable_reference;
-use crate::base::finding::{Finding, Origin};
+use crate::base::finding::Origin;
 use crate::base::model::object::ObjectKind;
 use crate::base::model::path::FieldPath;
 use crate::base::reported::Reported;

@@ -3,7 +3,6 @@
 use std::collections::HashSet;
 
 use crate::base::config::Deployment;
-use crate::base::finding::Finding;
 use crate::base::reported::Reported;
 
 /// Removes and returns the findings that the same files did not have `before` moving to `target`.

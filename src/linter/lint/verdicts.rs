@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 
 use crate::analysis::landscape::DecodedObject;
-use crate::base::finding::{Finding, Severity, SubjectId};
+use crate::base::finding::{Severity, SubjectId};
 use crate::base::model::path::FieldPath;
 use crate::base::reported::Reported;
 use crate::base::source::FileId;

@@ -7,7 +7,7 @@ use crate::analysis::messages::quoted;
 use crate::analysis::neighbors::ObjectIndex;
 use crate::analysis::neighbors::object::{InputObject, literal};
 use crate::analysis::neighbors::references::ShootReference;
-use crate::base::finding::{Finding, Origin};
+use crate::base::finding::Origin;
 use crate::base::reported::Reported;
 use crate::linter::rules::FindingBuilder;
 use crate::linter::rules::shoot::other_provider_type::RULE;

@@ -7,7 +7,7 @@ use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::quoted;
 use crate::analysis::neighbors::object::{InputObject, SHOOT, literal};
 use crate::analysis::resolution::projects::read_project_name;
-use crate::base::finding::{ErrorType, Finding, Origin, Severity};
+use crate::base::finding::{ErrorType, Origin, Severity};
 use crate::base::model::cursor::Cursor;
 use crate::base::model::path::FieldPath;
 use crate::base::release::Behavior;

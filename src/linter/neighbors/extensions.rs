@@ -12,7 +12,6 @@ use crate::analysis::neighbors::references::{
     ExtensionType, INFRASTRUCTURE, NETWORK, OPERATING_SYSTEM, is_registration,
     list_registered_types, list_required_types,
 };
-use crate::base::finding::Finding;
 use crate::base::reported::Reported;
 use crate::linter::rules::FindingBuilder;
 use crate::linter::rules::shoot::unregistered_type::RULE;

@@ -12,7 +12,6 @@ use std::collections::HashSet;
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::neighbors::Neighbors;
 use crate::analysis::neighbors::object::InputObject;
-use crate::base::finding::Finding;
 use crate::base::model::object::ObjectKind;
 use crate::base::reported::Reported;
 use crate::base::source::FileId;

@@ -6,7 +6,6 @@ use super::{NeighborCheck, NeighborScope};
 use crate::analysis::messages::{group_by_key, quoted};
 use crate::analysis::neighbors::Neighbors;
 use crate::analysis::neighbors::object::{InputObject, literal};
-use crate::base::finding::Finding;
 use crate::base::model::cursor::Cursor;
 use crate::base::model::path::FieldPath;
 use crate::base::reported::Reported;

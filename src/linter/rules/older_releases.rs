@@ -2,7 +2,7 @@
 
 use std::collections::{HashMap, HashSet};
 
-use crate::base::finding::{ErrorType, Finding, Origin};
+use crate::base::finding::{ErrorType, Origin};
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::cursor::TimestampField;
 use crate::base::model::path::{FieldPath, element};

@@ -8,7 +8,6 @@ use super::directive::{self, Directive, DirectiveError, NAME, SelectorState, Sup
 use crate::analysis::landscape::{DecodedObject, ParsedFile};
 use crate::base::config::selector_specificity;
 use crate::base::finding::{Finding, Subject, SubjectId};
-use crate::base::reported::Reported;
 use crate::base::source::{FileId, Place, Source, Sources, Span};
 use crate::base::yaml::{self, Comment, NodeValue};
 

@@ -5,7 +5,7 @@ use std::collections::{HashMap, HashSet};
 use crate::analysis::landscape::{Landscape, ParsedFile};
 use crate::analysis::messages::group_by_key;
 use crate::base::config::Preview;
-use crate::base::finding::{Finding, Subject};
+use crate::base::finding::Subject;
 use crate::base::reported::Reported;
 use crate::base::source::{FileId, Sources};
 use crate::linter::base_findings::{ManifestState, find_in_base};

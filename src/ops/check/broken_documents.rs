@@ -9,7 +9,7 @@ use super::files::ChangeFiles;
 use crate::analysis::landscape::ParsedFile;
 use crate::analysis::neighbors::object::list_objects;
 use crate::analysis::source_map::SourceMap;
-use crate::base::finding::{Finding, Severity};
+use crate::base::finding::Severity;
 use crate::base::model::object::ObjectKind;
 use crate::base::reported::Reported;
 use crate::base::source::{Sources, Substitution};

@@ -9,7 +9,7 @@ use crate::analysis::landscape::{ParsedFile, parse_files};
 use crate::analysis::neighbors::Neighbors;
 use crate::analysis::resolution::projects::ProjectNames;
 use crate::base::config::Settings;
-use crate::base::finding::{Finding, Severity};
+use crate::base::finding::Severity;
 use crate::base::reported::Reported;
 use crate::linter::lint::stored::{add_stored_findings, find_stored_release_findings};
 use crate::linter::lint::{

@@ -22,7 +22,7 @@ use crate::analysis::neighbors::Neighbors;
 use crate::analysis::source_map::SourceMap;
 use crate::base::config::{Gates, RuleSelection, Settings};
 use crate::base::coverage::CoverageGap;
-use crate::base::finding::{Finding, Severity};
+use crate::base::finding::Severity;
 use crate::base::reported::Reported;
 use crate::base::source::{FileId, Sources};
 use crate::compare::plan::{

@@ -15,7 +15,7 @@ use super::stages::plan_stages;
 use super::suggest::VersionMerge;
 use super::types::{MigrationPlan, MigrationRequest, ProfileMigration};
 use super::verification::{
-    ArtifactDifference, FileRevision, MigrationVerification, VerificationRequest, verify_migration,
+    FileRevision, MigrationVerification, VerificationRequest, verify_migration,
 };
 use super::{MigrationErrorMessage, MigrationStep, MigrationSteps, migrate_profile};
 use crate::analysis::Manifests;

@@ -1,7 +1,6 @@
 //! Writes SARIF 2.1.0 for code scanning services, with rule metadata, fingerprints, related
 //! locations and fixes.
 
-use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::io::{self, Write};
 

@@ -11,7 +11,6 @@ use crate::analysis::neighbors::object::{CONFIG_MAP, InputObject, PROJECT, SECRE
 use crate::analysis::neighbors::references::{
     is_registration, list_registered_types, list_required_types,
 };
-use crate::base::finding::Finding;
 use crate::base::model::object::ObjectKind;
 use crate::base::reported::Reported;
 use crate::compare::plan::pairing::PairedRevisions;

@@ -7,7 +7,6 @@ use super::edits::SimulatedObject;
 use crate::analysis::landscape::DecodedObject;
 use crate::apply::{ObjectChange, Store, is_rejection, simulate_changes};
 use crate::base::config::Settings;
-use crate::base::finding::Finding;
 use crate::base::model::object::ObjectKind;
 use crate::base::reported::Reported;
 use crate::compare::plan::pairing::PairedRevisions;
@@ -49,7 +48,7 @@ impl<'d, 'a> IsolatedSimulation<'d, 'a> {
             .with_projects(&[self.paired.old.objects, self.paired.old.context]);
         let mut rejections = HashMap::new();
         for mut result in simulate_changes(store, &changes, self.exports, false).objects {
-            result.findings.retain(is_rejection);
+            result.findings.retain(|finding| is_rejection(finding));
             rejections.insert(result.request.id, result.findings);
         }
         rejections

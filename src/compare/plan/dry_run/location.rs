@@ -1,7 +1,6 @@
 //! Finds the line of a manifest that a message of the API server is about.
 
 use crate::analysis::neighbors::object::InputObject;
-use crate::base::finding::Finding;
 use crate::base::model::cursor::Cursor;
 use crate::base::model::path::FieldPath;
 use crate::base::reported::Reported;

@@ -23,7 +23,7 @@ use serde_json::Value as Json;
 
 use super::pairing::PairedRevisions;
 use super::{ChangedObject, ObjectDetails};
-use crate::base::finding::{Finding, Origin, Subject};
+use crate::base::finding::{Origin, Subject};
 use crate::base::model::object::ObjectKind;
 use crate::base::reported::Reported;
 use crate::base::source::Place;

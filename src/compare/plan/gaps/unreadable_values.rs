@@ -8,7 +8,7 @@ use crate::analysis::landscape::pairing::ObjectId;
 use crate::analysis::landscape::{DecodedObject, ObjectSpec};
 use crate::analysis::resolution::effective_profile::first_unreadable_field;
 use crate::analysis::uses::required_fields::{self, RequiredFields};
-use crate::base::finding::{Finding, Origin};
+use crate::base::finding::Origin;
 use crate::base::model::path::FieldPath;
 use crate::base::reported::Reported;
 use crate::compare::plan::gaps::placeholders::PlaceholderReview;

@@ -7,7 +7,6 @@ use crate::analysis::landscape::fleet::{describe_partial_fleet, has_whole_fleet}
 use crate::analysis::messages::{join_truncated, quoted};
 use crate::base::config::risk::RiskKind;
 use crate::base::coverage::{CoverageGap, PARTIAL_FLEET};
-use crate::base::finding::Finding;
 use crate::base::model::cloudprofile::{CloudProfile, MachineImage};
 use crate::base::model::lifecycle::Classification;
 use crate::base::model::object::ObjectKind;

@@ -8,7 +8,6 @@ use std::collections::{HashMap, HashSet};
 
 use crate::analysis::landscape::DecodedObject;
 use crate::base::config::risk::RiskKind;
-use crate::base::finding::Finding;
 use crate::base::model::cursor::Cursor;
 use crate::base::model::shoot::SHOOT_PURPOSES;
 use crate::base::reported::Reported;

@@ -9,7 +9,6 @@ use std::collections::{HashMap, HashSet};
 use crate::analysis::Snapshot;
 use crate::analysis::landscape::DecodedObject;
 use crate::base::coverage::CoverageGap;
-use crate::base::finding::Finding;
 use crate::base::model::object::ObjectKind;
 use crate::base::reported::Reported;
 use crate::base::source::Sources;

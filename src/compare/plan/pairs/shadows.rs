@@ -7,7 +7,6 @@ use crate::analysis::forecast::ProfileEdits;
 use crate::analysis::landscape::pairing::ObjectId;
 use crate::analysis::landscape::{DecodedObject, Landscape, ObjectSpec, ParsedFile};
 use crate::base::config::{Operation, RuleSelection, SelectionLayer, Settings};
-use crate::base::finding::Finding;
 use crate::base::model::object::ObjectKind;
 use crate::base::reported::Reported;
 use crate::base::revisions::Revisions;

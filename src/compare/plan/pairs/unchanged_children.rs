@@ -19,7 +19,7 @@ use crate::compare::impact::{
 };
 use crate::compare::plan::fields::field_edits::add_field_edits;
 use crate::compare::plan::pairs::siblings::SiblingResults;
-use crate::compare::plan::{ChangeState, ChangedObject, DanglingReferences, ObjectDetails};
+use crate::compare::plan::{ChangeState, ChangedObject, ObjectDetails};
 
 /// Fewer equal children than this are not worth a thread.
 const CHILDREN_PER_TASK: usize = 8;

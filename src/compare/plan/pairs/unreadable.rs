@@ -4,7 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 
 use crate::analysis::landscape::ParsedFile;
-use crate::base::finding::{Finding, Severity};
+use crate::base::finding::Severity;
 use crate::base::model::object::{self, DocumentContent, ObjectKind};
 use crate::base::model::path::FieldPath;
 use crate::base::reported::Reported;

@@ -11,7 +11,7 @@ use crate::apply::{
 };
 use crate::base::config::Settings;
 use crate::base::diagnostic::DiagnosticKind;
-use crate::base::finding::{Finding, Origin, Severity};
+use crate::base::finding::{Origin, Severity};
 use crate::base::reported::Reported;
 use crate::base::revisions::Revisions;
 use crate::base::source::Sources;

@@ -5,7 +5,7 @@ use std::collections::{HashMap, HashSet};
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::pluralize;
 use crate::base::config::risk::RiskKind;
-use crate::base::finding::{Finding, Severity};
+use crate::base::finding::Severity;
 use crate::base::model::path::{FieldPath, element};
 use crate::base::reported::Reported;
 use crate::base::source::{FileId, Span};

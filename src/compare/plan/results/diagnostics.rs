@@ -4,7 +4,6 @@
 
 use crate::base::coverage::{CoverageGap, GapCode};
 use crate::base::diagnostic::{DiagnosticKind, SideEffect};
-use crate::base::finding::Finding;
 use crate::base::reported::Reported;
 
 #[derive(Clone, Debug)]

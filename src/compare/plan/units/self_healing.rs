@@ -3,7 +3,6 @@
 use super::ObjectIndex;
 use crate::analysis::landscape::DecodedObject;
 use crate::apply::KeptFields;
-use crate::base::finding::Finding;
 use crate::base::model::shoot::Shoot;
 use crate::base::reported::Reported;
 use crate::base::source::units::{LandscapeUnits, Membership};

@@ -3,7 +3,6 @@
 use super::{ObjectIndex, RevisionObjects};
 use crate::analysis::landscape::DecodedObject;
 use crate::base::coverage::NOT_APPLIED;
-use crate::base::finding::Finding;
 use crate::base::reported::Reported;
 use crate::base::source::Sources;
 use crate::base::source::units::RevisionUnits;

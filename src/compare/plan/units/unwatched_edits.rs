@@ -6,7 +6,6 @@ use super::{MAX_LISTED, ObjectForms, ObjectIndex, report};
 use crate::analysis::messages::{join_truncated, quoted};
 use crate::apply::KeptFields;
 use crate::base::coverage::NOT_APPLIED;
-use crate::base::finding::Finding;
 use crate::base::model::path::FieldPath;
 use crate::base::reported::Reported;
 use crate::base::source::units::{LandscapeUnits, UnitMember};

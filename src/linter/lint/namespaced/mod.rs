@@ -3,7 +3,6 @@
 
 mod released;
 
-use std::borrow::Cow;
 use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
@@ -13,12 +12,12 @@ use crate::analysis::resolution::effective_profile::first_unreadable_field;
 use crate::analysis::resolution::extension::ProfileExtension;
 use crate::analysis::resolution::parents::{ParentIndex, ParentMatch, as_namespaced};
 use crate::base::config::{Operation, Settings};
-use crate::base::finding::{self, Finding, Origin, Severity};
+use crate::base::finding::{self, Origin, Severity};
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::namespaced::NamespacedCloudProfile;
 use crate::base::reported::Reported;
 use crate::base::source::{FileId, Place, Span};
-use crate::gardener::capability::{Vocabulary, worker};
+use crate::gardener::capability::Vocabulary;
 use crate::gardener::matching::Matcher;
 use crate::gardener::merge::{DroppedVersions, PreviousState};
 use crate::linter::rules::namespaced::overrides;

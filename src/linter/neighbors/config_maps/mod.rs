@@ -8,7 +8,7 @@ use super::{NeighborCheck, report_in};
 use crate::analysis::messages::{group_by_key, quoted, quoted_list};
 use crate::analysis::neighbors::object::{CONFIG_MAP, InputObject, has_placeholder};
 use crate::analysis::neighbors::references::ShootReference;
-use crate::base::finding::{Finding, Origin, Severity};
+use crate::base::finding::{Origin, Severity};
 use crate::base::model::cursor::Cursor;
 use crate::base::model::path::FieldPath;
 use crate::base::reported::Reported;

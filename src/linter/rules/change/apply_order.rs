@@ -1,6 +1,6 @@
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages;
-use crate::base::finding::{Finding, Origin, Severity};
+use crate::base::finding::{Origin, Severity};
 use crate::base::message::Message;
 use crate::base::reported::Reported;
 use crate::base::source::units::ApplyUnit;

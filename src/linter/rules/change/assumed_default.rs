@@ -1,6 +1,5 @@
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::quoted;
-use crate::base::finding::Finding;
 use crate::base::message::Message;
 use crate::base::reported::Reported;
 use crate::gardener::apply::PopulatedField;

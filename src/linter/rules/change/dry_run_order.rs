@@ -1,6 +1,5 @@
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages;
-use crate::base::finding::Finding;
 use crate::base::message::Message;
 use crate::base::reported::Reported;
 use crate::linter::rules::FindingBuilder;

@@ -1,6 +1,6 @@
 use crate::analysis::landscape::DecodedObject;
 use crate::base::deployment::ApplyMode;
-use crate::base::finding::{Finding, Origin, Severity};
+use crate::base::finding::{Origin, Severity};
 use crate::base::model::path::FieldPath;
 use crate::base::reported::Reported;
 use crate::gardener::apply::field_at;

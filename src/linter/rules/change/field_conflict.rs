@@ -1,6 +1,5 @@
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::quoted;
-use crate::base::finding::Finding;
 use crate::base::model::cursor::Cursor;
 use crate::base::model::object::ObjectKind;
 use crate::base::model::path::{FieldPath, PathStep};

@@ -1,6 +1,5 @@
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::{self, quoted};
-use crate::base::finding::Finding;
 use crate::base::reported::Reported;
 use crate::gardener::apply::VersionField;
 use crate::linter::rules::FindingBuilder;

@@ -3,7 +3,7 @@ use std::collections::HashMap;
 use super::users;
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::uses::in_use::{ConflictingChange, UsageConflict};
-use crate::base::finding::{ErrorType, Finding};
+use crate::base::finding::ErrorType;
 use crate::base::message::Message;
 use crate::base::model::cloudprofile::ExpirableVersion;
 use crate::base::model::lifecycle::Classification;

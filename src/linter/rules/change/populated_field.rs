@@ -2,7 +2,7 @@
 
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::quoted;
-use crate::base::finding::{ErrorType, Finding};
+use crate::base::finding::ErrorType;
 use crate::base::model::cursor::Cursor;
 use crate::base::reported::Reported;
 use crate::gardener::apply::{PopulatedField, Populator, field_at};

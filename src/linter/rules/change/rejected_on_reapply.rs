@@ -1,5 +1,4 @@
 use crate::analysis::landscape::DecodedObject;
-use crate::base::finding::Finding;
 use crate::base::reported::Reported;
 use crate::linter::rules::FindingBuilder;
 

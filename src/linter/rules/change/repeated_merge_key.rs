@@ -3,7 +3,7 @@ use std::collections::HashSet;
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::quoted;
 use crate::base::deployment::ApplyMode;
-use crate::base::finding::{ErrorType, Finding, Origin, Severity};
+use crate::base::finding::{ErrorType, Origin, Severity};
 use crate::base::model::object::ObjectKind;
 use crate::base::reported::Reported;
 use crate::gardener::apply::{RepeatedKey, repeated_keys};

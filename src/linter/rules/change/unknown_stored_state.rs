@@ -2,7 +2,6 @@ use std::collections::HashSet;
 
 use crate::analysis::landscape::{DecodedObject, ObjectSpec};
 use crate::analysis::messages;
-use crate::base::finding::Finding;
 use crate::base::message::Message;
 use crate::base::model::path::FieldPath;
 use crate::base::model::time::Time;

@@ -2,7 +2,6 @@ use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::{describe_object, quoted};
 use crate::analysis::namesakes::{UnmatchedShoot, advise_key, describe_candidates, lacks_name};
 use crate::base::deployment::ApplyMode;
-use crate::base::finding::Finding;
 use crate::base::model::version::Version;
 use crate::base::reported::Reported;
 use crate::base::source::Sources;

@@ -2,7 +2,7 @@ use std::collections::BTreeSet;
 
 use crate::base::model::cursor::Spanned;
 use crate::base::yaml::template;
-use crate::gardener::provider::config::{ProviderFieldNames, ProviderVersion};
+use crate::gardener::provider::config::ProviderVersion;
 use crate::gardener::provider::lookup::references::list_references;
 use crate::gardener::provider::lookup::syntax::{SHAPES, find_defect, is_example, is_name};
 use crate::linter::rules::provider::entry_path;

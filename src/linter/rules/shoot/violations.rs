@@ -9,7 +9,7 @@ use super::{
     zone_without_subnet,
 };
 use crate::analysis::landscape::DecodedObject;
-use crate::base::finding::{Edit, ErrorType, Finding, Origin, Severity, Stage};
+use crate::base::finding::{Edit, ErrorType, Origin, Severity, Stage};
 use crate::base::model::cursor::Spanned;
 use crate::base::model::path::FieldPath;
 use crate::base::reported::Reported;

@@ -8,7 +8,6 @@ use crate::analysis::Snapshot;
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::pluralize;
 use crate::analysis::uses::{EntryKey, EntryKind, ProfileUses};
-use crate::base::finding::Finding;
 use crate::base::model::cloudprofile::ExpirableVersion;
 use crate::base::model::lifecycle::Classification;
 use crate::base::model::time::Time;

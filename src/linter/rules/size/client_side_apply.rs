@@ -1,5 +1,5 @@
 use crate::analysis::landscape::DecodedObject;
-use crate::base::finding::{Finding, Severity};
+use crate::base::finding::Severity;
 use crate::base::message::Message;
 use crate::base::reported::Reported;
 use crate::linter::rules::{FindingBuilder, ObjectView, Reporter};

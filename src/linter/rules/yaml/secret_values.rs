@@ -4,7 +4,6 @@ use super::{
     bad_key, bad_tag, not_finite_number, self_reference, syntax_error, unknown_anchor,
     unportable_syntax, unrendered_template,
 };
-use crate::base::finding::Finding;
 use crate::base::message::Message;
 use crate::base::reported::Reported;
 use crate::base::source::Source;

@@ -7,7 +7,6 @@ use super::landscapes::{LandscapeProfile, ProfileManifest};
 use crate::analysis::messages::{self, group_by_key, image_version, pluralize, quoted};
 use crate::analysis::resolution::extension::ProfileExtension;
 use crate::base::config::ProviderRules;
-use crate::base::finding::Finding;
 use crate::base::model::path::FieldPath;
 use crate::base::reported::Reported;
 use crate::base::yaml::template;

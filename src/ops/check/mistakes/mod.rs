@@ -13,7 +13,6 @@ use super::CheckRequest;
 use crate::analysis::landscape::{DecodedObject, InputFile, Landscape, parse_files};
 use crate::analysis::source_map::SourceMap;
 use crate::base::coverage::CoverageGap;
-use crate::base::finding::Finding;
 use crate::base::reported::Reported;
 use crate::compare::verdict::{Assessment, Category, ItemContent, LikelyMistake, SkippedStage};
 use crate::linter::rules::{self, FindingBuilder, Rule};

@@ -8,7 +8,6 @@ use super::siblings::{CombinedChange, collect_distinct};
 use super::{hazards, nodes};
 use crate::analysis::messages::{describe_ambiguous_pairing, join_truncated};
 use crate::base::config::risk::RiskKind;
-use crate::base::finding::Finding;
 use crate::base::reported::Reported;
 use crate::base::source::Sources;
 use crate::compare::changed_files::DELETED_IN_USE;
