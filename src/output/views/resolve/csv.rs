@@ -23,6 +23,10 @@ pub fn csv(shoots: &[ResolvedShoot<'_>]) -> String {
 
             let reasons: Vec<String> =
                 reasons.chain(messages::pool_warnings(shoot, index)).collect();
+            let artifact = match &pool.artifact {
+                Some(Ok(name)) => name.clone(),
+                _ => messages::format_artifact(pool),
+            };
             write_record(
                 &mut out,
                 &[
@@ -42,7 +46,7 @@ pub fn csv(shoots: &[ResolvedShoot<'_>]) -> String {
                     rule(pool.version),
                     pool.classification.map_or("", |state| state.as_str()),
                     &flavor_cell(shoot.used_flavor(index).as_ref()),
-                    &messages::format_artifact(pool),
+                    &artifact,
                     format_admission(pool.admitted),
                     &reasons.join("; "),
                     format_admission(shoot.admitted),

@@ -169,8 +169,16 @@ fn a_child_gets_the_same_results_alone_as_among_its_siblings() {
         let mut random = fastrand::Rng::with_seed(seed as u64);
         let edit = EDITS[seed % EDITS.len()];
         let mut projects: Vec<_> =
-            (0..4).map(|index| (index, generate_project(index, &mut random))).collect();
-        projects.push((4, projects[0].1.replace("garden-p0", "garden-p4")));
+            (0..3).map(|index| (index, generate_project(index, &mut random))).collect();
+        // Two equal projects, and one that differs from them only in its dates.
+        let extended = std::iter::repeat_with(|| generate_project(3, &mut random))
+            .find(|text| text.contains("1.32.9, expirationDate: '2027-03-01"))
+            .unwrap();
+        projects.extend([
+            (3, extended.clone()),
+            (4, extended.replace("garden-p3", "garden-p4")),
+            (5, extended.replace("garden-p3", "garden-p5").replace("2027-03-01", "2028-01-01")),
+        ]);
         for (project, together) in projects.iter().zip(describe_projects(&projects, edit)) {
             let alone = describe_projects(std::slice::from_ref(project), edit).remove(0);
             assert_eq!(together, alone, "seed {seed}: {}", project.1);
