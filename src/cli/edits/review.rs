@@ -9,7 +9,7 @@ use crate::input::settings;
 use crate::input::settings::args::SettingsArgs;
 use crate::ops::editing::{EditObstacle, EditedFiles, ReviewRequest, ReviewStorage};
 use crate::output::runner_commands::escape_runner_commands;
-use crate::output::views::edit_review::{ACCEPT_HELP, EditReview};
+use crate::output::views::edit_review::{ACCEPT_HELP, EditReview, ReviewDetail};
 use crate::output::{Document, TerminalOptions};
 
 /// The indentation of the lines below a message on stderr.
@@ -61,7 +61,7 @@ impl EditCommand {
             if let Some(last) = edits.reports.last_mut().filter(|_| !text.is_empty()) {
                 *last = format!("{}\n\n{text}", last.trim_end());
             }
-        } else if review.is_notable() || obstacle.is_some() || is_staged {
+        } else if review.is_notable() || review.has_warnings() || obstacle.is_some() || is_staged {
             add_warnings(&review, &hints, edits, io);
         }
         Exit::from_findings(obstacle.is_some())
@@ -131,7 +131,7 @@ impl EditCommand {
             document.wrapped(0, format!("{}.", review.headline));
             document.blank();
         }
-        document.append(review.details(true));
+        document.append(review.details(ReviewDetail::Changes));
         for hint in hints {
             document.wrapped(0, hint.as_str());
         }
@@ -161,7 +161,7 @@ fn add_warnings(review: &EditReview, hints: &[String], edits: &mut PendingEdits,
     edits.warn(review.headline.clone());
     let options =
         TerminalOptions { width: io.columns() - DETAIL_INDENT, ..io.render_options(false) };
-    let details = review.details(false).text(options);
+    let details = review.details(ReviewDetail::Warnings).text(options);
     let others = hints.iter().chain(&review.accept_entries);
     for line in details.lines().chain(others.map(String::as_str)) {
         if !line.is_empty() {

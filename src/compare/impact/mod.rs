@@ -12,6 +12,7 @@ mod flavor_edits;
 mod flavor_effect;
 mod forecasts;
 mod invalid_pools;
+mod lost_properties;
 mod machine_releases;
 mod merging;
 mod new_versions;

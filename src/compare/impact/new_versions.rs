@@ -6,6 +6,7 @@ use std::collections::{HashMap, HashSet};
 
 use super::causes::ProfileComparison;
 use super::compatibility::is_defined_locally;
+use super::lost_properties::list_lost_properties;
 use super::releases::{ReleaseEffectKind, ReleaseImpact};
 use super::reused_images::find_reused_image;
 use super::{Change, FlavorEffect, ImpactCause, ImpactEntryKind, ImpactKind, ProfileRevision};
@@ -78,7 +79,7 @@ pub(super) fn compare_new_versions<'a>(
             let baseline =
                 Baseline { profile: if is_kept { new } else { old }, version: predecessor };
             impacts.extend(find_shared_images(new, baseline, version));
-            let mut found = compare_flavors(comparison, predecessor, version);
+            let mut found = compare_versions(comparison, predecessor, version);
             found.retain(|impact| {
                 !impacts.iter().any(|known| {
                     known.effect == impact.effect
@@ -127,7 +128,7 @@ fn compare_releases<'a>(
     let mut impacts = Vec::new();
     for version in releases {
         if let Some(predecessor) = succession.find_predecessor(version) {
-            impacts.extend(compare_flavors(comparison, predecessor, version));
+            impacts.extend(compare_versions(comparison, predecessor, version));
         }
     }
     impacts.retain(|impact| {
@@ -148,6 +149,21 @@ fn list_predecessors<'a>(
         Some(kept) => Some(&new.matcher.versions()[*kept]),
         None => vocabulary.is_empty().then(|| &old.matcher.versions()[*index]),
     })
+}
+
+fn compare_versions<'a>(
+    comparison: ProfileComparison<'_, 'a>,
+    predecessor: &IndexedImageVersion<'a, 'a>,
+    version: &IndexedImageVersion<'a, 'a>,
+) -> Vec<ReleaseImpact<'a>> {
+    let profile = comparison.new;
+    let mut impacts = compare_flavors(comparison, predecessor, version);
+    for property in list_lost_properties(profile.spec(), predecessor.version, version.version) {
+        let kind = ReleaseEffectKind::LostProperty(property);
+        let impact = ReleaseImpact::new(kind, name_version(version), profile);
+        impacts.push(impact.compared_with(*predecessor.version.version()));
+    }
+    impacts
 }
 
 fn compare_flavors<'a>(

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use super::lost_properties::LostProperty;
 use super::profile_entries::{find_version, version_entry};
 use super::{AffectedPool, ImpactEntry, ProfileOutline, ProfileRevision};
 use crate::analysis::forecast::{FlavorChange, ValueChange};
@@ -40,6 +41,8 @@ pub(crate) enum ReleaseEffectKind {
     /// The version gets a provider image of this other one.
     ReusedImage(String),
     NoFlavor,
+    /// The preceding version has this property.
+    LostProperty(LostProperty),
     /// The [`FlavorChange::transition`].
     OtherFlavor(String),
     /// Machine types get another flavor than in the preceding version.
@@ -104,6 +107,7 @@ impl ReleaseEffect {
             ReleaseEffectKind::Unavailable
                 | ReleaseEffectKind::SharedImage(_)
                 | ReleaseEffectKind::ReusedImage(_)
+                | ReleaseEffectKind::LostProperty(_)
         )
     }
 
@@ -141,6 +145,7 @@ impl ReleaseEffect {
                 format!("maintenance selects {version} for {users} while it is still unavailable")
             }
             ReleaseEffectKind::NoFlavor => format!("{version} has no flavor for {users}"),
+            ReleaseEffectKind::LostProperty(property) => format!("{version} lacks {property}"),
             ReleaseEffectKind::SharedImage(flavors) => {
                 let flavors = join_with_and(flavors);
                 format!("{version} has the same provider image for the flavors {flavors}")

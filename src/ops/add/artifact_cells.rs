@@ -5,9 +5,13 @@ use std::collections::{BTreeSet, HashSet};
 use super::artifact_table::ArtifactRow;
 use crate::analysis::messages;
 use crate::analysis::resolution::image_locations::ImageReferenceField;
+use crate::base::model::version::Version;
+use crate::gardener::provider::lookup::references::are_different_releases;
 use crate::gardener::provider::lookup::syntax::{find_defect, find_mismatch, is_name};
 
 const MAX_LISTED: usize = 8;
+/// The columns that say which version a row is for.
+pub(super) const VERSION_COLUMNS: [&str; 3] = ["version", "imageVersion", "image_version"];
 
 /// Names a column without which every row would be unknown or incomplete.
 pub(super) fn describe_missing_column(
@@ -30,6 +34,14 @@ pub(super) fn describe_missing_column(
         "the column `{missing}` is missing or empty; the header has {}",
         messages::quoted_short_list(found, MAX_LISTED)
     ))
+}
+
+/// Returns the version that a row names, unless it is `version`. A row may omit the suffix.
+pub(super) fn find_other_version<'r>(row: &'r ArtifactRow, version: &str) -> Option<&'r str> {
+    let suffix = |text| Version::parse(text).map_or("", |number| number.pre);
+    VERSION_COLUMNS.iter().filter_map(|column| row.get(column)).find(|named| {
+        are_different_releases(named, version) || !["", suffix(version)].contains(&suffix(named))
+    })
 }
 
 pub(super) fn find_duplicate_column(

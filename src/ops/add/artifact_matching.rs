@@ -3,7 +3,8 @@
 use std::collections::{BTreeSet, HashMap};
 
 use super::artifact_cells::{
-    describe_invalid_reference, describe_missing_column, find_duplicate_column,
+    VERSION_COLUMNS, describe_invalid_reference, describe_missing_column, find_duplicate_column,
+    find_other_version,
 };
 use super::artifact_table::{ArtifactError, ArtifactRow, ArtifactTable};
 use super::new_flavors::{FlavorKey, NewFlavors, has_flavors};
@@ -139,6 +140,7 @@ impl ArtifactMatcher<'_> {
 
     fn is_known_column(&self, column: &str) -> bool {
         contains_ignoring_case(&["profile", "region"], column)
+            || contains_ignoring_case(&VERSION_COLUMNS, column)
             || contains_ignoring_case(&self.fields, column)
             || self.is_capability(column)
     }
@@ -304,9 +306,11 @@ impl ArtifactMatcher<'_> {
     }
 }
 
-/// Matches a table with the `slots` of a version. `effective` is the profile merged with its parent.
+/// Matches the table for the new `version` with the `slots` of the copied one. `effective` is the
+/// profile merged with its parent.
 pub(super) fn match_artifacts(
     table: &ArtifactTable,
+    version: &str,
     item: &DecodedObject<'_>,
     slots: &[ImageReferenceField<'_>],
     effective: Option<&CloudProfile<'_>>,
@@ -328,6 +332,17 @@ pub(super) fn match_artifacts(
                        provider is not supported";
         matched.errors.push(table.error(None, message));
         return matched;
+    }
+    for row in &rows {
+        if let Some(other) = find_other_version(row, version) {
+            let message = format!(
+                "the row is for version {}; keep only the rows for {}",
+                messages::quoted(other),
+                messages::quoted(version)
+            );
+            matched.errors.push(table.error(Some(row.line), message));
+            return matched;
+        }
     }
     matched.notes.clone_from(&table.notes);
     if let Some(message) = describe_missing_column(&rows, slots) {

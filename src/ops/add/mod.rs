@@ -271,7 +271,7 @@ fn copy_version<'a, T>(
     let (spec, extension) = check_profile(item, snapshot, entry)?;
     let fields = extension.as_ref().map(|extension| &extension.provider.fields);
     let slots = find_reference_slots(item, fields, entry.image, like);
-    let mut matched = new_references(options.artifacts, item, &slots, snapshot)?;
+    let mut matched = new_references(options.artifacts, entry.name, item, &slots, snapshot)?;
     if let Some(stage) = options.previous_stage {
         stage.fill_in(item, &snapshot.input.all(), fields, request, &mut matched);
     }
@@ -369,6 +369,7 @@ fn copy_version<'a, T>(
 /// Returns the value for each image reference, from `table` or else blank, and notes on the table.
 fn new_references<'a>(
     table: Option<&ArtifactTable>,
+    version: &str,
     item: &'a DecodedObject<'a>,
     slots: &[ImageReferenceField<'_>],
     snapshot: &Snapshot<'a>,
@@ -379,7 +380,7 @@ fn new_references<'a>(
     };
     let effective = snapshot.profile_for(item).ok();
     let profile = effective.map(|effective| &effective.profile);
-    let matched = match_artifacts(table, item, slots, profile);
+    let matched = match_artifacts(table, version, item, slots, profile);
     if matched.errors.is_empty() {
         return Ok(matched);
     }

@@ -23,6 +23,16 @@ const ACCEPT_DAYS: i64 = 30;
 /// Above this number, a proposed entry names namespaces instead of Shoots.
 const MAX_ACCEPTED_NAMES: usize = 20;
 
+/// How much of the report is shown. Each level includes the previous one.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum ReviewDetail {
+    /// The timeline, errors, risks and unknowns.
+    Problems,
+    Warnings,
+    /// The other effects of the edit.
+    Changes,
+}
+
 /// The result of `cpcap check` for an edit.
 pub(crate) struct EditReview {
     pub fails: bool,
@@ -107,23 +117,25 @@ impl EditReview {
             || self.report.entries.iter().any(|entry| is_problem(entry.section))
     }
 
-    /// Renders the timeline, errors, risks and unknowns, and with `lists_changes` the other effects too.
-    pub(crate) fn details(&self, lists_changes: bool) -> Document {
+    pub(crate) fn has_warnings(&self) -> bool {
+        self.report.entries.iter().any(|entry| is_warning(entry.section))
+    }
+
+    pub(crate) fn details(&self, detail: ReviewDetail) -> Document {
         let mut report = self.report.clone();
         report.entries.retain(|entry| {
             is_problem(entry.section)
-                || lists_changes
-                    && matches!(
-                        entry.section,
-                        Category::Nodes
-                            | Category::Advice
-                            | Category::Unanalyzed
-                            | Category::Routine
-                    )
+                || detail >= ReviewDetail::Warnings && is_warning(entry.section)
+                || detail >= ReviewDetail::Changes
+                    && matches!(entry.section, Category::Nodes | Category::Routine)
         });
         let extent = ReportExtent { max_impacts: usize::MAX };
         report.document(extent).quiet(true)
     }
+}
+
+fn is_warning(section: Category) -> bool {
+    matches!(section, Category::Warning | Category::Advice | Category::Unanalyzed)
 }
 
 fn is_problem(section: Category) -> bool {

@@ -102,7 +102,7 @@ const PROVIDERS: &[(&str, &str, &str)] = &[
         "urn: sap:gardenlinux:greatest:VERSION",
     ),
     ("equinixmetal", "", "id: id-VERSION"),
-    ("gcp", "", "image: projects/p/global/images/gardenlinux-VERSION"),
+    ("gcp", "", "image: projects/p/global/images/gardenlinux-DASHED"),
     ("hcloud", "", "imageName: gardenlinux-VERSION"),
     ("ionos", "", "imageName: gardenlinux-VERSION"),
     ("ironcore", "", "image: registry.example/gardenlinux:VERSION\n        architecture: amd64"),
@@ -165,7 +165,10 @@ fn profile(provider: &str, settings: &str, image: &str) -> String {
                 let region = |name| format!("{{name: {name}, {field}: {field}-{version}-{name}}}");
                 writeln!(text, "        regions: [{}]", REGIONS.map(region).join(", ")).unwrap();
             }
-            None => writeln!(text, "        {}", image.replace("VERSION", version)).unwrap(),
+            None => {
+                let image = image.replace("DASHED", &version.replace('.', "-"));
+                writeln!(text, "        {}", image.replace("VERSION", version)).unwrap();
+            }
         }
     }
     text

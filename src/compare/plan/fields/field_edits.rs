@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, HashSet};
 
 use crate::analysis::landscape::DecodedObject;
+use crate::analysis::messages::join_truncated;
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::base::config::Preview;
 use crate::base::model::cursor::Cursor;
@@ -13,8 +14,10 @@ use crate::base::source::{FileId, Place};
 use crate::base::yaml::NodeValue;
 use crate::compare::impact::{Change, ImpactKind};
 use crate::compare::plan::fields::field_classes::is_routine;
+use crate::compare::plan::fields::unoffered_regions::find_removed_regions;
 use crate::compare::plan::{FieldEdit, ObjectDetails};
 use crate::gardener::apply::field_at;
+use crate::gardener::provider::setting_lists::to_json;
 
 /// How the report accounts for a changed field. `[]` marks a list of named entries, whose
 /// additions and removals are described. Any other field is not analyzed.
@@ -129,7 +132,34 @@ pub(crate) fn add_field_edits(
         }
         finder.fields.retain(|edit| !unanalyzed.contains(&edit.path));
         details.other_edits = finder.fields;
+        if let Some(profile) = profile {
+            combine_removed_regions(&mut details.other_edits, items, profile);
+        }
     }
+}
+
+/// Replaces the edits to the provider images with one, if they only drop regions that are not offered.
+fn combine_removed_regions(
+    edits: &mut Vec<FieldEdit>,
+    items: Revisions<&DecodedObject<'_>>,
+    profile: &EffectiveProfile<'_>,
+) {
+    const MAX_LISTED: usize = 3;
+    let is_about_images = |edit: &FieldEdit| edit.path.starts_with(PROVIDER_IMAGES);
+    let Some(first) = edits.iter().position(is_about_images) else {
+        return;
+    };
+    let images = items.map(|item| to_json(field_at(item.cursor(), PROVIDER_IMAGES)));
+    let Some(regions) = find_removed_regions(images, &profile.profile) else {
+        return;
+    };
+    let mut edit = edits.remove(first);
+    let regions = join_truncated(&regions, MAX_LISTED, MAX_LISTED);
+    edit.path = format!("{PROVIDER_IMAGES}[*].regions[{regions}]");
+    let removed = "provider images in regions that the profile does not offer";
+    edit.values = Revisions::new(Some(removed.into()), None);
+    edits.retain(|edit| !is_about_images(edit));
+    edits.insert(first, edit);
 }
 
 /// Lists every value that differs between two manifests.

@@ -3,3 +3,4 @@
 pub(super) mod field_classes;
 pub(super) mod field_edits;
 pub(super) mod harmless_edits;
+mod unoffered_regions;

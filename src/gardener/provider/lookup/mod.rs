@@ -7,6 +7,7 @@
 
 pub(crate) mod architectures;
 mod artifact;
+pub(crate) mod cloud_syntax;
 mod offers;
 pub(crate) mod references;
 mod resolve;

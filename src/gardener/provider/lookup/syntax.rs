@@ -5,7 +5,7 @@ use std::ops::RangeInclusive;
 use crate::base::sanitize::escape_line;
 use crate::base::yaml::template;
 
-const AMI_PREFIX: &str = "ami-";
+pub(super) const AMI_PREFIX: &str = "ami-";
 const PATH_SEPARATORS: [char; 2] = ['/', ':'];
 /// Invisible characters that follow an emoji, and can stay behind when it is deleted.
 const VARIATION_SELECTORS: RangeInclusive<char> = '\u{fe00}'..='\u{fe0f}';
@@ -85,15 +85,27 @@ pub(crate) fn find_mismatch(value: &str, previous: &str) -> Option<&'static str>
 pub(crate) struct Shape {
     pub plural: &'static str,
     pub matches: fn(&str) -> bool,
+    /// Whether the cloud requires it, so that several references cannot excuse each other.
+    pub is_required: bool,
+}
+
+impl Shape {
+    const fn usual(plural: &'static str, matches: fn(&str) -> bool) -> Self {
+        Self { plural, matches, is_required: false }
+    }
+
+    const fn required(plural: &'static str, matches: fn(&str) -> bool) -> Self {
+        Self { plural, matches, is_required: true }
+    }
 }
 
 pub(crate) const SHAPES: [Shape; 6] = [
-    Shape { plural: "AMI IDs", matches: has_ami_prefix },
-    Shape { plural: "AMI IDs with 8 or 17 hexadecimal digits", matches: is_complete_ami },
-    Shape { plural: "UUIDs", matches: is_uuid },
-    Shape { plural: "paths or URNs", matches: |value| value.contains(PATH_SEPARATORS) },
-    Shape { plural: "complete paths or URNs", matches: is_complete_path },
-    Shape { plural: "more than a word or a number", matches: |value| !is_word_or_number(value) },
+    Shape::required("AMI IDs", has_ami_prefix),
+    Shape::required("AMI IDs with 8 or 17 hexadecimal digits", is_complete_ami),
+    Shape::required("UUIDs", is_uuid),
+    Shape::usual("paths or URNs", |value| value.contains(PATH_SEPARATORS)),
+    Shape::usual("complete paths or URNs", is_complete_path),
+    Shape::usual("more than a word or a number", |value| !is_word_or_number(value)),
 ];
 
 /// Recognizes an obvious example, such as `ami-1`.
@@ -109,7 +121,7 @@ fn has_ami_prefix(value: &str) -> bool {
         .is_some_and(|id| id.bytes().any(|byte| byte.is_ascii_digit() || byte.is_ascii_lowercase()))
 }
 
-fn is_complete_ami(value: &str) -> bool {
+pub(super) fn is_complete_ami(value: &str) -> bool {
     value
         .strip_prefix(AMI_PREFIX)
         .is_some_and(|id| matches!(id.len(), 8 | 17) && is_hexadecimal(id))
@@ -127,7 +139,7 @@ fn ends_with_placeholder(value: &str) -> bool {
     })
 }
 
-fn is_uuid(value: &str) -> bool {
+pub(super) fn is_uuid(value: &str) -> bool {
     value.split('-').map(str::len).eq([8, 4, 4, 4, 12]) && value.split('-').all(is_hexadecimal)
 }
 

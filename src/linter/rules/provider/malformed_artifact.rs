@@ -1,8 +1,9 @@
-use std::collections::BTreeSet;
+use std::collections::{BTreeSet, HashMap};
 
 use crate::base::model::cursor::Spanned;
 use crate::base::yaml::template;
 use crate::gardener::provider::config::ProviderVersion;
+use crate::gardener::provider::lookup::cloud_syntax::find_syntax_error;
 use crate::gardener::provider::lookup::references::list_references;
 use crate::gardener::provider::lookup::syntax::{SHAPES, find_defect, is_example, is_name};
 use crate::linter::rules::provider::entry_path;
@@ -10,7 +11,7 @@ use crate::linter::rules::{FindingBuilder, ProviderConfigView, Reporter, message
 
 rule! {
     name: "provider/malformed-artifact",
-    summary: "A reference cannot be a provider image, or is shaped unlike all others.",
+    summary: "A reference cannot be a provider image, or is shaped unlike the others.",
     since: "1.1.0",
     origin: Design,
     severity: Warning,
@@ -26,17 +27,18 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
     let names: BTreeSet<&str> = fields.references.iter().copied().chain(fields.in_region).collect();
     for field in names {
         let is_name = is_name(field, fields.in_region.is_some());
-        let outliers = if is_name { Vec::new() } else { find_outliers(view, field) };
+        let outliers = if is_name { HashMap::new() } else { find_outliers(view, field) };
         for (position, image, entry) in view.entries() {
             for value in list_values(view, entry, field) {
                 // Documentation writes `<image-id>`, which stands out only among real references.
                 let defect = find_defect(*value, is_name).filter(|_| !value.contains('<'));
-                let problem = match (defect, outliers.iter().find(|(other, _)| *other == *value)) {
+                let problem = match (defect, outliers.get(*value)) {
                     (Some(defect), _) => defect.to_owned(),
-                    (None, Some((_, shape))) => {
-                        format!("differs from all others, which are {shape}")
-                    }
-                    (None, None) => continue,
+                    (None, Some(difference)) => difference.clone(),
+                    (None, None) => match find_syntax_error(field, *value) {
+                        Some(error) if !is_name => error.to_owned(),
+                        _ => continue,
+                    },
                 };
                 let summary = format!("provider image {} {problem}", messages::quoted(*value));
                 let version =
@@ -64,21 +66,31 @@ fn list_values<'a>(
     references.into_iter().filter(|used| used.field == field).map(|used| used.artifact).collect()
 }
 
-/// Returns each value of `field` that alone lacks a shape, with the name of that shape. The
+/// Returns the values of `field` that lack the shape of the others, each with that difference. The
 /// references of a parent count too.
-fn find_outliers<'a>(view: &ProviderConfigView<'a>, field: &str) -> Vec<(&'a str, &'static str)> {
+fn find_outliers<'a>(view: &ProviderConfigView<'a>, field: &str) -> HashMap<&'a str, String> {
     let list = |entry| list_values(view, entry, field).into_iter().map(|value| value.value);
     let own: Vec<&str> = view.entries().flat_map(|(_, _, entry)| list(entry)).collect();
     // A child has few references, and the search among those of its parent mostly ends early.
     let values = || view.artifacts.config.entries().flat_map(|(_, _, entry)| list(entry));
-    let outliers = SHAPES.iter().filter_map(|shape| {
-        let first = *own.iter().find(|value| !(shape.matches)(value))?;
-        let is_outlier = values().all(|value| value == first || (shape.matches)(value))
-            && values().filter(|value| *value != first).count() >= MIN_PEERS
-            && !is_example(first)
-            && !first.contains("${")
-            && template(first).is_none();
-        is_outlier.then_some((first, shape.plural))
-    });
-    outliers.collect()
+    let is_literal =
+        |value: &&str| !is_example(value) && !value.contains("${") && template(value).is_none();
+    let mut outliers = HashMap::new();
+    for shape in &SHAPES {
+        let lacking: Vec<&str> =
+            own.iter().copied().filter(|value| !(shape.matches)(value)).collect();
+        let Some(&first) = lacking.first() else { continue };
+        if values().filter(|value| (shape.matches)(value)).nth(MIN_PEERS - 1).is_none() {
+            continue;
+        }
+        let is_alone = values().all(|value| value == first || (shape.matches)(value));
+        if is_alone || shape.is_required {
+            let others = if is_alone { "all others" } else { "other references" };
+            for value in lacking.into_iter().filter(is_literal) {
+                let describe = || format!("differs from {others}, which are {}", shape.plural);
+                outliers.entry(value).or_insert_with(describe);
+            }
+        }
+    }
+    outliers
 }

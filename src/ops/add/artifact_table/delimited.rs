@@ -2,7 +2,7 @@
 
 use std::cmp::Reverse;
 
-use super::{ArtifactError, ArtifactTable};
+use super::{ArtifactError, ArtifactTable, MAX_ROWS};
 use crate::gardener::capability::ARCHITECTURE;
 use crate::gardener::provider;
 
@@ -84,7 +84,10 @@ pub(super) fn find_header(text: &str) -> Option<Header> {
 impl ArtifactTable {
     pub(super) fn parse_csv(&mut self, text: &str, header: &Header) -> Result<(), ArtifactError> {
         let mut records =
-            read_records(&format!("{text}\n{END_MARKER}"), header.delimiter, usize::MAX);
+            read_records(&format!("{text}\n{END_MARKER}"), header.delimiter, MAX_ROWS + 1);
+        if records.len() > MAX_ROWS {
+            return Err(self.report_excess(&format!("{MAX_ROWS} rows")));
+        }
         if let Some(last) = records.pop().filter(|last| last.cells != [END_MARKER]) {
             return Err(self.error(Some(last.line), "unclosed quote"));
         }

@@ -6,8 +6,14 @@ use std::fmt;
 
 use self::delimited::find_header;
 use crate::base::source::Source;
-use crate::base::yaml::{self, NodeId, NodeKind, NodeValue, Tree};
+use crate::base::yaml::{self, NodeId, NodeKind, NodeValue, ProblemKind, Tree};
 use crate::gardener::capability::ARCHITECTURE;
+
+/// These limits bound the memory that a list needs. A release has a few thousand rows at most.
+const MAX_MEBIBYTES: usize = 8;
+const MAX_ROWS: usize = 100_000;
+/// The names that image builders use for Gardener's architectures.
+const ARCHITECTURE_ALIASES: [(&str, &str); 2] = [("x86_64", "amd64"), ("aarch64", "arm64")];
 
 /// The image references of a new version.
 #[derive(Debug)]
@@ -56,6 +62,9 @@ impl ArtifactTable {
     pub(crate) fn parse(source: &Source) -> Result<Self, ArtifactError> {
         let mut table =
             Self { file: source.name().to_owned(), rows: Vec::new(), notes: Vec::new() };
+        if source.text().len() > MAX_MEBIBYTES << 20 {
+            return Err(table.report_excess(&format!("{MAX_MEBIBYTES} MiB")));
+        }
         let text =
             source.text().trim_start_matches('\u{feff}').replace("\r\n", "\n").replace('\r', "\n");
         let mut lines = text.lines().map(str::trim);
@@ -106,6 +115,11 @@ impl ArtifactTable {
         ArtifactError { file: self.file.clone(), line, message: message.into() }
     }
 
+    fn report_excess(&self, limit: &str) -> ArtifactError {
+        let message = format!("the list has more than {limit}; keep only the rows of this release");
+        self.error(None, message)
+    }
+
     fn push_row(&mut self, line: u32, mut cells: Vec<(String, String)>) {
         cells.retain(|(_, value)| !value.is_empty());
         // Published image lists usually abbreviate this column.
@@ -113,6 +127,15 @@ impl ArtifactTable {
             for (name, _) in &mut cells {
                 if name.eq_ignore_ascii_case("arch") {
                     ARCHITECTURE.clone_into(name);
+                }
+            }
+        }
+        for (_, value) in
+            cells.iter_mut().filter(|(name, _)| name.eq_ignore_ascii_case(ARCHITECTURE))
+        {
+            for (alias, name) in ARCHITECTURE_ALIASES {
+                if value.to_ascii_lowercase().contains(alias) {
+                    *value = value.to_ascii_lowercase().replace(alias, name);
                 }
             }
         }
@@ -124,8 +147,16 @@ impl ArtifactTable {
     fn parse_yaml(&mut self, source: &Source) -> Result<(), ArtifactError> {
         let line = |offset| source.position(offset).line;
         for document in yaml::read(source.text()) {
-            if let Some(problem) = document.problems.iter().find(|problem| problem.kind.rejects()) {
-                return Err(self.error(Some(line(problem.span.start)), "invalid YAML or JSON"));
+            for problem in &document.problems {
+                let message = match &problem.kind {
+                    ProblemKind::IgnoredContent => {
+                        "more text follows the end of the list; join the rows into one list"
+                    }
+                    ProblemKind::DuplicateKey { .. } => "the row has a key twice",
+                    kind if kind.rejects() => "invalid YAML or JSON",
+                    _ => continue,
+                };
+                return Err(self.error(Some(line(problem.span.start)), message));
             }
             let tree = &document.tree;
             let Some(root) = tree.root().filter(|root| tree.value(*root) != NodeValue::Null) else {
@@ -135,6 +166,9 @@ impl ArtifactTable {
                 NodeKind::Sequence(rows) => rows,
                 _ => std::slice::from_ref(&root),
             };
+            if self.rows.len() + rows.len() > MAX_ROWS {
+                return Err(self.report_excess(&format!("{MAX_ROWS} rows")));
+            }
             for row in rows {
                 let line = line(tree.span(*row).start);
                 let cells = yaml_cells(tree, *row).ok_or_else(|| {

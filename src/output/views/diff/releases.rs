@@ -92,6 +92,10 @@ pub(super) fn build_finding(object: ComparedObject<'_>, impact: &ReleaseImpact<'
         ReleaseEffectKind::Unavailable => {
             Some("start its `lifecycle` with a `preview` stage, which maintenance skips")
         }
+        ReleaseEffectKind::LostProperty(ref property) => {
+            message += &format!(", so {}", property.describe_consequence());
+            Some("copy the field from the preceding version, unless you omit it on purpose")
+        }
         ReleaseEffectKind::SharedImage(_) => Some("use the image built for each flavor"),
         ReleaseEffectKind::ReusedImage(_) => Some("use the image built for each version"),
         ReleaseEffectKind::WorseFlavor(..)

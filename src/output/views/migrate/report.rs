@@ -4,6 +4,7 @@ use super::{describe_difference, lines, pool_lines, unjudged_line};
 use crate::analysis::messages::pluralize;
 use crate::ops::migrate::{MigrationPlan, ProfileMigration};
 use crate::output::views::edit_review::EditReview;
+use crate::output::views::edit_review::ReviewDetail;
 use crate::output::{Color, Document, StyledText, TextStyle};
 
 /// The result of verifying a migration, which the review of its edits completes.
@@ -100,7 +101,7 @@ impl MigrationReport {
             review.omit_errors(|text| {
                 needs_server_side && !self.quiet || self.errors.iter().any(|error| error == text)
             });
-            out.append(review.details(false));
+            out.append(review.details(ReviewDetail::Problems));
         }
         for hint in hints {
             out.line([hint.as_str()]);

@@ -31,6 +31,7 @@ fn an_export_gives_the_result_of_the_clean_list() {
         b"a, b;region;ami;Gr\xf6\xdfe\n1,5;eu-west-1;ami-1;gro\xdf",
         b"Release: 1.1\n\nImage,gardenlinux\nregion,ami\neu-west-1,ami-1",
         b"[Draft]\nnote,note,region,ami\n5\" disk, \"b, c\",eu-west-1, \"ami-1\"",
+        b"version,region,arch,ami\nv1.1,eu-west-1,X86_64,ami-1",
         b"sep=|\nregion|ami\neu-west-1|ami-1",
         br#"[{"region": "eu-west-1", "ami": "ami-1", "note": "\ud83d\ude00"}]"#,
         b"# region,ami\n- {region: eu-west-1, ami: ami-1, note: gro\xdf}",
@@ -50,6 +51,10 @@ fn an_error_names_its_cause() {
         ("region,ami,note\n\n\neu-west-1,ami-1,\"a\n", "list:4: unclosed quote"),
         ("region,ami,profile\neu-west-1,ami-1,default", "column `profile`"),
         (r#"[["region", "ami"], ["eu-west-1", "ami-1"]]"#, "expected a list of rows"),
+        ("version,region,ami\n1.0.0,eu-west-1,ami-1", "list:2: the row is for version `1.0.0`"),
+        ("[{region: eu-west-1, ami: ami-1}]\n[{region: a, ami: ami-2}]", "list:2: more text"),
+        (&format!("region,ami\n{}", "a,b\n".repeat(100_001)), "more than 100000 rows"),
+        (&"a".repeat(9 << 20), "more than 8 MiB"),
         ("PK\x03\x04\x14\0\0\0", "export it as CSV"),
     ] {
         let (ran, _) = add(list.as_bytes());
@@ -92,4 +97,12 @@ fn a_value_that_cannot_be_an_image_is_never_released() {
             "{value}"
         );
     }
+}
+
+#[test]
+fn a_written_edit_shows_the_warnings_of_check() {
+    let dir = Dir::with(&[("profile.yaml", &fixture("profile.yaml"))]);
+    dir.write("list", "region,ami\neu-west-1,ami-0123456789abcdef");
+    let ran = dir.run(&[&ADD[..], &["--classification=preview"]].concat());
+    assert!(ran.stderr.contains("provider/malformed-artifact"), "{}", ran.stderr);
 }
