@@ -295,7 +295,7 @@ fn suffix(version: &str) -> &str {
 
 /// Whether one version's suffix names a hardware feature that the other image has neither in its
 /// suffix nor in its flavor.
-fn has_other_features(
+pub(super) fn has_other_features(
     forecaster: &Forecaster<'_, '_>,
     first: &SelectedImage<'_>,
     second: &SelectedImage<'_>,

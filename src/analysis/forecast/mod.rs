@@ -14,6 +14,7 @@ mod new_updates;
 mod next_window;
 mod regressions;
 mod steps;
+mod variants;
 mod windows;
 
 use std::sync::{Arc, OnceLock};

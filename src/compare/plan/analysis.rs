@@ -6,6 +6,7 @@ use super::gaps::placeholders::PlaceholderReview;
 use super::gaps::stored_coverage;
 use super::gaps::unreadable_values::find_unreadable_values;
 use super::gaps::{missing_shoots, open_questions, unseen_shoots};
+use super::new_pools::find_lost_variants;
 use super::node_limits::find_capped_shoots;
 use super::pairing::PairedRevisions;
 use super::pairs::objects::{self, ComparedRevisions, ComparisonInputs, MatcherPair, ObjectPair};
@@ -142,6 +143,7 @@ pub(super) fn analyze_pairs<'a>(
     let mut neighbor_hazards =
         examine_provider_lists(&mut objects, &mut details, compared, &rejected, &mut gaps.notes);
     neighbor_hazards.extend(find_capped_shoots(compared));
+    neighbor_hazards.extend(find_lost_variants(pairs, compared, &details, &rejected));
 
     gaps.append(paired.pairing_gaps);
     let missing = stored_coverage::find_missing_shoots(pairs, exports, shared, sources);

@@ -8,6 +8,7 @@ mod fields;
 mod gaps;
 mod hazards;
 mod neighbors;
+mod new_pools;
 mod node_limits;
 mod node_planner;
 mod pairing;

@@ -10,6 +10,7 @@ use crate::compare::plan::pairs::objects::ComparedRevisions;
 use crate::compare::plan::{Harm, NeighborHazard, read_purpose};
 
 /// The limit can change in a Shoot's profile, in its parent, or through a move to another profile.
+/// The pools can also grow beyond it.
 pub(crate) fn find_capped_shoots(revisions: &ComparedRevisions<'_>) -> Vec<NeighborHazard> {
     let old = &revisions.snapshots.old;
     let new = &revisions.snapshots.new;
@@ -26,15 +27,15 @@ pub(crate) fn find_capped_shoots(revisions: &ComparedRevisions<'_>) -> Vec<Neigh
         let namesakes = previous.get(&item.key())?;
         let unchanged = namesakes.iter().find(|shoot| shoot.is_same_object(item));
         for shoot in unchanged.map_or(&namesakes[..], std::slice::from_ref) {
-            if find_limit(shoot, old)?.is_some_and(|(before, _)| before <= limit) {
+            let has_grown = || unchanged.is_none() && sum_maximums(item) > sum_maximums(shoot);
+            if find_limit(shoot, old)?.is_some_and(|(before, _)| before <= limit) && !has_grown() {
                 return None;
             }
         }
         let shoot = item.shoot()?;
         let minimum =
             shoot.workers.iter().filter_map(|pool| *pool.minimum).fold(0, i64::saturating_add);
-        let maximum =
-            shoot.workers.iter().filter_map(|pool| *pool.maximum).fold(0, i64::saturating_add);
+        let maximum = sum_maximums(item);
         // Other findings report a limit below the minimum.
         (minimum..maximum).contains(&limit).then(|| NeighborHazard {
             harm: Harm::AutoscalingCapped { limit },
@@ -45,6 +46,12 @@ pub(crate) fn find_capped_shoots(revisions: &ComparedRevisions<'_>) -> Vec<Neigh
         })
     };
     new.objects().iter().filter(is_shoot).filter_map(examine).collect()
+}
+
+fn sum_maximums(shoot: &DecodedObject<'_>) -> i64 {
+    shoot.shoot().map_or(0, |shoot| {
+        shoot.workers.iter().filter_map(|pool| *pool.maximum).fold(0, i64::saturating_add)
+    })
 }
 
 fn read_limit(profile: &DecodedObject<'_>) -> Option<(i64, Place)> {

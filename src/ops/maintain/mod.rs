@@ -12,6 +12,7 @@ mod nodes;
 mod profile;
 mod shoot;
 mod simulation;
+mod variants;
 mod windows;
 
 use schemars::JsonSchema;

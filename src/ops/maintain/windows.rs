@@ -13,6 +13,7 @@ use crate::base::source::Sources;
 use crate::ops::maintain::cleanup::explain_cleanups;
 use crate::ops::maintain::nodes::explain_node_effects;
 use crate::ops::maintain::shoot::report_shoot;
+use crate::ops::maintain::variants::explain_variant_changes;
 use crate::ops::maintain::{ForecastOptions, ShootForecast, SimulationMode};
 
 /// The forecasts of one profile, by the equivalence key of their Shoots.
@@ -58,6 +59,7 @@ impl<'v> FleetSimulator<'v> {
             select_windows(&forecasts.forecaster, subject, options)
         });
         let mut forecast = report_shoot(subject, &windows, profile, options, self.sources);
+        explain_variant_changes(&mut forecast, &windows, &forecasts.forecaster, *shoot.region);
         explain_node_effects(&mut forecast, item, shoot);
         explain_cleanups(&mut forecast, item);
         forecast

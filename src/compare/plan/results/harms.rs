@@ -31,7 +31,13 @@ pub(crate) enum Harm {
     Setting(HazardKind),
     /// The profile's `providerConfig` no longer has an entry that the Shoot reads.
     EntryLost(EntryRole),
-    /// The node limit falls below the sum of the pools' maximums.
+    /// Maintenance updates a new pool, or a newly chosen version, to an image for other hardware.
+    VariantLeft {
+        pool: String,
+        from: String,
+        to: String,
+    },
+    /// The node limit is below the sum of the pools' maximums.
     AutoscalingCapped {
         limit: i64,
     },
@@ -61,6 +67,7 @@ impl Harm {
             Self::ProtectionRemoved => Some(RiskKind::ProtectionRemoved),
             Self::Setting(_)
             | Self::EntryLost(_)
+            | Self::VariantLeft { .. }
             | Self::AutoscalingCapped { .. }
             | Self::AllPoolsTainted
             | Self::MonitoringRemoved => None,
@@ -68,7 +75,7 @@ impl Harm {
     }
 }
 
-/// A harm that the edit of another object does to a Shoot, which need not change itself.
+/// A harm that depends on another object than the Shoot, which need not change itself.
 #[derive(Debug)]
 pub(crate) struct NeighborHazard {
     pub harm: Harm,

@@ -73,6 +73,9 @@ fn describe_harm(harm: &Harm, names: &BTreeSet<String>, max_values: usize) -> St
         Harm::AutoscalingCapped { limit } => format!(
             "the autoscaler of {shoots} stops at a node count of {limit}, although the pools allow more"
         ),
+        Harm::VariantLeft { pool, from, to } => format!(
+            "maintenance moves {shoots} (pool {pool}) from {from} to {to}, a variant for other hardware"
+        ),
         Harm::EntryLost(role) => format!("{shoots} {loses} {} {}", role.noun, role.name),
         Harm::ProtectionRemoved => format!("{shoots} {loses} protection under `check.protect`"),
         Harm::AllPoolsTainted => format!(
@@ -103,7 +106,8 @@ pub(super) fn summarize_cause<'a>(hazard: &'a AssessedHazard<'_>) -> &'a str {
         Harm::PoolStops { .. } => "`maxUnavailable` and `maxSurge` permit that",
         Harm::Setting(_) => hazard.reason.as_ref().map_or("a setting changes", Message::summary),
         Harm::ProtectionRemoved | Harm::MonitoringRemoved => "`spec.purpose` changes",
-        Harm::AutoscalingCapped { .. } => "`maxNodesTotal` decreases",
+        Harm::AutoscalingCapped { .. } => "`maxNodesTotal` or the size of a pool changes",
+        Harm::VariantLeft { .. } => "the pool gets a version that maintenance does not keep",
         Harm::EntryLost(_) => "the profile's `providerConfig` drops the entry",
         Harm::AllPoolsTainted => "the last pool without a taint gets one",
     }
@@ -120,6 +124,9 @@ fn suggest_remedy(harm: &Harm) -> Option<&'static str> {
         Harm::AutoscalingCapped { .. } => {
             Some("raise `maxNodesTotal`, or lower the `maximum` of the pools")
         }
+        Harm::VariantLeft { .. } => Some(
+            "turn off automatic image updates, or offer the variant as a flavor or its own image",
+        ),
         Harm::EntryLost(_) => Some("keep the entry in `providerConfig` while a Shoot needs it"),
         Harm::MonitoringRemoved => Some("every purpose but `testing` keeps them"),
         _ => None,
@@ -177,6 +184,7 @@ fn build_anchor(harm: &Harm) -> String {
         Harm::AudienceChanged => "audience",
         Harm::IssuersDropped(_) => "issuers",
         Harm::PoolStops { pool, .. } => return format!("outage {pool}"),
+        Harm::VariantLeft { pool, .. } => return format!("variant {pool}"),
         Harm::AllPoolsTainted => "taints",
         Harm::EntryLost(role) => return format!("entry {} {}", role.noun, role.name),
         Harm::AutoscalingCapped { .. } => "node limit",
