@@ -1,7 +1,7 @@
 //! Decides what the edits to the lists in a profile's `providerConfig` do to its Shoots.
 //!
 //! An added or removed entry is routine, unless a Shoot loses it or gets other settings through it.
-//! Any other edit to such a list stays unanalyzed.
+//! An added entry also has to be valid. Any other edit to such a list stays unanalyzed.
 
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
@@ -21,6 +21,7 @@ use crate::compare::plan::{
     ChangeState, ChangedObject, FieldEdit, Harm, NeighborHazard, ObjectDetails, read_purpose,
 };
 use crate::gardener::apply::field_at;
+use crate::gardener::provider::added_entries::is_harmless_addition;
 use crate::gardener::provider::setting_lists::{
     EntryRole, SettingList, SettingQuery, list_settings, to_json,
 };
@@ -33,7 +34,7 @@ enum Extent {
     Nothing,
     Additions,
     Removals,
-    /// An entry that stays has other values.
+    /// An entry that stays has other values, or an added one is not known to be harmless.
     Values,
 }
 
@@ -200,6 +201,10 @@ impl EditedList<'_> {
         else {
             return Extent::Values;
         };
+        let mut added = new.iter().filter(|(key, _)| !old.contains_key(*key));
+        if added.any(|(_, entry)| !is_harmless_addition(name, entry)) {
+            return Extent::Values;
+        }
         let extents = old.iter().map(|(key, entry)| match new.get(key) {
             Some(other) => self.measure_entry(Revisions::new(*entry, *other)),
             None => Extent::Removals,

@@ -2,6 +2,7 @@
 //! (`docs/gardener/providers/README.md`). Each provider has its own module, and the remaining
 //! modules contain shared logic. All functions are pure and return typed errors.
 
+pub(crate) mod added_entries;
 pub mod azure;
 mod candidate;
 pub mod checks;

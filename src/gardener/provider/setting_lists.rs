@@ -1,10 +1,13 @@
 //! The lists in a profile's `providerConfig` besides its images, and which of their entries a Shoot
 //! reads (`docs/gardener/providers/README.md#lists-besides-images`).
 
+use std::collections::BTreeSet;
+
 use serde_json::{Value, json};
 
+use super::added_entries::has_purpose;
 use super::metal::shoots::Partition;
-use super::openstack::floating_pools::{FloatingPool, select_pools};
+use super::openstack::floating_pools::{FloatingPool, list_supplying_pools, select_pools};
 use crate::base::model::cursor::Cursor;
 use crate::base::model::version::Version;
 
@@ -246,26 +249,30 @@ fn find_floating_pool(query: SettingQuery<'_>) -> Vec<UsedEntry> {
     let inherits_classes =
         list_items(query.provider_section("controlPlaneConfig").field("loadBalancerClasses"))
             .is_empty();
-    let mut entries = Vec::new();
-    let mut defaults = Vec::new();
-    for pool in pools {
+    let list_classes = |pool: &FloatingPool<'_>| {
         let classes = if inherits_classes { list_items(pool.classes) } else { Vec::new() };
-        // The first class and those with a purpose may be used without being named.
-        let implied = classes
-            .iter()
-            .enumerate()
-            .filter(|(index, class)| *index == 0 || class.field("purpose").is_set());
-        let implied: Vec<_> = implied.map(|(_, class)| to_json(*class)).collect();
-        let settings = json!([pool.default_subnet, implied]);
-        if !defaults.contains(&settings) {
-            defaults.push(settings);
+        Vec::from_iter(classes.into_iter().map(to_json))
+    };
+    let list_defaults = |pools: &[FloatingPool<'_>]| {
+        let mut defaults = BTreeSet::new();
+        for pool in pools {
+            // The first class and those with a purpose may be used without being named.
+            let classes = list_classes(pool).into_iter().enumerate();
+            let implied = classes.filter(|(index, class)| *index == 0 || has_purpose(class));
+            let implied: Vec<_> = implied.map(|(_, class)| class).collect();
+            defaults.insert(json!([pool.default_subnet, implied]).to_string());
         }
-        entries.extend(classes.into_iter().map(|class| {
-            UsedEntry::required("load balancer class", *class.field("name").string())
-                .with_settings(to_json(class))
-        }));
-    }
-    entries.push(UsedEntry::required("floating pool", name).with_settings(defaults.into()));
+        defaults
+    };
+    let describe = |class: Value| {
+        UsedEntry::required("load balancer class", class["name"].as_str().unwrap_or_default())
+            .with_settings(class)
+    };
+    let mut entries: Vec<_> = pools.iter().flat_map(list_classes).map(describe).collect();
+    let mut supplying = list_supplying_pools(&offered, name);
+    supplying.retain(|pool| pool.default_subnet.is_some() || !list_classes(pool).is_empty());
+    let settings = json!([list_defaults(&pools), list_defaults(&supplying)]);
+    entries.push(UsedEntry::required("floating pool", name).with_settings(settings));
     entries
 }
 

@@ -103,6 +103,18 @@ pub(crate) fn select_pools<'t>(pools: &[FloatingPool<'t>], name: &str) -> Vec<Fl
     list_domains(pools).into_iter().filter_map(select).collect()
 }
 
+/// The entries from which the controllers may take the classes and the default subnet for `name`.
+/// Unlike the webhook, they ignore an entry without a region, and the pattern `*`.
+pub(crate) fn list_supplying_pools<'t>(
+    pools: &[FloatingPool<'t>],
+    name: &str,
+) -> Vec<FloatingPool<'t>> {
+    let supplies = |pool: &&FloatingPool<'t>| {
+        pool.region.is_some() && pool.score(name).is_some_and(|score| score > 0)
+    };
+    pools.iter().filter(supplies).copied().collect()
+}
+
 /// The names and patterns that some domain can use.
 pub(super) fn list_usable_patterns<'t>(pools: &[FloatingPool<'t>]) -> Vec<&'t str> {
     let is_usable = |pool: &&FloatingPool<'t>| {

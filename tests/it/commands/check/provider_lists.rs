@@ -122,6 +122,10 @@ fn openstack_entries() {
         ("soft-affinity", "anti-affinity", ROUTINE),
         ("{name: b}", "{name: b}, {name: c}", ROUTINE),
         ("{name: slow}", "{name: new}, {name: slow}", ROUTINE),
+        ("{name: b}", "{name: b}, {name: default}", UNANALYZED),
+        ("{name: slow}", "{name: slow}, {name: new, reclaimPolicy: Retain}", ROUTINE),
+        ("{name: slow}", "{name: slow}, {name: new, reclaimPolicy: retain}", UNANALYZED),
+        ("{name: slow}", "{name: slow}, {name: new_class}", UNANALYZED),
         (KEYSTONE, &both("one"), ROUTINE),
         (KEYSTONE, &both("two"), UNANALYZED),
         ("https://one", "https://two", UNANALYZED),
@@ -135,6 +139,16 @@ fn openstack_entries() {
             &format!("keystoneURLs: [{}]", regional("us", "one")),
             "garden-shop/web loses its Keystone URL for eu",
         ),
+    ]);
+}
+
+#[test]
+fn only_a_regional_floating_pool_supplies_classes() {
+    let settings = OPENSTACK.settings.replace("name: ext,", "name: ext, region: eu,").leak();
+    Garden { settings, ..OPENSTACK }.assert_edits(&[
+        ("name: ext,", "name: ex*,", ROUTINE),
+        ("name: ext,", "name: '*',", "the effect of"),
+        (" region: eu,", "", "the effect of"),
     ]);
 }
 
