@@ -11,6 +11,7 @@ use super::schedule::locate_updates;
 use super::{
     AffectedPool, ProfileRevision, ProviderResults, ReferencingShoot, ShootRisk, ShootUpdate,
 };
+use crate::analysis::embedded::synchronized::lacks_synchronized_entries;
 use crate::analysis::forecast::{
     ForecastDifference, ForecastSubject, Forecaster, Harm, ImageArchitecture, Regression,
     UpdateChange, compare_forecasts, equivalence_key, find_update_changes, is_unaffected,
@@ -125,7 +126,10 @@ pub(crate) fn forecast_edited_shoot<'a>(
     profiles: Revisions<&ProfileRevision<'a>>,
     forecasters: Revisions<&Forecaster<'_, 'a>>,
 ) -> (Vec<ShootRisk<'a>>, Vec<ShootUpdate<'a>>) {
-    if items.iter().any(|item| first_unreadable_field(item).is_some()) {
+    let profile = profiles.new.usable;
+    if items.iter().any(|item| first_unreadable_field(item).is_some())
+        || lacks_synchronized_entries(profile.parent.unwrap_or(profile.item).source)
+    {
         return Default::default();
     }
     let keeps_profile = items.old.key() == items.new.key()

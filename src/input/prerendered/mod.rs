@@ -6,6 +6,7 @@ mod pairing;
 
 use std::path::Path;
 
+use crate::analysis::embedded::synchronized::lacks_synchronized_entries;
 use crate::base::coverage::UNREAD_EDIT;
 use crate::base::source::{InputGap, Source, Sources, Substitution};
 use crate::compare::changed_files::{ChangeReview, ChangedFile, FileRole, Obstacle, Reach};
@@ -103,7 +104,9 @@ fn read_output(
             )));
         }
         // The output is final, so a remaining placeholder reaches the API server as text.
-        source.substitution = Substitution::Decryption;
+        if !lacks_synchronized_entries(&source) {
+            source.substitution = Substitution::Decryption;
+        }
         sources.reuse(input.file, source);
     }
     let output = RenderedOutput::new(&absolute, &files, sources);

@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 use super::arguments::{review_named_files, skip_chart_templates};
 use super::stored::{DryRunClient, NamedPaths, load_stored_objects};
 use super::{InputRequest, LoadedInputs, require_one_landscape};
+use crate::analysis::embedded::synchronized::add_synchronized_entries;
 use crate::analysis::landscape::InputFile;
 use crate::base::config::Settings;
 use crate::base::model::time::Time;
@@ -216,6 +217,10 @@ impl<'a> Loader<'a> {
         }
         let named = self.classify_paths(io);
         load_stored_objects(&self.reader, &mut landscapes, request, named, io)?;
+        for loaded in &mut landscapes {
+            let current = [&loaded.primary[..], &loaded.context].concat();
+            add_synchronized_entries(&loaded.old, &current, &mut loaded.sources);
+        }
         // A profile name only has to exist in one of the landscapes.
         let mut error = None;
         landscapes.retain_mut(|loaded| {

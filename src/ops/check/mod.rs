@@ -13,6 +13,7 @@ mod new_findings;
 pub(crate) mod policy;
 mod reported;
 mod unread_neighbors;
+mod wrappers;
 
 use std::collections::HashSet;
 
@@ -62,6 +63,8 @@ pub(crate) struct ChangeFindings {
     neighbor_edits: Vec<neighbors::NeighborChange>,
     /// The names of the unread files that a Shoot may depend on, each with its finding.
     unread_files: Vec<(String, Reported)>,
+    /// The first changed field of each object that contains a manifest, with its finding.
+    wrapper_edits: Vec<(String, Reported)>,
     /// One for each changed object, if there was a dry run.
     pub dry_run: Option<Vec<DryRunResult>>,
 }
@@ -94,6 +97,10 @@ impl ChangeFindings {
         for (name, mut finding) in self.unread_files {
             SourceMap::new(sources).relocate(&mut finding);
             assessment.add_gap(CoverageGap::UnreadFile, name, finding);
+        }
+        for (field, mut finding) in self.wrapper_edits {
+            SourceMap::new(sources).relocate(&mut finding);
+            assessment.add_gap(CoverageGap::UnanalyzedField, field, finding);
         }
         for result in self.dry_run.iter().flatten() {
             dry_run::add_disagreement(&mut assessment, result, sources);
@@ -147,5 +154,6 @@ pub(crate) fn check_change<'a>(
         .iter()
         .filter_map(|file| Some((file.name.clone(), file.find_user(&neighbors)?)))
         .collect();
-    (comparison, ChangeFindings { lint, neighbor_edits, unread_files, dry_run })
+    let wrapper_edits = wrappers::find_wrapper_edits(request);
+    (comparison, ChangeFindings { lint, neighbor_edits, unread_files, wrapper_edits, dry_run })
 }

@@ -5,8 +5,7 @@
 
 use std::collections::{BTreeSet, HashMap, HashSet};
 
-use crate::input::landscapes::deployers::Definition;
-use crate::input::landscapes::files::content::parse_documents;
+use crate::input::landscapes::deployers::{Definition, parse_with_implied_objects};
 use crate::input::landscapes::loading::loader::{ManifestLoader, Revision};
 use crate::input::landscapes::loading::roots::list_target_inputs;
 use crate::input::landscapes::scanning::inventory::SourceInventory;
@@ -83,7 +82,7 @@ fn list_loose<'i>(inventory: &'i SourceInventory, nestings: &[Nesting<'_>]) -> V
 /// Reads the file, because the inventory omits a parent that has lost its last Gardener object.
 fn still_syncs(parent: &Definition, tree: &FileTree, inventory: &SourceInventory) -> bool {
     let text = tree.read_lossy(&parent.file);
-    let definitions = Definition::find_all(&parent.file, &text, &parse_documents(&text));
+    let definitions = Definition::find_all(&parent.file, &text, &parse_with_implied_objects(&text));
     let key = (parent.kind, parent.name.clone(), parent.file.clone());
     definitions.iter().any(|found| is_namesake(found, parent))
         && !inventory.missing_targets.contains_key(&key)

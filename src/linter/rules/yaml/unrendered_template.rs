@@ -78,7 +78,7 @@ fn explain_generated_value(marker: &str) -> Option<(&'static str, &'static str)>
     }
     if marker == SYNCHRONIZED_VERSIONS {
         return Some((
-            "the versions from `kubernetesVersionUpdateConfig` are unknown, so checks that need \
+            "the synchronized Kubernetes versions are unknown, so checks that need \
              them were skipped",
             "to check them, lint the CloudProfile from the cluster",
         ));

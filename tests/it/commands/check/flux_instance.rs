@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::{assert_report, commit, failures, fixture, replace_in};
+use super::{assert_report, commit, failures, fixture, git, replace_in};
 use crate::common::Dir;
 
 fn repository(file: &str, patches: &Value) -> Dir {
@@ -52,4 +52,20 @@ fn a_patch_for_the_root_is_applied_or_reported() {
         replace_in(&dir, "live/shoot.yaml", "maximum: 2", "maximum: 3");
         assert_report(&dir, &[], start, part);
     }
+}
+
+#[test]
+fn a_kustomization_that_leaves_the_synced_path_is_removed() {
+    let dir = repository("live/flux.yaml", &Value::Null);
+    let unit = json!({
+        "apiVersion": "kustomize.toolkit.fluxcd.io/v1",
+        "kind": "Kustomization",
+        "metadata": {"name": "shoots", "namespace": "flux-system"},
+        "spec": {"path": "next", "prune": true, "sourceRef": {"kind": "GitRepository", "name": "flux-system"}},
+    });
+    dir.write("live/unit.yaml", unit.to_string());
+    git(&dir, &["mv", "live/shoot.yaml", "next"]);
+    commit(&dir);
+    git(&dir, &["mv", "live/unit.yaml", "."]);
+    assert_report(&dir, &[], "!", "the change removes garden-shop/web");
 }

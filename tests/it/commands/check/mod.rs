@@ -6,6 +6,7 @@ mod chart_dependencies;
 mod confinement;
 mod copies;
 mod edits;
+mod field_mutation;
 mod flux;
 mod flux_builds;
 mod flux_instance;

@@ -2,6 +2,9 @@
 //! inline object, or YAML text in a Secret or ConfigMap. Each becomes a read-only source of its own,
 //! so that findings never quote the rest of a Secret.
 
+pub(crate) mod synchronized;
+pub(crate) mod wrappers;
+
 use std::sync::Arc;
 
 use memchr::memmem;
@@ -17,7 +20,7 @@ pub(crate) const MANAGED_PROFILE: &str = "ManagedCloudProfile";
 /// expression, it makes the enclosing list count as incomplete.
 pub(crate) const SYNCHRONIZED_IMAGES: &str = "{{ machineImageUpdates }}";
 /// The same for the Kubernetes versions, which the controller replaces.
-pub(crate) const SYNCHRONIZED_VERSIONS: &str = "{{ kubernetesVersionUpdateConfig }}";
+pub(crate) const SYNCHRONIZED_VERSIONS: &str = "{{ kubernetesUpdate }}";
 /// Stands in for fields that cannot be separated from possibly secret text.
 pub(crate) const WITHHELD: &str = "{{ withheld }}";
 /// How many levels of YAML inside strings are parsed.
@@ -93,6 +96,8 @@ struct EmbeddedManifest {
 #[derive(Default)]
 struct ManifestExtractor {
     manifests: Vec<EmbeddedManifest>,
+    /// The objects that contain the manifests, if they are wanted.
+    wrappers: Option<Vec<wrappers::Wrapper>>,
     /// The number of strings that enclose the current node.
     depth: usize,
 }
@@ -126,7 +131,9 @@ impl ManifestExtractor {
                     let is_read_directly =
                         self.depth == 0 && (is_list || is_supported(tree, *node));
                     if kind.is_some() && !is_read_directly {
+                        let known = self.manifests.len();
                         self.visit_node(tree, *node);
+                        self.record_wrapper(tree, *node, known);
                     }
                 }
             }
@@ -236,7 +243,8 @@ fn to_cloud_profile(managed: &Json) -> Json {
             _ => {}
         }
     }
-    if managed["spec"]["kubernetesVersionUpdateConfig"].is_object() && spec.is_object() {
+    let names = ["kubernetesUpdate", "kubernetesVersionUpdateConfig"];
+    if names.iter().any(|name| managed["spec"][name].is_object()) && spec.is_object() {
         spec["kubernetes"] = json!({"versions": [SYNCHRONIZED_VERSIONS]});
     }
     json!({"apiVersion": API_VERSION, "kind": "CloudProfile", "metadata": {"name": managed["metadata"]["name"]}, "spec": spec})

@@ -1,0 +1,124 @@
+//! Takes what the controller of a ManagedCloudProfile synchronizes from the stored CloudProfile.
+
+use std::collections::HashSet;
+
+use serde_json::Value as Json;
+
+use super::{SYNCHRONIZED_IMAGES, SYNCHRONIZED_VERSIONS};
+use crate::analysis::landscape::{InputFile, Landscape, parse_files};
+use crate::base::model::object::ObjectKind;
+use crate::base::source::{FileId, Source, Sources};
+use crate::base::yaml;
+
+const IMAGE_LISTS: [&str; 2] = ["/spec/machineImages", "/spec/providerConfig/machineImages"];
+
+/// Whether a source is the profile of a ManagedCloudProfile whose synchronized entries are unknown.
+pub(crate) fn lacks_synchronized_entries(source: &Source) -> bool {
+    let markers = [SYNCHRONIZED_IMAGES, SYNCHRONIZED_VERSIONS];
+    source.embedding.is_some() && markers.iter().any(|marker| source.text().contains(marker))
+}
+
+/// Completes the profiles in both revisions. `current` includes the exports.
+pub(crate) fn add_synchronized_entries(
+    old: &[InputFile],
+    current: &[InputFile],
+    sources: &mut Sources,
+) {
+    let [before, after] = [old, current].map(|inputs| read_incomplete_profiles(inputs, sources));
+    if before.is_empty() && after.is_empty() {
+        return;
+    }
+    let stored = read_stored_profiles(current, sources);
+    for (file, profile) in before.iter().chain(&after) {
+        let is_namesake = |other: &&Json| other["metadata"]["name"] == profile["metadata"]["name"];
+        let Some(export) = stored.iter().find(is_namesake) else { continue };
+        let [old, new] = [&before, &after].map(|profiles| {
+            let namesakes = profiles.iter().map(|(_, other)| other).filter(is_namesake);
+            namesakes.flat_map(list_image_versions).collect::<HashSet<_>>()
+        });
+        let mut profile = profile.clone();
+        add_kubernetes_versions(&mut profile, export);
+        // The export does not show whether the controller adds a version that the change removes.
+        if old.is_subset(&new) && export["spec"]["machineImages"].is_array() {
+            add_images(&mut profile, export);
+        }
+        if let Ok(text) = yaml::write(&profile) {
+            sources.replace(*file, text);
+        }
+    }
+}
+
+fn read_incomplete_profiles(inputs: &[InputFile], sources: &Sources) -> Vec<(FileId, Json)> {
+    let read = |input: &InputFile| {
+        let source =
+            Some(sources.get(input.file)).filter(|source| lacks_synchronized_entries(source))?;
+        Some((input.file, yaml::read(source.text()).first()?.to_json()?))
+    };
+    inputs.iter().filter_map(read).collect()
+}
+
+fn read_stored_profiles(inputs: &[InputFile], sources: &Sources) -> Vec<Json> {
+    let mut inputs = inputs.to_vec();
+    inputs.retain(|input| sources.deployment().stored_files.contains(&input.file.0));
+    let files = parse_files(sources, &inputs);
+    let landscape = Landscape::new(&files);
+    let profiles =
+        landscape.other_forms().iter().filter(|item| item.object.kind == ObjectKind::CloudProfile);
+    profiles.map(|item| item.document.tree.to_json(item.object.node)).collect()
+}
+
+fn list_items(list: Option<&Json>) -> &[Json] {
+    list.and_then(Json::as_array).map_or(&[], Vec::as_slice)
+}
+
+/// Identifies each written version by its list, its image and its number.
+fn list_image_versions(profile: &Json) -> Vec<String> {
+    let mut versions = Vec::new();
+    for list in IMAGE_LISTS {
+        for image in list_items(profile.pointer(list)) {
+            let numbers =
+                list_items(image.get("versions")).iter().filter_map(|entry| entry.get("version"));
+            versions.extend(numbers.map(|number| format!("{list} {} {number}", image["name"])));
+        }
+    }
+    versions
+}
+
+fn add_kubernetes_versions(profile: &mut Json, export: &Json) {
+    const VERSIONS: &str = "/spec/kubernetes/versions";
+    if let Some((versions, stored)) = profile.pointer_mut(VERSIONS).zip(export.pointer(VERSIONS))
+        && versions[0] == SYNCHRONIZED_VERSIONS
+    {
+        *versions = stored.clone();
+    }
+}
+
+fn add_images(profile: &mut Json, export: &Json) {
+    if let Some(config) = profile.pointer_mut("/spec/providerConfig")
+        && *config == SYNCHRONIZED_IMAGES
+    {
+        *config = export["spec"]["providerConfig"].clone();
+    }
+    for list in IMAGE_LISTS {
+        let Some(Json::Array(images)) = profile.pointer_mut(list) else { continue };
+        let stored = list_items(export.pointer(list));
+        for image in images.iter_mut() {
+            let namesake = stored.iter().find(|other| other["name"] == image["name"]);
+            if let Some(Json::Array(versions)) = image.get_mut("versions") {
+                let stored = list_items(namesake.and_then(|image| image.get("versions")));
+                complete_list(versions, stored, "version");
+            }
+        }
+        complete_list(images, stored, "name");
+    }
+}
+
+/// Replaces the marker at the end of `items` with the `stored` items that have another `key`.
+fn complete_list(items: &mut Vec<Json>, stored: &[Json], key: &str) {
+    if items.pop_if(|last| *last == SYNCHRONIZED_IMAGES).is_some() {
+        let written: HashSet<String> = items.iter().map(|item| item[key].to_string()).collect();
+        items.extend(
+            stored.iter().filter(|item| !written.contains(&item[key].to_string())).cloned(),
+        );
+    }
+}
