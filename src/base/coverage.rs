@@ -43,6 +43,9 @@ pub(crate) const HELM_HOOK: GapCode = GapCode::new("input/helm-hook", CoverageGa
 /// The code of a finding about a chart that `helm dependency build` may not complete.
 pub(crate) const DEPENDENCY_BUILD: GapCode =
     GapCode::new("input/dependency-build", CoverageGap::DependencyBuild);
+/// The code of a finding about a values schema that Helm was not allowed to enforce.
+pub(crate) const SKIPPED_SCHEMA: GapCode =
+    GapCode::new("input/skipped-schema", CoverageGap::SkippedSchema);
 /// The code of a finding about a changed, existing Shoot that is not among the stored ones.
 pub(crate) const SHOOT_NOT_STORED: &str = "input/shoot-not-stored";
 /// The code of a finding about a result that depends on Shoots in namespaces that were not read.
@@ -93,6 +96,7 @@ pub(crate) enum CoverageGap {
     AmbiguousObject,
     HelmHook,
     DependencyBuild,
+    SkippedSchema,
     ReleaseState,
     UnrenderedEdit,
     UntracedEdit,
@@ -126,6 +130,7 @@ impl CoverageGap {
             | Self::OtherLandscape
             | Self::HelmHook
             | Self::DependencyBuild
+            | Self::SkippedSchema
             | Self::ReleaseState
             | Self::UnreadDocument
             | Self::UnrenderedEdit

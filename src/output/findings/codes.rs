@@ -129,6 +129,11 @@ pub(crate) const CODES: &[CodeDescription] = &[
         "Supply the profiles, Shoots or values that the message names.",
     ),
     row(
+        "check/wrapper-changed",
+        "A field changes in an object that contains a Gardener manifest, such as a ManagedCloudProfile.",
+        "Review by hand what the controller of that object does with the field.",
+    ),
+    row(
         "input/dependency-build",
         "After this edit, `helm dependency build` fails, or Helm lacks a dependency that cpcap rendered.",
         "Run `helm dependency build` and `helm template` in a fresh clone, and correct the chart.",
@@ -192,6 +197,11 @@ pub(crate) const CODES: &[CodeDescription] = &[
         "input/shoot-not-stored",
         "A changed Shoot is not among the stored ones.",
         "Check its name and namespace, and that the export is complete.",
+    ),
+    row(
+        "input/skipped-schema",
+        "A values schema may refer to a URL or another file, so Helm was not allowed to enforce it.",
+        "Run `helm template` yourself, or make the schema refer only to its own parts.",
     ),
     row(
         "input/submodule-differs",

@@ -67,7 +67,9 @@ fn read_members(compressed: &[u8], remaining: &mut u64) -> io::Result<Vec<Member
     let mut members = Vec::new();
     for entry in tar::Archive::new(bytes.as_slice()).entries()? {
         let mut entry = entry?;
-        if entry.header().entry_type().is_file() {
+        let kind = entry.header().entry_type();
+        // Helm reads every other kind of entry as a file.
+        if !kind.is_dir() && !kind.is_pax_global_extensions() {
             let name = String::from_utf8_lossy(&entry.path_bytes()).into_owned();
             // All files are in one directory, which is named after the chart.
             let path = name.split_once('/').and_then(|(_, name)| join_path("", name));

@@ -17,6 +17,8 @@ enum FileRole {
     Plugin,
     Patch,
     Data,
+    /// The data of a generated Secret.
+    Secret,
 }
 
 /// The fields of a kustomization or plugin configuration that refer to files.
@@ -40,9 +42,9 @@ const REFERENCE_FIELDS: &[(&[&str], FileRole)] = &[
     (&["configmapgenerator", "files"], FileRole::Data),
     (&["configmapgenerator", "envs"], FileRole::Data),
     (&["configmapgenerator", "env"], FileRole::Data),
-    (&["secretgenerator", "files"], FileRole::Data),
-    (&["secretgenerator", "envs"], FileRole::Data),
-    (&["secretgenerator", "env"], FileRole::Data),
+    (&["secretgenerator", "files"], FileRole::Secret),
+    (&["secretgenerator", "envs"], FileRole::Secret),
+    (&["secretgenerator", "env"], FileRole::Secret),
     (&["files"], FileRole::Data),
     (&["envs"], FileRole::Data),
     (&["env"], FileRole::Data),
@@ -58,6 +60,10 @@ pub(crate) struct Kustomization {
     pub inputs: BTreeSet<String>,
     /// The inputs that are complete manifests.
     pub resources: BTreeSet<String>,
+    /// For each input, whether it is only read into generated Secrets.
+    is_secret: BTreeMap<String, bool>,
+    /// Whether a replacement or a variable may copy the data of a Secret into another object.
+    may_copy_secrets: bool,
     /// Whether the kustomization includes itself.
     pub is_circular: bool,
     /// Whether a kustomization lists a file above its own directory.
@@ -104,6 +110,12 @@ impl Kustomization {
     /// could then read is known to be in the repository.
     pub(crate) fn may_lift_restrictions(&self) -> bool {
         self.reads_outer_files && !self.has_ambiguous_reference && self.problems.is_empty()
+    }
+
+    /// Returns the inputs whose contents reach nothing but generated Secrets.
+    pub(super) fn secret_inputs(&self) -> impl Iterator<Item = &String> {
+        let inputs = self.is_secret.iter();
+        inputs.filter(|(_, is_secret)| **is_secret && !self.may_copy_secrets).map(|(path, _)| path)
     }
 
     pub(crate) fn has_remote_reference(&self) -> bool {
@@ -153,8 +165,9 @@ impl ReferenceScanner<'_> {
             FileRole::Resource => {
                 self.result.resources.insert(path.clone());
             }
-            FileRole::Patch | FileRole::Data => {}
+            FileRole::Patch | FileRole::Data | FileRole::Secret => {}
         }
+        *self.result.is_secret.entry(path.clone()).or_insert(true) &= role == FileRole::Secret;
         self.result.inputs.insert(path);
     }
 
@@ -170,6 +183,7 @@ impl ReferenceScanner<'_> {
             let mut objects: Vec<NodeId> = tree.root().into_iter().collect();
             while let Some(object) = objects.pop() {
                 objects.extend(select_nodes(tree, object, &["items"]));
+                self.result.may_copy_secrets |= may_copy_secret(tree, object);
                 for (field, role) in REFERENCE_FIELDS {
                     for node in select_nodes(tree, object, field) {
                         if let NodeValue::String(text) = tree.value(node) {
@@ -213,7 +227,8 @@ impl ReferenceScanner<'_> {
         if lowercase.contains("file://") {
             return Err(outside());
         }
-        if lowercase.contains(':') || role != FileRole::Data && is_remote_reference(reference) {
+        let is_data = matches!(role, FileRole::Data | FileRole::Secret);
+        if lowercase.contains(':') || !is_data && is_remote_reference(reference) {
             return Err(RenderError::Remote(reference.to_owned()));
         }
         let path = join_path(directory, reference).ok_or_else(outside)?;
@@ -232,6 +247,16 @@ impl ReferenceScanner<'_> {
             _ => Ok(()),
         }
     }
+}
+
+/// Returns whether `object` has a replacement or a variable whose source may be a Secret.
+fn may_copy_secret(tree: &Tree<'_>, object: NodeId) -> bool {
+    let names_other_kind = |kind: &NodeId| matches!(tree.value(*kind), NodeValue::String(name) if !["", "Secret"].contains(&name));
+    [("replacements", "source"), ("vars", "objref")].into_iter().any(|(list, source)| {
+        let mut entries = select_nodes(tree, object, &[list]).into_iter();
+        entries
+            .any(|entry| !select_nodes(tree, entry, &[source, "kind"]).iter().any(names_other_kind))
+    })
 }
 
 /// Returns whether Kustomize takes a resource for a URL or a git address.

@@ -24,14 +24,17 @@ use crate::input::landscapes::files::content::{
 };
 use crate::input::landscapes::files::hunks::contains_word;
 use crate::input::landscapes::files::mentions::Mentions;
-use crate::input::landscapes::rendering::archives::{ARCHIVE_EXTENSION, ChartFile};
+use crate::input::landscapes::rendering::archives::{
+    ARCHIVE_EXTENSION, ChartFile, is_archive, unpack,
+};
 use crate::input::landscapes::rendering::helm::{
     CHART_FILE, ChartFiles, RenderInput, may_read_file, supported_kube_version,
 };
+use crate::input::landscapes::rendering::helmignore::IGNORE_FILE;
 use crate::input::landscapes::rendering::kustomize::{Kustomization, is_remote_reference};
 use crate::input::landscapes::rendering::resolve_path;
 use crate::input::landscapes::rendering::secrets::{SecretWords, may_hold_secrets};
-use crate::input::landscapes::rendering::values_schema::is_self_contained_schema;
+use crate::input::landscapes::rendering::values_schema::{SchemaSupport, inspect_schemas};
 use crate::input::repository::{
     FileTree, SkipReason, is_manifest_name, is_within, join_path, split_path,
 };
@@ -42,6 +45,8 @@ const INLINE_VALUES: &str = ".cpcap-values-";
 /// The time limit of a renderer, in seconds.
 const DEFAULT_TIMEOUT: u32 = 120;
 const SKIP_SCHEMA: &str = "--skip-schema-validation";
+/// Names the step before `helm template` in errors.
+pub(super) const BUILD_COMMAND: &str = "helm dependency build";
 
 #[derive(Clone, Debug)]
 pub(crate) struct RenderOptions {
@@ -109,6 +114,11 @@ pub(crate) struct RenderJob {
     pub problem: Option<RenderError>,
     /// Whether Helm installs the chart, so that its templates can see the cluster and the release.
     pub is_installed: bool,
+    /// The input that keeps Helm from validating the values, although the deployment does.
+    pub unsafe_schema: Option<String>,
+    /// The encrypted inputs that only fill generated Secrets. The renderer gets empty files.
+    pub locked_secrets: BTreeSet<String>,
+    builds_dependencies: bool,
     /// The destinations of the inputs that are no part of the chart.
     ignored: BTreeSet<String>,
     missing_dependency: Option<String>,
@@ -166,6 +176,15 @@ impl RenderJob {
         }
         let inputs = kustomization.inputs.iter().filter(|path| tree.contains(path));
         job.inputs = inputs.map(|path| RenderInput::in_place(path)).collect();
+        let is_locked = |path: &&String| tree.read(path) == Err(SkipReason::Filtered);
+        job.locked_secrets = kustomization.secret_inputs().filter(is_locked).cloned().collect();
+        // A deployer can read values from a Secret.
+        let has_deployer = |input: &RenderInput| {
+            Mentions::read_groups(&tree.read_lossy(&input.path)).has_deployer_group
+        };
+        if !job.locked_secrets.is_empty() && job.inputs.iter().any(has_deployer) {
+            job.locked_secrets.clear();
+        }
         job.problem = kustomization.problems.into_iter().find(|problem| {
             !(options.allow_remote
                 && matches!(problem, RenderError::Remote(_) | RenderError::GeneratedPlugin(_)))
@@ -312,13 +331,10 @@ impl RenderJob {
 
     /// Lets Helm enforce the values schemas, if none of them can make it open a URL or another file.
     pub(crate) fn validate_values(&mut self, tree: &FileTree) {
-        let is_safe = |input: &RenderInput| match split_path(&input.destination.to_lowercase()).1 {
-            "values.schema.json" => is_self_contained_schema(&tree.read_lossy(&input.path)),
-            name => !name.ends_with(".tgz") && input.destination != self.target,
-        };
-        let has_schema = |input: &RenderInput| input.destination.ends_with("values.schema.json");
-        if self.inputs.iter().any(has_schema) && self.inputs.iter().all(is_safe) {
-            self.flags.retain(|flag| flag != SKIP_SCHEMA);
+        match inspect_schemas(tree, &self.inputs, &self.target) {
+            SchemaSupport::NoSchema => {}
+            SchemaSupport::Enforceable => self.flags.retain(|flag| flag != SKIP_SCHEMA),
+            SchemaSupport::Unsafe(path) => self.unsafe_schema = Some(path.to_owned()),
         }
     }
 
@@ -350,11 +366,60 @@ impl RenderJob {
             namespace: self.namespace.clone(),
             post_renderers: self.post_renderers.clone(),
             problem: None,
+            unsafe_schema: self.unsafe_schema.clone(),
+            locked_secrets: self.locked_secrets.clone(),
             ignored: self.ignored.clone(),
             missing_dependency: self.missing_dependency.clone(),
             flags: self.flags.clone(),
             ..*self
         }
+    }
+
+    /// Returns the same release with every file at its own path, for Helm to build the dependencies.
+    /// The caller has to make sure that all of them are local.
+    pub(super) fn with_dependency_build(&self, tree: &FileTree) -> Self {
+        let is_needed = |input: &&RenderInput| {
+            let name = split_path(&input.path).1;
+            // A lock file that an earlier build has left behind is in no commit.
+            let is_leftover = name.ends_with(".lock") && tree.is_untracked(&input.path);
+            (name == IGNORE_FILE || !self.ignored.contains(&input.destination))
+                && !is_leftover
+                && (!tree.contains(&input.path) || tree.read(&input.path).is_ok())
+        };
+        let inputs = self.inputs.iter().filter(is_needed);
+        Self {
+            inputs: inputs.map(|input| RenderInput::in_place(&input.path)).collect(),
+            ignored: BTreeSet::new(),
+            builds_dependencies: true,
+            ..self.duplicate()
+        }
+    }
+
+    /// Returns the same release with the chart in `directory` in place of the input `archive`.
+    pub(crate) fn with_archive_source(
+        &self,
+        tree: &FileTree,
+        archive: &str,
+        directory: &str,
+    ) -> Self {
+        let mut job = self.duplicate();
+        let files = ChartFiles::collect(tree, directory);
+        job.inputs.retain(|input| input.path != archive);
+        for replaced in self.inputs.iter().filter(|input| input.path == archive) {
+            let root = replaced.destination.trim_end_matches(ARCHIVE_EXTENSION);
+            if replaced.destination == self.target {
+                root.clone_into(&mut job.target);
+            }
+            for input in
+                files.inputs.iter().filter(|input| !files.ignored.contains(&input.destination))
+            {
+                let name = input.destination[directory.len()..].trim_start_matches('/');
+                let destination = format!("{root}/{name}");
+                job.inputs.push(RenderInput { path: input.path.clone(), destination });
+            }
+        }
+        job.problem = files.problem;
+        job
     }
 
     /// Returns the same release, without its post-renderers, with `files` in place of the chart's.
@@ -378,8 +443,9 @@ impl RenderJob {
 
     /// Identifies the job by everything but the contents of its inputs.
     pub(crate) fn fingerprint(&self) -> String {
-        let Self { target, inputs, generated, post_renderers, flags, .. } = self;
-        format!("{:?}", (target, inputs, generated, post_renderers, flags))
+        let Self { target, inputs, generated, post_renderers, flags, builds_dependencies, .. } =
+            self;
+        format!("{:?}", (target, inputs, generated, post_renderers, flags, builds_dependencies))
     }
 
     /// Returns the rendered manifests.
@@ -460,24 +526,36 @@ impl RenderJob {
     ) -> Result<String, RenderError> {
         let directory = temporary.join("source");
         self.export(tree, &directory)?;
-        let invoke = |program: &'static str, subcommand: &str| {
+        let prepare = |program: &str, subcommand: &[&str]| {
             let mut command = Command::new(program);
             // The `./` prevents a path from being parsed as a flag, a URL or a chart reference.
-            command
-                .arg(subcommand)
-                .arg(format!("./{}", self.target))
-                .args(&self.flags)
-                .current_dir(&directory);
+            command.args(subcommand).arg(format!("./{}", self.target)).current_dir(&directory);
             command.envs(options.search_path.iter().map(|path| ("PATH", path)));
             command
                 .env("HELM_PLUGINS", temporary.join("plugins"))
                 .env("KUBECONFIG", temporary.join("kubeconfig"));
             command
                 .env("GIT_ALLOW_PROTOCOL", if options.allow_remote { "https:ssh" } else { "none" });
-            capture_output(&mut command, Vec::new(), options.limits)
+            command
+        };
+        let invoke = |program: &'static str, subcommand: &str| {
+            let mut command = prepare(program, &[subcommand]);
+            capture_output(command.args(&self.flags), Vec::new(), options.limits)
                 .map_err(|error| (program, error))
         };
+        let build = || {
+            let mut command = prepare("helm", &["dependency", "build", "--skip-refresh"]);
+            // Helm must neither know the user's repositories nor write to the user's cache.
+            for name in ["HELM_CACHE_HOME", "HELM_REPOSITORY_CACHE", "HELM_REPOSITORY_CONFIG"] {
+                command.env(name, temporary.join(name));
+            }
+            capture_output(&mut command, Vec::new(), options.limits)
+                .map_err(|error| (BUILD_COMMAND, error))
+        };
         let output = match self.renderer {
+            Renderer::Helm if self.builds_dependencies => {
+                build().and_then(|_| invoke("helm", "template"))
+            }
             Renderer::Helm => invoke("helm", "template"),
             Renderer::Kustomize | Renderer::Copy => match invoke("kustomize", "build") {
                 missing @ Err((_, ProcessError::NotInstalled)) => {
@@ -502,7 +580,7 @@ impl RenderJob {
         }
     }
 
-    /// Returns whether the job may handle secrets. A packaged chart cannot be inspected.
+    /// Returns whether the job may handle secrets. A packaged chart is assumed to.
     pub(crate) fn may_hold_secrets(&self, tree: &FileTree) -> bool {
         self.has_secret_values
             || self.generated.values().any(|text| may_hold_secrets(text))
@@ -516,10 +594,16 @@ impl RenderJob {
         if !self.may_hold_secrets(tree) {
             return words;
         }
-        let inputs = self.inputs.iter().map(|input| (&input.path, tree.read_lossy(&input.path)));
-        for (path, text) in
-            inputs.chain(self.generated.iter().map(|(path, text)| (path, text.clone())))
-        {
+        let mut files: Vec<(String, String)> = self.generated.clone().into_iter().collect();
+        for RenderInput { path, .. } in &self.inputs {
+            match is_archive(path).then(|| unpack(tree, path, path)).flatten() {
+                Some(members) => {
+                    files.extend(members.into_iter().map(|file| (file.path, file.text)))
+                }
+                None => files.push((path.clone(), tree.read_lossy(path))),
+            }
+        }
+        for (path, text) in files {
             let is_public = match self.renderer {
                 Renderer::Helm => {
                     path.ends_with(".md")
@@ -527,8 +611,8 @@ impl RenderJob {
                         || path.split('/').any(|part| part == "templates")
                 }
                 Renderer::Kustomize | Renderer::Copy => {
-                    is_manifest_name(path)
-                        && (text.contains("kind") || *path == self.entry_file)
+                    is_manifest_name(&path)
+                        && (text.contains("kind") || path == self.entry_file)
                         && !may_hold_secrets(&text)
                 }
             };
@@ -575,6 +659,7 @@ impl RenderJob {
             let bytes = if tree.contains(path) {
                 match tree.read_normalized(path) {
                     Ok(bytes) => bytes,
+                    Err(_) if self.locked_secrets.contains(path) => Vec::new(),
                     Err(SkipReason::Filtered | SkipReason::TooLarge(_))
                         if !self.may_read(tree, input) =>
                     {

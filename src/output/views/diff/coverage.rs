@@ -93,6 +93,7 @@ fn name_kind(kind: CoverageGap) -> &'static str {
         | CoverageGap::UntracedEdit
         | CoverageGap::HelmHook
         | CoverageGap::DependencyBuild
+        | CoverageGap::SkippedSchema
         | CoverageGap::ReleaseState
         | CoverageGap::ChangedPolicy => "file",
         CoverageGap::DisplacedSubmodule => "path",
@@ -132,6 +133,7 @@ fn describe_gap(kind: CoverageGap, subject: &str) -> String {
         CoverageGap::DependencyBuild => {
             format!("Helm may not install all dependencies because of {subject}")
         }
+        CoverageGap::SkippedSchema => format!("the values were not validated against {subject}"),
         CoverageGap::HelmHook => {
             format!("Helm does not update a hook in {subject} like other objects")
         }

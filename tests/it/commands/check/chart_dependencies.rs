@@ -125,7 +125,12 @@ fn an_unavailable_file_matters_only_if_helm_may_read_it() {
 #[test]
 #[ignore = "requires helm"]
 fn an_edit_that_breaks_the_build_has_no_tick() {
-    let edits: [fn(&Dir); 3] = [
+    let edits: [fn(&Dir); 4] = [
+        |dir| {
+            for file in ["app/Chart.yaml", "app/Chart.lock", "lib/Chart.yaml"] {
+                replace_in(dir, file, "1.0.0", "1.1.0");
+            }
+        },
         |dir| replace_in(dir, "app/Chart.yaml", "'1.0.0'", "^1.0.0"),
         |dir| dir.write("app/.helmignore", "*.tgz"),
         |dir| {
@@ -154,10 +159,67 @@ fn an_edit_that_breaks_the_build_has_no_tick() {
 #[ignore = "requires helm"]
 fn a_source_counts_as_rendered_once_its_archive_is_rebuilt() {
     let dir = repository("1.0.0");
+    // Helm does not package this file as it is written.
+    replace_in(
+        &dir,
+        "lib/Chart.yaml",
+        "name: shoot",
+        "name: shoot\nappVersion: 1.0\ndependencies: []",
+    );
     assert!(build(&dir));
     commit(&dir);
     replace_in(&dir, "lib/templates/shoot.yaml", "minimum: 1", "minimum: 2");
     assert_report(&dir, &[], "✗", "Helm installs the archive app/charts/shoot-1.0.0.tgz");
     assert!(build(&dir));
     assert_report(&dir, &[], "✓", "from 1–2 to 2");
+}
+
+#[test]
+#[ignore = "requires helm"]
+fn an_archive_that_lacks_the_last_edit_is_stale() {
+    let dir = repository("1.0.0");
+    assert!(build(&dir));
+    commit(&dir);
+    replace_in(&dir, "lib/templates/shoot.yaml", "minimum: 1", "minimum: 2");
+    assert!(build(&dir));
+    replace_in(&dir, "lib/templates/shoot.yaml", "minimum: 2", "minimum: 0");
+    assert_report(&dir, &[], "✗", "Helm installs the archive app/charts/shoot-1.0.0.tgz");
+}
+
+#[test]
+#[ignore = "requires helm"]
+fn a_packaged_schema_is_enforced_or_named() {
+    let limit = r#""properties": {"maximum": {"maximum": 2}}"#;
+    for (header, start, part) in [
+        (r#""$schema": "http://json-schema.org/schema#""#, "✗", "specifications of the schema"),
+        (
+            r##""$id": "urn:a:b", "$ref": "#/$defs/a", "$defs": {"a": {}}"##,
+            "✗",
+            "specifications of the schema",
+        ),
+        (r#""$ref": "other.json""#, "!", "were not validated against app/charts/shoot-1.0.0.tgz"),
+    ] {
+        let dir = repository("1.0.0");
+        dir.write("lib/values.schema.json", format!("{{{header}, {limit}}}"));
+        assert!(build(&dir));
+        commit(&dir);
+        replace_in(&dir, "app/values.yaml", "2", "3");
+        assert_report(&dir, &[], start, part);
+    }
+}
+
+#[test]
+#[ignore = "requires helm"]
+fn an_error_quotes_no_password_from_an_archive() {
+    let dir = repository("1.0.0");
+    commit(&dir);
+    dir.write("lib/values.yaml", "password: '*Zq7madeUp9'\n");
+    dir.write(
+        "lib/templates/secret.yaml",
+        "kind: Secret\nstringData:\n  a: {{ .Values.password }}\n",
+    );
+    assert!(build(&dir));
+    git(&dir, &["add", "-A"]);
+    let report = report_with(&dir, &[]);
+    assert!(report.contains("`helm` failed") && !report.contains("Zq7madeUp9"), "{report}");
 }

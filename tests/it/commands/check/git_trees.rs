@@ -107,6 +107,33 @@ fn a_moved_submodule_is_read_in_both_revisions() {
 }
 
 #[test]
+fn the_removal_of_an_unavailable_submodule_stops_nothing() {
+    let dir = landscape_with_submodule();
+    commit(&dir);
+    git(&dir, &["rm", "-q", "team"]);
+    assert_report(&dir, &[], "!", "team was skipped");
+}
+
+#[test]
+#[ignore = "requires kustomize"]
+fn a_locked_file_matters_only_if_it_may_leave_its_secret() {
+    let replacement = "replacements: [{source: {kind: Secret, fieldPath: data.key}, targets: []}]";
+    for (extra, expected) in [("", "resizes pool main"), (replacement, "cannot read key")] {
+        let kustomization = format!(
+            "resources: [profile.yaml, shoot.yaml]\nsecretGenerator: [{{name: a, files: [key]}}]\n{extra}"
+        );
+        let dir = super::plain_repository(&[
+            ("kustomization.yaml", &kustomization),
+            ("key", "\0GITCRYPT\0a"),
+        ]);
+        replace_in(&dir, "shoot.yaml", "maximum: 2", "maximum: 3");
+        assert_report(&dir, &[], "", expected);
+        dir.write("key", "\0GITCRYPT\0b");
+        assert_report(&dir, &[], if extra.is_empty() { "!" } else { "✗" }, "git-crypt");
+    }
+}
+
+#[test]
 fn a_dangling_default_branch_counts_as_missing() {
     let dir = super::rejected_change();
     git(&dir, &["symbolic-ref", "refs/remotes/origin/HEAD", "refs/remotes/origin/master"]);

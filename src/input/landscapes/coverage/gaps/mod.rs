@@ -1,5 +1,6 @@
 //! Finds files that could affect a Gardener object but were not rendered or read.
 
+mod packaged_charts;
 pub(crate) mod unlisted_patches;
 pub(crate) mod unlisted_values;
 
@@ -7,6 +8,7 @@ use crate::base::coverage::{SUBMODULE_DIFFERS, UNREAD_EDIT};
 use crate::base::model::object::ObjectKind;
 use crate::host::paths::is_finder_metadata;
 use crate::input::inputs;
+use crate::input::landscapes::coverage::gaps::packaged_charts::{Packaging, compare_with_archives};
 use crate::input::landscapes::coverage::gaps::unlisted_patches::suggest_patching;
 use crate::input::landscapes::coverage::gaps::unlisted_values::find_values_gaps;
 use crate::input::landscapes::coverage::templates::find_template_gaps;
@@ -15,7 +17,6 @@ use crate::input::landscapes::files::content::{
 };
 use crate::input::landscapes::loading::loader::{ManifestLoader, Revision, UNRENDERED};
 use crate::input::landscapes::loading::search::{GapSearch, LoadMode};
-use crate::input::landscapes::rendering::dependency_build::is_package_of;
 use crate::input::landscapes::rendering::kustomize::Kustomization;
 use crate::input::landscapes::scanning::charts::Chart;
 use crate::input::landscapes::scanning::inventory::SourceInventory;
@@ -187,18 +188,15 @@ fn find_chart_gaps(
     if !loader.is_unrendered(&chart.file) {
         return;
     }
-    if loader.cache.rendered_paths.iter().any(|path| is_package_of(tree, path, &chart.directory)) {
+    let packaging = compare_with_archives(loader, tree, chart, &changed);
+    if matches!(packaging, Packaging::Current) {
         return;
     }
-    let was_packaged = |archive: &&String| {
-        loader.base.is_some_and(|base| is_package_of(base, archive, &chart.directory))
-    };
-    let stale_archive = loader.cache.rendered_paths.iter().filter(was_packaged).min().cloned();
-    if let Some((archive, path)) = stale_archive.zip(changed.first()) {
+    if let Packaging::Stale { archive, file } = packaging {
         let problem =
             format!("is edited, but Helm installs the archive {}", loader.display_name(&archive));
         let help = "run `helm dependency update`, and commit the new archive";
-        loader.add_gap(path, &problem, help, true);
+        loader.add_gap(&file, &problem, help, true);
         for path in changed {
             loader.cache.unchecked.insert(path.clone(), problem.clone());
         }

@@ -125,6 +125,8 @@ impl<'t> Artifact<'t> {
 
     /// Makes a job for [`Self::tree`] read from the repository what the artifact has, and no more.
     pub(crate) fn restrict(&self, job: &mut RenderJob) {
+        // Any Secret that Flux deploys can supply the variables or values of another unit.
+        job.locked_secrets.clear();
         let mut problem = None;
         job.inputs.retain(|input| {
             let path = &input.path;

@@ -12,6 +12,7 @@ use crate::input::landscapes::files::inline_files::InlineFiles;
 use crate::input::landscapes::files::outline::DocumentOutline;
 use crate::input::landscapes::loading::preview_monitor::PreviewMonitor;
 use crate::input::landscapes::loading::probe_monitor::ProbeMonitor;
+use crate::input::landscapes::rendering::dependency_build::BuildProblem;
 use crate::input::landscapes::rendering::queries::RenderAnswers;
 use crate::input::landscapes::scanning::charts::Chart;
 use crate::input::landscapes::scanning::inventory::{FollowedReferences, SourceInventory};
@@ -66,6 +67,10 @@ pub(crate) struct LoaderCache {
     pub samples: HashMap<(bool, String), Vec<SampleRelease>>,
     /// The charts of Helm releases, by the label of their revision and by directory.
     pub(super) installed_charts: HashMap<(Option<String>, String), Rc<Chart>>,
+    /// The results of the dependency builds, by whether they belong to the newer revision, and by chart.
+    pub(super) build_problems: BTreeMap<(bool, String), Option<BuildProblem>>,
+    /// The values schemas that have been reported as not enforced.
+    pub(super) skipped_schemas: HashSet<String>,
     pub failures: Vec<SourceFailure>,
     /// Whether the base of the current landscape lacks objects because a source did not render.
     pub is_repair: bool,

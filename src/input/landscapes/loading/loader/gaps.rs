@@ -1,11 +1,13 @@
 //! Records what the loader could not read or render.
 
 use crate::base::config::file::NAME;
-use crate::base::coverage::{GapCode, NOT_APPLIED};
+use crate::base::coverage::{GapCode, NOT_APPLIED, UNREAD_EDIT};
 use crate::base::source::{GapEffect, InputGap};
 use crate::input::landscapes::deployers::UnitGap;
 use crate::input::landscapes::error::{RenderError, SourceFailure};
 use crate::input::landscapes::loading::loader::{ManifestLoader, Revision, UNRENDERED};
+use crate::input::landscapes::rendering::render::RenderJob;
+use crate::input::repository::SkipReason;
 use crate::output::views::diff::shorten_path;
 
 impl ManifestLoader<'_> {
@@ -97,6 +99,24 @@ impl ManifestLoader<'_> {
         let message = format!("{} {problem}", self.display_name(path));
         self.add_note_at(path, line, code, message, help);
         self.cache.unchecked.entry(path.to_owned()).or_insert_with(|| problem.to_owned());
+    }
+
+    /// Notes the edits to encrypted files that were rendered as empty ones.
+    pub(super) fn note_locked_secrets(&mut self, job: &RenderJob) {
+        for path in &job.locked_secrets {
+            if self.base.is_some() && self.is_changed(path) {
+                self.note_skipped(path, &SkipReason::Filtered);
+            }
+        }
+    }
+
+    /// Notes a changed path that cannot be read, and that no Gardener object is known to depend on.
+    pub(super) fn note_skipped(&mut self, path: &str, reason: &SkipReason) {
+        if !self.cache.unchecked.contains_key(path) {
+            let problem = format!("was skipped: {reason}");
+            let help = "make sure that it supplies no Gardener object";
+            self.note_unreached(path, 1, UNREAD_EDIT, &problem, help);
+        }
     }
 
     pub(crate) fn has_gaps(&self) -> bool {

@@ -8,7 +8,6 @@ use std::sync::Arc;
 use serde_json::Value;
 
 use crate::analysis::landscape::InputFile;
-use crate::base::coverage::DEPENDENCY_BUILD;
 use crate::base::model::object::GROUP;
 use crate::base::revisions::Revisions;
 use crate::base::source::{FileChange, FileId, HelmFeature, HelmFeatureUse};
@@ -16,7 +15,6 @@ use crate::input::landscapes::files::content::{
     contains_gardener_objects, parse_documents, top_level_value,
 };
 use crate::input::landscapes::loading::loader::{ManifestLoader, Revision};
-use crate::input::landscapes::rendering::dependency_build::find_new_problem;
 use crate::input::landscapes::rendering::render::RenderJob;
 use crate::input::landscapes::scanning::charts::Chart;
 use crate::input::landscapes::scanning::release_state::find_release_state;
@@ -49,15 +47,6 @@ impl ManifestLoader<'_> {
             {
                 self.set_helm_feature(manifest.file, found);
             }
-        }
-    }
-
-    /// Notes an edit after which Helm may not install what cpcap renders.
-    pub(super) fn note_build_problem(&mut self, chart: &str) {
-        if let Some(found) = self.base.and_then(|base| find_new_problem(base, self.head, chart))
-            && !self.cache.unchecked.contains_key(&found.file)
-        {
-            self.note_unreached(&found.file, 1, DEPENDENCY_BUILD, found.problem, found.help);
         }
     }
 

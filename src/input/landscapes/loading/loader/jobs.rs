@@ -122,8 +122,14 @@ impl ManifestLoader<'_> {
             for path in paths.iter().flat_map(|path| [path, tree.real_path(path)]) {
                 *self.cache.object_inputs.entry(path.to_owned()).or_default() |= is_head;
             }
-            if is_head && is_changed && job.renderer == Renderer::Helm {
-                self.note_build_problem(&job.target);
+            if job.renderer == Renderer::Helm {
+                self.verify_build(revision, &job, &output);
+            }
+        }
+        if is_head && !is_pinned && self.cache.probe.is_none() {
+            self.note_locked_secrets(&job);
+            if job.unsafe_schema.is_some() && Mentions::read_groups(&output).has_group() {
+                self.note_skipped_schema(&job);
             }
         }
         paths.retain(|path| is_manifest_name(path) || path.ends_with(".tpl"));

@@ -2,6 +2,7 @@
 
 pub(crate) mod cache;
 mod gaps;
+mod helm_checks;
 mod helm_features;
 mod jobs;
 mod references;
@@ -297,6 +298,17 @@ impl<'a> ManifestLoader<'a> {
                         || !inventory.foreign_templates.iter().any(|template| template == path)
                 });
             }
+        }
+        // No checkout of the change can provide a submodule that it removes. One that a source names
+        // is still required.
+        let head = self.head;
+        let is_removed_submodule = |path: &mut &str| {
+            *path != directory
+                && !head.has_files_in(path)
+                && revision.tree.read(path) == Err(SkipReason::MissingSubmodule)
+        };
+        for path in paths.extract_if(.., is_removed_submodule) {
+            self.note_skipped(path, &SkipReason::MissingSubmodule);
         }
         paths.into_iter().filter_map(|path| self.read_or_skip(revision, path)).collect()
     }
