@@ -703,8 +703,12 @@ fn keeps_a_required_upgrade_target() {
     dir.write("old.yaml", text_of(&dir, "profile.yaml"));
     let ran = plan(&dir, &entry, &[&ALL[..], &["--write"]].concat());
     assert_eq!(i32::from(ran.exit.code()), 1, "{}", ran.stderr);
-    let output = "affects: garden-x/new (pool general)\n          risk: noUpgradePath\n  help: this edit breaks";
-    assert!(ran.stderr.contains(output), "{}", ran.stderr);
+    for output in [
+        "affects: garden-x/new (pool general)\n          risk: noUpgradePath\n",
+        "rule: lifecycle/no-upgrade-path\n  help: this edit breaks",
+    ] {
+        assert!(ran.stderr.contains(output), "{}", ran.stderr);
+    }
     let old = text_of(&dir, "profile.yaml");
     assert_eq!(old, text_of(&dir, "old.yaml"));
     let version = "    - version: 1592.8.0\n      cri: *cri\n      capabilityFlavors: *flavors\n";
