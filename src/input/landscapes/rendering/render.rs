@@ -598,7 +598,7 @@ impl RenderJob {
         for RenderInput { path, .. } in &self.inputs {
             match is_archive(path).then(|| unpack(tree, path, path)).flatten() {
                 Some(members) => {
-                    files.extend(members.into_iter().map(|file| (file.path, file.text)))
+                    files.extend(members.into_iter().map(|file| (file.path, file.text)));
                 }
                 None => files.push((path.clone(), tree.read_lossy(path))),
             }
