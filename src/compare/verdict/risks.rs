@@ -14,7 +14,9 @@ use crate::base::source::{FileId, Place, Sources};
 use crate::compare::impact::{
     AffectedPool, Change, ImpactEntry, ImpactKind, RejectionScope, ShootRisk, ShootUpdate,
 };
+use crate::compare::plan::ChangeState;
 use crate::compare::plan::{ComparedObject, Comparison, OpenQuestion};
+use crate::linter::rules::namespaced::is_invalid_override;
 
 /// One kind of harm that one edit does, however many Shoots, pools or regions it affects.
 pub(crate) struct AssessedRisk<'a> {
@@ -65,8 +67,8 @@ pub(super) struct RiskAssessor<'a> {
     policy: LandscapePolicy<'a>,
     exit: ExitPolicy<'a>,
     rejected_removals: RejectedRemovals,
-    /// By file and name. A rendered Shoot has no file here if its finding points to a source file.
-    rejected_shoots: HashSet<(Option<FileId>, String)>,
+    /// By file, kind and name. A rendered object has no file here if its finding points to a source file.
+    rejected_objects: HashSet<(Option<FileId>, &'a str, String)>,
 }
 
 impl<'a> RiskAssessor<'a> {
@@ -84,11 +86,15 @@ impl<'a> RiskAssessor<'a> {
             policy,
             exit,
             rejected_removals: RejectedRemovals::new(&comparison.diff, sources),
-            rejected_shoots: rejections()
-                .filter(|finding| finding.subject.kind() == ObjectKind::Shoot.as_str())
+            // An invalid override replaces the parent's version, so its effects are not the intended ones.
+            rejected_objects: rejections()
+                .filter(|finding| {
+                    finding.subject.kind() == ObjectKind::Shoot.as_str()
+                        || is_invalid_override(finding.rule)
+                })
                 .map(|finding| {
                     let file = files.get(&finding.place.file).copied();
-                    (file, finding.subject.qualified())
+                    (file, finding.subject.kind(), finding.subject.qualified())
                 })
                 .collect(),
         }
@@ -124,7 +130,7 @@ impl<'a> RiskAssessor<'a> {
     fn index_risks(&self) -> RiskIndex<'a> {
         let mut index = RiskIndex::default();
         for (position, &object) in self.objects.iter().enumerate() {
-            if self.is_rejected_shoot(object) {
+            if self.is_rejected(object) {
                 continue;
             }
             let kept = self.kept_versions(object);
@@ -152,7 +158,7 @@ impl<'a> RiskAssessor<'a> {
     ) {
         let object = self.objects[position];
         let kept = self.kept_versions(object);
-        let is_rejected = self.is_rejected_shoot(object);
+        let is_rejected = self.is_rejected(object);
         let is_kept = |(image, version): (&str, &str)| {
             kept.iter().any(|entry| entry.of == image && entry.name == version)
         };
@@ -198,12 +204,13 @@ impl<'a> RiskAssessor<'a> {
         }
     }
 
-    fn is_rejected_shoot(&self, object: ComparedObject<'a>) -> bool {
+    fn is_rejected(&self, object: ComparedObject<'a>) -> bool {
         let is_rejected = |file| {
-            let name = object.item.object.qualified();
-            self.rejected_shoots.contains(&(file, name))
+            let header = &object.item.object;
+            self.rejected_objects.contains(&(file, header.kind.as_str(), header.qualified()))
         };
-        object.is_shoot() && (is_rejected(Some(object.item.file)) || is_rejected(None))
+        (object.is_shoot() || object.state != ChangeState::Same)
+            && (is_rejected(Some(object.item.file)) || is_rejected(None))
     }
 
     /// Returns the versions that stay in the profile, because their removal is rejected.

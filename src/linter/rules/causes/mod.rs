@@ -9,12 +9,14 @@ use std::sync::Arc;
 
 use crate::analysis::landscape::{DecodedObject, ParsedFile};
 use crate::base::finding::{ErrorType, Finding, FindingCause, Severity, SubjectId};
+use crate::base::model::object::ObjectKind;
 use crate::base::model::path::{FieldPath, PathStep};
 use crate::base::model::spelling::{differs_by_one_typo, near};
 use crate::base::reported::Reported;
 use crate::base::reported::edit_released;
 use crate::base::source::{FileId, Place};
 use crate::linter::rules::capability::misspelled_definition;
+use crate::linter::rules::namespaced::{is_invalid_override, overridden_field};
 use crate::linter::rules::provider::unknown_region;
 use crate::linter::rules::schema::wrong_type;
 use crate::linter::rules::yaml::syntax_error;
@@ -67,9 +69,37 @@ pub(crate) fn link_reported_causes<'f, 's: 'f>(
             }
         }
     }
+    link_to_invalid_overrides(findings, &files);
     link_misspellings(findings);
     link_to_syntax_errors(findings);
     link_inherited(findings);
+}
+
+/// Links the errors of Shoots to the invalid override that they point at. It replaces the parent's
+/// version, which then seems to lack its other fields.
+fn link_to_invalid_overrides(findings: &mut [Reported], files: &Files<'_, '_>) {
+    let find_entry = |place: Place| {
+        let file = files.get(&place.file)?;
+        let entry = find_element_path(file.path_at(place.span.start).steps(), "versions")?;
+        Some((place.file, file.document_at(place.span.start)?.index, entry))
+    };
+    let overrides = findings.iter().filter(|finding| is_invalid_override(finding.rule));
+    let causes: BTreeMap<_, _> = overrides
+        .filter_map(|finding| {
+            let subject = Some(Arc::clone(&finding.subject));
+            Some((find_entry(finding.place)?, FindingCause { subject, ..to_cause(finding) }))
+        })
+        .collect();
+    if causes.is_empty() {
+        return;
+    }
+    for finding in findings {
+        let is_shoot = finding.subject.kind() == ObjectKind::Shoot.as_str();
+        if is_shoot && finding.severity == Severity::Error && finding.cause.is_none() {
+            let mut entries = finding.related.iter().filter_map(|label| find_entry(label.place));
+            finding.cause = entries.find_map(|entry| causes.get(&entry)).cloned();
+        }
+    }
 }
 
 /// Links the findings that point at a misspelled name to the warning about it.
@@ -295,7 +325,7 @@ impl<'f> ObjectErrors<'f> {
 
     fn find_cause(&mut self, index: usize) -> Option<&'f Reported> {
         let finding = self.errors.get(index)?.finding;
-        if let Some(cause) = self.same_field_cause(index) {
+        if let Some(cause) = self.same_field_cause(index).or_else(|| self.derivation_cause(index)) {
             return Some(cause);
         }
         let (_, rows) = CAUSES.iter().find(|(rule, _)| rule.name == finding.rule)?;
@@ -313,6 +343,16 @@ impl<'f> ObjectErrors<'f> {
         let unreadable = self.unreadable.get(&(field, finding.place, finding.rule));
         let unreadable = unreadable.filter(|_| finding.error_type == Some(ErrorType::NotSupported));
         Some(self.errors.get(*missing.or(unreadable)?)?.finding)
+    }
+
+    /// The API server rejects a forbidden field of an override again as the field that it derives from
+    /// it. Finds the first error at that place.
+    fn derivation_cause(&self, index: usize) -> Option<&'f Reported> {
+        let finding = self.errors.get(index)?.finding;
+        let errors = self.by_rule.get(overridden_field::RULE.name)?;
+        let (_, first) = errors.get(errors.partition_point(|(place, _)| *place < finding.place))?;
+        let is_repeated = finding.rule == overridden_field::RULE.name && *first != index;
+        self.errors.get(*first).filter(|_| is_repeated).map(|cause| cause.finding)
     }
 
     /// Returns the closest error of `rule` with the given relation.

@@ -176,6 +176,7 @@ pub(super) static CAUSES: &[(&Rule, &[(&Rule, CauseRelation)])] = &[
         &namespaced::unknown_kubernetes_version::RULE,
         &[(&cloudprofile::malformed_kubernetes_version::RULE, Near)],
     ),
+    (&provider::already_in_parent::RULE, &[(&namespaced::overridden_field::RULE, Labelled)]),
     (
         &provider::ambiguous_artifacts::RULE,
         &[

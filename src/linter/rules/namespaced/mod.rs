@@ -77,6 +77,11 @@ pub(super) static ROLES: &[(RuleRole, &[&Rule])] = &[
     (RuleRole::Unused, &[&override_without_effect::RULE]),
 ];
 
+/// Whether a rule reports an override that has more than the expiration date of a parent's version.
+pub(crate) fn is_invalid_override(rule: &str) -> bool {
+    [overridden_field::RULE.name, changed_override::RULE.name].contains(&rule)
+}
+
 /// Whether a rule reports a failed parent lookup, which ends a request before validation.
 pub(crate) fn is_parent_lookup(rule: &str) -> bool {
     [unsupported_parent_kind::RULE.name, missing_parent_name::RULE.name].contains(&rule)

@@ -14,6 +14,7 @@ use crate::analysis::messages::{format_date, group_by_key, pluralize};
 use crate::base::config::risk::RiskKind;
 use crate::base::finding::Finding;
 use crate::base::model::natural::compare_naturally;
+use crate::base::model::object::ObjectKind;
 use crate::base::model::time::Time;
 use crate::base::sort::StableSort as _;
 use crate::base::source::Place;
@@ -81,7 +82,7 @@ pub(super) fn build_finding<'a>(
     let message = entry.message();
     // Only the new revision can be annotated.
     let effect = &risk.effects[0];
-    let place = locate_effect(effect).or_else(|| risk.edit?.new);
+    let place = locate_effect(effect, risk).or_else(|| risk.edit?.new);
     let finding = Finding {
         anchor: build_anchor(effect),
         ..object_finding("check/risk", risk.object.item, place, message)
@@ -106,7 +107,7 @@ fn describe_risks<'a>(
         return entry;
     };
     entry.text.clone_from(&first.risk.effect);
-    entry.location = context.location(locate_effect(first));
+    entry.location = context.location(locate_effect(first, risks[0]));
     let deadlines = Deadlines::new(context, &effects);
     entry.add_detail("when", deadlines.describe(first));
     entry.add_regions(list_regions(first, &effects), context.expand);
@@ -114,8 +115,8 @@ fn describe_risks<'a>(
     let lines = effects.iter().map(|effect| {
         let ShootRisk { kind, date, effect: text, .. } = effect.risk;
         match deadlines.describe(effect).filter(|_| *date != first.risk.date) {
-            Some(date) => (*kind, format!("{text} ({date})")),
-            None => (*kind, text.clone()),
+            Some(date) => ((*kind, deadlines.is_postponed(effect)), format!("{text} ({date})")),
+            None => ((*kind, false), text.clone()),
         }
     });
     // The first line is the entry's own.
@@ -153,9 +154,15 @@ fn describe_risks<'a>(
 }
 
 /// The line of a changed flavor or provider image is more precise than that of its version.
-fn locate_effect(effect: &RiskEffect<'_>) -> Option<Place> {
+fn locate_effect(effect: &RiskEffect<'_>, risk: &AssessedRisk<'_>) -> Option<Place> {
     let change = effect.changes.first().filter(|_| effect.risk.causing_release().is_none());
-    change.and_then(|change| change.new).or(effect.risk.place)
+    let place = change.and_then(|change| change.new).or(effect.risk.place)?;
+    // The edit of an override is not in the file of the parent's version.
+    let item = risk.object.item;
+    let is_inherited =
+        item.object.kind == ObjectKind::NamespacedCloudProfile && place.file != item.file;
+    let edit = risk.edit.and_then(|edit| edit.new);
+    Some(edit.filter(|edit| is_inherited && edit.file == item.file).unwrap_or(place))
 }
 
 /// A kind of harm, and the profile entry that it concerns.
@@ -175,6 +182,12 @@ impl<'e> Deadlines<'e> {
             dates.entry(risk.date).or_default().extend(&risk.pools);
         }
         Self { context, pools }
+    }
+
+    /// Whether the same harm reaches other Shoots earlier.
+    fn is_postponed(&self, effect: &RiskEffect<'e>) -> bool {
+        let risk = effect.risk;
+        self.pools[&(risk.kind, risk.entries.first())].keys().any(|date| *date < risk.date)
     }
 
     /// Returns the date of an effect, with its Shoots if the same harm reaches others on another date.
@@ -292,16 +305,17 @@ fn add_explanation<'a>(
     entry.details.push(cause);
 }
 
-/// Lists few effects in full, and otherwise one for each kind of risk other than `first`.
+/// Lists few effects in full. Otherwise, lists one for each kind of risk other than `first`, and one of
+/// each kind that is postponed for some Shoots.
 fn add_further_effects(
     entry: &mut ReportEntry,
     first: RiskKind,
-    mut effects: Vec<(RiskKind, String)>,
+    mut effects: Vec<((RiskKind, bool), String)>,
     expand: bool,
 ) {
     let count = effects.len();
     if !expand && count > MAX_EFFECTS {
-        let mut kinds = HashSet::from([first]);
+        let mut kinds = HashSet::from([(first, false)]);
         effects.retain(|(kind, _)| kinds.insert(*kind));
     }
     let omitted = count - effects.len();
