@@ -179,7 +179,8 @@ impl<'a> RiskAssessor<'a> {
                 continue;
             }
             if is_rejected
-                && (change.kind() == ImpactKind::Maintenance
+                && (!object.is_shoot()
+                    || change.kind() == ImpactKind::Maintenance
                     || change.rejection_scope() == Some(RejectionScope::Change))
             {
                 continue;
