@@ -135,7 +135,8 @@ fn write_provider_config(regions: &[String], out: &mut String) {
                 writeln!(out, "        - capabilities: {{{capabilities}}}\n          regions:")
                     .unwrap();
                 for (index, region) in regions.iter().enumerate() {
-                    let ami = format!("ami-{}f{flavor}{index:02}", version.replace('.', ""));
+                    // No ID has the length of a real one, among which the others would stand out.
+                    let ami = format!("ami-{:0>5}f{flavor}{index:02}", version.replace('.', ""));
                     writeln!(out, "          - {{name: {region}, ami: {ami}}}").unwrap();
                 }
             }
