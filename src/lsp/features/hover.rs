@@ -189,9 +189,9 @@ fn describe_symbol<'v>(
             }
             ProfileSymbol::ImageVersion(image, version) => {
                 let names = [&[][..], &[image], &[version]];
-                let both = |result: MappedView<'_>| {
+                let both = |result: &MappedView<'_>| {
                     let artifacts =
-                        table::artifacts(&result, HOVER_OPTIONS).as_ref().map(format_code_block);
+                        table::artifacts(result, HOVER_OPTIONS).as_ref().map(format_code_block);
                     std::iter::once(render_match(result)).chain(artifacts).collect()
                 };
                 run_match(analysis, profile, names, None, both).unwrap_or_default()
@@ -258,8 +258,8 @@ fn describe_users<'u>(
 }
 
 /// Renders the output of `cpcap match`.
-fn render_match(result: MappedView<'_>) -> String {
-    format_code_block(&table::render_text(&result, HOVER_OPTIONS).quiet(true))
+fn render_match(result: &MappedView<'_>) -> String {
+    format_code_block(&table::render_text(result, HOVER_OPTIONS).quiet(true))
 }
 
 /// Runs a `cpcap match` query, limited to `region` if the profile has it.
@@ -268,7 +268,7 @@ fn run_match<'v, T>(
     profile: &EffectiveProfile<'v>,
     [machine_types, images, versions]: [&[&str]; 3],
     region: Option<&str>,
-    render: impl FnOnce(MappedView<'_>) -> T,
+    render: impl FnOnce(&MappedView<'_>) -> T,
 ) -> Option<T> {
     let names = |names: &[&str]| {
         names.iter().map(|name| NamePattern::parse(name)).collect::<Result<_, _>>()
@@ -303,7 +303,7 @@ fn run_match<'v, T>(
     let profile = (profile, &written);
     let mut view = MatchView::new(profile, lookup, resolved, match_query, file);
     let unknown = withhold_answers(&mut view.answers, &matcher, query.version(), &errors);
-    Some(render(MappedView::new(&view).with_unknown(&unknown)))
+    Some(render(&MappedView::new(&view).with_unknown(&unknown)))
 }
 
 /// Describes a capability and, given a value, the machine types that support it.

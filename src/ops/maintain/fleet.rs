@@ -214,7 +214,7 @@ pub(crate) fn build_calendars<'a>(
     validated: &ValidatedProfiles<'a>,
     now: Time,
     range: (Time, Time),
-) -> Vec<Result<VersionCalendar<'a>, UnknownAnswer>> {
+) -> Vec<Result<VersionCalendar<'a>, Box<UnknownAnswer>>> {
     let is_about_profiles = !forecast.report.profiles.is_empty();
     snapshot.visit_profiles(&forecast.list_profiles(snapshot), |effective| {
         let errors = validated.errors_of(effective.item);
@@ -225,7 +225,7 @@ pub(crate) fn build_calendars<'a>(
         match errors.for_calendar(&effective.profile) {
             Some(error) => {
                 let name = effective.name().qualified();
-                Err(UnknownAnswer::new(AnswerKind::Profile, Some(&name), &error))
+                Err(Box::new(UnknownAnswer::new(AnswerKind::Profile, Some(&name), &error)))
             }
             None => Ok(build_calendar(effective, now, range, snapshot.sources)),
         }

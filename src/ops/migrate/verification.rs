@@ -402,6 +402,12 @@ fn find_capability_source(
     if is_corrected { DifferenceCause::Catalog } else { DifferenceCause::Capabilities }
 }
 
+/// Returns the position of each version by its image and number.
+fn index_versions<'t>(matcher: &Matcher<'_, 't>) -> BTreeMap<(&'t str, &'t str), usize> {
+    let entries = matcher.versions().iter().enumerate();
+    entries.map(|(index, entry)| ((*entry.image.name, *entry.version.version()), index)).collect()
+}
+
 /// Compares all combinations. Returns `None` if a side lacks image references, a version or a
 /// machine type.
 pub(super) fn compare_artifacts<'t>(
@@ -419,12 +425,7 @@ pub(super) fn compare_artifacts<'t>(
     if old.machines().len() != new.machines().len() {
         return None;
     }
-    let places: BTreeMap<(&str, &str), usize> = new
-        .versions()
-        .iter()
-        .enumerate()
-        .map(|(index, entry)| ((*entry.image.name, *entry.version.version()), index))
-        .collect();
+    let places = index_versions(&new);
     // The old versions that each new version contains.
     let mut members: HashMap<usize, Vec<(&str, &str)>> = HashMap::new();
     let mut successors = Vec::new();

@@ -134,7 +134,7 @@ pub(crate) fn resolve_fleet<'v, 'a>(
         match snapshot.locate_shoot_profile(item) {
             Ok(profile) => match profile.find_unreadable(IDENTITY_FIELDS) {
                 Some((object, path)) => {
-                    fleet.unanswered.push(UnresolvedShoot::Unread(object, path))
+                    fleet.unanswered.push(UnresolvedShoot::Unread(object, path));
                 }
                 None => located.push((item, profile)),
             },

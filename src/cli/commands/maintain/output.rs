@@ -36,7 +36,7 @@ impl MaintainCommand<'_, '_> {
         for result in build_calendars(self.snapshot, forecast, self.validated, start, range) {
             match result {
                 Ok(calendar) => calendars.push(calendar),
-                Err(unknown) => withheld.push(unknown),
+                Err(unknown) => withheld.push(*unknown),
             }
         }
         let extent = MaintainPageOptions {

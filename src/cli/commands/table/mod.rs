@@ -154,7 +154,7 @@ fn tabulate_landscape<'a>(
             content: if args.format == MatrixFormat::Html {
                 let page =
                     ProfilePage::new(profile, &written, errors, subject, Ok(table), page_options);
-                TableContent::Page(page)
+                TableContent::Page(Box::new(page))
             } else {
                 TableContent::Table(Box::new(table))
             },
@@ -215,7 +215,7 @@ struct ShownTable<'t> {
 
 enum TableContent<'t> {
     Table(Box<ProfileTable<'t>>),
-    Page(ProfilePage<'t>),
+    Page(Box<ProfilePage<'t>>),
 }
 
 fn describe_unchecked_images(table: &ProfileTable<'_>) -> Option<String> {
@@ -259,7 +259,7 @@ fn print_tables(
     for table in shown {
         match table.content {
             TableContent::Table(table) => tables.push(*table),
-            TableContent::Page(page) => pages.push(page),
+            TableContent::Page(page) => pages.push(*page),
         }
     }
     let ascii = args.ascii;

@@ -44,7 +44,7 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
         let mut removals: Vec<_> =
             sources.iter().map(|source| describe_source(source.field)).collect();
         if removals.is_empty() {
-            removals.push(field.to_string());
+            removals.push(field.clone());
         }
         reporter.report(
             FindingBuilder::new(span, rejected.path.field(name), message)
