@@ -94,8 +94,12 @@ fn describe_profiles(snapshot: &Snapshot<'_>, request: MigrationRequest<'_>) -> 
             }
         }
         unaccelerated.extend(list_unaccelerated(own, &index));
-        if let Ok(effective) = snapshot.profile_for(item) {
-            contradicted.extend(list_contradicted(&effective.profile, &index));
+        if !index.catalogs.is_empty()
+            && let Ok(profile) = snapshot.locate_profile(item)
+        {
+            let names =
+                snapshot.with_merged(profile, |merged| list_contradicted(&merged.profile, &index));
+            contradicted.extend(names.into_iter().flatten());
         }
         // These decide whether an image boots.
         for feature in [&GENERATION, &BOOT_MODE] {
@@ -159,9 +163,6 @@ fn list_unaccelerated<'t>(profile: &CloudProfile<'t>, index: &HardwareIndex<'_>)
 
 /// The migration changes no architecture or size, and `--set` overrides the catalog.
 fn list_contradicted<'t>(profile: &CloudProfile<'t>, index: &HardwareIndex<'_>) -> Vec<&'t str> {
-    if index.catalogs.is_empty() {
-        return Vec::new();
-    }
     let matcher = Matcher::new(profile);
     let machines = matcher.machines().iter().filter(|machine| {
         let entry = machine.machine_type;
