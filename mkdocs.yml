@@ -51,8 +51,8 @@ nav:
   - Start:
       - installation.md
       - getting-started.md
+      - troubleshooting.md
       - changelog.md
-      - upgrading.md
   - Validate:
       - linting.md
       - fixes.md
@@ -89,6 +89,7 @@ nav:
       - gardener-releases.md
       - guarantees.md
       - performance.md
+      - upgrading.md
   - Appendix:
       - Gardener behavior:
           - gardener/README.md
@@ -102,6 +103,7 @@ nav:
           - gardener/addons.md
           - gardener/maintenance.md
           - gardener/changes.md
+          - gardener/releases.md
       - Providers:
           - gardener/providers/README.md
           - gardener/providers/alicloud.md

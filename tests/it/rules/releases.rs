@@ -120,7 +120,7 @@ fn the_language_server_uses_the_configured_release() {
 
 #[test]
 fn the_reference_shows_the_table() {
-    let path = root().join("docs/gardener-releases.md");
+    let path = root().join("docs/gardener/releases.md");
     let page = fs::read_to_string(&path).unwrap();
     let header = "| Release | Change |\n";
     let mut expected = format!("{}{header}| --- | --- |\n", page.split_once(header).unwrap().0);
