@@ -4,8 +4,9 @@
 //! standard error and, unless it is zero, its exit code follow. The commands are `cpcap` (with
 //! optional `NAME=value` prefixes and `< FILE`), `cat FILE`, `cp FROM TO`, `rm FILE`, `cd DIR` and
 //! `git`. A block opened with a file name, such as `yaml profile.yaml`, creates that file.
-//! `replace FILE OLD NEW` replaces every occurrence of a text, and `generate-profile FILE` writes a
-//! profile of real size.
+//! `replace FILE OLD NEW` replaces every occurrence of a text, in which `\n` is a line break.
+//! `generate-profile FILE` writes a profile of real size, and `bad-example RULE` writes the files of
+//! the bad example on a rule's page.
 //! cpcap runs in this process, with the clock at 2026-11-27. `COLUMNS=80` sets the width of its
 //! terminal.
 
@@ -14,6 +15,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use crate::full_size::generate_profile;
+use crate::rule_pages::write_bad_example;
 use crate::support::{Dir, compare_golden, files_below, git, root, run_at};
 
 /// Runs a `case.md` in a copy of its directory.
@@ -93,11 +95,16 @@ fn execute(command: &str, cwd: &mut PathBuf) -> String {
         ["cpcap", args @ ..] => return cpcap(cwd, args, "", &env),
         ["git", args @ ..] => return git(cwd, args),
         ["cat", file] => return read(file),
-        ["cp", from, to] => fs::write(cwd.join(to), read(from)).expect(command),
-        ["replace", file, old, new] => {
-            assert!(read(file).contains(old), "nothing to replace: {command}");
-            fs::write(cwd.join(file), read(file).replace(old, new)).expect(command);
+        ["cp", from, to] => {
+            fs::create_dir_all(cwd.join(to).parent().unwrap()).expect(command);
+            fs::write(cwd.join(to), read(from)).expect(command);
         }
+        ["replace", file, old, new] => {
+            let [old, new] = [old, new].map(|text| text.replace("\\n", "\n"));
+            assert!(read(file).contains(&old), "nothing to replace: {command}");
+            fs::write(cwd.join(file), read(file).replace(&old, &new)).expect(command);
+        }
+        ["bad-example", rule] => write_bad_example(rule, cwd),
         ["generate-profile", file] => fs::write(cwd.join(file), generate_profile()).expect(command),
         ["rm", file] => fs::remove_file(cwd.join(file)).expect(command),
         ["cd", path] => *cwd = cwd.join(path).canonicalize().expect(command),

@@ -29,6 +29,18 @@ pub fn run_rule_page(path: &Path) -> Result<(), String> {
     Ok(())
 }
 
+/// Writes the YAML files that precede the good example on a rule's page.
+pub fn write_bad_example(rule: &str, directory: &Path) {
+    let page = fs::read_to_string(root().join(format!("docs/rules/{rule}.md"))).expect(rule);
+    let (bad, _) = page.split_once("\n## Good").expect(rule);
+    for block in bad.split("```yaml").skip(1) {
+        let (name, rest) = block.split_once('\n').unwrap();
+        let (contents, _) = rest.split_once("```").unwrap();
+        let name = name.strip_prefix(' ').unwrap_or("bad.yaml");
+        fs::write(directory.join(name), contents).unwrap();
+    }
+}
+
 /// A page with regenerated console blocks, and the results of its examples.
 struct Played {
     text: String,

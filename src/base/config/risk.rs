@@ -53,13 +53,13 @@ risk_kinds! {
         "Give each architecture its own image reference in `providerConfig`.";
     CapabilityOmitted = 23, "capabilityOmitted",
         "Maintenance moves a pool to a flavor that it gets only because the flavor omits a capability.",
-        "State the capability in every flavor of the version, also in `providerConfig`. If the image supports all values, list them.";
+        "State the capability in every flavor of the version, also in `providerConfig`. If the image supports all values, list them, and remove the flavors that it replaces.";
     MaintenanceFails = 4, "maintenanceFails",
         "A maintenance window fails to update the Shoot.",
-        "Remove the obstacle from the Shoot before the update is due. `cpcap maintain` shows each window.";
+        "Remove the obstacle from the Shoot or the profile before the update is due. `cpcap maintain` shows each window.";
     NoUpgradePath = 5, "noUpgradePath",
         "A version in use expires, and there is no version to upgrade to.",
-        "Add a version that maintenance can upgrade to, or postpone the expiration date.";
+        "Add a version that maintenance can upgrade to. Until there is one, remove the expiration date: a later date only delays the failure.";
     ConsecutiveUpgrades = 6, "consecutiveUpgrades",
         "Maintenance forces two minor upgrades of Kubernetes in consecutive windows.",
         "Let each minor version expire well after the one before it.";
@@ -68,7 +68,7 @@ risk_kinds! {
         "Choose an expiration date that gives the owners more notice than `check.forced-upgrade-days`.";
     VariantChanged = 8, "variantChanged",
         "Maintenance moves a pool to an image version for other hardware, such as a `-gen2` variant.",
-        "Release every variant of the version together, or replace the suffixes with capabilities (`cpcap migrate`).";
+        "Maintenance selects the highest version, whatever its suffix. Release one version without a suffix, with a flavor for each variant; `cpcap migrate --capability` defines the capability, and `--set` assigns it to machine types. Alternatively, give each variant its own image name. Until then, classify the new versions as `preview`.";
     FlavorDowngraded = 22, "flavorDowngraded",
         "Maintenance moves a pool to a less preferred flavor, such as from gen2 to gen1, or without accelerated networking.",
         "Give the new version the flavors of its predecessor, or classify it as `preview` until they exist.";

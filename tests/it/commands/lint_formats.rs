@@ -6,6 +6,7 @@ use crate::common::{Dir, formats, formats_but, golden};
 use serde_json::Value;
 
 const AWKWARD: &str = include_str!("../../../testdata/fixtures/report/awkward.yaml");
+const ONE_NOTE: &str = include_str!("../../../testdata/fixtures/report/one-note.yaml");
 const VALID: &str = include_str!("../../../testdata/examples/valid.yaml");
 const PROFILE: &str = include_str!("../../../testdata/examples/profile.yaml");
 
@@ -13,11 +14,11 @@ fn json(text: &str) -> Value {
     serde_json::from_str(text).unwrap()
 }
 
-/// Lints manifests with special characters, together with one clean file.
+/// Lints manifests with special characters, together with a valid file that has a note.
 fn printed(format: &str) -> String {
     let dir = Dir::with(&[
         ("a%,:ü.yaml", AWKWARD),
-        ("valid.yaml", VALID),
+        ("valid.yaml", ONE_NOTE),
         ("broken.yaml", "kind: Shoot\na: b: c\n"),
         ("none.yaml", "kind: Secret\n"),
     ]);

@@ -47,3 +47,17 @@ fn pages_start_with_the_rule_name_and_summary() {
         assert_eq!(paragraph.collect::<Vec<_>>().join(" "), rule.summary, "{}", rule.name);
     }
 }
+
+#[test]
+fn a_transcript_follows_the_advice_of_each_rule_and_risk() {
+    let rules = cpcap::check::rules::all().filter_map(|rule| {
+        let (group, _) = rule.name.split_once('/')?;
+        ["capability", "selection", "namespaced"].contains(&group).then_some((group, rule.name))
+    });
+    let risks = cpcap::base::config::file::RISK_NAMES.iter().map(|name| ("risks", *name));
+    for (case, name) in rules.chain(risks) {
+        let path = format!("testdata/cases/advice/{case}/case.md");
+        let transcript = std::fs::read_to_string(crate::common::root().join(&path)).unwrap();
+        assert!(transcript.contains(&format!("\n## {name}\n")), "{path} has no section for {name}");
+    }
+}

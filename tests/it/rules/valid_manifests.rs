@@ -5,6 +5,7 @@ use std::fmt::Write as _;
 use crate::common::{Dir, formats};
 use serde_json::Value;
 
+const ONE_NOTE: &str = include_str!("../../../testdata/fixtures/report/one-note.yaml");
 const VALID: &str = include_str!("../../../testdata/examples/valid.yaml");
 const CHILD: &str = include_str!("../../../testdata/examples/namespaced.yaml");
 
@@ -66,10 +67,7 @@ fn valid_files_print_one_line() {
     }
     assert!(dir.run(&["lint"]).stdout.contains(" notes not shown (--level note shows them)"));
     let one = Dir::with(&[("valid.yaml", VALID)]).run(&["lint"]).stdout;
-    assert_eq!(
-        one,
-        "no findings in 1 file, 1 document; 1 note not shown (--level note shows it)\n"
-    );
+    assert_eq!(one, "no findings in 1 file, 1 document\n");
 }
 
 /// The findings by severity, in JSON.
@@ -107,12 +105,12 @@ fn counts(dir: &Dir, args: &[&str]) -> [usize; 3] {
 fn the_level_applies_to_every_format() {
     // An unclassified second version is a warning, a list of all values a note, a missing type an
     // error.
-    let wrong = VALID
+    let wrong = ONE_NOTE
         .replace(
             "    - version: 1.36.0\n",
             "    - version: 1.36.1\n      classification: supported\n    - version: 1.36.0\n",
         )
-        .replace("  type: local\n", "  typ: local\n");
+        .replace("  type: example\n", "  typ: example\n");
     let dir = Dir::with(&[("valid.yaml", &wrong)]);
     let [errors, warnings, notes] = counts(&dir, &["--level", "note"]);
     assert!(errors > 0 && warnings > 0 && notes > 0, "{errors} {warnings} {notes}");
@@ -161,11 +159,11 @@ fn the_level_applies_to_every_format() {
 
 #[test]
 fn baselines_and_fixes_cover_only_visible_findings() {
-    let dir = Dir::with(&[("valid.yaml", VALID)]);
+    let dir = Dir::with(&[("valid.yaml", ONE_NOTE)]);
     assert_eq!(dir.run(&["lint", "--fix", "--unsafe-fixes"]).exit.code(), 0);
     assert_eq!(
         std::fs::read_to_string(dir.path().join("valid.yaml")).unwrap(),
-        VALID,
+        ONE_NOTE,
         "a note that nobody sees changes nothing"
     );
     assert!(

@@ -36,8 +36,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             .error(ErrorType::Forbidden)
             .needs("spec.machineCapabilities")
             .help(
-                "define every capability in `spec.machineCapabilities`, or use the legacy \
-                 `architecture` field",
+                "define `architecture` and every other capability in `spec.machineCapabilities`, \
+                 or replace `capabilities` with the legacy `architecture` field",
             ),
         );
     });

@@ -62,8 +62,9 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 .value(listed.join(", "))
                 .also(flavors, "the version's architectures come from here")
                 .help(
-                    "remove the legacy `architectures` field, which the API server derives from \
-                     the flavors, or add the missing flavor",
+                    "add the missing flavor. If the version has no image for that architecture, \
+                     remove the legacy `architectures` field, which the API server derives from \
+                     the flavors",
                 ),
         );
     });

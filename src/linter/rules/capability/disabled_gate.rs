@@ -32,8 +32,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         .help(
             "enable the gate on gardener-apiserver (the default since Gardener 1.146), and tell \
              cpcap with `--feature-gate CloudProfileCapabilities=true` or `--gardener-version`. \
-             Without the gate, remove `machineCapabilities` and use `architectures` on image \
-             versions and `architecture` on machine types",
+             Without the gate, remove `machineCapabilities`, and replace `capabilityFlavors` with \
+             `architectures` and `capabilities` with `architecture`",
         ),
     );
 }

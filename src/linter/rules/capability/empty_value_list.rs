@@ -60,19 +60,28 @@ fn check_capabilities<'a, 't: 'a>(
         }
         let defined_values =
             messages::quoted_list(definition.values.iter().map(|value| value.value));
+        // Omitting the architecture, or listing several, causes another finding.
+        let needs_one_value = name == ARCHITECTURE && definition.values.len() > 1;
+        let help = if needs_one_value {
+            format!("list exactly one of {defined_values}")
+        } else {
+            format!(
+                "list at least one of {defined_values}, or omit the capability to support all \
+                 values"
+            )
+        };
         let report = FindingBuilder::new(
             capability.values.span,
             path,
             format!("the value list of {} is empty, so {consequence}", messages::quoted(name)),
         )
         .also(definition.values_at, "defined values")
-        .help(format!(
-            "list at least one of {defined_values}, or omit the capability to support all values"
-        ));
+        .help(help);
         // Do not remove the map's only entry.
         let tree = &view.item.document.tree;
         let text = view.item.text;
-        let edit = remove_entry_at(tree, text, capability.name.span).filter(|_| several);
+        let edit = remove_entry_at(tree, text, capability.name.span)
+            .filter(|_| several && !needs_one_value);
         let title =
             format!("leave {} out, which supports all of its values", messages::quoted(name));
         reporter.report(report.maybe_unsafe_fix(title, edit));

@@ -38,8 +38,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             .error(ErrorType::Forbidden)
             .needs("spec.machineCapabilities")
             .help(
-                "define every capability in `spec.machineCapabilities`, or use the legacy \
-                 `architectures` field",
+                "define `architecture` and every other capability in `spec.machineCapabilities`, \
+                 or replace `capabilityFlavors` with the legacy `architectures` field",
             ),
         );
     });

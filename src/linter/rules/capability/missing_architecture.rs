@@ -33,14 +33,14 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         Some(definition) => edit::add_name_fix(
             report
                 .also(definition.name.span, "a similar name")
-                .help(format!("rename `{}` to `architecture`", *definition.name)),
+                .help(format!("rename `{}` to `architecture` everywhere", *definition.name)),
             view.item.text,
             definition.name,
             Some(ARCHITECTURE),
         ),
         None => report.help(
-            "add an entry with `name: architecture`, and set its `values` to `[amd64]`, `[arm64]` \
-             or `[amd64, arm64]`",
+            "add an entry with `name: architecture` and `values: [amd64]` or `values: [arm64]`. If \
+             you list both values, also set one of them on every flavor and machine type",
         ),
     };
     reporter.report(depend_on_unnamed_definition(report, view));

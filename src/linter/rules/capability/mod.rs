@@ -25,6 +25,7 @@ pub(super) mod unregistered_value;
 pub(super) mod unsupported_architecture;
 pub(super) mod unsupported_legacy_architecture;
 
+use crate::base::config::Settings;
 use crate::gardener::capability::worker::{self, WorkerCapability};
 use crate::linter::rules::{FieldDependencies, FindingBuilder, ProfileView, paths};
 
@@ -68,6 +69,18 @@ fn worker_capability(view: &ProfileView<'_>, name: &str) -> Option<&'static Work
                 || worker::worker_capability(name, provider_type).is_some())
     });
     known.filter(|_| view.settings.preview.worker_capabilities)
+}
+
+/// Returns the help for a worker capability that is used while the preview is disabled.
+pub(super) fn suggest_worker_preview(name: &str, settings: &Settings) -> Option<String> {
+    let is_proposed = worker::WORKER_CAPABILITIES.iter().any(|known| known.name == name);
+    (is_proposed && !settings.preview.worker_capabilities).then(|| {
+        format!(
+            "`{name}` is a worker capability, which GEP-54 proposes and Gardener does not support \
+             yet. Remove it, or validate the proposal with `cpcap lint --preview \
+             worker-capabilities`"
+        )
+    })
 }
 
 /// The worker capabilities that flavors and machine types may use; none without the preview.

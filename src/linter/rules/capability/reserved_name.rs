@@ -6,7 +6,8 @@ use crate::base::release::Behavior;
 use crate::base::source::Span;
 use crate::base::yaml::NodeId;
 use crate::edit::replace_name;
-use crate::gardener::capability::RESERVED_PREFIX as PREFIX;
+use crate::gardener::capability::{RESERVED_PREFIX as PREFIX, worker};
+use crate::linter::rules::capability::worker_capability;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, edit, paths, walk};
 
 rule! {
@@ -40,16 +41,27 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         )
         .error(ErrorType::Forbidden)
         .value(*name);
+        // Renaming would turn a worker capability into one that worker pools cannot request.
+        if worker_capability(view, *name).is_some() {
+            reporter.report(report.help("remove the definition: worker capabilities are built in"));
+            continue;
+        }
         let is_available = view.vocabulary.get(unprefixed).is_none();
-        report = if unprefixed.is_empty() || !is_available {
-            report
-                .help("rename it here, in flavors and machine types, and in `spec.providerConfig`")
+        let mut help = if unprefixed.is_empty() || !is_available {
+            "rename it here, in flavors and machine types, and in `spec.providerConfig`".to_owned()
         } else {
-            report.help(format!(
+            format!(
                 "rename it to `{unprefixed}` everywhere: here, in flavors and machine types, and \
                  in `spec.providerConfig`"
-            ))
+            )
         };
+        if worker::worker_capability(*name, *view.profile.provider_type).is_some() {
+            help.push_str(
+                ". If you mean the worker capability that GEP-54 proposes, remove the definition \
+                 and run `cpcap lint --preview worker-capabilities`",
+            );
+        }
+        report = report.help(help);
         // One fix is enough where the name is defined several times.
         let edits = places
             .remove(*name)

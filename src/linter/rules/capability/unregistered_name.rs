@@ -1,11 +1,12 @@
 use crate::base::finding::ErrorType;
 use crate::base::model::cloudprofile::Capability;
 use crate::base::model::path::Path;
+use crate::base::release::Behavior;
 use crate::edit::replace_name;
 use crate::gardener::capability::RESERVED_PREFIX;
 use crate::linter::rules::capability::misspelled_definition::Misspellings;
 use crate::linter::rules::capability::{
-    depend_on_unnamed_definition, worker_capability, worker_names,
+    depend_on_unnamed_definition, suggest_worker_preview, worker_capability, worker_names,
 };
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
 
@@ -54,6 +55,10 @@ fn check_capabilities(
             reporter.report(misspelling.explain(report));
             continue;
         }
+        if let Some(help) = suggest_worker_preview(*name, view.settings) {
+            reporter.report(report.help(help));
+            continue;
+        }
         // Do not suggest a name that would create a duplicate key.
         let is_listed = |near: &str| capabilities.iter().any(|capability| *capability.name == near);
         let near = messages::closest_unused_match(*name, view.vocabulary.names(), is_listed);
@@ -75,6 +80,13 @@ fn check_capabilities(
                 messages::did_you_mean(near),
                 messages::quoted_list(worker_capabilities.into_iter())
             );
+        } else if name.starts_with(RESERVED_PREFIX)
+            && view.item.release().has(Behavior::ReservedCapabilityPrefix)
+        {
+            help.push_str(&format!(
+                ". To define another one, choose a name without the reserved prefix \
+                 `{RESERVED_PREFIX}`"
+            ));
         }
         let mut report = report
             .also(view.profile.machine_capabilities.span, "the capabilities are defined here")

@@ -4,10 +4,12 @@ use crate::base::finding::ErrorType;
 use crate::base::model::cloudprofile::Capability;
 use crate::base::model::cursor::Spanned;
 use crate::base::model::path::Path;
-use crate::gardener::capability::Definition;
+use crate::gardener::capability::{ARCHITECTURE, Definition};
 use crate::linter::rules::capability::misspelled_definition::Misspellings;
-use crate::linter::rules::capability::worker_capability;
-use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, edit, messages, walk};
+use crate::linter::rules::capability::{architecture, worker_capability};
+use crate::linter::rules::{
+    FindingBuilder, ProfileView, Reporter, ValidatedPart, edit, messages, walk,
+};
 
 rule! {
     name: "capability/unregistered-value",
@@ -100,7 +102,12 @@ fn report(
 ) -> FindingBuilder {
     let name = messages::quoted(*definition.name);
     let known = || definition.values.iter().map(|value| value.value);
-    let near = messages::closest_unused_match(value.value, known(), |near| listed.contains(near));
+    let is_unsupported = *definition.name == ARCHITECTURE && !architecture::is_known(value.value);
+    let alias = architecture::suggest_architecture(value.value)
+        .filter(|alias| is_unsupported && definition.has(alias) && !listed.contains(alias));
+    let near = alias.or_else(|| {
+        messages::closest_unused_match(value.value, known(), |near| listed.contains(near))
+    });
     let message =
         format!("Unsupported value: {}: capability {name} does not define this value", value.value);
     let report = FindingBuilder::new(value.span, path, message)
@@ -112,9 +119,17 @@ fn report(
     let help = if definition.values.is_empty() {
         format!("the definition of {name} lists no value")
     } else {
+        // Defining another spelling of a value would separate flavors from their machine types.
+        let is_respelled = known().any(|known| known.eq_ignore_ascii_case(value.value));
+        let addition = if is_unsupported || is_respelled {
+            ""
+        } else if matches!(view.part, ValidatedPart::CloudProfile) {
+            ". To use another value, add it to `spec.machineCapabilities`"
+        } else {
+            ". To use another value, add it to the parent's `spec.machineCapabilities`"
+        };
         format!(
-            "{}the values of {name} are {}. To use another value, add it to \
-             `spec.machineCapabilities`",
+            "{}the values of {name} are {}{addition}",
             messages::did_you_mean(near),
             messages::quoted_unique_list(known())
         )

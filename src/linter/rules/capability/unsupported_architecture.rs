@@ -26,7 +26,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             .error(ErrorType::Invalid)
             .value(value.value)
             .help(format!(
-                "{}the architectures are `amd64` and `arm64`",
+                "{}the architectures are `amd64` and `arm64`. Replace the value here, in flavors \
+                 and machine types, and in `spec.providerConfig`",
                 messages::did_you_mean(near)
             ));
         reporter.report(edit::add_name_fix(report, view.item.text, *value, near));

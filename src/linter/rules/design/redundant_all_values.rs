@@ -33,10 +33,12 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     if view.vocabulary.is_empty() {
         return;
     }
+    let restricted = find_restricted(view);
     let mut by_image: BTreeMap<&str, RedundantLists<'_>> = BTreeMap::new();
     walk::image_versions(view.profile, |path, image, version| {
         for (k, flavor) in version.capability_flavors.iter().enumerate() {
-            let redundant = find_redundant(view.vocabulary, flavor);
+            let mut redundant = find_redundant(view.vocabulary, flavor);
+            redundant.retain(|capability| !restricted.contains(&(image, *capability.name)));
             // Choose by name, so that the finding does not depend on key order.
             let Some(first) = redundant.iter().min_by_key(|capability| *capability.name) else {
                 continue;
@@ -70,23 +72,40 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     }
 }
 
+/// Returns each image with the capabilities that one of its flavors restricts. There, a complete list
+/// is deliberate, and `check` reports an omission as the risk `capabilityOmitted`.
+fn find_restricted<'t>(view: &ProfileView<'t>) -> HashSet<(&'t str, &'t str)> {
+    let mut restricted = HashSet::new();
+    walk::image_versions(view.profile, |_, image, version| {
+        for flavor in version.capability_flavors.iter() {
+            for capability in flavor.capabilities.iter() {
+                if !has_all_values(view.vocabulary, capability) {
+                    restricted.insert((image, *capability.name));
+                }
+            }
+        }
+    });
+    restricted
+}
+
 /// Returns the capabilities that could be omitted. The architecture is deliberately excluded.
 fn find_redundant<'a, 't>(
     vocabulary: &Vocabulary<'t>,
     flavor: &'a Flavor<'t>,
 ) -> Vec<&'a Capability<'t>> {
-    let has_all_values = |capability: &&Capability<'t>| {
-        let Some(definition) =
-            vocabulary.get(*capability.name).filter(|definition| *definition.name != ARCHITECTURE)
-        else {
-            return false;
-        };
-        let listed: HashSet<&str> = capability.values.iter().map(|value| value.value).collect();
-        // `design/single-value-capability` reports definitions with one value.
+    let is_redundant = |capability: &&Capability<'t>| {
+        *capability.name != ARCHITECTURE && has_all_values(vocabulary, capability)
+    };
+    flavor.capabilities.iter().filter(is_redundant).collect()
+}
+
+fn has_all_values(vocabulary: &Vocabulary<'_>, capability: &Capability<'_>) -> bool {
+    let listed: HashSet<&str> = capability.values.iter().map(|value| value.value).collect();
+    // `design/single-value-capability` reports definitions with one value.
+    vocabulary.get(*capability.name).is_some_and(|definition| {
         definition.values.len() > 1
             && definition.values.iter().all(|value| listed.contains(value.value))
-    };
-    flavor.capabilities.iter().filter(has_all_values).collect()
+    })
 }
 
 fn report(view: &ProfileView<'_>, image: &str, redundancy: RedundantLists<'_>) -> FindingBuilder {

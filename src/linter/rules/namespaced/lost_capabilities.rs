@@ -57,8 +57,8 @@ fn check<'t>(view: &AdmissionView<'t>, reporter: &mut Reporter<'_>) {
             "the parent has no `machineCapabilities`",
         )
         .help(format!(
-            "define the capabilities in `spec.machineCapabilities` of {parent} first, or use \
-             only `architectures` and `architecture` here"
+            "define `architecture` and these capabilities in `spec.machineCapabilities` of \
+             {parent} first, or use only `architectures` and `architecture` here"
         )),
     );
 }

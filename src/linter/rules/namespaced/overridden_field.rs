@@ -50,8 +50,14 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
             FindingBuilder::new(span, rejected.path.field(name), message)
                 .error(ErrorType::Forbidden)
                 .help(format!(
-                    "remove {}, or choose a version that the parent does not have",
-                    removals.join(" and ")
+                    "remove {}. To set other fields, add a version that the parent does not have, \
+                     with its own `cri` and `{}`",
+                    removals.join(" and "),
+                    if family.parent.vocabulary.is_empty() {
+                        "architectures"
+                    } else {
+                        "capabilityFlavors"
+                    }
                 )),
         );
     }

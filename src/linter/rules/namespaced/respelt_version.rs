@@ -44,7 +44,8 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
                     .value(*version)
                     .also(parent_version.span, "the parent's spelling")
                     .help(format!(
-                        "write {} to override the parent's version, or use another version number",
+                        "to override the parent's version, write {} and set only `expirationDate`. \
+                         To add a version, use another version number",
                         messages::quoted(**parent_version)
                     )),
             );

@@ -40,8 +40,8 @@ pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
         ),
         None => report("`spec.machineCapabilities`")
             .help(format!(
-                "define every capability in `spec.machineCapabilities`, or write {legacy} \
-                 directly on the version"
+                "define `architecture` and every other capability in `spec.machineCapabilities`, \
+                 or write {legacy} directly on the version"
             ))
             .needs("spec.machineCapabilities"),
     })

@@ -4,6 +4,7 @@ use crate::base::message::Message;
 use crate::base::model::cursor::Spanned;
 use crate::gardener::capability::declared_values;
 use crate::gardener::provider::fault::WebhookErrorKind;
+use crate::linter::rules::capability::suggest_worker_preview;
 use crate::linter::rules::{FindingBuilder, edit, messages};
 
 use super::error_context::ErrorContext;
@@ -45,6 +46,9 @@ fn report_capability(context: &ErrorContext<'_, '_>, name: &str) -> FindingBuild
     );
     if let Some(misspelling) = context.index().misspellings.find(None, name) {
         return misspelling.explain(context.report(message).value(name));
+    }
+    if let Some(help) = suggest_worker_preview(name, context.view.settings) {
+        return context.report(message).value(name).help(help);
     }
     let mut report = context.report(message).value(name).help(format!(
         "{}the defined capabilities are {}",

@@ -71,8 +71,8 @@ fn report(
         names::format_versions(versions),
     );
     ties::report_tie(view, version, group, machine, message).summary(summary).help(
-        "add the capability that distinguishes the provider images (define it in \
-         `spec.machineCapabilities` if needed), or keep only one flavor. Reordering the flavors \
-         does not help",
+        "set the capability that distinguishes the provider images on these flavors and on the \
+         machine types that need one of them (define it in `spec.machineCapabilities` if needed), \
+         or keep only one flavor. Reordering the flavors does not help",
     )
 }

@@ -192,12 +192,12 @@ fn suggest_remedy(
     let mut machines = matcher.machines().iter().filter(|machine| machine.is_usable());
     match machines.find(|machine| versions.iter().any(|version| serves(machine, *version))) {
         Some(machine) => format!(
-            "set `spec.bastion.machineType` to a compatible machine type such as {}, or add a \
+            "set `spec.bastion.machineType.name` to a compatible machine type such as {}, or add a \
              compatible supported version",
             messages::quoted(*machine.machine_type.name)
         ),
         None if bastion.machine.is_none() => {
-            "set `spec.bastion.machineType`. Gardener uses that machine type even if it has \
+            "set `spec.bastion.machineType.name`. Gardener uses that machine type even if it has \
              `usable: false`"
                 .to_owned()
         }

@@ -60,7 +60,8 @@ fn report_capability(definition: &Definition<'_>, path: &Path<'_>) -> FindingBui
         .value(*definition.name)
         .help(format!(
             "set {name} on the machine types that support only some of its values ({}). If every \
-             machine type supports all values, remove the capability from the flavors",
+             machine type supports all values, remove the flavors that are never selected, and \
+             then the capability",
             messages::quoted_list(definition.values.iter().map(|value| value.value))
         ))
 }
@@ -74,7 +75,7 @@ fn describe_values(capability: &str, values: &str, several: bool) -> (String, St
     );
     let help = format!(
         "list {them} on the machine types that support {them}, or remove {them} from the flavors \
-         and the definition"
+         and the definition. Of flavors that become identical, keep only one"
     );
     (message, help)
 }

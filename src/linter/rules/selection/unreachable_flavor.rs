@@ -3,6 +3,7 @@ use std::collections::BTreeMap;
 use crate::base::finding::Severity;
 use crate::base::message::Message;
 use crate::base::sort::StableSort as _;
+use crate::gardener::capability::{Bit, CapabilityRow, SelectionOutcome};
 use crate::gardener::matching::{IndexedMachineType, ValuesOrigin};
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages};
 
@@ -21,8 +22,9 @@ rule! {
     check: Effective(check),
 }
 
-const REMOVE_OR_RESTRICT: &str = "remove the unused flavor and its `providerConfig` entry. To use \
-    this flavor instead, restrict the preferred flavor so that it matches fewer machine types";
+/// Comes last in the help, because worker pools may depend on the flavor.
+const REMOVE: &str = "Remove the flavor and its `providerConfig` entry only if no machine type \
+    should get it";
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let Some(classes) = ProfileClasses::without_workers(view) else {
@@ -154,9 +156,9 @@ fn report_incompatible(
     classes.label_definition(report.also(clash.machine.span, label), clash.capability)
 }
 
-fn report_never_preferred(
-    classes: &ProfileClasses<'_>,
-    first: UnselectedFlavor<'_>,
+fn report_never_preferred<'a>(
+    classes: &ProfileClasses<'a>,
+    first: UnselectedFlavor<'a>,
     unselected: &[UnselectedFlavor<'_>],
 ) -> FindingBuilder {
     let UnselectedFlavor { version, flavor, winner } = first;
@@ -182,7 +184,7 @@ fn report_never_preferred(
         names::format_flavor(classes.matcher, version, winner),
     ));
     let help = suggest_omitted_value(classes, first, deciding.map(|bit| bit.capability))
-        .unwrap_or_else(|| REMOVE_OR_RESTRICT.to_owned());
+        .unwrap_or_else(|| format!("{}. {REMOVE}", suggest_selection(classes, first, deciding)));
     let mut report = names::report_flavor(version, flavor, message)
         .also(names::flavor_span(version, winner), "this flavor is preferred")
         .help(help);
@@ -199,6 +201,77 @@ fn report_never_preferred(
         report = report.also(definition.values_at, "the order of preference is defined here");
     }
     report
+}
+
+/// Returns the advice that makes some machine type select the unused flavor. `deciding` is the value
+/// by which the preferred flavor wins.
+fn suggest_selection<'a>(
+    classes: &ProfileClasses<'a>,
+    unused: UnselectedFlavor<'a>,
+    deciding: Option<Bit<'a>>,
+) -> String {
+    let layout = classes.matcher.layout();
+    let flavors = &unused.version.flavors;
+    let own = &flavors[unused.flavor];
+    let preferred = &flavors[unused.winner.unwrap_or_default()];
+    let Some(exclusive) = layout.deciding(own, preferred) else {
+        return "restrict the preferred flavor, and the machine types if necessary, so that some \
+                machine type matches only this flavor"
+            .to_owned();
+    };
+    let capability = messages::quoted(exclusive.capability);
+    let value = messages::quoted(exclusive.value);
+    let restriction =
+        format!("set {capability} to {value} on the machine types that need this flavor");
+    // A NamespacedCloudProfile cannot change its parent's order.
+    let definition = classes.matcher.vocabulary().get(exclusive.capability);
+    let is_editable = definition.is_some_and(|definition| !definition.values_at.is_elsewhere());
+    match deciding.filter(|deciding| deciding.capability == exclusive.capability) {
+        Some(deciding)
+            if is_editable && is_fixed_by_order(classes, unused, exclusive, deciding) =>
+        {
+            format!(
+                "list {value} before {} in `spec.machineCapabilities`, or {restriction}",
+                messages::quoted(deciding.value)
+            )
+        }
+        _ => restriction,
+    }
+}
+
+/// Whether moving the value `promoted` before `demoted` gets the unused flavor selected, without
+/// leaving another flavor of the version unused instead.
+fn is_fixed_by_order<'a>(
+    classes: &ProfileClasses<'a>,
+    unused: UnselectedFlavor<'a>,
+    promoted: Bit<'a>,
+    demoted: Bit<'a>,
+) -> bool {
+    let layout = classes.matcher.layout();
+    let mut order: Vec<_> = layout.bits().collect();
+    let find = |wanted| order.iter().position(|(_, bit)| *bit == wanted);
+    let Some((start, end)) = find(demoted).zip(find(promoted)).filter(|(start, end)| start < end)
+    else {
+        return false;
+    };
+    order[start..=end].rotate_right(1);
+    let flavors = &unused.version.flavors;
+    let rank = |row: &CapabilityRow<'_>| -> Vec<bool> {
+        order.iter().map(|(position, _)| row.has(*position)).collect()
+    };
+    let ranks: Vec<_> = flavors.iter().map(rank).collect();
+    let mut required = vec![unused.flavor];
+    let mut selected = Vec::new();
+    for machine in classes.machines() {
+        let answer = classes.matcher.answer_of_classes(machine.id, unused.version.class);
+        if let SelectionOutcome::One(flavor) = answer.selected {
+            required.push(flavor);
+        }
+        let compatible = (0..flavors.len())
+            .filter(|index| classes.is_compatible(machine.first, &flavors[*index]));
+        selected.extend(compatible.max_by_key(|index| &ranks[*index]));
+    }
+    required.iter().all(|flavor| selected.contains(flavor))
 }
 
 /// Returns the advice for a preferred flavor that omits a capability that the unused one restricts.

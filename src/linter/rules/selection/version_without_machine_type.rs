@@ -98,7 +98,7 @@ fn report(
                 if versions.len() == 1 { "it" } else { "them" }
             ),
             "add the intended machine types, correct the version's flavors, or remove the version \
-             and its entry in `providerConfig`",
+             and its entry in `providerConfig`. Remove an image together with its last version",
         ),
         Some(machine) => (
             format!(

@@ -1,0 +1,2 @@
+check:
+  protect: {purposes: [production], exposure: true}
