@@ -8,6 +8,7 @@ mod destination;
 mod edits;
 mod fixes;
 mod help;
+mod hints;
 mod plugin;
 mod problems;
 mod shoot_selection;
@@ -17,7 +18,6 @@ mod terminal_guard;
 use std::ffi::OsString;
 use std::process::ExitCode;
 
-use clap::error::{ContextKind, ContextValue};
 use clap::{CommandFactory, FromArgMatches};
 
 pub use crate::host::io::{Exit, Io};
@@ -68,7 +68,7 @@ fn parse_and_dispatch(args: &[OsString], io: &mut Io<'_>, plugin: bool) -> Exit 
     let (cli, matches) =
         match parsed.and_then(|matches| Ok((Cli::from_arg_matches(&matches)?, matches))) {
             Ok(parsed) => parsed,
-            Err(error) => return print_help_or_usage_error(error, io, plugin),
+            Err(error) => return print_help_or_usage_error(error, args, io, plugin),
         };
     if let Some((name, options)) = matches.subcommand()
         && io.stderr_terminal
@@ -85,16 +85,13 @@ fn parse_and_dispatch(args: &[OsString], io: &mut Io<'_>, plugin: bool) -> Exit 
 }
 
 /// Prints a clap "error", which may also be the requested help or version.
-fn print_help_or_usage_error(mut error: clap::Error, io: &mut Io<'_>, plugin: bool) -> Exit {
-    let asks_for_upgrade = matches!(
-        error.get(ContextKind::InvalidSubcommand),
-        Some(ContextValue::String(word)) if word == "upgrade" || word == "update"
-    );
-    if asks_for_upgrade {
-        // The most similar name is `migrate`, which has nothing to do with versions.
-        error.remove(ContextKind::SuggestedSubcommand);
-        error.remove(ContextKind::Suggested);
-    }
+fn print_help_or_usage_error(
+    mut error: clap::Error,
+    args: &[OsString],
+    io: &mut Io<'_>,
+    plugin: bool,
+) -> Exit {
+    let hints = hints::find_hints(&mut error, &Cli::command(), args);
     let terminal = if error.use_stderr() { io.stderr_terminal } else { io.stdout_terminal };
     let styled = error.render();
     let text =
@@ -105,18 +102,8 @@ fn print_help_or_usage_error(mut error: clap::Error, io: &mut Io<'_>, plugin: bo
         return finish_command(printed.map(|()| Exit::Success).map_err(CliError::from), io);
     }
     drop(io.stderr.write_all(text.as_bytes()));
-    if let Some(ContextValue::String(word)) = error.get(ContextKind::InvalidSubcommand)
-        && word.contains(['.', '/'])
-    {
-        io.complain(&format!("to validate a file, run: cpcap lint {word}"));
-    }
-    if asks_for_upgrade {
-        io.complain("to forecast the upgrades of Shoots, run: cpcap maintain");
-        io.complain("to find what blocks one, run: cpcap lint --target-kubernetes VERSION");
-    }
-    if matches!(error.get(ContextKind::InvalidArg), Some(ContextValue::String(flag)) if flag == "-o" || flag == "--output")
-    {
-        io.complain("to select an output format, use --format (-f)");
+    for hint in hints {
+        io.complain(&hint);
     }
     Exit::Failure
 }

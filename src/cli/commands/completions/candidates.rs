@@ -87,7 +87,17 @@ pub(super) fn attach_candidates(
         })
     });
     cli.build();
-    cli
+    let is_option = words.get(cursor).is_some_and(|word| word.as_encoded_bytes().starts_with(b"-"));
+    if is_option { cli } else { cli.mut_subcommands(hide_options) }
+}
+
+/// Keeps the options from burying the positional arguments. Hidden candidates are still offered if
+/// there are no others.
+fn hide_options(command: Command) -> Command {
+    if command.get_positionals().next().is_none() {
+        return command;
+    }
+    command.mut_args(|arg| if arg.is_positional() { arg } else { arg.hide(true) })
 }
 
 fn build_candidate(name: impl Into<OsString>, help: &str) -> CompletionCandidate {
