@@ -14,6 +14,13 @@ use args::InitArgs;
 
 const MAX_REMARKS: usize = 10;
 const TEMPLATE: &str = include_str!("template.yaml");
+const POLICY_COMMENT: &str =
+    "# The policy of `cpcap check`: minimum notice for forced upgrades, and accepted risks.\n";
+const POLICY_EXAMPLES: &str = "\
+#  forced-upgrade-days: 14
+#  accept:
+#  - {risk: artifactChanged, shoots: [garden-shop/*], until: 2027-01-31, reason: Rebuilt AMI}
+";
 
 pub(in crate::cli) fn run(args: &InitArgs, io: &mut Io<'_>) -> CliResult {
     let exists = || {
@@ -23,11 +30,9 @@ pub(in crate::cli) fn run(args: &InitArgs, io: &mut Io<'_>) -> CliResult {
         return Err(exists());
     }
     let proposal = propose_landscapes(&io.cwd, io);
-    let settings = format!("{}{}", proposal.inputs, format_policy(&proposal));
-    let mut text = TEMPLATE.to_owned();
-    if !settings.is_empty() {
-        text += &format!("\n# Proposed from the contents of this directory.\n{settings}");
-    }
+    let policy = format_policy(&proposal);
+    let settings = format!("{}{policy}", proposal.inputs);
+    let text = format_file(&proposal.inputs, &policy);
     match disk::create_new(&io.cwd.join(NAME), text.as_bytes()) {
         Ok(()) => {}
         Err(error) if error.kind() == io::ErrorKind::AlreadyExists => return Err(exists()),
@@ -70,6 +75,20 @@ pub(in crate::cli) fn run(args: &InitArgs, io: &mut Io<'_>) -> CliResult {
         }
     }
     Ok(Exit::Success)
+}
+
+/// Combines the examples with the proposed settings. No key appears twice, so any example can be
+/// uncommented.
+fn format_file(inputs: &str, policy: &str) -> String {
+    let mut paragraphs: Vec<&str> = TEMPLATE.trim_end().split("\n\n").collect();
+    let proposed = format!("# Proposed from the contents of this directory.\n{inputs}");
+    if let Some((key, _)) = inputs.split_once(':') {
+        let example = format!("#{key}:");
+        paragraphs.retain(|paragraph| !paragraph.lines().any(|line| line.starts_with(&example)));
+        paragraphs.push(proposed.trim_end());
+    }
+    let policy = if policy.is_empty() { "#check:\n" } else { policy };
+    format!("{}\n\n{POLICY_COMMENT}{policy}{POLICY_EXAMPLES}", paragraphs.join("\n\n"))
 }
 
 /// Returns the `check` section, or nothing if the defaults are suitable.

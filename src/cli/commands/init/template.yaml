@@ -58,12 +58,6 @@
 # How manifests are applied: client, server, server-force, flux or replace.
 #apply-mode: client
 
-# The policy of `cpcap check`: minimum notice for forced upgrades, and accepted risks.
-#check:
-#  forced-upgrade-days: 14
-#  accept:
-#  - {risk: artifactChanged, shoots: [garden-shop/*], until: 2027-01-31, reason: Rebuilt AMI}
-
 # Gardener installations and their sources. References resolve within one landscape.
 #landscapes:
 #- name: live

@@ -17,7 +17,7 @@ const WORD_SEPARATORS: [char; 3] = ['-', '_', '.'];
 pub(crate) struct ProposedLandscape {
     pub name: String,
     pub sources: Vec<ManifestSource>,
-    /// Empty if the renderer is not installed.
+    /// The rendered objects. Empty if the renderer is not installed.
     pub objects: BTreeSet<ObjectIdentity>,
 }
 

@@ -1,7 +1,9 @@
 //! Proposes the configuration that `cpcap init` writes.
 
 pub(super) mod grouping;
+mod plain_sources;
 pub(super) mod proposal;
+mod proposed_directories;
 pub(super) mod proposed_exports;
 pub(super) mod proposed_policy;
 pub(super) mod proposed_releases;

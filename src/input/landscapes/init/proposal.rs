@@ -19,6 +19,10 @@ use crate::input::landscapes::files::content::{ObjectIdentity, object_identities
 use crate::input::landscapes::init::grouping::{
     ProposedLandscape, abbreviate_sources, group_landscapes, list_names,
 };
+use crate::input::landscapes::init::plain_sources::{
+    add_plain_sources, describe_shared_profiles, plain_sources, take_plain_landscapes,
+};
+use crate::input::landscapes::init::proposed_directories::find_landscape_directories;
 use crate::input::landscapes::init::proposed_exports::{
     AssignedExports, FoundExport, assign_exports, describe_unassigned, find_exports,
 };
@@ -66,7 +70,7 @@ pub(crate) struct Proposal {
     pub has_production_shoots: bool,
     /// Why sources were left out or could not be tried.
     pub remarks: Vec<String>,
-    /// The settings that have to be added or verified before the objects have their real names.
+    /// The proposed settings that are guesses, and those that have to be added.
     pub warnings: Vec<String>,
 }
 
@@ -146,22 +150,33 @@ pub(crate) fn propose_landscapes(directory: &Path, io: &Io<'_>) -> Proposal {
     let templates =
         inventory.foreign_templates.iter().filter(|path| is_plain_template(&proposer.loader, path));
     let files = inventory.object_files.iter().chain(templates).map(String::as_str);
-    let plain: Vec<&str> = files.filter(|path| !rendered.contains(path)).collect();
+    let mut plain: Vec<&str> = files.filter(|path| !rendered.contains(path)).collect();
     let Proposer {
-        mut loader, mut landscapes, mut remarks, warnings, tried_values, untried, ..
+        mut loader,
+        mut landscapes,
+        mut remarks,
+        mut warnings,
+        tried_values,
+        untried,
+        ..
     } = proposer;
     let mut manifests = plain.iter().filter_map(|path| loader.read_or_skip(head, path)).collect();
     loader.add_embedded(&mut manifests);
     let mut plain_objects = loader.identities(&manifests);
     let mut templates = list_unread_templates(&mut loader, "");
     templates.append(&mut list_unfilled_templates(&loader, &manifests));
+    let create_only = propose_create_only(&tree, &plain, &exports);
+    group_landscapes(&mut landscapes);
+    if landscapes.is_empty() {
+        let directories = find_landscape_directories(&tree, &plain, &create_only);
+        landscapes = take_plain_landscapes(directories, &mut plain, &rendered);
+        warnings.extend(describe_shared_profiles(&tree, &plain, &landscapes));
+    }
     // Without landscapes, `check` reads the objects in scripts too.
     if landscapes.is_empty() {
         let inline = load_here_documents(&mut loader, head, "");
         plain_objects.append(&mut loader.identities(&inline));
     }
-    let create_only = propose_create_only(&tree, &plain, &exports);
-    group_landscapes(&mut landscapes);
     add_plain_sources(&mut landscapes, &plain_sources(plain, &rendered));
     add_supplier_sources(&mut loader, &mut landscapes);
     for landscape in &mut landscapes {
@@ -183,21 +198,9 @@ pub(crate) fn propose_landscapes(directory: &Path, io: &Io<'_>) -> Proposal {
             || landscapes.iter().any(|landscape| landscape.has(kind))
             || plain_objects.iter().any(|object| object.0 == kind)
     };
-    let missing = match (has(ObjectKind::CloudProfile), has(ObjectKind::Shoot)) {
-        // A source that was not rendered may have the other half.
-        _ if !remarks.is_empty() => None,
-        (false, true) => Some("profiles"),
-        (true, false) => Some("shoots"),
-        (false, false) if has(ObjectKind::NamespacedCloudProfile) => Some("profiles, shoots"),
-        _ => None,
-    };
-    if !left_out.is_empty() {
-        let files = join_truncated(left_out, 3, 3);
-        let remark = format!(
-            "left out what Flux does not deploy: {files}; add a source for anything that you apply by other means"
-        );
-        remarks.insert(0, remark);
-    }
+    // A source that was not rendered may have the other half.
+    let missing = remarks.is_empty().then(|| name_missing_kinds(&has)).flatten();
+    remarks.splice(0..0, describe_undeployed(&left_out));
     remarks.extend(tried_values.into_values().flatten());
     if let Some(remark) = describe_unassigned(&exports, &stored) {
         remarks.insert(0, remark);
@@ -212,9 +215,32 @@ pub(crate) fn propose_landscapes(directory: &Path, io: &Io<'_>) -> Proposal {
         inputs: format_inputs(&landscapes, &stored),
         missing,
         templates: templates.into_iter().collect(),
-        create_only: create_only.iter().map(|pattern| quote_path(pattern)).collect(),
+        create_only: create_only
+            .iter()
+            .map(|directory| quote_path(&format!("{directory}/**")))
+            .collect(),
         remarks,
         warnings,
+    }
+}
+
+fn describe_undeployed(files: &[&String]) -> Option<String> {
+    (!files.is_empty()).then(|| {
+        format!(
+            "left out what Flux does not deploy: {}; add a source for anything that you apply by \
+             other means",
+            join_truncated(files, 3, 3)
+        )
+    })
+}
+
+/// Returns the value for `check.allow-missing`.
+fn name_missing_kinds(has: &dyn Fn(ObjectKind) -> bool) -> Option<&'static str> {
+    match (has(ObjectKind::CloudProfile), has(ObjectKind::Shoot)) {
+        (false, true) => Some("profiles"),
+        (true, false) => Some("shoots"),
+        (false, false) if has(ObjectKind::NamespacedCloudProfile) => Some("profiles, shoots"),
+        _ => None,
     }
 }
 
@@ -460,40 +486,6 @@ fn describe_unused_values(source: &ManifestSource, trial: &TrialOutcome) -> Stri
         "`{}` was left out: it {reason}; add the values file to a landscape, or to `exclude`{cause}",
         format_source(source)
     )
-}
-
-/// Returns the directories of plain manifests, or single files where a directory holds more.
-fn plain_sources<'t>(mut files: Vec<&'t str>, rendered: &HashSet<&str>) -> Vec<&'t str> {
-    let mixed: HashSet<&str> = rendered
-        .iter()
-        .flat_map(|path| path.match_indices('/').map(move |(end, _)| &path[..end]))
-        .collect();
-    for path in &mut files {
-        let directory = split_path(path).0;
-        if !directory.is_empty() && !mixed.contains(directory) {
-            *path = directory;
-        }
-    }
-    files.sort_unstable();
-    files.dedup();
-    files
-}
-
-fn add_plain_sources(landscapes: &mut [ProposedLandscape], plain: &[&str]) {
-    let names: Vec<String> = landscapes.iter().map(|landscape| landscape.name.clone()).collect();
-    for ProposedLandscape { name, sources, .. } in landscapes {
-        let mut proposed: Vec<&str> = Vec::new();
-        for path in plain {
-            // A path that names no landscape is shared by all of them.
-            let owner = path.split('/').find(|part| names.iter().any(|name| name == part));
-            if owner.is_none_or(|owner| owner == name)
-                && !proposed.iter().any(|parent| is_within(path, parent))
-            {
-                sources.push(ManifestSource::Path((*path).to_owned()));
-                proposed.push(path);
-            }
-        }
-    }
 }
 
 fn format_inputs(landscapes: &[ProposedLandscape], stored: &AssignedExports<'_>) -> String {

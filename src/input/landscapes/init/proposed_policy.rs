@@ -10,15 +10,15 @@ use crate::input::landscapes::files::content::{
     kinds_in, object_identities, parse_documents, string_at,
 };
 use crate::input::landscapes::init::proposed_exports::FoundExport;
-use crate::input::repository::{FileTree, is_manifest_name, list_parents};
+use crate::input::repository::{FileTree, is_manifest_name, list_parents, split_path};
 
-/// Returns a pattern for each directory of examples or tests with Shoots, unless one of those is
+/// Returns each directory of examples or tests with Shoots, unless one of those is
 /// stored or meant for production. This is a guess from names, which the user has to review.
-pub(crate) fn propose_create_only(
+pub(crate) fn propose_create_only<'t>(
     tree: &FileTree,
-    manifests: &[&str],
+    manifests: &[&'t str],
     exports: &[FoundExport<'_>],
-) -> Vec<String> {
+) -> Vec<&'t str> {
     let is_stored = |name: &str| {
         exports
             .iter()
@@ -48,17 +48,21 @@ pub(crate) fn propose_create_only(
     if has_other_shoots {
         running.insert("test");
     }
-    candidates.difference(&running).map(|directory| format!("{directory}/**")).collect()
+    candidates.difference(&running).copied().collect()
 }
 
 fn is_disposable(directory: &str) -> bool {
-    let name = directory.rsplit('/').next().unwrap_or_default();
-    match name.trim_start_matches('.').trim_end_matches('s') {
-        "example" | "sample" | "testdata" | "e2e" => true,
-        // Further down, as in `clusters/test`, these usually name a stage.
-        "test" | "ci" | "hack" => name == directory,
-        _ => false,
-    }
+    // Further down, as in `clusters/test`, these usually name a stage.
+    is_example_directory(directory) || matches!(strip_name(directory), "test" | "ci" | "hack")
+}
+
+pub(super) fn is_example_directory(directory: &str) -> bool {
+    matches!(strip_name(split_path(directory).1), "example" | "sample" | "testdata" | "e2e")
+}
+
+/// Removes a leading dot and a plural ending.
+fn strip_name(name: &str) -> &str {
+    name.trim_start_matches('.').trim_end_matches('s')
 }
 
 pub(crate) fn is_production_shoot(object: &Value) -> bool {
