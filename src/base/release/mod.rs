@@ -77,7 +77,7 @@ impl GardenerRelease {
     /// as the documentation describes them.
     pub const NEWEST: Self = Self::new(table::RECORDED_MINOR, 0);
     /// The release of the first recordings, and of the extensions that cpcap knows without a version.
-    const SNAPSHOT: Self = Self::new(150, 0);
+    pub(crate) const SNAPSHOT: Self = Self::new(150, 0);
     /// The newest release in the table.
     pub(crate) const LAST_DESCRIBED: Self = CHANGES[CHANGES.len() - 1].release;
     /// Stands for 1.150 or any later release, if the user selects none. It accepts what one of them

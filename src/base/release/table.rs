@@ -1,4 +1,4 @@
-//! What depends on the Gardener release. `docs/gardener-releases.md` is generated from [`CHANGES`].
+//! What depends on the Gardener release. `docs/gardener/releases.md` is generated from [`CHANGES`].
 
 use super::ReleaseEffect::{
     self, AddsField, Introduces, NotSimulated, RemovesField, SupportsKubernetes,

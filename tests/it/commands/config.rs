@@ -281,11 +281,26 @@ fn settings_are_shown_as_json() {
             .map(|error| format!("{}: {error}", error.instance_path()))
             .collect();
         assert!(errors.is_empty(), "{errors:?}");
-        // JSON and YAML contain the same settings.
+        // JSON has the settings of the YAML, and those that YAML lists as assumptions.
         let text = dir.run(&[&["config"], flags].concat()).stdout;
         let documents = cpcap::base::yaml::read(&text);
         let tree = &documents[0].tree;
-        assert_eq!(tree.to_json(tree.root().unwrap()), printed["settings"]);
+        let mut settings = printed["settings"].clone();
+        for origin in printed["origins"].as_array().unwrap() {
+            let path = origin["path"].as_array().unwrap();
+            let (owner, key) = match (path[0].as_str().unwrap(), path.get(1)) {
+                _ if origin["by"] != "default" => continue,
+                (key @ ("apply-mode" | "gardener-version"), None) => (&mut settings, key),
+                (key @ "feature-gates", Some(gate)) => (&mut settings[key], gate.as_str().unwrap()),
+                _ => continue,
+            };
+            owner.as_object_mut().unwrap().remove(key);
+            assert!(
+                text.lines().any(|line| line.starts_with("# - ") && line.contains(key)),
+                "{text}"
+            );
+        }
+        assert_eq!(tree.to_json(tree.root().unwrap()), settings);
         assert_eq!(
             printed.get("file").and_then(Value::as_str),
             text.contains("from .cpcap.yaml").then_some(".cpcap.yaml")
@@ -327,6 +342,36 @@ fn settings_are_shown_as_json() {
     );
 }
 
+/// Uncomments the examples, but not the descriptions.
+fn uncomment(text: &str) -> String {
+    let lines = text.lines().map(|line| {
+        let rest = line.strip_prefix('#');
+        rest.filter(|rest| !rest.starts_with(' ') || rest.starts_with("  ")).unwrap_or(line)
+    });
+    lines.collect::<Vec<_>>().join("\n")
+}
+
+#[test]
+fn each_example_can_be_uncommented_beside_the_proposed_settings() {
+    let export = "apiVersion: v1\nkind: List\nitems:\n- {apiVersion: core.gardener.cloud/v1beta1, \
+                  kind: Shoot, metadata: {name: web, namespace: garden-shop, uid: a, resourceVersion: '1'}, \
+                  spec: {purpose: production}}\n";
+    for (files, proposed) in [
+        ([("dev/profile.yaml", VALID), ("live/profile.yaml", VALID)], "\nlandscapes:"),
+        ([("profile.yaml", VALID), ("live.yaml", export)], "\nstored:"),
+    ] {
+        let dir = Dir::with(&files);
+        dir.run(&["init"]);
+        let written = std::fs::read_to_string(dir.path().join(".cpcap.yaml")).unwrap();
+        assert!(written.contains(proposed) && written.contains("\ncheck:"), "{written}");
+        for part in written.split("\n\n").chain([written.as_str()]) {
+            dir.write(".cpcap.yaml", written.replace(part, &uncomment(part)));
+            let ran = dir.run(&["config"]);
+            assert_eq!((ran.exit.code(), ran.stderr.as_str()), (0, ""), "{part}");
+        }
+    }
+}
+
 /// The template sets nothing. Once uncommented, it is valid and covers every setting.
 #[test]
 fn init_writes_a_complete_template() {
@@ -341,13 +386,7 @@ fn init_writes_a_complete_template() {
     assert_eq!(again.exit.code(), 2);
     assert!(again.stderr.contains(".cpcap.yaml already exists"), "{}", again.stderr);
     let template = std::fs::read_to_string(dir.path().join(".cpcap.yaml")).unwrap();
-    let examples: String = template
-        .lines()
-        .filter_map(|line| {
-            line.strip_prefix('#').filter(|rest| !rest.starts_with(' ') || rest.starts_with("  "))
-        })
-        .map(|line| format!("{line}\n"))
-        .collect();
+    let examples = uncomment(&template);
     dir.write(".cpcap.yaml", &examples);
     let ran = dir.run(&["config"]);
     assert_eq!(ran.exit.code(), 0, "{examples}\n{}", ran.stderr);

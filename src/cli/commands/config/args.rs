@@ -8,7 +8,8 @@ use crate::input::settings::args::SettingsArgs;
 /// Show the effective configuration.
 ///
 /// The output is a valid configuration file. Comments give the source of each setting: a flag, a
-/// line of the configuration file, or the default.
+/// line of the configuration file, or the default. Defaults that depend on the input, such as the
+/// Gardener version, are listed only in comments and in JSON.
 #[derive(Debug, Args)]
 #[command(after_help = EXAMPLES)]
 pub(in crate::cli) struct ConfigArgs {

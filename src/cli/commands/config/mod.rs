@@ -6,9 +6,10 @@ use serde_json::{Map, Value as Json, json};
 
 use crate::base::config::file::{NAME, RuleChoice};
 use crate::base::config::{GATES, Gates};
+use crate::base::deployment::ApplyMode;
 use crate::base::finding::Severity;
 use crate::base::model::cursor::Spanned;
-use crate::base::release::SHOOT_FEATURE_GATES;
+use crate::base::release::{GardenerRelease, SHOOT_FEATURE_GATES};
 use crate::base::sanitize;
 use crate::base::source::{Sources, Span};
 use crate::base::yaml::{self, AnnotationStep};
@@ -31,8 +32,7 @@ pub(in crate::cli) fn run(args: &ConfigArgs, io: &mut Io<'_>) -> CliResult {
     for warning in warnings {
         io.complain(&format!("warning: {warning}"));
     }
-    let mut effective =
-        EffectiveSettings { config, map: Map::new(), origins: Vec::new(), minor: 0 };
+    let mut effective = EffectiveSettings { config, map: Map::new(), origins: Vec::new() };
     let file = config.map(|config| &config.file);
     let rules = file.map_or_else(RuleChoice::default, |file| file.rules.clone());
     effective.add_selectors(&rules, args);
@@ -56,7 +56,7 @@ pub(in crate::cli) fn run(args: &ConfigArgs, io: &mut Io<'_>) -> CliResult {
     effective.add_overrides();
     effective.add_landscapes_and_policy();
     match format {
-        ConfigFormat::Yaml => print_settings(&effective, quiet, io),
+        ConfigFormat::Yaml => print_settings(effective, quiet, io),
         ConfigFormat::Json => {
             let file = effective.config.map(LoadedConfig::name);
             io.print_json(&view::json(file, &effective.map, &effective.origins))?;
@@ -65,7 +65,8 @@ pub(in crate::cli) fn run(args: &ConfigArgs, io: &mut Io<'_>) -> CliResult {
     }
 }
 
-fn print_settings(effective: &EffectiveSettings<'_>, quiet: bool, io: &mut Io<'_>) -> CliResult {
+fn print_settings(mut effective: EffectiveSettings<'_>, quiet: bool, io: &mut Io<'_>) -> CliResult {
+    let assumptions = effective.remove_assumptions();
     let settings = yaml::write(&Json::Object(effective.map.clone()))?;
     if quiet {
         io.stdout.write_all(settings.as_bytes())?;
@@ -87,10 +88,16 @@ fn print_settings(effective: &EffectiveSettings<'_>, quiet: bool, io: &mut Io<'_
     let comments: Vec<(Vec<AnnotationStep>, String)> = effective
         .origins
         .iter()
-        .map(|(path, origin)| (path.clone(), effective.comment(path, origin)))
+        .map(|(path, origin)| (path.clone(), effective.comment(origin)))
         .collect();
     let text = yaml::annotate(settings, &comments);
     io.stdout.write_all(text.as_bytes())?;
+    if !assumptions.is_empty() {
+        writeln!(io.stdout, "# Not set. Unless the input says otherwise, cpcap assumes:")?;
+    }
+    for assumption in assumptions {
+        writeln!(io.stdout, "# - {assumption}")?;
+    }
     Ok(Exit::Success)
 }
 
@@ -103,16 +110,44 @@ struct EffectiveSettings<'f> {
     config: Option<&'f LoadedConfig>,
     map: Map<String, Json>,
     origins: Vec<(Vec<AnnotationStep>, Origin)>,
-    /// The Gardener minor version that provides the defaults.
-    minor: u64,
 }
 
 impl EffectiveSettings<'_> {
+    /// Removes and describes the defaults that give way to the input, such as to a Garden's feature
+    /// gates. As settings, they would override it.
+    fn remove_assumptions(&mut self) -> Vec<String> {
+        let mut assumptions = Vec::new();
+        for (path, _) in self.origins.iter().filter(|(_, origin)| *origin == Origin::Default) {
+            match &path[..] {
+                [AnnotationStep::Key(name)] if name == "gardener-version" => {
+                    self.map.remove(name);
+                    assumptions.push(format!(
+                        "{name}: any release from {} to {}",
+                        GardenerRelease::SNAPSHOT,
+                        GardenerRelease::NEWEST
+                    ));
+                }
+                [AnnotationStep::Key(name)] if name == "apply-mode" => {
+                    self.map.remove(name);
+                    assumptions.push(format!("{name}: {}", ApplyMode::default().as_str()));
+                }
+                [AnnotationStep::Key(name), AnnotationStep::Key(gate)]
+                    if name == "feature-gates" =>
+                {
+                    let gates = self.map.get_mut(name).and_then(Json::as_object_mut);
+                    let value = gates.and_then(|gates| gates.remove(gate));
+                    assumptions.extend(value.map(|value| format!("feature gate {gate}: {value}")));
+                }
+                _ => {}
+            }
+        }
+        assumptions
+    }
+
     fn add_server_settings(&mut self, args: &SettingsArgs, gates: Gates) {
         let config = self.config;
         let file = config.map(|config| &config.file);
         let release = selected_release(&args.gates, config);
-        self.minor = release.minor();
         let flag = args.gates.release.gardener_version.map(|_| "--gardener-version");
         self.add_value(
             "gardener-version",
@@ -206,16 +241,13 @@ impl EffectiveSettings<'_> {
         self.origins.push((path, origin));
     }
 
-    fn comment(&self, path: &[AnnotationStep], origin: &Origin) -> String {
+    fn comment(&self, origin: &Origin) -> String {
         match origin {
             Origin::Flag { flag } => flag.clone(),
             Origin::File { line, column } => format!(
                 "{}:{line}:{column}",
                 sanitize::escape_line(self.config.map_or(NAME, LoadedConfig::name))
             ),
-            Origin::Default if path.first() == Some(&key_step("feature-gates")) => {
-                format!("default in Gardener 1.{}", self.minor)
-            }
             Origin::Default => "default".to_owned(),
         }
     }
