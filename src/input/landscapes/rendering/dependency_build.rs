@@ -66,17 +66,54 @@ pub(crate) fn find_build_problem(
     let answer = renderer.run(&mut job.with_dependency_build(tree), tree);
     match &*answer {
         Ok(built) if have_same_objects(built, output) => None,
-        Err(error @ RenderError::Renderer(BUILD_COMMAND, _)) => Some(BuildProblem {
-            kind: BuildProblemKind::BuildFails,
-            problem: format!("has dependencies that cannot be built: {error}"),
-            help: "run `helm dependency update`, and commit Chart.lock",
-        }),
+        Err(error @ RenderError::Renderer(BUILD_COMMAND, _)) => Some(describe_failure(error)),
         _ => Some(BuildProblem {
             kind: BuildProblemKind::OtherObjects,
             problem: "does not render the checked objects after `helm dependency build`".to_owned(),
             help: INCOMPLETE_HELP,
         }),
     }
+}
+
+/// Builds the dependencies of `chart`, which is itself a dependency of the chart of `job`. Helm's
+/// build is not recursive, so the deployment has to run it for each one.
+pub(crate) fn find_nested_build_problem(
+    job: &RenderJob,
+    chart: &str,
+    tree: &FileTree,
+    renderer: RenderQueries<'_>,
+) -> Option<BuildProblem> {
+    let mut nested = job.with_dependency_build(tree);
+    chart.clone_into(&mut nested.target);
+    if !can_build(&nested, tree) {
+        return None;
+    }
+    match &*renderer.run(&mut nested, tree) {
+        Err(error @ RenderError::Renderer(BUILD_COMMAND, _)) => Some(describe_failure(error)),
+        // The chart need not render on its own.
+        _ => None,
+    }
+}
+
+fn describe_failure(error: &RenderError) -> BuildProblem {
+    BuildProblem {
+        kind: BuildProblemKind::BuildFails,
+        problem: format!("has dependencies that cannot be built: {error}"),
+        help: "run `helm dependency update`, and commit Chart.lock",
+    }
+}
+
+/// Returns the directory of the chart whose dependencies are declared or locked in `file`.
+pub(crate) fn find_declaring_chart(file: &str) -> Option<&str> {
+    let (chart, name) = split_path(file);
+    DEPENDENCY_FILES.contains(&name).then_some(chart)
+}
+
+/// Returns the directories of the `file://` dependencies of a chart.
+pub(crate) fn list_local_dependencies(tree: &FileTree, chart: &str) -> Vec<String> {
+    let files = [CHART_FILE, "requirements.yaml"].map(|name| join_path(chart, name));
+    let entries = files.iter().flatten().flat_map(|file| list_dependencies(tree, file));
+    entries.filter_map(|entry| locate_dependency(chart, &entry)).collect()
 }
 
 /// Returns whether the chart needs a build, which reads nothing but the inputs of the job.
@@ -158,12 +195,10 @@ fn predict_problem(
     }
     let rules = HelmIgnore::parse(&tree.read_lossy(&join_path(chart, IGNORE_FILE)?));
     let hides_archives = rules.is_ok_and(|rules| rules.ignores("charts/a.tgz"));
-    let needs_nested_build = |path: &String| {
-        let nested = list_dependencies(tree, &join_path(path, CHART_FILE).unwrap_or_default());
-        !is_built(tree, path) && nested.iter().any(|entry| locate_dependency(path, entry).is_some())
-    };
-    let mut local = dependencies.iter().filter_map(|entry| locate_dependency(chart, entry));
-    let is_incomplete = local.any(|path| hides_archives || needs_nested_build(&path));
+    let needs_nested_build =
+        |path: &str| !is_built(tree, path) && !list_local_dependencies(tree, path).is_empty();
+    let local = list_local_dependencies(tree, chart);
+    let is_incomplete = local.iter().any(|path| hides_archives || needs_nested_build(path));
     (is_incomplete && !is_built(tree, chart)).then(|| BuildProblem {
         kind: BuildProblemKind::OtherObjects,
         problem: "has a `file://` dependency that `helm dependency build` leaves out".to_owned(),

@@ -186,6 +186,59 @@ fn an_archive_that_lacks_the_last_edit_is_stale() {
     assert_report(&dir, &[], "✗", "Helm installs the archive app/charts/shoot-1.0.0.tgz");
 }
 
+/// The Shoot's chart gets a library chart, and both charts are built.
+fn repository_with_library() -> Dir {
+    let dir = repository("1.0.0");
+    dir.write(
+        "helpers/Chart.yaml",
+        "{apiVersion: v2, name: helpers, version: 2.0.0, type: library}",
+    );
+    dir.write("helpers/templates/_pool.tpl", "{{- define `minimum` }}1{{ end }}");
+    replace_in(
+        &dir,
+        "lib/templates/shoot.yaml",
+        "minimum: 1",
+        "minimum: {{ include `minimum` . }}",
+    );
+    let dependency =
+        "dependencies: [{name: helpers, version: 2.0.0, repository: 'file://../helpers'}]";
+    replace_in(&dir, "lib/Chart.yaml", "name: shoot", &format!("name: shoot\n{dependency}"));
+    assert!(build_library(&dir) && build(&dir));
+    dir
+}
+
+fn build_library(dir: &Dir) -> bool {
+    helm(dir, &["dependency", "build", "--skip-refresh", "lib"]).status.success()
+}
+
+#[test]
+#[ignore = "requires helm"]
+fn an_edit_to_a_library_has_to_reach_every_archive() {
+    let dir = repository_with_library();
+    commit(&dir);
+    replace_in(&dir, "helpers/templates/_pool.tpl", "1", "2");
+    assert_report(&dir, &[], "!", "Helm installs the archive lib/charts/helpers-2.0.0.tgz");
+    assert!(build_library(&dir));
+    assert_report(&dir, &[], "✗", "Helm installs the archive app/charts/shoot-1.0.0.tgz");
+    assert!(build(&dir));
+    assert_report(&dir, &[], "✓", "from 1–2 to 2");
+}
+
+#[test]
+#[ignore = "requires helm"]
+fn the_lock_of_a_dependency_is_verified() {
+    let dir = repository_with_library();
+    dir.write(".gitignore", "charts/\n");
+    commit(&dir);
+    for file in ["helpers/Chart.yaml", "lib/Chart.yaml", "lib/Chart.lock"] {
+        replace_in(&dir, file, "2.0.0", "2.1.0");
+    }
+    assert_report(&dir, &[], "!", "lib/Chart.yaml has dependencies that cannot be built");
+    assert!(!build_library(&dir));
+    assert!(helm(&dir, &["dependency", "update", "--skip-refresh", "lib"]).status.success());
+    assert_report(&dir, &[], "✓", "");
+}
+
 #[test]
 #[ignore = "requires helm"]
 fn a_packaged_schema_is_enforced_or_named() {

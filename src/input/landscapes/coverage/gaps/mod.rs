@@ -6,9 +6,11 @@ pub(crate) mod unlisted_values;
 
 use crate::base::coverage::{SUBMODULE_DIFFERS, UNREAD_EDIT};
 use crate::base::model::object::ObjectKind;
-use crate::host::paths::is_finder_metadata;
 use crate::input::inputs;
-use crate::input::landscapes::coverage::gaps::packaged_charts::{Packaging, compare_with_archives};
+use crate::input::landscapes::coverage::gaps::packaged_charts::{
+    Packaging, REBUILD_HELP, compare_with_archives, describe_stale_archive, list_unrendered_edits,
+    note_stale_dependencies,
+};
 use crate::input::landscapes::coverage::gaps::unlisted_patches::suggest_patching;
 use crate::input::landscapes::coverage::gaps::unlisted_values::find_values_gaps;
 use crate::input::landscapes::coverage::templates::find_template_gaps;
@@ -43,6 +45,9 @@ pub(crate) fn find_gaps(
     }
     for chart in &inventory.charts {
         find_chart_gaps(loader, tree, chart, search);
+    }
+    for chart in inventory.charts.iter().filter(|_| revision.is_head) {
+        note_stale_dependencies(loader, &inventory.all_charts, chart);
     }
     find_values_gaps(loader, revision, search, &|_| true);
     note_unrendered_sources(loader, &inventory, search);
@@ -178,25 +183,18 @@ fn find_chart_gaps(
     chart: &Chart,
     search: GapSearch<'_>,
 ) {
-    let mut changed: Vec<&String> = chart.inputs.iter().collect();
-    changed.retain(|path| {
-        !path.ends_with(".md")
-            && !is_finder_metadata(path)
-            && loader.is_unrendered(path)
-            && loader.is_changed(path)
-    });
+    let changed = list_unrendered_edits(loader, chart);
     if !loader.is_unrendered(&chart.file) {
         return;
     }
-    let packaging = compare_with_archives(loader, tree, chart, &changed);
+    let packaging =
+        compare_with_archives(loader, tree, chart, &changed, &loader.cache.rendered_paths);
     if matches!(packaging, Packaging::Current) {
         return;
     }
     if let Packaging::Stale { archive, file } = packaging {
-        let problem =
-            format!("is edited, but Helm installs the archive {}", loader.display_name(&archive));
-        let help = "run `helm dependency update`, and commit the new archive";
-        loader.add_gap(&file, &problem, help, true);
+        let problem = describe_stale_archive(loader, &archive);
+        loader.add_gap(&file, &problem, REBUILD_HELP, true);
         for path in changed {
             loader.cache.unchecked.insert(path.clone(), problem.clone());
         }

@@ -1,14 +1,22 @@
 //! Decides whether a chart that no landscape renders is accounted for by an archive that one does.
 
+use std::collections::HashSet;
+
 use serde_json::Value;
 
+use crate::base::coverage::UNRENDERED_EDIT;
+use crate::host::paths::is_finder_metadata;
 use crate::input::landscapes::files::content::parse_documents;
 use crate::input::landscapes::loading::loader::ManifestLoader;
 use crate::input::landscapes::rendering::archives::{is_archive, list_members};
-use crate::input::landscapes::rendering::dependency_build::have_same_objects;
+use crate::input::landscapes::rendering::dependency_build::{
+    have_same_objects, list_local_dependencies,
+};
 use crate::input::landscapes::rendering::helm::{CHART_FILE, ChartFiles};
-use crate::input::landscapes::scanning::charts::Chart;
+use crate::input::landscapes::scanning::charts::{Chart, ChartIndex};
 use crate::input::repository::FileTree;
+
+pub(super) const REBUILD_HELP: &str = "run `helm dependency update`, and commit the new archive";
 
 pub(super) enum Packaging {
     /// No rendered archive stands for the chart.
@@ -21,16 +29,68 @@ pub(super) enum Packaging {
     },
 }
 
-/// `changed` are the changed inputs of `chart`.
-pub(super) fn compare_with_archives(
+/// Returns the changed inputs of `chart` that no landscape renders.
+pub(super) fn list_unrendered_edits<'c>(
+    loader: &ManifestLoader<'_>,
+    chart: &'c Chart,
+) -> Vec<&'c String> {
+    let mut changed: Vec<&String> = chart.inputs.iter().collect();
+    changed.retain(|path| {
+        !path.ends_with(".md")
+            && !is_finder_metadata(path)
+            && loader.is_unrendered(path)
+            && loader.is_changed(path)
+    });
+    changed
+}
+
+/// Notes the edits to the `file://` dependencies of `chart` that its archives lack, at any depth. A
+/// library chart makes no objects, so it is not examined on its own.
+pub(super) fn note_stale_dependencies(
+    loader: &mut ManifestLoader<'_>,
+    charts: &ChartIndex,
+    chart: &Chart,
+) {
+    let tree = loader.head;
+    let mut pending = vec![chart];
+    let mut visited = HashSet::from([chart.directory.clone()]);
+    while let Some(owner) = pending.pop() {
+        for directory in list_local_dependencies(tree, &owner.directory) {
+            let Some(source) = charts.get(&directory).filter(|_| visited.insert(directory.clone()))
+            else {
+                continue;
+            };
+            pending.push(source);
+            let changed = list_unrendered_edits(loader, source);
+            if !changed.is_empty()
+                && let Packaging::Stale { archive, file } =
+                    compare_with_archives(loader, tree, source, &changed, &owner.inputs)
+                && !loader.cache.unchecked.contains_key(&file)
+            {
+                let problem = describe_stale_archive(loader, &archive);
+                loader.note_unreached(&file, 1, UNRENDERED_EDIT, &problem, REBUILD_HELP);
+            }
+        }
+    }
+}
+
+/// Returns the predicate of a sentence about an edited file.
+pub(super) fn describe_stale_archive(loader: &ManifestLoader<'_>, archive: &str) -> String {
+    format!("is edited, but Helm installs the archive {}", loader.display_name(archive))
+}
+
+/// `changed` are the changed inputs of `chart`. Its archives are sought among the `installed` files.
+pub(super) fn compare_with_archives<'p>(
     loader: &ManifestLoader<'_>,
     tree: &FileTree,
     chart: &Chart,
     changed: &[&String],
+    installed: impl IntoIterator<Item = &'p String>,
 ) -> Packaging {
     let metadata = read_metadata(&tree.read_lossy(&chart.file));
-    let rendered = loader.cache.rendered_paths.iter().filter(|path| is_archive(path));
-    let archives: Vec<(&String, Value)> = rendered
+    let archives: Vec<(&String, Value)> = installed
+        .into_iter()
+        .filter(|path| is_archive(path))
         .filter_map(|path| Some((path, read_packaged_metadata(tree, path)?)))
         .filter(|(_, packaged)| packaged["name"] == metadata["name"])
         .collect();

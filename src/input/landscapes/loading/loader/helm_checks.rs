@@ -3,7 +3,9 @@
 use crate::base::coverage::{DEPENDENCY_BUILD, SKIPPED_SCHEMA};
 use crate::input::landscapes::files::content::is_documentation;
 use crate::input::landscapes::loading::loader::{ManifestLoader, Revision};
-use crate::input::landscapes::rendering::dependency_build::find_build_problem;
+use crate::input::landscapes::rendering::dependency_build::{
+    find_build_problem, find_declaring_chart, find_nested_build_problem,
+};
 use crate::input::landscapes::rendering::helm::CHART_FILE;
 use crate::input::landscapes::rendering::render::RenderJob;
 use crate::input::repository::join_path;
@@ -28,6 +30,24 @@ impl ManifestLoader<'_> {
             let previous = self.base.filter(|_| is_head);
             let problem = find_build_problem(job, output, tree, previous, renderer);
             self.cache.build_problems.insert(key, problem);
+        }
+        if is_head {
+            self.verify_nested_builds(job);
+        }
+    }
+
+    /// Verifies the builds of the dependencies whose own dependencies change.
+    fn verify_nested_builds(&mut self, job: &RenderJob) {
+        for input in &job.inputs {
+            if let Some(chart) = find_declaring_chart(&input.path)
+                && input.path != input.destination
+                && self.is_changed(&input.path)
+                && !self.cache.build_problems.contains_key(&(true, chart.to_owned()))
+                && let Some(renderer) = self.renderer()
+                && let Some(problem) = find_nested_build_problem(job, chart, self.head, renderer)
+            {
+                self.cache.build_problems.insert((true, chart.to_owned()), Some(problem));
+            }
         }
     }
 
