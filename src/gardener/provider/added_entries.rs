@@ -8,6 +8,9 @@ use crate::base::model::name::{
 
 /// The extension looks for these names if no load balancer class has the purpose.
 const PURPOSE_NAMES: [&str; 3] = ["default", "private", "vpn"];
+/// The policies that OpenStack has. The webhook accepts any name.
+const SERVER_GROUP_POLICIES: [&str; 4] =
+    ["affinity", "anti-affinity", "soft-affinity", "soft-anti-affinity"];
 
 /// `collection` is the name of the list.
 pub(crate) fn is_harmless_addition(collection: &str, entry: &Value) -> bool {
@@ -18,8 +21,21 @@ pub(crate) fn is_harmless_addition(collection: &str, entry: &Value) -> bool {
             .flatten()
             .all(|(name, value)| value.is_null() || is_harmless_storage_field(name, value)),
         "loadBalancerClasses" => !has_purpose(entry),
+        "serverGroupPolicies" => SERVER_GROUP_POLICIES.iter().any(|policy| entry == policy),
+        "keystoneURL" => is_http_url(entry),
+        "keystoneURLs" => is_http_url(&entry["url"]),
         _ => true,
     }
+}
+
+/// The webhook only requires a Keystone URL not to be empty.
+fn is_http_url(value: &Value) -> bool {
+    let address = value.as_str().and_then(|url| url.split_once("://"));
+    address.is_some_and(|(scheme, rest)| {
+        matches!(scheme, "http" | "https")
+            && rest.starts_with(|first: char| first.is_ascii_alphanumeric() || first == '[')
+            && !rest.contains(char::is_whitespace)
+    })
 }
 
 /// Whether a load balancer class is used without being requested, wherever it is in its list.
@@ -48,5 +64,26 @@ fn is_harmless_storage_field(name: &str, value: &Value) -> bool {
         // The webhook validates the regions, and ironcore's `type` is a parameter.
         "regions" | "type" => true,
         _ => false,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::is_harmless_addition;
+
+    #[test]
+    fn a_value_that_the_cloud_cannot_use_is_not_harmless() {
+        for (collection, entry, is_harmless) in [
+            ("serverGroupPolicies", json!("soft-anti-affinity"), true),
+            ("serverGroupPolicies", json!("Anti Afinity"), false),
+            ("keystoneURL", json!("https://keystone.example:5000/v3"), true),
+            ("keystoneURL", json!("keystone.example"), false),
+            ("keystoneURLs", json!({"region": "a", "url": "https://keystone.example"}), true),
+            ("keystoneURLs", json!({"region": "a", "url": "https://not a url"}), false),
+        ] {
+            assert_eq!(is_harmless_addition(collection, &entry), is_harmless, "{entry}");
+        }
     }
 }

@@ -35,10 +35,12 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
                 let problem = match (defect, outliers.get(*value)) {
                     (Some(defect), _) => defect.to_owned(),
                     (None, Some(difference)) => difference.clone(),
-                    (None, None) => match find_syntax_error(field, *value) {
-                        Some(error) if !is_name => error.to_owned(),
-                        _ => continue,
-                    },
+                    (None, None) => {
+                        match find_syntax_error(view.provided.provider.name, field, *value) {
+                            Some(error) if !is_name => error.to_owned(),
+                            _ => continue,
+                        }
+                    }
                 };
                 let summary = format!("provider image {} {problem}", messages::quoted(*value));
                 let version =
