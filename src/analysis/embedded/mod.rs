@@ -21,6 +21,8 @@ pub(crate) const MANAGED_PROFILE: &str = "ManagedCloudProfile";
 pub(crate) const SYNCHRONIZED_IMAGES: &str = "{{ machineImageUpdates }}";
 /// The same for the Kubernetes versions, which the controller replaces.
 pub(crate) const SYNCHRONIZED_VERSIONS: &str = "{{ kubernetesUpdate }}";
+pub(crate) const SYNCHRONIZED_HELP: &str =
+    "use `--stored FILE` or `--live` to get the entries that the ManagedCloudProfile synchronizes";
 /// Stands in for fields that cannot be separated from possibly secret text.
 pub(crate) const WITHHELD: &str = "{{ withheld }}";
 /// How many levels of YAML inside strings are parsed.
@@ -47,7 +49,9 @@ pub(crate) fn extract_manifests(wrapper: InputFile, sources: &mut Sources) -> Ve
         let embedding = manifest
             .span
             .map_or(Embedding::Text, |span| Embedding::Inline(Place { file: wrapper.file, span }));
-        empty.embedded(&manifest.label, manifest.text, embedding)
+        let mut source = empty.embedded(&manifest.label, manifest.text, embedding);
+        source.lacks_synchronized_entries = manifest.is_synchronized;
+        source
     };
     extractor.manifests.into_iter().map(to_source).collect()
 }
@@ -91,6 +95,8 @@ struct EmbeddedManifest {
     text: String,
     /// The location of the object, if it is written as part of the wrapper's own YAML.
     span: Option<Span>,
+    /// Whether the controller of a ManagedCloudProfile adds entries to it.
+    is_synchronized: bool,
 }
 
 #[derive(Default)]
@@ -122,7 +128,12 @@ impl ManifestExtractor {
             {
                 let label = object_label(tree, root);
                 let text = quotable_text(&document, text);
-                self.manifests.push(EmbeddedManifest { label, text, span: None });
+                self.manifests.push(EmbeddedManifest {
+                    label,
+                    text,
+                    span: None,
+                    is_synchronized: false,
+                });
             } else if document.readable() {
                 for node in items.unwrap_or(&[root]) {
                     // The file's own Shoots, profiles and lists are read directly.
@@ -169,13 +180,17 @@ impl ManifestExtractor {
             // Without both fields, this is a reference to an object.
             if tree.get(node, "metadata").and(tree.get(node, "spec")).is_some() {
                 let mut object = tree.to_json(node);
+                let mut is_synchronized = false;
                 if kind == MANAGED_PROFILE {
-                    object = to_cloud_profile(&object);
+                    let profile = to_cloud_profile(&object);
+                    is_synchronized = profile["spec"] != object["spec"]["cloudProfile"];
+                    object = profile;
                 }
                 self.manifests.push(EmbeddedManifest {
                     label: object_label(tree, node),
                     text: yaml::write(&object).unwrap_or_else(|_| format!("{object:#}")),
                     span: (self.depth == 0).then(|| tree.span(node)),
+                    is_synchronized,
                 });
             }
             return;

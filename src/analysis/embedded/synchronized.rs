@@ -7,15 +7,20 @@ use serde_json::Value as Json;
 use super::{SYNCHRONIZED_IMAGES, SYNCHRONIZED_VERSIONS};
 use crate::analysis::landscape::{InputFile, Landscape, parse_files};
 use crate::base::model::object::ObjectKind;
-use crate::base::source::{FileId, Source, Sources};
+use crate::base::source::{Embedding, FileId, Place, Sources};
 use crate::base::yaml;
 
 const IMAGE_LISTS: [&str; 2] = ["/spec/machineImages", "/spec/providerConfig/machineImages"];
 
-/// Whether a source is the profile of a ManagedCloudProfile whose synchronized entries are unknown.
-pub(crate) fn lacks_synchronized_entries(source: &Source) -> bool {
-    let markers = [SYNCHRONIZED_IMAGES, SYNCHRONIZED_VERSIONS];
-    source.embedding.is_some() && markers.iter().any(|marker| source.text().contains(marker))
+/// Returns whether `place` is in a profile that lacks synchronized entries, or in its wrapper.
+pub(crate) fn is_in_incomplete_profile(place: Place, sources: &Sources) -> bool {
+    let mut incomplete = sources.iter().filter(|(_, source)| source.lacks_synchronized_entries);
+    incomplete.any(|(file, source)| match source.embedding {
+        Some(Embedding::Inline(wrapper)) if wrapper.file == place.file => {
+            wrapper.span.range().contains(&place.span.range().start)
+        }
+        _ => file == place.file,
+    })
 }
 
 /// Completes the profiles in both revisions. `current` includes the exports.
@@ -39,19 +44,29 @@ pub(crate) fn add_synchronized_entries(
         let mut profile = profile.clone();
         add_kubernetes_versions(&mut profile, export);
         // The export does not show whether the controller adds a version that the change removes.
-        if old.is_subset(&new) && export["spec"]["machineImages"].is_array() {
+        let is_synchronized = after.iter().any(|(_, other)| is_namesake(&other));
+        if (!is_synchronized || old.is_subset(&new)) && export["spec"]["machineImages"].is_array() {
             add_images(&mut profile, export);
         }
         if let Ok(text) = yaml::write(&profile) {
-            sources.replace(*file, text);
+            sources.add_synchronized_entries(*file, text, !has_marker(&profile));
         }
+    }
+}
+
+/// Returns whether a value still has a placeholder for synchronized entries.
+fn has_marker(value: &Json) -> bool {
+    match value {
+        Json::Array(items) => items.iter().any(has_marker),
+        Json::Object(fields) => fields.values().any(has_marker),
+        value => *value == SYNCHRONIZED_IMAGES || *value == SYNCHRONIZED_VERSIONS,
     }
 }
 
 fn read_incomplete_profiles(inputs: &[InputFile], sources: &Sources) -> Vec<(FileId, Json)> {
     let read = |input: &InputFile| {
         let source =
-            Some(sources.get(input.file)).filter(|source| lacks_synchronized_entries(source))?;
+            Some(sources.get(input.file)).filter(|source| source.lacks_synchronized_entries)?;
         Some((input.file, yaml::read(source.text()).first()?.to_json()?))
     };
     inputs.iter().filter_map(read).collect()

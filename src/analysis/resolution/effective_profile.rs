@@ -192,6 +192,11 @@ fn apply_mutation<'a>(
 }
 
 impl<'a> EffectiveProfile<'a> {
+    /// Whether the entries that a ManagedCloudProfile synchronizes are missing from it.
+    pub(crate) fn lacks_synchronized_entries(&self) -> bool {
+        self.parent.unwrap_or(self.item).source.lacks_synchronized_entries
+    }
+
     /// Computes the effective profile. `None` for a Shoot.
     ///
     /// # Errors

@@ -136,6 +136,8 @@ pub struct Source {
     patch_of: Option<String>,
     rendered_from: Option<Arc<[FileId]>>,
     pub(crate) embedding: Option<Embedding>,
+    /// Whether this is the profile of a ManagedCloudProfile whose synchronized entries are unknown.
+    pub(crate) lacks_synchronized_entries: bool,
     /// The file may hold secrets, so excerpts show only the values that they point to.
     pub(crate) is_confidential: bool,
     pub(crate) substitution: Substitution,
@@ -329,6 +331,7 @@ impl Source {
             patch_of: self.patch_of.clone(),
             rendered_from: self.rendered_from.clone(),
             embedding: self.embedding,
+            lacks_synchronized_entries: self.lacks_synchronized_entries,
             is_confidential: self.is_confidential,
             substitution: self.substitution,
             helm_feature: self.helm_feature.clone(),
@@ -659,6 +662,16 @@ impl Sources {
     pub fn replace(&mut self, id: FileId, text: impl Into<String>) {
         if let Some(source) = self.files.get_mut(id.0 as usize) {
             *source = Arc::new(source.with_text(text));
+        }
+    }
+
+    /// Replaces the text of a ManagedCloudProfile's profile with one that has synchronized entries.
+    pub(crate) fn add_synchronized_entries(&mut self, id: FileId, text: String, is_complete: bool) {
+        if let Some(source) = self.files.get_mut(id.0 as usize) {
+            *source = Arc::new(Source {
+                lacks_synchronized_entries: !is_complete,
+                ..source.with_text(text)
+            });
         }
     }
 

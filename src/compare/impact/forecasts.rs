@@ -11,7 +11,6 @@ use super::schedule::locate_updates;
 use super::{
     AffectedPool, ProfileRevision, ProviderResults, ReferencingShoot, ShootRisk, ShootUpdate,
 };
-use crate::analysis::embedded::synchronized::lacks_synchronized_entries;
 use crate::analysis::forecast::{
     ForecastDifference, ForecastSubject, Forecaster, Harm, ImageArchitecture, Regression,
     UpdateChange, compare_forecasts, equivalence_key, find_update_changes, is_unaffected,
@@ -128,7 +127,7 @@ pub(crate) fn forecast_edited_shoot<'a>(
 ) -> (Vec<ShootRisk<'a>>, Vec<ShootUpdate<'a>>) {
     let profile = profiles.new.usable;
     if items.iter().any(|item| first_unreadable_field(item).is_some())
-        || lacks_synchronized_entries(profile.parent.unwrap_or(profile.item).source)
+        || profile.lacks_synchronized_entries()
     {
         return Default::default();
     }

@@ -6,7 +6,6 @@ mod pairing;
 
 use std::path::Path;
 
-use crate::analysis::embedded::synchronized::lacks_synchronized_entries;
 use crate::base::coverage::UNREAD_EDIT;
 use crate::base::source::{InputGap, Source, Sources, Substitution};
 use crate::compare::changed_files::{ChangeReview, ChangedFile, FileRole, Obstacle, Reach};
@@ -104,7 +103,7 @@ fn read_output(
             )));
         }
         // The output is final, so a remaining placeholder reaches the API server as text.
-        if !lacks_synchronized_entries(&source) {
+        if !source.lacks_synchronized_entries {
             source.substitution = Substitution::Decryption;
         }
         sources.reuse(input.file, source);

@@ -377,6 +377,10 @@ impl<'a> ShootComparison<'_, 'a> {
         else {
             return;
         };
+        // The image version may be among the entries that are not known.
+        if new.usable.lacks_synchronized_entries() {
+            return;
+        }
         let select =
             |profile, side: Side| select_pool_image(profile, self.shoots[side], workers[side]);
         let was = select(old, Side::Old);

@@ -1,3 +1,4 @@
+use crate::analysis::embedded::SYNCHRONIZED_HELP;
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::base::message::Message;
 use crate::base::model::object::ObjectKind;
@@ -47,7 +48,12 @@ fn report_partly_unreadable<'a>(
     );
     let report = FindingBuilder::new(reference.name.span, view.reference_path(), message)
         .value(*reference.name);
-    reporter.report(report.help("fix the problems reported for the profile"));
+    let help = if profile.lacks_synchronized_entries() {
+        SYNCHRONIZED_HELP
+    } else {
+        "fix the problems reported for the profile"
+    };
+    reporter.report(report.help(help));
 }
 
 fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {

@@ -2,6 +2,8 @@
 
 use std::fmt::Display;
 
+use crate::analysis::embedded::SYNCHRONIZED_HELP;
+use crate::analysis::embedded::synchronized::is_in_incomplete_profile;
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::landscape::placeholders::{PLACEHOLDER_HELP, has_placeholder};
 use crate::analysis::messages::{self, join_with_commas, pluralize};
@@ -54,15 +56,7 @@ pub(super) fn describe_question(question: &OpenQuestion, sources: &Sources) -> S
         OpenReason::Unreadable(values) => format!(
             "{subject} ({places}): the result depends on {} ({users}), which cannot be determined. {}",
             name_list(values, "value", false),
-            if question
-                .users
-                .iter()
-                .any(|place| has_placeholder(sources.get(place.file), place.span))
-            {
-                format!("To check it, {PLACEHOLDER_HELP}")
-            } else {
-                "Fix or render the file, or exclude it".to_owned()
-            },
+            advise_on_unreadable_values(&question.users, sources),
         ),
         OpenReason::Reference => format!(
             "{subject} is defined at {places}, so the reference in {} is ambiguous ({users}). {}",
@@ -73,6 +67,20 @@ pub(super) fn describe_question(question: &OpenQuestion, sources: &Sources) -> S
                 "Keep each landscape in its own directory"
             },
         ),
+    }
+}
+
+fn advise_on_unreadable_values(places: &[Place], sources: &Sources) -> String {
+    if places.iter().any(|place| has_placeholder(sources.get(place.file), place.span)) {
+        format!("To check it, {PLACEHOLDER_HELP}")
+    } else if !places.iter().all(|place| is_in_incomplete_profile(*place, sources)) {
+        "Fix or render the file, or exclude it".to_owned()
+    } else if sources.deployment().stored_files.is_empty() {
+        format!("To check it, {SYNCHRONIZED_HELP}")
+    } else {
+        "The export does not show what the ManagedCloudProfile synchronizes after this change, so \
+         review it by hand"
+            .to_owned()
     }
 }
 
