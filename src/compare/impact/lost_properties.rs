@@ -2,9 +2,7 @@
 
 use std::fmt;
 
-use crate::base::model::cloudprofile::{CloudProfile, MachineImageVersion};
-use crate::base::model::constraint::Constraint;
-use crate::base::model::version::Version;
+use crate::base::model::cloudprofile::MachineImageVersion;
 
 /// A property that decides which pools maintenance updates to a version.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -44,7 +42,6 @@ impl fmt::Display for LostProperty {
 }
 
 pub(super) fn list_lost_properties(
-    profile: &CloudProfile<'_>,
     predecessor: &MachineImageVersion<'_>,
     version: &MachineImageVersion<'_>,
 ) -> Vec<LostProperty> {
@@ -67,7 +64,6 @@ pub(super) fn list_lost_properties(
     }
     if let Some(range) = *predecessor.kubelet_version_constraint
         && version.kubelet_version_constraint.is_none()
-        && excludes_older_version(range, profile)
     {
         lost.push(LostProperty::KubeletConstraint(range.to_owned()));
     }
@@ -78,19 +74,4 @@ pub(super) fn list_lost_properties(
 fn read_in_place_minimum(version: &MachineImageVersion<'_>) -> Option<bool> {
     let updates = version.in_place_updates.as_ref()?;
     (*updates.supported == Some(true)).then(|| updates.min_version_for_update.is_some())
-}
-
-/// Whether a constraint holds back a Kubernetes version of the profile that is too old. A release
-/// that supports newer versions drops an upper bound on purpose.
-fn excludes_older_version(range: &str, profile: &CloudProfile<'_>) -> bool {
-    const FUTURE: &str = "1.999.0";
-    let Ok(range) = Constraint::parse(range) else {
-        return false;
-    };
-    let offered = profile.kubernetes_versions.iter().map(|entry| *entry.version);
-    let (allowed, excluded): (Vec<_>, Vec<_>) = offered
-        .chain([FUTURE])
-        .filter_map(Version::parse)
-        .partition(|version| range.check(version));
-    excluded.iter().min().zip(allowed.iter().max()).is_some_and(|(oldest, newest)| oldest < newest)
 }

@@ -158,7 +158,7 @@ fn compare_versions<'a>(
 ) -> Vec<ReleaseImpact<'a>> {
     let profile = comparison.new;
     let mut impacts = compare_flavors(comparison, predecessor, version);
-    for property in list_lost_properties(profile.spec(), predecessor.version, version.version) {
+    for property in list_lost_properties(predecessor.version, version.version) {
         let kind = ReleaseEffectKind::LostProperty(property);
         let impact = ReleaseImpact::new(kind, name_version(version), profile);
         impacts.push(impact.compared_with(*predecessor.version.version()));

@@ -10,7 +10,7 @@ use crate::compare::plan::pairs::objects::ComparedRevisions;
 use crate::compare::plan::{Harm, NeighborHazard, read_purpose};
 
 /// The limit can change in a Shoot's profile, in its parent, or through a move to another profile.
-/// The pools can also grow beyond it.
+/// The pools can also be resized beyond it.
 pub(crate) fn find_capped_shoots(revisions: &ComparedRevisions<'_>) -> Vec<NeighborHazard> {
     let old = &revisions.snapshots.old;
     let new = &revisions.snapshots.new;
@@ -27,8 +27,8 @@ pub(crate) fn find_capped_shoots(revisions: &ComparedRevisions<'_>) -> Vec<Neigh
         let namesakes = previous.get(&item.key())?;
         let unchanged = namesakes.iter().find(|shoot| shoot.is_same_object(item));
         for shoot in unchanged.map_or(&namesakes[..], std::slice::from_ref) {
-            let has_grown = || unchanged.is_none() && sum_maximums(item) > sum_maximums(shoot);
-            if find_limit(shoot, old)?.is_some_and(|(before, _)| before <= limit) && !has_grown() {
+            let is_resized = || unchanged.is_none() && sum_maximums(item) != sum_maximums(shoot);
+            if find_limit(shoot, old)?.is_some_and(|(before, _)| before <= limit) && !is_resized() {
                 return None;
             }
         }

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use super::{
     DocumentLocation, FlavorNames, FleetSimulator, ForecastOptions, MaintainReport, ShootForecast,
-    VersionCalendar, build_calendar, profile,
+    VariantChange, VersionCalendar, build_calendar, profile,
 };
 use crate::analysis::Snapshot;
 use crate::analysis::landscape::DecodedObject;
@@ -45,6 +45,7 @@ pub(crate) struct SimulatedShoot<'v> {
     /// The fields that the API server cannot default.
     pub undefaulted: Vec<(Span, FieldPath)>,
     pub flavor_names: Arc<FlavorNames<'v>>,
+    pub variant_changes: Vec<VariantChange>,
 }
 
 enum ShootResult<'v> {
@@ -127,10 +128,12 @@ fn simulate_group<'v, 'a>(
             return ShootResult::Unanswered(UnresolvedShoot::Unread(object, path));
         }
         let admitted = profile.stored(&written);
+        let (forecast, variant_changes) =
+            simulator.forecast_with_variants(item, &admitted.shoot, profile);
         let forecast = ShootForecast {
             profile: own.name(),
             profile_place: DocumentLocation::of(own.item, snapshot.sources),
-            ..simulator.forecast(item, &admitted.shoot, profile).detach(&snapshot.text)
+            ..forecast.detach(&snapshot.text)
         };
         names.add(&forecast, profile.offer.matcher);
         let undefaulted = admitted.mutation.into_iter().map(|error| (error.span, error.path));
@@ -138,6 +141,7 @@ fn simulate_group<'v, 'a>(
             item,
             undefaulted: undefaulted.collect(),
             flavor_names: Arc::default(),
+            variant_changes,
         };
         ShootResult::Simulated(Box::new(forecast), shoot)
     };

@@ -124,9 +124,9 @@ fn suggest_remedy(harm: &Harm) -> Option<&'static str> {
         Harm::AutoscalingCapped { .. } => {
             Some("raise `maxNodesTotal`, or lower the `maximum` of the pools")
         }
-        Harm::VariantLeft { .. } => Some(
-            "turn off automatic image updates, or offer the variant as a flavor or its own image",
-        ),
+        Harm::VariantLeft { .. } => {
+            Some("offer the variant as a capability flavor, or under an image name of its own")
+        }
         Harm::EntryLost(_) => Some("keep the entry in `providerConfig` while a Shoot needs it"),
         Harm::MonitoringRemoved => Some("every purpose but `testing` keeps them"),
         _ => None,

@@ -10,7 +10,9 @@ use crate::analysis::messages::{join_truncated, pluralize};
 use crate::analysis::profile_errors::UnknownAnswer;
 use crate::base::model::time::Time;
 use crate::base::sort::StableSort as _;
-use crate::ops::maintain::{FleetForecast, NodesOnDate, SCHEMA_VERSION, UpdateOutcome};
+use crate::ops::maintain::{
+    FleetForecast, NodesOnDate, SCHEMA_VERSION, UpdateOutcome, VARIANT_REMARK, VariantChange,
+};
 use crate::output::views::maintain::nodes::write_nodes;
 use crate::output::views::maintain::projects::ProjectUpdates;
 use crate::output::views::maintain::settings::{
@@ -82,6 +84,9 @@ struct UpdateGroup<'a> {
     shoots: Vec<String>,
     /// The distinct reasons for a failure.
     reasons: Vec<&'a str>,
+    /// Whether the target is a variant of the image for other hardware. Omitted if it is not.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    changes_variant: bool,
 }
 
 impl<'a> MaintenanceSummary<'a> {
@@ -91,7 +96,7 @@ impl<'a> MaintenanceSummary<'a> {
         let mut groups: Vec<UpdateGroup<'a>> = Vec::new();
         let mut indices = HashMap::new();
         let mut reasons = HashSet::new();
-        for shoot in shoots {
+        for (shoot, simulated) in shoots.iter().zip(&forecast.shoots) {
             for update in list_updates(shoot) {
                 let index = *indices.entry(update.key()).or_insert(groups.len());
                 if index == groups.len() {
@@ -104,11 +109,18 @@ impl<'a> MaintenanceSummary<'a> {
                         worker_pools: 0,
                         shoots: Vec::new(),
                         reasons: Vec::new(),
+                        changes_variant: false,
                     });
                 }
                 let group = &mut groups[index];
                 group.worker_pools += update.pools.len();
                 group.shoots.push(shoot.qualified_name());
+                let is_update = |change: &VariantChange| {
+                    update.image == Some(&change.image)
+                        && update.from == change.from
+                        && update.to == Some(&change.to)
+                };
+                group.changes_variant |= simulated.variant_changes.iter().any(is_update);
                 let is_new = |reason: &&'a str| reasons.insert((index, *reason));
                 group.reasons.extend(update.reasons.into_iter().filter(is_new));
             }
@@ -195,6 +207,11 @@ impl<'a> MaintenanceSummary<'a> {
             for group in shown.iter().filter(|group| !group.reasons.is_empty()) {
                 let reasons = join_truncated(&group.reasons, 1, 1);
                 let text = format!("{} {}: {reasons}", group.component(), group.from);
+                out.remark(|out| out.wrapped(1, text));
+            }
+            for group in section.iter().filter(|group| group.changes_variant) {
+                let to = group.to.unwrap_or_default();
+                let text = format!("{} {} → {to}: {VARIANT_REMARK}", group.component(), group.from);
                 out.remark(|out| out.wrapped(1, text));
             }
         }
