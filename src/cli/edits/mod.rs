@@ -187,6 +187,8 @@ pub(super) struct EditCommand {
     pub mode: EditArgs,
     pub display: DisplayArgs,
     pub format: ReportFormat,
+    /// Whether the review shows whole lists.
+    pub expand: bool,
     /// Whether landscapes with separate sources are all edited.
     pub edit_all: bool,
     /// Whether to write an edit that is rejected or breaks maintenance.

@@ -9,6 +9,7 @@ use crate::input::settings;
 use crate::input::settings::args::SettingsArgs;
 use crate::ops::editing::{EditObstacle, EditedFiles, ReviewRequest, ReviewStorage};
 use crate::output::runner_commands::escape_runner_commands;
+use crate::output::views::diff::ChangeReport;
 use crate::output::views::edit_review::{ACCEPT_HELP, EditReview, ReviewDetail};
 use crate::output::{Document, TerminalOptions};
 
@@ -116,6 +117,7 @@ impl EditCommand {
         let (assessment, obstacle) = edited.review(request, &mut storage);
         let review = EditReview::new(
             &assessment,
+            ChangeReport::from_assessment(&assessment, &edited.sources, self.expand),
             &edited.sources,
             &self.purpose,
             loaded.is_partial,

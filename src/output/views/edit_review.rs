@@ -54,6 +54,7 @@ impl EditReview {
     /// may read manifests that the assessment lacks.
     pub(crate) fn new(
         assessment: &Assessment<'_>,
+        report: ChangeReport,
         sources: &Sources,
         reason: &str,
         is_partial: bool,
@@ -61,7 +62,6 @@ impl EditReview {
     ) -> Self {
         let summary = &assessment.summary;
         let fails = summary.exit_code() != 0;
-        let report = ChangeReport::from_assessment(assessment, sources, false);
         let outcome = CheckOutcome {
             summary,
             failures: &Failures::new(assessment, sources, summarize_cause),

@@ -87,6 +87,9 @@ pub(in crate::cli) struct AddArgs {
     /// Output format.
     #[arg(long, short = 'f', value_enum, default_value_t, help_heading = "Output")]
     pub format: AddFormat,
+    /// Do not truncate the lists in the review of the edit.
+    #[arg(long, help_heading = "Output")]
+    pub expand: bool,
     #[command(flatten)]
     pub display: DisplayArgs,
 }

@@ -51,6 +51,7 @@ pub(in crate::cli) fn run(args: &AddArgs, io: &mut Io<'_>) -> CliResult {
         },
         edit_all: args.all_profiles,
         force: args.force,
+        expand: args.expand,
         may_need_server_side: false,
         may_promote: args.classification != Some(NewClassification::Preview),
         purpose: format!("{verb} {}", entry_title(entry).replace('`', "")),

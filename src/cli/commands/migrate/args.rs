@@ -100,6 +100,9 @@ pub(in crate::cli) struct MigrateArgs {
         help_heading = "Output"
     )]
     pub format: MigrateFormat,
+    /// Do not truncate the lists in the review of the edit.
+    #[arg(long, help_heading = "Output")]
+    pub expand: bool,
     #[command(flatten)]
     pub display: DisplayArgs,
 }

@@ -32,6 +32,7 @@ pub(in crate::cli) fn run(args: &MigrateArgs, io: &mut Io<'_>) -> CliResult {
         // A migration covers every profile in the input.
         edit_all: true,
         force: args.force,
+        expand: args.expand,
         may_need_server_side: true,
         may_promote: false,
         purpose: "Migrate to machine capabilities".to_owned(),

@@ -71,7 +71,7 @@ pub(in crate::cli) struct RetireArgs {
     #[arg(long, value_enum, value_name = "KEY", conflicts_with_all = ["write", "diff"], help_heading = "Output")]
     pub group_by: Option<GroupBy>,
     /// List every Shoot, and print each plan separately.
-    #[arg(long, conflicts_with_all = ["write", "diff"], help_heading = "Output")]
+    #[arg(long, help_heading = "Output")]
     pub expand: bool,
     #[command(flatten)]
     pub display: DisplayArgs,

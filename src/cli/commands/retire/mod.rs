@@ -64,6 +64,7 @@ pub(in crate::cli) fn run(args: &RetireArgs, io: &mut Io<'_>) -> CliResult {
         },
         edit_all: args.all_profiles,
         force: args.force,
+        expand: args.expand,
         may_need_server_side: false,
         may_promote: false,
         purpose: format!("Retire {}", entry_title(entry).replace('`', "")),
