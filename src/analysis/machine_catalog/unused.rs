@@ -103,7 +103,7 @@ impl CapabilityUsage {
     ) -> Vec<ConfigProblem> {
         let capability = &setting.mapping.capability;
         let field = format!("catalog-capabilities.{capability}");
-        let check = |key: &str, span, known: &BTreeSet<&str>, [noun, plural]: [&str; 2]| {
+        let check = |key: &str, span, known: &BTreeSet<&str>, noun: &str, plural: &str| {
             let is_typo = || closest_match(key, known.iter().copied()).is_some();
             (!known.contains(key) && (is_complete || is_typo())).then(|| ConfigProblem {
                 span,
@@ -118,13 +118,17 @@ impl CapabilityUsage {
         };
         let Some(defined) = self.definitions.get(capability) else {
             let names = self.definitions.keys().map(String::as_str).collect();
-            let nouns = ["capability", "capabilities"];
-            return Vec::from_iter(check(capability, setting.span, &names, nouns));
+            return Vec::from_iter(check(
+                capability,
+                setting.span,
+                &names,
+                "capability",
+                "capabilities",
+            ));
         };
         let defined = defined.iter().map(String::as_str).collect();
         let keys = setting.mapping.values.iter().zip(&setting.value_spans);
-        keys.filter_map(|((key, _), span)| check(key, *span, &defined, ["value", "values"]))
-            .collect()
+        keys.filter_map(|((key, _), span)| check(key, *span, &defined, "value", "values")).collect()
     }
 }
 

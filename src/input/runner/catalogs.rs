@@ -13,7 +13,6 @@ use crate::analysis::machine_catalog::read_catalog;
 use crate::analysis::machine_catalog::unused::CatalogProblem;
 use crate::base::config::file::ConfigProblem;
 use crate::base::machine_catalog::{MachineCatalog, MachineCatalogs};
-use crate::base::model::object::ObjectKind;
 use crate::host::paths::normalize_path;
 use crate::host::{CliError, CliResult, Io};
 use crate::input::reader::InputReader;
@@ -201,11 +200,7 @@ impl LoadedInputs<'_> {
         };
         let sources = &self.sources;
         let parse = |inputs: &[InputFile]| {
-            let may_have_profile = |input: &InputFile| {
-                let source = sources.get(input.file);
-                !source.has_stored_shoots()
-                    && source.text().contains(ObjectKind::CloudProfile.as_str())
-            };
+            let may_have_profile = |input: &InputFile| !sources.get(input.file).has_stored_shoots();
             parse_files(sources, &Vec::from_iter(inputs.iter().copied().filter(may_have_profile)))
         };
         let input = parse(&self.primary);

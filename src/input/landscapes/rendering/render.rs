@@ -15,6 +15,7 @@ use serde_json::{Value, json};
 use crate::analysis::landscape::kustomize::KUSTOMIZATION_FILE_NAMES;
 use crate::base::config::file::HelmRelease;
 use crate::base::model::object::{API_VERSION, ObjectKind};
+use crate::base::yaml;
 use crate::host::process::{ProcessError, ProcessLimits, capture_output};
 use crate::host::signals;
 use crate::host::{Io, disk};
@@ -612,7 +613,7 @@ impl RenderJob {
                 }
                 Renderer::Kustomize | Renderer::Copy => {
                     is_manifest_name(&path)
-                        && (text.contains("kind") || path == self.entry_file)
+                        && (has_kind(&text) || path == self.entry_file)
                         && !may_hold_secrets(&text)
                 }
             };
@@ -675,4 +676,12 @@ impl RenderJob {
         }
         self.generated.iter().try_for_each(|(path, text)| write(path, text.as_bytes()))
     }
+}
+
+/// Returns whether a text has a Kubernetes object, even one with a syntax error.
+fn has_kind(text: &str) -> bool {
+    yaml::read(text).iter().any(|document| {
+        let tree = &document.tree;
+        tree.root().is_some_and(|root| tree.get(root, "kind").is_some())
+    })
 }
