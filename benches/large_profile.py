@@ -8,6 +8,7 @@ for a tenth of the children and Shoots.
 import argparse
 import json
 import random
+import shutil
 import subprocess
 import sys
 import tempfile
@@ -152,6 +153,15 @@ def prepare_change(work: Path, projects: int, own_entries: str | None) -> Path:
     return repository
 
 
+def prepare_workspace(repository: Path) -> Path:
+    """Returns a folder with all manifests, because the language server takes no paths."""
+    workspace = repository.with_name("workspace")
+    workspace.mkdir()
+    for file in ("profile.json", "../children.yaml", "../shoots.yaml"):
+        shutil.copy(repository / file, workspace)
+    return workspace
+
+
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("binary", type=Path)
@@ -174,7 +184,9 @@ def main() -> int:
         large = prepare_change(Path(work), options.projects, options.own_entries)
         for name in options.commands:
             arguments = COMMANDS[name]
-            tenth, whole = measure(Command(binary, arguments, small), Command(binary, arguments, large), options.runs)
+            directories = [prepare_workspace(path) if name == "lsp" else path for path in (small, large)]
+            first, second = (Command(binary, arguments, directory) for directory in directories)
+            tenth, whole = measure(first, second, options.runs)
             if 2 in (tenth.exit_code, whole.exit_code):
                 sys.exit(f"`cpcap {arguments}` failed: {tenth}, {whole}")
             growth = whole.cpu_seconds / tenth.cpu_seconds
