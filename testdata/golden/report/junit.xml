@@ -44,8 +44,8 @@ help: quote values that contain `: `, or align the line with its sibling keys</f
     <testcase name="no findings" classname="none.yaml"/>
   </testsuite>
   <testsuite name="valid.yaml" tests="1" failures="0" errors="0" skipped="0">
-    <testcase name="design/redundant-all-values at 50:9" classname="valid.yaml">
-      <system-out>valid.yaml:50:9: note[design/redundant-all-values] spec.machineImages[0].versions[0].capabilityFlavors[0].storageAccess: a flavor of image `local` lists all values of `storageAccess`, which is the same as omitting it. The list wastes 32 bytes
+    <testcase name="design/redundant-all-values at 25:9" classname="valid.yaml">
+      <system-out>valid.yaml:25:9: note[design/redundant-all-values] spec.machineImages[0].versions[0].capabilityFlavors[0].storageAccess: a flavor of image `local` lists all values of `storageAccess`, which is the same as omitting it. The list wastes 32 bytes
 help: omit the capability here and in `providerConfig`. The flavor will then also support any value that you add to the definition later</system-out>
     </testcase>
   </testsuite>

@@ -9,6 +9,8 @@ use regex::Regex;
 
 use crate::common::{Dir, root};
 
+const ONE_NOTE: &str = include_str!("../../../testdata/fixtures/report/one-note.yaml");
+
 fn valid() -> String {
     std::fs::read_to_string(root().join("testdata/examples/valid.yaml")).unwrap()
 }
@@ -54,8 +56,11 @@ fn state(dir: &Dir, site: &str, name: &str) -> String {
 #[test]
 fn hiding_findings_does_not_change_the_status() {
     let dir = Dir::new();
-    dir.write("in/bad.yaml", invalid_profile("bad"));
-    let suppressed = format!("# cpcap: ignore-file[all] known\n{}", invalid_profile("silenced"));
+    let with_error_and_note =
+        |name| ONE_NOTE.replace("one-note", name).replacen("cpu: \"4\"", "cpu: \"-2\"", 1);
+    dir.write("in/bad.yaml", with_error_and_note("bad"));
+    let suppressed =
+        format!("# cpcap: ignore-file[all] known\n{}", with_error_and_note("silenced"));
     dir.write("in/silenced.yaml", suppressed);
     let run = |flags: &[&str]| dir.run(&[&["report", "in", "-o", "site"], flags].concat());
     run(&[]);

@@ -78,7 +78,7 @@ fn find_restricted<'t>(view: &ProfileView<'t>) -> HashSet<(&'t str, &'t str)> {
     let mut restricted = HashSet::new();
     walk::image_versions(view.profile, |_, image, version| {
         for flavor in version.capability_flavors.iter() {
-            for capability in flavor.capabilities.iter() {
+            for capability in &flavor.capabilities {
                 if !has_all_values(view.vocabulary, capability) {
                     restricted.insert((image, *capability.name));
                 }

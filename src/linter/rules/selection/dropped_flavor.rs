@@ -124,6 +124,10 @@ fn report<'a>(
                     "set {capability} as in {earlier}; a flavor that omits it claims every value"
                 ))
         }
+        _ if first.to.is_some() => report.help(format!(
+            "add the {noun} as in {earlier}. If the other one replaces it on purpose, suppress this \
+             finding"
+        )),
         _ => report.help(format!(
             "add the {noun} as in {earlier}. If support ends on purpose, suppress this finding"
         )),
