@@ -296,7 +296,7 @@ impl<'a> Snapshot<'a> {
     }
 
     /// Returns the effective profile. Only that of a CloudProfile is kept for the next call.
-    pub(super) fn merge(&self, profile: &'a DecodedObject<'a>) -> Option<SharedProfile<'a>> {
+    pub(crate) fn merge(&self, profile: &'a DecodedObject<'a>) -> Option<SharedProfile<'a>> {
         let is_kept = profile.object.kind == ObjectKind::CloudProfile;
         let kept = is_kept.then(|| self.effective(profile).cloned());
         kept.flatten().or_else(|| self.compute_effective(profile))

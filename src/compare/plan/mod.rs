@@ -35,6 +35,7 @@ pub(crate) use results::comparison::{ComparedObject, Comparison, ObjectDetails};
 pub(crate) use results::diagnostics::{Diagnostic, Diagnostics};
 pub(crate) use results::edited_value::FieldEdit;
 pub(crate) use results::harms::{Harm, NeighborHazard, ShootHazards};
+pub(crate) use results::merged_profiles::MergedProfiles;
 pub(crate) use results::nodes::{
     DeletionOutcome, EndangeredShoot, ImageRollback, NodePlan, NodeRisk, NodeStep, NodeTotals,
     PlannedHibernation, PlannedPool, PlannedRemoval, RemovedPoolName, ShootEvent, ShootPlan,

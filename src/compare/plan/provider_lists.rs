@@ -64,7 +64,7 @@ pub(crate) fn examine_provider_lists<'a>(
     let rejected: HashSet<_> = rejections.iter().map(|finding| finding.subject_id()).collect();
     let mut hazards = Vec::new();
     for (object, details) in objects.iter_mut().zip(details) {
-        let lists = find_edited_lists(object);
+        let lists = find_edited_lists(object, details);
         if lists.is_empty() {
             continue;
         }
@@ -115,21 +115,28 @@ fn list_shoots_at_risk(details: &[ObjectDetails<'_>]) -> HashSet<Place> {
         .collect()
 }
 
-fn find_edited_lists<'a>(object: &ChangedObject<'a>) -> Vec<(EditedList<'a>, Extent)> {
-    let Some([old, new]) = object.profiles.filter(|_| object.state == ChangeState::Changed) else {
+fn find_edited_lists<'a>(
+    object: &ChangedObject<'a>,
+    details: &ObjectDetails<'a>,
+) -> Vec<(EditedList<'a>, Extent)> {
+    let Some(old) = details.previous.filter(|_| object.state == ChangeState::Changed) else {
         return Vec::new();
     };
-    let profiles = Revisions::new(old, new);
-    let providers = profiles.map(|profile| {
-        let artifacts =
-            profile.artifacts.as_ref().filter(|_| profile.has_readable_provider_config());
-        artifacts.map(|artifacts| artifacts.provider.name)
+    let read = details.with_profiles(object, |profiles| {
+        let profiles = profiles.transpose()?;
+        let providers = profiles.map(|profile| {
+            let artifacts =
+                profile.artifacts.as_ref().filter(|_| profile.has_readable_provider_config());
+            artifacts.map(|artifacts| artifacts.provider.name)
+        });
+        let provider = providers.new.filter(|_| !providers.is_changed())?;
+        Some((provider, !profiles.new.profile.machine_capabilities.is_empty()))
     });
-    let Some(provider) = providers.new.filter(|_| !providers.is_changed()) else {
+    let Some((provider, has_capabilities)) = read else {
         return Vec::new();
     };
-    let configs = profiles.map(|profile| field_at(profile.item.cursor(), PROVIDER_CONFIG));
-    let has_capabilities = !new.profile.machine_capabilities.is_empty();
+    let configs =
+        Revisions::new(old, object.item).map(|item| field_at(item.cursor(), PROVIDER_CONFIG));
     list_settings(provider)
         .map(|list| EditedList { list, configs, has_capabilities })
         .map(|list| {

@@ -64,7 +64,8 @@ pub(crate) fn find_unseen_users<'a>(
         if removes_entries(pair) && !after.has_shoots(item) || object.is_removed_in_use() {
             continue;
         }
-        let rollout = object.profiles.and_then(|[old, new]| {
+        let rollout = details.with_profiles(object, |profiles| {
+            let Revisions { old, new } = profiles.transpose()?;
             describe_rollout(&old.profile, &new.profile, revisions.settings.now)
                 .or_else(|| describe_replaced_images(&details.changes, new.artifacts.is_some()))
         });

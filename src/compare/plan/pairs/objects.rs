@@ -6,12 +6,14 @@ use crate::analysis::Snapshot;
 use crate::analysis::forecast::{ProfileEdits, ProfileEditsCache};
 use crate::analysis::landscape::pairing::{AmbiguousGroup, ObjectId, ObjectKey, RevisionPairing};
 use crate::analysis::landscape::{DecodedObject, Landscape, ObjectSpec};
-use crate::analysis::resolution::effective_profile::EffectiveProfile;
+use crate::analysis::merged::{MergeSharing, visit_merged};
+use crate::analysis::resolution::effective_profile::{EffectiveProfile, ProfileObjects};
 use crate::analysis::resolution::parents::as_namespaced;
 use crate::analysis::uses::{DanglingReference, ProfileUses, UsageIndex, in_use};
 use crate::base::config::Settings;
 use crate::base::model::object::ObjectKind;
 use crate::base::model::time::Time;
+use crate::base::pool::Detach as _;
 use crate::base::revisions::Revisions;
 use crate::base::sort::StableSort as _;
 use crate::base::source::Sources;
@@ -30,6 +32,7 @@ use crate::compare::plan::pairs::unchanged_children::{
     Family, UnchangedChild, group_by_parent, merge_profiles,
 };
 use crate::compare::plan::pairs::unreadable::HiddenObjects;
+use crate::compare::plan::results::merged_profiles::ChildRevisions;
 use crate::compare::plan::results::question::OpenQuestion;
 use crate::compare::plan::{ChangeState, ChangedObject, DanglingReferences, ObjectDetails};
 use crate::gardener::capability::Vocabulary;
@@ -146,7 +149,7 @@ pub(crate) struct ComparedRevisions<'a> {
     pub undeleted_shoots: Vec<UndeletedShoot<'a>>,
     pub sources: &'a Sources,
     pub settings: &'a Settings,
-    /// Whether unchanged children get [`ChangedObject::profiles`]. Callers of the library expect
+    /// Whether children get [`ChangedObject::profiles`]. Callers of the library expect
     /// them, whereas a report needs only [`ObjectDetails::profile`].
     pub keeps_merged_children: bool,
 }
@@ -154,6 +157,8 @@ pub(crate) struct ComparedRevisions<'a> {
 /// The objects that a change concerns.
 pub(crate) struct ComparisonInputs<'a> {
     changed: Vec<ObjectComparison<'a>>,
+    /// The added and edited NamespacedCloudProfiles, whose merges are not kept.
+    children: Vec<(ObjectComparison<'a>, ChildRevisions<'a>)>,
     families: Vec<Family<'a>>,
 }
 
@@ -171,10 +176,9 @@ struct ObjectComparison<'a> {
     referrers: DanglingReferences<'a>,
     /// Whether another object of the same revision has this kind and name.
     has_namesake: bool,
+    /// Both revisions of a CloudProfile.
     profiles: Option<Box<Revisions<EffectiveProfile<'a>>>>,
-    /// The merged profile of a new NamespacedCloudProfile that has machine types.
-    added_child: Option<Box<EffectiveProfile<'a>>>,
-    /// What differs between `profiles`.
+    /// What differs between the effective profiles.
     edits: ProfileEdits<'a>,
 }
 
@@ -211,7 +215,6 @@ impl<'a> ComparedRevisions<'a> {
 
     /// Prepares the comparison of each changed object, and of each child of a changed profile.
     pub(crate) fn prepare_comparisons(&'a self, pairs: &[ObjectPair<'a>]) -> ComparisonInputs<'a> {
-        let parents = self.snapshots.new.parents();
         let uses = self.snapshots.new.index_references();
         let uses_by_id: HashMap<ObjectId<'a>, &ProfileUses<'a>> =
             uses.profiles.iter().map(|uses| (uses.item.object_id(), uses)).collect();
@@ -270,15 +273,14 @@ impl<'a> ComparedRevisions<'a> {
                 && !uses.dangling.is_empty()
                 && !removes_entries(&pair);
             let orphans = may_harm_orphans.then(|| self.snapshots.new.orphaned_shoots(item));
-            let profiles = Revisions::new(pair.old, pair.new)
-                .transpose()
+            let items = Revisions::new(pair.old, pair.new).transpose();
+            let located = items.and_then(|items| self.locate_profiles(items));
+            let profiles = items
+                .filter(|_| item.object.kind == ObjectKind::CloudProfile)
                 .and_then(|items| merge_profiles(items, &self.snapshots));
             let removed = pair.old.filter(|_| is_removed(&pair)).zip(before.as_ref());
             let referrers =
                 removed.map(|(old, before)| before.find_dangling(old, &uses)).unwrap_or_default();
-            let added_child = as_namespaced(item)
-                .filter(|child| pair.old.is_none() && !child.spec.machine_types.is_empty())
-                .and_then(|_| EffectiveProfile::new(item, parents, self.sources)?.ok());
             Some(ObjectComparison {
                 pair,
                 item,
@@ -287,16 +289,89 @@ impl<'a> ComparedRevisions<'a> {
                 stored_shoot: self.stored_shoots.get(&item.object_id()).copied(),
                 referrers,
                 has_namesake: same_name.contains(&item.key()),
-                edits: profiles
-                    .as_ref()
-                    .map(|profiles| edits.compare(&profiles.old, &profiles.new))
+                edits: located
+                    .map(|located| {
+                        edits.compare_objects(
+                            located.map(|own| own.item),
+                            located.map(|own| own.parent),
+                        )
+                    })
                     .unwrap_or_default(),
                 profiles: profiles.map(Box::new),
-                added_child: added_child.map(Box::new),
             })
         };
         let changed = pairs.iter().copied().filter(ObjectPair::is_selected_change);
-        ComparisonInputs { changed: changed.filter_map(prepare).collect(), families }
+        let (children, changed): (Vec<_>, Vec<_>) = changed
+            .filter_map(prepare)
+            .partition(|job| as_namespaced(job.item).is_some() && job.pair.new.is_some());
+        let add_revisions = |job: ObjectComparison<'a>| {
+            let items = Revisions::new(job.pair.old, job.pair.new);
+            (job, ChildRevisions { items, snapshots: &self.snapshots })
+        };
+        ComparisonInputs {
+            changed,
+            children: children.into_iter().map(add_revisions).collect(),
+            families,
+        }
+    }
+
+    /// Returns `None` for a Shoot, or if a parent is missing.
+    fn locate_profiles(
+        &self,
+        items: Revisions<&'a DecodedObject<'a>>,
+    ) -> Option<Revisions<ProfileObjects<'a>>> {
+        let locate = |side| self.snapshots[side].nearest_profile(items[side])?.ok();
+        (!items.new.is_shoot()).then(|| Revisions::from_fn(locate).transpose())?
+    }
+
+    fn compare_children(
+        &'a self,
+        children: &'a [(ObjectComparison<'a>, ChildRevisions<'a>)],
+    ) -> Vec<(ChangedObject<'a>, ObjectDetails<'a>)> {
+        let snapshots = &self.snapshots;
+        visit_merged(
+            [&snapshots.old, &snapshots.new],
+            children,
+            // A new child has nothing to be compared with.
+            |(job, _)| [job.pair.old, job.pair.old.and(job.pair.new)],
+            MergeSharing::SameProfile,
+            |[old, new], group| {
+                let profiles = Revisions::new(old, new).transpose();
+                group.iter().map(|(job, child)| self.compare_child(job, child, profiles)).collect()
+            },
+        )
+    }
+
+    fn compare_child(
+        &'a self,
+        job: &'a ObjectComparison<'a>,
+        child: &'a ChildRevisions<'a>,
+        profiles: Option<Revisions<&EffectiveProfile<'a>>>,
+    ) -> (ChangedObject<'a>, ObjectDetails<'a>) {
+        let now = self.settings.now;
+        let snapshots = &self.snapshots;
+        let mut details = ObjectDetails::default();
+        if let Some(profiles) = profiles {
+            let matchers = profiles.map(|effective| Matcher::new(&effective.profile));
+            let revisions = Revisions::from_fn(|side| {
+                ProfileRevision::new(profiles[side], &matchers[side], now)
+            });
+            let Revisions { old, new } = &revisions;
+            let shared = SharedResults::default();
+            let impact = impact::profile_changes(old, new, &job.edits, &job.users, shared, now);
+            details = impact.detach(&snapshots.new.text).into();
+            add_field_edits(&mut details, profiles.map(|profile| profile.item), Some(profiles.new));
+        }
+        details.child = Some(child);
+        let (mut object, details) = describe_object(job, details);
+        object.lacks_flavors =
+            profiles.is_some_and(|profiles| lacks_flavors(profiles.new, &snapshots.new));
+        if self.keeps_merged_children {
+            let kept =
+                Revisions::from_fn(|side| snapshots[side].keep_effective(child.items[side]?));
+            object.profiles = kept.transpose().map(|Revisions { old, new }| [old, new]);
+        }
+        (object, details)
     }
 
     /// The unchanged children of changed profiles that have entries or Shoots.
@@ -349,6 +424,7 @@ impl<'a> ComparedRevisions<'a> {
         for ((job, _), impact) in shoots.into_iter().zip(impacts) {
             objects.push(describe_object(job, describe_shoot_edit(job, impact)));
         }
+        objects.extend(self.compare_children(&inputs.children));
         for family in &inputs.families {
             objects.extend(family.compare(now));
         }
@@ -376,11 +452,15 @@ impl<'a> ComparedRevisions<'a> {
 /// Marks the new profiles that omit flavors which their capability definitions require.
 fn mark_lacking_flavors(objects: &mut [ChangedObject<'_>], snapshot: &Snapshot<'_>) {
     for object in objects {
-        let Some([_, profile]) = object.profiles else { continue };
-        let written = profile.written(snapshot.parents(), snapshot.sources);
-        object.lacks_flavors =
-            Vocabulary::new(&written.machine_capabilities).lacking(&written.machine_images) > 0;
+        if let Some([_, profile]) = object.profiles {
+            object.lacks_flavors = lacks_flavors(profile, snapshot);
+        }
     }
+}
+
+fn lacks_flavors(profile: &EffectiveProfile<'_>, snapshot: &Snapshot<'_>) -> bool {
+    let written = profile.written(snapshot.parents(), snapshot.sources);
+    Vocabulary::new(&written.machine_capabilities).lacking(&written.machine_images) > 0
 }
 
 /// The keys shared by several objects.
@@ -410,8 +490,7 @@ fn compare_profile<'m>(
     matchers: &'m MatcherPair<'m>,
     now: Time,
 ) -> ObjectDetails<'m> {
-    let mut details =
-        ObjectDetails { added_child: job.added_child.as_deref(), ..ObjectDetails::default() };
+    let mut details = ObjectDetails::default();
     if let (Some(profiles), Some(matchers)) = (job.profiles.as_deref(), matchers.as_deref()) {
         let revisions =
             Revisions::from_fn(|side| ProfileRevision::new(&profiles[side], &matchers[side], now));
@@ -445,6 +524,7 @@ fn describe_object<'m>(
         let removal = Change::for_removed_profile(job.item.name_at(), pools.collect());
         details.changes.push(removal);
     }
+    details.previous = job.pair.old;
     let is_renamed = job.pair.state == ChangeState::Renamed;
     let object = ChangedObject {
         profiles: job.profiles.as_deref().map(|Revisions { old, new }| [old, new]),

@@ -5,6 +5,7 @@ pub(super) mod comparison;
 pub(super) mod diagnostics;
 pub(super) mod edited_value;
 pub(super) mod harms;
+pub(crate) mod merged_profiles;
 pub(super) mod nodes;
 pub(super) mod outcome;
 pub(super) mod question;

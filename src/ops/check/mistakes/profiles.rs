@@ -13,6 +13,7 @@ use crate::base::model::path::FieldPath;
 use crate::base::model::time::Time;
 use crate::base::reported::Reported;
 use crate::compare::impact::{ImpactEntryKind, ImpactKind};
+use crate::compare::plan::MergedProfiles;
 use crate::compare::plan::{ChangeState, ComparedObject, Comparison};
 use crate::compare::verdict::{Assessment, ItemContent, LikelyMistake};
 use crate::gardener::capability::{ARCHITECTURE, declared_values};
@@ -31,12 +32,21 @@ use crate::linter::rules::provider::no_artifact;
 /// A message names about this many Shoots.
 const NAMED_SHOOTS: usize = 3;
 
+/// Collects what `find` reports for each changed profile that has machine types of its own.
+fn review_machine_types(
+    comparison: &Comparison<'_>,
+    find: impl Fn(ComparedObject<'_>, &CloudProfile<'_>, MergedProfiles<'_>) -> Option<Vec<Reported>>,
+) -> Vec<Reported> {
+    let review = |object: ComparedObject<'_>| {
+        let written = object.item.body.profile().filter(|own| !own.machine_types.is_empty())?;
+        object.details.with_profiles(&object, |profiles| find(object, written, profiles))
+    };
+    comparison.objects().filter_map(review).flatten().collect()
+}
+
 pub(super) fn find_resized_machine_types(comparison: &Comparison<'_>) -> Vec<Reported> {
-    let mut warnings = Vec::new();
-    for object in comparison.objects() {
-        let (Some([old, _]), Some(written)) = (object.profiles, object.item.body.profile()) else {
-            continue;
-        };
+    review_machine_types(comparison, |object, written, profiles| {
+        let old = profiles.transpose()?.old;
         let provider = *old.profile.provider_type;
         let hardware = object.item.hardware(&old.profile);
         let mut users: BTreeMap<&str, BTreeSet<String>> = BTreeMap::new();
@@ -51,6 +61,7 @@ pub(super) fn find_resized_machine_types(comparison: &Comparison<'_>) -> Vec<Rep
                 users.entry(&entry.name).or_default().extend(shoots);
             }
         }
+        let mut warnings = Vec::new();
         for (index, new) in written.machine_types.iter().enumerate() {
             let previous = &old.profile.machine_types;
             if let Some(shoots) = users.remove(*new.name)
@@ -69,16 +80,13 @@ pub(super) fn find_resized_machine_types(comparison: &Comparison<'_>) -> Vec<Rep
                 warnings.extend(build_warning(rule, object.item, report));
             }
         }
-    }
-    warnings
+        Some(warnings)
+    })
 }
 
 pub(super) fn find_changed_boot_disks(comparison: &Comparison<'_>) -> Vec<Reported> {
-    let mut warnings = Vec::new();
-    for object in comparison.objects().filter(|object| object.state != ChangeState::Same) {
-        let (Some([old, _]), Some(written)) = (object.profiles, object.item.body.profile()) else {
-            continue;
-        };
+    review_machine_types(comparison, |object, written, profiles| {
+        let old = profiles.transpose().filter(|_| object.state != ChangeState::Same)?.old;
         let provider = old.artifacts.as_ref().map_or("", |artifacts| artifacts.provider.name);
         let previous: HashMap<_, _> =
             old.profile.machine_types.iter().map(|entry| (*entry.name, entry)).collect();
@@ -86,12 +94,9 @@ pub(super) fn find_changed_boot_disks(comparison: &Comparison<'_>) -> Vec<Report
         let reports = entries.filter_map(|(position, new)| {
             boot_disk_changed::check(provider, previous.get(*new.name)?, new, position)
         });
-        warnings.extend(
-            reports
-                .filter_map(|report| build_warning(&boot_disk_changed::RULE, object.item, report)),
-        );
-    }
-    warnings
+        let warn = |report| build_warning(&boot_disk_changed::RULE, object.item, report);
+        Some(reports.filter_map(warn).collect())
+    })
 }
 
 pub(super) fn find_unusual_machine_types(comparison: &Comparison<'_>, now: Time) -> Vec<Reported> {
@@ -100,20 +105,20 @@ pub(super) fn find_unusual_machine_types(comparison: &Comparison<'_>, now: Time)
         let Some(written) = object.item.body.profile() else {
             continue;
         };
-        let Some(new) = object.profiles.map(|[_, new]| new).or(object.details.added_child) else {
-            if object.state == ChangeState::Added {
-                warnings.extend(find_unverified(object.item, written, |_| true));
-            }
-            continue;
-        };
-        let added = list_added_machine_types(object);
+        let added = list_added_machine_types(object, written);
         if added.is_empty() {
             continue;
         }
-        warnings.extend(find_unverified(object.item, &new.profile, |name| added.contains(name)));
-        let reports = unusual_machine_type::check(new, written, &added, now);
-        let warn = |report| build_warning(&unusual_machine_type::RULE, object.item, report);
-        warnings.extend(reports.into_iter().filter_map(warn));
+        let is_added = |name: &str| added.contains(name);
+        let found = object.details.with_profiles(&object, |profiles| {
+            let new = profiles.new?;
+            let mut found = find_unverified(object.item, &new.profile, is_added);
+            let reports = unusual_machine_type::check(new, written, &added, now);
+            let warn = |report| build_warning(&unusual_machine_type::RULE, object.item, report);
+            found.extend(reports.into_iter().filter_map(warn));
+            Some(found)
+        });
+        warnings.extend(found.unwrap_or_else(|| find_unverified(object.item, written, is_added)));
     }
     warnings
 }
@@ -136,10 +141,12 @@ fn find_unverified<'a>(
         .collect()
 }
 
-fn list_added_machine_types(object: ComparedObject<'_>) -> HashSet<&str> {
-    if let Some(child) = object.details.added_child {
-        let names = child.profile.machine_types.iter().map(|machine| machine.name);
-        return names.filter(|name| !name.span.is_elsewhere()).map(|name| *name).collect();
+fn list_added_machine_types<'a>(
+    object: ComparedObject<'a>,
+    written: &CloudProfile<'a>,
+) -> HashSet<&'a str> {
+    if object.state == ChangeState::Added {
+        return written.machine_types.iter().map(|machine| *machine.name).collect();
     }
     let additions = object.details.changes.iter().filter(|change| {
         (change.kind(), change.list()) == (ImpactKind::Added, Some(ImpactEntryKind::MachineType))

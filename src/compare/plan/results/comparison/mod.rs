@@ -4,8 +4,8 @@ mod locations;
 
 use std::ops::Deref;
 
+use crate::analysis::landscape::DecodedObject;
 use crate::analysis::landscape::shoot_counts::ShootCounts;
-use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::apply::Decisions;
 use crate::base::model::object::ObjectKind;
 use crate::base::reported::Reported;
@@ -17,6 +17,7 @@ use crate::compare::impact::{
 use crate::compare::plan::NeighborHazard;
 use crate::compare::plan::results::diagnostics::Diagnostics;
 use crate::compare::plan::results::edited_value::FieldEdit;
+use crate::compare::plan::results::merged_profiles::MergeOnDemand;
 use crate::compare::plan::{ChangedObject, Diff, NodePlan, OpenQuestion, ShootHazards};
 
 /// The result of comparing two revisions.
@@ -52,8 +53,10 @@ pub(crate) struct ObjectDetails<'a> {
     pub releases: Vec<ReleaseImpact<'a>>,
     /// The new revision, for a profile that is in both.
     pub profile: Option<ProfileOutline>,
-    /// Set for a new NamespacedCloudProfile, which has no [`ChangedObject::profiles`].
-    pub added_child: Option<&'a EffectiveProfile<'a>>,
+    /// The old revision of the object.
+    pub previous: Option<&'a DecodedObject<'a>>,
+    /// Set for an added or edited NamespacedCloudProfile. See [`Self::with_profiles`].
+    pub child: Option<&'a dyn MergeOnDemand>,
     /// The names of the flavors in the edits of `capabilityFlavors`.
     pub flavor_edits: Vec<FlavorEdit<'a>>,
     /// The harm to Shoots whose missing NamespacedCloudProfile may inherit from this profile, and
