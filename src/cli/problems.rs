@@ -169,9 +169,9 @@ impl ProblemReporter<'_> {
 fn count_errors(validated: &ValidatedProfiles<'_>, sources: &Sources) -> Option<String> {
     // An example has a note of its own.
     let rejected = validated.rejected.iter().filter(|item| !item.source.is_converted());
-    let errors: Vec<_> = rejected.map(|item| validated.errors_of(item).own).collect();
-    let first = errors.first()?.first()?;
-    let count: usize = errors.iter().map(|own| own.len()).sum();
+    let errors: Vec<_> = rejected.map(|item| validated.errors_of(item)).collect();
+    let first = errors.first()?.own.first()?;
+    let count: usize = errors.iter().map(|errors| errors.count).sum();
     let subject = match errors.len() {
         1 => "the profile has".to_owned(),
         profiles => format!("{profiles} profiles have"),

@@ -92,7 +92,10 @@ pub(crate) enum AnswerKind {
 /// The errors of a profile, including those of its parent.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct ProfileErrors {
+    /// Of consecutive errors in the same entry, only the first.
     pub own: Arc<[ProfileError]>,
+    /// The number of all own errors.
+    pub count: usize,
     pub inherited: Arc<[ProfileError]>,
     /// Whether each unreadable value has an error, so that the other entries can be trusted.
     pub is_complete: bool,
@@ -113,7 +116,7 @@ impl UnknownAnswer {
 }
 
 impl ProfileErrors {
-    pub(crate) fn iter(&self) -> impl Iterator<Item = &ProfileError> {
+    fn iter(&self) -> impl Iterator<Item = &ProfileError> {
         self.own.iter().chain(self.inherited.iter())
     }
 

@@ -78,8 +78,10 @@ pub(crate) fn validate_profiles<'a>(
             .filter(|finding| is_decoding_error(finding))
             .map(|finding| relative_path(&finding.field, item))
             .collect();
+        let own = convert_findings(item, &findings, snapshot);
         let errors = ProfileErrors {
-            own: convert_findings(item, &findings, snapshot).into(),
+            count: own.len(),
+            own: drop_repeated_scopes(own).into(),
             inherited: parent.map(|parent| validated.errors_of(parent).own).unwrap_or_default(),
             // A child is not validated against a parent that is partly unreadable.
             is_complete: parent.is_none_or(|parent| parent.unread.is_settled())
@@ -91,6 +93,18 @@ pub(crate) fn validate_profiles<'a>(
         validated.profiles.insert(item.object_id(), errors);
     }
     validated
+}
+
+/// An answer names the first error that it reads, so each Shoot need not examine the hundreds of
+/// errors that one version can have.
+fn drop_repeated_scopes(mut errors: Vec<ProfileError>) -> Vec<ProfileError> {
+    let is_runtime =
+        |scope: &ErrorScope| matches!(scope, ErrorScope::Image(_, _, ImagePart::Runtimes));
+    errors.dedup_by(|error, previous| {
+        // For a runtime, the rejected value decides too.
+        error.scopes == previous.scopes && !error.scopes.iter().any(is_runtime)
+    });
+    errors
 }
 
 fn find_rejections<'a>(
