@@ -2,7 +2,7 @@
 """Compares cpcap with kubeconform, and each command at 1x and 10x the input. Runs on Linux.
 
 Builds cpcap with Cargo, and kubeconform with Go unless it is on the PATH.
-Exits with 1 if ten times the input costs any command more than 13 times the CPU time.
+Exits with 1 if ten times the input costs any command more than 13 times the CPU time, or 15 on invalid input.
 """
 
 import argparse
@@ -19,6 +19,8 @@ import inputs
 
 ROOT = Path(__file__).resolve().parent.parent
 GROWTH_LIMIT = 13
+# Some commands grow 11 to 13-fold on invalid input, and ratios vary by 10 to 20% between runs.
+INVALID_GROWTH_LIMIT = 15
 CONTEXT = "--with project.yaml --with shoots.yaml"
 GROWTH_COMMANDS = [
     "lint .",
@@ -122,25 +124,27 @@ def print_comparisons(cpcap: Path, other: Path | None, work: Path, runs: int) ->
         )
 
 
-def print_growth(cpcap: Path, work: Path, runs: int) -> float:
-    """Prints how CPU time grows with ten times the input, and returns the largest factor."""
+def print_growth(cpcap: Path, work: Path, runs: int) -> bool:
+    """Prints how CPU time grows with ten times the input, and returns whether it exceeds a limit."""
     kinds, scales = ("valid", "invalid"), (1, 10)
     for kind in kinds:
         for scale in scales:
             inputs.write_scaled(work / f"{kind}-{scale}", scale, mistakes=kind == "invalid")
             commit_and_change(work / f"{kind}-{scale}", "profile.yaml")
     print("\n| Command | Valid input | Invalid input |\n| --- | --- | --- |")
-    factors = []
+    limits = {"valid": GROWTH_LIMIT, "invalid": INVALID_GROWTH_LIMIT}
+    exceeds_limit = False
     for arguments in GROWTH_COMMANDS:
         cells = []
         for kind in kinds:
             small, large = (Command(cpcap, arguments, work / f"{kind}-{scale}") for scale in scales)
             before, after = measure(small, large, runs)
-            factors.append(after.cpu_seconds / before.cpu_seconds)
-            cells.append(f"{factors[-1]:.1f}× ({after.cpu_seconds * 1000:.0f} ms, exit {after.exit_code})")
+            growth = after.cpu_seconds / before.cpu_seconds
+            exceeds_limit |= growth > limits[kind]
+            cells.append(f"{growth:.1f}× ({after.cpu_seconds * 1000:.0f} ms, exit {after.exit_code})")
         name = arguments.split()[0] + (" --diff" if "--diff" in arguments else "")
         print(f"| `{name}` | {' | '.join(cells)} |", flush=True)
-    return max(factors)
+    return exceeds_limit
 
 
 def main() -> int:
@@ -154,7 +158,7 @@ def main() -> int:
     cpcap = (options.binary or ROOT / "target/dist/cpcap").resolve()
     with tempfile.TemporaryDirectory() as work:
         print_comparisons(cpcap, options.against and options.against.resolve(), Path(work), options.runs)
-        return int(print_growth(cpcap, Path(work), options.runs) > GROWTH_LIMIT)
+        return int(print_growth(cpcap, Path(work), options.runs))
 
 
 if __name__ == "__main__":

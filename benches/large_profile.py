@@ -191,7 +191,7 @@ def main() -> int:
                 sys.exit(f"`cpcap {arguments}` failed: {tenth}, {whole}")
             growth = whole.cpu_seconds / tenth.cpu_seconds
             exceeds_limit |= whole.peak_mib > MEMORY_LIMIT_MIB or growth > GROWTH_LIMIT
-            print(f"| `{name}` | {whole.cpu_seconds:.2g} | {growth:.0f}× | {whole.peak_mib:.0f} |", flush=True)
+            print(f"| `{name}` | {whole.cpu_seconds:.1f} | {growth:.0f}× | {whole.peak_mib:.0f} |", flush=True)
     return int(exceeds_limit)
 
 

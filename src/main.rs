@@ -2,7 +2,7 @@
 
 use std::process::ExitCode;
 
-// musl's own allocator is slow; see docs/performance.md.
+// musl's own allocator is slow; see docs/development/decisions.md.
 #[cfg(target_env = "musl")]
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
