@@ -6,7 +6,6 @@ use crate::analysis::Snapshot;
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::base::revisions::Revisions;
-use crate::compare::plan::{ChangedObject, ObjectDetails};
 
 /// A side is `None` if the object or its parent is missing in that revision.
 pub(crate) type MergedProfiles<'p> = Revisions<Option<&'p EffectiveProfile<'p>>>;
@@ -27,22 +26,5 @@ impl MergeOnDemand for ChildRevisions<'_> {
     fn merge(&self, visit: &mut dyn FnMut(MergedProfiles<'_>)) {
         let merged = Revisions::from_fn(|side| self.snapshots[side].merge(self.items[side]?));
         visit(merged.as_ref().map(|merged| merged.as_deref()?.as_ref().ok()));
-    }
-}
-
-impl ObjectDetails<'_> {
-    /// Calls `visit` with the effective profiles of `object`. A child is merged again for each call.
-    pub(crate) fn with_profiles<R>(
-        &self,
-        object: &ChangedObject<'_>,
-        visit: impl FnOnce(MergedProfiles<'_>) -> Option<R>,
-    ) -> Option<R> {
-        if let Some([old, new]) = object.profiles {
-            return visit(Revisions::new(Some(old), Some(new)));
-        }
-        let mut visit = Some(visit);
-        let mut result = None;
-        self.child?.merge(&mut |profiles| result = visit.take().and_then(|visit| visit(profiles)));
-        result
     }
 }

@@ -9,6 +9,7 @@ use crate::analysis::landscape::shoot_counts::ShootCounts;
 use crate::apply::Decisions;
 use crate::base::model::object::ObjectKind;
 use crate::base::reported::Reported;
+use crate::base::revisions::Revisions;
 use crate::base::source::Place;
 use crate::compare::impact::{
     Change, FlavorEdit, ImpactCause, ImpactKind, ObjectImpact, ProfileOutline, ReleaseImpact,
@@ -17,7 +18,7 @@ use crate::compare::impact::{
 use crate::compare::plan::NeighborHazard;
 use crate::compare::plan::results::diagnostics::Diagnostics;
 use crate::compare::plan::results::edited_value::FieldEdit;
-use crate::compare::plan::results::merged_profiles::MergeOnDemand;
+use crate::compare::plan::results::merged_profiles::{MergeOnDemand, MergedProfiles};
 use crate::compare::plan::{ChangedObject, Diff, NodePlan, OpenQuestion, ShootHazards};
 
 /// The result of comparing two revisions.
@@ -102,6 +103,21 @@ impl ObjectDetails<'_> {
             && self.risks.is_empty()
             && self.updates.is_empty()
             && self.releases.is_empty())
+    }
+
+    /// Calls `visit` with the effective profiles of `object`. A child is merged again for each call.
+    pub(crate) fn with_profiles<R>(
+        &self,
+        object: &ChangedObject<'_>,
+        visit: impl FnOnce(MergedProfiles<'_>) -> Option<R>,
+    ) -> Option<R> {
+        if let Some([old, new]) = object.profiles {
+            return visit(Revisions::new(Some(old), Some(new)));
+        }
+        let mut visit = Some(visit);
+        let mut result = None;
+        self.child?.merge(&mut |profiles| result = visit.take().and_then(|visit| visit(profiles)));
+        result
     }
 }
 
