@@ -215,7 +215,13 @@ fn serialize_in_two_orders(seed: u64) -> [String; 2] {
 /// is named.
 fn without_places(answer: Value) -> Value {
     match answer {
-        Value::Object(map) => {
+        Value::Object(mut map) => {
+            // An unknown answer names the first error in the file.
+            if let Some(Value::Array(unknown)) = map.get_mut("unknown") {
+                for answer in unknown.iter_mut().filter_map(Value::as_object_mut) {
+                    answer.remove("error");
+                }
+            }
             let kept = map.into_iter().filter(|(key, _)| {
                 let places = ["byte", "column", "line", "place", "places", "span", "follows"];
                 !places.contains(&key.as_str())
