@@ -30,7 +30,7 @@ const MISSING_CONFIG: &str = "provider/missing-config";
 
 /// These leave the meaning of every entry clear. A missing provider image is part of the answer, and
 /// so is a bastion that cannot start.
-const HARMLESS_RULES: [&str; 12] = [
+const HARMLESS_RULES: [&str; 10] = [
     "capability/disabled-gate",
     "cloudprofile/undetermined-latest-version", // Follows from an error in a version.
     "cloudprofile/unknown-bastion-image",
@@ -41,8 +41,6 @@ const HARMLESS_RULES: [&str; 12] = [
     MISSING_CONFIG,
     "provider/missing-region",
     "provider/unmapped-flavor",
-    "provider/unmapped-image",
-    "provider/unmapped-version",
 ];
 
 /// The errors of some profiles and their parents.
@@ -170,9 +168,19 @@ fn convert_findings<'a>(
     collect_fields(&item.document.tree, item.object.node, &Path::ROOT, &mut fields);
     let underived = LazyCell::new(|| list_underived_versions(item, snapshot));
     let is_child = item.object.kind == ObjectKind::NamespacedCloudProfile;
+    let has_unused_entry = findings.iter().any(|finding| finding.rule == "provider/not-in-child");
+    let is_harmless = |finding: &Reported| match finding.rule {
+        // If `spec` and `providerConfig` each have a name that the other lacks, either may be wrong.
+        "provider/unmapped-image" | "provider/unmapped-version" => !has_unused_entry,
+        rule => finding.origin == Origin::Size || HARMLESS_RULES.contains(&rule),
+    };
     let convert = |finding: &Reported| {
         let written = &fields[&finding.place.span.start];
-        let paths = list_invalid_fields(item, finding, written);
+        let paths = if is_harmless(finding) {
+            Vec::new()
+        } else {
+            list_invalid_fields(item, finding, written)
+        };
         let locate = |path: &FieldPath| ErrorScope::locate(item.cursor(), path.steps(), is_child);
         let mut scopes: Vec<_> = paths.iter().filter_map(locate).collect();
         if finding.origin == Origin::Provider && finding.rule != MISSING_CONFIG {
@@ -237,9 +245,6 @@ fn list_invalid_fields(
     written: &[FieldPath],
 ) -> Vec<FieldPath> {
     let field = relative_path(&finding.field, item);
-    if finding.origin == Origin::Size || HARMLESS_RULES.contains(&finding.rule) {
-        return Vec::new();
-    }
     if is_decoding_error(finding) {
         let meant = finding.meant.as_ref().map(|meant| relative_path(meant, item));
         let is_misspelled = meant.as_ref().is_some_and(|meant| meant.parent() == field.parent());
