@@ -2,7 +2,7 @@
 """Compares cpcap with kubeconform, and each command at 1x and 10x the input. Runs on Linux.
 
 Builds cpcap with Cargo, and kubeconform with Go unless it is on the PATH.
-Exits with 1 if ten times the input costs any command more than 13 times the CPU time, or 15 on invalid input.
+Exits with 1 if ten times the input costs any command more than 13 times the CPU time.
 """
 
 import argparse
@@ -19,8 +19,6 @@ import inputs
 
 ROOT = Path(__file__).resolve().parent.parent
 GROWTH_LIMIT = 13
-# Some commands grow 11 to 13-fold on invalid input, and ratios vary by 10 to 20% between runs.
-INVALID_GROWTH_LIMIT = 15
 CONTEXT = "--with project.yaml --with shoots.yaml"
 GROWTH_COMMANDS = [
     "lint .",
@@ -125,14 +123,13 @@ def print_comparisons(cpcap: Path, other: Path | None, work: Path, runs: int) ->
 
 
 def print_growth(cpcap: Path, work: Path, runs: int) -> bool:
-    """Prints how CPU time grows with ten times the input, and returns whether it exceeds a limit."""
+    """Prints how CPU time grows with ten times the input, and returns whether it exceeds the limit."""
     kinds, scales = ("valid", "invalid"), (1, 10)
     for kind in kinds:
         for scale in scales:
             inputs.write_scaled(work / f"{kind}-{scale}", scale, mistakes=kind == "invalid")
             commit_and_change(work / f"{kind}-{scale}", "profile.yaml")
     print("\n| Command | Valid input | Invalid input |\n| --- | --- | --- |")
-    limits = {"valid": GROWTH_LIMIT, "invalid": INVALID_GROWTH_LIMIT}
     exceeds_limit = False
     for arguments in GROWTH_COMMANDS:
         cells = []
@@ -140,7 +137,7 @@ def print_growth(cpcap: Path, work: Path, runs: int) -> bool:
             small, large = (Command(cpcap, arguments, work / f"{kind}-{scale}") for scale in scales)
             before, after = measure(small, large, runs)
             growth = after.cpu_seconds / before.cpu_seconds
-            exceeds_limit |= growth > limits[kind]
+            exceeds_limit |= growth > GROWTH_LIMIT
             cells.append(f"{growth:.1f}× ({after.cpu_seconds * 1000:.0f} ms, exit {after.exit_code})")
         name = arguments.split()[0] + (" --diff" if "--diff" in arguments else "")
         print(f"| `{name}` | {' | '.join(cells)} |", flush=True)

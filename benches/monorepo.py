@@ -14,8 +14,7 @@ from pathlib import Path
 
 SIZES = (50, 500, 5000)
 RUNS = 3
-# From 500 to 5,000 sources, the time grows about 13-fold, and ratios vary by 10 to 20% between runs.
-MAX_GROWTH = 16
+MAX_GROWTH = 13
 FIXTURES = Path(__file__).resolve().parent.parent / "testdata/cases/rendered/check"
 CONFIG_MAP = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: settings}\n"
 # Nothing installs this chart. It has a `repoURL` without being an Argo CD Application, and reads a
