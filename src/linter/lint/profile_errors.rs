@@ -168,10 +168,13 @@ fn convert_findings<'a>(
     collect_fields(&item.document.tree, item.object.node, &Path::ROOT, &mut fields);
     let underived = LazyCell::new(|| list_underived_versions(item, snapshot));
     let is_child = item.object.kind == ObjectKind::NamespacedCloudProfile;
-    let has_unused_entry = findings.iter().any(|finding| finding.rule == "provider/not-in-child");
+    let has_unused_image = findings.iter().any(|finding| {
+        finding.rule == "provider/not-in-child"
+            && finding.field.steps().iter().any(|step| step.name() == Some("machineImages"))
+    });
     let is_harmless = |finding: &Reported| match finding.rule {
         // If `spec` and `providerConfig` each have a name that the other lacks, either may be wrong.
-        "provider/unmapped-image" | "provider/unmapped-version" => !has_unused_entry,
+        "provider/unmapped-image" | "provider/unmapped-version" => !has_unused_image,
         rule => finding.origin == Origin::Size || HARMLESS_RULES.contains(&rule),
     };
     let convert = |finding: &Reported| {

@@ -219,7 +219,7 @@ fn without_places(answer: Value) -> Value {
             // An unknown answer names the first error in the file.
             if let Some(Value::Array(unknown)) = map.get_mut("unknown") {
                 for answer in unknown.iter_mut().filter_map(Value::as_object_mut) {
-                    answer.remove("error");
+                    assert!(answer.remove("error").is_some_and(|error| !error.is_null()));
                 }
             }
             let kept = map.into_iter().filter(|(key, _)| {
