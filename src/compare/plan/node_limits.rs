@@ -1,4 +1,4 @@
-//! Finds the running Shoots whose autoscaler gets a lower node limit than their pools allow.
+//! Finds the Shoots whose autoscaler gets a lower node limit than their pools allow.
 
 use std::collections::HashMap;
 
@@ -10,7 +10,7 @@ use crate::compare::plan::pairs::objects::ComparedRevisions;
 use crate::compare::plan::{Harm, NeighborHazard, read_purpose};
 
 /// The limit can change in a Shoot's profile, in its parent, or through a move to another profile.
-/// The pools can also be resized beyond it.
+/// The pools can also be resized beyond it, or belong to a new Shoot.
 pub(crate) fn find_capped_shoots(revisions: &ComparedRevisions<'_>) -> Vec<NeighborHazard> {
     let old = &revisions.snapshots.old;
     let new = &revisions.snapshots.new;
@@ -24,9 +24,9 @@ pub(crate) fn find_capped_shoots(revisions: &ComparedRevisions<'_>) -> Vec<Neigh
     }
     let examine = |item: &&DecodedObject<'_>| {
         let (limit, place) = find_limit(item, new)??;
-        let namesakes = previous.get(&item.key())?;
+        let namesakes = previous.get(&item.key()).map_or(&[][..], Vec::as_slice);
         let unchanged = namesakes.iter().find(|shoot| shoot.is_same_object(item));
-        for shoot in unchanged.map_or(&namesakes[..], std::slice::from_ref) {
+        for shoot in unchanged.map_or(namesakes, std::slice::from_ref) {
             let is_resized = || unchanged.is_none() && sum_maximums(item) != sum_maximums(shoot);
             if find_limit(shoot, old)?.is_some_and(|(before, _)| before <= limit) && !is_resized() {
                 return None;
