@@ -197,6 +197,13 @@ impl<'a> EffectiveProfile<'a> {
         self.parent.unwrap_or(self.item).source.lacks_synchronized_entries
     }
 
+    /// Returns a field of the CloudProfile that stands for such entries among the images.
+    pub(crate) fn find_synchronized_images(&self) -> Option<&'a FieldPath> {
+        let unread = self.parent.unwrap_or(self.item).unread.values();
+        let mut unread = unread.filter(|_| self.lacks_synchronized_entries());
+        unread.find(|path| path.after(["spec", "machineImages"]).is_some())
+    }
+
     /// Computes the effective profile. `None` for a Shoot.
     ///
     /// # Errors

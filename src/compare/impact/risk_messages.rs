@@ -127,7 +127,9 @@ fn describe_effect<'a>(
                 None => " in the next maintenance window",
                 Some(_) => "",
             };
-            let target = update.to.map_or(", which has no target", |_| "");
+            let has_no_target =
+                update.to.is_none() && !profiles.new.usable.lacks_synchronized_entries();
+            let target = if has_no_target { ", which has no target" } else { "" };
             format!("forced upgrade of {}{time}{target}", describe_update(*update))
         }
         Harm::VariantChanged(update) => format!(

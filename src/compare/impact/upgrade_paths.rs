@@ -84,6 +84,10 @@ pub(super) fn compare_kubernetes_paths<'a>(
 }
 
 pub(super) fn compare_image_paths<'a>(comparison: ProfileComparison<'_, 'a>) -> Vec<Change<'a>> {
+    // Any version that is not known may be the target of an update.
+    if comparison.new.usable.find_synchronized_images().is_some() {
+        return Vec::new();
+    }
     let images = select_changed_images(comparison);
     compare_dead_ends(comparison, &|revision| {
         revision

@@ -110,7 +110,7 @@ pub(crate) struct Assessment<'a> {
     /// The names in `--deny-impact` that the change matches.
     pub denied: Vec<&'static str>,
     /// The questions that the policy raises in addition to those of the comparison.
-    pub orphan_questions: Vec<&'a OpenQuestion>,
+    pub risk_questions: Vec<&'a OpenQuestion>,
     pub summary: Summary,
     pub risks: risk_index::RiskIndex<'a>,
     pub policy: LandscapePolicy<'a>,
@@ -165,7 +165,7 @@ impl<'a> Assessment<'a> {
             comparison,
             items: Vec::new(),
             denied: Vec::new(),
-            orphan_questions: risks::find_orphan_questions(comparison, policy, exit),
+            risk_questions: risks::find_risk_questions(comparison, policy, exit),
             summary: Summary::new(comparison, exit),
             policy,
             exit,
@@ -188,7 +188,7 @@ impl<'a> Assessment<'a> {
         for unknown in &comparison.diagnostics.unknown {
             assessment.add_diagnostic(Category::Unknown, unknown.clone());
         }
-        for question in diff.open.iter().chain(assessment.orphan_questions.clone()) {
+        for question in diff.open.iter().chain(assessment.risk_questions.clone()) {
             let category = if assessment.is_existing_duplicate(question) {
                 Category::Gap
             } else {

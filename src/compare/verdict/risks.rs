@@ -254,9 +254,8 @@ impl<'a> RiskAssessor<'a> {
     }
 }
 
-/// Returns a question for each profile that may put Shoots with a missing NamespacedCloudProfile at
-/// a risk that is not accepted.
-pub(super) fn find_orphan_questions<'a>(
+/// Returns a question for each profile that may put Shoots at a risk that is not accepted.
+pub(super) fn find_risk_questions<'a>(
     comparison: &'a Comparison<'a>,
     policy: LandscapePolicy<'_>,
     exit: ExitPolicy<'_>,
@@ -269,9 +268,9 @@ pub(super) fn find_orphan_questions<'a>(
     comparison
         .details
         .iter()
-        .filter_map(|details| details.orphan_risks.as_ref())
-        .filter(|(risks, _)| risks.iter().any(is_unaccepted))
-        .map(|(_, question)| question)
+        .flat_map(|details| &details.uncertain_risks)
+        .filter(|uncertain| uncertain.risks.iter().any(is_unaccepted))
+        .map(|uncertain| &uncertain.question)
         .collect()
 }
 

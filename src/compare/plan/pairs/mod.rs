@@ -10,5 +10,6 @@ pub(super) mod shadows;
 pub(super) mod shoots;
 mod siblings;
 pub(super) mod stored_shoots;
+mod synchronized_images;
 mod unchanged_children;
 pub(super) mod unreadable;

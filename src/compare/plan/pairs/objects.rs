@@ -20,7 +20,6 @@ use crate::base::source::Sources;
 use crate::base::threads;
 use crate::compare::impact::{
     self, AffectedPool, Change, ObjectImpact, ProfileRevision, ReferencingShoot, SharedResults,
-    ShootRisk,
 };
 use crate::compare::plan::fields::field_edits::add_field_edits;
 use crate::compare::plan::pairs::deletions::UndeletedShoot;
@@ -28,10 +27,12 @@ use crate::compare::plan::pairs::inherited::{self, compare_names};
 use crate::compare::plan::pairs::selection::FileSelection;
 use crate::compare::plan::pairs::shoots::compare_shoots;
 use crate::compare::plan::pairs::stored_shoots::StoredShoots;
+use crate::compare::plan::pairs::synchronized_images::take_uncertain_risks;
 use crate::compare::plan::pairs::unchanged_children::{
     Family, UnchangedChild, group_by_parent, merge_profiles,
 };
 use crate::compare::plan::pairs::unreadable::HiddenObjects;
+use crate::compare::plan::results::comparison::UncertainRisks;
 use crate::compare::plan::results::merged_profiles::ChildRevisions;
 use crate::compare::plan::results::question::OpenQuestion;
 use crate::compare::plan::{ChangeState, ChangedObject, DanglingReferences, ObjectDetails};
@@ -497,7 +498,8 @@ fn compare_profile<'m>(
         let Revisions { old, new } = &revisions;
         let shared = SharedResults::default();
         details = impact::profile_changes(old, new, &job.edits, &job.users, shared, now).into();
-        details.orphan_risks = find_orphan_risks(job, revisions.as_ref(), now);
+        details.uncertain_risks.extend(find_orphan_risks(job, revisions.as_ref(), now));
+        details.uncertain_risks.extend(take_uncertain_risks(&mut details.risks, &profiles.new));
         let items = profiles.as_ref().map(|profile| profile.item);
         add_field_edits(&mut details, items, Some(&profiles.new));
     }
@@ -540,7 +542,7 @@ fn find_orphan_risks<'m>(
     job: &ObjectComparison<'m>,
     Revisions { old, new }: Revisions<&ProfileRevision<'m>>,
     now: Time,
-) -> Option<(Vec<ShootRisk<'m>>, OpenQuestion)> {
+) -> Option<UncertainRisks<'m>> {
     if job.orphans.is_empty() {
         return None;
     }
@@ -555,7 +557,10 @@ fn find_orphan_risks<'m>(
         .map(|shoot| shoot.new)
         .filter(|shoot| at_risk.contains(&shoot.name_at()))
         .collect();
-    (!shoots.is_empty()).then(|| (risks, OpenQuestion::missing_profiles(job.item, &shoots)))
+    (!shoots.is_empty()).then(|| UncertainRisks {
+        risks,
+        question: OpenQuestion::missing_profiles(job.item, &shoots),
+    })
 }
 
 /// Whether a profile loses something that Shoots may use.

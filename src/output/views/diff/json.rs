@@ -325,7 +325,7 @@ struct JsonPool<'a> {
 impl<'a> DiffReport<'a> {
     pub(crate) fn new(assessment: &Assessment<'a>, sources: &'a Sources) -> Self {
         let mut report = Self::from_diff(&assessment.comparison.diff, assessment, sources);
-        for &question in &assessment.orphan_questions {
+        for &question in &assessment.risk_questions {
             report.not_known.push(convert_question(question, sources));
         }
         report

@@ -6,6 +6,7 @@ use crate::analysis::source_map::{Reach, SourceMap};
 use crate::base::model::object::ObjectKind;
 use crate::base::source::{Place, Sources};
 use crate::compare::impact::{Change, ChangeValue, ImpactKind, ShootRisk};
+use crate::compare::plan::results::comparison::UncertainRisks;
 use crate::compare::plan::{NodePlan, OpenQuestion};
 
 const EXPIRATION_FIELDS: &[&str] = &["expirationDate", "lifecycle", "startTime", "classification"];
@@ -91,7 +92,7 @@ fn locate_details(details: &mut ObjectDetails<'_>, reach: Reach, map: &SourceMap
     for place in details.releases.iter_mut().flat_map(|release| &mut release.place) {
         *place = map.locate_edit(*place, &[], reach);
     }
-    if let Some((risks, question)) = &mut details.orphan_risks {
+    for UncertainRisks { risks, question } in &mut details.uncertain_risks {
         locate_risks(risks, reach, map);
         locate_question(question, map);
     }

@@ -60,9 +60,7 @@ pub(crate) struct ObjectDetails<'a> {
     pub child: Option<&'a dyn MergeOnDemand>,
     /// The names of the flavors in the edits of `capabilityFlavors`.
     pub flavor_edits: Vec<FlavorEdit<'a>>,
-    /// The harm to Shoots whose missing NamespacedCloudProfile may inherit from this profile, and
-    /// the question that it raises unless the policy accepts it.
-    pub orphan_risks: Option<(Vec<ShootRisk<'a>>, OpenQuestion)>,
+    pub uncertain_risks: Vec<UncertainRisks<'a>>,
     /// The edited fields whose effect is not analyzed.
     pub unanalyzed: Vec<FieldEdit>,
     /// The other edited fields that neither a change nor the node plan describes.
@@ -73,6 +71,14 @@ pub(crate) struct ObjectDetails<'a> {
     pub affects_nodes: bool,
     /// The source line of the object's name, if that is in rendered text.
     pub origin: Option<Place>,
+}
+
+/// Harm that depends on something unknown, such as the missing NamespacedCloudProfile of a Shoot.
+#[derive(Debug)]
+pub(crate) struct UncertainRisks<'a> {
+    pub risks: Vec<ShootRisk<'a>>,
+    /// Stays open unless the policy accepts the risks.
+    pub question: OpenQuestion,
 }
 
 impl<'a> From<ObjectImpact<'a>> for ObjectDetails<'a> {
