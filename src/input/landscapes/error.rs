@@ -3,7 +3,7 @@
 use std::{fmt, io};
 
 use crate::host::process::ProcessError;
-use crate::input::repository::{FileTree, SkipReason, is_pattern, split_path};
+use crate::input::repository::{FileTree, SkipReason, is_pattern, is_within, split_path};
 
 #[derive(Debug)]
 pub(crate) enum RenderError {
@@ -19,15 +19,11 @@ pub(crate) enum RenderError {
     TooManyDependencies,
     /// A lock file, and the dependency that it does not satisfy.
     StaleLock(String, String),
-    /// The chart in `file` has a `version` that `manifest` does not allow.
-    UnmetDependency {
-        manifest: String,
-        dependency: String,
-        file: String,
-        version: String,
+    /// Helm cannot package the local dependency in the directory `source`.
+    InvalidDependency {
+        source: String,
+        message: String,
     },
-    /// A `.helmignore`, and the pattern that Helm rejects.
-    InvalidIgnoreRule(String, String),
     MissingDependency(String),
     /// A directory with more than one kustomization file.
     SeveralKustomizations(String),
@@ -65,8 +61,7 @@ impl RenderError {
                 | Self::NotDeployed(..)
                 | Self::Undeployable(_)
                 | Self::StaleLock(..)
-                | Self::UnmetDependency { .. }
-                | Self::InvalidIgnoreRule(..)
+                | Self::InvalidDependency { .. }
                 | Self::SeveralKustomizations(_)
                 | Self::Renderer(_, ProcessError::Failed(_))
         )
@@ -107,11 +102,8 @@ impl fmt::Display for RenderError {
                 f,
                 "{lock} does not match the dependency `{dependency}`; run `helm dependency update`"
             ),
-            Self::UnmetDependency { manifest, dependency, file, version } => {
-                write!(f, "{manifest} requires `{dependency}`, but {file} has version {version}")
-            }
-            Self::InvalidIgnoreRule(file, pattern) => {
-                write!(f, "Helm does not support the pattern `{pattern}` in {file}")
+            Self::InvalidDependency { source, message } => {
+                write!(f, "`helm dependency build` failed for ./{source}: {message}")
             }
             Self::MissingDependency(dependency) => write!(
                 f,
@@ -178,21 +170,26 @@ pub(super) struct SourceFailure {
 impl SourceFailure {
     /// Returns the file and line to annotate. A changed input counts more than an unchanged one.
     pub(super) fn locate(&self) -> (&str, usize) {
-        let output = match &self.error {
+        let (output, directory) = match &self.error {
             RenderError::Renderer(_, ProcessError::Failed(output))
-            | RenderError::InvalidYaml(output) => output,
-            _ => "",
+            | RenderError::InvalidYaml(output) => (output.as_str(), ""),
+            RenderError::InvalidDependency { source, message } => {
+                (message.as_str(), source.as_str())
+            }
+            _ => ("", ""),
         };
+        let mut suspects = self.changed_inputs.iter().filter(|path| is_within(path, directory));
         // Helm starts a path with the name of the chart, so only the end can be compared.
-        let named = self.changed_inputs.iter().find_map(|path| {
+        let named = suspects.clone().find_map(|path| {
             let (_, rest) = output.split_once(split_path(path).1)?;
             let digits = rest
                 .strip_prefix(':')
                 .and_then(|rest| rest.split(|next: char| !next.is_ascii_digit()).next());
             Some((path.as_str(), digits.and_then(|digits| digits.parse().ok()).unwrap_or(1)))
         });
-        let other =
-            self.changed_inputs.first().filter(|_| !self.changed_inputs.contains(&self.file));
+        let in_dependency = suspects.next().filter(|_| !directory.is_empty());
+        let other = in_dependency
+            .or(self.changed_inputs.first().filter(|_| !self.changed_inputs.contains(&self.file)));
         named.unwrap_or((other.unwrap_or(&self.file), 1))
     }
 }

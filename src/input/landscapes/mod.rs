@@ -27,7 +27,7 @@ pub(crate) use loading::globs::SourcePattern;
 pub(crate) use loading::manifests::LandscapeManifests;
 pub(crate) use mentions::find_unevaluated_mentions;
 pub(crate) use preview::{FileUsers, LandscapePreview, RenderedLandscape, UnrenderedUser};
-pub(crate) use rendering::helm::CHART_FILE;
 pub(crate) use rendering::rendered::name_manifest;
+pub(crate) use rendering::requirements::CHART_FILE;
 pub(crate) use selection::select_landscapes;
 pub(crate) use workspace::Workspace;

@@ -112,10 +112,9 @@ impl<'a> Workspace<'a> {
             (Some(base), Some(cwd)) if is_searched => find_config(base, &cwd),
             _ => config_file.clone(),
         };
-        let options = RenderOptions {
-            allow_remote: args.landscapes.allow_remote,
-            ..RenderOptions::new(args.landscapes.render_timeout, args.max_file_size, io)
-        };
+        let mut options =
+            RenderOptions::new(args.landscapes.render_timeout, args.max_file_size, io);
+        options.allow_remote = args.landscapes.allow_remote;
         let config_directory = config
             .and_then(|config| head.relative_path(&normalize_path(&config.dir)))
             .unwrap_or_default();

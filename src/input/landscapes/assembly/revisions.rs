@@ -30,7 +30,6 @@ pub(crate) fn assemble(
         link_rendered_revisions(&old, &new, loader.sources);
         classify_markers(loader, &old, &new);
     }
-    loader.report_build_problems();
     loader.report_helm_features(Revisions::new(&old, &new));
     LandscapeManifests {
         name,

@@ -16,7 +16,7 @@ use crate::input::landscapes::files::key_edits::DataChange;
 use crate::input::landscapes::files::mentions::Mentions;
 use crate::input::landscapes::loading::loader::ManifestLoader;
 use crate::input::landscapes::rendering::archives::{Member, is_archive, list_members};
-use crate::input::landscapes::rendering::helm::CHART_FILE;
+use crate::input::landscapes::rendering::requirements::CHART_FILE;
 use crate::input::landscapes::scanning::inventory::SourceInventory;
 use crate::input::repository::{FileTree, is_manifest_name, join_path, split_path};
 

@@ -1,207 +1,268 @@
-//! Lets Helm build the local dependencies of a chart, and compares the result with what cpcap renders.
+//! Lets `helm dependency build` package the `file://` dependencies of a chart.
 
-use serde_json::Value;
+use std::cell::RefCell;
+use std::collections::{BTreeMap, HashMap};
+use std::hash::{DefaultHasher, Hash as _, Hasher as _};
+use std::{fs, io, mem, slice};
 
-use super::helm::{CHART_FILE, LOCAL_SCHEME, read_metadata};
-use super::helmignore::{HelmIgnore, IGNORE_FILE};
-use super::queries::RenderQueries;
-use super::render::{BUILD_COMMAND, RenderJob};
-use crate::base::yaml;
+use serde_json::{Value, json};
+
+use super::render_input::RenderInput;
+use super::requirements::{CHART_FILE, DEPENDENCY_FILES, Dependency, LOCAL_SCHEME};
+use super::resolve_path;
+use super::sandbox::{Sandbox, SandboxOptions};
+use crate::host::process::ProcessError;
 use crate::input::landscapes::error::RenderError;
-use crate::input::landscapes::files::content::{
-    contains_gardener_objects, list_at, parse_documents, string_at,
-};
-use crate::input::landscapes::files::mentions::Mentions;
-use crate::input::repository::{FileTree, is_within, join_path, split_path};
+use crate::input::repository::{is_within, split_path};
 
-const LOCK_FILE: &str = "Chart.lock";
-/// The files from which Helm learns where to fetch a dependency.
-const DEPENDENCY_FILES: [&str; 4] =
-    [CHART_FILE, LOCK_FILE, "requirements.yaml", "requirements.lock"];
-/// The keys that decide what a build reads and writes.
-const LOCATING_KEYS: [&str; 4] = ["dependencies", "repository", "name", "version"];
-const INCOMPLETE_HELP: &str = "make sure that the deployment builds nested dependencies first, and \
-                               that .helmignore does not match `charts/*.tgz`";
+const BUILD_COMMAND: &str = "helm dependency build";
+/// Unlike `*`, this range includes pre-releases.
+const ANY_VERSION: &str = ">=0.0.0-0";
 
-/// A reason why Helm may not install what cpcap renders.
-#[derive(Clone)]
-pub(crate) struct BuildProblem {
-    pub kind: BuildProblemKind,
-    /// The predicate of a sentence about `Chart.yaml`.
-    pub problem: String,
-    pub help: &'static str,
+/// The contents of files by path.
+pub(super) type Files = BTreeMap<String, Vec<u8>>;
+
+/// The texts of a chart's `Chart.yaml` and lock file by name.
+type Definition = BTreeMap<String, String>;
+
+/// The result of each build, by the hash of what it reads. Releases and revisions share them.
+pub(super) type BuildCache = RefCell<HashMap<u64, BuildOutput>>;
+
+#[derive(Clone, Debug)]
+pub(super) enum BuildOutput {
+    Built {
+        /// The archives by file name.
+        archives: Files,
+        /// Why Helm rejects the chart's own files, although it can package the dependencies.
+        rejection: Option<String>,
+    },
+    /// The chart of this name meets its declared range, but does not have the locked version.
+    StaleLock(String),
+    InvalidDependency {
+        source: String,
+        message: String,
+    },
 }
 
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum BuildProblemKind {
-    BuildFails,
-    OtherObjects,
+/// One run of `helm dependency build`.
+#[derive(Clone, Debug)]
+pub(crate) struct DependencyBuild {
+    /// The directory to which the `file://` paths are relative.
+    pub chart: String,
+    /// The directory in which the renderer expects the archives.
+    pub destination: String,
+    /// The directories of the dependencies.
+    pub sources: Vec<RenderInput>,
+    pub(super) entries: Vec<BuildEntry>,
+    /// The lock file, which need not exist.
+    pub(super) lock: String,
+    /// The chart's own definition, if it lists nothing but `entries`.
+    pub(super) own_files: Option<Definition>,
+    /// Whether the chart's `.helmignore` matches the archives. The renderer does not get it then.
+    pub ignores_archives: bool,
+    /// The names of the tracked archives that the build replaces with another version.
+    pub outdated_archives: Vec<String>,
+    /// The names of the tracked archives that the build deletes, because no dependency declares them.
+    pub undeclared_archives: Vec<String>,
 }
 
-/// Returns whether the Gardener and deployer objects in two outputs are the same, in any order.
-pub(crate) fn have_same_objects(first: &str, second: &str) -> bool {
-    let list = |output: &str| {
-        let mut objects: Vec<String> =
-            parse_documents(output).iter().map(Value::to_string).collect();
-        objects.retain(|object| {
-            contains_gardener_objects(object) || Mentions::read_groups(object).has_group()
-        });
-        objects.sort_unstable();
-        objects
-    };
-    list(first) == list(second)
+/// A local dependency.
+#[derive(Clone, Debug, Hash)]
+pub(super) struct BuildEntry {
+    pub declared: Dependency,
+    /// The directory of its chart.
+    pub source: String,
+    /// The locked version or, without a lock file, the declared range.
+    pub version: String,
 }
 
-/// `output` is what cpcap has rendered for `job`. `previous` is the base, if `tree` is the head.
-pub(crate) fn find_build_problem(
-    job: &RenderJob,
-    output: &str,
-    tree: &FileTree,
-    previous: Option<&FileTree>,
-    renderer: RenderQueries<'_>,
-) -> Option<BuildProblem> {
-    if !can_build(job, tree) {
-        return predict_problem(&job.target, tree, previous);
-    }
-    let answer = renderer.run(&mut job.with_dependency_build(tree), tree);
-    match &*answer {
-        Ok(built) if have_same_objects(built, output) => None,
-        Err(error @ RenderError::Renderer(BUILD_COMMAND, _)) => Some(describe_failure(error)),
-        _ => Some(BuildProblem {
-            kind: BuildProblemKind::OtherObjects,
-            problem: "does not render the checked objects after `helm dependency build`".to_owned(),
-            help: INCOMPLETE_HELP,
-        }),
-    }
+/// The archives that replace the sources of the dependencies.
+#[derive(Default)]
+pub(super) struct BuiltDependencies {
+    pub files: Files,
+    /// Helm's message for each rejected chart, by [`DependencyBuild::destination`].
+    pub rejections: BTreeMap<String, String>,
 }
 
-/// Builds the dependencies of `chart`, which is itself a dependency of the chart of `job`. Helm's
-/// build is not recursive, so the deployment has to run it for each one.
-pub(crate) fn find_nested_build_problem(
-    job: &RenderJob,
-    chart: &str,
-    tree: &FileTree,
-    renderer: RenderQueries<'_>,
-) -> Option<BuildProblem> {
-    let mut nested = job.with_dependency_build(tree);
-    chart.clone_into(&mut nested.target);
-    if !can_build(&nested, tree) {
-        return None;
-    }
-    match &*renderer.run(&mut nested, tree) {
-        Err(error @ RenderError::Renderer(BUILD_COMMAND, _)) => Some(describe_failure(error)),
-        // The chart need not render on its own.
-        _ => None,
-    }
-}
-
-fn describe_failure(error: &RenderError) -> BuildProblem {
-    BuildProblem {
-        kind: BuildProblemKind::BuildFails,
-        problem: format!("has dependencies that cannot be built: {error}"),
-        help: "run `helm dependency update`, and commit Chart.lock",
-    }
-}
-
-/// Returns the directory of the chart whose dependencies are declared or locked in `file`.
-pub(crate) fn find_declaring_chart(file: &str) -> Option<&str> {
-    let (chart, name) = split_path(file);
-    DEPENDENCY_FILES.contains(&name).then_some(chart)
-}
-
-/// Returns the directories of the `file://` dependencies of a chart.
-pub(crate) fn list_local_dependencies(tree: &FileTree, chart: &str) -> Vec<String> {
-    let files = [CHART_FILE, "requirements.yaml"].map(|name| join_path(chart, name));
-    let entries = files.iter().flatten().flat_map(|file| list_dependencies(tree, file));
-    entries.filter_map(|entry| locate_dependency(chart, &entry)).collect()
-}
-
-/// Returns whether the chart needs a build, which reads nothing but the inputs of the job.
-fn can_build(job: &RenderJob, tree: &FileTree) -> bool {
-    let chart = &job.target;
-    let files = DEPENDENCY_FILES.iter().filter_map(|name| join_path(chart, name));
-    let files: Vec<String> = files.filter(|file| tree.contains(file)).collect();
-    let is_local = |entry: &Value| {
-        let file = locate_dependency(chart, entry).and_then(|path| join_path(&path, CHART_FILE));
-        file.is_some_and(|file| {
-            job.inputs.iter().any(|input| input.path == file) && is_unambiguous(tree, &file)
-        })
-    };
-    let entries: Vec<Value> = files.iter().flat_map(|file| list_dependencies(tree, file)).collect();
-    !entries.is_empty()
-        && !is_built(tree, chart)
-        && !job
-            .generated
-            .keys()
-            .any(|path| DEPENDENCY_FILES.contains(&split_path(path).1) && is_within(path, chart))
-        && files.iter().all(|file| is_unambiguous(tree, file))
-        && entries.iter().all(is_local)
-}
-
-/// Returns the directory of a `file://` dependency, if it is in the repository.
-fn locate_dependency(chart: &str, entry: &Value) -> Option<String> {
-    let path = string_at(entry, "/repository").strip_prefix(LOCAL_SCHEME)?;
-    join_path(chart, path).filter(|_| !path.contains(['\\', ':']))
-}
-
-/// Returns whether Helm reads a file as cpcap does, and makes no path from its names. Helm ignores
-/// the case of keys.
-fn is_unambiguous(tree: &FileTree, file: &str) -> bool {
-    let is_plain = |value: &Value| {
-        value.as_object().into_iter().flatten().all(|(key, value)| match key.as_str() {
-            "name" | "version" => !value.as_str().unwrap_or_default().contains(['/', '\\']),
-            "dependencies" | "repository" => true,
-            key => {
-                key.is_ascii() && !LOCATING_KEYS.iter().any(|known| known.eq_ignore_ascii_case(key))
+impl BuiltDependencies {
+    /// Runs `builds`, which have the innermost first, because Helm's build is not recursive. `files`
+    /// are those of their sources, by destination.
+    pub(super) fn build(
+        builds: &[DependencyBuild],
+        files: Files,
+        options: SandboxOptions<'_>,
+        cache: &BuildCache,
+    ) -> Result<Self, RenderError> {
+        let mut built = Self { files, ..Self::default() };
+        for build in builds {
+            let sources = build.take_sources(&mut built.files)?;
+            let mut hasher = DefaultHasher::new();
+            (&build.chart, &build.own_files, &build.entries, &sources).hash(&mut hasher);
+            let key = hasher.finish();
+            let cached = cache.borrow().get(&key).cloned();
+            let output = cached.map_or_else(|| build.run(&sources, options), Ok)?;
+            cache.borrow_mut().insert(key, output.clone());
+            match output {
+                BuildOutput::Built { archives, rejection } => {
+                    for (name, bytes) in archives {
+                        built.files.insert(resolve_path(&build.destination, &name)?, bytes);
+                    }
+                    let rejection = rejection.map(|message| (build.destination.clone(), message));
+                    built.rejections.extend(rejection);
+                }
+                BuildOutput::StaleLock(name) => {
+                    return Err(RenderError::StaleLock(build.lock.clone(), name));
+                }
+                BuildOutput::InvalidDependency { source, message } => {
+                    return Err(RenderError::InvalidDependency { source, message });
+                }
             }
-        })
-    };
-    let text = tree.read_lossy(file);
-    let metadata = read_metadata(tree, file);
-    matches!(&yaml::read(&text)[..], [document] if document.problems.is_empty())
-        && is_plain(&metadata)
-        && list_at(&metadata, "/dependencies").iter().all(is_plain)
-}
-
-/// Returns whether git tracks dependencies in `charts/`.
-fn is_built(tree: &FileTree, chart: &str) -> bool {
-    let files = tree.files_in(&join_path(chart, "charts").unwrap_or_default());
-    files.iter().any(|file| !tree.is_untracked(file) && !split_path(file).1.starts_with('.'))
-}
-
-fn list_dependencies(tree: &FileTree, file: &str) -> Vec<Value> {
-    list_at(&read_metadata(tree, file), "/dependencies").to_vec()
-}
-
-/// Finds the evident problems of a chart that Helm is not asked to build.
-fn predict_problem(
-    chart: &str,
-    tree: &FileTree,
-    previous: Option<&FileTree>,
-) -> Option<BuildProblem> {
-    let file = join_path(chart, CHART_FILE)?;
-    let lock = join_path(chart, LOCK_FILE)?;
-    let dependencies = list_dependencies(tree, &file);
-    if previous.is_some_and(|base| {
-        base.contains(&lock)
-            && base.is_unchanged(tree, &lock)
-            && list_dependencies(base, &file) != dependencies
-    }) {
-        return Some(BuildProblem {
-            kind: BuildProblemKind::BuildFails,
-            problem: "has other dependencies, but the same lock file, which `helm dependency build` rejects".to_owned(),
-            help: "run `helm dependency update`, and commit Chart.lock",
-        });
+        }
+        Ok(built)
     }
-    let rules = HelmIgnore::parse(&tree.read_lossy(&join_path(chart, IGNORE_FILE)?));
-    let hides_archives = rules.is_ok_and(|rules| rules.ignores("charts/a.tgz"));
-    let needs_nested_build =
-        |path: &str| !is_built(tree, path) && !list_local_dependencies(tree, path).is_empty();
-    let local = list_local_dependencies(tree, chart);
-    let is_incomplete = local.iter().any(|path| hides_archives || needs_nested_build(path));
-    (is_incomplete && !is_built(tree, chart)).then(|| BuildProblem {
-        kind: BuildProblemKind::OtherObjects,
-        problem: "has a `file://` dependency that `helm dependency build` leaves out".to_owned(),
-        help: INCOMPLETE_HELP,
-    })
+}
+
+impl DependencyBuild {
+    /// Packages a chart that no other chart declares. Its archive is put into `destination`.
+    pub(super) fn for_chart(source: RenderInput, destination: &str) -> Self {
+        let declared = Dependency {
+            name: split_path(&source.destination).1.to_owned(),
+            version: String::new(),
+            repository: format!("{LOCAL_SCHEME}../{}", source.path),
+        };
+        let entry = BuildEntry { declared, source: source.path.clone(), version: String::new() };
+        Self {
+            chart: ".cpcap-build".to_owned(),
+            destination: destination.to_owned(),
+            sources: vec![source],
+            entries: vec![entry],
+            lock: String::new(),
+            own_files: None,
+            ignores_archives: false,
+            outdated_archives: Vec::new(),
+            undeclared_archives: Vec::new(),
+        }
+    }
+
+    /// Whether Helm sees the chart's lock file.
+    pub(crate) fn verifies_lock(&self) -> bool {
+        self.own_files.is_some()
+    }
+
+    /// Whether the file at `destination` reaches the renderer in an archive of this build.
+    pub(super) fn packages(&self, destination: &str) -> bool {
+        self.sources.iter().any(|source| is_within(destination, &source.destination))
+    }
+
+    /// Removes the files of the sources from `files`, and returns them by their own paths.
+    fn take_sources(&self, files: &mut Files) -> Result<Files, RenderError> {
+        let mut sources = Files::new();
+        for RenderInput { path, destination } in &self.sources {
+            let (taken, kept): (Files, Files) =
+                mem::take(files).into_iter().partition(|(file, _)| is_within(file, destination));
+            *files = kept;
+            for (file, bytes) in taken {
+                let name = file[destination.len()..].trim_start_matches('/');
+                sources.insert(resolve_path(path, name)?, bytes);
+            }
+        }
+        Ok(sources)
+    }
+
+    /// Helm builds from the chart's own files, unless they name a remote dependency. If it rejects
+    /// them, it tries a list of the dependencies: not every deployment needs a valid lock file.
+    fn run(
+        &self,
+        sources: &Files,
+        options: SandboxOptions<'_>,
+    ) -> Result<BuildOutput, RenderError> {
+        let build = |definition: &Definition| {
+            Sandbox::enter(options, |sandbox| self.run_in(sandbox, sources, definition))
+        };
+        let rejection = match self.own_files.as_ref().map(build) {
+            Some(Ok(archives)) => return Ok(BuildOutput::Built { archives, rejection: None }),
+            Some(Err(RenderError::Renderer(_, ProcessError::Failed(message)))) => Some(message),
+            Some(Err(error)) => return Err(error),
+            None => None,
+        };
+        match build(&define_chart(&self.entries)) {
+            Ok(archives) => Ok(BuildOutput::Built { archives, rejection }),
+            Err(error) if error.is_defect() => self.find_cause(build).ok_or(error),
+            Err(error) => Err(error),
+        }
+    }
+
+    /// Builds each dependency alone, because Helm's errors name neither it nor the lock file.
+    fn find_cause(
+        &self,
+        build: impl Fn(&Definition) -> Result<Files, RenderError>,
+    ) -> Option<BuildOutput> {
+        let find_error = |entry: &BuildEntry| build(&define_chart(slice::from_ref(entry))).err();
+        let entry = self.entries.iter().find(|entry| find_error(entry).is_some())?;
+        let Dependency { name, version: range, .. } = &entry.declared;
+        match find_error(&BuildEntry { version: range.clone(), ..entry.clone() }) {
+            None => Some(BuildOutput::StaleLock(name.clone())),
+            Some(RenderError::Renderer(_, ProcessError::Failed(message))) => {
+                Some(BuildOutput::InvalidDependency { source: entry.source.clone(), message })
+            }
+            Some(_) => None,
+        }
+    }
+
+    fn run_in(
+        &self,
+        sandbox: &Sandbox<'_>,
+        sources: &Files,
+        definition: &Definition,
+    ) -> Result<Files, RenderError> {
+        sources.iter().try_for_each(|(path, bytes)| sandbox.write(path, bytes))?;
+        // A dependency can contain the chart itself, with files that name a remote repository.
+        for name in DEPENDENCY_FILES {
+            let path = resolve_path(&self.chart, name)?;
+            match fs::remove_file(sandbox.locate(&path)?) {
+                Err(error) if error.kind() != io::ErrorKind::NotFound => {
+                    return Err(RenderError::Export(error));
+                }
+                _ => {}
+            }
+            if let Some(text) = definition.get(name) {
+                sandbox.write(&path, text.as_bytes())?;
+            }
+        }
+        let mut command =
+            sandbox.command("helm", &["dependency", "build", "--skip-refresh"], &self.chart);
+        // Helm must neither know the user's repositories nor write to the user's cache.
+        for name in ["HELM_CACHE_HOME", "HELM_REPOSITORY_CACHE", "HELM_REPOSITORY_CONFIG"] {
+            command.env(name, sandbox.private_path(name));
+        }
+        sandbox.run(BUILD_COMMAND, &mut command)?;
+        let directory = sandbox.locate(&resolve_path(&self.chart, "charts")?)?;
+        let read_archives = || {
+            let mut archives = Files::new();
+            for entry in fs::read_dir(directory)? {
+                let entry = entry?;
+                if entry.file_type()?.is_file() {
+                    let name = entry.file_name().to_string_lossy().into_owned();
+                    archives.insert(name, fs::read(entry.path())?);
+                }
+            }
+            Ok(archives)
+        };
+        read_archives().map_err(RenderError::Export)
+    }
+}
+
+/// Returns the definition of a chart that has no other dependencies than `entries`.
+fn define_chart(entries: &[BuildEntry]) -> Definition {
+    let describe = |(index, entry): (usize, &BuildEntry)| {
+        let Dependency { name, repository, .. } = &entry.declared;
+        let version = if entry.version.is_empty() { ANY_VERSION } else { &entry.version };
+        // A chart can be listed twice only under different names.
+        let alias = format!("dependency-{index}");
+        json!({"name": name, "version": version, "repository": repository, "alias": alias})
+    };
+    let entries: Vec<Value> = entries.iter().enumerate().map(describe).collect();
+    let chart =
+        json!({"apiVersion": "v2", "name": "cpcap", "version": "1.0.0", "dependencies": entries});
+    Definition::from([(CHART_FILE.to_owned(), chart.to_string())])
 }

@@ -3,43 +3,31 @@
 use std::collections::BTreeSet;
 use std::fs;
 
-use serde_json::Value;
-
-use crate::base::model::constraint::Constraint;
 use crate::base::model::version::Version;
 use crate::input::landscapes::error::RenderError;
-use crate::input::landscapes::files::content::{
-    is_documentation, list_at, parse_documents, string_at,
-};
+use crate::input::landscapes::files::content::{is_documentation, string_at};
 use crate::input::landscapes::files::hunks::contains_word;
 use crate::input::landscapes::rendering::archives::is_archive;
+use crate::input::landscapes::rendering::dependency_build::{BuildEntry, DependencyBuild};
 use crate::input::landscapes::rendering::helmignore::{HelmIgnore, IGNORE_FILE};
+use crate::input::landscapes::rendering::render_input::RenderInput;
+use crate::input::landscapes::rendering::requirements::{
+    CHART_FILE, Dependency, LOCAL_SCHEME, Requirements, is_in_range, read_metadata,
+    verify_archive_name,
+};
 use crate::input::landscapes::rendering::resolve_path;
 use crate::input::repository::{FileTree, join_path, split_path};
 
-pub(crate) const CHART_FILE: &str = "Chart.yaml";
-pub(super) const LOCAL_SCHEME: &str = "file://";
 const MAX_LOCAL_DEPENDENCIES: usize = 256;
 
-/// A file that a renderer reads.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct RenderInput {
-    /// The path in the repository.
-    pub path: String,
-    /// The path at which the renderer expects it.
-    pub destination: String,
-}
-
-impl RenderInput {
-    pub(crate) fn in_place(path: &str) -> Self {
-        Self { path: path.to_owned(), destination: path.to_owned() }
-    }
-}
-
-/// The files of a chart as `helm dependency build` would arrange them, without downloading.
+/// The files of a chart and of its dependencies.
 #[derive(Default)]
 pub(crate) struct ChartFiles {
     pub inputs: Vec<RenderInput>,
+    /// The builds that package the local dependencies, the innermost first.
+    pub builds: Vec<DependencyBuild>,
+    /// Whether git lacks the archive of a remote dependency of the chart itself.
+    pub needs_download: bool,
     /// The name and version of each dependency for which no archive was found.
     pub missing_dependencies: Vec<String>,
     /// The destinations of the inputs that Helm must not see.
@@ -47,104 +35,17 @@ pub(crate) struct ChartFiles {
     pub problem: Option<RenderError>,
 }
 
-/// An entry of `dependencies` in `Chart.yaml` or `Chart.lock`.
-struct Dependency {
-    name: String,
-    /// A version or a range.
-    version: String,
-    repository: String,
-}
-
-/// The dependencies of one chart.
-struct Requirements {
-    manifest: String,
-    lock: String,
-    wanted: Vec<Dependency>,
-    locked: Vec<Dependency>,
-}
-
-impl Requirements {
-    fn read(tree: &FileTree, chart: &str) -> Result<Self, RenderError> {
-        let mut manifest = resolve_path(chart, "requirements.yaml")?;
-        let mut lock = resolve_path(chart, "requirements.lock")?;
-        // Only charts with `apiVersion: v1` list their dependencies separately.
-        if !tree.contains(&manifest) {
-            manifest = resolve_path(chart, CHART_FILE)?;
-            lock = resolve_path(chart, "Chart.lock")?;
-        }
-        let wanted = read_dependencies(tree, &manifest);
-        let locked = read_dependencies(tree, &lock);
-        Ok(Self { manifest, lock, wanted, locked })
-    }
-
-    /// Returns the locked version of a remote dependency or, without a lock file, its range.
-    fn select_version<'r>(
-        &'r self,
-        tree: &FileTree,
-        dependency: &'r Dependency,
-    ) -> Result<&'r str, RenderError> {
-        let Dependency { name, version: range, repository } = dependency;
-        match self
-            .locked
-            .iter()
-            .find(|entry| entry.name == *name && is_in_range(&entry.version, range))
-        {
-            Some(entry) => Ok(&entry.version),
-            None if tree.contains(&self.lock) && !repository.is_empty() => {
-                Err(RenderError::StaleLock(self.lock.clone(), format!("{name} {range}")))
-            }
-            None => Ok(range),
-        }
-    }
-
-    /// Fails unless the chart in `directory` has the version that is pinned and locked.
-    fn verify_local(
-        &self,
-        tree: &FileTree,
-        dependency: &Dependency,
-        directory: &str,
-    ) -> Result<(), RenderError> {
-        let file = resolve_path(directory, CHART_FILE)?;
-        let version = read_scalar(&read_metadata(tree, &file)["version"]);
-        let Dependency { name, version: range, repository } = dependency;
-        // Helm explains a chart that has no version.
-        if version.is_empty() {
-            return Ok(());
-        }
-        if !is_in_range(&version, range) {
-            return Err(RenderError::UnmetDependency {
-                manifest: self.manifest.clone(),
-                dependency: format!("{name} {range}"),
-                file,
-                version,
-            });
-        }
-        let is_locked = self.locked.iter().any(|entry| {
-            entry.name == *name
-                && entry.repository == *repository
-                && is_in_range(&version, &entry.version)
-        });
-        if !is_locked && tree.contains(&self.lock) && !tree.is_untracked(&self.lock) {
-            return Err(RenderError::StaleLock(self.lock.clone(), format!("{name} {version}")));
-        }
-        Ok(())
-    }
-
-    /// Whether `helm dependency build` makes an archive called `file` from a local dependency.
-    fn is_built_locally(&self, file: &str) -> bool {
-        self.wanted.iter().any(|dependency| {
-            dependency.repository.starts_with(LOCAL_SCHEME)
-                && newest_archive(std::iter::once(file), &dependency.name, "").is_some()
-        })
-    }
-}
-
 impl ChartFiles {
     /// A `file://` dependency comes from the same revision. Other dependencies are usually ignored
     /// by git, so their archives come from the work tree if it has a suitable version.
     pub(crate) fn collect(tree: &FileTree, chart: &str) -> Self {
+        Self::collect_at(tree, RenderInput::in_place(chart))
+    }
+
+    /// Like [`Self::collect`], for a chart that the renderer expects in another directory.
+    pub(super) fn collect_at(tree: &FileTree, chart: RenderInput) -> Self {
         let mut files = Self::default();
-        let mut pending = vec![RenderInput::in_place(chart)];
+        let mut pending = vec![chart];
         for _ in 0..MAX_LOCAL_DEPENDENCIES {
             let Some(chart) = pending.pop() else {
                 return files;
@@ -165,81 +66,145 @@ impl ChartFiles {
     ) -> Result<(), RenderError> {
         let requirements = Requirements::read(tree, &chart.path)?;
         let charts = resolve_path(&chart.path, "charts")?;
-        let destination = resolve_path(&chart.destination, "charts")?;
         let mut files = tree.files_in(&chart.path);
         // A leftover archive is in no commit, and would hide the edits to its source.
         files.retain(|file| {
             let (directory, name) = split_path(file);
-            !(directory == charts && tree.is_untracked(file) && requirements.is_built_locally(name))
+            let is_built = |entry: &Dependency| entry.is_local() && is_archive_of(name, entry);
+            !(directory == charts
+                && tree.is_untracked(file)
+                && requirements.wanted.iter().any(is_built))
         });
-        self.add_files(tree, chart, &files)?;
-        let mut local: Vec<RenderInput> = Vec::new();
+        let rules = self.add_files(tree, chart, &files)?;
+        let mut build = DependencyBuild {
+            chart: chart.path.clone(),
+            destination: resolve_path(&chart.destination, "charts")?,
+            sources: Vec::new(),
+            entries: Vec::new(),
+            lock: requirements.lock.clone(),
+            own_files: None,
+            ignores_archives: rules.ignores("charts/a.tgz"),
+            outdated_archives: Vec::new(),
+            undeclared_archives: Vec::new(),
+        };
+        let paths = files.iter().map(|file| split_path(file));
+        let archives = paths.filter(|(directory, _)| *directory == charts).map(|(_, name)| name);
+        let is_tracked = |archive: &str| !tree.is_untracked(&format!("{charts}/{archive}"));
         for dependency in &requirements.wanted {
             let name = &dependency.name;
-            let paths = files.iter().map(|file| split_path(file));
-            let archives =
-                paths.filter(|(directory, _)| *directory == charts).map(|(_, name)| name);
-            if newest_archive(archives, name, &dependency.version).is_some()
-                || tree.has_files_in(&resolve_path(&charts, name)?)
-            {
+            let archive = newest_archive(archives.clone(), name, &dependency.version);
+            let is_unpacked = tree.has_files_in(&resolve_path(&charts, name)?);
+            self.needs_download |= chart.path == chart.destination
+                && !dependency.is_local()
+                && !is_unpacked
+                && !archive.is_some_and(is_tracked);
+            if archive.is_some() || is_unpacked {
                 continue;
             }
-            let result = if let Some(path) = dependency.repository.strip_prefix(LOCAL_SCHEME) {
-                let path = resolve_path(&chart.path, path)?;
-                // Aliases can install one chart twice, or two charts of one name.
-                if local.iter().all(|other| other.path != path) {
-                    let mut destination = resolve_path(&destination, name)?;
-                    if local.iter().any(|other| other.destination == destination) {
-                        destination += &format!("-{}", local.len());
-                    }
-                    local.push(RenderInput { path: path.clone(), destination });
-                }
-                requirements.verify_local(tree, dependency, &path)
+            let version = requirements.select_version(tree, dependency).unwrap_or_else(|problem| {
+                self.problem.get_or_insert(problem);
+                &dependency.version
+            });
+            if dependency.is_local() {
+                add_entry(&mut build, dependency, version)?;
+            } else if let Some(archive) = find_downloaded(tree, &charts, name, version) {
+                self.inputs.push(RenderInput {
+                    path: format!("{charts}/{archive}"),
+                    destination: format!("{}/{archive}", build.destination),
+                });
             } else {
-                requirements.select_version(tree, dependency).map(|version| {
-                    match find_downloaded(tree, &charts, name, version) {
-                        Some(archive) => self.inputs.push(RenderInput {
-                            path: format!("{charts}/{archive}"),
-                            destination: format!("{destination}/{archive}"),
-                        }),
-                        None => self.missing_dependencies.push(format!("{name} {version}")),
-                    }
-                })
-            };
-            self.problem = self.problem.take().or(result.err());
+                self.missing_dependencies.push(format!("{name} {version}"));
+            }
         }
-        if !local.is_empty() {
-            // Helm packages a dependency with its own rules, and does not apply these to it.
+        if build.sources.is_empty() {
+            return Ok(());
+        }
+        for archive in archives.filter(|file| is_archive(file) && is_tracked(file)) {
+            let is_used = |entry: &Dependency| {
+                newest_archive(std::iter::once(archive), &entry.name, &entry.version).is_some()
+            };
+            if requirements.wanted.iter().any(is_used) {
+                continue;
+            }
+            if build.entries.iter().any(|entry| is_archive_of(archive, &entry.declared)) {
+                build.outdated_archives.push(archive.to_owned());
+            } else {
+                build.undeclared_archives.push(archive.to_owned());
+            }
+        }
+        if build.entries.len() == requirements.wanted.len() {
+            build.own_files = requirements.read_local_files(tree);
+        }
+        pending.extend_from_slice(&build.sources);
+        self.add_build(tree, chart, build)
+    }
+
+    fn add_build(
+        &mut self,
+        tree: &FileTree,
+        chart: &RenderInput,
+        build: DependencyBuild,
+    ) -> Result<(), RenderError> {
+        if build.ignores_archives {
             self.ignored.insert(resolve_path(&chart.destination, IGNORE_FILE)?);
         }
-        pending.append(&mut local);
+        for archive in &build.outdated_archives {
+            self.ignored.insert(resolve_path(&build.destination, archive)?);
+        }
+        build.sources.iter().try_for_each(|source| verify_archive_name(tree, &source.path))?;
+        self.builds.insert(0, build);
         Ok(())
     }
 
+    /// Returns the rules of the chart's `.helmignore`.
     fn add_files(
         &mut self,
         tree: &FileTree,
         chart: &RenderInput,
         files: &[&str],
-    ) -> Result<(), RenderError> {
+    ) -> Result<HelmIgnore, RenderError> {
         if files.is_empty() {
             return Err(RenderError::for_missing_path(tree, &chart.path));
         }
-        let ignore_file = resolve_path(&chart.path, IGNORE_FILE)?;
-        let rules = HelmIgnore::parse(&tree.read_lossy(&ignore_file));
+        let rules = HelmIgnore::parse(&tree.read_lossy(&resolve_path(&chart.path, IGNORE_FILE)?));
         for file in files {
             let name = file[chart.path.len()..].trim_start_matches('/');
             let destination = resolve_path(&chart.destination, name)?;
-            if name != IGNORE_FILE && rules.as_ref().is_ok_and(|rules| rules.ignores(name)) {
+            if name != IGNORE_FILE && rules.ignores(name) {
                 self.ignored.insert(destination.clone());
             }
             self.inputs.push(RenderInput { path: (*file).to_owned(), destination });
         }
-        if let Err(pattern) = rules {
-            self.problem.get_or_insert(RenderError::InvalidIgnoreRule(ignore_file, pattern));
-        }
-        Ok(())
+        Ok(rules)
     }
+}
+
+fn add_entry(
+    build: &mut DependencyBuild,
+    dependency: &Dependency,
+    version: &str,
+) -> Result<(), RenderError> {
+    let relative = dependency.repository.strip_prefix(LOCAL_SCHEME).unwrap_or_default();
+    let path = resolve_path(&build.chart, relative)?;
+    build.entries.push(BuildEntry {
+        declared: dependency.clone(),
+        source: path.clone(),
+        version: version.to_owned(),
+    });
+    // Aliases can install one chart twice, or two charts of one name.
+    if build.sources.iter().all(|other| other.path != path) {
+        let mut destination = resolve_path(&build.destination, &dependency.name)?;
+        if build.sources.iter().any(|other| other.destination == destination) {
+            destination += &format!("-{}", build.sources.len());
+        }
+        build.sources.push(RenderInput { path, destination });
+    }
+    Ok(())
+}
+
+/// Whether `file` is the name of an archive of `dependency`, of any version.
+fn is_archive_of(file: &str, dependency: &Dependency) -> bool {
+    newest_archive(std::iter::once(file), &dependency.name, "").is_some()
 }
 
 /// Returns the name of a suitable archive in the work tree, even if git ignores it.
@@ -267,13 +232,6 @@ pub(crate) fn may_read_file(tree: &FileTree, inputs: &[RenderInput], name: &str)
     is_interpreted || !is_documentation(name) && inputs.iter().any(may_use_files)
 }
 
-fn is_in_range(version: &str, range: &str) -> bool {
-    let parsed = Version::parse(version).zip(Constraint::parse(range).ok());
-    range.is_empty()
-        || version == range
-        || parsed.is_some_and(|(version, range)| range.check(&version))
-}
-
 /// Returns the file `NAME-VERSION.tgz` with the highest version in `range`.
 fn newest_archive<'f>(
     files: impl Iterator<Item = &'f str>,
@@ -285,27 +243,6 @@ fn newest_archive<'f>(
         is_in_range(version, range).then_some((Version::parse(version)?, file))
     });
     archives.max_by(|a, b| a.0.cmp_precedence(&b.0)).map(|(_, file)| file)
-}
-
-pub(super) fn read_metadata(tree: &FileTree, path: &str) -> Value {
-    let documents = parse_documents(&tree.read_lossy(path));
-    documents.into_iter().next().unwrap_or_default()
-}
-
-fn read_scalar(value: &Value) -> String {
-    match value {
-        Value::Number(number) => number.to_string(),
-        value => value.as_str().unwrap_or_default().to_owned(),
-    }
-}
-
-fn read_dependencies(tree: &FileTree, path: &str) -> Vec<Dependency> {
-    let read = |entry: &Value| Dependency {
-        name: read_scalar(&entry["name"]),
-        version: read_scalar(&entry["version"]),
-        repository: read_scalar(&entry["repository"]),
-    };
-    list_at(&read_metadata(tree, path), "/dependencies").iter().map(read).collect()
 }
 
 /// Returns the newest Kubernetes 1.x release near the bounds of a chart's `kubeVersion` that meets it.

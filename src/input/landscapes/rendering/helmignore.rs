@@ -17,12 +17,11 @@ struct IgnoreRule {
 }
 
 impl HelmIgnore {
-    /// Fails with the first line that Helm rejects.
-    pub(super) fn parse(text: &str) -> Result<Self, String> {
+    /// Ignores nothing if a rule is invalid, because Helm then rejects the chart.
+    pub(super) fn parse(text: &str) -> Self {
         let lines = text.trim_start_matches('\u{feff}').lines().map(str::trim);
         let lines = lines.filter(|line| !line.is_empty() && !line.starts_with('#'));
-        let rules = lines.map(|line| IgnoreRule::parse(line).ok_or_else(|| line.to_owned()));
-        rules.collect::<Result<_, _>>().map(Self)
+        Self(lines.map(IgnoreRule::parse).collect::<Option<_>>().unwrap_or_default())
     }
 
     /// `file` is relative to the chart.

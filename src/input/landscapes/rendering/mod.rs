@@ -1,14 +1,17 @@
 //! Runs Helm and Kustomize on untrusted input, and substitutes variables.
 
 pub(super) mod archives;
-pub(crate) mod dependency_build;
+pub(super) mod dependency_build;
 pub(super) mod expressions;
 pub(super) mod helm;
 mod helmignore;
 pub(super) mod kustomize;
 pub(super) mod queries;
 pub(super) mod render;
+mod render_input;
 pub(super) mod rendered;
+pub(super) mod requirements;
+mod sandbox;
 pub(super) mod secrets;
 mod values_schema;
 pub(super) mod variables;

@@ -1,12 +1,7 @@
 //! Runs `kustomize build` and `helm template` on untrusted input.
-//!
-//! A renderer runs in a temporary directory that holds plain copies of its inputs and nothing else.
 
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet, HashMap};
-use std::fs;
-use std::path::Path;
-use std::process::Command;
 use std::rc::Rc;
 use std::time::Duration;
 
@@ -16,9 +11,8 @@ use crate::analysis::landscape::kustomize::KUSTOMIZATION_FILE_NAMES;
 use crate::base::config::file::HelmRelease;
 use crate::base::model::object::{API_VERSION, ObjectKind};
 use crate::base::yaml;
-use crate::host::process::{ProcessError, ProcessLimits, capture_output};
-use crate::host::signals;
-use crate::host::{Io, disk};
+use crate::host::Io;
+use crate::host::process::{ProcessError, ProcessLimits};
 use crate::input::landscapes::error::RenderError;
 use crate::input::landscapes::files::content::{
     has_gardener_name, parse_documents, refers_to_gardener_kind,
@@ -28,12 +22,18 @@ use crate::input::landscapes::files::mentions::Mentions;
 use crate::input::landscapes::rendering::archives::{
     ARCHIVE_EXTENSION, ChartFile, is_archive, unpack,
 };
+use crate::input::landscapes::rendering::dependency_build::{
+    BuildCache, BuiltDependencies, DependencyBuild, Files,
+};
 use crate::input::landscapes::rendering::helm::{
-    CHART_FILE, ChartFiles, RenderInput, may_read_file, supported_kube_version,
+    ChartFiles, may_read_file, supported_kube_version,
 };
 use crate::input::landscapes::rendering::helmignore::IGNORE_FILE;
 use crate::input::landscapes::rendering::kustomize::{Kustomization, is_remote_reference};
+use crate::input::landscapes::rendering::render_input::RenderInput;
+use crate::input::landscapes::rendering::requirements::{CHART_FILE, DEPENDENCY_FILES};
 use crate::input::landscapes::rendering::resolve_path;
+use crate::input::landscapes::rendering::sandbox::{Sandbox, SandboxOptions};
 use crate::input::landscapes::rendering::secrets::{SecretWords, may_hold_secrets};
 use crate::input::landscapes::rendering::values_schema::{SchemaSupport, inspect_schemas};
 use crate::input::repository::{
@@ -46,8 +46,6 @@ const INLINE_VALUES: &str = ".cpcap-values-";
 /// The time limit of a renderer, in seconds.
 const DEFAULT_TIMEOUT: u32 = 120;
 const SKIP_SCHEMA: &str = "--skip-schema-validation";
-/// Names the step before `helm template` in errors.
-pub(super) const BUILD_COMMAND: &str = "helm dependency build";
 
 #[derive(Clone, Debug)]
 pub(crate) struct RenderOptions {
@@ -57,6 +55,7 @@ pub(crate) struct RenderOptions {
     pub search_path: Option<String>,
     /// The charts and kustomizations that have timed out, each with its program. Clones share them.
     pub timed_out: Rc<RefCell<HashMap<String, &'static str>>>,
+    builds: Rc<BuildCache>,
 }
 
 impl RenderOptions {
@@ -70,6 +69,15 @@ impl RenderOptions {
             },
             search_path: (io.env)("PATH"),
             timed_out: Rc::default(),
+            builds: Rc::default(),
+        }
+    }
+
+    fn for_sandbox(&self) -> SandboxOptions<'_> {
+        SandboxOptions {
+            allow_remote: self.allow_remote,
+            limits: self.limits,
+            search_path: self.search_path.as_deref(),
         }
     }
 }
@@ -119,7 +127,10 @@ pub(crate) struct RenderJob {
     pub unsafe_schema: Option<String>,
     /// The encrypted inputs that only fill generated Secrets. The renderer gets empty files.
     pub locked_secrets: BTreeSet<String>,
-    builds_dependencies: bool,
+    /// The builds that package the local dependencies of the chart, the innermost first.
+    pub builds: Vec<DependencyBuild>,
+    /// Whether the deployer adds those dependencies itself, and does not run Helm's build.
+    pub skips_build: bool,
     /// The destinations of the inputs that are no part of the chart.
     ignored: BTreeSet<String>,
     missing_dependency: Option<String>,
@@ -264,6 +275,7 @@ impl RenderJob {
         self.target = resolve_path(directory, &release.chart)?;
         let mut files = ChartFiles::collect(tree, &self.target);
         self.inputs = files.inputs;
+        self.builds = files.builds;
         self.problem = files.problem;
         self.ignored = files.ignored;
         self.missing_dependency = files.missing_dependencies.pop();
@@ -369,30 +381,11 @@ impl RenderJob {
             problem: None,
             unsafe_schema: self.unsafe_schema.clone(),
             locked_secrets: self.locked_secrets.clone(),
+            builds: self.builds.clone(),
             ignored: self.ignored.clone(),
             missing_dependency: self.missing_dependency.clone(),
             flags: self.flags.clone(),
             ..*self
-        }
-    }
-
-    /// Returns the same release with every file at its own path, for Helm to build the dependencies.
-    /// The caller has to make sure that all of them are local.
-    pub(super) fn with_dependency_build(&self, tree: &FileTree) -> Self {
-        let is_needed = |input: &&RenderInput| {
-            let name = split_path(&input.path).1;
-            // A lock file that an earlier build has left behind is in no commit.
-            let is_leftover = name.ends_with(".lock") && tree.is_untracked(&input.path);
-            (name == IGNORE_FILE || !self.ignored.contains(&input.destination))
-                && !is_leftover
-                && (!tree.contains(&input.path) || tree.read(&input.path).is_ok())
-        };
-        let inputs = self.inputs.iter().filter(is_needed);
-        Self {
-            inputs: inputs.map(|input| RenderInput::in_place(&input.path)).collect(),
-            ignored: BTreeSet::new(),
-            builds_dependencies: true,
-            ..self.duplicate()
         }
     }
 
@@ -404,29 +397,32 @@ impl RenderJob {
         directory: &str,
     ) -> Self {
         let mut job = self.duplicate();
-        let files = ChartFiles::collect(tree, directory);
         job.inputs.retain(|input| input.path != archive);
         for replaced in self.inputs.iter().filter(|input| input.path == archive) {
             let root = replaced.destination.trim_end_matches(ARCHIVE_EXTENSION);
+            let source = RenderInput { path: directory.to_owned(), destination: root.to_owned() };
             if replaced.destination == self.target {
                 root.clone_into(&mut job.target);
+            } else {
+                job.builds
+                    .insert(0, DependencyBuild::for_chart(source.clone(), split_path(root).0));
             }
-            for input in
-                files.inputs.iter().filter(|input| !files.ignored.contains(&input.destination))
-            {
-                let name = input.destination[directory.len()..].trim_start_matches('/');
-                let destination = format!("{root}/{name}");
-                job.inputs.push(RenderInput { path: input.path.clone(), destination });
-            }
+            let files = ChartFiles::collect_at(tree, source);
+            job.inputs.extend(files.inputs);
+            job.ignored.extend(files.ignored);
+            job.builds.splice(0..0, files.builds);
+            job.problem = files.problem;
         }
-        job.problem = files.problem;
         job
     }
 
     /// Returns the same release, without its post-renderers, with `files` in place of the chart's.
     /// All of its inputs are in `generated`.
     pub(crate) fn with_chart_files(&self, tree: &FileTree, files: &[ChartFile]) -> Self {
-        let files = files.iter().filter(|file| !self.ignored.contains(&file.path));
+        // The rules of a chart do not apply inside the archives that `files` has unpacked.
+        let files = files.iter().filter(|file| {
+            !self.ignored.contains(&file.path) && split_path(&file.path).1 != IGNORE_FILE
+        });
         let chart = files.map(|file| (file.path.clone(), file.text.clone()));
         let values = self.inputs.iter().filter(|input| self.values_files.contains(&input.path));
         let values = values.map(|input| (input.destination.clone(), tree.read_lossy(&input.path)));
@@ -444,9 +440,8 @@ impl RenderJob {
 
     /// Identifies the job by everything but the contents of its inputs.
     pub(crate) fn fingerprint(&self) -> String {
-        let Self { target, inputs, generated, post_renderers, flags, builds_dependencies, .. } =
-            self;
-        format!("{:?}", (target, inputs, generated, post_renderers, flags, builds_dependencies))
+        let Self { target, inputs, generated, post_renderers, flags, .. } = self;
+        format!("{:?}", (target, inputs, generated, post_renderers, flags))
     }
 
     /// Returns the rendered manifests.
@@ -495,6 +490,10 @@ impl RenderJob {
                     ProcessError::Failed(self.secret_words(tree).mask(&message)),
                 )
             }
+            (RenderError::InvalidDependency { source, message }, _) => {
+                let message = self.secret_words(tree).mask(&message);
+                RenderError::InvalidDependency { source, message }
+            }
             (error, _) => error,
         })
     }
@@ -508,10 +507,11 @@ impl RenderJob {
                 ProcessError::TimedOut(options.limits.timeout),
             ));
         }
-        // The copies may hold secrets, so a termination signal has to wait until they are removed.
-        let output = signals::with_signals_deferred(|| {
-            let temporary = disk::create_private_directory().map_err(RenderError::Export)?;
-            self.invoke_in(temporary.path(), tree, options)
+        let output = self.build_dependencies(tree, options).and_then(|built| {
+            Sandbox::enter(options.for_sandbox(), |sandbox| {
+                self.export(tree, &built.files, sandbox)?;
+                self.invoke_in(sandbox)
+            })
         });
         if let Err(RenderError::Renderer(program, ProcessError::TimedOut(_))) = &output {
             options.timed_out.borrow_mut().insert(key, program);
@@ -519,66 +519,51 @@ impl RenderJob {
         output
     }
 
-    fn invoke_in(
+    fn invoke_in(&self, sandbox: &Sandbox<'_>) -> Result<String, RenderError> {
+        let invoke = |program: &'static str, subcommand: &str| {
+            let mut command = sandbox.command(program, &[subcommand], &self.target);
+            sandbox.run(program, command.args(&self.flags))
+        };
+        if self.renderer == Renderer::Helm {
+            return invoke("helm", "template");
+        }
+        match invoke("kustomize", "build") {
+            Err(missing) if missing.is_not_installed() => invoke("kubectl", "kustomize")
+                .map_err(|error| if error.is_not_installed() { missing } else { error }),
+            output => output,
+        }
+    }
+
+    /// Returns why Helm rejects the dependency files of a chart, by the destination of its build.
+    pub(crate) fn list_build_rejections(
         &self,
-        temporary: &Path,
         tree: &FileTree,
         options: &RenderOptions,
-    ) -> Result<String, RenderError> {
-        let directory = temporary.join("source");
-        self.export(tree, &directory)?;
-        let prepare = |program: &str, subcommand: &[&str]| {
-            let mut command = Command::new(program);
-            // The `./` prevents a path from being parsed as a flag, a URL or a chart reference.
-            command.args(subcommand).arg(format!("./{}", self.target)).current_dir(&directory);
-            command.envs(options.search_path.iter().map(|path| ("PATH", path)));
-            command
-                .env("HELM_PLUGINS", temporary.join("plugins"))
-                .env("KUBECONFIG", temporary.join("kubeconfig"));
-            command
-                .env("GIT_ALLOW_PROTOCOL", if options.allow_remote { "https:ssh" } else { "none" });
-            command
-        };
-        let invoke = |program: &'static str, subcommand: &str| {
-            let mut command = prepare(program, &[subcommand]);
-            capture_output(command.args(&self.flags), Vec::new(), options.limits)
-                .map_err(|error| (program, error))
-        };
-        let build = || {
-            let mut command = prepare("helm", &["dependency", "build", "--skip-refresh"]);
-            // Helm must neither know the user's repositories nor write to the user's cache.
-            for name in ["HELM_CACHE_HOME", "HELM_REPOSITORY_CACHE", "HELM_REPOSITORY_CONFIG"] {
-                command.env(name, temporary.join(name));
-            }
-            capture_output(&mut command, Vec::new(), options.limits)
-                .map_err(|error| (BUILD_COMMAND, error))
-        };
-        let output = match self.renderer {
-            Renderer::Helm if self.builds_dependencies => {
-                build().and_then(|_| invoke("helm", "template"))
-            }
-            Renderer::Helm => invoke("helm", "template"),
-            Renderer::Kustomize | Renderer::Copy => match invoke("kustomize", "build") {
-                missing @ Err((_, ProcessError::NotInstalled)) => {
-                    match invoke("kubectl", "kustomize") {
-                        Err((_, ProcessError::NotInstalled)) => missing,
-                        output => output,
-                    }
-                }
-                output => output,
-            },
-        };
-        match output {
-            Ok(bytes) => Ok(String::from_utf8_lossy(&bytes).into_owned()),
-            Err((program, mut error)) => {
-                if let (ProcessError::Failed(message), Ok(real)) =
-                    (&mut error, directory.canonicalize())
-                {
-                    *message = message.replace(&*real.to_string_lossy(), ".");
-                }
-                Err(RenderError::Renderer(program, error))
+    ) -> BTreeMap<String, String> {
+        let mut rejections = self.build_dependencies(tree, options).unwrap_or_default().rejections;
+        for message in rejections.values_mut() {
+            *message = self.secret_words(tree).mask(message);
+        }
+        rejections
+    }
+
+    /// Lets Helm package the local dependencies of the chart, unless it has already done so.
+    fn build_dependencies(
+        &self,
+        tree: &FileTree,
+        options: &RenderOptions,
+    ) -> Result<BuiltDependencies, RenderError> {
+        let mut files = Files::new();
+        for input in self.inputs.iter().filter(|input| self.is_packaged(input)) {
+            if let Some(bytes) = self.read_input(tree, input)? {
+                files.insert(input.destination.clone(), bytes);
             }
         }
+        BuiltDependencies::build(&self.builds, files, options.for_sandbox(), &options.builds)
+    }
+
+    fn is_packaged(&self, input: &RenderInput) -> bool {
+        self.builds.iter().any(|build| build.packages(&input.destination))
     }
 
     /// Returns whether the job may handle secrets. A packaged chart is assumed to.
@@ -608,7 +593,7 @@ impl RenderJob {
             let is_public = match self.renderer {
                 Renderer::Helm => {
                     path.ends_with(".md")
-                        || path.ends_with(CHART_FILE)
+                        || DEPENDENCY_FILES.contains(&split_path(&path).1)
                         || path.split('/').any(|part| part == "templates")
                 }
                 Renderer::Kustomize | Renderer::Copy => {
@@ -646,35 +631,43 @@ impl RenderJob {
             || may_read_file(tree, &self.inputs, name)
     }
 
-    fn export(&self, tree: &FileTree, directory: &Path) -> Result<(), RenderError> {
-        let write = |destination: &str, bytes: &[u8]| {
-            let file = directory.join(resolve_path("", destination)?);
-            fs::create_dir_all(file.parent().unwrap_or(directory))
-                .and_then(|()| fs::write(&file, bytes))
-                .map_err(RenderError::Export)
-        };
-        for input @ RenderInput { path, destination } in &self.inputs {
-            if self.ignored.contains(destination) {
-                continue;
-            }
-            let bytes = if tree.contains(path) {
-                match tree.read_normalized(path) {
-                    Ok(bytes) => bytes,
-                    Err(_) if self.locked_secrets.contains(path) => Vec::new(),
-                    Err(SkipReason::Filtered | SkipReason::TooLarge(_))
-                        if !self.may_read(tree, input) =>
-                    {
-                        continue;
-                    }
-                    Err(reason) => return Err(RenderError::Unavailable(path.clone(), reason)),
-                }
-            } else {
-                tree.read_ignored(path)
-                    .ok_or_else(|| RenderError::OutsideRepository(path.clone()))?
-            };
-            write(destination, &bytes)?;
+    /// Returns `None` if the renderer does not need the input.
+    fn read_input(
+        &self,
+        tree: &FileTree,
+        input: &RenderInput,
+    ) -> Result<Option<Vec<u8>>, RenderError> {
+        let RenderInput { path, destination } = input;
+        if self.ignored.contains(destination) {
+            return Ok(None);
         }
-        self.generated.iter().try_for_each(|(path, text)| write(path, text.as_bytes()))
+        if !tree.contains(path) {
+            let bytes = tree.read_ignored(path);
+            return bytes.map(Some).ok_or_else(|| RenderError::OutsideRepository(path.clone()));
+        }
+        match tree.read_normalized(path) {
+            Ok(bytes) => Ok(Some(bytes)),
+            Err(_) if self.locked_secrets.contains(path) => Ok(Some(Vec::new())),
+            Err(SkipReason::Filtered | SkipReason::TooLarge(_)) if !self.may_read(tree, input) => {
+                Ok(None)
+            }
+            Err(reason) => Err(RenderError::Unavailable(path.clone(), reason)),
+        }
+    }
+
+    fn export(
+        &self,
+        tree: &FileTree,
+        archives: &Files,
+        sandbox: &Sandbox<'_>,
+    ) -> Result<(), RenderError> {
+        for input in self.inputs.iter().filter(|input| !self.is_packaged(input)) {
+            if let Some(bytes) = self.read_input(tree, input)? {
+                sandbox.write(&input.destination, &bytes)?;
+            }
+        }
+        archives.iter().try_for_each(|(path, bytes)| sandbox.write(path, bytes))?;
+        self.generated.iter().try_for_each(|(path, text)| sandbox.write(path, text.as_bytes()))
     }
 }
 

@@ -3,7 +3,7 @@
 use serde_json::Value;
 
 use super::archives::{is_archive, unpack};
-use super::helm::RenderInput;
+use super::render_input::RenderInput;
 use crate::input::repository::FileTree;
 
 const SCHEMA_FILE: &str = "values.schema.json";

@@ -13,8 +13,9 @@ use crate::input::landscapes::files::content::{
 use crate::input::landscapes::files::hunks::contains_word;
 use crate::input::landscapes::files::mentions::Mentions;
 use crate::input::landscapes::rendering::archives::{ChartFile, is_archive, unpack};
-use crate::input::landscapes::rendering::helm::{CHART_FILE, ChartFiles};
+use crate::input::landscapes::rendering::helm::ChartFiles;
 use crate::input::landscapes::rendering::render::RenderJob;
+use crate::input::landscapes::rendering::requirements::CHART_FILE;
 use crate::input::repository::{FileTree, join_path, split_path};
 
 /// Charts by [`Chart::directory`].

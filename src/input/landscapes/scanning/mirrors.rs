@@ -5,8 +5,8 @@ use std::collections::BTreeSet;
 use crate::base::config::file::{HelmRelease, ManifestSource};
 use crate::base::revisions::{Revisions, Side};
 use crate::input::landscapes::deployers::Definition;
-use crate::input::landscapes::rendering::helm::CHART_FILE;
 use crate::input::landscapes::rendering::kustomize::Kustomization;
+use crate::input::landscapes::rendering::requirements::CHART_FILE;
 use crate::input::landscapes::scanning::inventory::SourceInventory;
 use crate::input::repository::{FileTree, join_path};
 

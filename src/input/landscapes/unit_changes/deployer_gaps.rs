@@ -8,7 +8,7 @@ use crate::input::landscapes::files::config_entries::format_source;
 use crate::input::landscapes::files::content::kinds_in;
 use crate::input::landscapes::loading::loader::{ManifestLoader, Revision};
 use crate::input::landscapes::loading::search::{GapSearch, LoadMode};
-use crate::input::landscapes::rendering::helm::CHART_FILE;
+use crate::input::landscapes::rendering::requirements::CHART_FILE;
 use crate::input::landscapes::scanning::inventory::{SourceInventory, has_file_in, values_files};
 use crate::input::landscapes::unit_changes::malformed_deployers::note_malformed_deployers;
 use crate::input::landscapes::unit_changes::queries::find_edit;

@@ -1,5 +1,6 @@
 //! cpcap renders what Helm would install after `helm dependency build`.
 
+use std::net::TcpListener;
 use std::process::{Command, Output};
 
 use super::{assert_report, commit, fixture, git, replace_in, report_with};
@@ -125,13 +126,14 @@ fn an_unavailable_file_matters_only_if_helm_may_read_it() {
 #[test]
 #[ignore = "requires helm"]
 fn an_edit_that_breaks_the_build_has_no_tick() {
-    let edits: [fn(&Dir); 4] = [
+    let edits: [fn(&Dir); 5] = [
         |dir| {
             for file in ["app/Chart.yaml", "app/Chart.lock", "lib/Chart.yaml"] {
                 replace_in(dir, file, "1.0.0", "1.1.0");
             }
         },
         |dir| replace_in(dir, "app/Chart.yaml", "'1.0.0'", "^1.0.0"),
+        |dir| replace_in(dir, "app/Chart.yaml", "version: '1.0.0', ", ""),
         |dir| dir.write("app/.helmignore", "*.tgz"),
         |dir| {
             git(dir, &["mv", "lib", "inner"]);
@@ -152,6 +154,129 @@ fn an_edit_that_breaks_the_build_has_no_tick() {
         edit(&dir);
         assert_report(&dir, &[], "!", "may not install all dependencies");
         assert!(!build(&dir) || helm(&dir, &["template", "app"]).stdout.trim_ascii().is_empty());
+    }
+}
+
+#[cfg(unix)]
+#[test]
+#[ignore = "requires helm"]
+fn releases_and_revisions_share_a_build() {
+    let dir = repository("1.0.0");
+    let landscape = |name| {
+        dir.write(&format!("{name}.yaml"), "web: {maximum: 2}\n");
+        let release = format!("{{chart: app, values: [{name}.yaml]}}");
+        format!("- {{name: {name}, sources: [path: p.yaml, helm: {release}]}}\n")
+    };
+    dir.write(".cpcap.yaml", format!("landscapes:\n{}", ["a", "b", "c"].map(landscape).concat()));
+    commit(&dir);
+    replace_in(&dir, "b.yaml", "2", "3");
+    let (report, builds) = super::render_counts::count_calls(&dir, "helm", "dependency");
+    assert!(report.starts_with('✓') && builds == 1, "{builds}: {report}");
+}
+
+#[test]
+#[ignore = "requires helm"]
+fn a_lock_that_helm_rejects_is_named_unless_flux_deploys_the_chart() {
+    let release = "apiVersion: helm.toolkit.fluxcd.io/v2\nkind: HelmRelease\n\
+                   metadata: {name: web, namespace: flux-system}\n\
+                   spec: {interval: 1m, values: {web: {maximum: 2}}, chart: {spec: {chart: app, \
+                   sourceRef: {kind: GitRepository, name: flux-system}}}}\n";
+    for (source, values, start, part) in [
+        ("helm: {chart: app}", "app/values.yaml", "!", "is out of sync"),
+        ("flux: flux", "flux/release.yaml", "✓", "from 1–2 to 1–3"),
+    ] {
+        let dir = repository("1.0.0");
+        let config = format!("landscapes: [{{name: a, sources: [path: p.yaml, {source}]}}]");
+        dir.write(".cpcap.yaml", config);
+        dir.write(".gitignore", "charts/\n");
+        if values.starts_with("flux") {
+            dir.write(values, release);
+        }
+        assert!(build(&dir));
+        replace_in(&dir, "app/Chart.yaml", "'1.0.0'", "^1.0.0");
+        assert!(!build(&dir));
+        commit(&dir);
+        replace_in(&dir, values, "maximum: 2", "maximum: 3");
+        assert_report(&dir, &[], start, part);
+    }
+}
+
+/// Returns a chart repository that nobody should contact, and its URL.
+fn listen() -> (TcpListener, String) {
+    let listener = TcpListener::bind("127.0.0.1:0").unwrap();
+    listener.set_nonblocking(true).unwrap();
+    let url = format!("oci://{}/charts", listener.local_addr().unwrap());
+    (listener, url)
+}
+
+/// Declares the dependency `extra` in `file`, which is `Chart.yaml` or its lock file.
+fn add_remote_dependency(dir: &Dir, file: &str, url: &str) {
+    let entry = format!("dependencies:\n- {{name: extra, version: 1.0.0, repository: '{url}'}}\n");
+    replace_in(dir, file, "dependencies:\n", &entry);
+}
+
+#[test]
+#[ignore = "requires helm"]
+fn a_remote_dependency_is_not_downloaded_and_its_lock_is_not_trusted() {
+    let (listener, url) = listen();
+    let dir = repository("1.0.0");
+    dir.write(".gitignore", "charts/\n");
+    assert!(build(&dir));
+    let extra = Dir::with(&[("Chart.yaml", "{apiVersion: v2, name: extra, version: 1.0.0}")]);
+    let package = ["package", extra.path().to_str().unwrap(), "--destination=app/charts"];
+    assert!(helm(&dir, &package).status.success());
+    for file in ["app/Chart.yaml", "app/Chart.lock"] {
+        add_remote_dependency(&dir, file, &url);
+    }
+    commit(&dir);
+    replace_in(&dir, "lib/templates/shoot.yaml", "minimum: 1", "minimum: 2");
+    assert_report(&dir, &[], "✓", "from 1–2 to 2");
+    replace_in(&dir, "lib/Chart.yaml", "1.0.0", "1.1.0");
+    assert_report(&dir, &[], "✗", "`helm dependency build` failed for ./lib");
+    replace_in(&dir, "app/Chart.yaml", "'1.0.0'", "1.1.0");
+    assert_report(&dir, &[], "✗", "app/Chart.lock does not match the dependency `shoot 1.1.0`");
+    replace_in(&dir, "app/Chart.lock", "lib\n  version: 1.0.0", "lib\n  version: 1.1.0");
+    assert_report(&dir, &[], "!", "has a changed lock file that was not checked");
+    assert!(listener.accept().is_err());
+}
+
+#[test]
+#[ignore = "requires helm"]
+fn no_file_makes_the_build_fetch_a_chart() {
+    let edits: [fn(&Dir, &str); 3] = [
+        |dir, url| add_remote_dependency(dir, "app/Chart.lock", url),
+        |dir, url| {
+            let entry = format!("{{name: extra, version: 1.0.0, repository: '{url}'}}");
+            replace_in(
+                dir,
+                "app/Chart.yaml",
+                "name: app",
+                &format!("name: app\nDependencies: [{entry}]"),
+            );
+            git(dir, &["rm", "-q", "app/Chart.lock"]);
+        },
+        // The dependency contains the chart.
+        |dir, url| {
+            git(dir, &["mv", "app", "lib/app"]);
+            replace_in(dir, ".cpcap.yaml", "chart: app", "chart: lib/app");
+            for file in ["lib/app/Chart.yaml", "lib/app/Chart.lock"] {
+                replace_in(dir, file, "../lib", "..");
+            }
+            let entry = format!("{{name: extra, version: 1.0.0, repository: '{url}'}}");
+            dir.write("lib/app/requirements.lock", format!("dependencies: [{entry}]"));
+        },
+    ];
+    for edit in edits {
+        let (listener, url) = listen();
+        let dir = repository("1.0.0");
+        dir.write(".gitignore", "charts/\n");
+        assert!(build(&dir));
+        commit(&dir);
+        edit(&dir, &url);
+        git(&dir, &["add", "-A"]);
+        let ran = dir.run(&["resolve", "--render-timeout=20"]);
+        assert!(ran.stdout.contains("garden-shop/web"), "{}", ran.stderr);
+        assert!(listener.accept().is_err());
     }
 }
 
@@ -184,6 +309,62 @@ fn an_archive_that_lacks_the_last_edit_is_stale() {
     assert!(build(&dir));
     replace_in(&dir, "lib/templates/shoot.yaml", "minimum: 2", "minimum: 0");
     assert_report(&dir, &[], "✗", "Helm installs the archive app/charts/shoot-1.0.0.tgz");
+}
+
+#[test]
+#[ignore = "requires helm"]
+fn a_tracked_archive_has_to_follow_a_new_version() {
+    let dir = repository("1.0.0");
+    dir.write(".gitignore", "Chart.lock\n");
+    assert!(build(&dir));
+    commit(&dir);
+    for file in ["app/Chart.yaml", "lib/Chart.yaml"] {
+        replace_in(&dir, file, "1.0.0", "1.1.0");
+    }
+    replace_in(&dir, "lib/templates/shoot.yaml", "minimum: 1", "minimum: 2");
+    assert_report(&dir, &[], "!", "requires another version than charts/shoot-1.0.0.tgz");
+    assert!(helm(&dir, &["dependency", "update", "--skip-refresh", "app"]).status.success());
+    git(&dir, &["add", "-A"]);
+    assert_report(&dir, &[], "✓", "from 1–2 to 2");
+}
+
+#[test]
+#[ignore = "requires helm"]
+fn an_archive_that_the_build_deletes_has_no_tick() {
+    let dir = repository("1.0.0");
+    let extra = Dir::with(&[("Chart.yaml", "{apiVersion: v2, name: extra, version: 1.0.0}")]);
+    let package = ["package", extra.path().to_str().unwrap(), "--destination=app/charts"];
+    assert!(helm(&dir, &package).status.success());
+    commit(&dir);
+    replace_in(&dir, "app/values.yaml", "2", "3");
+    assert_report(&dir, &[], "!", "does not declare charts/extra-1.0.0.tgz");
+    assert!(build(&dir) && !dir.path().join("app/charts/extra-1.0.0.tgz").exists());
+}
+
+#[test]
+#[ignore = "requires helm"]
+fn a_failed_build_names_the_dependency_or_the_lock() {
+    for (file, old, new, part) in [
+        ("lib/values.yaml", "9", "[9", "failed for ./lib: Error: cannot load values.yaml"),
+        ("lib/Chart.yaml", "1.0.0", "2.0.0", "failed for ./lib"),
+        (
+            "lib/Chart.yaml",
+            "1.0.0",
+            "1.1.0",
+            "app/Chart.lock does not match the dependency `shoot`",
+        ),
+    ] {
+        let dir = repository("1.x");
+        dir.write(".gitignore", "charts/\n");
+        assert!(build(&dir));
+        commit(&dir);
+        replace_in(&dir, file, old, new);
+        assert_report(&dir, &[], &format!("✗ Failed: {file} cannot be rendered"), part);
+        if part.starts_with("failed") {
+            replace_in(&dir, "app/values.yaml", "2", "3");
+            assert_report(&dir, &[], &format!("✗ Failed: {file} cannot be rendered"), part);
+        }
+    }
 }
 
 /// The Shoot's chart gets a library chart, and both charts are built.
@@ -233,7 +414,7 @@ fn the_lock_of_a_dependency_is_verified() {
     for file in ["helpers/Chart.yaml", "lib/Chart.yaml", "lib/Chart.lock"] {
         replace_in(&dir, file, "2.0.0", "2.1.0");
     }
-    assert_report(&dir, &[], "!", "lib/Chart.yaml has dependencies that cannot be built");
+    assert_report(&dir, &[], "!", "lib/Chart.yaml is rejected by `helm dependency build`");
     assert!(!build_library(&dir));
     assert!(helm(&dir, &["dependency", "update", "--skip-refresh", "lib"]).status.success());
     assert_report(&dir, &[], "✓", "");

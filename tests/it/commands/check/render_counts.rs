@@ -42,18 +42,23 @@ fn edited_overlays() -> Dir {
     dir
 }
 
-/// Returns the report and the number of builds.
+/// Returns the report and the number of builds by Kustomize.
 fn check(dir: &Dir) -> (String, usize) {
+    count_calls(dir, "kustomize", "build")
+}
+
+/// Returns the report, and how often `program` is run with `subcommand`.
+pub(super) fn count_calls(dir: &Dir, program: &str, subcommand: &str) -> (String, usize) {
     let bin = Dir::new();
     let calls = bin.path().join("calls");
     let path = std::env::var("PATH").unwrap();
     bin.write(
         "script",
-        format!("#!/bin/sh\necho \"$1\" >> {calls:?}\nPATH={path:?}\nexec kustomize \"$@\"\n"),
+        format!("#!/bin/sh\necho \"$1\" >> {calls:?}\nPATH={path:?}\nexec {program} \"$@\"\n"),
     );
     // A file that this process wrote can still be open in a child that another test has forked.
     let install =
-        Command::new("install").args(["script", "kustomize"]).current_dir(bin.path()).status();
+        Command::new("install").args(["script", program]).current_dir(bin.path()).status();
     assert!(install.unwrap().success());
     let output = Command::new(env!("CARGO_BIN_EXE_cpcap"))
         .args(["check", "--base", "main", "--format", "human", "--now", "2026-11-27"])
@@ -62,8 +67,8 @@ fn check(dir: &Dir) -> (String, usize) {
         .output()
         .unwrap();
     assert!(output.status.success(), "{output:?}");
-    let builds = std::fs::read_to_string(calls).unwrap().matches("build").count();
-    (String::from_utf8(output.stdout).unwrap(), builds)
+    let count = std::fs::read_to_string(calls).unwrap().matches(subcommand).count();
+    (String::from_utf8(output.stdout).unwrap(), count)
 }
 
 #[test]

@@ -6,13 +6,12 @@ use serde_json::Value;
 
 use crate::base::coverage::UNRENDERED_EDIT;
 use crate::host::paths::is_finder_metadata;
-use crate::input::landscapes::files::content::parse_documents;
+use crate::input::landscapes::files::content::{contains_gardener_objects, parse_documents};
+use crate::input::landscapes::files::mentions::Mentions;
 use crate::input::landscapes::loading::loader::ManifestLoader;
 use crate::input::landscapes::rendering::archives::{is_archive, list_members};
-use crate::input::landscapes::rendering::dependency_build::{
-    have_same_objects, list_local_dependencies,
-};
-use crate::input::landscapes::rendering::helm::{CHART_FILE, ChartFiles};
+use crate::input::landscapes::rendering::helm::ChartFiles;
+use crate::input::landscapes::rendering::requirements::{CHART_FILE, list_local_dependencies};
 use crate::input::landscapes::scanning::charts::{Chart, ChartIndex};
 use crate::input::repository::FileTree;
 
@@ -150,4 +149,18 @@ fn renders_like(loader: &ManifestLoader<'_>, archive: &str, chart: &Chart) -> bo
                 answer.as_deref().is_ok_and(|output| have_same_objects(output, &sample.output))
             })
         })
+}
+
+/// Returns whether the Gardener and deployer objects in two outputs are the same, in any order.
+fn have_same_objects(first: &str, second: &str) -> bool {
+    let list = |output: &str| {
+        let mut objects: Vec<String> =
+            parse_documents(output).iter().map(Value::to_string).collect();
+        objects.retain(|object| {
+            contains_gardener_objects(object) || Mentions::read_groups(object).has_group()
+        });
+        objects.sort_unstable();
+        objects
+    };
+    list(first) == list(second)
 }

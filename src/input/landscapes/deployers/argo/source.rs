@@ -6,8 +6,8 @@ use crate::input::landscapes::deployers::argo::application::Application;
 use crate::input::landscapes::deployers::argo::repository::GitLocation;
 use crate::input::landscapes::deployers::interface::SourceContext;
 use crate::input::landscapes::files::content::{parse_documents, string_at};
-use crate::input::landscapes::rendering::helm::CHART_FILE;
 use crate::input::landscapes::rendering::kustomize::Kustomization;
+use crate::input::landscapes::rendering::requirements::CHART_FILE;
 use crate::input::repository::{FileTree, join_path};
 
 /// A placeholder for the ID of the commit, which does not exist before the merge.

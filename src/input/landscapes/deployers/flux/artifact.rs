@@ -9,8 +9,8 @@ use serde_json::Value;
 
 use crate::input::landscapes::error::RenderError;
 use crate::input::landscapes::files::content::strings_in;
-use crate::input::landscapes::rendering::helm::CHART_FILE;
 use crate::input::landscapes::rendering::render::{RenderJob, Renderer};
+use crate::input::landscapes::rendering::requirements::CHART_FILE;
 use crate::input::repository::{FileTree, is_within, join_path, list_parents, split_path};
 
 const IGNORE_FILE: &str = ".sourceignore";

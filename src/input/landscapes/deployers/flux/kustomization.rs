@@ -27,9 +27,9 @@ use crate::input::landscapes::files::content::{
     contains_gardener_objects, list_at, parse_documents, string_at, strings_in,
 };
 use crate::input::landscapes::files::outline::DocumentOutline;
-use crate::input::landscapes::rendering::helm::CHART_FILE;
 use crate::input::landscapes::rendering::kustomize::is_remote_reference;
 use crate::input::landscapes::rendering::render::RenderJob;
+use crate::input::landscapes::rendering::requirements::CHART_FILE;
 use crate::input::repository::{is_manifest_name, join_path, list_parents, split_path};
 
 const FIELDS: &[&str] = &[

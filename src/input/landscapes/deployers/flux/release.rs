@@ -21,8 +21,8 @@ use crate::input::landscapes::deployers::unit::{
     DeploymentUnit, GapScope, PartContent, SourceRevision, UnitGap, UnitPart,
 };
 use crate::input::landscapes::files::content::{list_at, parse_documents, string_at, strings_in};
-use crate::input::landscapes::rendering::helm::CHART_FILE;
 use crate::input::landscapes::rendering::render::RenderJob;
+use crate::input::landscapes::rendering::requirements::CHART_FILE;
 use crate::input::repository::join_path;
 
 const MAX_RELEASE_NAME: usize = 53;
@@ -248,6 +248,7 @@ fn render_chart(object: &Value, chart: &Value, artifact: &Artifact<'_>) -> Rende
     {
         job.generated.insert(defaults, "{}".to_owned());
     }
+    job.skips_build = true;
     artifact.restrict(&mut job);
     for renderer in list_at(spec, "/postRenderers") {
         let mut kustomization = Value::Null;

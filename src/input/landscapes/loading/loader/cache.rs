@@ -12,7 +12,6 @@ use crate::input::landscapes::files::inline_files::InlineFiles;
 use crate::input::landscapes::files::outline::DocumentOutline;
 use crate::input::landscapes::loading::preview_monitor::PreviewMonitor;
 use crate::input::landscapes::loading::probe_monitor::ProbeMonitor;
-use crate::input::landscapes::rendering::dependency_build::BuildProblem;
 use crate::input::landscapes::rendering::queries::RenderAnswers;
 use crate::input::landscapes::scanning::charts::Chart;
 use crate::input::landscapes::scanning::inventory::{FollowedReferences, SourceInventory};
@@ -67,8 +66,8 @@ pub(crate) struct LoaderCache {
     pub samples: HashMap<(bool, String), Vec<SampleRelease>>,
     /// The charts of Helm releases, by the label of their revision and by directory.
     pub(super) installed_charts: HashMap<(Option<String>, String), Rc<Chart>>,
-    /// The results of the dependency builds, by whether they belong to the newer revision, and by chart.
-    pub(super) build_problems: BTreeMap<(bool, String), Option<BuildProblem>>,
+    /// The charts whose builds have been examined, and whether the deployer skips them.
+    pub(super) built_charts: HashSet<(String, bool)>,
     /// The values schemas that have been reported as not enforced.
     pub(super) skipped_schemas: HashSet<String>,
     pub failures: Vec<SourceFailure>,

@@ -2,77 +2,100 @@
 
 use crate::base::coverage::{DEPENDENCY_BUILD, SKIPPED_SCHEMA};
 use crate::input::landscapes::files::content::is_documentation;
-use crate::input::landscapes::loading::loader::{ManifestLoader, Revision};
-use crate::input::landscapes::rendering::dependency_build::{
-    find_build_problem, find_declaring_chart, find_nested_build_problem,
-};
-use crate::input::landscapes::rendering::helm::CHART_FILE;
+use crate::input::landscapes::loading::loader::ManifestLoader;
+use crate::input::landscapes::rendering::dependency_build::DependencyBuild;
+use crate::input::landscapes::rendering::helm::ChartFiles;
 use crate::input::landscapes::rendering::render::RenderJob;
-use crate::input::repository::join_path;
+use crate::input::landscapes::rendering::requirements::{CHART_FILE, Requirements};
+use crate::input::repository::{FileTree, join_path, split_path};
+
+const UPDATE_HELP: &str = "run `helm dependency update`, and commit the lock file";
+
+/// A reason why the deployment may not get the dependencies that were rendered.
+struct BuildProblem {
+    /// The predicate of a sentence about `Chart.yaml`.
+    problem: String,
+    help: &'static str,
+}
 
 impl ManifestLoader<'_> {
-    /// Verifies the dependency build of a changed chart with its first release. The head is loaded
-    /// first, and the base is built only to see whether it has the same problem.
-    pub(super) fn verify_build(&mut self, revision: Revision<'_>, job: &RenderJob, output: &str) {
-        let Revision { tree, is_head } = revision;
-        let key = (is_head, job.target.clone());
-        let problems = &self.cache.build_problems;
-        let is_needed = if is_head {
-            let mut paths = job.inputs.iter().map(|input| &input.path);
-            paths.any(|path| !job.values_files.contains(path) && self.is_changed(path))
-        } else {
-            problems.get(&(true, job.target.clone())).is_some_and(Option::is_some)
-        };
-        if is_needed
-            && !problems.contains_key(&key)
-            && let Some(renderer) = self.renderer()
+    /// Notes the charts of a changed release that the deployment may not build as cpcap did.
+    pub(super) fn note_build_problems(&mut self, job: &RenderJob) {
+        let Some(base) = self.base else { return };
+        if !self.has_changed_input(job)
+            || !self.cache.built_charts.insert((job.target.clone(), job.skips_build))
         {
-            let previous = self.base.filter(|_| is_head);
-            let problem = find_build_problem(job, output, tree, previous, renderer);
-            self.cache.build_problems.insert(key, problem);
+            return;
         }
-        if is_head {
-            self.verify_nested_builds(job);
-        }
-    }
-
-    /// Verifies the builds of the dependencies whose own dependencies change.
-    fn verify_nested_builds(&mut self, job: &RenderJob) {
-        for input in &job.inputs {
-            if let Some(chart) = find_declaring_chart(&input.path)
-                && input.path != input.destination
-                && self.is_changed(&input.path)
-                && !self.cache.build_problems.contains_key(&(true, chart.to_owned()))
-                && let Some(renderer) = self.renderer()
-                && let Some(problem) = find_nested_build_problem(job, chart, self.head, renderer)
+        let rejections = job.list_build_rejections(self.head, &self.options);
+        let sources = job.builds.iter().flat_map(|build| &build.sources);
+        for destination in sources.map(|source| &source.destination).chain([&job.target]) {
+            let Some(file) = locate_input(job, destination, CHART_FILE) else { continue };
+            let charts = join_path(destination, "charts").unwrap_or_default();
+            let build = job.builds.iter().find(|build| build.destination == charts);
+            let chart = split_path(file).0;
+            let problem = self
+                .find_lock_problem(base, job, chart, build, rejections.get(&charts))
+                .or_else(|| find_outdated_archive(build?))
+                .or_else(|| find_lost_archives(build.filter(|_| !job.skips_build)?))
+                .or_else(|| {
+                    find_new_nested_build(base, job, chart).filter(|_| *destination == job.target)
+                });
+            if let Some(BuildProblem { problem, help }) = problem
+                && !self.cache.unchecked.contains_key(file)
             {
-                self.cache.build_problems.insert((true, chart.to_owned()), Some(problem));
+                self.note_unreached(file, 1, DEPENDENCY_BUILD, &problem, help);
             }
         }
     }
 
-    /// Notes the charts for which Helm may no longer install what cpcap renders.
-    pub(crate) fn report_build_problems(&mut self) {
-        let problems = self.cache.build_problems.clone();
-        for ((is_head, chart), problem) in &problems {
-            let known = problems.get(&(false, chart.clone())).and_then(Option::as_ref);
-            if let Some(found) = problem.as_ref().filter(|_| *is_head)
-                && known.is_none_or(|known| known.kind != found.kind)
-                && let Some(file) = join_path(chart, CHART_FILE)
-                && !self.cache.unchecked.contains_key(&file)
-            {
-                self.note_unreached(&file, 1, DEPENDENCY_BUILD, &found.problem, found.help);
-            }
+    /// `rejection` is what Helm says about the chart's `build`.
+    fn find_lock_problem(
+        &self,
+        base: &FileTree,
+        job: &RenderJob,
+        chart: &str,
+        build: Option<&DependencyBuild>,
+        rejection: Option<&String>,
+    ) -> Option<BuildProblem> {
+        let requirements = Requirements::read(self.head, chart).ok()?;
+        let lock = &requirements.lock;
+        let has_other_dependencies = requirements.are_edited(base, self.head);
+        let is_edited = has_other_dependencies || self.is_changed(lock);
+        if let Some(message) = rejection {
+            return (is_edited || !job.skips_build).then(|| BuildProblem {
+                problem: format!("is rejected by `helm dependency build`: {message}"),
+                help: UPDATE_HELP,
+            });
         }
+        let is_locked = base.contains(lock) && self.head.contains(lock);
+        if !is_locked || !is_edited || build.is_some_and(DependencyBuild::verifies_lock) {
+            return None;
+        }
+        if !self.is_changed(lock) {
+            return Some(BuildProblem {
+                problem: "has other dependencies, but the same lock file".to_owned(),
+                help: UPDATE_HELP,
+            });
+        }
+        let needs_build = build.is_some() || ChartFiles::collect(self.head, chart).needs_download;
+        needs_build.then(|| BuildProblem {
+            problem: "has a changed lock file that was not checked, because Helm verifies it only \
+                      in a build of all dependencies"
+                .to_owned(),
+            help: "confirm by hand that `helm dependency build` accepts it",
+        })
+    }
+
+    fn has_changed_input(&self, job: &RenderJob) -> bool {
+        let mut paths = job.inputs.iter().map(|input| &input.path).chain(&job.definitions);
+        paths.any(|path| !is_documentation(path) && self.has_changed_data(path))
     }
 
     /// Notes a changed release whose values Helm was not allowed to validate.
     pub(super) fn note_skipped_schema(&mut self, job: &RenderJob) {
         let Some(file) = &job.unsafe_schema else { return };
-        let mut paths = job.inputs.iter().map(|input| &input.path).chain(&job.definitions);
-        if paths.any(|path| !is_documentation(path) && self.has_changed_data(path))
-            && self.cache.skipped_schemas.insert(file.clone())
-        {
+        if self.has_changed_input(job) && self.cache.skipped_schemas.insert(file.clone()) {
             let message = format!(
                 "the values were not validated, because a schema in {} may make Helm open a URL or \
                  another file",
@@ -83,4 +106,44 @@ impl ManifestLoader<'_> {
             self.add_note(file, SKIPPED_SCHEMA, message, help);
         }
     }
+}
+
+/// Returns the path in the repository of the file that the renderer gets as `name` in `directory`.
+fn locate_input<'j>(job: &'j RenderJob, directory: &str, name: &str) -> Option<&'j str> {
+    let destination = join_path(directory, name)?;
+    job.inputs.iter().find(|input| input.destination == destination).map(|input| &*input.path)
+}
+
+/// A deployment that finds an archive of the right name may not build anything.
+fn find_outdated_archive(build: &DependencyBuild) -> Option<BuildProblem> {
+    build.outdated_archives.first().map(|archive| BuildProblem {
+        problem: format!("requires another version than charts/{archive}, which git tracks"),
+        help: "run `helm dependency update`, and commit the new archive",
+    })
+}
+
+/// Finds the archives that were rendered, but that Helm does not see after its build.
+fn find_lost_archives(build: &DependencyBuild) -> Option<BuildProblem> {
+    if build.ignores_archives {
+        return Some(BuildProblem {
+            problem: "has dependencies whose archives its .helmignore matches".to_owned(),
+            help: "remove the rule that matches `charts/*.tgz`",
+        });
+    }
+    build.undeclared_archives.first().map(|archive| BuildProblem {
+        problem: format!(
+            "does not declare charts/{archive}, so `helm dependency build` deletes it"
+        ),
+        help: "list the chart under `dependencies`, or unpack it in `charts/`",
+    })
+}
+
+/// Helm's build is not recursive. If the base needed several builds, the deployment runs them.
+fn find_new_nested_build(base: &FileTree, job: &RenderJob, chart: &str) -> Option<BuildProblem> {
+    let is_new = job.builds.len() > 1 && ChartFiles::collect(base, chart).builds.len() <= 1;
+    is_new.then(|| BuildProblem {
+        problem: "has a nested `file://` dependency, which `helm dependency build` leaves out"
+            .to_owned(),
+        help: "make sure that the deployment builds the nested dependencies first",
+    })
 }

@@ -122,8 +122,8 @@ impl ManifestLoader<'_> {
             for path in paths.iter().flat_map(|path| [path, tree.real_path(path)]) {
                 *self.cache.object_inputs.entry(path.to_owned()).or_default() |= is_head;
             }
-            if job.renderer == Renderer::Helm {
-                self.verify_build(revision, &job, &output);
+            if is_head && job.renderer == Renderer::Helm {
+                self.note_build_problems(&job);
             }
         }
         if is_head && !is_pinned && self.cache.probe.is_none() {

@@ -19,9 +19,9 @@ use crate::input::landscapes::files::content::{
     parse_documents, refers_to_gardener_kind,
 };
 use crate::input::landscapes::files::mentions::Mentions;
-use crate::input::landscapes::rendering::helm::CHART_FILE;
 use crate::input::landscapes::rendering::kustomize::Kustomization;
 use crate::input::landscapes::rendering::render::RenderJob;
+use crate::input::landscapes::rendering::requirements::CHART_FILE;
 use crate::input::landscapes::scanning::charts::{Chart, ChartIndex};
 use crate::input::landscapes::scanning::summary::{FileSummary, WrittenObject};
 use crate::input::landscapes::scanning::values_files::ValuesFile;
