@@ -155,7 +155,7 @@ fn sources_start_git_and_open_no_connection() {
     assert_eq!(
         starts,
         [
-            "src/input/landscapes/rendering/render.rs: program",
+            "src/input/landscapes/rendering/sandbox.rs: program",
             "src/input/repository/git.rs: \"git\"",
             "src/input/runner/stored/live.rs: \"kubectl\""
         ]
