@@ -201,7 +201,7 @@ fn a_lock_that_helm_rejects_is_named_unless_flux_deploys_the_chart() {
     }
 }
 
-/// Returns a chart repository that nobody should contact, and its URL.
+/// Returns a listener that detects download attempts, and its URL as a chart repository.
 fn listen() -> (TcpListener, String) {
     let listener = TcpListener::bind("127.0.0.1:0").unwrap();
     listener.set_nonblocking(true).unwrap();
@@ -242,7 +242,7 @@ fn a_remote_dependency_is_not_downloaded_and_its_lock_is_not_trusted() {
 
 #[test]
 #[ignore = "requires helm"]
-fn no_file_makes_the_build_fetch_a_chart() {
+fn a_remote_entry_in_a_lock_or_under_a_capitalized_key_is_not_fetched() {
     let edits: [fn(&Dir, &str); 3] = [
         |dir, url| add_remote_dependency(dir, "app/Chart.lock", url),
         |dir, url| {
