@@ -242,7 +242,7 @@ runs:
         code=0
         "$cpcap" "$COMMAND" "${args[@]}" || code=$?
         if [ "$is_fallback" = true ]; then
-          verdict='⚠️ Passed'
+          verdict='❔ Passed'
           if [ "$code" != 0 ]; then verdict='❌ Failed'; fi
           echo "$verdict: only cpcap lint ran, so the effect of this change on Shoots was not checked. See the job log." > "$report"
         fi

@@ -90,6 +90,7 @@ pub(crate) enum CoverageQuestion {
 /// Something that was not checked, most important first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum CoverageGap {
+    UnrenderedEdit,
     UnreadFile,
     UnreadDocument,
     DisplacedSubmodule,
@@ -98,7 +99,6 @@ pub(crate) enum CoverageGap {
     DependencyBuild,
     SkippedSchema,
     ReleaseState,
-    UnrenderedEdit,
     UntracedEdit,
     NotApplied,
     ChangedUnit,
@@ -111,6 +111,8 @@ pub(crate) enum CoverageGap {
     PartialFleet,
     /// A removed entry is used by objects that the change deletes, and that may still exist.
     PendingDeletion,
+    /// A binding changes, and its users may be among the Shoots that were not read.
+    UnusedBinding,
     NoDryRun,
     /// The API server accepts an object that the simulation rejects.
     OverruledError,
@@ -121,6 +123,19 @@ pub(crate) enum CoverageGap {
 }
 
 impl CoverageGap {
+    /// Whether cpcap has found something that the reviewer must know, rather than missed something.
+    pub(crate) fn is_finding(self) -> bool {
+        matches!(
+            self,
+            Self::HelmHook
+                | Self::DependencyBuild
+                | Self::NotApplied
+                | Self::ChangedUnit
+                | Self::PendingDeletion
+                | Self::ChangedPolicy
+        )
+    }
+
     pub(crate) fn question(self) -> CoverageQuestion {
         match self {
             Self::NotApplied
@@ -143,7 +158,7 @@ impl CoverageGap {
             | Self::UncheckedPromotion
             | Self::UnanalyzedField => CoverageQuestion::FieldsAnalyzed,
             Self::ShootNotStored | Self::UnknownStoredState => CoverageQuestion::ShootsFound,
-            Self::NoShoots | Self::PartialFleet | Self::PendingDeletion => {
+            Self::NoShoots | Self::PartialFleet | Self::PendingDeletion | Self::UnusedBinding => {
                 CoverageQuestion::FleetRead
             }
             Self::AmbiguousObject | Self::ChangedPolicy => CoverageQuestion::InputsTrusted,

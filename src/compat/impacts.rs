@@ -92,6 +92,7 @@ impl<'a> From<Impact<'a>> for Change<'a> {
             text.map(|text| read_value(&impact, &text).unwrap_or(ChangeValue::Text(text)))
         });
         Self {
+            property: None,
             what: impact.what,
             causes: impact.causes,
             entry: impact.entry,

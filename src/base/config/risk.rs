@@ -90,7 +90,7 @@ risk_kinds! {
         "Keep the name. To move to a new cluster, add it first and remove the old one in a later change. Turn off pruning and deletion before you rename its owner.";
     ShootHibernated = 18, "shootHibernated",
         "A Shoot hibernates, now or by schedule. It is a risk only with `check.protect`.",
-        "Remove `hibernation` from the Shoot, or get the downtime approved and accept the risk. `enabled: false` does not turn schedules off.";
+        "Undo the edit to `hibernation`, or get the downtime approved and accept the risk. `enabled: false` does not turn schedules off.";
     AccessOpened = 28, "accessOpened",
         "A Shoot's API server opens to every address. It is a risk only with `check.protect.exposure`.",
         "Keep the `acl` extension and list the ranges that need access, or get the change approved and accept the risk.";

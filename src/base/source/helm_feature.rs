@@ -27,4 +27,6 @@ pub(crate) struct HelmFeatureUse {
     pub line: usize,
     /// The fields that are assumed to keep their stored values, as JSON pointers.
     pub kept_fields: Vec<String>,
+    /// The paths of the chart's templates whose edits cannot reach it.
+    pub unrelated_templates: Vec<String>,
 }

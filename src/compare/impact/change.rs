@@ -28,6 +28,8 @@ pub(crate) struct Change<'a> {
     pub images: Vec<(&'a str, &'a str)>,
     /// Empty means all.
     pub regions: Vec<&'a str>,
+    /// The property of the entry that `before` and `after` are the values of.
+    pub property: Option<&'static str>,
     pub before: Option<ChangeValue>,
     pub after: Option<ChangeValue>,
     /// The location in the old revision.
@@ -48,7 +50,7 @@ pub(crate) struct Change<'a> {
 
 impl_detach!(Change {
     what, entry, machine_types, volume_types, images, regions, pools, forced_targets;
-    causes, before, after, old, new, past_expiration, version_step, flavor, is_out_of_service
+    causes, property, before, after, old, new, past_expiration, version_step, flavor, is_out_of_service
 });
 
 /// What the diff of a Shoot does not show about its new Kubernetes or image version.
@@ -129,6 +131,7 @@ impl<'a> Change<'a> {
             volume_types: Vec::new(),
             images: Vec::new(),
             regions: Vec::new(),
+            property: None,
             before: None,
             after: None,
             old: None,

@@ -21,6 +21,8 @@ pub(super) const ZONE_PINNING: &str = "allowZonePinning";
 /// The old and the new value of a property, with their locations.
 struct ChangedProperty {
     cause: ImpactCause,
+    /// `None` for the availability of types in a zone.
+    name: Option<&'static str>,
     sides: Revisions<(String, Span)>,
 }
 
@@ -32,6 +34,7 @@ impl ChangedProperty {
     ) -> Change<'a> {
         let mut change = Change::new(ImpactDetail::Changed, vec![self.cause]);
         let Revisions { old: (before, old_span), new: (after, new_span) } = self.sides;
+        change.property = self.name;
         change.before = Some(ChangeValue::Text(before));
         change.after = Some(ChangeValue::Text(after));
         change.old = profiles.old.place(old_span);
@@ -165,7 +168,7 @@ impl PropertyChanges {
     fn compare<T: Copy + PartialEq + Display>(
         &mut self,
         cause: ImpactCause,
-        field: &str,
+        field: &'static str,
         values: Revisions<Option<Spanned<T>>>,
     ) {
         if values.map(|value| Some(value?.value)).is_changed() {
@@ -173,7 +176,7 @@ impl PropertyChanges {
                 Some(Spanned { value, span }) => (format!("{field} {value}"), span),
                 None => (format!("no {field}"), self.names[revision]),
             });
-            self.changed.push(ChangedProperty { cause, sides });
+            self.changed.push(ChangedProperty { cause, name: Some(field), sides });
         }
     }
 
@@ -189,7 +192,7 @@ impl PropertyChanges {
             let span = if_set(&flags[revision]).map_or(self.names[revision], |flag| flag.span);
             (text.to_owned(), span)
         });
-        self.changed.push(ChangedProperty { cause, sides });
+        self.changed.push(ChangedProperty { cause, name: Some("usable"), sides });
     }
 }
 
@@ -271,6 +274,7 @@ fn compare_availability<'a>(
         let [was, is] = texts.map(str::to_owned);
         let property = ChangedProperty {
             cause,
+            name: None,
             sides: Revisions::new((was, locate(before)), (is, locate(after))),
         };
         let entry = ImpactEntry::nested(ImpactEntryKind::Zone, region, *after.name);

@@ -122,11 +122,6 @@ impl ReleaseEffect {
         if self.is_preview {
             version.insert_str(0, "the preview ");
         }
-        self.describe_as(&version, users)
-    }
-
-    /// Like [`Self::describe`], with another name for the version.
-    pub(crate) fn describe_as(&self, version: &str, users: &str) -> String {
         match &self.kind {
             ReleaseEffectKind::UnmappedFlavor(flavor) => {
                 format!("`providerConfig` has no image for flavor {flavor} of {version}")

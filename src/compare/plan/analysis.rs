@@ -110,9 +110,9 @@ pub(super) fn analyze_pairs<'a>(
         keeps_merged_children: storage.keeps_merged_children,
     });
     let after = &compared.snapshots.new;
-    sort_missing_profiles(pairs, after, &mut gaps.unknown, &mut gaps.notes);
-    open.extend(open_questions::find_open_questions(pairs, compared));
     let recreated = RecreatedShoots::new(pairs, paired.create_only, sources);
+    sort_missing_profiles(pairs, &recreated, after, &mut gaps.unknown, &mut gaps.notes);
+    open.extend(open_questions::find_open_questions(pairs, compared));
     let explained: &[Reported] = match extent {
         ComparisonExtent::Deployment => {
             open.extend(find_unreadable_values(pairs, compared, &[], None));
@@ -131,7 +131,7 @@ pub(super) fn analyze_pairs<'a>(
     nodes.account_for_unapplied(&paired.pairing_gaps, compared.sources);
     add_hazards(&planned, compared, &nodes, &rejected, &objects, &mut details);
     nodes.mark_explained(&mut objects, &mut details, after);
-    recreated.add_edits(&mut objects, &mut details);
+    recreated.add_edits(&mut objects, &mut details, settings);
     added_profiles::list_extensions(&objects, &mut details, compared);
     repeated_errors::drop_risks_of_rejected_images(&objects, &mut details, explained);
     if let Some(dry_run) = dry_run {

@@ -33,7 +33,7 @@ pub(crate) use rejections::repeated_errors::{drop_follow_up_errors, fold_shared_
 pub use results::changed::{ChangeState, ChangedObject, DanglingReferences};
 pub(crate) use results::comparison::{ComparedObject, Comparison, ObjectDetails};
 pub(crate) use results::diagnostics::{Diagnostic, Diagnostics};
-pub(crate) use results::edited_value::FieldEdit;
+pub(crate) use results::edited_value::{FieldEdit, remove_subscripts};
 pub(crate) use results::harms::{Harm, NeighborHazard, ShootHazards};
 pub(crate) use results::merged_profiles::MergedProfiles;
 pub(crate) use results::nodes::{

@@ -15,6 +15,8 @@ use crate::base::reported::Reported;
 use crate::base::source::{Place, Sources};
 use crate::compare::changed_files::DELETED_IN_USE;
 use crate::compare::impact::{AffectedPool, ShootRisk};
+use crate::compare::plan::NodeRisk;
+use crate::gardener::nodes::HibernationKind;
 
 /// The errors, risks and failing gaps of one or more landscapes, by consequence.
 #[derive(Clone, Debug, Default)]
@@ -22,6 +24,8 @@ pub(crate) struct Failures {
     failing: Consequences,
     /// The risks that the policy accepts, unless the timeline or the node plan states them.
     accepted: Consequences,
+    /// The risks to Shoots that are not in the input.
+    potential: Consequences,
 }
 
 /// The scopes by kind, and by whether they are updates after the next window.
@@ -71,6 +75,8 @@ pub(crate) struct FailureScope {
     pub is_partly_explained: bool,
     /// Whether all of its risks concern only accelerated networking.
     pub is_networking: bool,
+    /// Whether all of its risks only move the hours of a hibernation.
+    pub moves_hibernation: bool,
     /// The releases that lead to risks.
     pub releases: ReleaseTotals,
     /// The Shoots that are harmed after each lifecycle date. `None` means now, or in the next window.
@@ -97,6 +103,7 @@ impl FailureScope {
             cause,
             is_partly_explained: false,
             is_networking: false,
+            moves_hibernation: false,
             releases: ReleaseTotals::default(),
             dates: BTreeMap::new(),
         }
@@ -122,6 +129,7 @@ impl FailureScope {
         self.is_partly_explained |=
             !is_covered && (other.is_partly_explained || other.cause != self.cause);
         self.is_networking &= other.is_networking;
+        self.moves_hibernation &= other.moves_hibernation;
         self.releases.merge(other.releases);
         self.hazards.merge(&other.hazards);
         self.objects.extend(other.objects);
@@ -152,10 +160,9 @@ impl Failures {
         for item in own.into_iter().chain(derived) {
             let consequences = match &item.content {
                 _ if item.fails => &mut failures.failing,
+                ItemContent::Risk(risk) if risk.pools.is_empty() => &mut failures.potential,
                 _ if item.category != Category::Accepted => continue,
-                ItemContent::Risk(risk) if !risk.is_scheduled() && !risk.pools.is_empty() => {
-                    &mut failures.accepted
-                }
+                ItemContent::Risk(risk) if !risk.is_scheduled() => &mut failures.accepted,
                 ItemContent::NodeRisk(node) if !node.risk.kind().is_opt_in() => {
                     &mut failures.accepted
                 }
@@ -189,9 +196,11 @@ impl Failures {
 
     /// Adds the failures of another landscape.
     pub(crate) fn merge(&mut self, other: Self) {
-        for (own, added) in
-            [(&mut self.failing, other.failing), (&mut self.accepted, other.accepted)]
-        {
+        for (own, added) in [
+            (&mut self.failing, other.failing),
+            (&mut self.accepted, other.accepted),
+            (&mut self.potential, other.potential),
+        ] {
             for (kind, scope) in added {
                 add_scope(own, kind, scope);
             }
@@ -204,6 +213,10 @@ impl Failures {
 
     pub(crate) fn most_important_accepted(&self) -> Option<(&FailureKind, &FailureScope)> {
         find_earliest(&self.accepted)
+    }
+
+    pub(crate) fn most_important_potential(&self) -> Option<(&FailureKind, &FailureScope)> {
+        find_earliest(&self.potential)
     }
 }
 
@@ -244,7 +257,11 @@ fn find_consequence<'a>(
             scope.objects.insert((object.kind.as_str().to_owned(), object.qualified()));
             (FailureKind::DeletedInUse, change.pools.as_slice())
         }
-        ItemContent::NodeRisk(node) => (FailureKind::Risk(node.risk.kind()), node.pools.as_slice()),
+        ItemContent::NodeRisk(node) => {
+            scope.moves_hibernation = matches!(&node.risk, NodeRisk::Hibernation(group)
+                if matches!(group[0].change.kind, HibernationKind::Moved { .. }));
+            (FailureKind::Risk(node.risk.kind()), node.pools.as_slice())
+        }
         ItemContent::Hazard(hazard) => {
             scope.hazards = hazard.totals();
             (FailureKind::Risk(hazard.harm.risk()?), hazard.pools.as_slice())

@@ -16,6 +16,8 @@ pub(crate) struct LikelyMistake {
     pub kind: MistakeKind,
     /// A clause for the first line of the report. It names its subject.
     pub summary: String,
+    /// The object that has it, unless that is a CloudProfile.
+    pub object: Option<String>,
     /// Whether it follows from the selection of flavors, rather than naming its cause.
     pub follows_from_selection: bool,
 }
@@ -28,18 +30,15 @@ impl LikelyMistake {
         };
         let subject = &finding.subject;
         // An edit to CloudProfiles usually has the same mistake in all of them.
-        let summary =
-            if subject.name.is_none() || subject.kind() == ObjectKind::CloudProfile.as_str() {
-                finding.summary().to_owned()
-            } else {
-                format!("in {}, {}", name_subject(subject), finding.summary())
-            };
+        let is_named =
+            subject.name.is_some() && subject.kind() != ObjectKind::CloudProfile.as_str();
         let follows_from_selection = finding.origin == Origin::Selection
             && finding.rule != omitted_capability::RULE.name
             || finding.rule == misnamed_artifact::RULE.name;
-        (finding.severity > Severity::Note).then_some(Self {
+        (finding.severity > Severity::Note).then(|| Self {
             kind,
-            summary,
+            summary: finding.summary().to_owned(),
+            object: is_named.then(|| name_subject(subject)),
             follows_from_selection,
         })
     }

@@ -3,6 +3,7 @@
 //! `check`, `diff` and the editing commands all report an [`Assessment`]. They differ only in their
 //! [`ExitPolicy`].
 
+mod allowances;
 mod causes;
 mod coverage;
 mod edit_keys;
@@ -37,7 +38,6 @@ use crate::compare::plan::{
     ChangeState, ComparedObject, Comparison, Diagnostic, DiagnosticKind, FieldEdit, NodeStep,
     OpenQuestion, OpenReason,
 };
-use crate::linter::rules::yaml::unrendered_template;
 use crate::linter::rules::{self, Rule};
 
 pub(crate) use crate::compare::plan::SideEffect;
@@ -136,6 +136,20 @@ impl AssessedItem<'_> {
     pub(crate) fn section(&self) -> Category {
         if self.gap == Some(CoverageGap::NotApplied) { Category::NotApplied } else { self.category }
     }
+
+    /// Whether it only says that something was not checked.
+    pub(crate) fn is_gap(&self) -> bool {
+        match &self.content {
+            ItemContent::Risk(risk) => {
+                risk.pools.is_empty()
+                    && risk.effects.iter().all(|effect| effect.risk.release.is_none())
+            }
+            _ => {
+                matches!(self.category, Category::Unknown | Category::Gap)
+                    && !self.gap.is_some_and(CoverageGap::is_finding)
+            }
+        }
+    }
 }
 
 pub(crate) enum ItemContent<'a> {
@@ -180,7 +194,7 @@ impl<'a> Assessment<'a> {
         };
         assessment.summary.lacks_shoots =
             comparison.coverage.as_ref().is_some_and(|coverage| coverage.shoots == 0);
-        assessment.add_findings(Category::Error, comparison.rejections.iter().cloned());
+        assessment.add_rejections(sources);
         for finding in &comparison.unreadable {
             let unknown = Diagnostic::gap(CoverageGap::UnreadDocument, finding.clone());
             assessment.add_diagnostic(Category::Unknown, unknown);
@@ -269,27 +283,6 @@ impl<'a> Assessment<'a> {
             })
     }
 
-    /// Whether an unknown is due to something that `check.allow-missing` names.
-    fn allows_missing(&self, gap: Option<CoverageGap>, content: &ItemContent<'_>) -> bool {
-        let allowed = self.policy.policy.allow_missing;
-        let is_allowed = match content {
-            ItemContent::Finding(finding) => {
-                allowed.profiles && gap == Some(CoverageGap::MissingProfile)
-                    || allowed.shoots && gap == Some(CoverageGap::PartialFleet)
-                    || allowed.templates
-                        && (self.template_gaps.contains(&finding.place.file)
-                            || finding.rule == unrendered_template::RULE.name)
-            }
-            ItemContent::Question(question) => match question.why {
-                OpenReason::MissingProfiles(_) => allowed.profiles,
-                OpenReason::NoShoots { removed, .. } => allowed.shoots && !removed,
-                _ => false,
-            },
-            _ => false,
-        };
-        is_allowed && matches!(self.exit, ExitPolicy::Gate)
-    }
-
     fn add(&mut self, category: Category, content: ItemContent<'a>) {
         self.add_item(category, None, content);
     }
@@ -316,7 +309,16 @@ impl<'a> Assessment<'a> {
             _ => self.exit.fails_on(category),
         };
         self.summary.record(category, fails);
-        self.items.push(AssessedItem { category, fails, gap, content });
+        let mut item = AssessedItem { category, fails, gap, content };
+        if matches!(category, Category::Risk | Category::Accepted) {
+            self.summary.has_known_risk |= !item.is_gap();
+        }
+        if let Some(suggestion) = self.suggest_allowance(&item)
+            && let ItemContent::Finding(finding) = &mut item.content
+        {
+            allowances::add_help(finding, &suggestion);
+        }
+        self.items.push(item);
     }
 
     fn add_objects(&mut self) {

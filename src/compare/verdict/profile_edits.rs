@@ -49,7 +49,8 @@ pub(crate) enum ProfileEdit {
     /// Versions gain this flavor.
     AddedFlavor(String),
     ProviderImage,
-    Property(ImpactEntryKind, Revisions<Option<ChangeValue>>),
+    /// The name of the property, unless the entry is a single setting, and its values.
+    Property(ImpactEntryKind, Option<&'static str>, Revisions<Option<ChangeValue>>),
     /// Whether types become available in some zones, or unavailable.
     Availability(bool),
     /// The capabilities or the architecture of machine types, or the flavors of versions.
@@ -257,7 +258,7 @@ impl ProfileEdit {
                 Some(Self::Availability(!change.causes.contains(&ImpactCause::UnavailableInZone)))
             }
             (ImpactKind::Changed, Some(kind), _) => {
-                Some(Self::Property(kind, values.map(Clone::clone)))
+                Some(Self::Property(kind, change.property, values.map(Clone::clone)))
             }
             _ => None,
         };

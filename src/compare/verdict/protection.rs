@@ -9,6 +9,7 @@ use crate::base::config::risk::RiskKind;
 use crate::base::config::shoot_pattern::{matches_any, select_compared_name};
 use crate::base::coverage::{CoverageGap, PLACEHOLDER};
 use crate::base::finding::{Finding, Origin, Severity, Subject};
+use crate::base::message::Message;
 use crate::base::reported::Reported;
 use crate::base::source::{Place, Substitution};
 use crate::base::yaml::{find_placeholders, replace_placeholders};
@@ -130,6 +131,8 @@ impl Assessment<'_> {
             shoot.subject.qualified(),
             kind.code()
         );
+        let summary = "a placeholder hides whether the change needs approval";
+        let message = Message::new(message).summarize(summary);
         let finding =
             Reported::without_rule(PLACEHOLDER, Severity::Error, Origin::Change, place, message)
                 .map(|base| Finding {

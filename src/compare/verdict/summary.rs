@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, HashSet};
 
 use super::{
     AssessedRisk, Category, CompleteCoverage, Coverage, EditedProfiles, ExitPolicy, HazardTotals,
-    LikelyMistake, RecordedGap, RiskDecision, ShootEdits, Timeline,
+    LikelyMistake, RecordedGap, RiskDecision, ShootEdits, Timeline, TimelineEvent,
 };
 use crate::base::config::risk::RiskKind;
 use crate::base::coverage::CoverageGap;
@@ -14,13 +14,14 @@ use crate::compare::plan::{
     ChangeState, ChangedObject, Comparison, DiagnosticKind, NodeTotals, OpenReason, SideEffect,
 };
 
-/// The overall result, best first. `check` prints `✓` for `Passed`, `!` for `Risky` and `Unknown`,
-/// and `✗` for the rest.
+/// The overall result, best first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Verdict {
     /// Everything that changed was seen and understood, and no running Shoot is disturbed.
     Passed(CompleteCoverage),
-    /// Nothing fails, but something happens to running Shoots or was not checked.
+    /// Nothing was found, but part of the change was not seen or understood.
+    Unchecked,
+    /// Nothing fails, but something was found, such as an effect on running Shoots.
     Risky,
     /// Something could not be checked, which the policy allows.
     Unknown,
@@ -47,6 +48,8 @@ pub(crate) struct Summary {
     pub is_rejected_by_server: bool,
     /// Whether blocked updates count as a rejection.
     rejects_blocked: bool,
+    /// Whether a risk, accepted or not, is known to exist without further Shoots.
+    pub(super) has_known_risk: bool,
     /// The Shoots with a risk that is not accepted.
     pub shoots_at_risk: usize,
     pub blocked_shoots: usize,
@@ -161,6 +164,7 @@ impl Summary {
         self.has_unread_input |= other.has_unread_input;
         self.is_rejected_by_server |= other.is_rejected_by_server;
         self.rejects_blocked |= other.rejects_blocked;
+        self.has_known_risk |= other.has_known_risk;
         self.shoots_at_risk += other.shoots_at_risk;
         self.blocked_shoots += other.blocked_shoots;
         self.may_harm_others |= other.may_harm_others;
@@ -196,16 +200,20 @@ impl Summary {
             Verdict::Incomplete
         } else if self.count(Category::Unknown) > 0 {
             Verdict::Unknown
+        } else if self.has_findings() {
+            Verdict::Risky
         } else {
-            let coverage = self.complete_coverage().filter(|_| !self.needs_attention());
-            coverage.map_or(Verdict::Risky, Verdict::Passed)
+            let coverage = self.complete_coverage().filter(|_| !self.may_disturb_shoots());
+            coverage.map_or(Verdict::Unchecked, Verdict::Passed)
         }
     }
 
-    /// Whether something happens to running Shoots, or stands in the way of the deployment.
-    fn needs_attention(&self) -> bool {
-        let caveats = [Category::Risk, Category::Accepted, Category::Blocker];
-        caveats.into_iter().any(|category| self.count(category) > 0)
+    /// Whether something happens to running Shoots, is probably a mistake, stands in the way of the
+    /// deployment, or changes the check itself.
+    pub(crate) fn has_findings(&self) -> bool {
+        self.has_known_risk
+            || self.count(Category::Blocker) > 0
+            || self.gaps().iter().any(|gap| gap.kind.is_finding())
             || !self.shoots.removed.is_empty()
             || self.nodes.is_disruptive()
             || self.timeline.is_disturbing()
@@ -215,10 +223,15 @@ impl Summary {
             || !self.profiles.moves.is_empty()
     }
 
+    fn may_disturb_shoots(&self) -> bool {
+        self.nodes.unknown_pools > 0
+            || self.timeline.events().into_iter().any(TimelineEvent::is_disturbing)
+    }
+
     pub(crate) fn exit_code(&self) -> u8 {
         match self.verdict() {
             _ if self.is_unusable => 2,
-            Verdict::Passed(_) | Verdict::Risky | Verdict::Unknown => 0,
+            Verdict::Passed(_) | Verdict::Unchecked | Verdict::Risky | Verdict::Unknown => 0,
             Verdict::Incomplete | Verdict::Denied | Verdict::Rejected => 1,
         }
     }

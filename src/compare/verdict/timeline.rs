@@ -260,7 +260,15 @@ impl Timeline {
 
     /// Whether an event drains nodes, or is an upgrade that the Shoot's owner did not ask for.
     pub(crate) fn is_disturbing(&self) -> bool {
-        !self.releases.0.is_empty() || self.events().into_iter().any(TimelineEvent::is_disturbing)
+        let mut events = self.events().into_iter();
+        !self.releases.0.is_empty()
+            || events
+                .any(|event| event.is_disturbing() && *event.kind != EventKind::MayReplaceNodes)
+    }
+
+    /// Whether maintenance drains nodes or forces an upgrade.
+    pub(crate) fn has_disturbing_update(&self) -> bool {
+        self.events().into_iter().any(|event| event.update().is_some() && event.is_disturbing())
     }
 }
 

@@ -19,6 +19,7 @@ mod reference;
 mod rejection;
 mod request;
 mod statics;
+pub(crate) mod unknown_extensions;
 pub(crate) mod unmanaged;
 pub mod validation;
 mod webhook;

@@ -458,9 +458,8 @@ impl Rule {
     pub(crate) fn page(&self) -> String {
         let effect = match find_diagnostic_kind(self.name) {
             _ if self.severity != Severity::Warning => return self.docs.to_owned(),
-            DiagnosticKind::Gap(_) | DiagnosticKind::Drift => {
-                "This warning turns `✓` into `!` if it bears on the change."
-            }
+            DiagnosticKind::Gap(_) => "This warning turns `✓` into `?` if it bears on the change.",
+            DiagnosticKind::Drift => "This warning turns `✓` into `!` if it bears on the change.",
             kind if kind.rules_out_tick() => "A change that adds this warning gets `!`, not `✓`.",
             _ => "A change that adds this warning can still get `✓`.",
         };

@@ -13,6 +13,7 @@ mod new_findings;
 pub(crate) mod policy;
 mod reported;
 mod unread_neighbors;
+mod unused_bindings;
 mod wrappers;
 
 use std::collections::HashSet;

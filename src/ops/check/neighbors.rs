@@ -5,6 +5,7 @@ use std::collections::HashSet;
 use serde_json::{Map, Value};
 
 use super::logins::find_login_hazards;
+use super::unused_bindings::{CHANGED_OBJECT, find_unused_bindings};
 use super::{CheckRequest, UnreadFile};
 use crate::analysis::messages::{group_by_key, join_truncated, quoted};
 use crate::analysis::neighbors::object::{
@@ -29,7 +30,6 @@ use crate::compare::verdict::{Assessment, Category, EditedNeighbor};
 
 /// The code of a changed object that could not be checked.
 const UNREAD_OBJECT: &str = "check/unknown";
-const CHANGED_OBJECT: &str = "check/changed-object";
 const MAX_NAMES: usize = 3;
 
 /// How a change affects an object.
@@ -131,7 +131,15 @@ pub(super) fn list_changed_neighbors(
         }
         Some(change)
     };
-    group_by_key(by_object).into_iter().filter_map(describe).collect()
+    let groups = group_by_key(by_object);
+    let used = groups.iter().map(|(id, _)| *id).collect();
+    let unused = find_unused_bindings(neighbors, base, &used).into_iter();
+    let unused = unused.map(|(gap, mut finding)| {
+        map.relocate(&mut finding);
+        let category = if gap.is_some() { Category::Gap } else { Category::Routine };
+        NeighborChange { category, gap, finding, review: None, hazards: Vec::new() }
+    });
+    groups.into_iter().filter_map(describe).chain(unused).collect()
 }
 
 /// Finds the changed objects that Shoots refer to.

@@ -149,7 +149,8 @@ fn calendar_sections(
 fn status_class(status: ReportStatus) -> &'static str {
     match status {
         ReportStatus::Passed => "yes",
-        ReportStatus::Risky | ReportStatus::Unknown => "mixed",
+        ReportStatus::Unknown => "gap",
+        ReportStatus::Risky => "mixed",
         ReportStatus::Incomplete | ReportStatus::Failed => "wrong",
     }
 }
@@ -219,6 +220,14 @@ fn collapsed_list(summary: &str, lines: &[String]) -> Markup {
     }
 }
 
+fn entry_class(entry: &ReportEntry, section_class: &'static str) -> &'static str {
+    match entry.marker {
+        EntryMarker::Failure => "wrong",
+        EntryMarker::Unknown => "gap",
+        _ => section_class,
+    }
+}
+
 fn report_section(section: Category, entries: &[&ReportEntry]) -> PageSection {
     let (id, class) = match section {
         Category::Error => ("errors", "wrong"),
@@ -226,7 +235,7 @@ fn report_section(section: Category, entries: &[&ReportEntry]) -> PageSection {
         Category::Denied => ("denied", "wrong"),
         Category::Unknown => ("open", "mixed"),
         Category::NotApplied => ("not-applied", "mixed"),
-        Category::Gap => ("gaps", "mixed"),
+        Category::Gap => ("gaps", "gap"),
         Category::Blocker => ("blockers", "mixed"),
         Category::Policy => ("policy", "mixed"),
         Category::Accepted => ("accepted", "accepted"),
@@ -243,7 +252,7 @@ fn report_section(section: Category, entries: &[&ReportEntry]) -> PageSection {
             @if !object.is_empty() { h3 { (escape_line(object)) } }
             ul.impacts {
                 @for entry in entries {
-                    li.(if entry.marker == EntryMarker::Failure { "wrong" } else { class }) {
+                    li.(entry_class(entry, class)) {
                         (entry_body(entry))
                         @if !entry.similar.is_empty() {
                             details {

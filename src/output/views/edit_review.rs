@@ -12,7 +12,7 @@ use crate::ops::migrate::exceeds_apply_limit;
 use crate::output::Document;
 use crate::output::views::check::CheckOutcome;
 use crate::output::views::diff::summarize_cause;
-use crate::output::views::diff::{ChangeReport, ReportExtent};
+use crate::output::views::diff::{ChangeReport, ReportExtent, ReportStatus};
 
 /// Introduces [`EditReview::accept_entries`].
 pub(crate) const ACCEPT_HELP: &str =
@@ -42,8 +42,9 @@ pub(crate) struct EditReview {
     pub needs_server_side: bool,
     /// The verdict as one sentence.
     pub headline: String,
-    /// The same in the words of `check` itself.
+    /// The same in the words of `check` itself, with its mark.
     pub verdict: String,
+    pub status: ReportStatus,
     /// The YAML list items that accept the failing risks. Empty if there are errors to fix first.
     pub accept_entries: Vec<String>,
     report: ChangeReport,
@@ -69,6 +70,7 @@ impl EditReview {
             touches_objects: true,
             ignores_templates: false,
             has_described_edit: true,
+            only_landscape: None,
         };
         let passed = if is_partial {
             "For this edit of the named files, `cpcap check` would pass"
@@ -83,7 +85,12 @@ impl EditReview {
             is_unsafe,
             needs_server_side: summary.count(Category::Error) > 0 && is_about_size,
             headline: outcome.describe(passed, "`cpcap check` would fail"),
-            verdict: outcome.describe("Passed", "Failed"),
+            verdict: format!(
+                "{} {}",
+                outcome.status().symbol(),
+                outcome.describe("Passed", "Failed")
+            ),
+            status: outcome.status(),
             accept_entries: match summary.count(Category::Error) {
                 0 => propose_accept_entries(assessment, reason),
                 _ => Vec::new(),

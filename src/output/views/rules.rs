@@ -4,6 +4,7 @@ use comfy_table::presets::ASCII_MARKDOWN;
 use schemars::JsonSchema;
 use serde::Serialize;
 
+use crate::base::diagnostic::DiagnosticKind;
 use crate::base::finding::Severity;
 use crate::linter::rules::{Rule, find_diagnostic_kind};
 use crate::output::{ColumnWidths, Document, DocumentBlock, DocumentTable, TableCell, TextStyle};
@@ -81,8 +82,10 @@ pub fn markdown(rules: &[&Rule]) -> String {
 
 /// The best verdict of a change that adds a warning of the rule.
 fn name_verdict(rule: &Rule) -> &'static str {
+    let kind = find_diagnostic_kind(rule.name);
     match rule.severity {
-        Severity::Warning if find_diagnostic_kind(rule.name).rules_out_tick() => "`!`",
+        Severity::Warning if matches!(kind, DiagnosticKind::Gap(_)) => "`?`",
+        Severity::Warning if kind.rules_out_tick() => "`!`",
         Severity::Warning => "`✓`",
         Severity::Error | Severity::Note => "",
     }

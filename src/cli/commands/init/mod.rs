@@ -103,7 +103,7 @@ fn format_policy(proposal: &Proposal) -> String {
     }
     if !proposal.templates.is_empty() {
         lines.extend([
-            "# With `templates`, an edit to a template that cpcap cannot evaluate passes with `!`.",
+            "# With `templates`, an edit to a template that cpcap cannot evaluate passes with `?`.",
             "# An edit to a file that such a template reads may go unnoticed.",
         ]);
         allowed.push("templates");

@@ -12,6 +12,7 @@ use crate::base::reported::Reported;
 use crate::base::source::FileId;
 use crate::compare::plan::ChangeState;
 use crate::compare::plan::pairs::objects::ObjectPair;
+use crate::compare::plan::pairs::recreated::RecreatedShoots;
 use crate::compare::plan::results::diagnostics::Diagnostic;
 use crate::gardener::shoot::edit_depends_on_profile;
 
@@ -19,9 +20,10 @@ use crate::gardener::shoot::edit_depends_on_profile;
 const MISSING_PROFILE_RULES: [&str; 2] = ["shoot/unknown-profile", "namespaced/unknown-parent"];
 
 /// Whether the profile or parent of an object can decide the result of its change.
-fn depends_on_profile(pair: &ObjectPair<'_>) -> bool {
-    let (old, new) = match (pair.state, pair.old, pair.new) {
-        (ChangeState::Changed, Some(old), Some(new)) => (old, new),
+fn depends_on_profile<'a>(pair: &ObjectPair<'a>, recreated: &RecreatedShoots<'a>) -> bool {
+    let previous = pair.old.or_else(|| recreated.previous(pair.new?));
+    let (old, new) = match (pair.state, previous, pair.new) {
+        (ChangeState::Changed | ChangeState::Added, Some(old), Some(new)) => (old, new),
         (state, ..) => return matches!(state, ChangeState::Added | ChangeState::Renamed),
     };
     if !matches!(new.body, ObjectSpec::Shoot(_)) {
@@ -34,11 +36,12 @@ fn depends_on_profile(pair: &ObjectPair<'_>) -> bool {
 /// lint rules omit because an unreadable document may contain them.
 pub(crate) fn sort_missing_profiles<'a>(
     pairs: &[ObjectPair<'a>],
+    recreated: &RecreatedShoots<'a>,
     after: &Snapshot<'a>,
     unchecked: &mut Vec<Diagnostic>,
     notes: &mut Vec<Diagnostic>,
 ) {
-    let dependent = pairs.iter().filter(|pair| depends_on_profile(pair));
+    let dependent = pairs.iter().filter(|pair| depends_on_profile(pair, recreated));
     let dependent: Vec<_> =
         dependent.filter_map(|pair| Some((pair.new?, pair.is_selected))).collect();
     let item_key = |item: &DecodedObject<'_>| (item.file, item.subject().qualified());

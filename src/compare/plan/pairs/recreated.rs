@@ -4,10 +4,13 @@ use std::collections::HashMap;
 
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::landscape::pairing::ObjectId;
+use crate::base::config::Settings;
 use crate::base::source::Sources;
 use crate::compare::plan::fields::field_edits::list_value_edits;
 use crate::compare::plan::pairs::objects::ObjectPair;
-use crate::compare::plan::{ChangeState, ChangedObject, ObjectDetails};
+use crate::compare::plan::results::edited_value::is_within_any;
+use crate::compare::plan::{ChangeState, ChangedObject, FieldEdit, ObjectDetails};
+use crate::gardener::shoot::unknown_extensions::find_unknown_extensions;
 
 /// The old manifests of the edited create-only Shoots, by their new ones.
 pub(crate) struct RecreatedShoots<'a>(HashMap<ObjectId<'a>, &'a DecodedObject<'a>>);
@@ -50,12 +53,33 @@ impl<'a> RecreatedShoots<'a> {
         &self,
         objects: &mut [ChangedObject<'a>],
         details: &mut [ObjectDetails<'_>],
+        settings: &Settings,
     ) {
         for (object, details) in objects.iter_mut().zip(details) {
             if let Some(old) = self.0.get(&object.item.object_id()) {
                 object.state = ChangeState::Changed;
-                details.other_edits = list_value_edits(old, object.item);
+                let unchecked = list_unchecked_sections(object.item, settings);
+                let edits = list_value_edits(old, object.item).into_iter();
+                // A new Shoot can have any valid setting, so only what was not validated is left.
+                (details.unanalyzed, details.other_edits) = edits.partition(|edit| {
+                    edit.values.new.is_some()
+                        && unchecked.iter().any(|section| overlaps(edit, section))
+                });
             }
         }
     }
+}
+
+/// Lists the configurations of extensions that cpcap has no rules for, by their paths in a report.
+fn list_unchecked_sections(shoot: &DecodedObject<'_>, settings: &Settings) -> Vec<String> {
+    let spec = shoot.cursor().field("spec");
+    let provider = settings.provider_rules.of(*spec.field("provider").field("type").string());
+    let extensions = find_unknown_extensions(spec, provider);
+    let configs = extensions.into_iter().flat_map(|extension| extension.configs);
+    configs.map(|(path, _)| path).collect()
+}
+
+/// Whether an edit is within a section, or adds something that contains it.
+fn overlaps(edit: &FieldEdit, section: &str) -> bool {
+    is_within_any(&edit.path, &[section]) || is_within_any(section, &[&edit.path])
 }

@@ -18,7 +18,7 @@ use crate::input::landscapes::coverage::templates::{
     list_unread_templates,
 };
 use crate::input::landscapes::files::content::{
-    find_syntax_error, has_only_kubernetes_objects, is_documentation,
+    find_syntax_error, has_only_kubernetes_objects, is_documentation, is_tool_settings,
 };
 use crate::input::landscapes::files::hunks::{YTT_CODE, list_names};
 use crate::input::landscapes::loading::inline_objects::has_inline_objects;
@@ -169,8 +169,8 @@ impl PathTracer<'_, '_> {
         // The templates of a chart are not YAML, and the chart accounts for them.
         let is_yaml = is_manifest_name(path) && self.inventories.new.find_chart(path).is_none();
         match is_yaml.then(|| find_syntax_error(text)).flatten() {
-            Some(line) => Err(Obstacle::invalid_syntax(line)),
-            None => Ok(()),
+            Some(line) if !is_tool_settings(text) => Err(Obstacle::invalid_syntax(line)),
+            _ => Ok(()),
         }
     }
 

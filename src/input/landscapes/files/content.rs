@@ -1,5 +1,6 @@
 //! Recognizes Gardener objects in the text of a file.
 
+use jsonc_parser::{JsonValue, ParseOptions};
 use serde_json::Value;
 
 use crate::analysis::embedded::{extract_manifests, string_field};
@@ -247,6 +248,29 @@ pub(crate) fn find_syntax_error(text: &str) -> Option<usize> {
     let broken = documents.iter().find(|document| !document.readable())?;
     let span = broken.problems.last().map_or(broken.span, |problem| problem.span);
     Some(Source::new("", text).position(span.start).line as usize)
+}
+
+/// Returns whether a text is JSON with comments, as editors read it, and has no Kubernetes object.
+pub(crate) fn is_tool_settings(text: &str) -> bool {
+    let options = ParseOptions {
+        allow_loose_object_property_names: false,
+        allow_missing_commas: false,
+        allow_single_quoted_strings: false,
+        ..ParseOptions::default()
+    };
+    let text = text.trim_start_matches('\u{feff}');
+    jsonc_parser::parse_to_value(text, &options)
+        .is_ok_and(|value| value.is_some_and(|value| !has_type_header(&value)))
+}
+
+fn has_type_header(value: &JsonValue<'_>) -> bool {
+    match value {
+        JsonValue::Array(items) => items.iter().any(has_type_header),
+        JsonValue::Object(entries) => {
+            entries.get("apiVersion").is_some() || entries.get("kind").is_some()
+        }
+        _ => false,
+    }
 }
 
 /// Returns whether a manifest merges the result of a spiff expression, as in `<<: (( defaults ))`.

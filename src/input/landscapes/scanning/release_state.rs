@@ -7,7 +7,9 @@ use std::collections::HashSet;
 
 use crate::base::model::object::GROUP;
 use crate::base::source::{HelmFeature, HelmFeatureUse};
-use crate::input::landscapes::files::content::{contains_gardener_objects, top_level_value};
+use crate::input::landscapes::files::content::{
+    contains_gardener_objects, kinds_in, names_gardener_kind, top_level_value,
+};
 use crate::input::landscapes::files::hunks::contains_word;
 use crate::input::landscapes::rendering::archives::{ARCHIVE_EXTENSION, ChartFile};
 use crate::input::landscapes::rendering::queries::RenderQueries;
@@ -68,6 +70,21 @@ pub(crate) fn find_written_expression(files: &[ChartFile]) -> Option<&'static st
     EXPRESSIONS.iter().find(is_written).map(|expression| expression.name)
 }
 
+/// An expression that Helm evaluates for a release.
+pub(crate) struct ReleaseState {
+    pub found: HelmFeatureUse,
+    /// The file names of the only templates that it can affect. `None` if it can affect any.
+    templates: Option<HashSet<String>>,
+}
+
+impl ReleaseState {
+    /// Whether it can affect a rendered object.
+    pub(crate) fn reaches(&self, object: &str) -> bool {
+        let limits = self.templates.as_ref().zip(name_template(object));
+        limits.is_none_or(|(templates, name)| templates.contains(name))
+    }
+}
+
 /// `files` are those of the job's chart, and `output` is what the job renders.
 pub(crate) fn find_release_state(
     job: &RenderJob,
@@ -75,20 +92,21 @@ pub(crate) fn find_release_state(
     output: &str,
     tree: &FileTree,
     renderer: RenderQueries<'_>,
-) -> Option<HelmFeatureUse> {
+) -> Vec<ReleaseState> {
     let values = job.list_values(tree);
     let texts = files.iter().map(|file| &file.text).chain(&values);
     let is_written = |expression: &&StateExpression| {
         texts.clone().any(|text| !expression.find_all(text).is_empty())
     };
-    EXPRESSIONS.iter().filter(is_written).find_map(|expression| {
+    let states = EXPRESSIONS.iter().filter(is_written).filter_map(|expression| {
         let mut probe = job.with_chart_files(tree, files);
         // A post-renderer drops the comments that name each object's template.
         let unprocessed = (!job.post_renderers.is_empty()).then(|| renderer.run(&mut probe, tree));
         let output = unprocessed.as_ref().map_or(Ok(output), |answer| answer.as_deref());
-        if let Some(templates) = output.ok().and_then(list_object_templates) {
+        let templates = output.ok().and_then(list_object_templates).and_then(|templates| {
             blank_other_templates(&mut probe, &templates);
-        }
+            list_affected_templates(&probe, expression, &templates)
+        });
         let location = job.inputs.iter().find_map(|input| {
             if let Some(directory) = input.destination.strip_suffix(ARCHIVE_EXTENSION) {
                 let mut members =
@@ -107,35 +125,77 @@ pub(crate) fn find_release_state(
         }
         let (file, line) = location.unwrap_or_else(|| (job.entry_file.clone(), 1));
         let feature = HelmFeature::ReleaseState(expression.name);
-        (has_trap && renderer.run(&mut probe, tree).is_err()).then(|| HelmFeatureUse {
-            feature,
-            file,
-            line,
-            kept_fields: Vec::new(),
-        })
-    })
+        let is_unrelated = |destination: &String| {
+            let text = probe.generated.get(destination)?;
+            let name = name_isolated_template(&job.target, destination, text)?;
+            Some(!templates.as_ref()?.contains(name))
+        };
+        let unrelated =
+            job.inputs.iter().filter(|input| is_unrelated(&input.destination) == Some(true));
+        let unrelated_templates = unrelated.map(|input| input.path.clone()).collect();
+        let found =
+            HelmFeatureUse { feature, file, line, kept_fields: Vec::new(), unrelated_templates };
+        let is_evaluated = has_trap && renderer.run(&mut probe, tree).is_err();
+        is_evaluated.then_some(ReleaseState { found, templates })
+    });
+    states.collect()
+}
+
+/// Returns the file name of the template that rendered an object.
+fn name_template(object: &str) -> Option<&str> {
+    Some(split_path(top_level_value(object, "# Source")?).1)
 }
 
 /// Returns the file names of the templates with Gardener objects, if Helm names them all.
 fn list_object_templates(output: &str) -> Option<HashSet<String>> {
     let objects = split_documents(output).filter(|text| contains_gardener_objects(text));
-    objects.map(|text| Some(split_path(top_level_value(&text, "# Source")?).1.to_owned())).collect()
+    objects.map(|text| name_template(&text).map(str::to_owned)).collect()
+}
+
+/// Returns the file name of a template whose actions affect only its own output.
+fn name_isolated_template<'p>(chart: &str, path: &'p str, text: &str) -> Option<&'p str> {
+    let (directory, name) = split_path(path.strip_prefix(chart).unwrap_or_default());
+    // A template can define others, and modify the values that they see.
+    let is_shared = name.starts_with('_')
+        || ["define", "block", "set", "merge", "mergeOverwrite"]
+            .iter()
+            .any(|word| contains_word(text, word));
+    (!is_shared && directory.split('/').any(|part| part == "templates")).then_some(name)
+}
+
+/// Whether a template may render a Gardener object in a branch that was not taken. Another kind
+/// can name the API group too, as in the arguments of `lookup`.
+fn may_render_object(text: &str) -> bool {
+    text.contains(GROUP) && (names_gardener_kind(text) || kinds_in(text).next().is_none())
 }
 
 fn blank_other_templates(job: &mut RenderJob, kept: &HashSet<String>) {
     for (path, text) in &mut job.generated {
-        let (directory, name) = split_path(path.strip_prefix(&job.target).unwrap_or_default());
-        // A template can define others, and modify the values that they see.
-        let is_shared = name.starts_with('_')
-            || ["define", "block", "set", "merge", "mergeOverwrite"]
-                .iter()
-                .any(|word| contains_word(text, word));
-        if directory.split('/').any(|part| part == "templates")
-            && !kept.contains(name)
-            && !is_shared
-            && !text.contains(GROUP)
-        {
+        let name = name_isolated_template(&job.target, path, text);
+        if name.is_some_and(|name| !kept.contains(name)) && !may_render_object(text) {
             text.clear();
         }
     }
+}
+
+/// Returns the `rendered` templates that have the expression, unless another file has it too.
+fn list_affected_templates(
+    job: &RenderJob,
+    expression: &StateExpression,
+    rendered: &HashSet<String>,
+) -> Option<HashSet<String>> {
+    // A template can include another one by its path.
+    if job
+        .generated
+        .values()
+        .any(|text| text.contains(".Template.") || text.contains("/templates/"))
+    {
+        return None;
+    }
+    let users = job.generated.iter().filter(|(_, text)| !expression.find_all(text).is_empty());
+    let names = users.map(|(path, text)| {
+        let name = name_isolated_template(&job.target, path, text)?;
+        rendered.contains(name).then(|| name.to_owned())
+    });
+    names.collect()
 }

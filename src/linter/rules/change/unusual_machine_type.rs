@@ -362,14 +362,16 @@ impl<'c, 't> FamilyComparison<'c, 't> {
                 .name(matcher, version)
                 .map_or_else(|| "no image".to_owned(), |name| format!("{noun} {name}")),
         };
+        let suffix = own.verb_suffix();
+        let actual = name(self.result(machine, version));
+        let summary = format!("the new {} get{suffix} {actual}, unlike {example}", own.format());
         Message::new(format!(
-            "the new {} get{} {} in {}, but {others} {}",
+            "the new {} get{suffix} {actual} in {}, but {others} {}",
             own.describe(),
-            own.verb_suffix(),
-            name(self.result(machine, version)),
             image_version(*version.image.name, *version.version.version()),
             name(expected),
         ))
+        .summarize(summary)
     }
 
     fn advise(

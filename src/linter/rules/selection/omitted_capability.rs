@@ -245,6 +245,14 @@ fn report<'a>(
             messages::quoted(actual.name(matcher, version).unwrap_or_default())
         )
     };
+    let short_effect = match actual.name(matcher, version) {
+        Some(flavor) if actual.image != expected.image => format!("the flavor {flavor}"),
+        _ => ACCELERATED_NETWORKING.to_owned(),
+    };
+    let summary = format!(
+        "{} omit{suffix} {quoted}, and so get{suffix} {short_effect}",
+        names::format_machine_types(&machines),
+    );
     let message = Message::new(format!(
         "{} omit{suffix} {quoted}, and therefore get{suffix} {effect}",
         names::format_machine_types(&machines),
@@ -254,7 +262,8 @@ fn report<'a>(
         names::format_machine_types(examples),
         names::verb_suffix(examples),
         names::format_values(&values),
-    ));
+    ))
+    .summarize(summary);
     let path = FieldPath::from(paths::MACHINE_TYPES.index(indices[0]));
     FindingBuilder::new(machines[0].machine_type.name.span, path, message)
         .value(*machines[0].machine_type.name)

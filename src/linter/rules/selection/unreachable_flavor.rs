@@ -178,6 +178,11 @@ fn report_never_preferred<'a>(
         describe_flavors(classes, unselected),
         if unselected.len() == 1 { "is" } else { "are" },
     ))
+    .summarize(format!(
+        "{} of {} is never selected",
+        names::format_flavor(classes.matcher, version, flavor),
+        messages::image_version(*version.image.name, *version.version.version()),
+    ))
     .append(format!(
         ": {}. For example, {} ranks higher{explanation}",
         messages::flavors::NEVER_PREFERRED,

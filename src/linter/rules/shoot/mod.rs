@@ -11,7 +11,7 @@ mod ambiguous_profile;
 pub(super) mod bad_node_count;
 pub(super) mod bad_profile_reference;
 pub(super) mod bad_rollout_budget;
-mod blocked_update;
+pub(crate) mod blocked_update;
 pub(crate) mod cannot_be_updated;
 pub(crate) mod conflicting_settings;
 mod contradicting_profile_name;

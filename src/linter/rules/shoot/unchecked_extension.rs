@@ -1,7 +1,5 @@
-use crate::base::model::cursor::Cursor;
-use crate::base::model::path::FieldPath;
 use crate::base::yaml::template;
-use crate::gardener::shoot::validation::Extension;
+use crate::gardener::shoot::unknown_extensions::{UnknownExtension, find_unknown_extensions};
 use crate::linter::rules::{FindingBuilder, Reporter, ShootView, messages};
 
 rule! {
@@ -19,40 +17,15 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
         return;
     };
     let spec = view.item.cursor().field("spec");
-    if Extension::find_provider(provider_name).is_none() {
-        let provider = spec.field("provider");
-        let pools = provider.field("workers").list(|pool| pool.field("providerConfig"));
-        let sections =
-            ["infrastructureConfig", "controlPlaneConfig"].map(|name| provider.field(name));
-        let configs = sections.into_iter().chain(pools.value);
-        report_unchecked(provider, "spec.provider".into(), configs, reporter);
-    }
-    let networking = spec.field("networking");
-    if Extension::find_network(*networking.field("type").string()).is_none() {
-        let config = networking.field("providerConfig");
-        report_unchecked(networking, "spec.networking".into(), [config], reporter);
-    }
-    let extensions = spec.field("extensions").list(|extension| extension);
-    for (index, extension) in extensions.iter().enumerate() {
-        if Extension::find_addon(*extension.field("type").string()).is_some() {
-            continue;
-        }
-        let path = FieldPath::from("spec.extensions").index(index);
-        report_unchecked(*extension, path, [extension.field("providerConfig")], reporter);
+    for extension in find_unknown_extensions(spec, Some(provider_name)) {
+        report_unchecked(extension, reporter);
     }
 }
 
-/// Reports the `type` of a section if any of its configurations is set.
-fn report_unchecked<'a>(
-    section: Cursor<'a>,
-    path: FieldPath,
-    configs: impl IntoIterator<Item = Cursor<'a>>,
-    reporter: &mut Reporter<'_>,
-) {
+fn report_unchecked(extension: UnknownExtension<'_>, reporter: &mut Reporter<'_>) {
+    let UnknownExtension { section, path, configs } = extension;
     let name = section.field("type").string();
-    let Some(config) = configs.into_iter().find(|config| config.is_set()) else {
-        return;
-    };
+    let (_, config) = configs[0];
     if name.is_empty() || template(*name).is_some() {
         return;
     }

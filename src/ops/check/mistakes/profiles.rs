@@ -249,6 +249,7 @@ pub(super) fn find_empty_regions(
                 let mistake = LikelyMistake {
                     kind: MistakeKind::Unusable,
                     summary,
+                    object: None,
                     follows_from_selection: false,
                 };
                 mistakes.extend((severity > Severity::Note).then_some(mistake));

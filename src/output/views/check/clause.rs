@@ -1,62 +1,97 @@
-//! One statement in the first line of a check that passes.
+//! The statements of which the first line of a check shows the most important one.
 
-/// What a clause is about, in the order of the line. Decisions about the line read only this.
+use super::wording::Wordings;
+
+/// What a clause is about, most important first. Decisions about the line read only this.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Topic {
     /// Harm to a Shoot.
     Hazard,
+    RemovedShoot,
     /// An existing error that blocks the deployment.
     Blocker,
     AcceptedRisk,
     /// Machine types get another build of an existing version.
     Move,
     Mistake,
-    /// An edit that somebody has to read.
-    Review,
-    /// An edit that harms nothing. It is named only if nothing but drift is.
-    Routine,
-    /// What the change does to Shoots, apart from the next two topics.
+    /// A new image version differs from the one that it follows.
+    Release,
+    /// The deployer does something else than the manifests say.
+    Deployment,
+    /// What the change does to Shoots, apart from the next three topics.
     Effect,
-    /// A side effect of applying a manifest, which does not say which Shoot is edited.
-    Drift,
     /// Shoots whose own edits drain nodes.
     Draining,
+    /// Maintenance drains nodes, or forces an upgrade.
     Maintenance,
-    /// Something that was not checked.
+    /// A side effect of applying a manifest.
+    Drift,
+    /// An edit to the check itself.
+    Policy,
+    /// An edit that reached no object, and so was not checked at all.
+    UnseenEdit,
+    /// An edit that somebody has to read.
+    Review,
+    /// Something else that was not checked.
     Gap,
+    /// An edit or an update that harms nothing.
+    Routine,
     /// What is left to say if there is no other clause.
     AllClear,
 }
 
-pub(super) struct Clause {
-    pub topic: Topic,
-    pub text: String,
+/// How a clause is counted if the line shows another one.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum ClauseKind {
+    Finding,
+    Gap,
+    Routine,
 }
 
-/// The clauses of a line, ordered by topic.
+impl Topic {
+    pub(super) fn kind(self) -> ClauseKind {
+        match self {
+            Self::UnseenEdit | Self::Review | Self::Gap => ClauseKind::Gap,
+            Self::Routine | Self::AllClear => ClauseKind::Routine,
+            _ => ClauseKind::Finding,
+        }
+    }
+
+    /// The text between `Passed` and the clause.
+    pub(super) fn link(self) -> &'static str {
+        match self {
+            Self::Hazard => ", with a hazard: ",
+            Self::AcceptedRisk => ", with an accepted risk: ",
+            Self::Review => ", review by hand: ",
+            Self::Deployment | Self::Policy | Self::UnseenEdit | Self::Gap => ", but ",
+            _ => ": ",
+        }
+    }
+}
+
+pub(super) struct Clause {
+    pub topic: Topic,
+    pub wordings: Wordings,
+}
+
+/// Clauses, ordered by topic.
 #[derive(Default)]
 pub(super) struct Clauses(Vec<Clause>);
 
 impl Clauses {
-    pub(super) fn add(&mut self, topic: Topic, texts: impl IntoIterator<Item = String>) {
-        let position = self.0.partition_point(|clause| clause.topic <= topic);
-        self.0.splice(position..position, texts.into_iter().map(|text| Clause { topic, text }));
+    pub(super) fn add<W: Into<Wordings>>(
+        &mut self,
+        topic: Topic,
+        clauses: impl IntoIterator<Item = W>,
+    ) {
+        for wordings in clauses {
+            let position = self.0.partition_point(|clause| clause.topic <= topic);
+            self.0.insert(position, Clause { topic, wordings: wordings.into() });
+        }
     }
 
-    pub(super) fn is_empty(&self) -> bool {
-        self.0.is_empty()
-    }
-
-    pub(super) fn has(&self, topic: Topic) -> bool {
-        self.0.iter().any(|clause| clause.topic == topic)
-    }
-
-    /// Whether there is no clause about another topic.
-    pub(super) fn has_only(&self, topic: Topic) -> bool {
-        self.0.iter().all(|clause| clause.topic == topic)
-    }
-
-    pub(super) fn join(&self) -> String {
-        self.0.iter().map(|clause| clause.text.as_str()).collect::<Vec<_>>().join("; ")
+    /// Returns the most important clause, and the others.
+    pub(super) fn split_first(&self) -> Option<(&Clause, &[Clause])> {
+        self.0.split_first()
     }
 }

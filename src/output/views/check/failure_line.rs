@@ -1,98 +1,238 @@
-//! The first line of a check that fails: an effect and its cause, in two terminal lines.
+//! The first line of a check that fails: the most important effect, and its cause.
 
-/// Two lines of 100 columns, less the verdict and what wrapping usually leaves empty.
-const MAX_CHARS: usize = 176;
-/// The room after `✗ Failed: ` in the first of these lines.
-const FIRST_LINE_CHARS: usize = 90;
-/// The room after the indentation in the second one.
-const SECOND_LINE_CHARS: usize = 98;
-/// A cause gets this much room even after a long effect.
-const MIN_CAUSE_CHARS: usize = 50;
+use super::CheckOutcome;
+use super::wording::Wordings;
+use crate::analysis::messages::pluralize;
+use crate::base::config::risk::RiskKind;
+use crate::base::model::object::ObjectKind;
+use crate::compare::impact::name_machine_types;
+use crate::compare::verdict::{Category, FailureKind, FailureScope};
+use crate::output::views::diff::{
+    EntryMarker, ReportEntry, describe_entry, describe_gaps, describe_harm, describe_release,
+    list_shoot_names, shorten_path,
+};
 
-/// What a change does, and why. `link` is the text between the two.
-pub(super) enum FailureLine {
-    EffectFirst {
-        effect: String,
-        link: &'static str,
-        cause: String,
-    },
-    CauseFirst {
-        cause: String,
-        link: &'static str,
-        effect: String,
-    },
-    /// The cause is the subject, as in "linux 1.1.0 moves 1 pool to a less preferred flavor".
-    Sentence(String),
-}
+/// Introduces a cause that explains only a part of the effect.
+const EXAMPLE: &str = "; for example, ";
 
-impl FailureLine {
-    pub(super) fn effect_first(effect: String, link: &'static str, cause: &str) -> Self {
-        Self::EffectFirst { effect, link, cause: cause.to_owned() }
-    }
+const UNKNOWN: &str = "the result is unknown";
 
-    pub(super) fn cause_first(cause: String, link: &'static str, effect: String) -> Self {
-        Self::CauseFirst { cause, link, effect }
-    }
-
-    /// Whether the line and `suffix` need no shortening.
-    pub(super) fn fits(&self, suffix: &str) -> bool {
-        self.count_excess(suffix) == 0
-    }
-
-    /// Shortens the cause so that `suffix` fits too.
-    pub(super) fn format(&self, suffix: &str) -> String {
-        self.join(self.count_excess(suffix)) + suffix
-    }
-
-    fn count_excess(&self, suffix: &str) -> usize {
-        count_overflow(&(self.join(0) + suffix))
-    }
-
-    /// Joins the parts, and takes `excess` characters from the cause.
-    fn join(&self, excess: usize) -> String {
-        let trim = |cause: &str| {
-            elide(cause, cause.chars().count().saturating_sub(excess).max(MIN_CAUSE_CHARS))
-        };
-        match self {
-            Self::EffectFirst { effect, link, cause } => format!("{effect}{link}{}", trim(cause)),
-            Self::CauseFirst { cause, link, effect } => format!("{}{link}{effect}", trim(cause)),
-            Self::Sentence(sentence) => trim(sentence),
-        }
-    }
-}
-
-/// Counts the characters that do not fit. A long word can end the first line early.
-fn count_overflow(text: &str) -> usize {
-    let chars: Vec<char> = text.chars().collect();
-    let line_break = chars.iter().take(FIRST_LINE_CHARS + 1).rposition(|c| *c == ' ');
-    let room = line_break.map_or(MAX_CHARS, |index| index + 1 + SECOND_LINE_CHARS);
-    chars.len().saturating_sub(room.min(MAX_CHARS))
-}
-
-/// Appends a location to a formatted line, if there is room.
-pub(super) fn add_location(line: String, location: &str) -> String {
-    let located = format!("{line} ({location})");
-    if location.is_empty() || count_overflow(&located) > 0 { line } else { located }
-}
-
-/// Puts a text on one line, and replaces the words that do not fit with `…`.
-pub(super) fn elide(text: &str, max_chars: usize) -> String {
-    let line = text.split_whitespace().collect::<Vec<_>>().join(" ");
-    let Some((limit, _)) = line.char_indices().nth(max_chars) else {
-        return line;
+/// Continues `Failed`.
+pub(super) fn describe_failure(outcome: CheckOutcome<'_>) -> String {
+    let Some((kind, scope)) = outcome.failures.most_important() else {
+        return ": the policy does not permit the change".to_owned();
     };
-    let words = line[..limit].rfind(' ').unwrap_or(limit);
-    format!("{} …", &line[..words])
+    let problems: Vec<_> =
+        outcome.entries.iter().filter(|entry| entry.marker == EntryMarker::Failure).collect();
+    let count = problems.len() + describe_gaps(outcome.summary, |gap| gap.fails).len();
+    let mut wordings = describe_consequence(kind, scope, outcome.entries);
+    let mut endings = vec![String::new()];
+    if count > 1 {
+        endings = vec![format!(" ({count} problems in all)"), format!(" ({} more)", count - 1)];
+    } else if let (FailureKind::Rejected | FailureKind::NewError, [error]) = (kind, &problems[..])
+        && error.subject.is_some()
+        && !error.location.is_empty()
+    {
+        // An error's message need not say which of a profile's many entries it is about.
+        wordings = wordings.with_optional_suffix(&format!(" ({})", error.location));
+    }
+    if let FailureKind::Unknown(kind) = kind {
+        let gaps = describe_gaps(outcome.summary, |gap| gap.fails && gap.kind == *kind);
+        let reasons = gaps.iter().map(|gap| format!("{UNKNOWN}: {gap}"));
+        wordings = wordings.with_fallbacks(reasons.chain([UNKNOWN.to_owned()]).collect());
+    }
+    wordings.select(": ", &endings, outcome.room())
 }
 
-#[cfg(test)]
-mod tests {
-    use super::*;
+/// Words an effect with its cause, and falls back to the effect alone.
+pub(super) fn describe_consequence(
+    kind: &FailureKind,
+    scope: &FailureScope,
+    entries: &[ReportEntry],
+) -> Wordings {
+    let names: Vec<String> = scope.shoots.iter().map(|shoot| shoot.name.clone()).collect();
+    let mut shoots = vec![list_shoot_names(&names)];
+    if names.len() > 1 {
+        shoots.push(pluralize(names.len(), "Shoot"));
+    }
+    let [objects, short_name] = name_objects(scope, entries);
+    let effects = match kind {
+        FailureKind::RemovedInUse(name) => {
+            let entry = describe_entry(&name.entry(), 1);
+            let describe = |shoots| format!("{entry} is removed, but still used by {shoots}");
+            return Vec::from_iter(shoots.iter().map(describe)).into();
+        }
+        FailureKind::Risk(kind) => return describe_timed_risk(*kind, scope, &shoots),
+        FailureKind::Rejected => {
+            let is = if scope.objects.len() > 1 { "are" } else { "is" };
+            vec![
+                format!("the API server would reject {objects}"),
+                format!("{short_name} {is} rejected"),
+            ]
+        }
+        FailureKind::NewError => {
+            vec![format!("the change adds an error to {objects}"), format!("error in {short_name}")]
+        }
+        FailureKind::DeletedInUse => vec!["the change deletes something in use".to_owned()],
+        FailureKind::NotApplied => {
+            vec!["the deployer would not apply the change".to_owned(), "not applied".to_owned()]
+        }
+        FailureKind::Unknown(_) => vec![UNKNOWN.to_owned()],
+    };
+    let mut explained: Vec<String> = effects.iter().map(|effect| explain(effect, scope)).collect();
+    if matches!(kind, FailureKind::Rejected | FailureKind::NewError) && !scope.is_partly_explained {
+        explained.push(explain(&short_name, scope));
+    }
+    explained.push(match kind {
+        // On its own, this cause could read like a certain error.
+        FailureKind::Unknown(_) => explain("unknown", scope),
+        _ => scope.cause.clone(),
+    });
+    Wordings::from(explained).with_fallbacks(effects)
+}
 
-    #[test]
-    fn elides_whole_words() {
-        assert_eq!(elide("1.33 is gone.\n  Add it", 20), "1.33 is gone. Add it");
-        assert_eq!(elide("the key `a: b` is not known here", 20), "the key `a: b` is …");
-        assert_eq!(elide("ääääää", 3), "äää …");
+/// Returns the objects with an error, and the same without a kind that the name implies.
+fn name_objects(scope: &FailureScope, entries: &[ReportEntry]) -> [String; 2] {
+    let objects = match (scope.objects.first(), scope.objects.last()) {
+        (Some((kind, name)), _) if scope.objects.len() == 1 => {
+            let full = format!("{kind} {name}");
+            let is_implied = ObjectKind::from_name(kind).is_some() && name.contains('/');
+            return [full.clone(), if is_implied { name.clone() } else { full }];
+        }
+        (Some((kind, _)), Some((last, _))) => {
+            pluralize(scope.objects.len(), if kind == last { kind } else { "object" })
+        }
+        // An error without an object, such as a syntax error, has only a location.
+        _ => entries
+            .iter()
+            .find(|entry| {
+                entry.section == Category::Error
+                    && entry.subject.is_none()
+                    && !entry.location.is_empty()
+            })
+            .map_or_else(|| "the input".to_owned(), |entry| shorten_path(&entry.location)),
+    };
+    [objects.clone(), objects]
+}
+
+fn explain(effect: &str, scope: &FailureScope) -> String {
+    let link = if scope.is_partly_explained { EXAMPLE } else { ": " };
+    format!("{effect}{link}{}", scope.cause)
+}
+
+/// Adds the time, and the release that leads to the risk. `shoots` are wordings of the same Shoots.
+fn describe_timed_risk(kind: RiskKind, scope: &FailureScope, shoots: &[String]) -> Wordings {
+    let first = if scope.has_later_shoots() { ", the first" } else { "" };
+    let when = match scope.first_date() {
+        Some(date) => format!("{first} after {}", date.date()),
+        None if kind.is_update() => format!("{first} in the next window"),
+        None => String::new(),
+    };
+    let full = shoots.iter().map(|shoots| describe_risk(kind, scope, shoots));
+    let brief = shoots.iter().filter_map(|shoots| abbreviate_risk(kind, scope, shoots));
+    let effects: Vec<String> = full.chain(brief).map(|effect| effect + &when).collect();
+    let explained = match scope.releases.0.iter().max_by_key(|(_, reached)| reached.shoots.len()) {
+        Some((effect, reached)) if effect.risk().is_some() => {
+            let clause = describe_release(effect, reached);
+            if reached.shoots.len() < scope.shoots.len() {
+                effects.iter().map(|harm| format!("{harm}{EXAMPLE}{clause}")).collect()
+            } else {
+                let brief = shoots.iter().map(|shoots| effect.describe(shoots));
+                [clause].into_iter().chain(brief).map(|clause| clause + &when).collect()
+            }
+        }
+        Some((effect, reached)) if reached.shoots.len() == scope.shoots.len() => {
+            let cause = effect.describe(&name_machine_types(&reached.machine_types));
+            let harms = shoots.iter().map(|shoots| describe_risk(kind, scope, shoots));
+            let linked = harms.map(|harm| format!("{cause}, so {harm}{when}"));
+            let brief = effects.iter().map(|harm| format!("{harm}: {cause}"));
+            linked.chain(brief).chain([cause.clone()]).collect()
+        }
+        // The effect names the edit already.
+        _ if scope.moves_hibernation => effects.clone(),
+        _ => effects.iter().map(|harm| explain(harm, scope)).collect(),
+    };
+    Wordings::from(explained).with_fallbacks(effects)
+}
+
+/// Words a risk without a verb, to leave room for its cause.
+fn abbreviate_risk(kind: RiskKind, scope: &FailureScope, shoots: &str) -> Option<String> {
+    let effect = match kind {
+        RiskKind::UpdatesBlocked => "blocked updates of",
+        RiskKind::NoArtifact => "no image for",
+        RiskKind::WrongArchitecture => "wrong architecture for",
+        RiskKind::MaintenanceFails => "failing maintenance of",
+        RiskKind::NoUpgradePath => "no upgrade path for",
+        RiskKind::ForcedUpgrade => "forced upgrade of",
+        RiskKind::FlavorChanged => "another flavor for",
+        RiskKind::ArtifactChanged if scope.is_networking => "other networking for",
+        RiskKind::ArtifactChanged => "another image for",
+        RiskKind::ImageRollback => "image rollback in",
+        RiskKind::ShootRenamed => "possible deletion of",
+        RiskKind::ProfileRollout => "unscheduled rollout in",
+        _ => return None,
+    };
+    Some(format!("{effect} {shoots}"))
+}
+
+fn describe_risk(kind: RiskKind, scope: &FailureScope, shoots: &str) -> String {
+    match kind {
+        RiskKind::UpdatesBlocked => format!("{shoots} can no longer be updated"),
+        RiskKind::Unavailable => format!("{shoots} could not be created again"),
+        RiskKind::NoArtifact => format!("{shoots} would have no provider image"),
+        RiskKind::WrongArchitecture => {
+            format!("{shoots} would get an image for another architecture")
+        }
+        RiskKind::MaintenanceFails => format!("maintenance would fail for {shoots}"),
+        RiskKind::NoUpgradePath => format!("{shoots} would have no upgrade path"),
+        RiskKind::ConsecutiveUpgrades => {
+            format!("{shoots} would get two forced minor upgrades in a row")
+        }
+        RiskKind::ForcedUpgrade => format!("{shoots} would be upgraded without enough notice"),
+        RiskKind::VariantChanged => format!("{shoots} would get an image for other hardware"),
+        RiskKind::FlavorDowngraded => format!("{shoots} would get a less preferred flavor"),
+        RiskKind::CapabilityOmitted => {
+            format!("{shoots} would get a flavor that omits a capability")
+        }
+        RiskKind::FlavorChanged => format!("{shoots} would get a different image flavor"),
+        RiskKind::ArtifactChanged if scope.is_networking => {
+            format!("{shoots} would get different networking")
+        }
+        RiskKind::ArtifactChanged => {
+            format!("{shoots} would get a different provider image for the same version")
+        }
+        RiskKind::StageSkipped => "the change skips a stage of the promotion order".to_owned(),
+        RiskKind::ShootRemoved => format!("the change deletes {shoots}, which needs approval"),
+        RiskKind::ShootHibernated if scope.moves_hibernation => {
+            format!("the hibernation hours of {shoots} move, which needs approval")
+        }
+        RiskKind::ShootHibernated => {
+            format!("the change hibernates {shoots}, which needs approval")
+        }
+        RiskKind::PoolRemoved => {
+            format!("the change removes a pool of {shoots}, which needs approval")
+        }
+        RiskKind::AccessRemoved
+        | RiskKind::AccessOpened
+        | RiskKind::AudienceChanged
+        | RiskKind::NodesFail
+        | RiskKind::PoolOutage
+        | RiskKind::ProtectionRemoved => {
+            let harm = scope.hazards.0.first_key_value();
+            harm.map(|(harm, shoots)| describe_harm(harm, shoots, 3, 3)).unwrap_or_default()
+        }
+        RiskKind::ImageRollback => format!("{shoots} would be rolled back to an older image"),
+        RiskKind::DeletionRejected => {
+            format!("the API server would reject the deletion of {shoots}")
+        }
+        RiskKind::ShootRenamed => format!("the change can delete the cluster of {shoots}"),
+        RiskKind::PoolRenamed => {
+            format!("all nodes of a pool in {shoots} would be drained at once")
+        }
+        RiskKind::ZoneShrinks => format!("a zone of {shoots} would lose running nodes"),
+        RiskKind::ProfileRollout => {
+            format!("the nodes of {shoots} would be drained outside maintenance")
+        }
+        RiskKind::NodesReplaced => format!("draining the nodes of {shoots} needs approval"),
     }
 }

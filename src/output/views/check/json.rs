@@ -23,8 +23,10 @@ pub(crate) struct CheckJson<'a> {
     exit_code: u8,
     /// The overall result.
     verdict: CheckVerdict,
-    /// The sign in front of the first line of the report.
+    /// Whether a reviewer has to look.
     status: CheckStatus,
+    /// Why the status is `attention`, or null if it is not.
+    attention: Option<Attention>,
     /// The first line of the report. Its wording may change.
     headline: String,
     /// What happens to running Shoots, ordered by time and then by the number of Shoots.
@@ -66,10 +68,21 @@ enum CheckVerdict {
 enum CheckStatus {
     /// `✓`: everything that changed was seen and understood, and no running Shoot is disturbed.
     Clear,
-    /// `!`: the check passed, but something happens to running Shoots or was not checked.
+    /// `!` or `?`: the check passed, but found something or left something unchecked.
     Attention,
     /// `✗`: the check failed.
     Failed,
+}
+
+/// Why a reviewer has to look.
+#[derive(Serialize, JsonSchema)]
+#[serde(rename_all = "camelCase")]
+#[schemars(rename = "CheckAttention")]
+enum Attention {
+    /// `!`: the check found something, such as a rollout or a likely mistake. It may have gaps too.
+    Finding,
+    /// `?`: the check found nothing, but did not see or understand part of the change.
+    Gap,
 }
 
 /// The result for one landscape.
@@ -91,7 +104,9 @@ impl CheckReport {
             schema_version: SCHEMA_VERSION,
             exit_code: self.describe_dry_run_failure().map_or(self.summary.exit_code(), |_| 2),
             verdict: match self.summary.verdict() {
-                Verdict::Passed(_) | Verdict::Risky | Verdict::Unknown => CheckVerdict::Passed,
+                Verdict::Passed(_) | Verdict::Unchecked | Verdict::Risky | Verdict::Unknown => {
+                    CheckVerdict::Passed
+                }
                 Verdict::Incomplete => CheckVerdict::NotKnown,
                 Verdict::Denied | Verdict::Rejected => CheckVerdict::Failed,
             },
@@ -99,6 +114,11 @@ impl CheckReport {
                 ReportStatus::Passed => CheckStatus::Clear,
                 ReportStatus::Risky | ReportStatus::Unknown => CheckStatus::Attention,
                 ReportStatus::Incomplete | ReportStatus::Failed => CheckStatus::Failed,
+            },
+            attention: match report.status {
+                ReportStatus::Risky => Some(Attention::Finding),
+                ReportStatus::Unknown => Some(Attention::Gap),
+                ReportStatus::Passed | ReportStatus::Incomplete | ReportStatus::Failed => None,
             },
             headline: report.headline,
             timeline: EventJson::list(&self.summary.timeline),

@@ -4,13 +4,18 @@ mod clause;
 mod dry_run;
 mod failure_line;
 mod files;
+mod finding_clauses;
+mod gap_clauses;
 mod headline;
 mod json;
+mod outcome;
 mod passing_line;
 mod profile_edits;
+mod routine_clauses;
 mod run_notes;
 mod shoot_edits;
 mod summary;
+mod wording;
 
 use crate::analysis::landscape::shoot_counts::ShootCounts;
 use crate::analysis::messages::pluralize;
@@ -24,8 +29,8 @@ use crate::output::views::diff::{
     self, ChangeMatrix, DiffReport, LandscapeResult, ReportEntry, ReportFinding,
 };
 
-pub(crate) use headline::CheckOutcome;
 pub(crate) use json::CheckJson;
+pub(crate) use outcome::CheckOutcome;
 
 /// Collects the results of all landscapes.
 #[derive(Default)]
@@ -84,6 +89,7 @@ impl CheckReport {
                 touches_objects: false,
                 ignores_templates: false,
                 has_described_edit: false,
+                only_landscape: None,
                 entries: &diff::merge_entries(entries.clone(), &summary.timeline, &[], self.expand),
             };
             let changed = pluralize(summary.changed_objects, "object");

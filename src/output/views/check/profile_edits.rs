@@ -1,25 +1,48 @@
 //! The clauses of the first line that say what an edit to a profile does.
 
+use super::wording::Wordings;
 use crate::analysis::messages::machine_types::MachineTypeList;
-use crate::analysis::messages::{join_truncated, join_with_and, pluralize};
+use crate::analysis::messages::{join_truncated, join_with_and, pluralize, quoted};
 use crate::base::grouping::group_by_key;
 use crate::base::model::lifecycle::Classification;
 use crate::base::revisions::Revisions;
-use crate::compare::impact::{ImpactEntryKind, Lifecycle};
+use crate::compare::impact::{FlavorEffect, ImpactEntryKind, Lifecycle};
 use crate::compare::plan::ChangeState;
 use crate::compare::verdict::{EditScope, EditedProfiles, ProfileEdit, Summary};
 use crate::output::views::diff::{
-    describe_flavor_effect, describe_stages, entry_noun, format_transition,
+    collect_distinct, describe_flavor_effect, describe_stages, entry_noun, format_transition,
 };
 
-/// Further clauses are only counted.
-const MAX_CLAUSES: usize = 2;
+/// More added flavors than this are listed without their machine types.
+const MAX_ASSIGNED_FLAVORS: usize = 2;
 const MAX_NAMES: usize = 3;
 const MAX_FLAVORS: usize = 6;
 
+/// How a clause refers to several entries.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Naming {
+    Listed,
+    Counted,
+}
+
+/// Returns `machine types a and b`, `a and b` and `2 machine types`.
+pub(super) fn list_type_wordings(types: &MachineTypeList) -> Vec<String> {
+    if types.names.is_empty() {
+        return Vec::new();
+    }
+    vec![types.describe(), types.format(), name_types(types, Naming::Counted)]
+}
+
+fn name_types(types: &MachineTypeList, naming: Naming) -> String {
+    match types.names.len() {
+        count @ 2.. if naming == Naming::Counted => pluralize(count, "machine type"),
+        _ => types.describe(),
+    }
+}
+
 /// Returns clauses such as `machine type g2-standard-8 gets the flavor amd64 instead of amd64 nvidia`,
 /// without those that the clause about a release states.
-pub(super) fn describe_moves(summary: &Summary) -> Vec<String> {
+pub(super) fn describe_moves(summary: &Summary) -> Vec<Wordings> {
     let is_stated = |scope: &EditScope| {
         summary.timeline.releases.0.iter().any(|(effect, reached)| {
             scope.names == [effect.entry().to_string()]
@@ -33,76 +56,113 @@ pub(super) fn describe_moves(summary: &Summary) -> Vec<String> {
             _ => pluralize(names.len(), "image version"),
         };
         let predicate = effect.describe(machine_types.verb_suffix(), &versions);
-        format!("{} {predicate}", machine_types.describe())
+        let subjects = list_type_wordings(machine_types).into_iter();
+        Wordings::from(Vec::from_iter(subjects.map(|subject| format!("{subject} {predicate}"))))
     });
-    limit_clauses(clauses.collect(), "other change", " of images")
+    clauses.collect()
+}
+
+/// Returns `Kubernetes 1.34.3 is removed, and may be in use`, if the change removes an entry.
+pub(super) fn describe_removal(profiles: &EditedProfiles) -> Option<Wordings> {
+    let mut edits = profiles.routine.iter();
+    let (edit, scope) = edits.find(|(edit, _)| matches!(edit, ProfileEdit::RemovedEntry(_)))?;
+    Some(word_edit(edit, scope)?.map(|removal| format!("{removal}, and may be in use")))
 }
 
 /// Returns clauses such as `gardenlinux 1877.10.0 is added as a preview, with the flavors of 1877.9.0`.
-pub(super) fn describe_profiles(profiles: &EditedProfiles) -> Vec<String> {
+pub(super) fn describe_profiles(profiles: &EditedProfiles) -> Vec<Wordings> {
+    let edits: Vec<_> = profiles.routine.iter().collect();
+    let is_same_clause = |(first, _): &(&ProfileEdit, _), (second, _): &(&ProfileEdit, _)| {
+        matches!(
+            (first, second),
+            (ProfileEdit::AddedMachineType(_), ProfileEdit::AddedMachineType(_))
+                | (ProfileEdit::Property(..), ProfileEdit::Property(..))
+        )
+    };
     let mut clauses = Vec::new();
-    let mut added_types = Vec::new();
-    let mut properties = Vec::new();
-    let mut effects = Vec::new();
-    for (edit, scope) in &profiles.routine {
-        match edit {
-            ProfileEdit::AddedMachineType(flavor) => {
-                added_types.push((clauses.len(), flavor.as_deref(), &scope.machine_types));
-            }
-            ProfileEdit::Capabilities(edit, effect) => {
-                clauses.push(edit.to_string());
-                effects.push(effect.as_ref());
-            }
-            ProfileEdit::SelectionField(_, effect) | ProfileEdit::ReorderedList(effect) => {
-                clauses.extend(describe_edit(edit, scope));
-                effects.push(effect.as_ref());
-            }
-            ProfileEdit::Property(kind, Revisions { old, new }) => {
-                let values = format_transition(old.as_ref(), new.as_ref());
-                properties.push(((*kind, &scope.names), (clauses.len(), values)));
-            }
-            _ => clauses.extend(describe_edit(edit, scope)),
+    for edits in edits.chunk_by(is_same_clause) {
+        match edits[0] {
+            (ProfileEdit::AddedMachineType(_), _) => clauses.push(describe_added_types(edits)),
+            (ProfileEdit::Property(..), _) => clauses.extend(describe_properties(edits)),
+            (edit, scope) => clauses.extend(word_edit(edit, scope)),
         }
     }
-    // These follow the added machine types, so they do not shift their position.
-    for ((kind, names), edits) in group_by_key(properties).into_iter().rev() {
-        let values: Vec<&str> = edits.iter().map(|(_, values)| values.as_str()).collect();
-        let suffix = if names.len() > 1 { "" } else { "s" };
-        let subject = name_entries(kind, names);
-        clauses.insert(edits[0].0, format!("{subject} change{suffix} ({})", values.join(", ")));
-    }
-    if let Some((position, ..)) = added_types.first() {
-        let types = added_types.iter().map(|(_, flavor, types)| (*flavor, *types));
-        clauses.insert(*position, describe_added_types(&types.collect::<Vec<_>>()));
-    }
-    let mut clauses = limit_clauses(clauses, "other edit", "");
     // Of several profiles, the one about which the least is known decides.
-    clauses.extend(effects.into_iter().min().flatten().and_then(describe_flavor_effect));
-    clauses
-}
-
-fn limit_clauses(mut clauses: Vec<String>, noun: &str, suffix: &str) -> Vec<String> {
-    if clauses.len() > MAX_CLAUSES {
-        let others = clauses.split_off(MAX_CLAUSES);
-        clauses[MAX_CLAUSES - 1] += &format!(", and {}{suffix}", pluralize(others.len(), noun));
+    let effect = edits.iter().filter_map(|(edit, _)| find_selection_effect(edit)).min().flatten();
+    if let Some(effect) = effect.and_then(describe_flavor_effect)
+        && edits.first().is_some_and(|(edit, _)| find_selection_effect(edit).is_some())
+    {
+        let with_effect = clauses[0].clone().map(|edit| format!("{edit}; {effect}"));
+        clauses[0] = with_effect.or(format!("the capabilities are edited; {effect}"));
     }
     clauses
 }
 
-fn describe_edit(edit: &ProfileEdit, scope: &EditScope) -> Option<String> {
-    let names = list_names(&scope.names, MAX_NAMES);
+/// Returns `None` if the edit has no part in the selection of flavors.
+fn find_selection_effect(edit: &ProfileEdit) -> Option<Option<&FlavorEffect>> {
+    match edit {
+        ProfileEdit::Capabilities(_, effect)
+        | ProfileEdit::SelectionField(_, effect)
+        | ProfileEdit::ReorderedList(effect) => Some(effect.as_ref()),
+        _ => None,
+    }
+}
+
+/// Returns one clause for each kind of entry.
+fn describe_properties(edits: &[(&ProfileEdit, &EditScope)]) -> Vec<Wordings> {
+    let properties = edits.iter().filter_map(|(edit, scope)| match edit {
+        ProfileEdit::Property(kind, property, values) => {
+            Some((*kind, (*property, values, &scope.names)))
+        }
+        _ => None,
+    });
+    let mut clauses = Vec::new();
+    for (kind, edits) in group_by_key(properties) {
+        let names = collect_distinct(edits.iter().flat_map(|(.., names)| names.iter().cloned()));
+        let suffix = if names.len() > 1 { "" } else { "s" };
+        let subjects = [Naming::Listed, Naming::Counted].map(|how| name_entries(kind, &names, how));
+        let mut texts = Vec::new();
+        if edits.iter().all(|(.., own)| own.len() == names.len()) {
+            let values = edits.iter().map(|(_, Revisions { old, new }, _)| {
+                format_transition(old.as_ref(), new.as_ref())
+            });
+            let values = values.collect::<Vec<_>>().join(", ");
+            texts.extend(
+                subjects.iter().map(|subject| format!("{subject} change{suffix} ({values})")),
+            );
+        }
+        let fields = collect_distinct(edits.iter().filter_map(|(property, ..)| *property));
+        let fields: Vec<String> = fields.into_iter().map(quoted).collect();
+        let fields = join_with_and(&fields);
+        texts.extend(subjects.iter().map(|subject| format!("{subject} change{suffix} {fields}")));
+        clauses.push(texts.into());
+    }
+    clauses
+}
+
+fn word_edit(edit: &ProfileEdit, scope: &EditScope) -> Option<Wordings> {
+    let texts = [Naming::Listed, Naming::Counted].map(|naming| describe_edit(edit, scope, naming));
+    Some(texts.into_iter().collect::<Option<Vec<_>>>()?.into())
+}
+
+fn describe_edit(edit: &ProfileEdit, scope: &EditScope, naming: Naming) -> Option<String> {
+    let names = match scope.names.split_first() {
+        Some((first, others @ [_, ..])) if naming == Naming::Counted => {
+            format!("{first} and {} more", others.len())
+        }
+        _ => list_names(&scope.names, MAX_NAMES),
+    };
+    let types = name_types(&scope.machine_types, naming);
     let is_plural = scope.names.len() > 1;
     let (is, suffix) = if is_plural { ("are", "") } else { ("is", "s") };
-    let with_noun = |kind: ImpactEntryKind| name_entries(kind, &scope.names);
+    let with_noun = |kind: ImpactEntryKind| name_entries(kind, &scope.names, naming);
     Some(match edit {
         ProfileEdit::Object(ChangeState::Added) => format!("{names} {is} added"),
         ProfileEdit::Object(ChangeState::Removed) => format!("{names} {is} removed"),
-        ProfileEdit::Object(_)
-        | ProfileEdit::AddedMachineType(_)
-        | ProfileEdit::Property(..)
-        | ProfileEdit::Capabilities(..) => {
+        ProfileEdit::Object(_) | ProfileEdit::AddedMachineType(_) | ProfileEdit::Property(..) => {
             return None;
         }
+        ProfileEdit::Capabilities(edit, _) => edit.to_string(),
         ProfileEdit::Format(true) => "the profile is migrated to capabilities".to_owned(),
         ProfileEdit::Format(false) => "the profile returns to the legacy format".to_owned(),
         ProfileEdit::AddedVersion(classification, flavors) => {
@@ -111,7 +171,10 @@ fn describe_edit(edit: &ProfileEdit, scope: &EditScope) -> Option<String> {
                 _ if is_plural => "previews",
                 _ => "a preview",
             };
-            let flavors = flavors.as_ref().and_then(describe_flavor_effect);
+            let flavors = flavors
+                .as_ref()
+                .filter(|_| naming == Naming::Listed)
+                .and_then(describe_flavor_effect);
             let flavors = flavors.map(|flavors| format!(", {flavors}")).unwrap_or_default();
             format!("{names} {is} added as {state}{flavors}")
         }
@@ -121,16 +184,12 @@ fn describe_edit(edit: &ProfileEdit, scope: &EditScope) -> Option<String> {
         ProfileEdit::AddedEntry(kind) => format!("{} {is} added", with_noun(*kind)),
         ProfileEdit::RemovedEntry(kind) => format!("{} {is} removed", with_noun(*kind)),
         ProfileEdit::AddedFlavor(flavor) => {
-            format!(
-                "{names} gain{suffix} the flavor {flavor} for {}",
-                scope.machine_types.describe()
-            )
+            format!("{names} gain{suffix} the flavor {flavor} for {types}")
         }
         ProfileEdit::ProviderImage if scope.machine_types.names.is_empty() => {
             format!("{names} get{suffix} another provider image")
         }
         ProfileEdit::ProviderImage => {
-            let types = scope.machine_types.describe();
             format!("{names} get{suffix} another provider image for {types}")
         }
         ProfileEdit::ReorderedList(_) if is_plural => {
@@ -140,13 +199,10 @@ fn describe_edit(edit: &ProfileEdit, scope: &EditScope) -> Option<String> {
         ProfileEdit::Availability(is_available) => {
             let state = if *is_available { "available" } else { "unavailable" };
             let zones = with_noun(ImpactEntryKind::Zone);
-            match &scope.machine_types {
-                types if types.names.is_empty() => {
-                    format!("volume types become {state} in {zones}")
-                }
-                types => {
-                    format!("{} become{} {state} in {zones}", types.describe(), types.verb_suffix())
-                }
+            if scope.machine_types.names.is_empty() {
+                format!("volume types become {state} in {zones}")
+            } else {
+                format!("{types} become{} {state} in {zones}", scope.machine_types.verb_suffix())
             }
         }
         ProfileEdit::SelectionField(ImpactEntryKind::ImageVersion, _) => {
@@ -171,10 +227,14 @@ fn describe_edit(edit: &ProfileEdit, scope: &EditScope) -> Option<String> {
 }
 
 /// Returns `machine types a and b`. The name of a version needs no noun.
-fn name_entries(kind: ImpactEntryKind, names: &[String]) -> String {
+fn name_entries(kind: ImpactEntryKind, names: &[String], naming: Naming) -> String {
     let list = list_names(names, MAX_NAMES);
     match kind {
+        _ if naming == Naming::Counted && names.len() > 1 => {
+            pluralize(names.len(), entry_noun(kind))
+        }
         ImpactEntryKind::KubernetesVersion | ImpactEntryKind::ImageVersion => list,
+        _ if names.len() > MAX_NAMES => pluralize(names.len(), entry_noun(kind)),
         _ => format!("{}{} {list}", entry_noun(kind), if names.len() > 1 { "s" } else { "" }),
     }
 }
@@ -202,33 +262,39 @@ fn describe_reclassification(
     }
 }
 
-/// Each entry has the flavor that its machine types get.
-fn describe_added_types(groups: &[(Option<&str>, &MachineTypeList)]) -> String {
+fn describe_added_types(edits: &[(&ProfileEdit, &EditScope)]) -> Wordings {
     let mut all = MachineTypeList::default();
-    for (_, types) in groups {
-        all.merge((*types).clone());
+    let mut named = Vec::new();
+    for (edit, scope) in edits {
+        all.merge(scope.machine_types.clone());
+        if let ProfileEdit::AddedMachineType(Some(flavor)) = edit {
+            named.push((flavor.as_str(), &scope.machine_types));
+        }
     }
     let is = if all.names.len() == 1 { "is" } else { "are" };
-    let named = groups.iter().filter_map(|(flavor, types)| Some(((*flavor)?, *types)));
-    match &named.collect::<Vec<_>>()[..] {
-        [] => format!("{} {is} added", all.describe()),
-        [(flavor, _)] if groups.len() == 1 => {
-            format!("{} {is} added, with the flavor {flavor}", all.describe())
+    let [listed, counted] = [Naming::Listed, Naming::Counted]
+        .map(|naming| format!("{} {is} added", name_types(&all, naming)));
+    let mut texts = Vec::new();
+    match named[..] {
+        [] => {}
+        [(flavor, _)] if edits.len() == 1 => {
+            texts.extend(
+                [&listed, &counted].map(|added| format!("{added}, with the flavor {flavor}")),
+            );
         }
-        named if named.len() > MAX_CLAUSES => {
-            let flavors: Vec<_> = named.iter().map(|(flavor, _)| *flavor).collect();
-            let flavors = list_names(&flavors, MAX_FLAVORS);
-            format!(
-                "{} are added, with the flavors {flavors}",
-                pluralize(all.names.len(), "machine type")
-            )
-        }
-        named => {
-            let clauses = named.iter().map(|(flavor, types)| {
-                format!("{} get{} the flavor {flavor}", types.format(), types.verb_suffix())
-            });
-            let clauses = clauses.collect::<Vec<_>>().join(", and ");
-            format!("{} are added; {clauses}", pluralize(all.names.len(), "machine type"))
+        _ => {
+            if named.len() <= MAX_ASSIGNED_FLAVORS {
+                let clauses = named.iter().map(|(flavor, types)| {
+                    format!("{} get{} the flavor {flavor}", types.format(), types.verb_suffix())
+                });
+                texts.push(format!("{counted}; {}", clauses.collect::<Vec<_>>().join(", and ")));
+            }
+            if named.len() > 1 {
+                let flavors: Vec<_> = named.iter().map(|(flavor, _)| *flavor).collect();
+                let flavors = list_names(&flavors, MAX_FLAVORS);
+                texts.push(format!("{counted}, with the flavors {flavors}"));
+            }
         }
     }
+    Wordings::from(texts).or(listed).or(counted)
 }

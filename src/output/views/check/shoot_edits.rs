@@ -5,18 +5,18 @@ use std::collections::BTreeMap;
 
 use serde_json::Value;
 
+use super::wording::Wordings;
 use crate::analysis::messages::{group_by_key, join_with_and, pluralize};
+use crate::analysis::neighbors::references::ShootReference;
 use crate::base::revisions::Revisions;
 use crate::base::sort::StableSort as _;
 use crate::compare::impact::{ImpactEntryKind, VersionStep};
-use crate::compare::plan::NodeTotals;
+use crate::compare::plan::{NodeTotals, remove_subscripts};
 use crate::compare::verdict::{EditedNeighbor, EditedShoot, ShootEdit};
 use crate::output::views::diff::{
     collect_distinct, describe_node_counts, list_shoot_names, redact_values,
 };
 
-/// Different edits get a clause each if there are at most this many Shoots.
-const MAX_SEPARATE_SHOOTS: usize = 3;
 /// Further edits of a Shoot are only counted.
 const MAX_EDITS: usize = 2;
 /// A longer value is left to the entry below the first line.
@@ -27,6 +27,15 @@ const MAX_VALUE_CHARS: usize = 30;
 enum OldSizes {
     Shown,
     Omitted,
+}
+
+/// How a field is named.
+#[derive(Clone, Copy)]
+enum FieldNames {
+    /// By its path.
+    Full,
+    /// By its role, or by the end of its path.
+    Short,
 }
 
 /// What one or more Shoots do.
@@ -52,85 +61,144 @@ impl Predicate {
     }
 }
 
-/// Returns clauses such as `garden-shop/web upgrades to Kubernetes 1.34.4, which replaces 3 nodes`.
-pub(super) fn describe_shoots(shoots: &[EditedShoot]) -> Vec<String> {
-    let group = |old_sizes| {
-        group_by_key(shoots.iter().map(|shoot| (list_predicates(shoot, old_sizes), shoot)))
+/// Shoots that have the same edits.
+struct ShootGroup<'s> {
+    shoots: Vec<&'s EditedShoot>,
+    old_sizes: OldSizes,
+}
+
+/// Returns the largest group first.
+fn group_shoots(shoots: &[EditedShoot]) -> Vec<ShootGroup<'_>> {
+    let group = |old_sizes| -> Vec<ShootGroup<'_>> {
+        let list = |shoot| list_predicates(shoot, old_sizes, FieldNames::Full, MAX_EDITS);
+        let groups = group_by_key(shoots.iter().map(|shoot| (list(shoot), shoot)));
+        groups.into_iter().map(|(_, shoots)| ShootGroup { shoots, old_sizes }).collect()
     };
     // Pools that get the same size share a clause, whichever size they had.
     let mut groups = min_by_key(group(OldSizes::Shown), group(OldSizes::Omitted), Vec::len);
-    groups.stable_sort_by_key(|(_, shoots)| Reverse(shoots.len()));
-    let named = if shoots.len() <= MAX_SEPARATE_SHOOTS { groups.len() } else { 1 };
-    let (named, others) = groups.split_at(named);
-    let mut clauses = Vec::new();
-    for (predicates, shoots) in named {
-        let names: Vec<_> = shoots.iter().map(|shoot| shoot.id.name.clone()).collect();
-        clauses.push(build_clause(&list_shoot_names(&names), predicates, shoots));
-    }
-    let rest: Vec<_> = others.iter().flat_map(|(_, shoots)| shoots).copied().collect();
-    let subject = pluralize(rest.len(), "other Shoot");
-    match others {
-        [] => {}
-        [(predicates, _)] => clauses.push(build_clause(&subject, predicates, &rest)),
-        _ => clauses.push(build_clause(&subject, &[Predicate::new("change", "too")], &rest)),
-    }
-    clauses
+    groups.stable_sort_by_key(|group| Reverse(group.shoots.len()));
+    groups
 }
 
-/// Like [`describe_shoots`], without the Shoots that `draining` names with the same edits.
-pub(super) fn describe_reviews(shoots: &[EditedShoot], draining: &[EditedShoot]) -> Vec<String> {
-    let draining: BTreeMap<_, _> = draining.iter().map(|shoot| (&shoot.id, &shoot.edits)).collect();
-    let is_named = |shoot: &EditedShoot| {
-        draining.get(&shoot.id).is_some_and(|named| {
-            shoot.edits.iter().all(|edit| named.contains(edit))
-                && named.iter().all(|edit| shoot.edits.contains(edit))
-        })
+impl ShootGroup<'_> {
+    /// Returns `garden-shop/web upgrades to Kubernetes 1.34.4`, followed by `effect`.
+    fn describe(&self, effect: &str) -> Vec<String> {
+        let mut texts = Vec::new();
+        for subject in name_shoots(&self.shoots) {
+            for limit in [MAX_EDITS, 1] {
+                for names in [FieldNames::Full, FieldNames::Short] {
+                    let predicates = list_predicates(self.shoots[0], self.old_sizes, names, limit);
+                    let predicates = conjugate(&predicates, self.shoots.len());
+                    texts.push(format!("{subject} {predicates}{effect}"));
+                }
+            }
+        }
+        texts
+    }
+
+    /// Drops `effect` if there is no room for it, and then the edit.
+    fn describe_or_count(&self, effect: &str) -> Wordings {
+        let verb = if self.shoots.len() == 1 { "is" } else { "are" };
+        let subjects = name_shoots(&self.shoots).into_iter();
+        let counted = subjects.map(|subject| format!("{subject} {verb} edited")).collect();
+        Wordings::from([self.describe(effect), self.describe("")].concat()).with_fallbacks(counted)
+    }
+}
+
+/// Returns their names, and their number if there are several.
+fn name_shoots(shoots: &[&EditedShoot]) -> Vec<String> {
+    let names: Vec<_> = shoots.iter().map(|shoot| shoot.id.name.clone()).collect();
+    let count = (names.len() > 1).then(|| pluralize(names.len(), "Shoot"));
+    [list_shoot_names(&names)].into_iter().chain(count).collect()
+}
+
+/// Returns a clause for each group of Shoots with the same edits.
+pub(super) fn describe_shoots(
+    shoots: &[EditedShoot],
+    restarts_kubelet: &dyn Fn(&EditedShoot) -> bool,
+) -> Vec<Wordings> {
+    let describe = |group: &ShootGroup<'_>| {
+        let restarts = group.shoots.iter().all(|shoot| restarts_kubelet(shoot));
+        group.describe_or_count(if restarts { ", which restarts kubelet" } else { "" })
     };
-    describe_shoots(&Vec::from_iter(shoots.iter().filter(|shoot| !is_named(shoot)).cloned()))
+    group_shoots(shoots).iter().map(describe).collect()
+}
+
+/// Returns the nodes that the edits of `shoots` drain, and one clause about all of them.
+pub(super) fn describe_draining(shoots: &[EditedShoot]) -> Option<(NodeTotals, Wordings)> {
+    let mut nodes = NodeTotals::default();
+    for shoot in shoots {
+        nodes.merge(&shoot.nodes);
+    }
+    let counts = describe_node_counts(&nodes);
+    let main_count = counts.first()?;
+    let all_counts = join_with_and(&counts);
+    let groups = group_shoots(shoots);
+    let mut texts = Vec::new();
+    for counts in [&all_counts, main_count] {
+        if let [group] = &groups[..] {
+            texts.extend(group.describe(&format!(", which {counts}")));
+        }
+        let subjects = name_shoots(&Vec::from_iter(shoots)).into_iter();
+        texts.extend(subjects.map(|subject| format!("editing {subject} {counts}")));
+    }
+    Some((nodes, texts.into()))
+}
+
+/// Describes the edits to review, except where the clause about `draining` asks for that already.
+pub(super) fn describe_reviews(shoots: &[EditedShoot], draining: &[EditedShoot]) -> Vec<Wordings> {
+    let is_reviewed = !draining.iter().any(|shoot| shoot.nodes.drains());
+    let draining = draining.iter().filter(|_| is_reviewed);
+    let draining: BTreeMap<_, _> = draining.map(|shoot| (&shoot.id, &shoot.edits)).collect();
+    let is_named = |shoot: &EditedShoot| {
+        let named = draining.get(&shoot.id);
+        named.is_some_and(|named| shoot.edits.iter().all(|edit| named.contains(edit)))
+    };
+    let shoots = Vec::from_iter(shoots.iter().filter(|shoot| !is_named(shoot)).cloned());
+    describe_shoots(&shoots, &|_| false)
 }
 
 /// Returns clauses such as `garden-shop/web changes its audit policy`.
-pub(super) fn describe_neighbors(neighbors: &[EditedNeighbor]) -> Vec<String> {
+pub(super) fn describe_neighbors(neighbors: &[EditedNeighbor]) -> Vec<Vec<String>> {
     group_by_key(neighbors.iter().map(|neighbor| (neighbor.role, &neighbor.shoots)))
         .into_iter()
         .map(|(role, lists)| {
             let names = collect_distinct(lists.into_iter().flatten().cloned());
             let verb = if names.len() == 1 { "changes its" } else { "change their" };
-            format!("{} {verb} {role}", list_shoot_names(&names))
+            let subjects = [list_shoot_names(&names), pluralize(names.len(), "Shoot")];
+            subjects.map(|subject| format!("{subject} {verb} {role}")).to_vec()
         })
         .collect()
 }
 
-fn build_clause(subject: &str, predicates: &[Predicate], shoots: &[&EditedShoot]) -> String {
+fn conjugate(predicates: &[Predicate], subjects: usize) -> String {
     let mut parts = Vec::new();
-    for alike in predicates.chunk_by(|first, second| first.verb == second.verb) {
-        parts.push(alike[0].conjugate(shoots.len()));
-        parts.extend(alike[1..].iter().map(|predicate| predicate.complement.clone()));
+    for same_verb in predicates.chunk_by(|first, second| first.verb == second.verb) {
+        parts.push(same_verb[0].conjugate(subjects));
+        parts.extend(same_verb[1..].iter().map(|predicate| predicate.complement.clone()));
     }
-    let clause = format!("{subject} {}", join_with_and(&parts));
-    let mut nodes = NodeTotals::default();
-    for shoot in shoots {
-        nodes.merge(&shoot.nodes);
-    }
-    match describe_node_counts(&nodes).as_slice() {
-        [] => clause,
-        counts => format!("{clause}, which {}", join_with_and(counts)),
-    }
+    join_with_and(&parts)
 }
 
-fn list_predicates(shoot: &EditedShoot, old_sizes: OldSizes) -> Vec<Predicate> {
-    let mut predicates =
-        collect_distinct(shoot.edits.iter().map(|edit| describe_edit(edit, old_sizes)));
+/// Names all edits if there are at most `limit`, and otherwise the first one.
+fn list_predicates(
+    shoot: &EditedShoot,
+    old_sizes: OldSizes,
+    names: FieldNames,
+    limit: usize,
+) -> Vec<Predicate> {
+    let edits = shoot.edits.iter().map(|edit| describe_edit(edit, old_sizes, names));
+    let mut predicates = collect_distinct(edits);
     if predicates.is_empty() {
         predicates.push(Predicate::new("are", "edited"));
-    } else if predicates.len() > MAX_EDITS {
-        let others = predicates.split_off(MAX_EDITS - 1);
+    } else if predicates.len() > limit {
+        let others = predicates.split_off(1);
         predicates.push(Predicate::new("change", pluralize(others.len(), "other field")));
     }
     predicates
 }
 
-fn describe_edit(edit: &ShootEdit, old_sizes: OldSizes) -> Predicate {
+fn describe_edit(edit: &ShootEdit, old_sizes: OldSizes, names: FieldNames) -> Predicate {
     match edit {
         ShootEdit::Added => Predicate::new("are", "added"),
         ShootEdit::Kubernetes { pool, version, step } if pool.is_empty() => {
@@ -160,7 +228,10 @@ fn describe_edit(edit: &ShootEdit, old_sizes: OldSizes) -> Predicate {
         }
         ShootEdit::Operation(name) => Predicate::new("request", format!("the operation {name}")),
         ShootEdit::Wake => Predicate::new("wake", "up"),
-        ShootEdit::Field { path, values } => describe_field(path, values),
+        ShootEdit::Field { path, values } => match (names, name_setting(path)) {
+            (FieldNames::Short, Some(setting)) => Predicate::new("change", setting),
+            _ => describe_field(path, values, names),
+        },
     }
 }
 
@@ -169,8 +240,8 @@ fn describe_step(verb: &'static str, mut target: String, step: VersionStep) -> P
     Predicate::new(if step.is_downgrade { "downgrade" } else { verb }, target)
 }
 
-fn describe_field(path: &str, values: &Revisions<Option<Value>>) -> Predicate {
-    let field = name_field(path);
+fn describe_field(path: &str, values: &Revisions<Option<Value>>, names: FieldNames) -> Predicate {
+    let field = name_field(path, names);
     let Revisions { old, new } = redact_values(path, values);
     if let Some(value) = new.as_ref().and_then(format_short_value)
         && new == values.new
@@ -215,8 +286,19 @@ fn format_short_value(value: &Value) -> Option<String> {
     (is_short && !text.contains(char::is_whitespace)).then_some(text)
 }
 
+/// Names the reference or the extension that a field belongs to.
+fn name_setting(path: &str) -> Option<String> {
+    let extension = path.strip_prefix("spec.extensions[").and_then(|rest| rest.split_once("]."));
+    if let Some((name, _)) = extension {
+        return Some(format!("the extension {name}"));
+    }
+    let field = remove_subscripts(path);
+    let is_reference = |reference: &&ShootReference| remove_subscripts(reference.path) == field;
+    ShootReference::ALL.iter().find(is_reference).map(|reference| format!("the {}", reference.role))
+}
+
 /// Returns `maxSurge of pool main` or `label team`.
-fn name_field(path: &str) -> String {
+fn name_field(path: &str, names: FieldNames) -> String {
     let in_pool =
         path.strip_prefix("spec.provider.workers[").and_then(|rest| rest.split_once("]."));
     if let Some((pool, field)) = in_pool {
@@ -226,6 +308,12 @@ fn name_field(path: &str) -> String {
     } else if let Some(key) = path.strip_prefix("metadata.annotations.") {
         format!("annotation {key}")
     } else {
-        path.strip_prefix("spec.").unwrap_or(path).to_owned()
+        let field = path.strip_prefix("spec.").unwrap_or(path);
+        // The name of a list entry can contain dots.
+        let start = field.rmatch_indices('.').nth(1).filter(|_| !field.contains('['));
+        match (names, start) {
+            (FieldNames::Short, Some((dot, _))) => field[dot + 1..].to_owned(),
+            _ => field.to_owned(),
+        }
     }
 }

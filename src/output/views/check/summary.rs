@@ -3,13 +3,12 @@
 use std::collections::BTreeSet;
 
 use super::dry_run::describe_dry_run;
-use super::passing_line::belongs_in_footer;
 use super::{CheckOutcome, CheckReport};
 use crate::analysis::messages::{capitalize, group_by_key, join_with_and, pluralize};
 use crate::base::config::risk::RiskKind;
 use crate::base::coverage::CoverageGap;
 use crate::compare::changed_files::{ChangedFile, Evidence, Reach};
-use crate::compare::verdict::{Category, EditKey, Verdict};
+use crate::compare::verdict::{Category, EditKey, RecordedGap, Summary, Verdict};
 use crate::linter::rules::shoot::unknown_profile;
 use crate::output::views::diff::{
     ChangeReport, ReportStatus, TimelineTable, describe_gaps, merge_entries,
@@ -49,16 +48,13 @@ impl CheckReport {
                 .iter()
                 .any(|file| matches!(file.reach, Reach::Unrelated(Evidence::TemplatesAllowed))),
             touches_objects: self.files.iter().any(ChangedFile::feeds_objects),
+            only_landscape: self.files.iter().find_map(|file| match &file.reach {
+                Reach::Unrelated(Evidence::OutOfScope(name)) => name.as_deref(),
+                _ => None,
+            }),
         };
         let status = outcome.status();
-        let selected = self.files.iter().find_map(|file| match &file.reach {
-            Reach::Unrelated(Evidence::OutOfScope(name)) => name.as_ref(),
-            _ => None,
-        });
-        let mut headline = outcome.describe("Passed", "Failed");
-        if let Some(name) = selected.filter(|_| status == ReportStatus::Passed) {
-            headline += &format!(" (only {name} was checked)");
-        }
+        let headline = outcome.describe("Passed", "Failed");
         let mut report = ChangeReport {
             command: COMMAND,
             status,
@@ -228,4 +224,9 @@ impl CheckReport {
         }
         line
     }
+}
+
+/// Whether a gap is left to the footer: the settings accept it, and the report is about Shoots.
+fn belongs_in_footer(summary: &Summary, gap: &RecordedGap) -> bool {
+    gap.is_allowed && (summary.shoots.has_manifests() || !summary.shoots.neighbors.is_empty())
 }

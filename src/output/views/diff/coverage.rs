@@ -55,12 +55,16 @@ pub(crate) fn describe_gaps(
     is_listed: impl Fn(&RecordedGap) -> bool,
 ) -> Vec<String> {
     let gaps: Vec<_> = summary.gaps().iter().filter(|gap| is_listed(gap)).collect();
-    let describe = |gaps: &[&RecordedGap]| {
-        let kind = gaps[0].kind;
-        describe_gap(kind, &name_subjects(gaps, name_kind(kind)))
-    };
     let kinds = gaps.chunk_by(|first, second| first.kind == second.kind);
-    kinds.map(describe).collect()
+    kinds.map(|gaps| list_gap_wordings(gaps).swap_remove(0)).collect()
+}
+
+/// Words gaps of one kind, first with the name of a single subject. There is at least one.
+pub(crate) fn list_gap_wordings(gaps: &[&RecordedGap]) -> Vec<String> {
+    let kind = gaps[0].kind;
+    let name = (gaps.len() == 1).then(|| shorten_path(&gaps[0].subject));
+    let subjects = name.into_iter().chain([pluralize(gaps.len(), name_kind(kind))]);
+    subjects.map(|subject| describe_gap(kind, &subject)).collect()
 }
 
 /// Drops the beginning of a long path, up to a directory or field if possible.
@@ -75,13 +79,6 @@ pub(crate) fn shorten_path(path: &str) -> String {
             .or_else(|| Some(end.find('.')? + 1).filter(|start| *start < end.len() / 2))
             .map_or(end, |segment| &end[segment..])
     )
-}
-
-fn name_subjects(gaps: &[&RecordedGap], noun: &str) -> String {
-    match gaps {
-        [gap] => shorten_path(&gap.subject),
-        _ => pluralize(gaps.len(), noun),
-    }
 }
 
 /// The noun for the subjects of a gap.
@@ -107,6 +104,7 @@ fn name_kind(kind: CoverageGap) -> &'static str {
         | CoverageGap::OverruledError
         | CoverageGap::UnknownStoredState => "object",
         CoverageGap::ShootNotStored => "Shoot",
+        CoverageGap::UnusedBinding => "binding",
         CoverageGap::NoShoots | CoverageGap::PartialFleet | CoverageGap::PendingDeletion => {
             "profile"
         }
@@ -161,6 +159,7 @@ fn describe_gap(kind: CoverageGap, subject: &str) -> String {
         CoverageGap::UncheckedPromotion => format!("the promotion of {subject} was not checked"),
         CoverageGap::UnanalyzedField => format!("the effect of {subject} was not analyzed"),
         CoverageGap::OtherLandscape => format!("the changes in {subject} were not checked"),
-        CoverageGap::ChangedPolicy => format!("the change modifies the check itself ({subject})"),
+        CoverageGap::ChangedPolicy => format!("the edit to {subject} modifies the check itself"),
+        CoverageGap::UnusedBinding => format!("the input has no Shoots that use {subject}"),
     }
 }

@@ -2,7 +2,7 @@
 
 use super::coverage::shorten_path;
 use super::impacts::{ChangeDescription, describe_cause};
-use super::messages::{advise_on_missing_shoots, object_name};
+use super::messages::object_name;
 use super::report::is_about_repository;
 use super::siblings::{CombinedChange, collect_distinct};
 use super::{hazards, nodes};
@@ -66,10 +66,9 @@ fn summarize_question(question: &OpenQuestion, sources: &Sources) -> String {
         OpenReason::NoShoots { removed: true, .. } | OpenReason::RemovedUsers => {
             format!("the users of {subject} must be deleted before its entries are removed")
         }
-        OpenReason::NoShoots { elsewhere, .. } => format!(
-            "the input has no Shoots for {subject}, which may use the removed entries; {}",
-            advise_on_missing_shoots(*elsewhere, sources)
-        ),
+        OpenReason::NoShoots { .. } => {
+            format!("the input has no Shoots for {subject}, which loses entries")
+        }
         OpenReason::MissingProfiles(profiles) => format!(
             "Shoots may use {subject} through {}, which the input lacks",
             join_truncated(profiles, 1, 2)

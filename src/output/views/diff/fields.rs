@@ -41,9 +41,8 @@ pub(super) fn list_entries(context: ReportContext<'_>) -> Vec<ReportEntry> {
         Some(((item.category, object.item.name_at(), key), (object, field)))
     });
     let neighbors = &context.assessment.summary.shoots.neighbors;
-    group_by_key(fields)
-        .into_iter()
-        .map(|((category, ..), group)| {
+    let entries = group_by_key(fields).into_iter().enumerate().map(
+        |(index, ((category, place, key), group))| {
             let (object, first) = group[0];
             let fields: Vec<&FieldEdit> = group.iter().map(|(_, field)| *field).collect();
             let path = combine_paths(&fields);
@@ -60,14 +59,21 @@ pub(super) fn list_entries(context: ReportContext<'_>) -> Vec<ReportEntry> {
                 diff = diff_values(&first.path, &first.values, context.expand);
                 path
             };
-            ReportEntry {
+            let entry = ReportEntry {
                 diff,
                 location: context.location(Some(first.place)),
                 edits: fields.iter().copied().map(EditKey::for_field).collect(),
                 subject: EntrySubject::if_unique(object),
                 ..ReportEntry::new(category, object_title(&object, context.sources), text)
-            }
-        })
+            };
+            // A reviewer has to see every value whose effect is unknown.
+            let field = key.ok().filter(|_| category == Category::Routine && !object.is_shoot());
+            ((place, field.map(|(list, suffix, _)| (list, suffix)).ok_or(index)), entry)
+        },
+    );
+    group_by_key(entries)
+        .into_iter()
+        .flat_map(|(_, entries)| ReportEntry::fold(entries, context.expand))
         .chain(neighbors.iter().map(|neighbor| describe_neighbor(context, neighbor)))
         .collect()
 }

@@ -19,6 +19,8 @@ use crate::output::findings::FindingFormat;
 pub(crate) struct ReportFinding {
     pub category: Category,
     pub fails: bool,
+    /// Whether it only says that something was not checked.
+    pub is_gap: bool,
     pub landscape: Option<String>,
     pub risk: Option<RiskKind>,
     /// The qualified names of the Shoots that a risk affects.
@@ -59,7 +61,8 @@ pub(crate) struct FindingJson {
 
 impl ReportFinding {
     pub(crate) fn new(category: Category, fails: bool, finding: Finding) -> Self {
-        Self { category, fails, landscape: None, risk: None, shoots: Vec::new(), finding }
+        let is_gap = category == Category::Gap;
+        Self { category, fails, is_gap, landscape: None, risk: None, shoots: Vec::new(), finding }
     }
 
     /// Adds the risk's name, its advice and the Shoots of `pools` to a finding.
@@ -122,6 +125,7 @@ impl ReportFinding {
         let mut finding = Finding { cause: None, follows: false, ..self.finding.clone() };
         finding.severity = match self.category {
             _ if self.fails => Severity::Error,
+            _ if self.is_gap => Severity::Note,
             Category::Nodes | Category::Note => Severity::Note,
             _ => finding.severity.min(Severity::Warning),
         };

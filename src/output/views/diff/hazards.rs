@@ -9,32 +9,32 @@ use crate::analysis::messages::{join_with_and, pluralize, truncate_list};
 use crate::base::finding::{Finding, Origin, Severity};
 use crate::base::message::Message;
 use crate::compare::plan::Harm;
-use crate::compare::verdict::{AssessedHazard, AssessedItem, HazardTotals, Summary};
+use crate::compare::verdict::{AssessedHazard, AssessedItem, Summary};
 use crate::gardener::shoot::validation::HazardKind;
 
 /// The number of hazards, Shoots or values that the first line names.
 const MAX_NAMED: usize = 3;
 
 /// Returns one clause for each hazard, most harmful first.
-pub(crate) fn describe_hazards(summary: &Summary) -> Vec<String> {
-    describe_harms(&summary.hazards)
-}
-
-pub(crate) fn describe_harms(totals: &HazardTotals) -> Vec<String> {
-    let mut clauses: Vec<_> = totals
-        .0
-        .iter()
-        .take(MAX_NAMED)
-        .map(|(harm, shoots)| describe_harm(harm, shoots, MAX_NAMED))
-        .collect();
-    if totals.0.len() > MAX_NAMED {
-        clauses.push(pluralize(totals.0.len() - MAX_NAMED, "more hazard"));
+pub(super) fn describe_hazards(summary: &Summary) -> Vec<String> {
+    let harms = &summary.hazards.0;
+    let named = harms.iter().take(MAX_NAMED);
+    let mut clauses: Vec<_> =
+        named.map(|(harm, shoots)| describe_harm(harm, shoots, MAX_NAMED, MAX_NAMED)).collect();
+    if harms.len() > MAX_NAMED {
+        clauses.push(pluralize(harms.len() - MAX_NAMED, "more hazard"));
     }
     clauses
 }
 
-fn describe_harm(harm: &Harm, names: &BTreeSet<String>, max_values: usize) -> String {
-    let shoots = join_with_and(&truncate_list(names, MAX_NAMED, ""));
+/// Shoots and values beyond the two limits are counted.
+pub(crate) fn describe_harm(
+    harm: &Harm,
+    names: &BTreeSet<String>,
+    max_shoots: usize,
+    max_values: usize,
+) -> String {
+    let shoots = join_with_and(&truncate_list(names, max_shoots, ""));
     let list = |values: &[String]| join_with_and(&truncate_list(values, max_values, ""));
     let loses = if names.len() == 1 { "loses its" } else { "lose their" };
     match harm {
@@ -74,7 +74,7 @@ fn describe_harm(harm: &Harm, names: &BTreeSet<String>, max_values: usize) -> St
             "the autoscaler of {shoots} stops at a node count of {limit}, although the pools allow more"
         ),
         Harm::VariantLeft { pool, from, to } => format!(
-            "maintenance moves {shoots} (pool {pool}) from {from} to {to}, a variant for other hardware"
+            "maintenance moves {shoots} (pool {pool}) from {from} to {to}, for other hardware"
         ),
         Harm::EntryLost(role) => format!("{shoots} {loses} {} {}", role.noun, role.name),
         Harm::ProtectionRemoved => format!("{shoots} {loses} protection under `check.protect`"),
@@ -139,7 +139,7 @@ pub(super) fn describe_hazard(
     hazard: &AssessedHazard<'_>,
 ) -> ReportEntry {
     let shoots = hazard.totals().0.into_values().flatten().collect();
-    let text = describe_harm(&hazard.harm, &shoots, usize::MAX);
+    let text = describe_harm(&hazard.harm, &shoots, MAX_NAMED, usize::MAX);
     let mut entry = ReportEntry {
         location: context.location(Some(hazard.place)),
         marker: EntryMarker::Warning,

@@ -23,7 +23,8 @@ impl ChangeReport {
     pub(crate) fn markdown(&self) -> String {
         let icon = match self.status {
             ReportStatus::Passed => "✅",
-            ReportStatus::Risky | ReportStatus::Unknown => "⚠️",
+            ReportStatus::Unknown => "❔",
+            ReportStatus::Risky => "⚠️",
             ReportStatus::Incomplete | ReportStatus::Failed => "❌",
         };
         let mut out = format!("### {icon} {}\n\n**{}**\n", self.command, escape(&self.headline));
@@ -155,6 +156,7 @@ fn format_entry(entry: &ReportEntry, is_table: bool) -> String {
     let icon = match entry.marker {
         EntryMarker::Failure => "❌ ",
         EntryMarker::Warning => "⚠️ ",
+        EntryMarker::Unknown => "❔ ",
         _ => "",
     };
     let mut item = format!("- {icon}{}\n", escape(&entry.line()));

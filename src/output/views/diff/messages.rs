@@ -103,7 +103,7 @@ pub(super) fn describe_missing_shoots(removed: bool, elsewhere: bool, sources: &
 
 /// How to supply the Shoots of a profile. `elsewhere` means that those in the input belong to
 /// another profile with the same name.
-pub(super) fn advise_on_missing_shoots(elsewhere: bool, sources: &Sources) -> &'static str {
+fn advise_on_missing_shoots(elsewhere: bool, sources: &Sources) -> &'static str {
     if elsewhere {
         "pass this profile's Shoots with --with"
     } else if sources.deployment().exports.is_empty() {

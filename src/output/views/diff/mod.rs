@@ -36,19 +36,19 @@ mod timeline;
 mod value_diff;
 
 pub use changes::EditEffects;
-pub(crate) use coverage::{CoverageJson, describe_gaps, shorten_path};
+pub(crate) use coverage::{CoverageJson, describe_gaps, list_gap_wordings, shorten_path};
 pub(crate) use entry::{EntryDetail, ReportEntry};
 pub(crate) use failure_causes::summarize_cause;
 pub(crate) use findings::{FindingJson, ReportFinding, build_annotations};
 pub(crate) use flavors::describe_flavor_effect;
-pub(crate) use hazards::{describe_harms, describe_hazards};
+pub(crate) use hazards::describe_harm;
 pub(crate) use impacts::{describe_entry, describe_stages, entry_noun};
 pub use json::{DiffReport, SCHEMA_VERSION};
 pub use markdown::LIMIT;
 pub(crate) use matrix::{CellChange, ChangeMatrix};
 pub(crate) use merge::merge_entries;
 pub(crate) use messages::format_transition;
-pub(crate) use nodes::{describe_node_counts, list_shoot_names};
+pub(crate) use nodes::{describe_node_counts, describe_totals, list_shoot_names};
 pub use released::{DiffFindings, DiffOutcome, DiffView, json, markdown};
 pub(crate) use releases::describe_release;
 pub(crate) use report::{
@@ -57,8 +57,10 @@ pub(crate) use report::{
 pub(crate) use secrets::redact_values;
 pub(crate) use siblings::collect_distinct;
 pub(crate) use status::{EntryMarker, ReportStatus};
-pub(crate) use summary::{describe_effects, describe_side_effect};
-pub(crate) use timeline::{EventJson, TimelineTable, describe_maintenance, describe_restarts};
+pub(crate) use summary::describe_side_effect;
+pub(crate) use timeline::{
+    EventJson, TimelineTable, describe_restarts, describe_updates, list_release_effects,
+};
 
 /// How much of the report the text format prints.
 #[derive(Clone, Copy, Debug)]

@@ -253,7 +253,11 @@ impl<'a> ReportContext<'a> {
     /// Describes an item that needs no grouping.
     fn entry(self, item: &AssessedItem<'a>) -> Option<ReportEntry> {
         Some(match item.content {
-            ItemContent::Question(question) => self.question_entry(item.category, question),
+            ItemContent::Question(question) => {
+                let mut entry = self.question_entry(item.category, question);
+                entry.add_detail("help", self.assessment.suggest_allowance(item));
+                entry
+            }
             ItemContent::Object(object) => self.object_entry(item.category, object),
             ItemContent::NodeStep(ref step) => {
                 let entry = nodes::describe_step(self, step).entry;
@@ -319,6 +323,7 @@ impl<'a> ReportContext<'a> {
             ItemContent::NodeRisk(risk) => nodes::risk_finding(self, item, risk),
             ItemContent::Question(question) => wrap(Finding {
                 subject: Arc::new(question.subject.clone()),
+                help: self.assessment.suggest_allowance(item),
                 ..Finding::without_rule(
                     "check/unknown",
                     Severity::Error,
@@ -346,6 +351,7 @@ impl<'a> ReportContext<'a> {
             }
             ItemContent::Field(..) => return None,
         };
+        finding.is_gap = item.is_gap();
         if !is_about_repository(&finding.finding) {
             finding.landscape = self.assessment.policy.landscape.map(str::to_owned);
         }

@@ -9,7 +9,7 @@ use super::entry::EntrySubject;
 use super::impacts::{ChangeDescription, describe_cause};
 use super::messages::{name_list, object_title};
 use super::siblings::{CombinedChange, MAX_UNGROUPED, SiblingKey, collect_distinct};
-use super::{EntryDetail, ReportEntry, ReportFinding};
+use super::{EntryDetail, EntryMarker, ReportEntry, ReportFinding};
 use crate::analysis::messages::{format_date, group_by_key, pluralize};
 use crate::base::config::risk::RiskKind;
 use crate::base::finding::Finding;
@@ -128,6 +128,9 @@ fn describe_risks<'a>(
     entry.add_detail("machine types", list_moved_machine_types(object, &effects));
     let pools = unite_pools(risks.iter().map(|risk| risk.pools.as_slice()));
     if pools.is_empty() {
+        if effects.iter().all(|effect| effect.risk.release.is_none()) {
+            entry.marker = EntryMarker::Unknown;
+        }
         let unknown = "unknown; the input has no Shoots for this profile (use --stored)";
         entry.add_detail("affects", Some(unknown.to_owned()));
     } else if !object.is_shoot() {

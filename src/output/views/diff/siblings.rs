@@ -3,8 +3,9 @@
 use std::collections::{BTreeSet, HashMap};
 
 use super::availability::{changes_availability, describe_availability};
-use super::messages::MAX_NAMES;
-use crate::analysis::messages::{group_by_key, join_truncated};
+use super::impacts::entry_noun;
+use super::messages::{MAX_NAMES, value_transition};
+use crate::analysis::messages::{group_by_key, join_truncated, join_with_and, pluralize};
 use crate::base::model::natural::compare_naturally;
 use crate::base::revisions::Revisions;
 use crate::base::sort::StableSort as _;
@@ -16,6 +17,8 @@ use crate::compare::impact::{
 /// Up to this many edits of the same kind are listed individually.
 pub(super) const MAX_UNGROUPED: usize = 3;
 
+const MAX_EXAMPLES: usize = 3;
+
 /// Equal for changes that differ only in the name of their entry.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct SiblingKey<'a> {
@@ -23,6 +26,7 @@ pub(super) struct SiblingKey<'a> {
     list: (ImpactEntryKind, &'a str),
     values: Revisions<Option<&'a ChangeValue>>,
     cause: Option<ImpactCause>,
+    property: Option<&'static str>,
     rejection_scope: Option<RejectionScope>,
     missing: Option<&'static str>,
     is_used: bool,
@@ -43,8 +47,11 @@ impl<'a> SiblingKey<'a> {
             | ImpactKind::Classification => change.before.as_ref(),
             ImpactKind::NoArtifact | ImpactKind::Artifact => None,
             _ if change.is_removed() => None,
+            ImpactKind::Changed if change.property.is_some() => None,
             _ => return None,
         };
+        // Each entry can get its own value.
+        let is_property = change.kind() == ImpactKind::Changed;
         let (list, scope) = match &change.entry {
             Some(entry) => ((entry.list, entry.of), Default::default()),
             None if change.moves().is_empty() => return None,
@@ -57,7 +64,8 @@ impl<'a> SiblingKey<'a> {
         Some(Self {
             kind: change.kind(),
             list,
-            values: Revisions::new(before, change.after.as_ref()),
+            values: Revisions::new(before, change.after.as_ref().filter(|_| !is_property)),
+            property: change.property.filter(|_| is_property),
             cause: change.causes.first().copied(),
             rejection_scope: change.rejection_scope(),
             missing: change.missing().map(|missing| missing.why.code()),
@@ -102,9 +110,33 @@ impl<'a> CombinedChange<'a> {
         {
             *replacements = moves;
         }
-        let summary = changes_availability(&change).then(|| describe_availability(siblings));
+        let summary = if changes_availability(&change) {
+            Some(describe_availability(siblings))
+        } else {
+            describe_property_edits(siblings)
+        };
         Self { change, entries: names.len(), summary }
     }
+}
+
+/// Counts the entries in which one property changes, unless all have the same values.
+fn describe_property_edits(siblings: &[&Change<'_>]) -> Option<String> {
+    let first = siblings[0];
+    let property = first.property.filter(|_| first.kind() == ImpactKind::Changed)?;
+    let is_same =
+        |other: &&Change<'_>| (&other.before, &other.after) == (&first.before, &first.after);
+    if siblings.iter().all(is_same) {
+        return None;
+    }
+    let entries = pluralize(siblings.len(), entry_noun(first.list()?));
+    let examples = siblings.iter().take(MAX_EXAMPLES).filter_map(|change| {
+        Some(format!("{} ({})", change.entry.as_ref()?, value_transition(change)))
+    });
+    let examples = join_with_and(&examples.collect::<Vec<_>>());
+    Some(match siblings.len() {
+        ..=MAX_EXAMPLES => format!("{entries} change `{property}`: {examples}"),
+        _ => format!("{entries} change `{property}`, such as {examples}; --expand lists all"),
+    })
 }
 
 /// Returns the replaced provider images of all siblings, with their index in `images`.

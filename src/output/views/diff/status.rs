@@ -1,14 +1,17 @@
 //! The overall result of a report, its sections, and their signs.
 
 use crate::compare::verdict::{Category, Verdict};
+use crate::output::Color;
 
 /// The overall result, best first. Only `Passed` is shown in green.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum ReportStatus {
     #[default]
     Passed,
-    Risky,
+    /// Nothing was found, but something was not checked.
     Unknown,
+    /// Something was found.
+    Risky,
     /// The result is unknown, and that fails the run.
     Incomplete,
     Failed,
@@ -23,6 +26,15 @@ impl ReportStatus {
             Self::Failed => "✗",
         }
     }
+
+    pub(crate) fn color(self) -> Color {
+        match self {
+            Self::Passed => Color::Green,
+            Self::Unknown => Color::Cyan,
+            Self::Risky => Color::Yellow,
+            Self::Incomplete | Self::Failed => Color::Red,
+        }
+    }
 }
 
 impl From<Verdict> for ReportStatus {
@@ -30,7 +42,7 @@ impl From<Verdict> for ReportStatus {
         match verdict {
             Verdict::Passed(_) => Self::Passed,
             Verdict::Risky => Self::Risky,
-            Verdict::Unknown => Self::Unknown,
+            Verdict::Unchecked | Verdict::Unknown => Self::Unknown,
             Verdict::Incomplete => Self::Incomplete,
             Verdict::Denied | Verdict::Rejected => Self::Failed,
         }

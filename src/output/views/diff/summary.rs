@@ -2,23 +2,30 @@
 
 use std::collections::HashSet;
 
-use super::{describe_gaps, describe_hazards, describe_maintenance, messages, nodes};
+use super::hazards::describe_hazards;
+use super::{
+    describe_gaps, describe_release, describe_updates, list_release_effects, messages, nodes,
+};
 use crate::analysis::messages::{join_with_and, pluralize};
 use crate::base::coverage::CoverageGap;
 use crate::base::model::object::ObjectKind;
 use crate::base::source::Sources;
-use crate::compare::plan::{ChangeState, ChangedObject, NodeTotals};
+use crate::compare::plan::{ChangeState, ChangedObject};
 use crate::compare::verdict::{
     AssessedItem, Assessment, Category, ItemContent, SideEffect, Summary, Verdict,
 };
 use crate::output::findings::format_counts;
+
+const MAX_RELEASE_CLAUSES: usize = 2;
 
 /// Returns the verdict of `diff` as one sentence.
 pub(super) fn format_headline(assessment: &Assessment<'_>) -> String {
     let summary = &assessment.summary;
     let verdict = summary.verdict();
     let label = match verdict {
-        Verdict::Passed(_) | Verdict::Risky => return describe_acceptance(assessment),
+        Verdict::Passed(_) | Verdict::Unchecked | Verdict::Risky => {
+            return describe_acceptance(assessment);
+        }
         Verdict::Unknown | Verdict::Incomplete => "Unknown",
         Verdict::Denied => "Denied",
         Verdict::Rejected => "Rejected",
@@ -53,8 +60,7 @@ fn describe_shoots_at_risk(summary: &Summary) -> Option<String> {
 }
 
 /// Lists what a change that does not fail does to Shoots. Each part continues `the change …`.
-/// `drained` are the nodes to count.
-pub(crate) fn describe_effects(summary: &Summary, drained: &NodeTotals) -> Vec<String> {
+fn describe_effects(summary: &Summary) -> Vec<String> {
     let mut effects = Vec::from_iter(describe_shoots_at_risk(summary));
     if summary.may_harm_others {
         effects.push("may harm Shoots that are not in the input".to_owned());
@@ -64,7 +70,7 @@ pub(crate) fn describe_effects(summary: &Summary, drained: &NodeTotals) -> Vec<S
         effects.push(format!("removes {shoots}"));
     }
     effects.extend(nodes::describe_totals(&summary.nodes));
-    effects.extend(nodes::describe_node_counts(drained));
+    effects.extend(nodes::describe_node_counts(&summary.nodes));
     effects
 }
 
@@ -82,13 +88,14 @@ pub(crate) fn describe_side_effect(effect: SideEffect) -> String {
 fn describe_acceptance(assessment: &Assessment<'_>) -> String {
     let summary = &assessment.summary;
     let objects = &assessment.comparison.diff.objects;
-    let mut effects = describe_effects(summary, &summary.nodes);
+    let mut effects = describe_effects(summary);
     effects.extend(summary.side_effect.map(describe_side_effect));
     if effects.is_empty() && objects.is_empty() && summary.gaps().is_empty() {
         return "No changes".to_owned();
     }
     let hazards = describe_hazards(summary);
-    let label = if effects.is_empty() && hazards.is_empty() { "Accepted" } else { "Risky" };
+    let is_risky = summary.has_findings() && !(effects.is_empty() && hazards.is_empty());
+    let label = if is_risky { "Risky" } else { "Accepted" };
     let mut headline = format!("{label}: the API server would accept this change");
     if summary.needs_order {
         headline += " if you apply the objects in the order below";
@@ -97,14 +104,24 @@ fn describe_acceptance(assessment: &Assessment<'_>) -> String {
         headline += &format!(", but it {}", join_with_and(&effects));
     }
     headline.extend(hazards.iter().map(|clause| format!("; {clause}")));
-    headline.extend(describe_maintenance(&summary.timeline).map(|clause| format!("; {clause}")));
-    let is_scheduled = |item: &&AssessedItem<'_>| matches!(&item.content, ItemContent::Risk(risk) if risk.is_scheduled());
-    let scheduled = assessment.items.iter().filter(is_scheduled).count();
-    let accepted = summary.count(Category::Accepted) - scheduled;
+    for (effect, scope) in list_release_effects(&summary.timeline).take(MAX_RELEASE_CLAUSES) {
+        headline += &format!("; {}", describe_release(effect, scope));
+    }
+    if summary.timeline.releases.0.is_empty() || summary.timeline.has_disturbing_update() {
+        let updates = describe_updates(&summary.timeline);
+        headline.extend(updates.map(|wordings| format!("; {}", wordings[0])));
+    }
+    let is_accepted = |item: &&AssessedItem<'_>| {
+        let is_scheduled = matches!(&item.content, ItemContent::Risk(risk) if risk.is_scheduled());
+        item.category == Category::Accepted && !is_scheduled && !item.is_gap()
+    };
+    let accepted = assessment.items.iter().filter(is_accepted).count();
     if accepted > 0 {
         headline += &format!("; the policy accepts {}", pluralize(accepted, "risk"));
     }
-    for clause in describe_gaps(summary, |gap| gap.kind != CoverageGap::NoShoots) {
+    for clause in
+        describe_gaps(summary, |gap| gap.kind != CoverageGap::NoShoots || !summary.may_harm_others)
+    {
         headline += &format!("; {clause}");
     }
     if let Verdict::Passed(_) = summary.verdict() {

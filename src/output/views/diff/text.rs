@@ -128,9 +128,5 @@ fn write_entry(entry: &ReportEntry, indent: usize, style: TextStyle, out: &mut D
 }
 
 fn status_style(status: ReportStatus) -> TextStyle {
-    TextStyle::new(match status {
-        ReportStatus::Passed => Color::Green,
-        ReportStatus::Risky | ReportStatus::Unknown => Color::Yellow,
-        ReportStatus::Incomplete | ReportStatus::Failed => Color::Red,
-    })
+    TextStyle::new(status.color())
 }

@@ -5,21 +5,21 @@ use std::collections::{BTreeMap, BTreeSet};
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use super::releases::describe_release;
 use crate::analysis::forecast::format_value_changes;
 use crate::analysis::messages::rejections::format_version;
 use crate::analysis::messages::{group_by_key, join_with_and, pluralize};
 use crate::base::model::natural::compare_naturally;
 use crate::base::sort::StableSort as _;
-use crate::compare::impact::{ReleaseEffect, ReleaseEffectKind, name_machine_types};
-use crate::compare::verdict::{EventKind, EventTime, ShootId, ShootNodes, Timeline, TimelineEvent};
+use crate::compare::impact::{ReleaseEffect, ReleaseEffectKind};
+use crate::compare::verdict::{
+    EventKind, EventTime, ReleaseScope, ShootId, ShootNodes, Timeline, TimelineEvent,
+};
 use crate::gardener::nodes::{NodeRange, NodeTiming};
 
 /// With more landscapes than this, one column lists them all.
 const MAX_LANDSCAPE_COLUMNS: usize = 4;
 /// More versions than this are shown as a range.
 const MAX_LISTED_VERSIONS: usize = 2;
-const MAX_RELEASE_CLAUSES: usize = 2;
 
 /// The timeline as text. The last columns count Shoots.
 #[derive(Clone, Debug, Default)]
@@ -198,8 +198,10 @@ fn name_shoots<'s>(shoots: impl IntoIterator<Item = &'s ShootId>) -> String {
     }
 }
 
-/// Returns the most important effects of the released versions, and then the updates.
-pub(crate) fn describe_maintenance(timeline: &Timeline) -> Option<String> {
+/// Lists the effects of the released versions, most important first.
+pub(crate) fn list_release_effects(
+    timeline: &Timeline,
+) -> impl Iterator<Item = (&ReleaseEffect, &ReleaseScope)> {
     let effects = &timeline.releases.0;
     // The clause about the pools that get another flavor stands for their machine types.
     let is_repeated = |effect: &ReleaseEffect| {
@@ -209,32 +211,18 @@ pub(crate) fn describe_maintenance(timeline: &Timeline) -> Option<String> {
                     && other.entry() == effect.entry()
             })
     };
-    let releases =
-        effects.iter().filter(|(effect, _)| !is_repeated(effect)).take(MAX_RELEASE_CLAUSES);
-    let mut clauses = Vec::new();
-    let mut previous = None;
-    for (effect, scope) in releases {
-        let is_same_version = previous.replace(effect.entry()) == Some(effect.entry());
-        clauses.push(if is_same_version && scope.shoots.is_empty() {
-            effect.describe_as("it", &name_machine_types(&scope.machine_types))
-        } else {
-            describe_release(effect, scope)
-        });
-    }
-    if clauses.is_empty() || timeline.events().into_iter().any(TimelineEvent::is_disturbing) {
-        clauses.extend(describe_updates(timeline));
-    }
-    (!clauses.is_empty()).then(|| clauses.join("; "))
+    effects.iter().filter(move |(effect, _)| !is_repeated(effect))
 }
 
-/// Returns what the next window does and, unless that drains nodes, the first later update that
-/// disturbs a Shoot.
-fn describe_updates(timeline: &Timeline) -> Option<String> {
+/// Words what the next window does and, unless that drains nodes, the first later update that
+/// disturbs a Shoot. The most informative wording comes first.
+pub(crate) fn describe_updates(timeline: &Timeline) -> Option<Vec<String>> {
     let mut updates = timeline.events();
     updates.retain(|event| event.update().is_some());
     let later = || updates.iter().filter(|event| event.time != EventTime::NEXT_WINDOW);
     let first = later().find(|event| event.is_disturbing()).or_else(|| later().next());
     let mut clauses = Vec::new();
+    let mut drained = None;
     for time in [Some(EventTime::NEXT_WINDOW), first.map(|event| event.time)] {
         let mut events: Vec<_> =
             updates.iter().copied().filter(|event| Some(event.time) == time).collect();
@@ -256,11 +244,15 @@ fn describe_updates(timeline: &Timeline) -> Option<String> {
             later => describe_time(later),
         };
         clauses.push(format!("{verb} {shoots} {when}"));
-        if let Some(nodes) = describe_drained(ShootNodes::drained_by(&events)) {
-            return Some(format!("maintenance {}, which {nodes}", join_with_and(&clauses)));
+        drained = describe_drained(ShootNodes::drained_by(&events));
+        if drained.is_some() {
+            break;
         }
     }
-    (!clauses.is_empty()).then(|| format!("maintenance {}", join_with_and(&clauses)))
+    let effect = drained.map(|nodes| format!(", which {nodes}")).unwrap_or_default();
+    // Of two updates, only the later one can drain nodes.
+    let wordings = [&join_with_and(&clauses), clauses.last()?];
+    Some(wordings.map(|updates| format!("maintenance {updates}{effect}")).to_vec())
 }
 
 /// Names the Shoots in which kubelet restarts.

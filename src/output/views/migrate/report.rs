@@ -79,7 +79,7 @@ impl MigrationReport {
         let (color, verdict) = match (&self.failure, &review, &self.caveat) {
             (Some(reason), ..) => (Color::Red, format!("✗ Failed: {reason}")),
             (_, Some(review), _) if review.is_unsafe && review.fails => {
-                (Color::Red, format!("✗ {}", review.verdict))
+                (Color::Red, review.verdict.clone())
             }
             (_, Some(review), _) if review.is_unsafe => {
                 (Color::Red, "✗ Failed: the migration causes the problems below".to_owned())
@@ -88,7 +88,7 @@ impl MigrationReport {
                 passed_but("the migrated profile is so large that it needs server-side apply")
             }
             (_, Some(review), _) if review.fails => passed_but(&review.headline),
-            (_, Some(review), _) => (Color::Yellow, format!("! {}", review.verdict)),
+            (_, Some(review), _) => (review.status.color(), review.verdict.clone()),
             (.., Some(caveat)) => passed_but(caveat),
             _ if self.quiet => return out,
             _ => (Color::Green, format!("✓ Passed: {}", self.success)),

@@ -398,7 +398,7 @@ fn an_edit_to_a_library_has_to_reach_every_archive() {
     let dir = repository_with_library();
     commit(&dir);
     replace_in(&dir, "helpers/templates/_pool.tpl", "1", "2");
-    assert_report(&dir, &[], "!", "Helm installs the archive lib/charts/helpers-2.0.0.tgz");
+    assert_report(&dir, &[], "?", "Helm installs the archive lib/charts/helpers-2.0.0.tgz");
     assert!(build_library(&dir));
     assert_report(&dir, &[], "✗", "Helm installs the archive app/charts/shoot-1.0.0.tgz");
     assert!(build(&dir));
@@ -431,7 +431,7 @@ fn a_packaged_schema_is_enforced_or_named() {
             "✗",
             "specifications of the schema",
         ),
-        (r#""$ref": "other.json""#, "!", "were not validated against app/charts/shoot-1.0.0.tgz"),
+        (r#""$ref": "other.json""#, "?", "were not validated against app/charts/shoot-1.0.0.tgz"),
     ] {
         let dir = repository("1.0.0");
         dir.write("lib/values.schema.json", format!("{{{header}, {limit}}}"));

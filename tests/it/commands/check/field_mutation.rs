@@ -85,7 +85,7 @@ fn each_field_of_a_wrapper_is_a_change_to_review() {
         for (line, mutated) in lines.filter_map(|line| Some((line, mutate(line)?))) {
             let report = check(&old, &fill(&wrapper.replacen(line, &mutated, 1)));
             assert!(
-                report.starts_with('!') && report.contains("whose effect on the Gardener objects"),
+                report.starts_with('?') && report.contains("whose effect on the Gardener objects"),
                 "{mutated}: {report}"
             );
         }

@@ -42,7 +42,7 @@ fn assert_caveat(dir: &Dir, expected: &str) {
     let ran = dir.run(&["check", "--base", "main"]);
     assert_eq!(ran.exit.code(), 0, "{}{}", ran.stdout, ran.stderr);
     let words = ran.stdout.split_whitespace().collect::<Vec<_>>().join(" ");
-    assert!(words.starts_with('!') && words.contains(expected), "{}", ran.stdout);
+    assert!(words.starts_with('?') && words.contains(expected), "{}", ran.stdout);
 }
 
 #[test]

@@ -93,7 +93,7 @@ fn a_submodule_at_another_commit_is_reported() {
     git(&dir, &["add", "team"]);
     assert_report(&dir, &[], "✗", "shoot/bad-node-count");
     git(&dir, &["-C", "team", "checkout", "-q", "HEAD^"]);
-    assert_report(&dir, &[], "! Passed, but the submodule in team is not at its recorded", "");
+    assert_report(&dir, &[], "? Passed, but the submodule in team is not at its recorded", "");
 }
 
 #[test]
@@ -111,7 +111,7 @@ fn the_removal_of_an_unavailable_submodule_stops_nothing() {
     let dir = landscape_with_submodule();
     commit(&dir);
     git(&dir, &["rm", "-q", "team"]);
-    assert_report(&dir, &[], "!", "team was skipped");
+    assert_report(&dir, &[], "?", "team was skipped");
 }
 
 #[test]
@@ -129,7 +129,7 @@ fn a_locked_file_matters_only_if_it_may_leave_its_secret() {
         replace_in(&dir, "shoot.yaml", "maximum: 2", "maximum: 3");
         assert_report(&dir, &[], "", expected);
         dir.write("key", "\0GITCRYPT\0b");
-        assert_report(&dir, &[], if extra.is_empty() { "!" } else { "✗" }, "git-crypt");
+        assert_report(&dir, &[], if extra.is_empty() { "?" } else { "✗" }, "git-crypt");
     }
 }
 

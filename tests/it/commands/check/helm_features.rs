@@ -39,8 +39,8 @@ fn a_value_from_the_cluster_is_named_and_keeps_its_live_value() {
         ("{{ ternary `` `1.32.9` .Release.IsUpgrade }} ", "`.Release.IsUpgrade`"),
     ] {
         let dir = resize("1.32.9", version);
-        assert_report(&dir, &[], "! Passed", name);
-        assert_report(&dir, &STORED, "! Passed", name);
+        assert_report(&dir, &[], "? Passed", name);
+        assert_report(&dir, &STORED, "? Passed", name);
         assert_eq!(dir.run(&["lint", "--stored", "live.yaml"]).exit.code(), 0);
         replace_in(&dir, TEMPLATE, "minimum: 1", "minimum: 4");
         assert_report(&dir, &STORED, "✗", "rule: shoot/bad-node-count");
@@ -58,7 +58,7 @@ fn a_condition_that_hides_a_whole_shoot_is_named() {
     dir.write(TEMPLATE, template + "{{ end }}\n");
     commit(&dir);
     replace_in(&dir, TEMPLATE, "maximum: 3", "maximum: 4");
-    assert_report(&dir, &[], "! Passed", "`.Release.IsUpgrade`");
+    assert_report(&dir, &[], "? Passed", "`.Release.IsUpgrade`");
 }
 
 #[test]
@@ -77,7 +77,7 @@ fn a_value_that_only_a_lookup_supplies_is_unknown() {
     let dir =
         resize("region: eu-west-1", "region: {{ lookup `v1` `Secret` `a` `b` | dig `r` `` }}");
     assert_report(&dir, &[], "✗ Failed: the result is unknown", "may depend on `lookup`");
-    assert_report(&dir, &STORED, "! Passed", "`lookup`");
+    assert_report(&dir, &STORED, "? Passed", "`lookup`");
 }
 
 #[test]
@@ -85,7 +85,12 @@ fn a_value_that_only_a_lookup_supplies_is_unknown() {
 fn a_hook_is_named_when_it_changes() {
     let dir = resize("name: web", "name: web\n  annotations: {helm.sh/hook: post-install}");
     assert_report(&dir, &[], "! Passed", "Helm hook");
-    assert_report(&dir, &STORED, "✗ Failed: the result is unknown", "may not send this update");
+    assert_report(
+        &dir,
+        &STORED,
+        "✗ Failed: unknown: for Shoot garden-shop/web",
+        "may not send this update",
+    );
     commit(&dir);
     replace_in(&dir, "chart/Chart.yaml", "1.0.0", "1.0.1");
     assert_report(&dir, &[], "✓", "");

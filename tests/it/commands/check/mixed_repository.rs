@@ -14,7 +14,7 @@ const ROLLOUT: &str = "apiVersion: argoproj.io/v1alpha1\nkind: Rollout\n\
 const FILES: &[(&str, &str, &str, &str)] = &[
     ("renovate.json", r#"{"extends": [], "labels": ["one"], "timezone": "UTC"}"#, "✓", "✓"),
     ("package.json", r#"{"name": "one", "version": "1.0.0", "private": true}"#, "✓", "✓"),
-    ("site/package.json", r#"{"name": "one", "version": "1.0.0"}"#, "!", "!"),
+    ("site/package.json", r#"{"name": "one", "version": "1.0.0"}"#, "?", "?"),
     (".github/workflows/ci.yaml", "{name: one, on: push, jobs: {}}", "✓", "✓"),
     (
         ".github/ISSUE_TEMPLATE/bug.yml",
@@ -22,14 +22,14 @@ const FILES: &[(&str, &str, &str, &str)] = &[
         "✓",
         "✓",
     ),
-    (".github/labeler.yml", "labels: {docs: one}", "!", "!"),
+    (".github/labeler.yml", "labels: {docs: one}", "?", "?"),
     ("mkdocs.yml", "{site_name: one, nav: []}", "✓", "✓"),
     ("docs/clusters.md", "# Cluster one", "✓", "✓"),
-    ("apps/shop/values.yaml", "{name: shop, replicas: 2, image: {tag: one}}", "!", "✓"),
-    ("apps/cart/values.yaml", "{name: cart, replicas: 2, labels: {tier: one}}", "!", "!"),
+    ("apps/shop/values.yaml", "{name: shop, replicas: 2, image: {tag: one}}", "?", "✓"),
+    ("apps/cart/values.yaml", "{name: cart, replicas: 2, labels: {tier: one}}", "?", "?"),
     ("charts/api/values.yaml", "tag: one", "✓", "✓"),
     ("charts/shoot/ci/small-values.yaml", "name: one", "✓", "✓"),
-    ("charts/shoot/tests/values.yaml", "name: one", "!", "!"),
+    ("charts/shoot/tests/values.yaml", "name: one", "?", "?"),
     // These are values of the Shoot chart that no landscape lists.
     ("landscapes/dev/values.yaml", "name: one", "✗", "✗"),
     ("landscapes/dev/garden.yaml", "{labels: {tier: one}, owner: shop}", "✗", "✗"),

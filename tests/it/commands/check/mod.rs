@@ -7,6 +7,7 @@ mod confinement;
 mod copies;
 mod edits;
 mod field_mutation;
+mod first_lines;
 mod flux;
 mod flux_builds;
 mod flux_instance;

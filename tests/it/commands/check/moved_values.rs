@@ -35,5 +35,5 @@ fn a_misspelled_key_is_unused_although_the_object_changes() {
         report.contains("the new key in line 1 of chart/values.yaml (`taem`) changes no"),
         "{report}"
     );
-    assert!(report.starts_with('!') && report.contains("shop → none"), "{report}");
+    assert!(report.starts_with('?') && report.contains("shop → none"), "{report}");
 }

@@ -198,6 +198,8 @@ pub(super) fn mutate(line: &str) -> Option<String> {
 pub(super) struct Report {
     pub text: String,
     pub is_green: bool,
+    /// The first character of the report. `✗` also stands for a check that could not run.
+    pub mark: char,
     has_unrendered_edit: bool,
 }
 
@@ -208,7 +210,15 @@ pub(super) fn check(dir: &Dir, input: &[&str]) -> Report {
     let ran = dir.run(&[&["check", "--expand", "-f", "human", "-f", &json], input].concat());
     let json = fs::read_to_string(file).unwrap_or_default();
     let report: Value = serde_json::from_str(&json).unwrap_or_default();
+    let mark = ran.stdout.chars().next().unwrap_or('✗');
+    let attention = match mark {
+        '!' => json!("finding"),
+        '?' => json!("gap"),
+        _ => Value::Null,
+    };
+    assert_eq!(report["attention"], attention, "{}", ran.stdout);
     Report {
+        mark,
         is_green: ran.exit.code() == 0 && report["coverage"]["complete"] == true,
         has_unrendered_edit: json.contains("input/unrendered-edit"),
         text: ran.stdout + &ran.stderr,
@@ -218,7 +228,10 @@ pub(super) fn check(dir: &Dir, input: &[&str]) -> Report {
 /// Returns what is wrong with the report of a change.
 fn find_mistake(old: &Fields, new: Option<&Fields>, report: &Report) -> Option<String> {
     let Some(new) = new.filter(|new| *new != old) else {
-        return report.is_green.then(|| "no object changes, but the verdict is green".to_owned());
+        // Nothing happens to a Shoot, so only an edit that is not applied is a finding.
+        let expected = if report.text.contains("check/not-applied") { '!' } else { '?' };
+        let is_right = !report.is_green && [expected, '✗'].contains(&report.mark);
+        return (!is_right).then(|| format!("no object changes, but the mark is not {expected}"));
     };
     if report.has_unrendered_edit {
         return Some("an object changes, but the edit is called unrendered".to_owned());

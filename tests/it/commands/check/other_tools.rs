@@ -148,7 +148,7 @@ fn rendered_output_in_another_form_gets_no_tick() {
     let dir = Dir::with(&[("old/profile.yaml", &profile), ("new/profile.yaml", &profile)]);
     let check = || dir.run(&["check", "--rendered", "old", "new"]);
     dir.write("new/web.yaml.gz", [0x1f, 0x8b, 8, 0]);
-    assert!(check().stdout.starts_with("! Passed, but new/web.yaml.gz could not be"));
+    assert!(check().stdout.starts_with("? Passed, but new/web.yaml.gz could not be"));
     let text = format!("\u{feff}{}", shoot("1.99.0"));
     dir.write("new/web.out", text.encode_utf16().flat_map(u16::to_le_bytes).collect::<Vec<_>>());
     assert_eq!(check().exit.code(), 1);

@@ -3,7 +3,7 @@
 use crate::common::Dir;
 
 const ROUTINE: &str = "✓ Passed";
-const UNANALYZED: &str = "! Passed, but the effect of";
+const UNANALYZED: &str = "? Passed, but the effect of";
 
 /// A profile with the regions `eu` and `us`, and a Shoot on the machine type `small` in `eu`.
 #[derive(Clone, Copy)]
@@ -277,8 +277,7 @@ fn only_a_removal_needs_the_shoots() {
     let removal = IRONCORE_METAL.check("", LARGE, "");
     assert_eq!(
         removal,
-        "! Passed, partly checked: spec.providerConfig.machineTypes[large] is removed; not all Shoots of \
-         CloudProfile demo could be checked"
+        "? Passed, but no Shoots were given: spec.providerConfig.machineTypes[large] is removed"
     );
     let addition = OPENSTACK.check("", "{name: spare}", "{name: spare}, {name: new}");
     assert!(addition.starts_with(ROUTINE), "{addition}");

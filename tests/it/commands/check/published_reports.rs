@@ -50,7 +50,7 @@ fn saved_reports_do_not_affect_the_next_verdict() {
     }
     assert_eq!(dir.run(&["check"]).stdout, expected);
     dir.write("deploy", "sed s/3/4/ shoot.yaml | kubectl apply -f -");
-    assert_report(&dir, &[], "!", "deploy");
+    assert_report(&dir, &[], "?", "deploy");
 }
 
 #[test]

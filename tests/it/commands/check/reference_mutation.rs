@@ -46,7 +46,7 @@ fn is_correct(old: &Objects, new: Option<&Objects>, report: &Report) -> bool {
     if name == UNUSED {
         report.is_green
     } else if new.contains_key(name) {
-        report.text.starts_with('!') && is_named && !shows_secret
+        report.mark == '?' && is_named && !shows_secret
     } else {
         report.text.starts_with('✗') && is_named && report.text.contains("check/deleted-in-use")
     }

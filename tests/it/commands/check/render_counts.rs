@@ -85,7 +85,7 @@ fn an_overridden_edit_is_not_confirmed_by_equal_values() {
     let dir = edited_overlays();
     dir.write("live/a.yaml", set_label("a", "old") + &set_label("c", "same"));
     let (report, _) = check(&dir);
-    assert!(report.starts_with('!'), "{report}");
+    assert!(report.starts_with('?'), "{report}");
     assert!(report.contains("the edit to lines 4-6 of live/a.yaml"), "{report}");
 }
 

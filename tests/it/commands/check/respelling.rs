@@ -282,10 +282,17 @@ fn list_changes(files: &Files) -> Vec<(String, Files)> {
     changes
 }
 
+/// Whether a change edits a line that the sample marks as feeding no Gardener object.
+fn is_harmless(old: &Files, new: &Files) -> bool {
+    let count = |files: &Files| files.values().flat_map(|text| text.matches("# harmless")).count();
+    count(new) < count(old)
+}
+
 fn check_spellings((layout, deployments): (&str, &[Deployment])) {
     let files = read_sample(layout);
     let changes = list_changes(&files);
     let plain = Repository::new(files.clone(), deployments);
+    let original = render_fields(&plain.dir, &plain.deployments);
     let mut expected = BTreeMap::new();
     let mut mistakes = Vec::new();
     let mut count = 0;
@@ -310,7 +317,12 @@ fn check_spellings((layout, deployments): (&str, &[Deployment])) {
             let (respelled_objects, respelled) = repository.try_change(&respell(changed));
             let title = format!("{layout}, {}, {title}", spelling.name);
             assert_eq!(respelled_objects, *objects, "{title}");
-            if respelled.chars().next() != report.chars().next() {
+            // An edit that changes no object was not seen, and is a gap rather than a finding.
+            let is_unseen =
+                index > 0 && *objects == original && !report.contains("check/not-applied");
+            if respelled.chars().next() != report.chars().next()
+                || is_unseen && !respelled.starts_with(['?', '✗']) && !is_harmless(&files, changed)
+            {
                 mistakes.push(format!("{title}\n{report}\nbecomes\n{respelled}"));
             }
             count += 1;

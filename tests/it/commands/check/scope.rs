@@ -13,13 +13,13 @@ fn changes_in_other_landscapes_are_named() {
     assert_report(
         &dir,
         &["--landscape=dev"],
-        "! Passed, but the changes in live were not checked",
+        "? Passed, but the changes in live were not checked",
         "",
     );
     replace_in(&dir, "dev/p.yaml", "1.34.1", "latest");
     dir.write("copy.txt", fixture("profile.yaml"));
     let rendered = "--landscape=live --rendered live=profile.yaml live=copy.txt --rendered dev=profile.yaml dev=dev/p.yaml";
-    assert_report(&dir, &rendered.split(' ').collect::<Vec<_>>(), "!", "the changes in dev were");
+    assert_report(&dir, &rendered.split(' ').collect::<Vec<_>>(), "?", "the changes in dev were");
 }
 
 #[test]

@@ -43,7 +43,8 @@ fn assert_no_edit_is_missed(layout: &str) {
             effective += usize::from(is_effective);
             let report = check(&dir, &BRANCH);
             let is_analyzed = is_effective && report.text.contains("; 1 changed since");
-            assert!(is_analyzed || !report.is_green, "{name}: {mutated}\n{}", report.text);
+            let is_gap = !report.is_green && ['?', '✗'].contains(&report.mark);
+            assert!(is_analyzed || is_gap, "{name}: {mutated}\n{}", report.text);
             assert!(report.text.contains(name), "{name}: {mutated}\n{}", report.text);
         }
         assert!(effective > 0, "no edit to {name} changes the output");

@@ -28,9 +28,9 @@ fn repository(path: &str, text: &str) -> Dir {
 fn only_an_edit_that_can_reach_the_chart_rules_out_a_tick() {
     for (path, text, verdict) in [
         ("clusters/api.yaml", "{version: 1.32.4, team: shop}", "✗"),
-        ("envs/api.values", "maximum: 4", "!"),
-        ("envs/api.yaml.gotmpl", "maximum: 4", "!"),
-        ("backup/job.yaml", "{maximum: 4, retention: 7}", "!"),
+        ("envs/api.values", "maximum: 4", "?"),
+        ("envs/api.yaml.gotmpl", "maximum: 4", "?"),
+        ("backup/job.yaml", "{maximum: 4, retention: 7}", "?"),
         ("envs/api.yaml", "maximum: 4", "✗"),
         ("envs/api.json", r#"{"maximum": 4}"#, "✗"),
         ("backup/job.yaml", "{maximum: 7, retention: 4}", "✓"),
@@ -59,9 +59,9 @@ fn a_chart_that_cannot_be_rendered_fails_nothing_unless_it_may_have_a_shoot() {
         ("apiVersion: dns.gardener.cloud/v1alpha1\nkind: DNSEntry", "✓"),
         ("apiVersion: argoproj.io/v1alpha1\nkind: Rollout", "✓"),
         ("kind: Alert\napiVersion: notification.toolkit.fluxcd.io/v1beta3", "✓"),
-        ("apiVersion: argoproj.io/v1alpha1\nkind: {{ .Values.kind }}", "!"),
-        ("apiVersion: helm.toolkit.fluxcd.io/v2\nkind: HelmRelease", "!"),
-        ("kinds: [core.gardener.cloud/v1beta1/Shoot]", "!"),
+        ("apiVersion: argoproj.io/v1alpha1\nkind: {{ .Values.kind }}", "?"),
+        ("apiVersion: helm.toolkit.fluxcd.io/v2\nkind: HelmRelease", "?"),
+        ("kinds: [core.gardener.cloud/v1beta1/Shoot]", "?"),
         ("apiVersion: core.gardener.cloud/v1beta1\nkind: Shoot", "✗"),
     ] {
         let dir = repository("app/Chart.yaml", "{apiVersion: v2, name: app, version: 1.0.0}");

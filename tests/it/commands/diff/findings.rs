@@ -78,7 +78,7 @@ fn a_child_with_a_missing_parent_is_not_reported_as_accepted() {
     let new = CHILD.replace("4152.2.3", "4152.2.4");
     let findings = json(CHILD, &new, &[]);
     assert_eq!(findings["unchecked"][0]["rule"], "namespaced/unknown-parent", "{findings:#}");
-    assert!(diff(CHILD, &new, &[], &["-f", "markdown"]).stdout.starts_with("### ⚠️"));
+    assert!(diff(CHILD, &new, &[], &["-f", "markdown"]).stdout.starts_with("### ❔"));
     assert!(
         json(CHILD, &new, &[("profile.yaml", PROFILE)])["unchecked"].as_array().unwrap().is_empty()
     );

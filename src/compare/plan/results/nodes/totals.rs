@@ -50,13 +50,16 @@ pub(crate) struct ScheduledShoot {
 
 impl NodeTotals {
     pub(crate) fn is_disruptive(&self) -> bool {
-        let ranges = [self.replaced, self.updated_in_place, self.removed];
-        ranges.iter().any(|range| range.maximum > 0)
-            || self.unknown_pools > 0
+        self.drains()
             || !self.removed_pools.is_empty()
             || !self.tainted.is_empty()
             || !self.hibernated.is_empty()
             || !self.scheduled.is_empty()
+    }
+
+    /// Whether nodes are known to be replaced, updated in place or removed.
+    pub(crate) fn drains(&self) -> bool {
+        [self.replaced, self.updated_in_place, self.removed].iter().any(|range| range.maximum > 0)
     }
 
     pub(crate) fn add_hibernation(&mut self, planned: PlannedHibernation<'_>) {

@@ -37,12 +37,14 @@ impl ManifestLoader<'_> {
         }
         let chart = self.cache.installed_charts.entry((tree.label.clone(), job.target.clone()));
         let chart = Rc::clone(chart.or_insert_with(|| Chart::read(tree, &job.target, None)));
-        let state = self
+        let states = self
             .renderer()
-            .and_then(|renderer| find_release_state(job, &chart.files, output, tree, renderer));
+            .map(|renderer| find_release_state(job, &chart.files, output, tree, renderer))
+            .unwrap_or_default();
         for manifest in manifests {
             let text = self.sources.get(manifest.file).text();
-            if let Some(found) = find_hook(job, text).or_else(|| state.clone())
+            let state = states.iter().find(|state| state.reaches(text));
+            if let Some(found) = find_hook(job, text).or_else(|| Some(state?.found.clone()))
                 && contains_gardener_objects(text)
             {
                 self.set_helm_feature(manifest.file, found);
@@ -78,7 +80,7 @@ impl ManifestLoader<'_> {
                     let kept_fields = self.list_kept_fields(file);
                     self.set_helm_feature(file, HelmFeatureUse { kept_fields, ..(*found).clone() });
                     (
-                        change.is_some() || self.has_changed_origin(file),
+                        change.is_some() || self.has_changed_origin(file, &found),
                         format!("uses `{name}`, which cpcap cannot evaluate. It assumed that {kept} keep their live values"),
                         "compare the result with `helm upgrade --dry-run=server`",
                     )
@@ -91,12 +93,12 @@ impl ManifestLoader<'_> {
         }
     }
 
-    fn has_changed_origin(&self, file: FileId) -> bool {
+    fn has_changed_origin(&self, file: FileId, feature: &HelmFeatureUse) -> bool {
         let origins = self.sources.get(file).rendered_from().into_iter().flatten();
         let paths = origins.map(|origin| Path::new(self.sources.get(*origin).path()));
-        paths
-            .filter_map(|path| self.head.relative_path(path))
-            .any(|path| self.has_changed_data(&path))
+        paths.filter_map(|path| self.head.relative_path(path)).any(|path| {
+            self.has_changed_data(&path) && !feature.unrelated_templates.contains(&path)
+        })
     }
 
     /// Lists the fields of a Shoot that the template may take from the live object.
@@ -127,7 +129,13 @@ fn find_hook(job: &RenderJob, text: &str) -> Option<HelmFeatureUse> {
         .and_then(|source| join_path(&job.target, source.split_once('/')?.1));
     let input = job.inputs.iter().find(|input| Some(&input.destination) == template.as_ref());
     let file = input.map_or(&job.entry_file, |input| &input.path).clone();
-    Some(HelmFeatureUse { feature: HelmFeature::Hook, file, line: 1, kept_fields: Vec::new() })
+    Some(HelmFeatureUse {
+        feature: HelmFeature::Hook,
+        file,
+        line: 1,
+        kept_fields: Vec::new(),
+        unrelated_templates: Vec::new(),
+    })
 }
 
 /// Adds the JSON pointers of the scalars in `new` that `old` has too.

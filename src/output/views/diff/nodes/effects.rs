@@ -13,7 +13,7 @@ use crate::output::views::diff::siblings::collect_distinct;
 const MAX_NAMED_SHOOTS: usize = 3;
 
 /// The clauses for the headline, such as `hibernates garden-shop/web`, most important first.
-pub(in crate::output::views::diff) fn describe_totals(totals: &NodeTotals) -> Vec<String> {
+pub(crate) fn describe_totals(totals: &NodeTotals) -> Vec<String> {
     let mut clauses = describe_hibernations(totals);
     clauses.extend(describe_removed_pools(&totals.removed_pools));
     if !totals.tainted.is_empty() {

@@ -22,11 +22,10 @@ use crate::compare::verdict::{AssessedItem, AssessedNodeRisk, Category, EditKey}
 use crate::gardener::nodes::{CauseKind, NodeAction, NodeCause};
 
 use causes::describe_cause;
-pub(super) use effects::describe_totals;
 use effects::{
     describe_action, describe_resize, describe_shortfall, describe_timing, shoot_heading,
 };
-pub(crate) use effects::{describe_node_counts, list_shoot_names};
+pub(crate) use effects::{describe_node_counts, describe_totals, list_shoot_names};
 pub(super) use json::{JsonPoolPlan, pool_plans};
 pub(super) use risks::{describe_risk, summarize_cause};
 

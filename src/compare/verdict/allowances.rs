@@ -1,0 +1,127 @@
+//! The settings that declare an input as missing on purpose, and the advice that names them.
+
+use std::collections::HashSet;
+
+use super::{AssessedItem, Assessment, Category, ExitPolicy, ItemContent};
+use crate::analysis::messages::capitalize;
+use crate::base::config::file::NAME;
+use crate::base::coverage::CoverageGap;
+use crate::base::reported::Reported;
+use crate::base::source::Sources;
+use crate::compare::plan::{ChangeState, OpenReason, read_purpose};
+use crate::linter::rules::shoot::blocked_update;
+use crate::linter::rules::yaml::unrendered_template;
+use crate::linter::rules::{self, RuleRole};
+
+/// A value of `check.allow-missing`.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum MissingInput {
+    Profiles,
+    Shoots,
+    Templates,
+}
+
+impl Assessment<'_> {
+    /// Whether an unknown is due to something that `check.allow-missing` names.
+    pub(super) fn allows_missing(
+        &self,
+        gap: Option<CoverageGap>,
+        content: &ItemContent<'_>,
+    ) -> bool {
+        let allowed = self.policy.policy.allow_missing;
+        self.list_missing_inputs(gap, content).any(|input| match input {
+            MissingInput::Profiles => allowed.profiles,
+            MissingInput::Shoots => allowed.shoots,
+            MissingInput::Templates => allowed.templates,
+        })
+    }
+
+    /// Lists the values of `check.allow-missing` of which any accepts an unknown.
+    fn list_missing_inputs(
+        &self,
+        gap: Option<CoverageGap>,
+        content: &ItemContent<'_>,
+    ) -> impl Iterator<Item = MissingInput> {
+        let objects = match (content, gap) {
+            (ItemContent::Finding(_), Some(CoverageGap::MissingProfile)) => {
+                Some(MissingInput::Profiles)
+            }
+            (ItemContent::Finding(_), Some(CoverageGap::PartialFleet)) => {
+                Some(MissingInput::Shoots)
+            }
+            (ItemContent::Question(question), _) => match question.why {
+                OpenReason::MissingProfiles(_) => Some(MissingInput::Profiles),
+                OpenReason::NoShoots { removed: false, .. } => Some(MissingInput::Shoots),
+                _ => None,
+            },
+            _ => None,
+        };
+        let is_template = matches!(content, ItemContent::Finding(finding)
+            if self.template_gaps.contains(&finding.place.file)
+                || finding.rule == unrendered_template::RULE.name);
+        let is_gate = matches!(self.exit, ExitPolicy::Gate);
+        let inputs = objects.into_iter().chain(is_template.then_some(MissingInput::Templates));
+        inputs.filter(move |_| is_gate)
+    }
+
+    /// Names the setting with which a failing unknown passes.
+    pub(crate) fn suggest_allowance(&self, item: &AssessedItem<'_>) -> Option<String> {
+        // With an export or a similar name, something else is more likely to be wrong.
+        let has_export =
+            self.comparison.coverage.as_ref().is_some_and(|counts| !counts.exports.is_empty());
+        let has_candidate =
+            matches!(&item.content, ItemContent::Finding(finding) if !finding.related.is_empty());
+        if !item.fails || item.category != Category::Unknown || has_export || has_candidate {
+            return None;
+        }
+        let (objects, value) = match self.list_missing_inputs(item.gap, &item.content).next()? {
+            MissingInput::Profiles => ("profiles", "profiles"),
+            MissingInput::Shoots => ("Shoots", "shoots"),
+            // The help of a template names its setting.
+            MissingInput::Templates => return None,
+        };
+        Some(format!(
+            "to pass without the {objects}, set `allow-missing: [{value}]` under `check` in {NAME}"
+        ))
+    }
+
+    /// Adds the errors of the API server. Some apply only to a Shoot that exists, which one that
+    /// is not known to run may never do.
+    pub(super) fn add_rejections(&mut self, sources: &Sources) {
+        let mut errors = self.comparison.rejections.clone();
+        let is_update_error = |error: &Reported| {
+            rules::role(error.rule) == Some(RuleRole::Update)
+                && error.rule != blocked_update::RULE.name
+        };
+        if matches!(self.exit, ExitPolicy::Gate) && sources.deployment().exports.is_empty() {
+            let edited = self.comparison.objects().filter(|object| {
+                object.is_shoot()
+                    && object.state == ChangeState::Changed
+                    && ["evaluation", "testing"].contains(&read_purpose(object.item))
+            });
+            let mut shoots: HashSet<_> = edited.map(|shoot| shoot.item.subject_id()).collect();
+            for error in errors.iter().filter(|error| !is_update_error(error)) {
+                shoots.remove(&error.subject_id());
+            }
+            let help = format!(
+                "if this Shoot is created anew for every run, list its file or chart under \
+                 `check.create-only` in {NAME}"
+            );
+            for error in &mut errors {
+                // Once for each Shoot is enough.
+                if shoots.remove(&error.subject_id()) {
+                    add_help(error, &help);
+                }
+            }
+        }
+        self.add_findings(Category::Error, errors);
+    }
+}
+
+pub(super) fn add_help(finding: &mut Reported, advice: &str) {
+    finding.help = Some(match finding.help.take() {
+        Some(help) if help.ends_with('?') => format!("{help} {}", capitalize(advice)),
+        Some(help) => format!("{help}. {}", capitalize(advice)),
+        None => advice.to_owned(),
+    });
+}

@@ -1,0 +1,89 @@
+//! The clauses of the first line that say what was not checked.
+
+use std::collections::HashSet;
+
+use super::CheckOutcome;
+use super::clause::{Clauses, Topic};
+use super::profile_edits::describe_removal;
+use super::routine_clauses::{describe_profile_edits, describe_shoot_edits};
+use super::shoot_edits::{describe_neighbors, describe_reviews};
+use super::wording::Wordings;
+use crate::base::coverage::CoverageGap;
+use crate::compare::verdict::{RecordedGap, ShootEdit, Summary};
+use crate::output::views::diff::list_gap_wordings;
+
+/// Adds one clause for each kind of gap, and for each edit to review.
+pub(super) fn add_gaps(outcome: CheckOutcome<'_>, clauses: &mut Clauses) {
+    let summary = outcome.summary;
+    let shoots = &summary.shoots;
+    clauses.add(Topic::Review, describe_neighbors(&shoots.neighbors));
+    clauses.add(Topic::Review, describe_reviews(&shoots.for_review, &shoots.draining));
+    let gaps = select_gaps(summary);
+    for gaps in gaps.chunk_by(|first, second| first.kind == second.kind) {
+        let mut wordings = name_unchecked_edit(outcome, gaps).unwrap_or_default();
+        for text in list_gap_wordings(gaps) {
+            wordings = wordings.or(text);
+        }
+        clauses.add(select_topic(gaps[0].kind), [wordings]);
+    }
+}
+
+fn select_topic(kind: CoverageGap) -> Topic {
+    match kind {
+        CoverageGap::ChangedPolicy => Topic::Policy,
+        _ if kind.is_finding() => Topic::Deployment,
+        CoverageGap::UnrenderedEdit
+        | CoverageGap::UnreadFile
+        | CoverageGap::UnreadDocument
+        | CoverageGap::UntracedEdit => Topic::UnseenEdit,
+        _ => Topic::Gap,
+    }
+}
+
+/// Leaves out the gaps that another clause states.
+fn select_gaps(summary: &Summary) -> Vec<&RecordedGap> {
+    let mut reviewed: HashSet<_> =
+        summary.shoots.neighbors.iter().map(|neighbor| &neighbor.gap).collect();
+    for edit in summary.shoots.for_review.iter().flat_map(|shoot| &shoot.edits) {
+        if let ShootEdit::Field { path, .. } = edit {
+            reviewed.insert(path);
+        }
+    }
+    let unused = summary.gaps().iter().filter(|gap| gap.kind == CoverageGap::NoShoots);
+    let without_shoots: HashSet<_> = unused.map(|gap| &gap.subject).collect();
+    let is_stated = |gap: &RecordedGap| match gap.kind {
+        CoverageGap::PartialFleet => without_shoots.contains(&gap.subject),
+        CoverageGap::UnanalyzedField => reviewed.contains(&gap.subject),
+        _ => false,
+    };
+    summary.gaps().iter().filter(|gap| !is_stated(gap)).collect()
+}
+
+/// Words a gap together with the edit that it leaves unchecked. `gaps` are of one kind.
+fn name_unchecked_edit(outcome: CheckOutcome<'_>, gaps: &[&RecordedGap]) -> Option<Wordings> {
+    let summary = outcome.summary;
+    let profile_edit = || describe_profile_edits(outcome).into_iter().next();
+    let shoot_edit = || {
+        let subjects: HashSet<&str> = gaps.iter().map(|gap| gap.subject.as_str()).collect();
+        let mut shoots = summary.shoots.routine.clone();
+        shoots.retain(|shoot| subjects.contains(format!("Shoot {}", shoot.id.name).as_str()));
+        describe_shoot_edits(summary, &shoots).into_iter().next()
+    };
+    let (gap, edit) = match gaps[0].kind {
+        CoverageGap::MissingProfile => ("the profile is missing", shoot_edit()),
+        CoverageGap::Placeholder => ("placeholders were not checked", shoot_edit()),
+        CoverageGap::NoShoots if summary.lacks_shoots => {
+            let risk = || outcome.failures.most_important_potential();
+            let edit = describe_removal(&summary.profiles)
+                .or_else(|| risk().map(|(_, scope)| scope.cause.clone().into()))
+                .or_else(profile_edit);
+            ("no Shoots were given", edit)
+        }
+        CoverageGap::PartialFleet if summary.lacks_shoots => {
+            ("no Shoots were given", profile_edit())
+        }
+        CoverageGap::PartialFleet => ("not all Shoots were checked", profile_edit()),
+        _ => return None,
+    };
+    Some(edit?.map(|edit| format!("{gap}: {edit}")))
+}
