@@ -7,7 +7,7 @@ use crate::analysis::messages;
 use crate::analysis::resolution::image_locations::ImageReferenceField;
 use crate::base::model::version::Version;
 use crate::gardener::provider::lookup::references::are_different_releases;
-use crate::gardener::provider::lookup::syntax::{find_defect, find_mismatch, is_name};
+use crate::gardener::provider::lookup::syntax::{ReferenceSyntax, find_defect, find_mismatch};
 
 const MAX_LISTED: usize = 8;
 /// The columns that say which version a row is for.
@@ -57,12 +57,13 @@ pub(super) fn find_duplicate_column(
 pub(super) fn describe_invalid_reference(
     row: &ArtifactRow,
     slots: &[ImageReferenceField<'_>],
+    provider: &str,
 ) -> Option<String> {
     row.cells.iter().find_map(|(column, value)| {
         let slot = slots.iter().find(|slot| slot.field.eq_ignore_ascii_case(column))?;
-        // A provider without regions has a path or a tag in `image`.
-        let is_name = is_name(slot.field, !slot.value.contains(['/', ':']));
-        let defect = find_defect(value, is_name).or_else(|| find_mismatch(value, slot.value))?;
+        let syntax = ReferenceSyntax::new(provider, slot.field);
+        let defect =
+            find_defect(value, syntax).or_else(|| find_mismatch(value, slot.value, syntax))?;
         Some(format!(
             "{} in column `{}` cannot be an image: it {defect}",
             messages::quoted(value),

@@ -314,6 +314,7 @@ pub(super) fn match_artifacts(
     item: &DecodedObject<'_>,
     slots: &[ImageReferenceField<'_>],
     effective: Option<&CloudProfile<'_>>,
+    provider: &str,
 ) -> MatchedArtifacts {
     let mut matched = MatchedArtifacts::default();
     let profile = *item.object.meta.name;
@@ -401,7 +402,7 @@ pub(super) fn match_artifacts(
             architectures.insert(architecture);
         } else {
             matched.errors.extend(matcher.assign(row).err());
-            let invalid = describe_invalid_reference(row, slots);
+            let invalid = describe_invalid_reference(row, slots, provider);
             matched.errors.extend(invalid.map(|message| table.error(Some(row.line), message)));
         }
     }

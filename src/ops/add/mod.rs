@@ -380,7 +380,9 @@ fn new_references<'a>(
     };
     let effective = snapshot.profile_for(item).ok();
     let profile = effective.map(|effective| &effective.profile);
-    let matched = match_artifacts(table, version, item, slots, profile);
+    let extension = snapshot.parents().provided(item, snapshot.sources);
+    let provider = extension.map_or("", |extension| extension.provider.name);
+    let matched = match_artifacts(table, version, item, slots, profile, provider);
     if matched.errors.is_empty() {
         return Ok(matched);
     }

@@ -1,6 +1,6 @@
 //! Compares an image reference with the syntax that its cloud documents.
 
-use super::syntax::{AMI_PREFIX, is_complete_ami, is_uuid};
+use super::syntax::{AMI_PREFIX, ReferenceSyntax, is_complete_ami, is_uuid};
 use crate::base::yaml::template;
 
 /// A shorter ID may be a made-up one, which stands out only among real ones.
@@ -10,35 +10,46 @@ const MAX_GCP_NAME_LENGTH: usize = 63;
 /// Examples give an Azure image a version such as `1`.
 const MAX_EXAMPLE_LENGTH: usize = 2;
 
-/// Returns why the cloud cannot have such an image, as the predicate of a sentence. `field` holds an
-/// ID, a path or a URN.
-pub(crate) fn find_syntax_error(provider: &str, field: &str, value: &str) -> Option<&'static str> {
-    let error = if let Some(id) = value.strip_prefix(AMI_PREFIX) {
-        if is_complete_ami(value) {
-            id.bytes()
-                .any(|byte| byte.is_ascii_uppercase())
-                .then_some("has capitals, which no AMI ID has")
-        } else {
-            is_damaged_ami(id).then_some("is not an AMI ID with 8 or 17 hexadecimal digits")
-        }
-    } else if provider == "gcp" && value.starts_with("projects/") && !value.contains(GCP_IMAGES) {
-        Some("is not a GCP image path, which has the form projects/PROJECT/global/images/NAME")
-    } else if let Some(name) = find_gcp_name(provider, value) {
-        (!is_gcp_name(name)).then_some(
-            "is not a GCP image name, which starts with a letter and has at most 63 lower-case \
-             letters, digits and dashes",
-        )
-    } else if let Some(version) = find_gallery_version(value) {
-        (!is_azure_version(version))
-            .then_some("does not end with a gallery version, which consists of three numbers")
-    } else if field == "urn" {
-        is_damaged_urn(value).then_some(
+/// Returns why the cloud cannot have such an image, as the predicate of a sentence.
+pub(crate) fn find_syntax_error(syntax: ReferenceSyntax, value: &str) -> Option<&'static str> {
+    let error = match syntax {
+        ReferenceSyntax::Ami => find_ami_error(value),
+        ReferenceSyntax::GcpImage => find_gcp_error(value),
+        ReferenceSyntax::AzureId => (!is_azure_version(find_gallery_version(value)?))
+            .then_some("does not end with a gallery version, which consists of three numbers"),
+        ReferenceSyntax::AzureUrn => is_damaged_urn(value).then_some(
             "is not a URN with a publisher, an offer, a SKU and a version of three numbers",
-        )
-    } else {
-        (field == "id" && is_damaged_uuid(value)).then_some("is not a complete UUID")
+        ),
+        ReferenceSyntax::Uuid => is_damaged_uuid(value).then_some("is not a complete UUID"),
+        ReferenceSyntax::AlicloudId
+        | ReferenceSyntax::Url
+        | ReferenceSyntax::Name
+        | ReferenceSyntax::Opaque => None,
     };
     error.filter(|_| template(value).is_none() && !value.contains(['$', '<', '{']))
+}
+
+fn find_ami_error(value: &str) -> Option<&'static str> {
+    let id = value.strip_prefix(AMI_PREFIX)?;
+    if is_complete_ami(value) {
+        id.bytes()
+            .any(|byte| byte.is_ascii_uppercase())
+            .then_some("has capitals, which no AMI ID has")
+    } else {
+        is_damaged_ami(id).then_some("is not an AMI ID with 8 or 17 hexadecimal digits")
+    }
+}
+
+fn find_gcp_error(value: &str) -> Option<&'static str> {
+    if value.starts_with("projects/") && !value.contains(GCP_IMAGES) {
+        return Some(
+            "is not a GCP image path, which has the form projects/PROJECT/global/images/NAME",
+        );
+    }
+    (!is_gcp_name(find_gcp_name(value)?)).then_some(
+        "is not a GCP image name, which starts with a letter and has at most 63 lower-case \
+         letters, digits and dashes",
+    )
 }
 
 fn is_damaged_ami(id: &str) -> bool {
@@ -48,8 +59,8 @@ fn is_damaged_ami(id: &str) -> bool {
 }
 
 /// Returns the name of the image or image family in a Compute Engine path, or a name without a path.
-fn find_gcp_name<'v>(provider: &str, value: &'v str) -> Option<&'v str> {
-    if provider == "gcp" && !value.contains('/') {
+fn find_gcp_name(value: &str) -> Option<&str> {
+    if !value.contains('/') {
         return Some(value);
     }
     let (_, name) = value.split_once(GCP_IMAGES)?;
@@ -94,34 +105,54 @@ fn is_damaged_uuid(value: &str) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use super::find_syntax_error;
+    use super::{ReferenceSyntax, find_syntax_error};
 
     #[test]
     fn only_a_violation_of_the_documented_syntax_is_reported() {
-        for (value, is_reported) in [
-            ("ami-0123456789abcdef0", false),
-            ("ami-0123abcd", false),
-            ("ami-1", false),
-            ("ami-0123456789abcdef", true),
-            ("ami-O123456789abcdef0", true),
-            ("ami-0123456789ABCDEF0", true),
-            ("projects/a/global/images/linux-2-2-0", false),
-            ("projects/a/global/images/family/linux", false),
-            ("projects/a/global/images/linux-${VERSION}", false),
-            ("projects/a/global/images/linux-2.2.0", true),
-            ("projects/a/global/images/Linux_2", true),
-            ("/CommunityGalleries/a/Images/b/Versions/2.2.0", false),
-            ("/CommunityGalleries/a/Images/b/Versions/latest", false),
-            ("/CommunityGalleries/a/Images/b/Versions/versionName", false),
-            ("/CommunityGalleries/a/Images/b/Versions/2.2", true),
-            ("19e5b43d-f519-02ca-f71b-b7c2d14a56ca", false),
-            ("19e5b43d-f519-02ca-f71b-b7c2d14a56c", true),
-            ("9e5b43d-f519-02ca-f71b-b7c2d14a56ca", true),
-            ("m-0123456789", false),
-        ] {
-            assert_eq!(find_syntax_error("", "id", value).is_some(), is_reported, "{value}");
-        }
         for (provider, field, value, is_reported) in [
+            ("aws", "ami", "ami-0123456789abcdef0", false),
+            ("aws", "ami", "ami-0123abcd", false),
+            ("aws", "ami", "ami-1", false),
+            ("aws", "ami", "ami-0123456789abcdef", true),
+            ("aws", "ami", "ami-O123456789abcdef0", true),
+            ("aws", "ami", "ami-0123456789ABCDEF0", true),
+            ("gcp", "image", "projects/a/global/images/linux-2-2-0", false),
+            ("gcp", "image", "projects/a/global/images/family/linux", false),
+            ("gcp", "image", "projects/a/global/images/linux-${VERSION}", false),
+            ("gcp", "image", "projects/a/global/images/linux-2.2.0", true),
+            ("gcp", "image", "projects/a/global/images/Linux_2", true),
+            (
+                "azure",
+                "communityGalleryImageID",
+                "/CommunityGalleries/a/Images/b/Versions/2.2.0",
+                false,
+            ),
+            (
+                "azure",
+                "communityGalleryImageID",
+                "/CommunityGalleries/a/Images/b/Versions/latest",
+                false,
+            ),
+            (
+                "azure",
+                "communityGalleryImageID",
+                "/CommunityGalleries/a/Images/b/Versions/versionName",
+                false,
+            ),
+            (
+                "azure",
+                "communityGalleryImageID",
+                "/CommunityGalleries/a/Images/b/Versions/2.2",
+                true,
+            ),
+            ("openstack", "id", "19e5b43d-f519-02ca-f71b-b7c2d14a56ca", false),
+            ("openstack", "id", "19e5b43d-f519-02ca-f71b-b7c2d14a56c", true),
+            ("openstack", "id", "9e5b43d-f519-02ca-f71b-b7c2d14a56ca", true),
+            ("alicloud", "id", "m-0123456789", false),
+            ("azure", "id", "/subscriptions/3f2b8c1e-7a44-4d09-9b6e-52c1d0a7e913/images/a", false),
+            ("equinixmetal", "id", "19e5b43d-f519-02ca-f71b-custom", false),
+            ("local", "image", "example.com/global/images/linux:2.2.0", false),
+            ("local", "image", "ami-builder2000x", false),
             ("gcp", "image", "linux-2-2-0", false),
             ("gcp", "image", "linux-2.2.0", true),
             ("local", "image", "linux-2.2.0", false),
@@ -132,7 +163,8 @@ mod tests {
             ("azure", "urn", "a:b:c:2.2", true),
             ("azure", "urn", "a::c:2.2.0", true),
         ] {
-            assert_eq!(find_syntax_error(provider, field, value).is_some(), is_reported, "{value}");
+            let syntax = ReferenceSyntax::new(provider, field);
+            assert_eq!(find_syntax_error(syntax, value).is_some(), is_reported, "{value}");
         }
     }
 }

@@ -22,13 +22,96 @@ const PLAIN_BYTES: [bool; 256] = {
     table
 };
 
-/// Whether a field holds a free-form name, rather than an ID, path or URL.
-pub(crate) fn is_name(field: &str, has_regions: bool) -> bool {
-    matches!(field, "path" | "imageName") || field == "image" && has_regions
+/// What people write for a value that they do not have yet.
+const PLACEHOLDERS: [&str; 8] =
+    ["CHANGEME", "FIXME", "N/A", "PENDING", "PLACEHOLDER", "TBD", "TODO", "XXX"];
+
+/// The syntax that a cloud documents for a reference field.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum ReferenceSyntax {
+    Ami,
+    AlicloudId,
+    /// The path of a resource, or of an image in a gallery.
+    AzureId,
+    AzureUrn,
+    GcpImage,
+    Url,
+    Uuid,
+    /// Any text, even with spaces.
+    Name,
+    /// One word of any form, such as a container image or the slug of an operating system.
+    Opaque,
+}
+
+impl ReferenceSyntax {
+    pub(crate) fn new(provider: &str, field: &str) -> Self {
+        match (provider, field) {
+            ("alicloud", _) => Self::AlicloudId,
+            ("aws", _) => Self::Ami,
+            ("azure", "urn") => Self::AzureUrn,
+            ("azure", _) => Self::AzureId,
+            ("gcp", _) => Self::GcpImage,
+            ("openstack" | "stackit", "id") => Self::Uuid,
+            ("openstack" | "stackit" | "hcloud" | "vsphere", _) => Self::Name,
+            (_, "ipxeScriptUrl" | "sourceURL") => Self::Url,
+            _ => Self::Opaque,
+        }
+    }
+
+    /// The forms by which one reference can stand out from the others.
+    pub(crate) fn shapes(self) -> &'static [Shape] {
+        match self {
+            Self::Ami => &[AMI, COMPLETE_AMI, NO_WORD],
+            Self::Uuid => &[UUID, NO_WORD],
+            Self::AzureId | Self::AzureUrn | Self::GcpImage => &[PATH, COMPLETE_PATH, NO_WORD],
+            Self::Url => &[PATH],
+            Self::AlicloudId => &[NO_WORD],
+            Self::Name | Self::Opaque => &[],
+        }
+    }
+
+    fn is_resource_path(self) -> bool {
+        matches!(self, Self::AzureId | Self::AzureUrn | Self::GcpImage)
+    }
+
+    fn is_placeholder(self, value: &str) -> bool {
+        // An image can have a name such as `FLATCAR`.
+        let has_only_capitals = self != Self::Name
+            && !value.contains(|c: char| c.is_alphanumeric() && !c.is_ascii_uppercase());
+        has_only_capitals
+            || PLACEHOLDERS.contains(&value)
+            || !value.contains(char::is_alphanumeric)
+            || value.starts_with('<') && value.ends_with('>')
+    }
+
+    fn is_cut_off(self, value: &str) -> bool {
+        let separators: &[char] = match self {
+            Self::Name => return false,
+            Self::Url => &[],
+            Self::Opaque => &PATH_SEPARATORS,
+            _ => &['/', ':', '-'],
+        };
+        value.ends_with(separators) || value.ends_with('…') || value.ends_with("..")
+    }
+
+    fn ends_with_placeholder(self, value: &str) -> bool {
+        let Some((path, last)) = value.rsplit_once(PATH_SEPARATORS) else {
+            return false;
+        };
+        // A container tag and the name of an Azure image can be in capitals, but no version can.
+        let forbids_capitals = match self {
+            Self::Name => return false,
+            Self::AzureId => path.to_ascii_lowercase().ends_with("/versions"),
+            _ => self.is_resource_path(),
+        };
+        // Azure reads `latest` in any case.
+        let is_in_capitals = last.bytes().all(|byte| byte.is_ascii_uppercase()) && last != "LATEST";
+        forbids_capitals && is_in_capitals || PLACEHOLDERS.contains(&last)
+    }
 }
 
 /// Returns why a value cannot refer to an image, as the predicate of a sentence.
-pub(crate) fn find_defect(value: &str, is_name: bool) -> Option<&'static str> {
+pub(crate) fn find_defect(value: &str, syntax: ReferenceSyntax) -> Option<&'static str> {
     let is_plain = |byte: u8| PLAIN_BYTES[usize::from(byte)];
     // A large profile has tens of thousands of references, and nearly all are like this.
     if let [b'a'..=b'z', rest @ .., b'a'..=b'z' | b'0'..=b'9'] = value.as_bytes()
@@ -38,13 +121,11 @@ pub(crate) fn find_defect(value: &str, is_name: bool) -> Option<&'static str> {
     }
     let defect = if value.starts_with(['#', '=']) {
         "is an error or formula from a spreadsheet"
-    } else if !value.contains(|c: char| c.is_alphanumeric() && !c.is_ascii_uppercase())
-        || value.starts_with('<') && value.ends_with('>')
-    {
+    } else if syntax.is_placeholder(value) {
         "is a placeholder"
-    } else if !is_name && (value.ends_with(['/', ':', '-', '…']) || value.ends_with("..")) {
+    } else if syntax.is_cut_off(value) {
         "is cut off"
-    } else if !is_name && ends_with_placeholder(value) {
+    } else if syntax.ends_with_placeholder(value) {
         "ends with a placeholder"
     } else if value.bytes().all(is_plain) {
         return None;
@@ -56,7 +137,7 @@ pub(crate) fn find_defect(value: &str, is_name: bool) -> Option<&'static str> {
         "has an invisible character"
     } else if value.contains(char::REPLACEMENT_CHARACTER) {
         "has a character in an unknown encoding"
-    } else if is_name {
+    } else if syntax == ReferenceSyntax::Name {
         return None;
     } else if value.contains(' ') {
         "has more than one word"
@@ -70,10 +151,15 @@ pub(crate) fn find_defect(value: &str, is_name: bool) -> Option<&'static str> {
 }
 
 /// Returns why `value` cannot be the next release of the image `previous`.
-pub(crate) fn find_mismatch(value: &str, previous: &str) -> Option<&'static str> {
-    if previous.starts_with(AMI_PREFIX) && !has_ami_prefix(value) {
+pub(crate) fn find_mismatch(
+    value: &str,
+    previous: &str,
+    syntax: ReferenceSyntax,
+) -> Option<&'static str> {
+    if syntax == ReferenceSyntax::Ami && previous.starts_with(AMI_PREFIX) && !has_ami_prefix(value)
+    {
         Some("is not an AMI ID")
-    } else if is_complete_path(previous) && !is_complete_path(value) {
+    } else if syntax.is_resource_path() && is_complete_path(previous) && !is_complete_path(value) {
         Some("is not a complete path or URN")
     } else {
         (is_word_or_number(value) && !is_word_or_number(previous))
@@ -99,14 +185,14 @@ impl Shape {
     }
 }
 
-pub(crate) const SHAPES: [Shape; 6] = [
-    Shape::required("AMI IDs", has_ami_prefix),
-    Shape::required("AMI IDs with 8 or 17 hexadecimal digits", is_complete_ami),
-    Shape::required("UUIDs", is_uuid),
-    Shape::usual("paths or URNs", |value| value.contains(PATH_SEPARATORS)),
-    Shape::usual("complete paths or URNs", is_complete_path),
-    Shape::usual("more than a word or a number", |value| !is_word_or_number(value)),
-];
+const AMI: Shape = Shape::required("AMI IDs", has_ami_prefix);
+const COMPLETE_AMI: Shape =
+    Shape::required("AMI IDs with 8 or 17 hexadecimal digits", is_complete_ami);
+const UUID: Shape = Shape::required("UUIDs", is_uuid);
+const PATH: Shape = Shape::usual("paths or URNs", |value| value.contains(PATH_SEPARATORS));
+const COMPLETE_PATH: Shape = Shape::usual("complete paths or URNs", is_complete_path);
+const NO_WORD: Shape =
+    Shape::usual("more than a word or a number", |value| !is_word_or_number(value));
 
 /// Recognizes an obvious example, such as `ami-1`.
 pub(crate) fn is_example(value: &str) -> bool {
@@ -132,13 +218,6 @@ fn is_complete_path(value: &str) -> bool {
     value.split(PATH_SEPARATORS).count() >= 4 || value.starts_with("global/images/")
 }
 
-/// Azure reads `latest` in any case.
-fn ends_with_placeholder(value: &str) -> bool {
-    value.rsplit_once(PATH_SEPARATORS).is_some_and(|(_, last)| {
-        last.bytes().all(|byte| byte.is_ascii_uppercase()) && last != "LATEST"
-    })
-}
-
 pub(super) fn is_uuid(value: &str) -> bool {
     value.split('-').map(str::len).eq([8, 4, 4, 4, 12]) && value.split('-').all(is_hexadecimal)
 }
@@ -158,13 +237,42 @@ fn is_word_or_number(value: &str) -> bool {
 
 #[cfg(test)]
 mod tests {
+    use super::ReferenceSyntax::{AzureId, GcpImage, Name, Opaque, Url};
     use super::{find_defect, find_mismatch};
+
+    #[test]
+    fn a_defect_depends_on_the_syntax_of_the_field() {
+        for (syntax, value, is_defect) in [
+            (Opaque, "registry.example.com/node:STABLE", false),
+            (Opaque, "registry.example.com/node:TODO", true),
+            (Opaque, "registry.example.com/node:", true),
+            (Url, "https://boot.example.com/", false),
+            (Url, "https://boot.example.com/IPXE", false),
+            (Url, "https://boot.example.com/li…", true),
+            (AzureId, "/CommunityGalleries/a/Images/SLES", false),
+            (AzureId, "/CommunityGalleries/a/Images/b/Versions/NEXT", true),
+            (Name, "FLATCAR", false),
+            (Name, "TODO", true),
+            (Name, "-", true),
+            (Name, "#N/A", true),
+        ] {
+            assert_eq!(find_defect(value, syntax).is_some(), is_defect, "{value}");
+        }
+    }
+
+    #[test]
+    fn a_container_image_can_have_any_number_of_segments() {
+        assert_eq!(find_mismatch("example.com/node:2", "example.com/os/node:1", Opaque), None);
+    }
 
     #[test]
     fn an_incomplete_path_cannot_follow_a_complete_one() {
         let previous = "projects/a/global/images/linux-1";
-        let is_refused =
-            |value| find_defect(value, false).or_else(|| find_mismatch(value, previous)).is_some();
+        let is_refused = |value| {
+            find_defect(value, GcpImage)
+                .or_else(|| find_mismatch(value, previous, GcpImage))
+                .is_some()
+        };
         for value in [
             "projects/a/global/images/",
             "projects/a/global/images/TODO",

@@ -5,7 +5,7 @@ use crate::base::yaml::template;
 use crate::gardener::provider::config::ProviderVersion;
 use crate::gardener::provider::lookup::cloud_syntax::find_syntax_error;
 use crate::gardener::provider::lookup::references::list_references;
-use crate::gardener::provider::lookup::syntax::{SHAPES, find_defect, is_example, is_name};
+use crate::gardener::provider::lookup::syntax::{ReferenceSyntax, find_defect, is_example};
 use crate::linter::rules::provider::entry_path;
 use crate::linter::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
 
@@ -26,21 +26,17 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
     let fields = &view.provided.provider.fields;
     let names: BTreeSet<&str> = fields.references.iter().copied().chain(fields.in_region).collect();
     for field in names {
-        let is_name = is_name(field, fields.in_region.is_some());
-        let outliers = if is_name { HashMap::new() } else { find_outliers(view, field) };
+        let syntax = ReferenceSyntax::new(view.provided.provider.name, field);
+        let outliers = find_outliers(view, field, syntax);
         for (position, image, entry) in view.entries() {
             for value in list_values(view, entry, field) {
                 // Documentation writes `<image-id>`, which stands out only among real references.
-                let defect = find_defect(*value, is_name).filter(|_| !value.contains('<'));
-                let problem = match (defect, outliers.get(*value)) {
-                    (Some(defect), _) => defect.to_owned(),
-                    (None, Some(difference)) => difference.clone(),
-                    (None, None) => {
-                        match find_syntax_error(view.provided.provider.name, field, *value) {
-                            Some(error) if !is_name => error.to_owned(),
-                            _ => continue,
-                        }
-                    }
+                let defect = find_defect(*value, syntax).filter(|_| !value.contains('<'));
+                let problem = defect
+                    .or_else(|| outliers.get(*value).map(String::as_str))
+                    .or_else(|| find_syntax_error(syntax, *value));
+                let Some(problem) = problem else {
+                    continue;
                 };
                 let summary = format!("provider image {} {problem}", messages::quoted(*value));
                 let version =
@@ -70,7 +66,11 @@ fn list_values<'a>(
 
 /// Returns the values of `field` that lack the shape of the others, each with that difference. The
 /// references of a parent count too.
-fn find_outliers<'a>(view: &ProviderConfigView<'a>, field: &str) -> HashMap<&'a str, String> {
+fn find_outliers<'a>(
+    view: &ProviderConfigView<'a>,
+    field: &str,
+    syntax: ReferenceSyntax,
+) -> HashMap<&'a str, String> {
     let list = |entry| list_values(view, entry, field).into_iter().map(|value| value.value);
     let own: Vec<&str> = view.entries().flat_map(|(_, _, entry)| list(entry)).collect();
     // A child has few references, and the search among those of its parent mostly ends early.
@@ -78,7 +78,7 @@ fn find_outliers<'a>(view: &ProviderConfigView<'a>, field: &str) -> HashMap<&'a 
     let is_literal =
         |value: &&str| !is_example(value) && !value.contains("${") && template(value).is_none();
     let mut outliers = HashMap::new();
-    for shape in &SHAPES {
+    for shape in syntax.shapes() {
         let lacking: Vec<&str> =
             own.iter().copied().filter(|value| !(shape.matches)(value)).collect();
         let Some(&first) = lacking.first() else { continue };
