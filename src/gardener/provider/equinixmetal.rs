@@ -1,4 +1,4 @@
-//! The equinixmetal provider, which references operating systems by ID
+//! The equinixmetal provider, which references operating systems by ID or iPXE script
 //! (`docs/gardener/providers/equinixmetal.md`). Its validation code is never called, so workers use
 //! the entries unchecked.
 
@@ -38,7 +38,12 @@ fn validate<'t>(mapping: &ImageMapping<'_, 't>, errors: &mut WebhookErrors<'t>) 
     let images = Path::new("machineImages");
     mapping::require_images(mapping.config, &images, errors);
     mapping::validate_structure(mapping.config, &images, errors, |entry, path, errors| {
-        let id = entry.version.references.iter().find(|reference| reference.field == "id");
+        let references = &entry.version.references;
+        // The extension documents an iPXE script as an alternative, although its rule demands an ID.
+        if references.iter().any(|reference| !reference.value.is_empty()) {
+            return;
+        }
+        let id = references.iter().find(|reference| reference.field == "id");
         let id = id.map_or(Spanned::new("", entry.version.at), |id| id.value);
         mapping::require_reference(id, "id", path, errors);
     });

@@ -64,15 +64,17 @@ fn version_empty() {
 }
 
 #[test]
-fn id_empty_even_with_a_script() {
-    for nothing in ["id: ''", "id: '', ipxeScriptUrl: u", "ipxeScriptUrl: u"] {
+fn a_version_needs_an_id_or_a_script() {
+    for nothing in ["id: ''", "id: '', ipxeScriptUrl: ''", "ipxeScriptUrl: ''"] {
         assert_eq!(
             validator("equinixmetal", "", &config(nothing)),
             ["FieldValueRequired machineImages[0].versions[0].id"]
         );
     }
     assert_eq!(pointed("equinixmetal", "", &config("id: ''")), ["''"]);
-    assert!(validator("equinixmetal", "", &config("id: i, ipxeScriptUrl: u")).is_empty());
+    for script in ["id: i, ipxeScriptUrl: u", "id: '', ipxeScriptUrl: u", "ipxeScriptUrl: u"] {
+        assert!(validator("equinixmetal", "", &config(script)).is_empty(), "{script}");
+    }
 }
 
 #[test]
