@@ -1,4 +1,8 @@
+use std::collections::HashMap;
+
 use crate::base::message::Message;
+use crate::base::model::cloudprofile::{MachineImage, MachineImageVersion};
+use crate::base::model::version::Version;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, walk};
 
 rule! {
@@ -12,11 +16,18 @@ rule! {
 }
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
+    let images = view.profile.machine_images.iter();
+    let oldest: HashMap<&str, Version<'_>> =
+        images.filter_map(|image| Some((*image.name, find_oldest_source(image)?))).collect();
     walk::image_versions(view.profile, |path, image, version| {
         let Some(updates) = &version.in_place_updates else {
             return;
         };
         if updates.supported.value != Some(true) || updates.min_version_for_update.is_some() {
+            return;
+        }
+        let number = Version::parse(*version.version());
+        if oldest.get(image).zip(number).is_none_or(|(oldest, number)| number <= *oldest) {
             return;
         }
         let message = Message::new(format!(
@@ -36,4 +47,13 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             ),
         );
     });
+}
+
+/// Returns the oldest version that a pool with in-place updates can run.
+fn find_oldest_source<'t>(image: &MachineImage<'t>) -> Option<Version<'t>> {
+    let is_supported = |version: &&MachineImageVersion<'t>| {
+        version.in_place_updates.as_ref().is_some_and(|updates| *updates.supported == Some(true))
+    };
+    let versions = image.versions.iter().filter(is_supported);
+    versions.filter_map(|version| Version::parse(*version.version())).min()
 }
