@@ -53,8 +53,17 @@ pub(super) fn is_structured(tree: &yaml::Tree<'_>, node: yaml::NodeId) -> bool {
 }
 
 pub(super) fn find_marker(text: &str, document: &YamlDocument<'_>) -> Option<yaml::TemplateMarker> {
-    let marker = yaml::template(text.get(document.span.range())?)?;
+    let text = text.get(document.span.range())?;
+    let marker = yaml::template(text).or_else(|| find_leading_comment(text))?;
     Some(locate_marker(marker, document))
+}
+
+/// Finds a Jinja comment at the start of a document, which would otherwise be taken for JSON.
+fn find_leading_comment(text: &str) -> Option<yaml::TemplateMarker> {
+    let comment = text.trim_start().lines().next().filter(|line| line.starts_with("{#"))?;
+    let start = text.len() - text.trim_start().len();
+    let span = Span::new(start, start + comment.len());
+    Some(yaml::TemplateMarker { engine: yaml::TemplateEngine::Jinja, span })
 }
 
 /// Makes the span of a marker relative to the file instead of its document.

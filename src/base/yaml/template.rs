@@ -31,6 +31,10 @@ impl fmt::Display for TemplateEngine {
 /// The maximum length of a marker, which keeps the search linear on long lines of braces.
 const LONGEST: usize = 1024;
 
+/// The words that open a block or include another template.
+const GO_KEYWORDS: [&str; 8] =
+    ["block", "define", "else", "if", "include", "range", "template", "with"];
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct TemplateMarker {
     pub engine: TemplateEngine,
@@ -171,6 +175,11 @@ pub(super) fn match_expression(rest: &str) -> Option<(TemplateEngine, usize)> {
 fn go_action(inner: &str, closed: bool) -> bool {
     let command = inner.trim_start_matches(['-', '~', '#', '/', '>', '^', '&', '!', '*']).trim();
     if inner.starts_with("/*") || inner.starts_with("- /*") {
+        return true;
+    }
+    // `range $key, $value := …` has a comma, and a condition can go on in the next line.
+    let first_word = command.split(char::is_whitespace).next().unwrap_or_default();
+    if GO_KEYWORDS.contains(&first_word) || inner.trim_end() == "-" {
         return true;
     }
     let begins = command.starts_with(|first: char| {
