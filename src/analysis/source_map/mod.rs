@@ -12,6 +12,7 @@ mod files;
 mod index;
 mod origins;
 mod overlays;
+mod quoting;
 mod rendered_value;
 mod value_edits;
 mod wrapper;
@@ -77,6 +78,10 @@ impl<'s> SourceMap<'s> {
         }
         if let Some(cause) = &mut finding.cause {
             cause.place = self.trace(cause.place).unwrap_or(cause.place);
+        }
+        let template = || self.search(place, place.file, |search, _| search.template);
+        if let Some(help) = quoting::explain_quotes(finding, origin, template, self.sources) {
+            finding.help = Some(help);
         }
         finding.fix.take_if(|_| inputs.is_some());
         match origin {

@@ -39,11 +39,20 @@ pub(crate) fn check(
              below 1024Gi: the extension ignores the unit"
         }
     };
+    // The size of a pool's volume overrides only the size.
+    let overriding_field = match (before, after) {
+        (BootDisk::Volume { volume_type: old_type, .. }, BootDisk::Volume { volume_type, .. })
+            if old_type == volume_type =>
+        {
+            "volume"
+        }
+        _ => "volume.type",
+    };
     let message = Message::new(format!(
         "the root disk of machine type {} changes from {before} to {after}",
         quoted(*new.name)
     ))
-    .explain("This affects the new nodes of every pool without `volume`");
+    .explain(format!("This affects the new nodes of every pool without `{overriding_field}`"));
     let span = new.storage.as_ref().map_or(new.name.span, |storage| storage.at);
     let path = FieldPath::from("spec.machineTypes").index(position).field("storage");
     Some(FindingBuilder::new(span, path, message).value(*new.name).help(help))

@@ -111,7 +111,8 @@ pub(super) fn describe_shortfall(pools: &[PlannedPool<'_>]) -> Option<String> {
     let first = shortfalls().next()?;
     let surge = shortfalls().map(|shortfall| shortfall.sufficient_surge).max()?;
     let zones = if shortfalls().all(|shortfall| shortfall.zones == first.zones) {
-        join_with_and(&first.zones)
+        let noun = if first.zones.len() == 1 { "zone" } else { "zones" };
+        format!("{noun} {}", join_with_and(&first.zones))
     } else {
         "some zones".to_owned()
     };
