@@ -169,19 +169,18 @@ impl ProblemReporter<'_> {
 fn count_errors(validated: &ValidatedProfiles<'_>, sources: &Sources) -> Option<String> {
     // An example has a note of its own.
     let rejected = validated.rejected.iter().filter(|item| !item.source.is_converted());
+    let (place, rule) = validated.first_error_of(rejected.clone().next()?)?;
     let errors: Vec<_> = rejected.map(|item| validated.errors_of(item)).collect();
-    let first = errors.first()?.own.first()?;
     let count: usize = errors.iter().map(|errors| errors.count).sum();
     let subject = match errors.len() {
         1 => "the profile has".to_owned(),
         profiles => format!("{profiles} profiles have"),
     };
     Some(format!(
-        "{subject} {}{} at {} ({}); run `cpcap lint` for details",
+        "{subject} {}{} at {} ({rule}); run `cpcap lint` for details",
         pluralize(count, "error"),
         if count > 1 { ", the first" } else { "" },
-        sources.place_of(first.place),
-        first.rule
+        sources.place_of(place),
     ))
 }
 

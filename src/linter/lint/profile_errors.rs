@@ -22,6 +22,7 @@ use crate::base::model::object::ObjectKind;
 use crate::base::model::path::{FieldPath, Path};
 use crate::base::reported::Reported;
 use crate::base::sort::StableSort as _;
+use crate::base::source::Place;
 use crate::base::threads;
 use crate::base::yaml::{NodeId, Tree};
 use crate::linter::rules;
@@ -47,6 +48,8 @@ const HARMLESS_RULES: [&str; 10] = [
 #[derive(Default)]
 pub(crate) struct ValidatedProfiles<'a> {
     profiles: HashMap<ObjectId<'a>, ProfileErrors>,
+    /// The position and rule of each object's topmost error.
+    first_errors: HashMap<ObjectId<'a>, (Place, &'static str)>,
     /// The objects that have errors of their own, with parents before their children.
     pub rejected: Vec<&'a DecodedObject<'a>>,
 }
@@ -54,6 +57,13 @@ pub(crate) struct ValidatedProfiles<'a> {
 impl<'a> ValidatedProfiles<'a> {
     pub(crate) fn errors_of(&self, profile: &'a DecodedObject<'a>) -> ProfileErrors {
         self.profiles.get(&profile.object_id()).cloned().unwrap_or_default()
+    }
+
+    pub(crate) fn first_error_of(
+        &self,
+        profile: &'a DecodedObject<'a>,
+    ) -> Option<(Place, &'static str)> {
+        self.first_errors.get(&profile.object_id()).copied()
     }
 }
 
@@ -87,6 +97,9 @@ pub(crate) fn validate_profiles<'a>(
                 && !item.unread.is_incomplete()
                 && item.unread.values().all(|path| reported.contains(path)),
         };
+        if let Some(first) = findings.iter().min_by_key(|finding| finding.place.span.start) {
+            validated.first_errors.insert(item.object_id(), (first.place, first.rule));
+        }
         validated.rejected.extend((!findings.is_empty()).then_some(*item));
         validated.profiles.insert(item.object_id(), errors);
     }
