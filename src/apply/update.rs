@@ -15,7 +15,7 @@ use crate::base::finding::{Finding, Severity};
 use crate::base::model::object::ObjectKind;
 use crate::base::reported::Reported;
 use crate::base::source::{FileId, Sources};
-use crate::linter::lint::{self, LintOutcome, LintRequest, LintedUpdate};
+use crate::linter::lint::{self, LintOutcome, LintRequest, LintRun, LintedUpdate};
 use crate::linter::rules::change::version_drift;
 use crate::linter::rules::size::client_side_apply;
 use crate::linter::rules::{self, RuleCheck};
@@ -30,7 +30,7 @@ pub fn lint_applied(
     settings: &Settings,
     progress: &mut dyn FnMut(usize, usize),
 ) -> LintOutcome {
-    lint_with_coverage(sources, [input, context, old], settings, None, progress)
+    lint_with_coverage(sources, [input, context, old], settings, None, progress).into_outcome()
 }
 
 /// Like [`lint_applied`] for `[input, context, old]`, and records what the machine catalogs verify.
@@ -40,17 +40,14 @@ pub(crate) fn lint_with_coverage(
     settings: &Settings,
     coverage: Option<&CoverageRecorder>,
     progress: &mut dyn FnMut(usize, usize),
-) -> LintOutcome {
+) -> LintRun {
     let files = inputs.map(|inputs| parse_files(sources, inputs));
     let [input, context, old] = files.each_ref().map(Vec::from_iter);
     let request = LintRequest::new(sources, &input, &context, settings).updating(&old);
     lint_through_store(LintRequest { coverage, ..request }, progress)
 }
 
-fn lint_through_store(
-    request: LintRequest<'_>,
-    progress: &mut dyn FnMut(usize, usize),
-) -> LintOutcome {
+fn lint_through_store(request: LintRequest<'_>, progress: &mut dyn FnMut(usize, usize)) -> LintRun {
     let sources = request.sources;
     let settings = request.settings;
     let deployment = sources.deployment();
@@ -83,7 +80,7 @@ pub fn rejections_caused_by(
         files.iter().partition(|file| is_replaced(file.file));
     let errors = |input: &[&ParsedFile<'_>]| {
         let request = LintRequest::new(sources, input, &context, &settings).updating(&old);
-        let mut findings = lint_through_store(request, &mut |_, _| {}).findings;
+        let mut findings = lint_through_store(request, &mut |_, _| {}).into_outcome().findings;
         findings.retain(|finding| finding.severity == Severity::Error);
         findings
     };

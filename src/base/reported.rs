@@ -7,6 +7,7 @@ use std::ops::{Deref, DerefMut};
 
 use crate::base::finding::{Finding, Origin, Severity, Stage};
 use crate::base::message::Message;
+use crate::base::model::object::ObjectKind;
 use crate::base::source::Place;
 
 /// A finding, with the short form of its message.
@@ -15,6 +16,19 @@ pub(crate) struct Reported {
     finding: Finding,
     /// `None` if the whole message is the summary.
     summary: Option<String>,
+    /// Set if the finding says only that checks were skipped for lack of this.
+    pub missing_input: Option<MissingInput>,
+}
+
+/// What cpcap needs to run the checks that it skipped.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum MissingInput {
+    /// The profile of a Shoot, or the parent of a NamespacedCloudProfile.
+    Profile(ObjectKind, String),
+    /// The output of a template.
+    Rendering,
+    /// The values of placeholders.
+    Variables,
 }
 
 impl Reported {
@@ -27,7 +41,7 @@ impl Reported {
         message: impl Into<Message>,
     ) -> Self {
         let Message { text, summary } = message.into();
-        Self { finding: Finding::without_rule(code, severity, origin, place, text), summary }
+        Self { summary, ..Finding::without_rule(code, severity, origin, place, text).into() }
     }
 
     /// The short form of the message, for the first line of a report.
@@ -76,7 +90,7 @@ impl Reported {
 
 impl From<Finding> for Reported {
     fn from(finding: Finding) -> Self {
-        Self { finding, summary: None }
+        Self { finding, summary: None, missing_input: None }
     }
 }
 

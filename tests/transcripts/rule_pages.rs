@@ -15,7 +15,9 @@ pub fn run_rule_page(path: &Path) -> Result<(), String> {
     assert!(!played.bad.is_empty(), "{name}: no bad example is run");
     for printed in &played.bad {
         assert!(
-            printed.contains(&format!("[{name}]")) || printed.contains(&format!("rule: {name}\n")),
+            [format!("[{name}]"), format!("({name})\n"), format!("rule: {name}\n")]
+                .iter()
+                .any(|mention| printed.contains(mention)),
             "{name}: the bad example does not trigger the rule:\n{printed}"
         );
     }

@@ -2,6 +2,7 @@
 
 mod by_profile;
 mod conflicts;
+mod consequences;
 mod cross_object;
 pub(crate) mod decisions;
 mod decoding;
@@ -64,6 +65,7 @@ use crate::linter::rules::{
     self, ObjectView, ProfileUsageView, ProfileView, Rule, RuleCheck, StoredProfile, ValidatedPart,
 };
 
+pub(crate) use consequences::{Consequence, Consequences};
 pub(crate) use decisions::{Condition, Conditions, Decision, DecisionLookup, ObjectDecision};
 pub use decoding::{DecodingCheck, check_syntax, check_unknown_kinds};
 pub(crate) use decoding::{find_syntax_errors, find_unknown_kinds};

@@ -11,7 +11,7 @@ use crate::base::finding::{Finding, Severity};
 use crate::base::reported::{Reported, to_released};
 use crate::base::sort::StableSort as _;
 use crate::base::source::{FileId, Place, Sources};
-use crate::linter::lint::LintVerdicts;
+use crate::linter::lint::{Consequences, LintVerdicts};
 
 /// The findings and statistics of a lint run.
 #[derive(Clone, Debug, Default)]
@@ -41,13 +41,18 @@ pub(crate) struct LintRun {
     pub findings: Vec<Reported>,
     /// Lacks the findings and their counts.
     pub outcome: LintOutcome,
+    pub consequences: Consequences,
 }
 
 impl LintRun {
     pub(crate) fn into_outcome(self) -> LintOutcome {
+        self.finish().0
+    }
+
+    pub(crate) fn finish(self) -> (LintOutcome, Consequences) {
         let mut outcome = LintOutcome { findings: to_released(self.findings), ..self.outcome };
         outcome.recount();
-        outcome
+        (outcome, self.consequences)
     }
 }
 

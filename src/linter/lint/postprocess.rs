@@ -5,7 +5,7 @@ use std::collections::{BTreeSet, HashMap, HashSet};
 use std::sync::Arc;
 
 use super::verdicts::{FilterReason, FindingTracker};
-use super::{LintOutcome, NotShown, ParserCounts, SkippedDocument, Summary};
+use super::{Consequences, LintOutcome, NotShown, ParserCounts, SkippedDocument, Summary};
 use crate::analysis::Snapshot;
 use crate::analysis::landscape::{Landscape, OtherKind, ParsedFile};
 use crate::base::config::baseline::Baseline;
@@ -43,6 +43,12 @@ pub(super) fn build_outcome(
     let objects = landscape.all();
     let tracked = settings.answers.then_some(&objects[..]);
     let mut tracker = FindingTracker::new(tracked, &findings);
+    // Without the rules of its provider, no object is known to pass the webhook.
+    let mut consequences = if settings.provider_rules == ProviderRules::Off {
+        Consequences::default()
+    } else {
+        Consequences::new(&findings, &objects, partial)
+    };
     findings.retain(is_selected);
     tracker.record_filter(&findings, FilterReason::NotSelected);
     drop_rejected_shadows(&mut findings);
@@ -85,9 +91,11 @@ pub(super) fn build_outcome(
         tracker.recount(&findings);
     }
     for finding in &mut findings {
-        if let Some(severity) = selection.severity(finding.rule, finding.place.file) {
-            finding.severity = severity;
+        let severity = selection.severity(finding.rule, finding.place.file);
+        if severity.is_some() || finding.missing_input.is_some() {
+            consequences.record(finding);
         }
+        finding.severity = severity.unwrap_or(finding.severity);
     }
     let not_shown = hide_below_level(&mut findings, settings);
     tracker.record_filter(&findings, FilterReason::NotSelected);
@@ -124,7 +132,7 @@ pub(super) fn build_outcome(
         readers: count_parsers(files),
         ..LintOutcome::default()
     };
-    LintRun { findings, outcome }
+    LintRun { findings, outcome, consequences }
 }
 
 /// Drops `namespaced/shadowed-entry` findings for entries that admission rejects anyway.

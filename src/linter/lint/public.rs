@@ -83,5 +83,5 @@ pub fn lint_paired<'a>(
     let [input, context, old] = files;
     let request =
         LintRequest { old, pairing: known, ..LintRequest::new(sources, input, context, settings) };
-    request.run_with(progress, &|_, _| {})
+    request.run_with(progress, &|_, _| {}).into_outcome()
 }

@@ -74,7 +74,7 @@ impl<'a> LintRequest<'a> {
     }
 
     pub(crate) fn run(self) -> LintOutcome {
-        self.run_with(&mut |_, _| {}, &|_, _| {})
+        self.run_with(&mut |_, _| {}, &|_, _| {}).into_outcome()
     }
 
     /// Periodically calls `progress(done, total)`, and lets `revise` change the findings before they
@@ -83,9 +83,9 @@ impl<'a> LintRequest<'a> {
         self,
         progress: &mut dyn FnMut(usize, usize),
         revise: &dyn Fn(&LintedUpdate<'_>, &mut Vec<Reported>),
-    ) -> LintOutcome {
+    ) -> LintRun {
         let (run, _) = self.execute(None, progress, revise);
-        run.into_outcome()
+        run
     }
 
     /// Like [`Self::run`], but returns only the findings, with their summaries.

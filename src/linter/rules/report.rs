@@ -8,7 +8,7 @@ use crate::analysis::landscape::DecodedObject;
 use crate::base::finding::{Edit, ErrorType, Finding, Fix, Label, Origin, Severity, Subject};
 use crate::base::message::Message;
 use crate::base::model::path::{FieldPath, element};
-use crate::base::reported::Reported;
+use crate::base::reported::{MissingInput, Reported};
 use crate::base::sanitize::hide_url_logins;
 use crate::base::source::{FileId, Place, Span};
 use crate::linter::rules::Rule;
@@ -30,6 +30,7 @@ pub struct FindingBuilder {
     intended_field: Option<FieldPath>,
     needs: Vec<FieldPath>,
     follows: bool,
+    missing_input: Option<MissingInput>,
 }
 
 impl FindingBuilder {
@@ -52,6 +53,7 @@ impl FindingBuilder {
             intended_field: None,
             needs: Vec::new(),
             follows: false,
+            missing_input: None,
         }
     }
 
@@ -68,6 +70,12 @@ impl FindingBuilder {
     /// Words the short form of the message, which the first line of `check` shows.
     pub(crate) fn summary(mut self, summary: impl Into<String>) -> Self {
         self.message = self.message.summarize(summary);
+        self
+    }
+
+    /// Marks a finding that only asks for more input. `lint` gives it a closing line instead of an excerpt.
+    pub(crate) fn missing_input(mut self, input: MissingInput) -> Self {
+        self.missing_input = Some(input);
         self
     }
 
@@ -452,10 +460,11 @@ impl<'a> Reporter<'a> {
             cause: None,
             afterwards: false,
         };
-        let finding = Reported::from(finding).with_message(Message {
+        let mut finding = Reported::from(finding).with_message(Message {
             text: hide_logins(message.text),
             summary: message.summary.map(hide_logins),
         });
+        finding.missing_input = report.missing_input;
         match &mut self.findings {
             FindingSink::Reported(findings) => findings.push(finding),
             FindingSink::Released(findings) => findings.push(finding.into_finding()),

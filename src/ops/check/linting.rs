@@ -46,7 +46,7 @@ pub(super) fn lint_change(
         ..LintRequest::new(request.sources, &files.new, &context, request.settings)
     };
     let (run, conditions) = lint.run_with_decisions(decisions);
-    let LintRun { mut findings, outcome: LintOutcome { summary, skipped, .. } } = run;
+    let LintRun { mut findings, outcome: LintOutcome { summary, skipped, .. }, .. } = run;
     let upgrade = take_release_findings(request, decisions, &mut findings);
     let total = findings.len();
     findings.retain(|finding| {

@@ -14,7 +14,7 @@ use crate::analysis::machine_catalog::coverage::CoverageRecorder;
 use crate::apply::lint_with_coverage;
 use crate::base::config::Settings;
 use crate::base::source::{FileId, Sources};
-use crate::linter::lint::LintOutcome;
+use crate::linter::lint::{Consequences, LintOutcome};
 
 use fix::FixJob;
 pub(crate) use upgrade::UpgradeTarget;
@@ -41,18 +41,19 @@ pub(crate) struct LintJob<'a> {
 pub(crate) fn lint_landscape(
     job: &LintJob<'_>,
     progress: &mut dyn FnMut(usize, usize),
-) -> LintOutcome {
+) -> (LintOutcome, Consequences) {
     let LintJob { sources, primary, context, old, settings, .. } = *job;
-    let mut outcome =
-        lint_with_coverage(sources, [primary, context, old], settings, job.coverage, progress);
-    upgrade::add_upgrade_findings(&mut outcome, job, progress);
+    let (mut outcome, mut consequences) =
+        lint_with_coverage(sources, [primary, context, old], settings, job.coverage, progress)
+            .finish();
+    upgrade::add_upgrade_findings(&mut outcome, &mut consequences, job, progress);
     scope::remove_other_shoots(&mut outcome, job);
     if job.verifies_fixes {
         let files = &fixable_files(primary, old, sources);
         let fixes = FixJob { judged: primary, context, old, files, settings, with_unsafe: false };
         offered_fixes::withdraw_failing_fixes(sources, &mut outcome, fixes);
     }
-    outcome
+    (outcome, consequences)
 }
 
 /// Returns the files that may be fixed. Excludes embedded manifests, and files that are also passed to `--old`.

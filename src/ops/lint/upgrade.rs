@@ -1,14 +1,14 @@
 //! Implements `--target-gardener`, and `--target-kubernetes` for stored Shoots.
 
 use super::LintJob;
-use crate::apply::lint_applied;
+use crate::apply::lint_with_coverage;
 use crate::base::config::Settings;
 use crate::base::reported::{from_released, to_released};
 use crate::base::source::Sources;
 use crate::linter::lint::stored::{
     add_stored_findings, find_stored_release_findings, find_stored_upgrade_blockers,
 };
-use crate::linter::lint::{LintOutcome, sort_findings, take_upgrade_findings};
+use crate::linter::lint::{Consequences, LintOutcome, sort_findings, take_upgrade_findings};
 
 /// A landscape after its upgrade to another Gardener release.
 pub(crate) struct UpgradeTarget {
@@ -19,6 +19,7 @@ pub(crate) struct UpgradeTarget {
 /// Lints a landscape again for the target release, if any, and adds the new findings to `outcome`.
 pub(super) fn add_upgrade_findings(
     outcome: &mut LintOutcome,
+    consequences: &mut Consequences,
     job: &LintJob<'_>,
     progress: &mut dyn FnMut(usize, usize),
 ) {
@@ -29,12 +30,15 @@ pub(super) fn add_upgrade_findings(
     }
     let mut findings = from_released(&outcome.findings);
     if let Some(UpgradeTarget { sources, settings }) = &job.target {
-        let target = lint_applied(sources, job.primary, job.context, job.old, settings, progress);
-        let mut upgraded = from_released(&target.findings);
-        let caused = take_upgrade_findings(&findings, &mut upgraded, sources.deployment());
+        let files = [job.primary, job.context, job.old];
+        let mut target = lint_with_coverage(sources, files, settings, None, progress);
+        let caused = take_upgrade_findings(&findings, &mut target.findings, sources.deployment());
+        consequences.add_upgrade(&caused, &target.consequences);
         findings.extend(caused);
         let before = (job.sources, job.settings);
-        stored.extend(find_stored_release_findings(before, (sources, settings), &inputs));
+        let caused = find_stored_release_findings(before, (sources, settings), &inputs);
+        consequences.add_upgrade(&caused, &target.consequences);
+        stored.extend(caused);
     }
     add_stored_findings(&mut findings, stored);
     sort_findings(&mut findings, job.sources);

@@ -6,12 +6,12 @@ use std::io::{self, Write};
 use crate::base::finding::{Finding, Label, Severity, Subject};
 use crate::base::model::path::FieldPath;
 use crate::base::source::{FileId, Place, Source, Sources, Span};
-use crate::linter::lint::LintOutcome;
+use crate::linter::lint::{Consequences, LintOutcome};
 use crate::output::excerpt::{Excerpt, ExcerptRenderer, ExcerptTitle, LONG_LINE};
-use crate::output::findings::compact;
 use crate::output::findings::shoot_groups::group_across_shoots;
-use crate::output::findings::similar::{SimilarFindings, group_similar};
+use crate::output::findings::similar::{SimilarFindings, group_by_cause};
 use crate::output::findings::{FindingDisplayOptions, select_most_severe, statistics, summary};
+use crate::output::findings::{closing, compact};
 use crate::output::{Color, Document, StyledText, TextStyle};
 
 /// A related location within this many lines shares the finding's excerpt.
@@ -21,6 +21,7 @@ const NEAR_COLUMNS: u32 = 80;
 
 pub(super) fn write(
     outcome: &LintOutcome,
+    consequences: &Consequences,
     sources: &Sources,
     options: FindingDisplayOptions<'_>,
     out: &mut dyn Write,
@@ -29,30 +30,51 @@ pub(super) fn write(
         statistics::write(outcome, options, out)?;
         return write_summary(outcome, options, out);
     }
+    let shows_all = options.max_findings == usize::MAX;
+    let (gaps, excerpted): (Vec<&Finding>, Vec<&Finding>) = outcome
+        .findings
+        .iter()
+        .partition(|finding| !shows_all && closing::replaces_excerpt(finding, consequences));
+    write_excerpts(excerpted, outcome, sources, options, out)?;
+    // A single excerpt is its own summary, but nothing else shows the gaps.
+    let is_summarized = !options.quiet && outcome.findings.len() > 1;
+    let summarized = if is_summarized { outcome.findings.iter().collect() } else { gaps };
+    options.print(&closing::build(&summarized, &outcome.findings, consequences, sources), out)?;
+    write_summary(outcome, options, out)
+}
+
+fn write_excerpts(
+    mut findings: Vec<&Finding>,
+    outcome: &LintOutcome,
+    sources: &Sources,
+    options: FindingDisplayOptions<'_>,
+    out: &mut dyn Write,
+) -> io::Result<()> {
     let mut renderer = ExcerptRenderer::new(sources, options.terminal_options());
-    let groups = options.folded.then(|| group_across_shoots(&outcome.findings));
-    let findings: Vec<&Finding> = match &groups {
-        Some(groups) => groups.iter().map(|group| group.first).collect(),
+    let groups = options.folded.then(|| group_across_shoots(findings.iter().copied()));
+    match &groups {
+        Some(groups) => findings = groups.iter().map(|group| group.first).collect(),
         // The API server reports some errors twice on update. Show them once.
-        None => outcome.findings.chunk_by(|a, b| a == b).map(|same| &same[0]).collect(),
-    };
+        None => findings.dedup(),
+    }
     let folded = |index: usize| groups.as_ref()?.get(index).filter(|group| group.count > 1);
     // Follow-on findings are listed below their cause instead of getting their own excerpt.
-    let (findings, consequences) =
+    let (findings, follow_ons) =
         if options.folded { (findings, BTreeMap::new()) } else { split_by_cause(findings) };
     let shows_all = options.max_findings == usize::MAX;
-    let similar = group_similar(&findings, |index| shows_all || folded(index).is_some());
+    let similar = group_by_cause(&findings, |index| shows_all || folded(index).is_some());
     // When truncating, keep the most severe findings in their original order.
     let severities = similar.iter().map(|group| {
-        let caused = consequences.get(&cause_key(group.first)).into_iter().flatten();
+        let caused = follow_ons.get(&cause_key(group.first)).into_iter().flatten();
         caused.map(|finding| finding.severity).fold(group.first.severity, Severity::max)
     });
     let shown = select_most_severe(severities, options.max_findings);
     let mut text = String::new();
     let mut hidden = 0;
+    let mut hint = " (--max-findings 0 shows all)";
     for (group, is_shown) in similar.iter().zip(shown) {
         let members = std::iter::once(&group.first).chain(&group.others);
-        let caused = members.filter_map(|cause| consequences.get(&cause_key(cause)));
+        let caused = members.filter_map(|cause| follow_ons.get(&cause_key(cause)));
         let caused = caused.flatten().copied();
         if !is_shown {
             hidden += 1 + group.others.len() + caused.count();
@@ -66,7 +88,7 @@ pub(super) fn write(
             let owner = object_prefix(group.first, outcome);
             draw_finding(first, &owner, sources, options, &mut renderer, &mut text)?;
             out.write_all(text.as_bytes())?;
-            options.print(&build_notes(group, caused, shows_all, sources), out)?;
+            options.print(&build_notes(group, caused, shows_all, &mut hint, sources), out)?;
         }
         writeln!(out)?;
     }
@@ -77,26 +99,30 @@ pub(super) fn write(
         );
         options.print(&Document::from_line([line]), out)?;
     }
-    write_summary(outcome, options, out)
+    Ok(())
 }
 
 /// Returns the lines below an excerpt: the similar findings, and the findings that they cause.
+/// The first line about similar findings takes the `hint`.
 fn build_notes<'f>(
     group: &SimilarFindings<'_>,
     caused: impl Iterator<Item = &'f Finding>,
     shows_all: bool,
+    hint: &mut &str,
     sources: &Sources,
 ) -> Document {
     let mut notes = Document::default();
-    for line in group.summary_lines(sources) {
+    let mut describe_others = |group: &SimilarFindings<'_>| {
+        group.describe_others(sources).map(|line| line + std::mem::take(hint))
+    };
+    if let Some(line) = describe_others(group) {
         notes.paragraph(2, StyledText::prose(&line));
     }
     let (inherited, own): (Vec<_>, Vec<_>) = caused.partition(|finding| is_inherited(finding));
-    let consequences = group_similar(&own, |_| shows_all).into_iter().flat_map(|group| {
-        std::iter::once(describe_consequence(group.first, sources))
-            .chain(group.summary_lines(sources))
+    let follow_ons = group_by_cause(&own, |_| shows_all).into_iter().flat_map(|group| {
+        std::iter::once(describe_consequence(group.first, sources)).chain(describe_others(&group))
     });
-    for line in consequences.chain(describe_inheritance(&inherited)) {
+    for line in follow_ons.chain(describe_inheritance(&inherited)) {
         notes.hanging_paragraph(2, Vec::new(), StyledText::prose(&line));
     }
     notes

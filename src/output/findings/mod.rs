@@ -1,6 +1,7 @@
 //! The output formats of `cpcap lint`, one per module.
 
 mod checkout;
+mod closing;
 pub(crate) mod codes;
 mod compact;
 mod fingerprint;
@@ -27,7 +28,7 @@ use crate::base::finding::{Finding, Severity};
 use crate::base::sanitize;
 use crate::base::sort::StableSort as _;
 use crate::base::source::Sources;
-use crate::linter::lint::{FixCounts, Fixable, LintOutcome, Summary};
+use crate::linter::lint::{Consequences, FixCounts, Fixable, LintOutcome, Summary};
 use crate::output::{Document, TerminalOptions};
 
 use crate::output::runner_commands::escape_runner_commands;
@@ -126,8 +127,20 @@ pub fn write(
     options: FindingDisplayOptions<'_>,
     out: &mut dyn Write,
 ) -> io::Result<()> {
+    write_with_consequences(format, outcome, &Consequences::default(), sources, options, out)
+}
+
+/// Like [`write()`], with what the run knows about accepted objects and missing input.
+pub(crate) fn write_with_consequences(
+    format: FindingFormat,
+    outcome: &LintOutcome,
+    consequences: &Consequences,
+    sources: &Sources,
+    options: FindingDisplayOptions<'_>,
+    out: &mut dyn Write,
+) -> io::Result<()> {
     match format {
-        FindingFormat::Human => human::write(outcome, sources, options, out),
+        FindingFormat::Human => human::write(outcome, consequences, sources, options, out),
         FindingFormat::Compact => compact::write(outcome, sources, options, out),
         FindingFormat::Json => json::write(outcome, sources, options, out),
         FindingFormat::Sarif => sarif::write(outcome, sources, options, out),

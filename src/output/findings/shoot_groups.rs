@@ -45,10 +45,12 @@ impl ShootFindingGroup<'_> {
 }
 
 /// Groups findings at the position of their first occurrence.
-pub(super) fn group_across_shoots(findings: &[Finding]) -> Vec<ShootFindingGroup<'_>> {
+pub(super) fn group_across_shoots<'a>(
+    findings: impl IntoIterator<Item = &'a Finding>,
+) -> Vec<ShootFindingGroup<'a>> {
     let mut groups: Vec<ShootFindingGroup<'_>> = Vec::new();
     let mut indexes: HashMap<(&str, Severity, Cow<'_, str>), usize> = HashMap::new();
-    for (position, finding) in findings.iter().enumerate() {
+    for (position, finding) in findings.into_iter().enumerate() {
         let new_group = |message| ShootFindingGroup {
             first: finding,
             index: position,

@@ -8,12 +8,12 @@ use crate::base::sanitize::escape_text;
 use crate::base::sort::StableSort as _;
 use crate::base::source::Sources;
 
-/// Up to this many similar findings are shown individually.
+/// In a report, up to this many similar findings are shown individually.
 const MAX_UNGROUPED: usize = 3;
 /// The maximum number of additional locations listed for a group.
 const MAX_LOCATIONS: usize = 6;
-/// The maximum number of additional help texts shown for a group.
-const MAX_HELP_TEXTS: usize = 3;
+/// A longer value is not repeated next to its line number.
+const MAX_VALUE_LENGTH: usize = 40;
 
 /// Equal for the findings that repeat one mistake.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
@@ -55,6 +55,42 @@ pub(crate) fn group_similar<'a>(
     findings: &[&'a Finding],
     is_separate: impl Fn(usize) -> bool,
 ) -> Vec<SimilarFindings<'a>> {
+    group(findings, is_separate, SimilarityKey::new, MAX_UNGROUPED)
+}
+
+/// Like [`group_similar`], but from two findings on, since each excerpt takes about ten lines.
+pub(super) fn group_by_cause<'a>(
+    findings: &[&'a Finding],
+    is_separate: impl Fn(usize) -> bool,
+) -> Vec<SimilarFindings<'a>> {
+    // Syntax errors have no field, and only their help tells them apart.
+    let key = |finding: &'a Finding| {
+        let is_syntax = finding.field.is_root() && finding.subject.kind.is_none();
+        (SimilarityKey::new(finding), finding.help.as_deref().filter(|_| is_syntax))
+    };
+    let groups = group(findings, &is_separate, key, 1);
+    // Several fields can have the same wrong value, such as a misspelled region.
+    let by_counterpart = groups.into_iter().map(|group| {
+        let Finding { rule, severity, value, related, .. } = group.first;
+        let counterpart = related.first().map(|label| (label.place.file, label.place.span));
+        let cause = value.as_ref().zip(counterpart).filter(|_| !is_separate(group.index));
+        ((rule, severity, cause.ok_or(group.index)), group)
+    });
+    let merge = |mut group: SimilarFindings<'a>, other: SimilarFindings<'a>| {
+        group.others.push(other.first);
+        group.others.extend(other.others);
+        group
+    };
+    let merged = group_by_key(by_counterpart).into_iter();
+    merged.filter_map(|(_, groups)| groups.into_iter().reduce(merge)).collect()
+}
+
+fn group<'a, K: Ord>(
+    findings: &[&'a Finding],
+    is_separate: impl Fn(usize) -> bool,
+    key: impl Fn(&'a Finding) -> K,
+    max_ungrouped: usize,
+) -> Vec<SimilarFindings<'a>> {
     let single =
         |index: usize| SimilarFindings { first: findings[index], index, others: Vec::new() };
     let mut groups = Vec::new();
@@ -63,11 +99,11 @@ pub(crate) fn group_similar<'a>(
         if is_separate(index) {
             groups.push(single(index));
         } else {
-            keyed.push((SimilarityKey::new(finding), index));
+            keyed.push((key(finding), index));
         }
     }
     for (_, indexes) in group_by_key(keyed) {
-        if indexes.len() > MAX_UNGROUPED {
+        if indexes.len() > max_ungrouped {
             groups.push(SimilarFindings {
                 others: indexes[1..].iter().map(|index| findings[*index]).collect(),
                 ..single(indexes[0])
@@ -81,49 +117,22 @@ pub(crate) fn group_similar<'a>(
 }
 
 impl SimilarFindings<'_> {
-    /// Returns lines such as `77 more like this, in lines 25, 31, …`. There is one per help text,
-    /// because the first finding's help may not apply to the others.
-    pub(crate) fn summary_lines(&self, sources: &Sources) -> Vec<String> {
-        let helps = group_by_key(self.others.iter().map(|&other| (other.help.as_deref(), other)));
-        let first_help = self.first.help.as_deref();
-        let has_few_helps =
-            helps.iter().filter(|(help, _)| *help != first_help).count() <= MAX_HELP_TEXTS;
-        // With many different help texts, show only those that several findings share.
-        let mut shown = Vec::new();
-        let mut remaining = Vec::new();
-        for (help, findings) in helps {
-            if help == first_help {
-                shown.insert(0, (help, findings));
-            } else if has_few_helps || findings.len() > 1 && shown.len() <= MAX_HELP_TEXTS {
-                shown.push((help, findings));
-            } else {
-                remaining.extend(findings);
+    /// Returns `77 more like this, in lines 25, 31, …`, and says so if the help above does not apply
+    /// to all of them.
+    pub(super) fn describe_others(&self, sources: &Sources) -> Option<String> {
+        let others = &self.others;
+        let help = &others.first()?.help;
+        let is_shared = others.iter().all(|other| other.help == *help);
+        let locations = self.describe_locations(others, sources);
+        let details = match help {
+            _ if is_shared && *help == self.first.help => locations,
+            Some(help) if is_shared => {
+                let owner = if others.len() == 1 { "its" } else { "their" };
+                format!("{locations}; {owner} help: {help}")
             }
-        }
-        let mut lines: Vec<String> = shown
-            .iter()
-            .map(|(help, findings)| {
-                let line = format!(
-                    "{} more like this{}",
-                    findings.len(),
-                    self.describe_locations(findings, sources)
-                );
-                let owner = if findings.len() == 1 { "its" } else { "their" };
-                match help.filter(|_| *help != first_help) {
-                    Some(help) => format!("{line}; {owner} help: {help}"),
-                    None => line,
-                }
-            })
-            .collect();
-        if !remaining.is_empty() {
-            let places = self.describe_locations(&remaining, sources);
-            let number = remaining.len();
-            lines.push(format!("{number} more like this, with different help{places}"));
-        }
-        if let Some(last) = lines.last_mut() {
-            last.push_str(" (--max-findings 0 shows all)");
-        }
-        lines
+            _ => format!(", with different help{locations}"),
+        };
+        Some(format!("{} more like this{details}", others.len()))
     }
 
     /// `, in lines 25, 31, 37, 43, 49, 55, …`
@@ -153,6 +162,13 @@ impl SimilarFindings<'_> {
             } else {
                 text.push_str(&format!("{}:{line}", escape_text(source.name())));
             }
+            // A few findings would otherwise lose what sets them apart.
+            let value = finding.value.as_deref().filter(|value| {
+                findings.len() <= MAX_UNGROUPED
+                    && finding.value != self.first.value
+                    && (1..=MAX_VALUE_LENGTH).contains(&value.len())
+            });
+            text.extend(value.map(|value| format!(" (`{value}`)")));
             last = place.file;
         }
         if findings.len() > MAX_LOCATIONS {

@@ -449,7 +449,7 @@ fn repeated_findings_are_shown_once() {
         same.contains("\n  79 more like this, in lines "),
         "the findings share their help: {same}"
     );
-    // A few similar findings are shown individually.
+    // Three findings share an excerpt too.
     dir.write(
         "many.yaml",
         text.lines()
@@ -457,7 +457,12 @@ fn repeated_findings_are_shown_once() {
             .map(|line| format!("{line}\n"))
             .collect::<String>(),
     );
-    assert_eq!(lint(&[]).matches("warning[").count(), 3);
+    let few = lint(&[]);
+    assert_eq!(few.matches("warning[").count(), 1, "{few}");
+    assert!(
+        few.contains("2 more like this") && few.contains("(`2`), ") && few.contains("(`3`)"),
+        "{few}"
+    );
 }
 
 /// Markdown is truncated by severity, and names never become markup or mentions.

@@ -9,8 +9,6 @@ use serde_json::Value;
 
 /// The number of copies of each example, enough to trigger grouping.
 const COPIES: usize = 8;
-/// The maximum number of help messages that a group shows.
-const NAMED: usize = 4;
 
 /// The files and command-line arguments of a rule page's bad example.
 type Example = (Vec<(String, String)>, Vec<String>);
@@ -73,7 +71,7 @@ fn squeezed(text: &str) -> String {
 }
 
 /// Counts the help messages in text output. Also counts, per rule, the findings whose help is
-/// omitted because they follow their cause or the group has too many messages.
+/// omitted because they follow their cause or the group has several messages.
 fn count_text_helps(text: &str) -> (Helps, BTreeMap<String, usize>) {
     let mut helps = Helps::new();
     let mut unnamed = BTreeMap::new();
@@ -190,6 +188,11 @@ fn group_help_applies_to_each_finding() {
             }
         }
         for (key, number) in &expected {
+            // A closing line stands for the findings that only ask for more input.
+            let is_gap = |line: &str| line.contains(" Not checked: ") && line.contains(&key.0);
+            if human.stdout.lines().any(is_gap) && !human.stdout.contains(&format!("[{}]", key.0)) {
+                continue;
+            }
             let mut left = number - output.get(key).copied().unwrap_or_default().min(*number);
             let rule_findings = unnamed.entry(key.0.clone()).or_default();
             let taken = left.min(*rule_findings);
@@ -200,7 +203,7 @@ fn group_help_applies_to_each_finding() {
             }
         }
         for line in human.stdout.lines().filter(|line| line.contains("with different help")) {
-            assert!(expected.len() >= NAMED, "{name}: {line}");
+            assert!(expected.len() > 1, "{name}: {line}");
         }
     }
     assert!(problems.is_empty(), "{problems}");

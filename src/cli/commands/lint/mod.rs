@@ -19,7 +19,7 @@ use crate::host::{CliError, CliResult, Exit, Io, disk, memory};
 use crate::input::flags::OperationArg;
 use crate::input::runner::{self, InputRequest, LoadedInputs, require_one_landscape};
 use crate::input::{baseline, input_errors, settings};
-use crate::linter::lint::LintOutcome;
+use crate::linter::lint::{Consequences, LintOutcome};
 use crate::ops::lint::fix::FixJob;
 use crate::ops::lint::{LintJob, fixable_files, lint_landscape};
 use crate::output::findings::{self, FindingDisplayOptions, FindingFormat};
@@ -64,7 +64,7 @@ fn lint_and_report(
     loaded.selection.warn_about_shared_file(io);
 
     let deny = settings::failing_severity(&args.settings, loaded.reader.config());
-    let mut outcome = lint_landscapes(args, landscapes, io)?;
+    let (mut outcome, consequences) = lint_landscapes(args, landscapes, io)?;
     loaded.require_fitting_catalogs()?;
     if args.write_baseline {
         return write_baseline(args, landscapes, &outcome, io);
@@ -72,14 +72,21 @@ fn lint_and_report(
     input_errors::print_unreadable_users(&outcome.unread_users, sources, io);
     let is_ambiguous = input_errors::print_ambiguous_pairings(&outcome.ambiguous, sources, io);
     let exit = if args.fix || args.diff {
-        apply_fixes(args, destinations, loaded, outcome, io)?
+        apply_fixes(args, destinations, loaded, outcome, &consequences, io)?
     } else {
         outcome.trace_rendered(sources);
         let names = landscapes.iter().filter_map(LoadedInputs::landscape);
         let mut sources = sources.clone();
         sources.deployment_mut().landscapes = names.map(str::to_owned).collect();
         let stream = FindingsStream::Output;
-        if write_findings(args, deny, destinations, (&outcome, &sources), stream, io)? {
+        if write_findings(
+            args,
+            deny,
+            destinations,
+            (&outcome, &consequences, &sources),
+            stream,
+            io,
+        )? {
             exit_code(&outcome, deny)
         } else {
             Exit::Failure
@@ -98,6 +105,7 @@ fn apply_fixes(
     destinations: &[Destination],
     loaded: &LoadedInputs<'_>,
     outcome: LintOutcome,
+    consequences: &Consequences,
     io: &mut Io<'_>,
 ) -> CliResult {
     let sources = &loaded.sources;
@@ -125,8 +133,8 @@ fn apply_fixes(
     // When fixing stdin, stdout carries the fixed manifest.
     let stream =
         if loaded.stdin.is_some() { FindingsStream::Error } else { FindingsStream::Output };
-    let printed =
-        write_findings(args, deny, destinations, (&fixed.outcome, &fixed.sources), stream, io)?;
+    let result = (&fixed.outcome, consequences, &fixed.sources);
+    let printed = write_findings(args, deny, destinations, result, stream, io)?;
     Ok(if written && printed { exit_code(&fixed.outcome, deny) } else { Exit::Failure })
 }
 
@@ -143,7 +151,7 @@ fn lint_landscapes(
     args: &LintArgs,
     landscapes: &[LoadedInputs<'_>],
     io: &mut Io<'_>,
-) -> CliResult<LintOutcome> {
+) -> CliResult<(LintOutcome, Consequences)> {
     let mut outcomes = landscapes.iter().map(|loaded| {
         let settings = lint_settings(args, loaded);
         let target = args
@@ -163,11 +171,13 @@ fn lint_landscapes(
         };
         CliResult::Ok(lint_landscape(&job, &mut progress::set_count))
     });
-    let mut merged = outcomes.next().transpose()?.unwrap_or_default();
-    for outcome in outcomes {
-        merged.merge(outcome?);
+    let (mut outcome, mut consequences) = outcomes.next().transpose()?.unwrap_or_default();
+    for other in outcomes {
+        let (other_outcome, other_consequences) = other?;
+        outcome.merge(other_outcome);
+        consequences.merge(other_consequences);
     }
-    Ok(merged)
+    Ok((outcome, consequences))
 }
 
 /// The stream for the format that is not written to a file.
@@ -287,7 +297,7 @@ fn write_findings(
     args: &LintArgs,
     deny: Severity,
     destinations: &[Destination],
-    (outcome, sources): (&LintOutcome, &Sources),
+    (outcome, consequences, sources): (&LintOutcome, &Consequences, &Sources),
     stream: FindingsStream,
     io: &mut Io<'_>,
 ) -> io::Result<bool> {
@@ -312,6 +322,9 @@ fn write_findings(
     {
         io.complain(&warning);
     }
+    let write = |format, options, out: &mut dyn Write| {
+        findings::write_with_consequences(format, outcome, consequences, sources, options, out)
+    };
     // Write the files first, so that they exist even if stdout cannot be written.
     let mut written = true;
     for (format, path) in destinations
@@ -320,8 +333,8 @@ fn write_findings(
     {
         let absolute = io.cwd.join(path);
         let mut bytes = Vec::new();
-        let result = findings::write(format, outcome, sources, plain, &mut bytes)
-            .and_then(|()| disk::write_output(&absolute, &bytes));
+        let result =
+            write(format, plain, &mut bytes).and_then(|()| disk::write_output(&absolute, &bytes));
         if let Err(error) = result {
             let name = path.display().to_string();
             io.complain(&disk::describe_write_error(&name, &absolute, &error));
@@ -331,13 +344,13 @@ fn write_findings(
     let out: &mut dyn Write =
         if stream == FindingsStream::Output { &mut *io.stdout } else { &mut *io.stderr };
     for destination in destinations.iter().filter(|destination| destination.file.is_none()) {
-        findings::write(destination.format, outcome, sources, options, out)?;
+        write(destination.format, options, out)?;
     }
     // In GitHub Actions, also annotate the changed lines unless a format was specified.
     if args.format.is_empty()
         && (io.env)("GITHUB_ACTIONS").is_some_and(|value| !value.is_empty() && value != "false")
     {
-        findings::write(FindingFormat::Github, outcome, sources, plain, out)?;
+        write(FindingFormat::Github, plain, out)?;
     }
     if args.verbose {
         drop(findings::write_details(outcome, sources, io.stderr));

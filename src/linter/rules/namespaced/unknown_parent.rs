@@ -1,4 +1,5 @@
 use crate::base::model::object::ObjectKind;
+use crate::base::reported::MissingInput;
 use crate::linter::rules::{AdmissionView, FindingBuilder, Reporter, edit, messages};
 
 // Not an admission error: the parent may exist in the cluster.
@@ -42,6 +43,7 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
     let report = edit::add_name_fix(report, view.own.item.text, name, intended);
     reporter.report(match near {
         Some(near) => report.also_in(near.name_at(), format!("similarly named {kind}")),
-        None => report,
+        None => report
+            .missing_input(MissingInput::Profile(ObjectKind::CloudProfile, (*name).to_owned())),
     });
 }

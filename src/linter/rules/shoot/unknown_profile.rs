@@ -2,6 +2,7 @@ use crate::analysis::embedded::SYNCHRONIZED_HELP;
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::base::message::Message;
 use crate::base::model::object::ObjectKind;
+use crate::base::reported::MissingInput;
 use crate::linter::rules::shoot::view::ProfileLookup;
 use crate::linter::rules::{FindingBuilder, Reporter, ShootView, edit, messages};
 
@@ -82,8 +83,9 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
         .value(*reference.name);
     let pass =
         format!("add the {kind} to the input, or use `--with FILE`, `--stored FILE` or `--live`");
-    if matches!(view.profile, ProfileLookup::NoParent(..)) {
-        return reporter.report(report.help(pass));
+    if let ProfileLookup::NoParent(_, no_parent) = view.profile {
+        let parent = MissingInput::Profile(ObjectKind::CloudProfile, no_parent.parent.to_owned());
+        return reporter.report(report.help(pass).missing_input(parent));
     }
     // A NamespacedCloudProfile can be used only within its namespace.
     let namespace = *view.item.object.meta.namespace;
@@ -110,6 +112,6 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
     );
     reporter.report(match near.and_then(|near| view.referred.named(by_kind, near, namespace)) {
         Some(near) => report.also_in(near.name_at(), format!("similarly named {kind}")),
-        None => report,
+        None => report.missing_input(MissingInput::Profile(by_kind, (*reference.name).to_owned())),
     });
 }

@@ -3,6 +3,7 @@ use crate::analysis::landscape::placeholders::PLACEHOLDER_HELP;
 use crate::analysis::messages::pluralize;
 use crate::base::finding::Severity;
 use crate::base::message::Message;
+use crate::base::reported::MissingInput;
 use crate::linter::rules::{DocumentView, FindingBuilder, Reporter};
 
 rule! {
@@ -29,7 +30,7 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
                 .help(help),
         );
     }
-    let (severity, message, help) = if template.broken {
+    let (severity, message, help, missing) = if template.broken {
         let message =
             Message::new(format!("this is {engine}, which is not YAML until you render it"))
                 .append(format!(
@@ -38,7 +39,7 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
                 ));
         let help = "render it with your own tool, and pass the result to `cpcap check --rendered` or \
                     `cpcap lint -`. To skip it, add it to `exclude` in .cpcap.yaml";
-        (Severity::Error, message, help)
+        (Severity::Error, message, help, MissingInput::Rendering)
     } else {
         let message =
             Message::new("kubectl sends this placeholder as text unless something replaces it")
@@ -46,11 +47,12 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
                     "cpcap did not check this value{}",
                     describe_other_markers(template.more, "line")
                 ));
-        (Severity::Warning, message, PLACEHOLDER_HELP)
+        (Severity::Warning, message, PLACEHOLDER_HELP, MissingInput::Variables)
     };
     reporter.report(
         FindingBuilder::new(template.marker.span, "", message)
             .severity(severity)
+            .missing_input(missing)
             .value(marker.lines().next().unwrap_or_default())
             .help(help),
     );

@@ -1,0 +1,201 @@
+//! What each finding means for its object, whatever is selected, suppressed or given another
+//! severity. The released `LintOutcome` cannot gain a field, so this travels next to it.
+
+use std::collections::{BTreeSet, HashMap, HashSet};
+use std::sync::Arc;
+
+use crate::analysis::landscape::DecodedObject;
+use crate::base::finding::{Finding, Origin, Severity, Subject};
+use crate::base::reported::{MissingInput, Reported};
+use crate::base::source::FileId;
+
+/// As errors, these are rejections although they belong to no admission stage.
+const UNSTAGED_REJECTIONS: [&str; 3] =
+    ["lifecycle/dropped-on-create", "size/client-side-apply", "size/too-large"];
+/// These always report something that was not checked.
+const GAPS: [&str; 9] = [
+    "change/ambiguous-object",
+    "change/unknown-stored-state",
+    "namespaced/unknown-parent",
+    "provider/uncertain-rejection",
+    "provider/unknown-type",
+    "schema/kustomize-patch",
+    "shoot/unchecked-extension",
+    "shoot/unknown-profile",
+    "yaml/unrendered-template",
+];
+/// These do so as warnings.
+const GAP_WARNINGS: [&str; 4] = [
+    "namespaced/ambiguous-parent",
+    "schema/unknown-field",
+    "schema/unknown-kind",
+    "shoot/ambiguous-profile",
+];
+/// With these warnings, the API server accepts the object only under some condition.
+const CONDITIONS: [&str; 5] = [
+    "change/apply-order",
+    "change/assumed-default",
+    "change/circular-dependency",
+    "change/exported-metadata",
+    "shoot/cannot-be-updated",
+];
+const UPGRADE_BLOCKER: &str = "shoot/upgrade-blocker";
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Consequence {
+    /// The API server or a webhook rejects the object.
+    Rejected,
+    /// The text is no manifest that kubectl sends as it is meant.
+    InvalidInput,
+    /// It is an error only with the target release of Gardener or Kubernetes.
+    BlocksUpgrade,
+    /// An error that the API server does not report.
+    Broken,
+    Suspicious,
+    Unchecked(Option<MissingInput>),
+}
+
+impl Consequence {
+    /// `finding` must still have the severity that its rule gave it.
+    fn new(finding: &Finding, missing: Option<&MissingInput>) -> Self {
+        let rule = &finding.rule;
+        if GAPS.contains(rule)
+            || finding.severity == Severity::Warning && GAP_WARNINGS.contains(rule)
+        {
+            Self::Unchecked(missing.cloned())
+        } else if finding.severity != Severity::Error {
+            Self::Suspicious
+        } else if finding.stage.is_some() || UNSTAGED_REJECTIONS.contains(rule) {
+            Self::Rejected
+        } else if finding.origin == Origin::Input {
+            Self::InvalidInput
+        } else if *rule == UPGRADE_BLOCKER {
+            Self::BlocksUpgrade
+        } else {
+            Self::Broken
+        }
+    }
+}
+
+/// Identifies a finding, even after a fix or a source map has moved it.
+type FindingKey = (&'static str, Arc<Subject>, String);
+
+fn identify(finding: &Finding) -> FindingKey {
+    (finding.rule, Arc::clone(&finding.subject), finding.anchor.clone())
+}
+
+/// What a lint run knew before it filtered its findings. The default knows of no accepted object.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Consequences {
+    /// Only those that the final finding does not show.
+    recorded: HashMap<FindingKey, Consequence>,
+    /// Objects in different files can have equal subjects, and count as accepted only if all are.
+    is_accepted: HashMap<Arc<Subject>, bool>,
+}
+
+impl Consequences {
+    /// Decides which objects are accepted. `findings` are unfiltered, and `partial` has the
+    /// documents that were not validated completely.
+    pub(super) fn new(
+        findings: &[Reported],
+        objects: &[&DecodedObject<'_>],
+        partial: &BTreeSet<(FileId, usize)>,
+    ) -> Self {
+        let mut new = Self::default();
+        let mut doubtful = partial.clone();
+        for finding in findings {
+            let is_accepted = allows_acceptance(finding, &Consequence::new(finding, None));
+            if finding.subject.kind.is_some() {
+                new.add_object(&finding.subject, is_accepted);
+            } else if !is_accepted {
+                doubtful.insert((finding.place.file, finding.subject.document));
+            }
+        }
+        for item in objects {
+            if doubtful.contains(&(item.file, item.document.index)) {
+                new.add_object(item.subject(), false);
+            }
+        }
+        new
+    }
+
+    fn add_object(&mut self, subject: &Arc<Subject>, is_accepted: bool) {
+        *self.is_accepted.entry(Arc::clone(subject)).or_insert(true) &= is_accepted;
+    }
+
+    /// Remembers the consequence of a finding whose severity is about to change, or that names a
+    /// missing input.
+    pub(super) fn record(&mut self, finding: &Reported) {
+        let consequence = Consequence::new(finding, finding.missing_input.as_ref());
+        self.recorded.insert(identify(finding), consequence);
+    }
+
+    /// Adds the `findings` that only a run for the target release has, with that run's `target`.
+    pub(crate) fn add_upgrade(&mut self, findings: &[Reported], target: &Self) {
+        for finding in findings {
+            let consequence = match target.of(finding) {
+                Consequence::Rejected | Consequence::Broken => Consequence::BlocksUpgrade,
+                other => other,
+            };
+            self.recorded.insert(identify(finding), consequence);
+        }
+    }
+
+    /// Adds the result of another landscape.
+    pub(crate) fn merge(&mut self, other: Self) {
+        self.recorded.extend(other.recorded);
+        for (subject, is_accepted) in other.is_accepted {
+            self.add_object(&subject, is_accepted);
+        }
+    }
+
+    pub(crate) fn of(&self, finding: &Finding) -> Consequence {
+        let recorded = self.recorded.get(&identify(finding)).cloned();
+        recorded.unwrap_or_else(|| Consequence::new(finding, None))
+    }
+
+    /// Also takes into account the findings that a fix has uncovered since the run.
+    pub(crate) fn list_accepted(&self, findings: &[Finding]) -> HashSet<&Subject> {
+        let accepted = self.is_accepted.iter().filter(|(_, is_accepted)| **is_accepted);
+        let mut accepted: HashSet<&Subject> = accepted.map(|(subject, _)| &**subject).collect();
+        for finding in findings {
+            if !allows_acceptance(finding, &self.of(finding)) {
+                accepted.remove(&*finding.subject);
+            }
+        }
+        accepted
+    }
+}
+
+fn allows_acceptance(finding: &Finding, consequence: &Consequence) -> bool {
+    match consequence {
+        Consequence::Rejected | Consequence::InvalidInput | Consequence::Unchecked(_) => false,
+        Consequence::BlocksUpgrade | Consequence::Broken => true,
+        Consequence::Suspicious => !CONDITIONS.contains(&finding.rule),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::base::diagnostic::DiagnosticKind;
+    use crate::linter::rules;
+
+    #[test]
+    fn the_listed_rules_exist() {
+        let lists =
+            [&UNSTAGED_REJECTIONS[..], &GAPS, &GAP_WARNINGS, &CONDITIONS, &[UPGRADE_BLOCKER]];
+        for name in lists.concat() {
+            assert!(rules::find(name).is_some(), "{name}");
+        }
+    }
+
+    #[test]
+    fn a_gap_of_check_is_a_gap_of_lint() {
+        for rule in rules::all() {
+            if matches!(rules::find_diagnostic_kind(rule.name), DiagnosticKind::Gap(_)) {
+                assert!(GAPS.contains(&rule.name), "{}", rule.name);
+            }
+        }
+    }
+}

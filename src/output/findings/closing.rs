@@ -1,0 +1,240 @@
+//! The last lines of the human format: what is rejected, what is probably wrong, and what was not
+//! checked.
+
+use std::cmp::Reverse;
+use std::collections::HashSet;
+
+use crate::analysis::messages::{group_by_key, join_with_and, pluralize};
+use crate::base::finding::{Finding, Severity};
+use crate::base::reported::MissingInput;
+use crate::base::sort::StableSort as _;
+use crate::base::source::Sources;
+use crate::linter::lint::{Consequence, Consequences};
+use crate::output::{Color, Document, StyledText, TextStyle};
+
+/// Longer lists of objects, files and rules are cut off.
+const MAX_LISTED: usize = 3;
+/// Objects that are rejected for more different reasons share one line.
+const MAX_REJECTION_LINES: usize = 3;
+
+/// The kinds of line, in the order in which they are printed.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Topic {
+    InvalidInput,
+    Rejected,
+    BlocksUpgrade,
+    AcceptedButBroken,
+    Broken,
+    AcceptedButSuspicious,
+    Suspicious,
+    Unrendered,
+    MissingProfile,
+    Placeholder,
+    PartlyChecked,
+}
+
+/// Whether a closing line says all there is to say about a finding, so that it needs no excerpt.
+pub(super) fn replaces_excerpt(finding: &Finding, consequences: &Consequences) -> bool {
+    matches!(consequences.of(finding), Consequence::Unchecked(Some(_)))
+}
+
+/// Builds the lines for `findings`.
+pub(super) fn build(
+    findings: &[&Finding],
+    all: &[Finding],
+    consequences: &Consequences,
+    sources: &Sources,
+) -> Document {
+    let accepted = consequences.list_accepted(all);
+    let topics = findings.iter().filter_map(|&finding| {
+        let is_accepted = accepted.contains(&*finding.subject);
+        let topic = match consequences.of(finding) {
+            Consequence::Rejected => Topic::Rejected,
+            Consequence::InvalidInput => Topic::InvalidInput,
+            Consequence::BlocksUpgrade => Topic::BlocksUpgrade,
+            Consequence::Broken if is_accepted => Topic::AcceptedButBroken,
+            Consequence::Broken => Topic::Broken,
+            Consequence::Suspicious if finding.severity == Severity::Note => return None,
+            Consequence::Suspicious if is_accepted => Topic::AcceptedButSuspicious,
+            Consequence::Suspicious => Topic::Suspicious,
+            Consequence::Unchecked(Some(MissingInput::Rendering)) => Topic::Unrendered,
+            Consequence::Unchecked(Some(MissingInput::Profile(..))) => Topic::MissingProfile,
+            Consequence::Unchecked(Some(MissingInput::Variables)) => Topic::Placeholder,
+            Consequence::Unchecked(None) => Topic::PartlyChecked,
+        };
+        Some((topic, finding))
+    });
+    let mut topics = group_by_key(topics);
+    topics.stable_sort_by_key(|(topic, _)| *topic);
+    let mut document = Document::default();
+    for (topic, findings) in topics {
+        let lines =
+            if topic == Topic::Rejected { split_by_reason(findings) } else { vec![findings] };
+        for findings in lines {
+            let text = describe(topic, &findings, consequences, sources);
+            document.hanging_paragraph(0, vec![mark(topic, &findings)], StyledText::prose(&text));
+        }
+    }
+    document
+}
+
+fn mark(topic: Topic, findings: &[&Finding]) -> StyledText {
+    let has_error = findings.iter().any(|finding| finding.severity == Severity::Error);
+    let (mark, color) = if has_error || topic == Topic::Rejected {
+        ("✗ ", Color::Red)
+    } else if topic >= Topic::Unrendered {
+        ("? ", Color::Cyan)
+    } else {
+        ("! ", Color::Yellow)
+    };
+    StyledText::new(mark, TextStyle::new(color).bold())
+}
+
+fn describe(
+    topic: Topic,
+    findings: &[&Finding],
+    consequences: &Consequences,
+    sources: &Sources,
+) -> String {
+    let rules = count_rules(findings);
+    let objects = || join_kinds(list_objects(findings, sources), name_objects);
+    let files = || name_files(findings, sources);
+    let rule_names = || {
+        let groups = group_by_key(findings.iter().map(|finding| (finding.rule, ())));
+        Vec::from_iter(groups.into_iter().map(|(rule, _)| rule)).join(", ")
+    };
+    match topic {
+        Topic::InvalidInput => format!("Invalid input in {}: {rules}", files()),
+        Topic::Rejected => format!("The API server rejects {}: {rules}", objects()),
+        Topic::BlocksUpgrade => format!("The upgrade requires changes to {}: {rules}", objects()),
+        Topic::AcceptedButBroken => format!("Accepted, but broken: {rules}"),
+        Topic::Broken => format!("Broken: {rules}"),
+        Topic::AcceptedButSuspicious => format!("Accepted, but probably wrong: {rules}"),
+        Topic::Suspicious => format!("Probably wrong: {rules}"),
+        Topic::Unrendered => format!(
+            "Not checked: the template syntax in {}; lint the rendered output, or set `exclude` in \
+             .cpcap.yaml ({})",
+            files(),
+            rule_names()
+        ),
+        Topic::Placeholder => format!(
+            "Not checked: the placeholders in {}; set them in the `variables` of a landscape in \
+             .cpcap.yaml ({})",
+            files(),
+            rule_names()
+        ),
+        Topic::MissingProfile => {
+            let profiles = findings.iter().filter_map(|finding| match consequences.of(finding) {
+                Consequence::Unchecked(Some(MissingInput::Profile(kind, name))) => {
+                    Some((kind.as_str(), name))
+                }
+                _ => None,
+            });
+            let profiles = group_by_key(profiles.map(|profile| (profile, ())));
+            let pronoun = if profiles.len() == 1 { "it" } else { "them" };
+            let profiles = group_by_key(profiles.into_iter().map(|(profile, _)| profile));
+            format!(
+                "Not checked: {} against {}; pass {pronoun} with --with ({})",
+                join_kinds(list_objects(findings, sources), count_objects),
+                join_kinds(profiles, name_objects),
+                rule_names()
+            )
+        }
+        Topic::PartlyChecked => format!("Not checked: parts of {} ({})", objects(), rule_names()),
+    }
+}
+
+/// Gives the objects that are rejected by the same rules a line of their own.
+fn split_by_reason(findings: Vec<&Finding>) -> Vec<Vec<&Finding>> {
+    let objects = group_by_key(findings.iter().map(|&finding| (finding.subject_id(), finding)));
+    let reasons = group_by_key(objects.into_iter().map(|(_, findings)| {
+        let mut rules = Vec::from_iter(findings.iter().map(|finding| finding.rule));
+        rules.stable_sort_by_key(|rule| *rule);
+        rules.dedup();
+        (rules, findings)
+    }));
+    if reasons.len() > MAX_REJECTION_LINES {
+        return vec![findings];
+    }
+    reasons.into_iter().map(|(_, objects)| objects.concat()).collect()
+}
+
+/// `a/b (4), c/d, e/f and 2 more rules`. Causes come first, and then the most frequent.
+fn count_rules(findings: &[&Finding]) -> String {
+    let mut rules = group_by_key(findings.iter().map(|finding| (finding.rule, finding)));
+    rules.stable_sort_by_key(|(_, findings)| {
+        (findings.iter().all(|finding| finding.cause.is_some()), Reverse(findings.len()))
+    });
+    let names = rules.iter().take(MAX_LISTED).map(|(rule, findings)| match findings.len() {
+        1 => (*rule).to_owned(),
+        count => format!("{rule} ({count})"),
+    });
+    let names = Vec::from_iter(names).join(", ");
+    match rules.len().saturating_sub(MAX_LISTED) {
+        0 => names,
+        more => format!("{names} and {}", pluralize(more, "more rule")),
+    }
+}
+
+/// `a.yaml and b.yaml`, or `12 files (a.yaml, …)`.
+fn name_files(findings: &[&Finding], sources: &Sources) -> String {
+    let files = group_by_key(findings.iter().map(|finding| (finding.place.file, finding.place)));
+    if let [(_, places)] = files.as_slice()
+        && let [place] = places.as_slice()
+    {
+        return sources.place_of(*place);
+    }
+    let names = Vec::from_iter(files.iter().map(|(file, _)| sources.get(*file).name()));
+    if names.len() <= MAX_LISTED {
+        return join_with_and(&names);
+    }
+    format!("{} files ({}, …)", names.len(), names[0])
+}
+
+/// The names of some objects, by their kind.
+type ObjectNames<'f> = Vec<(&'f str, Vec<String>)>;
+
+fn list_objects<'f>(findings: &[&'f Finding], sources: &Sources) -> ObjectNames<'f> {
+    let mut ids = HashSet::new();
+    let mut objects = HashSet::new();
+    // Each landscape decodes a shared file again. An inherited finding is in the parent's file.
+    let firsts = findings.iter().filter(|finding| {
+        ids.insert(finding.subject_id())
+            && (finding.inherited || objects.insert((finding.place.file, &finding.subject)))
+    });
+    group_by_key(firsts.map(|finding| {
+        let subject = &finding.subject;
+        let name = match (&subject.kind, &subject.name) {
+            (Some(_), Some(_)) => subject.qualified(),
+            _ => format!("in {}", sources.get(finding.place.file).name()),
+        };
+        (subject.kind.as_deref().unwrap_or("document"), name)
+    }))
+}
+
+fn join_kinds(objects: ObjectNames<'_>, describe: fn(&str, Vec<String>) -> String) -> String {
+    join_with_and(&Vec::from_iter(objects.into_iter().map(|(kind, names)| describe(kind, names))))
+}
+
+/// `Shoot garden-a/web`, or `12 Shoots`.
+fn count_objects(kind: &str, names: Vec<String>) -> String {
+    match <[String; 1]>::try_from(names) {
+        Ok([name]) => format!("{kind} {name}"),
+        Err(names) => pluralize(names.len(), kind),
+    }
+}
+
+/// `CloudProfiles aws and gcp`, or `12 CloudProfiles (aws, gcp, …)`.
+fn name_objects(kind: &str, mut names: Vec<String>) -> String {
+    let count = names.len();
+    let mut seen = HashSet::new();
+    names.retain(|name| seen.insert(name.clone()));
+    match names.len() {
+        1 if count == 1 => format!("{kind} {}", names[0]),
+        distinct if distinct > MAX_LISTED => {
+            format!("{count} {kind}s ({}, …)", names[..MAX_LISTED - 1].join(", "))
+        }
+        distinct if distinct < count => format!("{count} {kind}s ({})", names.join(", ")),
+        _ => format!("{kind}s {}", join_with_and(&names)),
+    }
+}
