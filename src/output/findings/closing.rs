@@ -38,7 +38,7 @@ pub(super) fn replaces_excerpt(finding: &Finding, consequences: &Consequences) -
     matches!(consequences.of(finding), Consequence::Unchecked(Some(_)))
 }
 
-/// Builds the lines for `findings`.
+/// Builds the lines for `findings`, which are some of `all`.
 pub(super) fn build(
     findings: &[&Finding],
     all: &[Finding],
@@ -46,9 +46,16 @@ pub(super) fn build(
     sources: &Sources,
 ) -> Document {
     let accepted = consequences.list_accepted(all);
+    let is_invalid = |finding: &&Finding| consequences.of(finding) == Consequence::InvalidInput;
+    let input_rules: HashSet<_> =
+        all.iter().filter(is_invalid).map(|finding| finding.rule).collect();
     let topics = findings.iter().filter_map(|&finding| {
         let is_accepted = accepted.contains(&*finding.subject);
+        let cause = finding.cause.as_ref();
+        let follows_input = cause.is_some_and(|cause| input_rules.contains(cause.rule));
         let topic = match consequences.of(finding) {
+            // After a syntax error, the API server does not get to see the object.
+            Consequence::Rejected if follows_input => Topic::InvalidInput,
             Consequence::Rejected => Topic::Rejected,
             Consequence::InvalidInput => Topic::InvalidInput,
             Consequence::BlocksUpgrade => Topic::BlocksUpgrade,
@@ -66,12 +73,13 @@ pub(super) fn build(
     });
     let mut topics = group_by_key(topics);
     topics.stable_sort_by_key(|(topic, _)| *topic);
+    let has_accepted = topics.iter().any(|(topic, _)| *topic == Topic::AcceptedButSuspicious);
     let mut document = Document::default();
     for (topic, findings) in topics {
         let lines =
             if topic == Topic::Rejected { split_by_reason(findings) } else { vec![findings] };
         for findings in lines {
-            let text = describe(topic, &findings, consequences, sources);
+            let text = describe(topic, &findings, has_accepted, consequences, sources);
             document.hanging_paragraph(0, vec![mark(topic, &findings)], StyledText::prose(&text));
         }
     }
@@ -90,15 +98,23 @@ fn mark(topic: Topic, findings: &[&Finding]) -> StyledText {
     StyledText::new(mark, TextStyle::new(color).bold())
 }
 
+/// `has_accepted` says that another line has warnings too, about accepted objects.
 fn describe(
     topic: Topic,
     findings: &[&Finding],
+    has_accepted: bool,
     consequences: &Consequences,
     sources: &Sources,
 ) -> String {
     let rules = count_rules(findings);
-    let objects = || join_kinds(list_objects(findings, sources), name_objects);
     let files = || name_files(findings, sources);
+    let objects = || {
+        if findings.iter().all(|finding| finding.subject.kind.is_none()) {
+            files()
+        } else {
+            join_kinds(list_objects(findings, sources), name_objects)
+        }
+    };
     let rule_names = || {
         let groups = group_by_key(findings.iter().map(|finding| (finding.rule, ())));
         Vec::from_iter(groups.into_iter().map(|(rule, _)| rule)).join(", ")
@@ -110,6 +126,7 @@ fn describe(
         Topic::AcceptedButBroken => format!("Accepted, but broken: {rules}"),
         Topic::Broken => format!("Broken: {rules}"),
         Topic::AcceptedButSuspicious => format!("Accepted, but probably wrong: {rules}"),
+        Topic::Suspicious if has_accepted => format!("Probably wrong in {}: {rules}", objects()),
         Topic::Suspicious => format!("Probably wrong: {rules}"),
         Topic::Unrendered => format!(
             "Not checked: the template syntax in {}; lint the rendered output, or set `exclude` in \

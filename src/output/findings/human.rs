@@ -118,6 +118,9 @@ fn build_notes<'f>(
     if let Some(line) = describe_others(group) {
         notes.paragraph(2, StyledText::prose(&line));
     }
+    for line in group.list_other_helps(sources) {
+        notes.hanging_paragraph(4, Vec::new(), StyledText::prose(&line));
+    }
     let (inherited, own): (Vec<_>, Vec<_>) = caused.partition(|finding| is_inherited(finding));
     let follow_ons = group_by_cause(&own, |_| shows_all).into_iter().flat_map(|group| {
         std::iter::once(describe_consequence(group.first, sources)).chain(describe_others(&group))

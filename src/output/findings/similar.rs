@@ -135,6 +135,21 @@ impl SimilarFindings<'_> {
         Some(format!("{} more like this{details}", others.len()))
     }
 
+    /// Returns the help of the other errors in a small group, unless they share it. Each of them
+    /// must be fixed, and may need another remedy.
+    pub(super) fn list_other_helps(&self, sources: &Sources) -> Vec<String> {
+        let is_shared = self.others.windows(2).all(|pair| pair[0].help == pair[1].help);
+        if self.first.severity != Severity::Error || self.others.len() >= MAX_UNGROUPED || is_shared
+        {
+            return Vec::new();
+        }
+        let describe = |other: &&Finding| {
+            let help = other.help.as_ref().filter(|_| other.help != self.first.help)?;
+            Some(format!("at {}: {help}", sources.place_of(other.place)))
+        };
+        self.others.iter().filter_map(describe).collect()
+    }
+
     /// `, in lines 25, 31, 37, 43, 49, 55, …`
     fn describe_locations(&self, findings: &[&Finding], sources: &Sources) -> String {
         if findings.iter().all(|finding| finding.is_in_export(sources)) {
