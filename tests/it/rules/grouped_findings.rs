@@ -179,6 +179,7 @@ fn group_help_applies_to_each_finding() {
         groups += human.stdout.matches(" more like this").count();
         several +=
             human.stdout.matches("help: ").count() - human.stdout.matches("\n  help: ").count();
+        several += human.stdout.matches("with different help").count();
         let name = path.display();
         for (key, number) in &output {
             let known = expected.get(key).copied().unwrap_or_default();
