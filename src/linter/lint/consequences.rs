@@ -144,6 +144,7 @@ impl Consequences {
     /// Adds the result of another landscape.
     pub(crate) fn merge(&mut self, other: Self) {
         self.recorded.extend(other.recorded);
+        #[expect(clippy::iter_over_hash_type, reason = "the result does not depend on the order")]
         for (subject, is_accepted) in other.is_accepted {
             self.add_object(&subject, is_accepted);
         }
