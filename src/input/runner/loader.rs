@@ -69,9 +69,10 @@ impl<'a> Loader<'a> {
         let names_stdin =
             request.reads_stdin || arguments.concat().iter().any(|path| path.as_os_str() == "-");
         if request.options.stdin_filename != STDIN && !names_stdin && !exports.reads_stdin() {
-            return Err(CliError::usage(
-                "--stdin-filename is set, but nothing reads standard input; pass `-` as the file",
-            ));
+            io.complain(
+                "warning: --stdin-filename has no effect, because nothing reads standard input; \
+                 pass `-` as the file",
+            );
         }
         if exports.reads_stdin() && names_stdin {
             return Err(CliError::usage("standard input cannot be both an export and a manifest"));

@@ -4,7 +4,7 @@ use crate::analysis::landscape::InputFile;
 use crate::base::source::Sources;
 use crate::cli::edits::landscape_policy;
 use crate::host::Io;
-use crate::input::flags::{InputArgs, StoredArgs};
+use crate::input::flags::{InputArgs, STDIN, StoredArgs};
 use crate::input::runner::{InputRequest, LoadedInputs, Loader};
 
 pub(super) struct StageFiles {
@@ -23,6 +23,7 @@ pub(super) fn read_previous_stage(
     let position = stages.iter().position(|stage| Some(stage.as_str()) == loaded.landscape())?;
     let name = stages[..position].last()?.as_str().to_owned();
     let mut options = InputArgs { stored: StoredArgs::default(), ..options.clone() };
+    STDIN.clone_into(&mut options.stdin_filename);
     options.landscapes.landscape = Some(name.clone());
     let request = InputRequest::new(&options, &[]);
     match Loader::new(&request, io).and_then(|loader| loader.read_landscapes(io)) {
