@@ -102,7 +102,7 @@ pub(crate) fn names_credential(key: &str) -> bool {
 /// Returns for each line of `source` whether it may hold a secret.
 pub(crate) fn find_secret_lines(source: &Source) -> Vec<bool> {
     // The secrets of a chart are in its values, under any key.
-    classify_lines(source.text(), source.is_confidential && !source.path().contains("/templates/"))
+    classify_lines(source.text(), source.is_confidential && !source.is_chart_template)
 }
 
 /// Returns for each line whether it has the value of a Secret, or of a key such as `password`.

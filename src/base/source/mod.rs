@@ -140,6 +140,8 @@ pub struct Source {
     pub(crate) lacks_synchronized_entries: bool,
     /// The file may hold secrets, so excerpts show only the values that they point to.
     pub(crate) is_confidential: bool,
+    /// Whether a confidential file is only used as a template of a chart, and never as values.
+    pub(crate) is_chart_template: bool,
     pub(crate) substitution: Substitution,
     pub(crate) helm_feature: Option<Arc<HelmFeatureUse>>,
     stored: Option<Arc<StoredText>>,
@@ -213,6 +215,7 @@ impl Source {
             path: Some(format!("{}#{}", self.path(), label.replace('/', "_"))),
             embedding: Some(embedding),
             is_confidential: false,
+            is_chart_template: false,
             substitution: self.substitution.max(Substitution::default()),
             ..self.with_text(text)
         }
@@ -333,6 +336,7 @@ impl Source {
             embedding: self.embedding,
             lacks_synchronized_entries: self.lacks_synchronized_entries,
             is_confidential: self.is_confidential,
+            is_chart_template: self.is_chart_template,
             substitution: self.substitution,
             helm_feature: self.helm_feature.clone(),
             release: self.release,

@@ -1,6 +1,7 @@
 //! Runs Helm and Kustomize on untrusted input, and substitutes variables.
 
 pub(super) mod archives;
+mod chart_roles;
 pub(super) mod dependency_build;
 pub(super) mod expressions;
 pub(super) mod helm;

@@ -1,7 +1,7 @@
 //! Runs `kustomize build` and `helm template` on untrusted input.
 
 use std::cell::RefCell;
-use std::collections::{BTreeMap, BTreeSet, HashMap};
+use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 use std::rc::Rc;
 use std::time::Duration;
 
@@ -22,6 +22,7 @@ use crate::input::landscapes::files::mentions::Mentions;
 use crate::input::landscapes::rendering::archives::{
     ARCHIVE_EXTENSION, ChartFile, is_archive, unpack,
 };
+use crate::input::landscapes::rendering::chart_roles::ChartRole;
 use crate::input::landscapes::rendering::dependency_build::{
     BuildCache, BuiltDependencies, DependencyBuild, Files,
 };
@@ -31,7 +32,7 @@ use crate::input::landscapes::rendering::helm::{
 use crate::input::landscapes::rendering::helmignore::IGNORE_FILE;
 use crate::input::landscapes::rendering::kustomize::{Kustomization, is_remote_reference};
 use crate::input::landscapes::rendering::render_input::RenderInput;
-use crate::input::landscapes::rendering::requirements::{CHART_FILE, DEPENDENCY_FILES};
+use crate::input::landscapes::rendering::requirements::CHART_FILE;
 use crate::input::landscapes::rendering::resolve_path;
 use crate::input::landscapes::rendering::sandbox::{Sandbox, SandboxOptions};
 use crate::input::landscapes::rendering::secrets::{SecretWords, may_hold_secrets};
@@ -46,6 +47,7 @@ const INLINE_VALUES: &str = ".cpcap-values-";
 /// The time limit of a renderer, in seconds.
 const DEFAULT_TIMEOUT: u32 = 120;
 const SKIP_SCHEMA: &str = "--skip-schema-validation";
+const VALUES_FLAG: &str = "--values=./";
 
 #[derive(Clone, Debug)]
 pub(crate) struct RenderOptions {
@@ -308,7 +310,7 @@ impl RenderJob {
             if !tree.contains(&path) {
                 return Err(RenderError::Missing(path));
             }
-            self.flags.push(format!("--values=./{path}"));
+            self.flags.push(format!("{VALUES_FLAG}{path}"));
             let input = RenderInput::in_place(&path);
             if !self.inputs.contains(&input) {
                 self.inputs.push(input);
@@ -323,7 +325,7 @@ impl RenderJob {
     /// Adds Helm values that take precedence over the earlier ones.
     pub(crate) fn add_values(&mut self, text: String) {
         let path = format!("{INLINE_VALUES}{}.yaml", self.generated.len());
-        self.flags.push(format!("--values=./{path}"));
+        self.flags.push(format!("{VALUES_FLAG}{path}"));
         self.generated.insert(path, text);
     }
 
@@ -575,27 +577,43 @@ impl RenderJob {
             })
     }
 
+    /// Returns the role of the file that Helm gets at `destination`.
+    fn classify(&self, destination: &str) -> ChartRole {
+        let is_values = |flag: &String| flag.strip_prefix(VALUES_FLAG) == Some(destination);
+        if self.flags.iter().any(is_values) {
+            ChartRole::Data
+        } else {
+            ChartRole::classify(&self.target, destination)
+        }
+    }
+
+    /// Returns the paths of the inputs that are templates of the chart or of a dependency.
+    pub(crate) fn list_templates(&self) -> HashSet<&str> {
+        let is_template = |input: &&RenderInput| {
+            self.renderer == Renderer::Helm
+                && self.classify(&input.destination) == ChartRole::Template
+                && !self.values_files.contains(&input.path)
+        };
+        self.inputs.iter().filter(is_template).map(|input| input.path.as_str()).collect()
+    }
+
     fn secret_words(&self, tree: &FileTree) -> SecretWords {
         let mut words = SecretWords::default();
         if !self.may_hold_secrets(tree) {
             return words;
         }
         let mut files: Vec<(String, String)> = self.generated.clone().into_iter().collect();
-        for RenderInput { path, .. } in &self.inputs {
-            match is_archive(path).then(|| unpack(tree, path, path)).flatten() {
+        for RenderInput { path, destination } in &self.inputs {
+            match is_archive(path).then(|| unpack(tree, path, destination)).flatten() {
                 Some(members) => {
                     files.extend(members.into_iter().map(|file| (file.path, file.text)));
                 }
-                None => files.push((path.clone(), tree.read_lossy(path))),
+                None => files.push((destination.clone(), tree.read_lossy(path))),
             }
         }
         for (path, text) in files {
             let is_public = match self.renderer {
-                Renderer::Helm => {
-                    path.ends_with(".md")
-                        || DEPENDENCY_FILES.contains(&split_path(&path).1)
-                        || path.split('/').any(|part| part == "templates")
-                }
+                Renderer::Helm => self.classify(&path) != ChartRole::Data,
                 Renderer::Kustomize | Renderer::Copy => {
                     is_manifest_name(&path)
                         && (has_kind(&text) || path == self.entry_file)

@@ -21,6 +21,7 @@ mod image_lists;
 mod layouts;
 mod missing_profile;
 mod mixed_repository;
+mod moved_secrets;
 mod moved_values;
 mod mutation;
 mod other_tools;

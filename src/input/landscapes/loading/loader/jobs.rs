@@ -194,6 +194,7 @@ impl ManifestLoader<'_> {
         let entry = Some(&job.entry_file).filter(|path| revision.tree.contains(path));
         let mut seen = HashSet::new();
         let has_secrets = job.may_hold_secrets(revision.tree);
+        let templates = job.list_templates();
         // A later file overrides an earlier one, and a deployer's values override the chart's.
         let mut groups = [job.definitions.as_slice(), inputs];
         if job.renderer == Renderer::Helm {
@@ -208,13 +209,15 @@ impl ManifestLoader<'_> {
                 continue;
             };
             let source = self.sources.get(file);
-            if !source.is_confidential
+            let is_template = templates.contains(path.as_str());
+            if (!source.is_confidential || source.is_chart_template && !is_template)
                 && (has_secrets
                     || job.definitions.contains(path) && may_hold_secrets(source.text()))
                 && (job.renderer == Renderer::Helm || !contains_gardener_objects(source.text()))
             {
                 let mut source = source.clone();
                 source.is_confidential = true;
+                source.is_chart_template = is_template;
                 self.sources.reuse(file, source);
             }
             files.push(file);
