@@ -57,10 +57,15 @@ fn no_format_quotes_a_password_that_breaks_a_template() {
 fn no_patch_shows_a_password_as_context() {
     for (chart, values) in &LAYOUTS[..5] {
         let dir = repository(chart, values);
-        let profile = fixture("profile.yaml").replacen("cpu: \"2\"", "cpu: {{ .Values.cpu }}", 1);
-        dir.write(&format!("{chart}/templates/profile.yaml"), profile);
+        let profile = fixture("profile.yaml");
+        let (head, rest) = profile.split_once("  machineTypes:").unwrap();
+        let tail = &rest[rest.find("  volumeTypes:").unwrap()..];
+        let template =
+            format!("{head}  machineTypes: {{{{ toJson .Values.machineTypes }}}}\n{tail}");
+        dir.write(&format!("{chart}/templates/profile.yaml"), template);
         replace_in(&dir, ".cpcap.yaml", "path: p.yaml, ", "");
-        dir.write(values, format!("db: {PASSWORD}\ncpu: 8\nmaximum: 2\n"));
+        let machine_type = "{name: m5.large, cpu: '8', gpu: '0', memory: 8Gi}";
+        dir.write(values, format!("db: {PASSWORD}\nmachineTypes:\n- {machine_type}\nmaximum: 2\n"));
         dir.write("sizes.csv", "name,cpu\nm5.large,2\n");
         commit(&dir);
         let ran = dir.run(&[
