@@ -28,6 +28,8 @@ pub(crate) struct ChartFiles {
     pub builds: Vec<DependencyBuild>,
     /// Whether git lacks the archive of a remote dependency of the chart itself.
     pub needs_download: bool,
+    /// The same for a remote dependency of a local one.
+    needs_nested_download: bool,
     /// The name and version of each dependency for which no archive was found.
     pub missing_dependencies: Vec<String>,
     /// The destinations of the inputs that Helm must not see.
@@ -46,11 +48,11 @@ impl ChartFiles {
     pub(super) fn collect_at(tree: &FileTree, chart: RenderInput) -> Self {
         let mut files = Self::default();
         let mut pending = vec![chart];
-        for _ in 0..MAX_LOCAL_DEPENDENCIES {
+        for count in 0..MAX_LOCAL_DEPENDENCIES {
             let Some(chart) = pending.pop() else {
                 return files;
             };
-            if let Err(problem) = files.add_chart(tree, &chart, &mut pending) {
+            if let Err(problem) = files.add_chart(tree, &chart, count > 0, &mut pending) {
                 files.problem.get_or_insert(problem);
             }
         }
@@ -58,10 +60,16 @@ impl ChartFiles {
         files
     }
 
+    /// Whether a local dependency needs a build of its own before the chart's.
+    pub(crate) fn needs_nested_build(&self) -> bool {
+        self.builds.len() > 1 || self.needs_nested_download
+    }
+
     fn add_chart(
         &mut self,
         tree: &FileTree,
         chart: &RenderInput,
+        is_nested: bool,
         pending: &mut Vec<RenderInput>,
     ) -> Result<(), RenderError> {
         let requirements = Requirements::read(tree, &chart.path)?;
@@ -94,10 +102,10 @@ impl ChartFiles {
             let name = &dependency.name;
             let archive = newest_archive(archives.clone(), name, &dependency.version);
             let is_unpacked = tree.has_files_in(&resolve_path(&charts, name)?);
-            self.needs_download |= chart.path == chart.destination
-                && !dependency.is_local()
-                && !is_unpacked
-                && !archive.is_some_and(is_tracked);
+            let is_download =
+                !dependency.is_local() && !is_unpacked && !archive.is_some_and(is_tracked);
+            self.needs_download |= is_download && chart.path == chart.destination;
+            self.needs_nested_download |= is_download && is_nested;
             if archive.is_some() || is_unpacked {
                 continue;
             }

@@ -14,6 +14,7 @@ pub(super) mod rendered;
 pub(super) mod requirements;
 mod sandbox;
 pub(super) mod secrets;
+mod unpacked_dependencies;
 mod values_schema;
 pub(super) mod variables;
 

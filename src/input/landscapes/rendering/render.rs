@@ -36,6 +36,7 @@ use crate::input::landscapes::rendering::requirements::CHART_FILE;
 use crate::input::landscapes::rendering::resolve_path;
 use crate::input::landscapes::rendering::sandbox::{Sandbox, SandboxOptions};
 use crate::input::landscapes::rendering::secrets::{SecretWords, may_hold_secrets};
+use crate::input::landscapes::rendering::unpacked_dependencies::plan_verification;
 use crate::input::landscapes::rendering::values_schema::{SchemaSupport, inspect_schemas};
 use crate::input::repository::{
     FileTree, SkipReason, is_manifest_name, is_within, join_path, split_path,
@@ -547,6 +548,24 @@ impl RenderJob {
             *message = self.secret_words(tree).mask(message);
         }
         rejections
+    }
+
+    /// Returns why Helm's build refuses the dependencies that are unpacked in `charts/`. The render
+    /// takes them as they are.
+    pub(crate) fn find_unpacked_rejection(
+        &self,
+        tree: &FileTree,
+        options: &RenderOptions,
+    ) -> Option<String> {
+        let (build, files) = plan_verification(tree, &self.target)?;
+        let built =
+            BuiltDependencies::build(&[build], files, options.for_sandbox(), &options.builds);
+        let message = match built {
+            Ok(mut built) => built.rejections.pop_first()?.1,
+            Err(RenderError::InvalidDependency { message, .. }) => message,
+            Err(error) => error.to_string(),
+        };
+        Some(self.secret_words(tree).mask(&message))
     }
 
     /// Lets Helm package the local dependencies of the chart, unless it has already done so.

@@ -15,7 +15,7 @@ use crate::input::repository::{FileTree, join_path};
 pub(crate) const CHART_FILE: &str = "Chart.yaml";
 pub(super) const LOCAL_SCHEME: &str = "file://";
 /// The files from which Helm learns where to fetch a dependency.
-pub(super) const DEPENDENCY_FILES: [&str; 4] =
+pub(crate) const DEPENDENCY_FILES: [&str; 4] =
     [CHART_FILE, "Chart.lock", "requirements.yaml", "requirements.lock"];
 /// The keys that decide what a build reads and writes.
 const LOCATING_KEYS: [&str; 4] = ["dependencies", "repository", "name", "version"];
@@ -35,7 +35,7 @@ impl Dependency {
     }
 
     /// Returns the directory of a `file://` dependency of `chart`, if it is in the repository.
-    fn locate(&self, chart: &str) -> Option<String> {
+    pub(super) fn locate(&self, chart: &str) -> Option<String> {
         let path = self.repository.strip_prefix(LOCAL_SCHEME)?;
         join_path(chart, path).filter(|_| !path.contains(['\\', ':']))
     }

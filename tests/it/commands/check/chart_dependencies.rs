@@ -457,3 +457,63 @@ fn an_error_quotes_no_password_from_an_archive() {
     let report = report_with(&dir, &[]);
     assert!(report.contains("`helm` failed") && !report.contains("Zq7madeUp9"), "{report}");
 }
+
+/// Moves the Shoot's chart into `app/charts`, where Helm renders it without a build.
+fn repository_with_subchart(pin: &str, url: &str) -> Dir {
+    let dir = repository(pin);
+    std::fs::create_dir(dir.path().join("app/charts")).unwrap();
+    std::fs::rename(dir.path().join("lib"), dir.path().join("app/charts/shoot")).unwrap();
+    replace_in(&dir, "app/Chart.yaml", "alias: web, ", "");
+    replace_in(&dir, "app/Chart.yaml", "file://../lib", url);
+    replace_in(&dir, "app/values.yaml", "web", "shoot");
+    dir.write(".gitignore", "*.tgz\n");
+    dir
+}
+
+#[test]
+#[ignore = "requires helm"]
+fn an_unpacked_dependency_has_to_meet_the_pin_and_the_lock() {
+    for url in ["file://charts/shoot", "file://./charts/shoot/", ""] {
+        for (pin, is_locked) in [("1.0.0", false), ("1.x", false), ("1.x", !url.is_empty())] {
+            let dir = repository_with_subchart(pin, url);
+            assert!(!is_locked || build(&dir));
+            commit(&dir);
+            replace_in(&dir, "app/charts/shoot/Chart.yaml", "1.0.0", "1.1.0");
+            replace_in(&dir, "app/values.yaml", "2", "3");
+            let report = report_with(&dir, &[]);
+            let is_built = build(&dir);
+            assert_eq!(report.starts_with(RESIZED), is_built, "{url} {pin}: {report}");
+            assert_eq!(report.contains("is rejected by `helm dependency build`"), !is_built);
+        }
+    }
+}
+
+#[test]
+#[ignore = "requires helm"]
+fn a_chart_that_was_never_built_may_have_any_subchart() {
+    let dir = repository_with_subchart("0.1.0", "file://charts/shoot");
+    commit(&dir);
+    replace_in(&dir, "app/charts/shoot/Chart.yaml", "1.0.0", "1.1.0");
+    replace_in(&dir, "app/values.yaml", "2", "3");
+    assert_report(&dir, &[], RESIZED, "");
+}
+
+#[test]
+#[ignore = "requires helm"]
+fn only_the_first_nested_remote_dependency_has_no_tick() {
+    let (listener, url) = listen();
+    let dir = repository("1.0.0");
+    dir.write(".gitignore", "charts/\n");
+    commit(&dir);
+    let extra = Dir::with(&[("Chart.yaml", "{apiVersion: v2, name: extra, version: 1.0.0}")]);
+    let package = ["package", extra.path().to_str().unwrap(), "--destination=lib/charts"];
+    assert!(helm(&dir, &package).status.success());
+    replace_in(&dir, "lib/Chart.yaml", "name: shoot\n", "name: shoot\ndependencies:\n");
+    add_remote_dependency(&dir, "lib/Chart.yaml", &url);
+    let report = report_with(&dir, &[]);
+    assert!(!report.starts_with('✓') && report.contains("has a nested dependency"), "{report}");
+    git(&dir, &["commit", "-qam", "Add a library"]);
+    replace_in(&dir, "app/values.yaml", "2", "3");
+    assert_report(&dir, &["--base=HEAD"], RESIZED, "");
+    assert!(listener.accept().is_err());
+}

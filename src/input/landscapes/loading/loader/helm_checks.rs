@@ -6,7 +6,9 @@ use crate::input::landscapes::loading::loader::ManifestLoader;
 use crate::input::landscapes::rendering::dependency_build::DependencyBuild;
 use crate::input::landscapes::rendering::helm::ChartFiles;
 use crate::input::landscapes::rendering::render::RenderJob;
-use crate::input::landscapes::rendering::requirements::{CHART_FILE, Requirements};
+use crate::input::landscapes::rendering::requirements::{
+    CHART_FILE, DEPENDENCY_FILES, Requirements,
+};
 use crate::input::repository::{FileTree, join_path, split_path};
 
 const UPDATE_HELP: &str = "run `helm dependency update`, and commit the lock file";
@@ -39,7 +41,9 @@ impl ManifestLoader<'_> {
                 .or_else(|| find_outdated_archive(build?))
                 .or_else(|| find_lost_archives(build.filter(|_| !job.skips_build)?))
                 .or_else(|| {
-                    find_new_nested_build(base, job, chart).filter(|_| *destination == job.target)
+                    let base = Some(base).filter(|_| *destination == job.target)?;
+                    self.find_new_nested_build(base, job, chart)
+                        .or_else(|| self.find_new_unpacked_rejection(base, job))
                 });
             if let Some(BuildProblem { problem, help }) = problem
                 && !self.cache.unchecked.contains_key(file)
@@ -84,6 +88,38 @@ impl ManifestLoader<'_> {
                       in a build of all dependencies"
                 .to_owned(),
             help: "confirm by hand that `helm dependency build` accepts it",
+        })
+    }
+
+    /// Helm's build is not recursive. If the base needed several builds, the deployment runs them.
+    fn find_new_nested_build(
+        &self,
+        base: &FileTree,
+        job: &RenderJob,
+        chart: &str,
+    ) -> Option<BuildProblem> {
+        let is_nested = |tree| ChartFiles::collect(tree, chart).needs_nested_build();
+        (!job.builds.is_empty() && is_nested(self.head) && !is_nested(base)).then(|| BuildProblem {
+            problem: "has a nested dependency, which `helm dependency build` leaves out".to_owned(),
+            help: "make sure that the deployment builds the nested dependencies first",
+        })
+    }
+
+    /// If Helm's build refuses the base too, the deployment does not run it.
+    fn find_new_unpacked_rejection(
+        &self,
+        base: &FileTree,
+        job: &RenderJob,
+    ) -> Option<BuildProblem> {
+        let paths = job.inputs.iter().map(|input| &input.path);
+        let mut definitions = paths.filter(|path| DEPENDENCY_FILES.contains(&split_path(path).1));
+        if job.skips_build || !definitions.any(|path| self.is_changed(path)) {
+            return None;
+        }
+        let message = job.find_unpacked_rejection(self.head, &self.options)?;
+        job.find_unpacked_rejection(base, &self.options).is_none().then(|| BuildProblem {
+            problem: format!("is rejected by `helm dependency build`: {message}"),
+            help: "make `dependencies` and the lock file match the version of each subchart",
         })
     }
 
@@ -135,15 +171,5 @@ fn find_lost_archives(build: &DependencyBuild) -> Option<BuildProblem> {
             "does not declare charts/{archive}, so `helm dependency build` deletes it"
         ),
         help: "list the chart under `dependencies`, or unpack it in `charts/`",
-    })
-}
-
-/// Helm's build is not recursive. If the base needed several builds, the deployment runs them.
-fn find_new_nested_build(base: &FileTree, job: &RenderJob, chart: &str) -> Option<BuildProblem> {
-    let is_new = job.builds.len() > 1 && ChartFiles::collect(base, chart).builds.len() <= 1;
-    is_new.then(|| BuildProblem {
-        problem: "has a nested `file://` dependency, which `helm dependency build` leaves out"
-            .to_owned(),
-        help: "make sure that the deployment builds the nested dependencies first",
     })
 }
