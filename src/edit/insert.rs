@@ -17,9 +17,13 @@ impl SourceLayout<'_> {
         value: Fragment,
         (beside, instead): (&str, bool),
     ) -> Option<Edit> {
+        let own = self.own_entry(map, name);
+        if let Some(edit) = own.and_then(|own| self.update_commented_value(own, &value)) {
+            return Some(edit);
+        }
         let entry = [FragmentEntry::Named(name.to_owned(), value)];
         let neighbour = self.own_entry(map, beside);
-        let Some(old) = self.own_entry(map, name).or(neighbour.filter(|_| instead)) else {
+        let Some(old) = own.or(neighbour.filter(|_| instead)) else {
             return match neighbour {
                 Some(previous) => Some(self.insert_after(map, previous, &entry)),
                 None => self.append_entries(map, &entry),
@@ -31,7 +35,36 @@ impl SourceLayout<'_> {
         } else {
             self.render_block_entries(&entry, self.column(start))
         };
-        Some(self.replace(start, self.entry_end(old), &text))
+        Some(self.replace_entry(old, &text))
+    }
+
+    /// A comment about the whole entry must not end up behind the last of several new values. One
+    /// about the last member of a block is copied or removed with that member.
+    fn replace_entry(&self, (key, value): (NodeId, NodeId), text: &str) -> Edit {
+        let start = self.start(key);
+        let end = self.entry_end((key, value));
+        let is_block = self.tree.target(value) == value && !self.is_flow(value);
+        if !is_block && text.lines().count() <= 2 {
+            return self.replace(start, end, text);
+        }
+        let comment_start = if is_block { self.end(key) + ":".len() } else { end };
+        let comment = self.slice(comment_start, self.line_end(comment_start));
+        let (first, rest) = text.split_at(text.find('\n').unwrap_or(text.len()));
+        self.replace(start, self.line_end(end), &format!("{first}{comment}{rest}"))
+    }
+
+    /// Changes only the value of an entry, if replacing all of it would lose or move a comment.
+    fn update_commented_value(
+        &self,
+        (key, old): (NodeId, NodeId),
+        value: &Fragment,
+    ) -> Option<Edit> {
+        if self.tree.is_collection(old) {
+            return self.update_commented_list((key, old), value);
+        }
+        let start = self.start(old);
+        (matches!(value, Fragment::Flow(_)) && self.slice(self.end(key), start).contains('#'))
+            .then(|| self.replace(start, self.end(old), &self.render_flow(value)))
     }
 
     /// Inserts entries before `key` and the comments above it.
@@ -61,7 +94,14 @@ impl SourceLayout<'_> {
             );
         }
         let column = self.column(start);
-        let line_end = strip_newline(self.slice(0, next_line(self.text, end))).len();
+        // The comments that are indented below the last item of a list belong to it.
+        let last_item =
+            self.tree.items(previous.1).last().filter(|_| {
+                self.tree.target(previous.1) == previous.1 && !self.is_flow(previous.1)
+            });
+        let next =
+            next_line(self.text, end).max(last_item.map_or(0, |item| self.after_item(*item)));
+        let line_end = strip_newline(self.slice(0, next)).len();
         self.insert(
             line_end,
             &format!("{}{}", format_line_break(column), self.render_block_entries(entries, column)),

@@ -22,6 +22,7 @@ mod scalar;
 mod secret_lines;
 mod transfer;
 mod unified_diff;
+mod value_lists;
 pub(crate) mod verify;
 
 pub(crate) use comments::find_dropped_comments;

@@ -79,7 +79,7 @@ impl<'a> ObjectEditor<'a> {
         &mut self,
         path: &FieldPath,
         map: NodeId,
-        name: &'static str,
+        name: &str,
         value: Fragment,
         (beside, instead): (&str, bool),
     ) -> Option<()> {

@@ -78,6 +78,16 @@ impl SourceLayout<'_> {
         if !self.is_flow(list) {
             return Some(Span::new(self.before_item(items, index)?, self.after_item(item)));
         }
+        // In a list with comments, an item that has a line of its own goes with that line.
+        let rest = self.slice(self.end(item), next_line(self.text, self.end(item))).trim_start();
+        let rest = rest.strip_prefix(',').unwrap_or(rest).trim_start();
+        if self.tree.raw(list, self.text).contains('#')
+            && self.indentation(self.start(item)).is_some()
+            && (rest.is_empty() || rest.starts_with('#'))
+        {
+            let end = next_line(self.text, self.end(item));
+            return Some(Span::new(self.comments_start(item, false), end));
+        }
         let span_at = |index: usize| {
             let item = items.get(index)?;
             Some(Span::new(self.start(*item), self.end(*item)))

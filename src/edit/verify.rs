@@ -156,6 +156,10 @@ fn edited_collections(
         };
         let mut collection = root;
         while let Some(inner) = find_enclosing_child(tree, text, collection, span) {
+            // An insertion after a nested block can extend any collection that ends there.
+            if edit.span.is_empty() && tree.span(collection).end == span.start {
+                collections.insert(collection);
+            }
             collection = inner;
         }
         collections.insert(collection);
@@ -163,13 +167,16 @@ fn edited_collections(
     collections
 }
 
-/// Moves an offset in front of a trailing comment, because an insertion there extends the preceding
-/// node.
+/// Moves an offset in front of the comments that it ends, because an insertion there extends the
+/// preceding node.
 fn before_comment(leaf_ends: &[u32], text: &str, offset: u32) -> usize {
     let previous = leaf_ends[..leaf_ends.partition_point(|end| *end <= offset)].last();
     let is_comment = |end: &&u32| {
-        text.get(**end as usize..offset as usize)
-            .is_some_and(|gap| !gap.contains(['\n', '\r']) && gap.contains('#'))
+        let gap = text.get(**end as usize..offset as usize).unwrap_or_default();
+        let mut lines = gap.rsplit(['\n', '\r']);
+        let is_blank_or_comment = |line: &str| line.is_empty() || line.starts_with('#');
+        lines.next().is_some_and(|last| last.contains('#'))
+            && lines.map(str::trim).all(is_blank_or_comment)
     };
     *previous.filter(is_comment).unwrap_or(&offset) as usize
 }

@@ -1,6 +1,7 @@
 //! Migrates profiles from the legacy format to machine capabilities, and verifies that every worker
 //! pool keeps its image.
 
+mod capability_maps;
 mod capability_options;
 mod context_children;
 mod documents;

@@ -2,8 +2,9 @@
 
 use std::collections::{BTreeMap, HashMap};
 
-use serde_json::{Value as Json, json};
+use serde_json::json;
 
+use super::capability_maps::{build_capability_map, build_flavors, update_capabilities};
 use super::capability_options::{CapabilityOptions, CapabilitySpec};
 use super::family::{MigratedParent, MigrationRole, enables_acceleration, used_architectures};
 use super::images::{
@@ -16,10 +17,7 @@ use crate::analysis::resolution::extension::ProfileExtension;
 use crate::base::model::cloudprofile::{CapabilityDefinition, CloudProfile, MachineImageVersion};
 use crate::base::model::path::FieldPath;
 use crate::base::yaml::NodeId;
-use crate::edit::{
-    Fragment, FragmentEntry, FragmentItem, ObjectEditor, SourceLayout, block_list,
-    find_dropped_comments,
-};
+use crate::edit::{Fragment, FragmentEntry, FragmentItem, ObjectEditor, find_dropped_comments};
 use crate::gardener::capability::{ARCHITECTURE, ARCHITECTURES, declared_values};
 use crate::gardener::effective;
 use crate::gardener::hardware::HardwareIndex;
@@ -423,12 +421,9 @@ impl<'a> ProfileMigrator<'a> {
                             flavors.push(flavor);
                         }
                     }
-                    let value = block_list(
-                        flavors
-                            .iter()
-                            .map(|flavor| build_capability_map(editor.layout, *node, flavor)),
-                    );
-                    let beside = ("architectures", self.includes_step(MigrationStep::Finish));
+                    let finishes = self.includes_step(MigrationStep::Finish);
+                    let value = build_flavors(editor.layout, *node, &flavors, finishes);
+                    let beside = ("architectures", finishes);
                     editor.set(&path, *node, "capabilityFlavors", value, beside)?;
                     migrated.image_versions += 1;
                 } else if self.includes_step(MigrationStep::Finish) {
@@ -551,11 +546,7 @@ impl<'a> ProfileMigrator<'a> {
             declared.retain(|(name, _)| explicit.iter().any(|capability| capability.name == *name));
             if !declared.is_empty() {
                 let old = tree.get(*node, "capabilities")?.value;
-                let is_unchanged = |key: &str| declared.iter().all(|(name, _)| name != key);
-                let mut entries = images::keep_entries(tree, old, is_unchanged);
-                entries.extend(images::capability_entries(&declared));
-                let value = Fragment::Map(entries).flow_if(editor.layout.is_flow(old));
-                editor.set(&path, *node, "capabilities", value, (ARCHITECTURE, false))?;
+                update_capabilities(editor, &path, (*node, old), &declared)?;
                 migrated.machine_types += 1;
             }
             let declares_architecture =
@@ -572,20 +563,6 @@ impl<'a> ProfileMigrator<'a> {
 pub(super) fn describe_lost_comments(old: &str, new: &str) -> Vec<String> {
     let sentence = |comment| format!("the comment `{comment}`, because its entry was removed");
     find_dropped_comments(old, new).into_iter().map(sentence).collect()
-}
-
-/// Builds a capability map in the style of `node`.
-fn build_capability_map(
-    layout: SourceLayout<'_>,
-    node: NodeId,
-    declared: &DeclaredCapabilities,
-) -> Fragment {
-    if layout.is_flow(node) {
-        let entries = declared.iter().map(|(name, values)| (name.clone(), json!(values)));
-        Fragment::Flow(Json::Object(entries.collect()))
-    } else {
-        Fragment::Map(images::capability_entries(declared))
-    }
 }
 
 fn index_versions<'a>(profile: &CloudProfile<'a>) -> VersionIndex<'a> {
