@@ -16,6 +16,7 @@ use crate::input::settings;
 use crate::input::settings::LoadedConfig;
 use crate::linter::lint::{LintOutcome, lint_with_context};
 use crate::lsp::args::LspArgs;
+use crate::lsp::catalog_files::CatalogStamp;
 use crate::lsp::features::{DocumentAnalysis, PositionEncoding, analyze_document};
 use crate::ops::lint::fix::{FixJob, fix};
 use crate::ops::migrate::{MigrationInputs, MigrationRequest, plan_migration};
@@ -47,6 +48,7 @@ pub(super) struct LoadedFolder {
     unused: Vec<FileId>,
     /// The context paths outside the folder.
     pub external_paths: BTreeSet<PathBuf>,
+    pub catalogs: Vec<CatalogStamp>,
     pub config: Option<LoadedConfig>,
     /// Whether the configuration file is invalid and ignored.
     pub is_config_invalid: bool,
@@ -97,11 +99,14 @@ impl LoadedFolder {
             context_inputs: Vec::new(),
             unused: Vec::new(),
             external_paths: BTreeSet::new(),
+            catalogs: Vec::new(),
             config: None,
             is_config_invalid,
             settings: Settings::at(io.now),
         };
         if let Ok(loader) = loader {
+            folder.catalogs =
+                loader.catalogs.iter().map(|file| CatalogStamp::read(&file.path)).collect();
             folder.adopt(loader.load_folder(&mut io), environment.args, &mut io);
         }
         // The loader leaves these unset if the feature gates are invalid.

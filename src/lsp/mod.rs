@@ -5,6 +5,7 @@
 
 pub(crate) mod args;
 mod capabilities;
+mod catalog_files;
 mod config;
 mod documents;
 pub(crate) mod features;

@@ -25,6 +25,7 @@ use crate::base::model::time::Time;
 use crate::base::source::{FileId, Sources};
 use crate::linter::lint::LintOutcome;
 use crate::lsp::capabilities::ClientSupport;
+use crate::lsp::catalog_files::CatalogStamp;
 use crate::lsp::features::{self, DocumentUris, HintOptions};
 use crate::lsp::folder::{LoadedFolder, ServerEnvironment};
 use crate::lsp::plain_text::strip_markdown;
@@ -80,8 +81,8 @@ pub(super) struct LanguageServer<'a> {
     pub options: HintOptions,
     /// The pending `workspace/configuration` request.
     settings_request: Option<RequestId>,
-    /// The watched paths outside the workspace.
-    pub watched: BTreeSet<PathBuf>,
+    /// The patterns that are watched besides the manifests in the workspace.
+    pub watched: Vec<lsp_types::GlobPattern>,
     pub rule_docs: RuleDocFiles,
     pub folders: Vec<LoadedFolder>,
     /// The open documents, by URI.
@@ -141,7 +142,7 @@ impl<'a> LanguageServer<'a> {
             initial_options: HintOptions::default(),
             options: HintOptions::default(),
             settings_request: None,
-            watched: BTreeSet::new(),
+            watched: Vec::new(),
             rule_docs: RuleDocFiles::default(),
             folders: Vec::new(),
             open: BTreeMap::new(),
@@ -494,7 +495,8 @@ impl<'a> LanguageServer<'a> {
 
     /// Reloads the folders if anything changed on disk, keeping the open buffers.
     pub(super) fn reload_if_stale(&mut self) {
-        if std::mem::take(&mut self.stale) {
+        let mut catalogs = self.folders.iter().flat_map(|folder| &folder.catalogs);
+        if std::mem::take(&mut self.stale) || catalogs.any(CatalogStamp::is_outdated) {
             self.needs_refresh = true;
             self.set_folders(&self.workspace_roots());
         }
@@ -525,7 +527,7 @@ impl<'a> LanguageServer<'a> {
         for root in roots {
             self.add_folder(root, true);
         }
-        self.watch_external_files();
+        self.watch_other_files();
         for (uri, version, text) in texts {
             // A panic on one document must not lose the others.
             if catch_unwind(AssertUnwindSafe(|| self.open(uri, version, &text))).is_err() {

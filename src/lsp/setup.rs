@@ -1,7 +1,6 @@
 //! Initialisation: workspace folders, client settings and file watchers.
 
-use std::collections::BTreeSet;
-use std::path::PathBuf;
+use std::path::Path;
 
 use lsp_types::notification::{self as notifications, Notification as _};
 use lsp_types::request as requests;
@@ -12,6 +11,7 @@ use lsp_types::{
 };
 use serde_json::{Value as Json, json};
 
+use super::folder::LoadedFolder;
 use super::server::{LanguageServer, OpenDocument};
 use crate::analysis::garden::may_contain_garden;
 use crate::lsp::capabilities::ClientSupport;
@@ -20,7 +20,7 @@ use crate::lsp::{config, uris};
 /// The files to watch.
 const FILES: &str = "**/*.{yaml,yml,json}";
 
-/// The registration ID of watchers outside the workspace.
+/// The registration ID of the watchers that depend on the settings.
 const EXTERNAL_WATCHER_ID: &str = "files around";
 
 /// The parameters of `initialize` that the server reads.
@@ -115,17 +115,21 @@ impl LanguageServer<'_> {
         }
         let patterns = [FILES, "**/.cpcap.yaml"].map(|glob| GlobPattern::String(glob.to_owned()));
         self.register_files("files", patterns.to_vec());
-        self.watch_external_files();
+        self.watch_other_files();
     }
 
-    /// Registers watchers for context files outside the workspace.
-    pub(super) fn watch_external_files(&mut self) {
-        if !self.client.watches || !self.client.watches_anywhere {
+    /// Registers watchers for the machine catalogs, and for context files outside the workspace.
+    pub(super) fn watch_other_files(&mut self) {
+        if !self.client.watches {
             return;
         }
-        let paths: BTreeSet<PathBuf> =
-            self.folders.iter().flat_map(|folder| folder.external_paths.clone()).collect();
-        if paths == self.watched {
+        let mut patterns = Vec::new();
+        for pattern in self.folders.iter().flat_map(|folder| self.list_patterns(folder)) {
+            if !patterns.contains(&pattern) {
+                patterns.push(pattern);
+            }
+        }
+        if patterns == self.watched {
             return;
         }
         if !self.watched.is_empty() {
@@ -137,22 +141,30 @@ impl LanguageServer<'_> {
                 unregisterations: vec![unregistration],
             });
         }
-        let pattern = |path: &PathBuf| {
-            // A single file is watched through its directory.
-            let (dir, pattern) = if path.is_file() {
-                (path.parent()?, path.file_name()?.to_str()?)
-            } else {
-                (path.as_path(), FILES)
-            };
-            let base_uri = OneOf::Right(uris::from_path(dir)?);
-            let pattern = pattern.to_owned();
-            Some(GlobPattern::Relative(RelativePattern { base_uri, pattern }))
-        };
-        let patterns: Vec<GlobPattern> = paths.iter().filter_map(pattern).collect();
-        self.watched = paths;
+        self.watched.clone_from(&patterns);
         if !patterns.is_empty() {
             self.register_files(EXTERNAL_WATCHER_ID, patterns);
         }
+    }
+
+    fn list_patterns(&self, folder: &LoadedFolder) -> Vec<GlobPattern> {
+        let watch_below = |directory: &Path, pattern: &str| {
+            let base_uri = OneOf::Right(uris::from_path(directory)?);
+            let pattern = RelativePattern { base_uri, pattern: pattern.to_owned() };
+            self.client.watches_anywhere.then_some(GlobPattern::Relative(pattern))
+        };
+        // A single file is watched through its directory.
+        let watch_file = |path: &Path| watch_below(path.parent()?, path.file_name()?.to_str()?);
+        let external = folder.external_paths.iter().filter_map(|path| {
+            if path.is_file() { watch_file(path) } else { watch_below(path, FILES) }
+        });
+        let catalogs = folder.catalogs.iter().map(|catalog| &catalog.path).filter_map(|path| {
+            if !path.starts_with(&folder.root) {
+                return watch_file(path);
+            }
+            Some(GlobPattern::String(format!("**/{}", path.file_name()?.to_str()?)))
+        });
+        external.chain(catalogs).collect()
     }
 
     fn register_files(&mut self, id: &str, patterns: Vec<GlobPattern>) {
