@@ -24,6 +24,7 @@ pub(crate) mod sanitize;
 pub(crate) mod short_strings;
 pub(crate) mod sort;
 pub mod source;
+pub(crate) mod spreadsheet;
 #[doc(hidden)]
 pub mod threads;
 #[doc(hidden)]

@@ -1,13 +1,12 @@
 //! Parses a table of image references from CSV, YAML or JSON.
 
-mod delimited;
-
 use std::fmt;
 
-use self::delimited::find_header;
 use crate::base::source::Source;
+use crate::base::spreadsheet::{Row, RowError, Spreadsheet};
 use crate::base::yaml::{self, NodeId, NodeKind, NodeValue, ProblemKind, Tree};
 use crate::gardener::capability::ARCHITECTURE;
+use crate::gardener::provider;
 
 /// These limits bound the memory that a list needs. A release has a few thousand rows at most.
 const MAX_MEBIBYTES: usize = 8;
@@ -65,9 +64,8 @@ impl ArtifactTable {
         if source.text().len() > MAX_MEBIBYTES << 20 {
             return Err(table.report_excess(&format!("{MAX_MEBIBYTES} MiB")));
         }
-        let text =
-            source.text().trim_start_matches('\u{feff}').replace("\r\n", "\n").replace('\r', "\n");
-        let mut lines = text.lines().map(str::trim);
+        let text = source.text().trim_start_matches('\u{feff}');
+        let mut lines = text.split(['\n', '\r']).map(str::trim);
         let first =
             lines.find(|line| !line.is_empty() && !line.starts_with('#')).unwrap_or_default();
         let may_be_yaml = first.is_empty()
@@ -75,12 +73,13 @@ impl ArtifactTable {
             || first.contains(": ")
             || first.ends_with(':');
         let source = Source::new(source.name(), replace_surrogates(source.text()));
-        match (may_be_yaml.then(|| table.parse_yaml(&source)), find_header(&text)) {
+        let spreadsheet = Spreadsheet::open(text, count_known_headings);
+        match (may_be_yaml.then(|| table.parse_yaml(&source)), spreadsheet) {
             (Some(Ok(())), _) => {}
             // A title or a heading can look like YAML.
-            (as_yaml, Some(header)) => {
+            (as_yaml, Some(spreadsheet)) => {
                 table.rows.clear();
-                table.parse_csv(&text, &header)?;
+                table.parse_csv(&spreadsheet)?;
                 if table.rows.is_empty() {
                     as_yaml.transpose()?;
                 }
@@ -144,6 +143,27 @@ impl ArtifactTable {
         }
     }
 
+    fn parse_csv(&mut self, spreadsheet: &Spreadsheet) -> Result<(), ArtifactError> {
+        let Row { line, cells: names } = &spreadsheet.headings;
+        if spreadsheet.has_title {
+            let note = format!("{}: skipped the text above the header on line {line}", self.file);
+            self.notes.push(note);
+        }
+        for (index, row) in spreadsheet.rows().enumerate() {
+            if index == MAX_ROWS {
+                return Err(self.report_excess(&format!("{MAX_ROWS} rows")));
+            }
+            let Row { line, cells } = row.map_err(|error| match error {
+                RowError::UnclosedQuote { line } => self.error(Some(line), "unclosed quote"),
+                RowError::TooManyCells { line, .. } => {
+                    self.error(Some(line), "the row has more cells than the header")
+                }
+            })?;
+            self.push_row(line, names.iter().cloned().zip(cells).collect());
+        }
+        Ok(())
+    }
+
     fn parse_yaml(&mut self, source: &Source) -> Result<(), ArtifactError> {
         let line = |offset| source.position(offset).line;
         for document in yaml::read(source.text()) {
@@ -182,6 +202,14 @@ impl ArtifactTable {
         }
         Ok(())
     }
+}
+
+fn count_known_headings(cells: &[String]) -> usize {
+    let fields = provider::ALL
+        .iter()
+        .flat_map(|provider| provider.fields.references.iter().chain(&provider.fields.in_region));
+    let names = fields.chain(&["region", "profile", ARCHITECTURE]);
+    cells.iter().filter(|cell| names.clone().any(|name| name.eq_ignore_ascii_case(cell))).count()
 }
 
 /// JSON writes an emoji as two escapes that YAML rejects. No reference has one, so it need not survive.
