@@ -42,13 +42,26 @@ pub(crate) struct MachineCatalogs {
 #[derive(Debug, Default, PartialEq, Eq)]
 pub(crate) struct MachineCatalog {
     pub name: String,
-    /// `None` for CSV.
+    /// The cloud whose CLI made the file, if the file shows that.
     pub provider: Option<&'static str>,
+    pub is_spreadsheet: bool,
     pub types: HashMap<String, MachineFacts>,
     /// The keys of [`MachineFacts::features`] that any type has.
     pub features: BTreeSet<String>,
     /// The columns of a CSV file that are neither a name, a size nor the architecture.
     pub columns: Vec<CapabilityColumn>,
+    pub size_columns: Vec<SizeColumn>,
+    /// The first line of each machine type in a CSV file.
+    pub lines: HashMap<String, u64>,
+}
+
+/// Where a CSV file has the CPUs, the memory or the GPUs.
+#[derive(Debug, PartialEq, Eq)]
+pub(crate) struct SizeColumn {
+    /// The field of a machine type that it gives.
+    pub field: &'static str,
+    pub heading: String,
+    pub line: u64,
 }
 
 /// Where a CSV file has a capability and its values.
@@ -70,7 +83,8 @@ pub(crate) struct ColumnValue {
 }
 
 /// What a catalog says about a machine type. Each list has every value that a profile may rightly
-/// state, the best one first, and is empty if the catalog has none.
+/// state, the best one first, and is empty if the catalog has none. A number such as `1.536` is listed
+/// with both of its readings.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct MachineFacts {
     pub millicpus: Vec<u64>,

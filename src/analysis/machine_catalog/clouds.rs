@@ -1,27 +1,35 @@
-//! Reads one record of `aws ec2 describe-instance-types` or `az vm list-skus`.
+//! Reads one record in the JSON of a cloud's CLI.
 
 use serde_json::Value;
 
-use super::scale_number;
+use super::round_number;
 use crate::base::machine_catalog::{
-    ACCELERATION, BOOT_MODE, GENERATION, HOST_TYPE, MachineFacts, PROCESSOR, STORAGE, TPM,
+    ACCELERATION, BOOT_MODE, GENERATION, HOST_TYPE, MachineCatalog, MachineFacts, PROCESSOR,
+    STORAGE, TPM,
 };
 use crate::gardener::provider::machine_names::MachineName;
 
 /// The keys of a record that are read, in lowercase.
-pub(super) const FIELDS: [&str; 12] = [
+pub(super) const FIELDS: [&str; 19] = [
+    "accelerators",
+    "architecture",
     "baremetal",
     "capabilities",
     "ebsinfo",
     "gpuinfo",
+    "guestcpus",
     "instancetype",
+    "kind",
     "memoryinfo",
+    "memorymb",
     "name",
     "nitrotpmsupport",
     "processorinfo",
+    "ram",
     "resourcetype",
     "supportedbootmodes",
     "vcpuinfo",
+    "vcpus",
 ];
 
 /// Returns the provider, the name and the facts, if the record is a machine type.
@@ -30,10 +38,27 @@ pub(super) fn read_record(record: &Value) -> Option<(&'static str, &str, Machine
         return Some(("aws", name, read_instance_type(name, record)));
     }
     let name = record["name"].as_str()?;
+    let has_any = |keys: [&str; 2]| keys.iter().any(|key| record[*key].is_number());
+    if has_any(["guestcpus", "memorymb"]) {
+        return Some(("gcp", name, read_machine_type(name, record)));
+    }
+    if has_any(["vcpus", "ram"]) {
+        return Some(("openstack", name, read_sizes(&record["vcpus"], &record["ram"])));
+    }
     let is_machine = record["resourcetype"]
         .as_str()
         .is_none_or(|kind| kind.eq_ignore_ascii_case("virtualMachines"));
     is_machine.then(|| ("azure", name, read_size(name, list_items(&record["capabilities"]))))
+}
+
+/// Azure omits `DiskControllerTypes` for the sizes that have only SCSI. Older lists never have it.
+pub(super) fn add_implied_facts(catalog: &mut MachineCatalog) {
+    if catalog.provider == Some("azure") && catalog.features.contains(STORAGE.name) {
+        let lacking = catalog.types.values_mut();
+        lacking
+            .filter(|facts| !facts.features.contains_key(STORAGE.name))
+            .for_each(|facts| facts.set_feature(&STORAGE, ["scsi"]));
+    }
 }
 
 fn list_items(list: &Value) -> &[Value] {
@@ -44,10 +69,42 @@ fn list_strings(list: &Value) -> impl Iterator<Item = &str> {
     list_items(list).iter().filter_map(Value::as_str)
 }
 
+fn read_sizes(cpus: &Value, memory_mib: &Value) -> MachineFacts {
+    let scale = |value: &Value, factor: f64| {
+        Vec::from_iter(value.as_f64().and_then(|number| round_number(number * factor)))
+    };
+    MachineFacts {
+        millicpus: scale(cpus, 1000.0),
+        memory_mib: scale(memory_mib, 1.0),
+        ..MachineFacts::default()
+    }
+}
+
+fn read_machine_type(name: &str, record: &Value) -> MachineFacts {
+    let mut facts = read_sizes(&record["guestcpus"], &record["memorymb"]);
+    let name = MachineName::parse("gcp", name);
+    let accelerators = list_items(&record["accelerators"]).iter();
+    let counts = accelerators.filter_map(|entry| entry["guestAcceleratorCount"].as_u64());
+    // A projection in `--format` may have dropped the field.
+    let is_whole = record["kind"].is_string();
+    facts.gpus = match counts.reduce(u64::saturating_add) {
+        Some(count) if name.has_other_accelerators() => vec![count, 0],
+        Some(count) => vec![count],
+        None if is_whole && name.gpus().is_none() && !name.accepts_attached_gpus() => vec![0],
+        None => Vec::new(),
+    };
+    facts.set_feature(&PROCESSOR, record["architecture"].as_str());
+    facts
+}
+
 fn read_instance_type(name: &str, record: &Value) -> MachineFacts {
     let cpus = record["vcpuinfo"]["DefaultVCpus"].as_u64();
-    let counts =
-        list_items(&record["gpuinfo"]["Gpus"]).iter().filter_map(|gpu| gpu["Count"].as_u64());
+    // A share of a GPU has the count 0, and a node offers it as one GPU.
+    let count = |gpu: &Value| match gpu["Count"].as_u64()? {
+        0 => Some(gpu["LogicalGpuCount"].as_u64().unwrap_or(1)),
+        count => Some(count),
+    };
+    let counts = list_items(&record["gpuinfo"]["Gpus"]).iter().filter_map(count);
     let is_gpu_series = MachineName::parse("aws", name).gpus().is_some();
     let mut facts = MachineFacts {
         millicpus: Vec::from_iter(cpus.map(|count| count.saturating_mul(1000))),
@@ -56,8 +113,6 @@ fn read_instance_type(name: &str, record: &Value) -> MachineFacts {
             // `--query` may have dropped the field.
             None if is_gpu_series || cpus.is_none() => Vec::new(),
             None => vec![0],
-            // A fraction of a GPU.
-            Some(0) => vec![1, 0],
             Some(count) if is_gpu_series => vec![count],
             // Other accelerators are listed as GPUs too.
             Some(count) => vec![count, 0],
@@ -90,23 +145,24 @@ fn read_size(name: &str, capabilities: &[Value]) -> MachineFacts {
             capabilities.iter().find(|entry| entry["name"] == key || entry["Name"] == key)?;
         entry["value"].as_str().or(entry["Value"].as_str())
     };
-    let number = |key: &str, factor: f64| scale_number(text(key)?, factor);
+    let parse = |key: &str| text(key)?.trim().parse::<f64>().ok();
+    let number = |key: &str, factor: f64| round_number(parse(key)? * factor);
     let values = |key: &str| text(key).into_iter().flat_map(|list| list.split(','));
     let Some(cpus) = number("vCPUs", 1000.0).or_else(|| number("vCPUsAvailable", 1000.0)) else {
         return MachineFacts::default();
     };
     // For a constrained size, `vCPUs` is the count of its parent. `vCPUsAvailable` has had errors.
-    let constrained = MachineName::parse("azure", name).constrained_cpus();
-    let cpus = constrained.map_or(cpus, |count| count.saturating_mul(1000));
+    let name = MachineName::parse("azure", name);
+    let cpus = name.constrained_cpus().map_or(cpus, |count| count.saturating_mul(1000));
     let mut facts = MachineFacts {
         millicpus: number("vCPUsAvailable", 1000.0).into_iter().chain([cpus]).collect(),
         memory_mib: Vec::from_iter(number("MemoryGB", 1024.0)),
-        gpus: match number("GPUs", 1.0) {
+        gpus: match parse("GPUs").and_then(|count| round_number(count.ceil())) {
             // FPGAs are counted too.
-            Some(count) if name.starts_with("Standard_NP") => vec![count, 0],
+            Some(count) if name.has_other_accelerators() => vec![count, 0],
             Some(count) => vec![count],
             // The field is absent for some AMD GPUs.
-            None if name.starts_with("Standard_N") => Vec::new(),
+            None if name.gpus().is_some() || name.has_other_accelerators() => Vec::new(),
             None => vec![0],
         },
         ..MachineFacts::default()

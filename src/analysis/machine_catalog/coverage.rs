@@ -3,11 +3,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
-use super::unused::CapabilityUsage;
+use super::ignored_sizes::IgnoredSizes;
+use super::unused::{CapabilityUsage, CatalogProblem};
 use crate::analysis::Snapshot;
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::{join_truncated, pluralize};
 use crate::base::config::RuleSelection;
+use crate::base::machine_catalog::ACCELERATION;
 use crate::base::model::cloudprofile::{CloudProfile, MachineType};
 use crate::gardener::capability::ARCHITECTURE;
 use crate::gardener::hardware::{Authority, HardwareIndex, Size};
@@ -43,13 +45,16 @@ pub(crate) struct CatalogCoverage {
     pub usage: CapabilityUsage,
     /// The names of the catalogs that describe some profile.
     pub catalogs: BTreeSet<String>,
+    /// The catalogs that share names with a profile but list another cloud, and that profile.
+    pub coincidences: Vec<(String, String)>,
+    pub ignored_sizes: IgnoredSizes,
     pub has_profiles: bool,
     /// Whether a catalog may describe a profile that could not be read.
     pub is_uncertain: bool,
     /// The profiles in the input with unreadable [`VERIFIED_FIELDS`].
     unreadable: BTreeSet<String>,
     verified: usize,
-    unlisted: usize,
+    unverified: usize,
     /// For each field or capability, the number of listed types for which the catalogs lack it.
     gaps: BTreeMap<String, usize>,
     /// The profiles that no catalog describes.
@@ -103,6 +108,9 @@ impl CatalogCoverage {
             let indexed = index_hardware(item, snapshot);
             // Without its parent, the provider of a NamespacedCloudProfile is unknown.
             self.is_uncertain |= indexed.is_none();
+            for catalog in indexed.iter().flat_map(|(_, index)| &index.coincidences) {
+                self.coincidences.push((catalog.name.clone(), item.object.qualified()));
+            }
             let indexed = indexed.filter(|(_, index)| !index.catalogs.is_empty());
             let catalogs = indexed.iter().flat_map(|(_, index)| &index.catalogs);
             self.catalogs.extend(catalogs.map(|catalog| catalog.name.clone()));
@@ -116,6 +124,7 @@ impl CatalogCoverage {
                 self.uncovered.insert(item.object.qualified());
                 continue;
             };
+            self.ignored_sizes.add_profile(&index, &own.machine_types);
             if !selection.shows(MISMATCH_RULE, item.file) {
                 self.disabled.insert(item.object.qualified());
                 continue;
@@ -134,17 +143,21 @@ impl CatalogCoverage {
         root: &CloudProfile<'_>,
         index: &HardwareIndex<'_>,
     ) {
-        if index.is_unlisted(*machine_type.name) {
-            self.unlisted += 1;
-            return;
-        }
-        self.verified += 1;
         let hardware = index.look_up(*machine_type.name);
         let is_unknown = |size: &Size| {
             hardware
                 .verify_size(*size, machine_type)
                 .is_none_or(|verdict| verdict.authority != Authority::Catalog)
         };
+        let names = root.machine_capabilities.iter().map(|definition| *definition.name);
+        if Size::ALL.iter().all(is_unknown)
+            && !names.chain([ARCHITECTURE]).any(|name| hardware.is_listed_with(name))
+            && hardware.listed_values(ACCELERATION.name).is_none()
+        {
+            self.unverified += 1;
+            return;
+        }
+        self.verified += 1;
         let mut gaps: BTreeSet<String> =
             Size::ALL.into_iter().filter(is_unknown).map(|size| size.field().to_owned()).collect();
         gaps.extend((!hardware.is_listed_with(ARCHITECTURE)).then(|| ARCHITECTURE.to_owned()));
@@ -165,9 +178,19 @@ impl CatalogCoverage {
         }
     }
 
+    /// Says why a catalog that describes no profile was not used for one that shares names with it.
+    pub(crate) fn describe_coincidence(&self, catalog: &str) -> Option<CatalogProblem> {
+        let (file, profile) = self.coincidences.iter().find(|(name, _)| name == catalog)?;
+        let message = format!(
+            "the file is ignored, because it seems to list another cloud than that of the profile \
+             {profile}, although they share some names"
+        );
+        Some(CatalogProblem { file: file.clone(), line: 1, message })
+    }
+
     /// Returns `None` if the input has no machine types.
     pub(crate) fn describe(&self) -> Option<String> {
-        let total = self.verified + self.unlisted;
+        let total = self.verified + self.unverified;
         let gaps = self.gaps.iter().map(|(name, count)| {
             if *count == self.verified {
                 name.clone()

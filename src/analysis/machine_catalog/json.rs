@@ -1,7 +1,7 @@
 //! Finds the records in a stream of JSON values, however the regions were joined.
 
 use std::fmt;
-use std::io::{self, BufRead};
+use std::io::{self, Read};
 
 use serde::de::{self, DeserializeSeed, Deserializer, IgnoredAny, MapAccess, SeqAccess, Visitor};
 use serde_json::{Map, Value};
@@ -9,11 +9,11 @@ use serde_json::{Map, Value};
 use super::{Collector, clouds};
 
 /// The keys whose values are lists of records, in lowercase.
-const LISTS: [&str; 2] = ["instancetypes", "value"];
+const LISTS: [&str; 4] = ["flavors", "instancetypes", "items", "value"];
 /// The keys that refer to the next page of a response.
-const NEXT_PAGE: [&str; 2] = ["nexttoken", "nextlink"];
+const NEXT_PAGE: [&str; 3] = ["nextlink", "nextpagetoken", "nexttoken"];
 
-pub(super) fn read_json(input: impl BufRead, collector: &mut Collector<'_>) -> io::Result<()> {
+pub(super) fn read_json(input: impl Read, collector: &mut Collector<'_>) -> io::Result<()> {
     let mut finder = RecordFinder { collector, has_next_page: false };
     let mut deserializer =
         serde_json::Deserializer::from_reader(io::BufReader::new(WithoutMarks(input)));
@@ -45,7 +45,7 @@ pub(super) fn read_json(input: impl BufRead, collector: &mut Collector<'_>) -> i
 /// other characters outside ASCII.
 struct WithoutMarks<R>(R);
 
-impl<R: io::Read> io::Read for WithoutMarks<R> {
+impl<R: Read> Read for WithoutMarks<R> {
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
         let count = self.0.read(buffer)?;
         if !buffer[..count].is_ascii() {

@@ -1,9 +1,11 @@
-//! Reads a cloud's list of machine types as a stream, so that memory follows the distinct types.
+//! Reads a cloud's list of machine types. JSON is read as a stream, so that memory follows the distinct types.
 
 mod clouds;
+mod columns;
 pub(crate) mod coverage;
+mod ignored_sizes;
 mod json;
-mod table;
+mod rows;
 pub(crate) mod unused;
 
 use std::cell::Cell;
@@ -11,20 +13,20 @@ use std::io::{self, BufRead, BufReader, Read};
 
 use crate::analysis::landscape::export::decode::decode;
 use crate::base::machine_catalog::{MachineCatalog, MachineFacts};
+use crate::base::yaml::decode_text;
 
 const MAX_BYTES: usize = 1 << 30;
 const MAX_RECORD_BYTES: usize = 1 << 20;
 const MAX_TYPES: usize = 50_000;
 const MAX_NAME_BYTES: usize = 253;
 
-const FORMATS: &str = "expected the JSON of `aws ec2 describe-instance-types` or `az vm \
-    list-skus`, or CSV with a `name` column";
+const FORMATS: &str = "expected the JSON of `aws ec2 describe-instance-types`, `az vm list-skus`, \
+    `gcloud compute machine-types list` or `openstack flavor list`, or CSV with a `name` column";
 
 /// Reads JSON or CSV, which may be compressed with gzip or encoded as UTF-16.
 pub(crate) fn read_catalog(name: &str, input: impl Read) -> io::Result<MachineCatalog> {
     let record_bytes = Cell::new(0);
-    let input = decode(input).map_err(io::Error::other)?;
-    let mut input = BufReader::new(LimitedReader { input, total: 0, record_bytes: &record_bytes });
+    let mut input = BufReader::new(decode(input).map_err(io::Error::other)?);
     let head = input.fill_buf()?;
     let content = head.strip_prefix("\u{feff}".as_bytes()).unwrap_or(head);
     let first = content.trim_ascii_start().first().copied();
@@ -34,8 +36,21 @@ pub(crate) fn read_catalog(name: &str, input: impl Read) -> io::Result<MachineCa
     let mut collector = Collector { catalog, record_bytes: &record_bytes };
     match first {
         None => return Err(io::Error::other("it is empty")),
-        Some(b'[' | b'{') => json::read_json(input, &mut collector)?,
-        Some(_) => table::read_table(input, &mut collector)?,
+        Some(b'[' | b'{') => {
+            let input = LimitedReader { input, total: 0, record_bytes: &record_bytes };
+            json::read_json(input, &mut collector)?;
+            clouds::add_implied_facts(&mut collector.catalog);
+        }
+        Some(_) => {
+            let mut bytes = Vec::new();
+            if input.take(rows::MAX_BYTES as u64 + 1).read_to_end(&mut bytes)? > rows::MAX_BYTES {
+                return Err(rows::report_excess());
+            }
+            // Spreadsheets on Windows save CSV in a legacy encoding.
+            let text = decode_text(bytes).unwrap_or_else(|(_, text)| text);
+            // Text that is pasted from a web page can have zero-width spaces.
+            rows::read_rows(&text.replace('\u{200b}', ""), &mut collector)?;
+        }
     }
     if collector.catalog.types.is_empty() {
         return Err(io::Error::other(format!("it describes no machine type; {FORMATS}")));
@@ -97,8 +112,7 @@ impl<R: Read> Read for LimitedReader<'_, R> {
     }
 }
 
-/// Multiplies a decimal number by `factor`.
-fn scale_number(text: &str, factor: f64) -> Option<u64> {
-    let number = text.trim().parse::<f64>().ok()? * factor;
+/// Returns `None` for a number that is too large, or is none.
+fn round_number(number: f64) -> Option<u64> {
     (0.0..1e15).contains(&number).then(|| number.round() as u64)
 }

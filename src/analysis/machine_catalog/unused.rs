@@ -10,22 +10,33 @@ use crate::base::model::cloudprofile::CloudProfile;
 use crate::gardener::hardware::{HardwareIndex, ListedValue, Size, read_listed_value};
 
 /// The other columns of `gcloud compute machine-types list` and `openstack flavor list`.
-const CLI_COLUMNS: [&str; 10] = [
+const CLI_COLUMNS: [&str; 20] = [
+    "creation_timestamp",
     "deprecated",
+    "description",
     "disk",
     "ephemeral",
+    "guest_accelerator_type",
     "id",
+    "image_space_gb",
     "is public",
+    "is_shared_cpu",
+    "kind",
+    "maximum_persistent_disks",
+    "maximum_persistent_disks_size_gb",
     "properties",
     "rxtx factor",
+    "self_link",
     "shared_cpu",
+    "state",
     "swap",
     "zone",
 ];
 
-const MAX_PROBLEMS_PER_COLUMN: usize = 10;
+pub(super) const MAX_PROBLEMS_PER_COLUMN: usize = 10;
 
-/// A part of a CSV catalog that is ignored.
+/// A part of a catalog that is ignored.
+#[derive(Clone, Debug)]
 pub(crate) struct CatalogProblem {
     pub file: String,
     pub line: u64,

@@ -1,6 +1,6 @@
 //! Decides what a machine type claims, but its hardware does not have.
 
-use super::sizes::SizeVerdict;
+use super::size_verdicts::SizeVerdict;
 use super::{Authority, Hardware, Size};
 use crate::base::model::cloudprofile::MachineType;
 use crate::gardener::capability::{ARCHITECTURE, ARCHITECTURES, Vocabulary};

@@ -28,7 +28,7 @@ pub(super) fn recognize(
     };
     let mut columns = catalogs
         .iter()
-        .filter(|catalog| catalog.provider.is_none())
+        .filter(|catalog| catalog.is_spreadsheet)
         .flat_map(|catalog| &catalog.features);
     if let Some(column) = columns.find(|column| column.eq_ignore_ascii_case(name)) {
         return Some(build(column, values.iter().map(|value| (*value, *value)).collect()));

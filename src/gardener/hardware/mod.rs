@@ -4,20 +4,28 @@
 //! type with its relatives are silent about what either of them gives.
 
 mod contradictions;
+mod evidence;
 mod mapping;
+mod plausibility;
+mod size_verdicts;
 mod sizes;
 
+use std::borrow::Cow;
+
+use self::evidence::{Relevance, assess_relevance, find_ignored_column};
 use crate::base::machine_catalog::{
     CapabilityMapping, GENERATION, HOST_TYPE, MachineCatalog, MachineCatalogs, MachineFacts,
     PROCESSOR,
 };
 use crate::base::model::cloudprofile::CloudProfile;
-use crate::gardener::provider;
 use crate::gardener::provider::machine_names::MachineName;
 
 pub(crate) use contradictions::{Contradiction, WrongValues};
+pub(crate) use evidence::{IgnoredColumn, SizeEvidence};
 pub(crate) use mapping::{ListedValue, read_listed_value};
-pub(crate) use sizes::{Size, SizeVerdict};
+pub(crate) use plausibility::MachineSizes;
+pub(crate) use size_verdicts::SizeVerdict;
+pub(crate) use sizes::Size;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Authority {
@@ -29,6 +37,9 @@ pub(crate) enum Authority {
 pub(crate) struct HardwareIndex<'c> {
     provider: &'c str,
     pub catalogs: Vec<&'c MachineCatalog>,
+    /// The catalogs that share a few names with the profile, but seem to list another cloud.
+    pub coincidences: Vec<&'c MachineCatalog>,
+    pub ignored_columns: Vec<IgnoredColumn<'c>>,
     configured: &'c [CapabilityMapping],
     /// The capabilities whose meaning is known.
     pub mappings: Vec<CapabilityMapping>,
@@ -49,19 +60,6 @@ pub(crate) struct SupportedValues<'h> {
     pub lacking: Vec<&'h str>,
 }
 
-/// Whether a catalog describes the cloud of a profile. Names such as `m1.small` exist in several.
-fn describes(catalog: &MachineCatalog, profile: &CloudProfile<'_>) -> bool {
-    let mut shared =
-        profile.machine_types.iter().filter(|machine| catalog.types.contains_key(*machine.name));
-    match catalog.provider {
-        Some(provider) if provider::find(*profile.provider_type).is_some() => {
-            provider == *profile.provider_type
-        }
-        Some(_) => 2 * shared.count() > profile.machine_types.len(),
-        None => shared.next().is_some(),
-    }
-}
-
 impl<'c> HardwareIndex<'c> {
     pub(crate) fn new(profile: &CloudProfile<'c>, catalogs: Option<&'c MachineCatalogs>) -> Self {
         Self::for_child(profile, profile, catalogs)
@@ -73,18 +71,30 @@ impl<'c> HardwareIndex<'c> {
         child: &CloudProfile<'_>,
         catalogs: Option<&'c MachineCatalogs>,
     ) -> Self {
-        let files = catalogs.iter().flat_map(|catalogs| &catalogs.files);
         let mut index = Self {
             provider: *profile.provider_type,
-            catalogs: files
-                .filter(|catalog| {
-                    describes(catalog, profile)
-                        || catalog.provider.is_none() && describes(catalog, child)
-                })
-                .collect(),
+            catalogs: Vec::new(),
+            coincidences: Vec::new(),
+            ignored_columns: Vec::new(),
             configured: catalogs.map_or(&[], |catalogs| &catalogs.mappings),
             mappings: Vec::new(),
         };
+        if let Some(catalogs) = catalogs {
+            let added = child.machine_types.iter().filter(|_| !std::ptr::addr_eq(profile, child));
+            let types: Vec<_> = profile.machine_types.iter().chain(added).collect();
+            for catalog in &catalogs.files {
+                match assess_relevance(catalog, profile, &types) {
+                    Relevance::Describes => {
+                        let columns =
+                            Size::ALL.map(|size| find_ignored_column(catalog, size, &types));
+                        index.ignored_columns.extend(columns.into_iter().flatten());
+                        index.catalogs.push(catalog);
+                    }
+                    Relevance::Coincidence => index.coincidences.push(catalog),
+                    Relevance::Unrelated => {}
+                }
+            }
+        }
         for definition in profile.machine_capabilities.iter() {
             index.add_capability(
                 *definition.name,
@@ -124,8 +134,14 @@ impl<'c> HardwareIndex<'c> {
 
     pub(crate) fn look_up<'h>(&'h self, name: &'h str) -> Hardware<'h> {
         let mut listed: Option<MachineFacts> = None;
-        for facts in self.catalogs.iter().filter_map(|catalog| catalog.types.get(name)) {
-            listed.get_or_insert_default().merge(facts);
+        for catalog in &self.catalogs {
+            let Some(mut facts) = catalog.types.get(name).map(Cow::Borrowed) else { continue };
+            for column in &self.ignored_columns {
+                if std::ptr::eq(column.catalog, *catalog) {
+                    column.size.remove(facts.to_mut());
+                }
+            }
+            listed.get_or_insert_default().merge(&facts);
         }
         Hardware { name: MachineName::parse(self.provider, name), listed, mappings: &self.mappings }
     }

@@ -1,11 +1,11 @@
-//! Verifies the CPUs, memory and GPUs of a machine type.
+//! The CPUs, memory and GPUs of a machine type, and their units.
 
-use super::{Authority, Hardware};
+use crate::base::machine_catalog::MachineFacts;
 use crate::base::model::cloudprofile::MachineType;
 use crate::base::model::cursor::Spanned;
 use crate::base::model::quantity::Quantity;
-use crate::gardener::provider::machine_names::NamedGpus;
 
+pub(super) const NANOS: i128 = 1_000_000_000;
 /// Profiles round the memory, and catalogs revise it.
 const MEMORY_TOLERANCE_PERCENT: u128 = 10;
 
@@ -14,14 +14,6 @@ pub(crate) enum Size {
     Cpu,
     Memory,
     Gpu,
-}
-
-/// The comparison of one size with the hardware.
-pub(crate) struct SizeVerdict {
-    pub authority: Authority,
-    pub is_right: bool,
-    /// The hardware's quantity. `None` stands for at least one.
-    pub actual: Option<String>,
 }
 
 impl Size {
@@ -46,14 +38,44 @@ impl Size {
         }
     }
 
-    /// `actual` is in the unit of the catalog.
-    fn agrees(self, written_nanos: i128, actual: u64) -> bool {
-        let actual = i128::from(actual);
+    /// An omitted size is zero.
+    pub(super) fn read_nanos(self, machine_type: &MachineType<'_>) -> Option<i128> {
+        self.read(machine_type).as_ref().map_or(Some(0), Quantity::nano_units)
+    }
+
+    pub(crate) fn list(self, facts: &MachineFacts) -> &[u64] {
         match self {
-            Self::Cpu => written_nanos == actual * 1_000_000,
-            Self::Gpu => written_nanos == actual * 1_000_000_000,
+            Self::Cpu => &facts.millicpus,
+            Self::Memory => &facts.memory_mib,
+            Self::Gpu => &facts.gpus,
+        }
+    }
+
+    pub(super) fn remove(self, facts: &mut MachineFacts) {
+        match self {
+            Self::Cpu => facts.millicpus.clear(),
+            Self::Memory => facts.memory_mib.clear(),
+            Self::Gpu => facts.gpus.clear(),
+        }
+    }
+
+    /// Converts a value from the unit of the catalog.
+    pub(super) fn to_nanos(self, value: u64) -> i128 {
+        let unit = match self {
+            Self::Cpu => NANOS / 1000,
+            Self::Memory => NANOS << 20,
+            Self::Gpu => NANOS,
+        };
+        i128::from(value) * unit
+    }
+
+    /// `actual` is in the unit of the catalog.
+    pub(super) fn agrees(self, written_nanos: i128, actual: u64) -> bool {
+        match self {
+            Self::Cpu | Self::Gpu => written_nanos == self.to_nanos(actual),
             Self::Memory => {
-                let mib = (written_nanos / 1_000_000_000) >> 20;
+                let actual = i128::from(actual);
+                let mib = (written_nanos / NANOS) >> 20;
                 let is_rounded_down = mib > 0 && mib == actual / 1024 * 1024;
                 is_rounded_down
                     || mib.abs_diff(actual) * 100
@@ -62,7 +84,7 @@ impl Size {
         }
     }
 
-    fn format(self, actual: u64) -> String {
+    pub(crate) fn format(self, actual: u64) -> String {
         match self {
             Self::Cpu if actual.is_multiple_of(1000) => (actual / 1000).to_string(),
             Self::Cpu => format!("{actual}m"),
@@ -70,42 +92,5 @@ impl Size {
             Self::Memory => format!("{actual}Mi"),
             Self::Gpu => actual.to_string(),
         }
-    }
-}
-
-impl Hardware<'_> {
-    /// Returns `None` if neither the catalog nor the name gives the size. An omitted size is zero.
-    pub(crate) fn verify_size(
-        &self,
-        size: Size,
-        machine_type: &MachineType<'_>,
-    ) -> Option<SizeVerdict> {
-        let written = size.read(machine_type).as_ref().map_or(Some(0), Quantity::nano_units)?;
-        let compare = |authority, values: &[u64]| {
-            Some(SizeVerdict {
-                authority,
-                is_right: values.iter().any(|actual| size.agrees(written, *actual)),
-                actual: Some(size.format(*values.first()?)),
-            })
-        };
-        let listed = self.listed.as_ref().map_or(&[][..], |facts| match size {
-            Size::Cpu => &facts.millicpus,
-            Size::Memory => &facts.memory_mib,
-            Size::Gpu => &facts.gpus,
-        });
-        compare(Authority::Catalog, listed).or_else(|| match size {
-            Size::Cpu => {
-                compare(Authority::Name, &[self.name.constrained_cpus()?.checked_mul(1000)?])
-            }
-            Size::Memory => None,
-            Size::Gpu => match self.name.gpus()? {
-                NamedGpus::Exactly(count) => compare(Authority::Name, &[count]),
-                NamedGpus::AtLeastOne => Some(SizeVerdict {
-                    authority: Authority::Name,
-                    is_right: written > 0,
-                    actual: None,
-                }),
-            },
-        })
     }
 }

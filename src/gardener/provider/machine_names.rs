@@ -129,20 +129,40 @@ impl<'t> MachineName<'t> {
         self.size.split_once('-').filter(|_| self.scheme == Some(Scheme::Azure))?.1.parse().ok()
     }
 
-    /// Says nothing about the series that share one GPU among several machines.
+    /// A share of a GPU counts as one, because that is what a node offers.
     pub(crate) fn gpus(self) -> Option<NamedGpus> {
         let letters = self.series.split(is_digit).next()?;
         match self.scheme? {
-            Scheme::Aws if matches!(letters, "g" | "gr" | "p") && !self.series.ends_with('f') => {
+            Scheme::Aws if matches!(letters, "g" | "gr" | "p") => Some(NamedGpus::AtLeastOne),
+            Scheme::Azure
+                if matches!(
+                    letters.strip_prefix("Standard_")?,
+                    "NC" | "NCC" | "ND" | "NG" | "NV"
+                ) =>
+            {
                 Some(NamedGpus::AtLeastOne)
             }
-            Scheme::Gcp if self.series == "g2" => Some(NamedGpus::AtLeastOne),
+            Scheme::Gcp if matches!(self.series, "g2" | "g4") => Some(NamedGpus::AtLeastOne),
             Scheme::Gcp => {
                 let count = self.size.split_once("gpu-")?.1.split_once('g')?.0;
                 count.parse().ok().map(NamedGpus::Exactly)
             }
             _ => None,
         }
+    }
+
+    /// Whether the series has FPGAs, TPUs or video accelerators, which the clouds count as GPUs.
+    pub(crate) fn has_other_accelerators(self) -> bool {
+        match self.scheme {
+            Some(Scheme::Azure) => matches!(self.series, "Standard_NM" | "Standard_NP"),
+            Some(Scheme::Gcp) => matches!(self.series.split(is_digit).next(), Some("ct" | "tpu")),
+            _ => false,
+        }
+    }
+
+    /// Whether a pool can add GPUs, which the cloud's list does not show.
+    pub(crate) fn accepts_attached_gpus(self) -> bool {
+        self.scheme == Some(Scheme::Gcp) && self.series == "n1"
     }
 
     pub(crate) fn is_bare_metal(self) -> bool {

@@ -147,7 +147,9 @@ impl LoadedInputs<'_> {
             return Ok(());
         };
         let unused = audit.files.iter().find(|file| {
-            audit.is_complete_for(file, &coverage) && !coverage.catalogs.contains(&file.name)
+            audit.is_complete_for(file, &coverage)
+                && !coverage.catalogs.contains(&file.name)
+                && coverage.coincidences.iter().all(|(name, _)| *name != file.name)
         });
         unused.map_or(Ok(()), |file| {
             Err(CliError::input(format!(
@@ -166,14 +168,17 @@ impl LoadedInputs<'_> {
         let catalogs = audit.files.iter().zip(&audit.catalogs.files);
         let config = self.reader.config();
         let settings = config.iter().flat_map(|config| &config.file.catalog_capabilities);
+        let check_catalog = |(file, catalog): (&CatalogFile, &MachineCatalog)| {
+            if !coverage.catalogs.contains(&file.name) {
+                return Vec::from_iter(coverage.describe_coincidence(&file.name));
+            }
+            let mut problems = coverage.ignored_sizes.list_problems(&file.name);
+            problems.extend(usage.check_catalog(catalog, audit.is_complete_for(file, &coverage)));
+            problems
+        };
         CatalogReport {
             coverage: coverage.describe(),
-            catalog_problems: catalogs
-                .filter(|(file, _)| coverage.catalogs.contains(&file.name))
-                .flat_map(|(file, catalog)| {
-                    usage.check_catalog(catalog, audit.is_complete_for(file, &coverage))
-                })
-                .collect(),
+            catalog_problems: catalogs.flat_map(check_catalog).collect(),
             setting_problems: settings
                 .flat_map(|setting| usage.check_setting(setting, audit.has_all_profiles(&coverage)))
                 .collect(),

@@ -41,8 +41,9 @@ pub(crate) struct SettingsArgs {
     pub severity: Vec<(String, Severity)>,
     /// Verify machine types against the cloud's list.
     ///
-    /// FILE has the JSON of `aws ec2 describe-instance-types` or `az vm list-skus`, or is CSV with a
-    /// name, sizes and a column for each capability. It may be compressed with gzip. Can be repeated.
+    /// FILE has the JSON of `aws ec2 describe-instance-types`, `az vm list-skus`, `gcloud compute
+    /// machine-types list` or `openstack flavor list`, or is CSV with a name, sizes and a column for
+    /// each capability. It may be compressed with gzip. Can be repeated.
     #[arg(long, value_name = "FILE", help_heading = "Rules")]
     pub machine_catalog: Vec<PathBuf>,
     /// Suppress the findings recorded in FILE.

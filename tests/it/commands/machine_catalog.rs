@@ -84,6 +84,9 @@ fn refuses_a_catalog_that_it_cannot_use() {
         (b"ERROR: Please log in\n", "expected the JSON of"),
         (b"name,cpu\nStandard_A4_v2,four\n", "line 2: `four` is not a number"),
         (b"name,cpu\nStandard_A4", "line 2: expected 2 columns"),
+        (b"Title\n\nname,cpu\nStandard_A4_v2,\"4\n", "line 4: unclosed quote"),
+        (b"name,memory\nStandard_A4_v2,7,5\n", "line 2: expected 2 columns, but found 3"),
+        (b"name;memory\nStandard_A4_v2;1,53,6\n", "line 2: `1,53,6` is not an amount"),
         (b"name,cpu\nm5.large,2\n", "fits no profile"),
         (many.as_bytes(), "too large"),
         (format!("[{{\"name\": \"{}\"}}]", "a".repeat(2 << 20)).as_bytes(), "too large"),
@@ -167,6 +170,119 @@ fn the_editor_obeys_the_setting() {
     let response = client.call("textDocument/diagnostic", &json!({"textDocument": {"uri": uri}}));
     let items = response["result"]["items"].as_array().unwrap();
     assert!(items.iter().any(|item| item["code"] == RULE), "{response}");
+}
+
+#[test]
+fn the_editor_notices_a_changed_catalog_with_or_without_a_watcher() {
+    for watches in [false, true] {
+        let profile = fixture("azure.yaml");
+        let dir = prepare(&profile, "name,cpu\nStandard_A4_v2,16\n");
+        dir.write(".cpcap.yaml", "machine-catalog: [catalog]");
+        let capabilities = json!({
+            "textDocument": {"diagnostic": {}},
+            "workspace": {"didChangeWatchedFiles": {"dynamicRegistration": watches}},
+        });
+        let mut client = Client::new(dir.path(), &capabilities);
+        if watches {
+            let requests = [(); 2].map(|()| client.wait_for_request("client/registerCapability"));
+            assert!(json!(requests).to_string().contains("\"**/catalog\""), "{requests:?}");
+        }
+        let uri = client.open(&dir.path().join("profile.yaml"), &profile);
+        let mut has_mismatch = || {
+            let response =
+                client.call("textDocument/diagnostic", &json!({"textDocument": {"uri": uri}}));
+            response["result"]["items"].as_array().unwrap().iter().any(|item| item["code"] == RULE)
+        };
+        assert!(has_mismatch());
+        dir.write("catalog", "name,cpu\nStandard_A4_v2,4\n");
+        assert!(!has_mismatch());
+    }
+}
+
+#[test]
+fn reads_the_json_and_the_csv_of_gcloud() {
+    let record = |name: &str, cpus: u32, accelerators: Option<u32>| {
+        let mut record = json!({
+            "kind": "compute#machineType", "name": name, "guestCpus": cpus, "memoryMb": cpus * 4096,
+        });
+        if let Some(count) = accelerators {
+            record["accelerators"] = json!([{"guestAcceleratorCount": count}]);
+        }
+        record
+    };
+    let json = json!([
+        record("n1-standard-4", 4, None),
+        record("n2-standard-4", 4, None),
+        record("g2-standard-24", 24, Some(2)),
+        record("ct5lp-hightpu-1t", 24, Some(1)),
+    ]);
+    let csv = "name,zone,cpus,memory_gb,is_shared_cpu,guest_accelerator_count\n\
+               n1-standard-4,a,4,16.00,False,\nn2-standard-4,a,4,16.00,False,\n\
+               g2-standard-24,a,24,96.00,False,2\nct5lp-hightpu-1t,a,24,96.00,False,1\n";
+    let rows = [
+        ("n2-standard-4, cpu: 4, memory: 16Gi", ""),
+        ("n2-standard-4, cpu: 8, memory: 16Gi", "cpu"),
+        ("n2-standard-4, cpu: 4, memory: 8Gi", "memory"),
+        ("n1-standard-4, cpu: 4, gpu: 1, memory: 16Gi", ""),
+        ("g2-standard-24, cpu: 24, gpu: 2, memory: 96Gi", ""),
+        ("g2-standard-24, cpu: 24, gpu: 1, memory: 96Gi", "gpu"),
+        ("ct5lp-hightpu-1t, cpu: 24, memory: 96Gi", ""),
+    ];
+    assert_findings_and_fixes("gcp", "", &json.to_string(), &rows);
+    assert_findings_and_fixes("gcp", "", csv, &rows);
+    let rows = [("n2-standard-4, cpu: 4, gpu: 1, memory: 16Gi", "gpu")];
+    assert_findings_and_fixes("gcp", "", &json.to_string(), &rows);
+}
+
+#[test]
+fn reads_every_format_of_openstack() {
+    let rows = [
+        ("m1.large, cpu: 4, gpu: 1, memory: 8Gi", ""),
+        ("m1.large, cpu: 2, memory: 8Gi", "cpu"),
+        ("m1.large, cpu: 4, memory: 8Mi", "memory"),
+    ];
+    for catalog in [
+        r#"[{"ID": "4", "Name": "m1.large", "RAM": 8192, "VCPUs": 4, "Is Public": true}]"#,
+        "\"ID\",\"Name\",\"RAM\",\"VCPUs\",\"Is Public\"\n\"4\",\"m1.large\",8192,4,True\n",
+        "+------+\n| Name | RAM | VCPUs |\n+------+\n| m1.large | 8192 | 4 |\n+------+\n",
+    ] {
+        for provider in ["openstack", "stackit"] {
+            assert_findings_and_fixes(provider, "", catalog, &rows);
+        }
+    }
+}
+
+#[test]
+fn a_share_of_a_gpu_counts_as_one() {
+    let json = json!([{
+        "InstanceType": "g6f.large",
+        "GpuInfo": {"Gpus": [{"Count": 0, "LogicalGpuCount": 1}]},
+    }]);
+    let rows = [
+        ("g6f.large, cpu: 2, gpu: 1, memory: 8Gi", ""),
+        ("g6f.large, cpu: 2, gpu: 0, memory: 8Gi", "gpu"),
+    ];
+    for catalog in [&json.to_string(), "name,gpu\ng6f.large,0.125", "name,gpu\ng6f.large,1/8"] {
+        assert_findings_and_fixes("aws", "", catalog, &rows);
+    }
+}
+
+#[test]
+fn an_azure_size_has_only_scsi_if_only_others_list_their_controllers() {
+    let record = |name: &str, key: &str| {
+        let capabilities = [("vCPUs", "4"), (key, "NVMe")];
+        let capabilities = capabilities.map(|(name, value)| json!({"name": name, "value": value}));
+        json!({"name": name, "capabilities": capabilities})
+    };
+    let capabilities = "{name: architecture, values: [amd64]}, {name: disk, values: [nvme, scsi]}";
+    for (key, field) in [("DiskControllerTypes", "capabilities.disk"), ("Other", "")] {
+        let catalog = json!([record("Standard_D4s_v3", "Other"), record("Standard_D4s_v6", key)]);
+        let rows = [
+            ("Standard_D4s_v3, cpu: 4", field),
+            ("Standard_D4s_v3, cpu: 4, capabilities: {disk: [scsi]}", ""),
+        ];
+        assert_findings_and_fixes("azure", capabilities, &catalog.to_string(), &rows);
+    }
 }
 
 #[test]

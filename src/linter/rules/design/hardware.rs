@@ -14,15 +14,20 @@ use crate::base::source::Span;
 use crate::edit::set_value;
 use crate::gardener::capability::{ARCHITECTURE, declared_values};
 use crate::gardener::flavor_map::families::MachineResult;
-use crate::gardener::hardware::{Authority, Contradiction, Size, SizeVerdict, WrongValues};
+use crate::gardener::hardware::{
+    Authority, Contradiction, Hardware, Size, SizeVerdict, WrongValues,
+};
 use crate::gardener::provider::azure::NETWORKING;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, edit, messages};
+
+const CHECK_CATALOG: &str = "check the catalog first, because its value is implausible here";
 
 /// A usable machine type that the manifest defines.
 struct MachineEntry<'e, 'v> {
     view: &'e ProfileView<'v>,
     position: usize,
     machine_type: &'e MachineType<'v>,
+    hardware: &'e Hardware<'e>,
     authority: Authority,
 }
 
@@ -39,8 +44,8 @@ pub(super) fn report_contradictions(
     for (position, machine_type) in
         view.profile.machine_types.iter().enumerate().filter(|(_, entry)| is_checked(entry))
     {
-        let entry = MachineEntry { view, position, machine_type, authority };
         let hardware = index.look_up(*machine_type.name);
+        let entry = MachineEntry { view, position, machine_type, hardware: &hardware, authority };
         let architecture =
             view.matcher.and_then(|matcher| matcher.machines().get(position)?.architecture);
         for contradiction in
@@ -131,6 +136,9 @@ impl MachineEntry<'_, '_> {
         let report = FindingBuilder::new(self.locate(path), field, message)
             .value(*machine_type.name)
             .help(&title);
+        if !self.hardware.may_have_architecture(actual) {
+            return report.help(CHECK_CATALOG);
+        }
         let definition = self.view.vocabulary.get(ARCHITECTURE);
         if definition.is_some_and(|defined| defined.values.iter().all(|own| own.value != actual)) {
             return report.help(format!("add `{actual}` to `machineCapabilities`, and {title}"));
@@ -150,13 +158,13 @@ impl MachineEntry<'_, '_> {
         ))
         .explain("The cluster autoscaler plans with this value when it scales a pool up from zero");
         let title = format!("write `{}`", verdict.actual.as_deref().unwrap_or_default());
-        FindingBuilder::new(self.locate(&[field]), self.path().field(field), message)
+        let report = FindingBuilder::new(self.locate(&[field]), self.path().field(field), message)
             .value(*self.machine_type.name)
-            .help(format!("set `{field}` to what a node has"))
-            .maybe_unsafe_fix(
-                title,
-                verdict.actual.and_then(|actual| self.set_field(field, actual.into())),
-            )
+            .help(format!("set `{field}` to what a node has"));
+        let actual =
+            verdict.actual.filter(|_| self.hardware.may_correct_size(size, self.machine_type));
+        report
+            .maybe_unsafe_fix(title, actual.and_then(|actual| self.set_field(field, actual.into())))
     }
 
     fn describe_capability(&self, values: WrongValues<'_>) -> FindingBuilder {

@@ -2,13 +2,11 @@ use std::collections::HashMap;
 
 use crate::base::message::Message;
 use crate::base::model::cloudprofile::MachineType;
-use crate::base::model::cursor::Spanned;
 use crate::base::model::path::Path;
-use crate::base::model::quantity::Quantity;
 use crate::base::source::Span;
 use crate::edit::replace_name;
 use crate::gardener::capability::{ARCHITECTURE, ARCHITECTURES, declared_values};
-use crate::gardener::hardware::{Authority, Size};
+use crate::gardener::hardware::{MachineSizes, Size};
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
 use crate::gardener::provider::machine_names::{MachineName, NamedProcessor, find_family};
 use crate::linter::rules::schema::memory_without_unit::find_bytes_without_unit;
@@ -24,14 +22,6 @@ rule! {
     verdict: Mistake(WrongValue),
     check: Effective(check),
 }
-
-const NANOS: i128 = 1_000_000_000;
-/// The limits are at least a factor of two beyond what the large clouds sell.
-const MIN_CPU_NANOS: i128 = NANOS / 10;
-const MIN_MEMORY: i128 = 256 << 20;
-const MIN_MEMORY_PER_CPU: i128 = 128 << 20;
-const MAX_MEMORY_PER_CPU: i128 = 512 << 30;
-const MAX_GPUS_ABOVE_CPUS: i128 = 32;
 
 /// A quantity that no machine has.
 pub(crate) struct ImplausibleSize {
@@ -62,16 +52,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             return;
         }
         let name = machine_type.name;
-        let hardware = index.look_up(*name);
-        let is_listed = |size| {
-            hardware
-                .verify_size(size, machine_type)
-                .is_some_and(|verdict| verdict.authority == Authority::Catalog)
-        };
         if let Some(size) = find_implausible_size(machine_type)
-            && !(is_listed(Size::Cpu)
-                && is_listed(Size::Memory)
-                && (size.field != "gpu" || is_listed(Size::Gpu)))
             && find_bytes_without_unit(view.item.text, machine_type).is_none()
         {
             let message = Message::new(format!(
@@ -89,7 +70,11 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                     .help("compare the numbers and their units with the provider's catalog"),
             );
         }
-        if hardware.is_listed_with(ARCHITECTURE) {
+        // `design/catalog-mismatch` reports the same mistake, with more authority.
+        if let Some(listed) = index.look_up(*name).listed_values(ARCHITECTURE)
+            && find_architecture(view, machine_type)
+                .is_some_and(|own| listed.iter().all(|value| value != own))
+        {
             return;
         }
         if let Some(processor) = MachineName::parse(provider, *name).processor() {
@@ -167,30 +152,16 @@ pub(super) fn is_checked(machine_type: &MachineType<'_>) -> bool {
 
 /// Other rules report a missing, empty or negative quantity.
 pub(crate) fn find_implausible_size(machine_type: &MachineType<'_>) -> Option<ImplausibleSize> {
+    let size = MachineSizes::read(machine_type)?.find_implausible()?;
     let cpu = machine_type.cpu.as_ref()?;
-    let memory = machine_type.memory.as_ref()?;
-    let nanos = cpu.nano_units()?;
-    let bytes = memory.whole_units()?;
-    let size = |field, quantity: &Spanned<Option<Quantity>>, description| {
-        Some(ImplausibleSize { field, span: quantity.span, description })
+    let quantity = size.read(machine_type);
+    let value = quantity.as_ref()?;
+    let description = match size {
+        Size::Cpu => format!("`{cpu}` CPUs"),
+        Size::Memory => format!("`{value}` of memory and `{cpu}` CPUs"),
+        Size::Gpu => format!("`{value}` GPUs and `{cpu}` CPUs"),
     };
-    if nanos < 0 || bytes < 0 || !cpu.has_digits() || !memory.has_digits() {
-        return None;
-    }
-    if nanos < MIN_CPU_NANOS {
-        return size("cpu", &machine_type.cpu, format!("`{cpu}` CPUs"));
-    }
-    let per_cpu = bytes.saturating_mul(NANOS) / nanos;
-    if bytes < MIN_MEMORY || !(MIN_MEMORY_PER_CPU..=MAX_MEMORY_PER_CPU).contains(&per_cpu) {
-        let description = format!("`{memory}` of memory and `{cpu}` CPUs");
-        return size("memory", &machine_type.memory, description);
-    }
-    let gpu = machine_type.gpu.as_ref().filter(|gpu| gpu.sign() > 0)?;
-    if gpu.whole_units()? > nanos / NANOS + MAX_GPUS_ABOVE_CPUS {
-        let description = format!("`{gpu}` GPUs and `{cpu}` CPUs");
-        return size("gpu", &machine_type.gpu, description);
-    }
-    None
+    Some(ImplausibleSize { field: size.field(), span: quantity.span, description })
 }
 
 /// Maps each machine type that contradicts its family to a sibling with the usual architecture.

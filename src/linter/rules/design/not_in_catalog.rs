@@ -39,8 +39,11 @@ pub(crate) fn check_machine_type(
             index.name_catalogs()
         );
         let path = FieldPath::from("spec.machineTypes").index(position).field("name");
-        FindingBuilder::new(name.span, path, message)
-            .value(*name)
-            .help("check its spelling, or use a newer catalog of a region that sells it")
+        let help = if index.catalogs.iter().any(|catalog| catalog.provider == Some("aws")) {
+            "check its spelling, or save a newer catalog with `--include-unsupported-in-region`"
+        } else {
+            "check its spelling, or use a newer catalog of a region that sells it"
+        };
+        FindingBuilder::new(name.span, path, message).value(*name).help(help)
     })
 }

@@ -1,0 +1,155 @@
+//! Interprets the headings and the cells of a catalog in CSV.
+
+use crate::base::machine_catalog::{ACCELERATION, FEATURES, MachineFacts, PROCESSOR};
+use crate::base::spreadsheet::numbers::Measurement;
+use crate::gardener::hardware::Size;
+use crate::gardener::provider::azure::ACCELERATED;
+
+use super::round_number;
+
+const MIB: f64 = 1.0;
+const GIB: f64 = 1024.0;
+const BYTE: f64 = 1.0 / (GIB * GIB);
+
+#[derive(Clone, PartialEq)]
+pub(super) enum Column {
+    Name,
+    Cpu,
+    Gpu,
+    /// The MiB that a number without a unit stands for.
+    Memory(f64),
+    Architecture,
+    Capability(String),
+}
+
+/// Returns the letters and digits of a heading in lowercase.
+pub(super) fn normalize_heading(heading: &str) -> String {
+    heading.chars().filter(char::is_ascii_alphanumeric).collect::<String>().to_ascii_lowercase()
+}
+
+impl Column {
+    /// Also knows the headings of `gcloud` and `openstack`.
+    pub(super) fn from_heading(heading: &str) -> Self {
+        let letters = normalize_heading(heading);
+        if let Some(unit) = read_memory_heading(&letters) {
+            return Self::Memory(unit);
+        }
+        match letters.as_str() {
+            "name" | "machinetype" => Self::Name,
+            "cpu" | "cpus" | "vcpu" | "vcpus" | "guestcpus" => Self::Cpu,
+            "gpu" | "gpus" | "guestacceleratorcount" => Self::Gpu,
+            "architecture" | "arch" => Self::Architecture,
+            _ => {
+                let mut features = FEATURES.iter().map(|feature| feature.name);
+                let feature = features.find(|name| name.eq_ignore_ascii_case(heading));
+                Self::Capability(feature.unwrap_or(heading).to_owned())
+            }
+        }
+    }
+
+    pub(super) fn size(&self) -> Option<Size> {
+        match self {
+            Self::Cpu => Some(Size::Cpu),
+            Self::Gpu => Some(Size::Gpu),
+            Self::Memory(_) => Some(Size::Memory),
+            Self::Name | Self::Architecture | Self::Capability(_) => None,
+        }
+    }
+
+    /// Adds a cell that is not empty to `facts`. The error says what was expected.
+    pub(super) fn read(&self, cell: &str, facts: &mut MachineFacts) -> Result<(), &'static str> {
+        let values = cell
+            .split([',', ';', '|', '+', ' ', '[', ']', '"', '\''])
+            .filter(|value| !value.is_empty());
+        match self {
+            Self::Name => {}
+            Self::Cpu => facts.millicpus.extend(read_cpus(cell).ok_or("a number of CPUs")?),
+            Self::Gpu => facts.gpus.extend(read_gpus(cell).ok_or("a number of GPUs")?),
+            Self::Memory(unit) => facts
+                .memory_mib
+                .extend(read_memory(cell, *unit).ok_or("an amount of memory, such as `16Gi`")?),
+            Self::Architecture if cell == "ARCHITECTURE_UNSPECIFIED" => {}
+            Self::Architecture => facts
+                .set_feature(&PROCESSOR, [PROCESSOR.normalize(cell).ok_or("`amd64` or `arm64`")?]),
+            Self::Capability(name) if name == ACCELERATION.name => {
+                let known = values.map(|value| ACCELERATION.normalize(value));
+                let mut known: Vec<_> =
+                    known.collect::<Option<_>>().ok_or("`accelerated`, `basic` or both")?;
+                // Hardware with accelerated networking also works without it.
+                if known.contains(&ACCELERATED) {
+                    known = ACCELERATION.list_values();
+                }
+                facts.set_feature(&ACCELERATION, known);
+            }
+            Self::Capability(name) => {
+                facts.features.entry(name.clone()).or_default().extend(values.map(str::to_owned));
+            }
+        }
+        Ok(())
+    }
+}
+
+/// Returns the unit of a heading such as `RAM`, `memoryMb` or `Memory size in GiB`.
+fn read_memory_heading(letters: &str) -> Option<f64> {
+    let names = [("memory", GIB), ("mem", GIB), ("ram", MIB)];
+    let (rest, default) =
+        names.into_iter().find_map(|(name, unit)| Some((letters.strip_prefix(name)?, unit)))?;
+    let rest = rest.strip_prefix("size").unwrap_or(rest);
+    if rest.is_empty() {
+        return Some(default);
+    }
+    read_memory_unit(rest.strip_prefix("in").unwrap_or(rest))
+}
+
+/// Returns a unit in MiB. The clouds write `GB` for GiB.
+fn read_memory_unit(unit: &str) -> Option<f64> {
+    match unit.to_ascii_lowercase().as_str() {
+        "b" | "bytes" => Some(BYTE),
+        "kb" | "ki" | "kib" => Some(MIB / GIB),
+        "mb" | "mi" | "mib" => Some(MIB),
+        "gb" | "gi" | "gib" => Some(GIB),
+        "tb" | "ti" | "tib" => Some(GIB * GIB),
+        _ => None,
+    }
+}
+
+fn scale(measurement: &Measurement<'_>, factor: f64) -> Option<Vec<u64>> {
+    measurement.readings.iter().map(|number| round_number(number * factor)).collect()
+}
+
+fn read_memory(cell: &str, default_unit: f64) -> Option<Vec<u64>> {
+    let measurement = Measurement::parse(cell)?;
+    let unit = match measurement.unit {
+        "" => default_unit,
+        // The decimal suffixes of a Kubernetes quantity.
+        "k" => 1e3 * BYTE,
+        "M" => 1e6 * BYTE,
+        "G" => 1e9 * BYTE,
+        "T" => 1e12 * BYTE,
+        unit => read_memory_unit(unit)?,
+    };
+    scale(&measurement, unit)
+}
+
+fn read_cpus(cell: &str) -> Option<Vec<u64>> {
+    let measurement = Measurement::parse(cell)?;
+    match measurement.unit {
+        "m" => scale(&measurement, 1.0),
+        unit => scale(&measurement, 1000.0).filter(|_| is_count_of(unit, &Column::Cpu)),
+    }
+}
+
+/// A node with a share of a GPU offers one.
+fn read_gpus(cell: &str) -> Option<Vec<u64>> {
+    let measurement = Measurement::parse(cell)?;
+    let divisor = match measurement.unit.strip_prefix('/') {
+        Some(divisor) => f64::from(divisor.trim().parse::<u8>().ok()?),
+        None => is_count_of(measurement.unit, &Column::Gpu).then_some(1.0)?,
+    };
+    measurement.readings.iter().map(|count| round_number((count / divisor).ceil())).collect()
+}
+
+/// Whether a number is followed by nothing, or by a word such as the `vCPUs` of `4 vCPUs`.
+fn is_count_of(unit: &str, column: &Column) -> bool {
+    unit.is_empty() || Column::from_heading(unit) == *column
+}

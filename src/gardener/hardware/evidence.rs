@@ -1,0 +1,172 @@
+//! Decides how far a catalog is believed. It can list another cloud, or have a wrong unit.
+
+use super::Size;
+use super::plausibility::MachineSizes;
+use crate::base::machine_catalog::{MachineCatalog, MachineFacts};
+use crate::base::model::cloudprofile::{CloudProfile, MachineType};
+use crate::gardener::provider;
+
+const OPENSTACK: &str = "openstack";
+/// A wrong unit or separator changes a number by a factor of about 1,000. Two numbers this far apart
+/// are not two opinions about one size.
+const UNIT_FACTOR: i128 = 100;
+/// Machines differ more in their CPUs than in their memory per CPU.
+const CPU_UNIT_FACTOR: i128 = 500;
+
+/// How a catalog relates to the cloud of a profile.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Relevance {
+    Describes,
+    /// It shares some names, but lists another cloud.
+    Coincidence,
+    Unrelated,
+}
+
+/// What the values that a catalog has for a size say about a machine type. Values are in the unit of
+/// the catalog.
+#[derive(Clone, Copy)]
+pub(crate) enum SizeEvidence {
+    Confirms(u64),
+    /// The profile has the same value, but no machine does.
+    SharesImplausible(u64),
+    Contradicts(u64),
+    /// The value is more likely to be wrong than the profile.
+    Implausible(u64),
+    /// A number has two plausible readings, and the profile has neither.
+    Ambiguous([u64; 2]),
+}
+
+/// A size that a catalog gets wrong for most machine types of a profile.
+pub(crate) struct IgnoredColumn<'c> {
+    pub catalog: &'c MachineCatalog,
+    pub size: Size,
+    /// An example.
+    pub machine_type: String,
+    pub value: u64,
+}
+
+/// `types` are those of `profile` and of the child in question.
+pub(super) fn assess_relevance(
+    catalog: &MachineCatalog,
+    profile: &CloudProfile<'_>,
+    types: &[&MachineType<'_>],
+) -> Relevance {
+    let cloud = *profile.provider_type;
+    let is_known = provider::find(cloud).is_some();
+    let shared = types.iter().filter_map(|own| Some((*own, catalog.types.get(*own.name)?)));
+    let is_listed = |own: &&MachineType<'_>| catalog.types.contains_key(*own.name);
+    let is_related = match catalog.provider {
+        // STACKIT is built on OpenStack.
+        Some(listed)
+            if is_known && listed != cloud && (listed, cloud) != (OPENSTACK, "stackit") =>
+        {
+            let is_coincidence = catalog.is_spreadsheet && shared.count() > 0;
+            return if is_coincidence { Relevance::Coincidence } else { Relevance::Unrelated };
+        }
+        Some(listed) if !catalog.is_spreadsheet && listed != OPENSTACK => {
+            let own = &profile.machine_types;
+            is_known || 2 * own.iter().filter(is_listed).count() > own.len()
+        }
+        // Names such as `m1.large` exist in several clouds, and each OpenStack cloud has its own.
+        _ => {
+            let count = shared.clone().count();
+            let has_other_sizes = |(own, facts): &(&MachineType<'_>, &MachineFacts)| {
+                [Size::Cpu, Size::Memory].into_iter().any(|size| {
+                    matches!(weigh_size(size, facts, own), Some(SizeEvidence::Contradicts(_)))
+                })
+            };
+            if is_known
+                && 2 * count <= types.len().min(catalog.types.len())
+                && 2 * shared.filter(has_other_sizes).count() > count
+            {
+                return Relevance::Coincidence;
+            }
+            count > 0
+        }
+    };
+    if is_related { Relevance::Describes } else { Relevance::Unrelated }
+}
+
+pub(super) fn find_ignored_column<'c>(
+    catalog: &'c MachineCatalog,
+    size: Size,
+    types: &[&MachineType<'_>],
+) -> Option<IgnoredColumn<'c>> {
+    let mut compared = 0;
+    let mut implausible = Vec::new();
+    for own in types {
+        let evidence = catalog.types.get(*own.name).and_then(|facts| weigh_size(size, facts, own));
+        compared += usize::from(evidence.is_some());
+        if let Some(SizeEvidence::Implausible(value) | SizeEvidence::SharesImplausible(value)) =
+            evidence
+        {
+            implausible.push((*own.name, value));
+        }
+    }
+    let &(name, value) = implausible.first().filter(|_| 2 * implausible.len() > compared)?;
+    Some(IgnoredColumn { catalog, size, machine_type: name.to_owned(), value })
+}
+
+/// Returns `None` if `facts` lack the size. An omitted size of the machine type is zero.
+pub(super) fn weigh_size(
+    size: Size,
+    facts: &MachineFacts,
+    machine_type: &MachineType<'_>,
+) -> Option<SizeEvidence> {
+    let values = size.list(facts);
+    let first = *values.first()?;
+    let written = size.read_nanos(machine_type)?;
+    let baseline = MachineSizes::read(machine_type).filter(|own| own.find_implausible().is_none());
+    let credible =
+        values.iter().copied().filter(|value| is_credible(size, *value, facts, baseline));
+    let credible: Vec<u64> = credible.collect();
+    let agrees = |values: &[u64]| values.iter().any(|value| size.agrees(written, *value));
+    let Some(&best) = credible.first() else {
+        return Some(if agrees(values) {
+            SizeEvidence::SharesImplausible(first)
+        } else {
+            SizeEvidence::Implausible(first)
+        });
+    };
+    let is_other_reading = |other: &&u64| {
+        **other > 0 && best > 0 && differs(best.into(), (**other).into(), UNIT_FACTOR)
+    };
+    Some(match credible.iter().find(is_other_reading) {
+        _ if agrees(&credible) => SizeEvidence::Confirms(best),
+        Some(other) => SizeEvidence::Ambiguous([best, *other]),
+        None => SizeEvidence::Contradicts(best),
+    })
+}
+
+/// `baseline` is what the profile says, if that is plausible.
+fn is_credible(
+    size: Size,
+    value: u64,
+    facts: &MachineFacts,
+    baseline: Option<MachineSizes>,
+) -> bool {
+    let nanos = size.to_nanos(value);
+    let alone = MachineSizes::default().with(size, nanos);
+    let is_far = |factor| {
+        baseline.and_then(|own| own.get(size)).is_some_and(|own| differs(own, nanos, factor))
+    };
+    if alone.find_implausible().is_some() {
+        return false;
+    }
+    if size == Size::Cpu {
+        return !is_far(CPU_UNIT_FACTOR);
+    }
+    let listed =
+        facts.millicpus.iter().filter(|cpus| is_credible(Size::Cpu, **cpus, facts, baseline));
+    let listed = listed.map(|cpus| Size::Cpu.to_nanos(*cpus));
+    let mut cpus = listed.chain(baseline.and_then(|own| own.get(Size::Cpu))).peekable();
+    cpus.peek().is_none()
+        || cpus.map(|cpus| alone.with(Size::Cpu, cpus)).any(|sizes| {
+            sizes.find_implausible().is_none()
+                && (size == Size::Gpu || sizes.has_usual_memory() || !is_far(UNIT_FACTOR))
+        })
+}
+
+fn differs(first: i128, second: i128, factor: i128) -> bool {
+    first.max(second) >= first.min(second).saturating_mul(factor)
+}
