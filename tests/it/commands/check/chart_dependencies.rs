@@ -490,6 +490,25 @@ fn an_unpacked_dependency_has_to_meet_the_pin_and_the_lock() {
 
 #[test]
 #[ignore = "requires helm"]
+fn a_deployer_that_builds_nothing_accepts_any_subchart() {
+    let release = "apiVersion: helm.toolkit.fluxcd.io/v2\nkind: HelmRelease\n\
+                   metadata: {name: web, namespace: flux-system}\n\
+                   spec: {interval: 1m, chart: {spec: {chart: app, reconcileStrategy: Revision, \
+                   sourceRef: {kind: GitRepository, name: flux-system}}}}\n";
+    let application = super::argo_cd::application("web", "path: app", "");
+    for (source, object) in [("flux", release), ("argo-cd", &application)] {
+        let dir = repository_with_subchart("1.0.0", "file://charts/shoot");
+        replace_in(&dir, ".cpcap.yaml", "helm: {chart: app}", &format!("{source}: deploy"));
+        dir.write("deploy/web.yaml", object);
+        commit(&dir);
+        replace_in(&dir, "app/charts/shoot/Chart.yaml", "1.0.0", "1.1.0");
+        replace_in(&dir, "app/values.yaml", "2", "3");
+        assert_report(&dir, &[], "✓", "from 1–2 to 1–3");
+    }
+}
+
+#[test]
+#[ignore = "requires helm"]
 fn a_chart_that_was_never_built_may_have_any_subchart() {
     let dir = repository_with_subchart("0.1.0", "file://charts/shoot");
     commit(&dir);

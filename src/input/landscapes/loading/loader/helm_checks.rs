@@ -116,6 +116,13 @@ impl ManifestLoader<'_> {
         if job.skips_build || !definitions.any(|path| self.is_changed(path)) {
             return None;
         }
+        // Argo CD builds only a chart that lacks a dependency.
+        if !job.is_installed
+            && job.builds.is_empty()
+            && !ChartFiles::collect(self.head, &job.target).needs_download
+        {
+            return None;
+        }
         let message = job.find_unpacked_rejection(self.head, &self.options)?;
         job.find_unpacked_rejection(base, &self.options).is_none().then(|| BuildProblem {
             problem: format!("is rejected by `helm dependency build`: {message}"),
