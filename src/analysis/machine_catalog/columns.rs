@@ -1,11 +1,10 @@
 //! Interprets the headings and the cells of a catalog in CSV.
 
+use super::round_number;
 use crate::base::machine_catalog::{ACCELERATION, FEATURES, MachineFacts, PROCESSOR};
 use crate::base::spreadsheet::numbers::Measurement;
 use crate::gardener::hardware::Size;
 use crate::gardener::provider::azure::ACCELERATED;
-
-use super::round_number;
 
 const MIB: f64 = 1.0;
 const GIB: f64 = 1024.0;
@@ -120,7 +119,7 @@ fn scale(measurement: &Measurement<'_>, factor: f64) -> Option<Vec<u64>> {
 fn read_memory(cell: &str, default_unit: f64) -> Option<Vec<u64>> {
     let measurement = Measurement::parse(cell)?;
     let unit = match measurement.unit {
-        "" => default_unit,
+        "" => return scale(&measurement, default_unit),
         // The decimal suffixes of a Kubernetes quantity.
         "k" => 1e3 * BYTE,
         "M" => 1e6 * BYTE,
@@ -128,7 +127,7 @@ fn read_memory(cell: &str, default_unit: f64) -> Option<Vec<u64>> {
         "T" => 1e12 * BYTE,
         unit => read_memory_unit(unit)?,
     };
-    scale(&measurement, unit)
+    measurement.readings.iter().map(|number| round_number((number * unit).floor())).collect()
 }
 
 fn read_cpus(cell: &str) -> Option<Vec<u64>> {

@@ -162,8 +162,14 @@ fn is_credible(
     let mut cpus = listed.chain(baseline.and_then(|own| own.get(Size::Cpu))).peekable();
     cpus.peek().is_none()
         || cpus.map(|cpus| alone.with(Size::Cpu, cpus)).any(|sizes| {
-            sizes.find_implausible().is_none()
-                && (size == Size::Gpu || sizes.has_usual_memory() || !is_far(UNIT_FACTOR))
+            let is_expected = if size == Size::Gpu {
+                // A column `GPU` can also have the memory of the GPU.
+                !sizes.has_more_gpus_than_cpus()
+                    || baseline.is_some_and(|own| own.get(size) == Some(nanos))
+            } else {
+                sizes.has_usual_memory() || !is_far(UNIT_FACTOR)
+            };
+            is_expected && sizes.find_implausible().is_none()
         })
 }
 

@@ -68,6 +68,10 @@ impl MachineSizes {
         }
     }
 
+    pub(super) fn has_more_gpus_than_cpus(self) -> bool {
+        self.gpu > self.cpu
+    }
+
     pub(super) fn has_usual_memory(self) -> bool {
         self.memory_per_cpu().is_some_and(|bytes| USUAL_MEMORY_PER_CPU.contains(&bytes))
     }

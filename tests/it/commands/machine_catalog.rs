@@ -268,6 +268,12 @@ fn a_share_of_a_gpu_counts_as_one() {
 }
 
 #[test]
+fn the_memory_of_a_gpu_is_not_taken_for_a_count() {
+    let rows = [("t4, cpu: 4, gpu: 1, memory: 16Gi", "")];
+    assert_findings_and_fixes("local", "", "name,cpu,GPU\nt4,4,16\n", &rows);
+}
+
+#[test]
 fn an_azure_size_has_only_scsi_if_only_others_list_their_controllers() {
     let record = |name: &str, key: &str| {
         let capabilities = [("vCPUs", "4"), (key, "NVMe")];
