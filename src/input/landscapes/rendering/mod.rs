@@ -1,6 +1,7 @@
 //! Runs Helm and Kustomize on untrusted input, and substitutes variables.
 
 pub(super) mod archives;
+mod chart_roles;
 pub(super) mod dependency_build;
 pub(super) mod expressions;
 pub(super) mod helm;
@@ -13,6 +14,7 @@ pub(super) mod rendered;
 pub(super) mod requirements;
 mod sandbox;
 pub(super) mod secrets;
+mod unpacked_dependencies;
 mod values_schema;
 pub(super) mod variables;
 
