@@ -43,6 +43,9 @@ pub(crate) const HELM_HOOK: GapCode = GapCode::new("input/helm-hook", CoverageGa
 /// The code of a finding about a chart that `helm dependency build` may not complete.
 pub(crate) const DEPENDENCY_BUILD: GapCode =
     GapCode::new("input/dependency-build", CoverageGap::DependencyBuild);
+/// The same for a lock file that Helm could not be asked about.
+pub(crate) const UNVERIFIED_LOCK: GapCode =
+    GapCode::new(DEPENDENCY_BUILD.name, CoverageGap::UnverifiedLock);
 /// The code of a finding about a values schema that Helm was not allowed to enforce.
 pub(crate) const SKIPPED_SCHEMA: GapCode =
     GapCode::new("input/skipped-schema", CoverageGap::SkippedSchema);
@@ -97,6 +100,7 @@ pub(crate) enum CoverageGap {
     AmbiguousObject,
     HelmHook,
     DependencyBuild,
+    UnverifiedLock,
     SkippedSchema,
     ReleaseState,
     UntracedEdit,
@@ -145,6 +149,7 @@ impl CoverageGap {
             | Self::OtherLandscape
             | Self::HelmHook
             | Self::DependencyBuild
+            | Self::UnverifiedLock
             | Self::SkippedSchema
             | Self::ReleaseState
             | Self::UnreadDocument

@@ -52,6 +52,7 @@ pub(crate) fn check(
         "the root disk of machine type {} changes from {before} to {after}",
         quoted(*new.name)
     ))
+    .summarize(format!("the root disk of machine type {} becomes {after}", quoted(*new.name)))
     .explain(format!("This affects the new nodes of every pool without `{overriding_field}`"));
     let span = new.storage.as_ref().map_or(new.name.span, |storage| storage.at);
     let path = FieldPath::from("spec.machineTypes").index(position).field("storage");

@@ -175,6 +175,11 @@ impl MachineEntry<'_, '_> {
         }
         let capability = messages::quoted(name);
         let wrong = messages::quoted_list(values.wrong);
+        let summary = format!(
+            "machine type {} claims {capability} {wrong}, which {} contradicts",
+            messages::quoted(*self.machine_type.name),
+            self.name_source()
+        );
         let claim = if declared_values(&self.machine_type.capabilities, name).is_empty() {
             format!("omits {capability} and so claims {wrong}")
         } else {
@@ -189,6 +194,7 @@ impl MachineEntry<'_, '_> {
             messages::quoted(*self.machine_type.name),
             self.name_source()
         ))
+        .summarize(summary)
         .explain(if name == NETWORKING {
             "Azure refuses to create such machines"
         } else {

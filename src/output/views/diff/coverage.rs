@@ -90,6 +90,7 @@ fn name_kind(kind: CoverageGap) -> &'static str {
         | CoverageGap::UntracedEdit
         | CoverageGap::HelmHook
         | CoverageGap::DependencyBuild
+        | CoverageGap::UnverifiedLock
         | CoverageGap::SkippedSchema
         | CoverageGap::ReleaseState
         | CoverageGap::ChangedPolicy => "file",
@@ -131,6 +132,7 @@ fn describe_gap(kind: CoverageGap, subject: &str) -> String {
         CoverageGap::DependencyBuild => {
             format!("Helm may not install all dependencies because of {subject}")
         }
+        CoverageGap::UnverifiedLock => format!("the lock file for {subject} was not verified"),
         CoverageGap::SkippedSchema => format!("the values were not validated against {subject}"),
         CoverageGap::HelmHook => {
             format!("Helm does not update a hook in {subject} like other objects")

@@ -236,7 +236,7 @@ fn a_remote_dependency_is_not_downloaded_and_its_lock_is_not_trusted() {
     replace_in(&dir, "app/Chart.yaml", "'1.0.0'", "1.1.0");
     assert_report(&dir, &[], "✗", "app/Chart.lock does not match the dependency `shoot 1.1.0`");
     replace_in(&dir, "app/Chart.lock", "lib\n  version: 1.0.0", "lib\n  version: 1.1.0");
-    assert_report(&dir, &[], "!", "has a changed lock file that was not checked");
+    assert_report(&dir, &[], "?", "has a changed lock file that was not checked");
     assert!(listener.accept().is_err());
 }
 

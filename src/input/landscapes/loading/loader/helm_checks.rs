@@ -1,6 +1,6 @@
 //! Reports where the deployment runs a check of Helm that the render of a chart does not.
 
-use crate::base::coverage::{DEPENDENCY_BUILD, SKIPPED_SCHEMA};
+use crate::base::coverage::{DEPENDENCY_BUILD, GapCode, SKIPPED_SCHEMA, UNVERIFIED_LOCK};
 use crate::input::landscapes::files::content::is_documentation;
 use crate::input::landscapes::loading::loader::ManifestLoader;
 use crate::input::landscapes::rendering::dependency_build::DependencyBuild;
@@ -15,6 +15,7 @@ const UPDATE_HELP: &str = "run `helm dependency update`, and commit the lock fil
 
 /// A reason why the deployment may not get the dependencies that were rendered.
 struct BuildProblem {
+    code: GapCode,
     /// The predicate of a sentence about `Chart.yaml`.
     problem: String,
     help: &'static str,
@@ -45,10 +46,10 @@ impl ManifestLoader<'_> {
                     self.find_new_nested_build(base, job, chart)
                         .or_else(|| self.find_new_unpacked_rejection(base, job))
                 });
-            if let Some(BuildProblem { problem, help }) = problem
+            if let Some(BuildProblem { code, problem, help }) = problem
                 && !self.cache.unchecked.contains_key(file)
             {
-                self.note_unreached(file, 1, DEPENDENCY_BUILD, &problem, help);
+                self.note_unreached(file, 1, code, &problem, help);
             }
         }
     }
@@ -68,6 +69,7 @@ impl ManifestLoader<'_> {
         let is_edited = has_other_dependencies || self.is_changed(lock);
         if let Some(message) = rejection {
             return (is_edited || !job.skips_build).then(|| BuildProblem {
+                code: DEPENDENCY_BUILD,
                 problem: format!("is rejected by `helm dependency build`: {message}"),
                 help: UPDATE_HELP,
             });
@@ -78,12 +80,14 @@ impl ManifestLoader<'_> {
         }
         if !self.is_changed(lock) {
             return Some(BuildProblem {
+                code: DEPENDENCY_BUILD,
                 problem: "has other dependencies, but the same lock file".to_owned(),
                 help: UPDATE_HELP,
             });
         }
         let needs_build = build.is_some() || ChartFiles::collect(self.head, chart).needs_download;
         needs_build.then(|| BuildProblem {
+            code: UNVERIFIED_LOCK,
             problem: "has a changed lock file that was not checked, because Helm verifies it only \
                       in a build of all dependencies"
                 .to_owned(),
@@ -100,6 +104,7 @@ impl ManifestLoader<'_> {
     ) -> Option<BuildProblem> {
         let is_nested = |tree| ChartFiles::collect(tree, chart).needs_nested_build();
         (!job.builds.is_empty() && is_nested(self.head) && !is_nested(base)).then(|| BuildProblem {
+            code: DEPENDENCY_BUILD,
             problem: "has a nested dependency, which `helm dependency build` leaves out".to_owned(),
             help: "make sure that the deployment builds the nested dependencies first",
         })
@@ -125,6 +130,7 @@ impl ManifestLoader<'_> {
         }
         let message = job.find_unpacked_rejection(self.head, &self.options)?;
         job.find_unpacked_rejection(base, &self.options).is_none().then(|| BuildProblem {
+            code: DEPENDENCY_BUILD,
             problem: format!("is rejected by `helm dependency build`: {message}"),
             help: "make `dependencies` and the lock file match the version of each subchart",
         })
@@ -160,6 +166,7 @@ fn locate_input<'j>(job: &'j RenderJob, directory: &str, name: &str) -> Option<&
 /// A deployment that finds an archive of the right name may not build anything.
 fn find_outdated_archive(build: &DependencyBuild) -> Option<BuildProblem> {
     build.outdated_archives.first().map(|archive| BuildProblem {
+        code: DEPENDENCY_BUILD,
         problem: format!("requires another version than charts/{archive}, which git tracks"),
         help: "run `helm dependency update`, and commit the new archive",
     })
@@ -169,11 +176,13 @@ fn find_outdated_archive(build: &DependencyBuild) -> Option<BuildProblem> {
 fn find_lost_archives(build: &DependencyBuild) -> Option<BuildProblem> {
     if build.ignores_archives {
         return Some(BuildProblem {
+            code: DEPENDENCY_BUILD,
             problem: "has dependencies whose archives its .helmignore matches".to_owned(),
             help: "remove the rule that matches `charts/*.tgz`",
         });
     }
     build.undeclared_archives.first().map(|archive| BuildProblem {
+        code: DEPENDENCY_BUILD,
         problem: format!(
             "does not declare charts/{archive}, so `helm dependency build` deletes it"
         ),
