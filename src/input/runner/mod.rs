@@ -18,7 +18,7 @@ use crate::base::config::Settings;
 use crate::base::config::baseline::is_baseline;
 use crate::base::source::{FileId, Sources};
 use crate::host::{CliError, CliResult, Exit, Io, memory};
-use crate::input::flags::{ApplyModeArgs, InputArgs, ProviderArgs};
+use crate::input::flags::{ApplyModeArgs, InputArgs, ProviderArgs, STDIN};
 use crate::input::inputs::UnreadablePath;
 use crate::input::landscapes::LandscapeManifests;
 use crate::input::profile_selection::ProfileSelection;
@@ -292,12 +292,32 @@ pub(crate) fn run(
     })
 }
 
+/// With `--stdin-filename` and no other input, a manifest is piped. A result for the current directory
+/// would be taken for its result.
+fn require_named_stdin(request: &InputRequest<'_>) -> CliResult<()> {
+    let options = request.options;
+    let paths =
+        [request.paths, request.with, request.old, request.profiles, &options.stored.stored];
+    let has_input = request.reads_stdin
+        || paths.iter().any(|paths| !paths.is_empty())
+        || options.stored.live
+        || options.landscapes.render
+        || options.landscapes.landscape.is_some();
+    if options.stdin_filename == STDIN || has_input {
+        return Ok(());
+    }
+    Err(CliError::usage(
+        "--stdin-filename is set, but nothing reads standard input; pass `-` as the file",
+    ))
+}
+
 /// Like [`run`], but passes all landscapes at once. There is at least one, and they share file IDs.
 pub(crate) fn run_all(
     request: &InputRequest<'_>,
     io: &mut Io<'_>,
     command: impl FnOnce(&[LoadedInputs<'_>], &mut Io<'_>) -> CliResult,
 ) -> CliResult {
+    require_named_stdin(request)?;
     let landscapes = Loader::new(request, io)?.load(io)?;
     let result = command(&landscapes, io);
     if result.is_ok() && (request.reports_coverage || landscapes[0].catalog_audit.is_some()) {
