@@ -130,7 +130,11 @@ fn openstack_entries() {
         (KEYSTONE, &both("two"), UNANALYZED),
         ("https://one", "https://two", UNANALYZED),
         ("{name: slow}", "{name: slow}, {name: new, default: true}", UNANALYZED),
-        ("{name: spare}", "{name: ext, region: eu, defaultFloatingSubnet: x}", "the effect of"),
+        (
+            "{name: spare}",
+            "{name: ext, region: eu, defaultFloatingSubnet: x}",
+            "loses its load balancer class a (1 more finding, 1 thing not checked)",
+        ),
         ("{name: spare}", "{name: spare, defaultFloatingSubnet: x}", UNANALYZED),
         (", {name: b}", "", "garden-shop/web loses its load balancer class b"),
         (", {name: fast}", "", "garden-shop/web loses its storage class fast"),
