@@ -96,15 +96,21 @@ impl IgnoredSizes {
 }
 
 fn describe_column(column: &IgnoredColumn<'_>) -> CatalogProblem {
-    let IgnoredColumn { catalog, size, machine_type, value } = column;
+    let IgnoredColumn { catalog, size, has_wrong_unit, machine_type, value } = column;
     let located = catalog.size_columns.iter().find(|column| column.field == size.field());
     let subject = match located {
         Some(column) => format!("the column {}", quoted(&column.heading)),
         None => format!("the `{}` of every machine type", size.field()),
     };
+    let reason = if *has_wrong_unit {
+        "its unit seems wrong"
+    } else {
+        "it disagrees with every machine type"
+    };
     let advice = match size {
+        _ if !has_wrong_unit => "check that it has this size, and not another one",
         Size::Memory if located.is_some() => {
-            "name its unit, as in `memory (GiB)` or `memory (MiB)`"
+            "name the right unit, as in `memory (GiB)` or `memory (MiB)`"
         }
         Size::Memory => "write it in MiB",
         Size::Cpu => "write the number of CPUs",
@@ -114,7 +120,7 @@ fn describe_column(column: &IgnoredColumn<'_>) -> CatalogProblem {
         file: catalog.name.clone(),
         line: located.map_or(1, |column| column.line),
         message: format!(
-            "{subject} is ignored, because its unit seems wrong: {} would have `{}: {}`; {advice}",
+            "{subject} is ignored, because {reason}: {} would have `{}: {}`; {advice}",
             quoted(machine_type),
             size.field(),
             size.format(*value)

@@ -13,6 +13,10 @@ const UNIT_FACTOR: i128 = 100;
 /// Machines differ more in their CPUs than in their memory per CPU.
 const CPU_UNIT_FACTOR: i128 = 500;
 
+/// A spreadsheet that disagrees with this many plausible machine types, and agrees with none, has
+/// something else in that column, such as the number of sockets.
+const MIN_CONTRADICTIONS: usize = 5;
+
 /// How a catalog relates to the cloud of a profile.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Relevance {
@@ -40,6 +44,8 @@ pub(crate) enum SizeEvidence {
 pub(crate) struct IgnoredColumn<'c> {
     pub catalog: &'c MachineCatalog,
     pub size: Size,
+    /// Whether its values are implausible, rather than only different.
+    pub has_wrong_unit: bool,
     /// An example.
     pub machine_type: String,
     pub value: u64,
@@ -94,6 +100,7 @@ pub(super) fn find_ignored_column<'c>(
 ) -> Option<IgnoredColumn<'c>> {
     let mut compared = 0;
     let mut implausible = Vec::new();
+    let mut disputed = Vec::new();
     for own in types {
         let evidence = catalog.types.get(*own.name).and_then(|facts| weigh_size(size, facts, own));
         compared += usize::from(evidence.is_some());
@@ -102,9 +109,21 @@ pub(super) fn find_ignored_column<'c>(
         {
             implausible.push((*own.name, value));
         }
+        if let Some(SizeEvidence::Implausible(value) | SizeEvidence::Contradicts(value)) = evidence
+            && MachineSizes::read(own).is_some_and(|sizes| sizes.find_implausible().is_none())
+        {
+            disputed.push((*own.name, value));
+        }
     }
-    let &(name, value) = implausible.first().filter(|_| 2 * implausible.len() > compared)?;
-    Some(IgnoredColumn { catalog, size, machine_type: name.to_owned(), value })
+    let has_wrong_unit = 2 * implausible.len() > compared;
+    // A profile can omit all its GPUs, but hardly gets every CPU count wrong.
+    let has_other_meaning = catalog.is_spreadsheet
+        && size != Size::Gpu
+        && compared >= MIN_CONTRADICTIONS
+        && disputed.len() == compared;
+    let examples = if has_wrong_unit { implausible } else { disputed };
+    let &(name, value) = examples.first().filter(|_| has_wrong_unit || has_other_meaning)?;
+    Some(IgnoredColumn { catalog, size, has_wrong_unit, machine_type: name.to_owned(), value })
 }
 
 /// Returns `None` if `facts` lack the size. An omitted size of the machine type is zero.
