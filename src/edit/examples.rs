@@ -4,21 +4,65 @@ use super::{map_to_definitions, rename_key};
 use crate::base::finding::Edit;
 use crate::base::model::cursor::Cursor;
 use crate::base::model::object::{GROUP, ObjectKind};
-use crate::base::source::Span;
-use crate::base::yaml::{NodeValue, Tree};
+use crate::base::sort::StableSort as _;
+use crate::base::source::{Source, Span};
+use crate::base::yaml::{self, NodeValue, Tree};
 
 const DEFINITIONS: &str = "machineCapabilities";
 const FLAVORS: &str = "capabilityFlavors";
 const DRAFT_DEFINITIONS: &str = "capabilities";
 const DRAFT_FLAVORS: [&str; 2] = ["capabilitySets", "capabilityCombinations"];
 
+/// The edits that turn the examples in a file into CloudProfiles.
+#[derive(Default)]
+pub(crate) struct ExampleEdits {
+    /// One for each fragment.
+    pub headers: Vec<Edit>,
+    /// Those that replace the draft names.
+    pub renames: Vec<Edit>,
+}
+
+impl ExampleEdits {
+    pub(crate) fn find(source: &Source) -> Self {
+        let text = source.text();
+        let mut edits = Self::default();
+        // In a directory, a fragment is more likely a patch or a values file.
+        let reads_fragments =
+            !source.was_searched() && source.is_patch_of().is_none() && may_be_fragment(text);
+        if !reads_fragments && !may_have_draft_fields(text) {
+            return edits;
+        }
+        for document in yaml::read(text).iter().filter(|document| document.readable()) {
+            let tree = &document.tree;
+            let Some(root) = tree.root() else { continue };
+            let object = Cursor::new(tree, text, root);
+            let header = complete_fragment(tree, text).filter(|_| reads_fragments);
+            let kind = ObjectKind::from_name(*object.field("kind").string());
+            if header.is_some() || kind.is_some_and(|kind| kind != ObjectKind::Shoot) {
+                edits.renames.extend(rename_draft_fields(object.field("spec"), text));
+            }
+            edits.headers.extend(header);
+        }
+        edits
+    }
+
+    /// Returns all edits in the order of the text.
+    pub(crate) fn combine(&self) -> Vec<Edit> {
+        let mut edits = [&self.headers[..], &self.renames].concat();
+        // Entries that share an anchor have the same edit.
+        edits.stable_sort_by_key(|edit| edit.span);
+        edits.dedup();
+        edits
+    }
+}
+
 /// Whether a text is worth parsing for [`complete_fragment`].
-pub(crate) fn may_be_fragment(text: &str) -> bool {
+fn may_be_fragment(text: &str) -> bool {
     !has_outside_comments(text, GROUP)
 }
 
 /// Whether a text is worth parsing for [`rename_draft_fields`].
-pub(crate) fn may_have_draft_fields(text: &str) -> bool {
+fn may_have_draft_fields(text: &str) -> bool {
     DRAFT_FLAVORS.iter().any(|name| text.contains(name))
         || text.contains(DRAFT_DEFINITIONS) && !has_outside_comments(text, DEFINITIONS)
 }
@@ -33,7 +77,7 @@ pub(crate) fn is_draft_field(name: &str) -> bool {
 }
 
 /// Returns the edit that makes a CloudProfile of a `spec` with machine types and images.
-pub(crate) fn complete_fragment(tree: &Tree<'_>, text: &str) -> Option<Edit> {
+fn complete_fragment(tree: &Tree<'_>, text: &str) -> Option<Edit> {
     let root = tree.root()?;
     let object = Cursor::new(tree, text, root);
     let spec = object.field("spec");

@@ -3,6 +3,7 @@
 //! `apply` merges them into the stored objects, if there are any, and `linter` runs the rules.
 
 pub mod fix;
+mod fragments;
 mod offered_fixes;
 mod scope;
 mod upgrade;
@@ -32,8 +33,9 @@ pub(crate) struct LintJob<'a> {
     /// Whether `primary` is only a part of the landscape.
     pub is_limited: bool,
     pub target: Option<UpgradeTarget>,
-    /// Whether to try the fixes, so that a report offers only those that work.
-    pub verifies_fixes: bool,
+    /// Whether the findings are reported as they are, rather than fixed or recorded. Only then are
+    /// the fixes tried, so that a report offers only those that work.
+    pub is_reported: bool,
     pub coverage: Option<&'a CoverageRecorder>,
 }
 
@@ -48,10 +50,11 @@ pub(crate) fn lint_landscape(
             .finish();
     upgrade::add_upgrade_findings(&mut outcome, &mut consequences, job, progress);
     scope::remove_other_shoots(&mut outcome, job);
-    if job.verifies_fixes {
+    if job.is_reported {
         let files = &fixable_files(primary, old, sources);
         let fixes = FixJob { judged: primary, context, old, files, settings, with_unsafe: false };
         offered_fixes::withdraw_failing_fixes(sources, &mut outcome, fixes);
+        fragments::add_fragment_findings(&mut outcome, job);
     }
     (outcome, consequences)
 }

@@ -166,7 +166,7 @@ fn lint_landscapes(
             settings: &settings,
             is_limited: loaded.is_limited,
             target,
-            verifies_fixes: !(args.fix || args.diff || args.write_baseline),
+            is_reported: !(args.fix || args.diff || args.write_baseline),
             coverage: loaded.coverage_recorder(),
         };
         CliResult::Ok(lint_landscape(&job, &mut progress::set_count))

@@ -70,8 +70,7 @@ fn check(other: &OtherDocument<'_>, reporter: &mut Reporter<'_>) {
             foreign.at,
             "",
             format!(
-                "this looks like a profile or a Shoot, but has {missing}, so cpcap skipped it \
-                 and kubectl rejects it"
+                "this looks like a profile or a Shoot, but has {missing}, so kubectl rejects it"
             ),
         )
         .help(format!("write `apiVersion: {API_VERSION}`{example}")),
