@@ -1,4 +1,4 @@
-//! The extensions that a Shoot configures, and that cpcap has no rules for.
+//! The extensions that a Shoot names, and that cpcap has no rules for.
 
 use crate::base::model::cursor::Cursor;
 use crate::base::model::path::FieldPath;
@@ -8,7 +8,9 @@ pub(crate) struct UnknownExtension<'t> {
     /// The map whose `type` names the extension.
     pub section: Cursor<'t>,
     pub path: FieldPath,
-    /// The configurations that are set. Their paths name list entries, as a report does.
+    /// The path of its `type`. Like those of `configs`, it names list entries, as a report does.
+    pub type_path: String,
+    /// The configurations that are set.
     pub configs: Vec<(String, Cursor<'t>)>,
 }
 
@@ -28,7 +30,12 @@ pub(crate) fn find_unknown_extensions<'t>(
             let path = format!("spec.provider.workers[{name}].providerConfig");
             configs.push((path, pool.field("providerConfig")));
         }
-        found.push(UnknownExtension { section, path: "spec.provider".into(), configs });
+        found.push(UnknownExtension {
+            section,
+            path: "spec.provider".into(),
+            type_path: "spec.provider.type".to_owned(),
+            configs,
+        });
     }
     let section = spec.field("networking");
     if Extension::find_network(*section.field("type").string()).is_none() {
@@ -36,6 +43,7 @@ pub(crate) fn find_unknown_extensions<'t>(
         found.push(UnknownExtension {
             section,
             path: "spec.networking".into(),
+            type_path: "spec.networking.type".to_owned(),
             configs: vec![config],
         });
     }
@@ -46,12 +54,12 @@ pub(crate) fn find_unknown_extensions<'t>(
             let config = format!("spec.extensions[{name}].providerConfig");
             let configs = vec![(config, section.field("providerConfig"))];
             let path = FieldPath::from("spec.extensions").index(index);
-            found.push(UnknownExtension { section, path, configs });
+            let type_path = format!("spec.extensions[{name}].type");
+            found.push(UnknownExtension { section, path, type_path, configs });
         }
     }
     for extension in &mut found {
         extension.configs.retain(|(_, config)| config.is_set());
     }
-    found.retain(|extension| !extension.configs.is_empty());
     found
 }

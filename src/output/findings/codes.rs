@@ -99,6 +99,11 @@ pub(crate) const CODES: &[CodeDescription] = &[
         "A name cannot be changed. Applying the manifest creates a new object.",
     ),
     row(
+        "check/review",
+        "The effect of a changed field is not analyzed. Only annotations have this code.",
+        "Read the edit, which the report shows under \"Review by hand\".",
+    ),
+    row(
         "check/risk",
         "The change harms running Shoots.",
         "Run `cpcap explain risks` for how to avoid each risk. To accept an intended one, add it to `check.accept` in .cpcap.yaml.",

@@ -4,11 +4,12 @@ use std::collections::HashMap;
 
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::landscape::pairing::ObjectId;
+use crate::analysis::neighbors::references::ShootReference;
 use crate::base::config::Settings;
 use crate::base::source::Sources;
 use crate::compare::plan::fields::field_edits::list_value_edits;
 use crate::compare::plan::pairs::objects::ObjectPair;
-use crate::compare::plan::results::edited_value::is_within_any;
+use crate::compare::plan::results::edited_value::{is_within_any, remove_subscripts};
 use crate::compare::plan::{ChangeState, ChangedObject, FieldEdit, ObjectDetails};
 use crate::gardener::shoot::unknown_extensions::find_unknown_extensions;
 
@@ -62,21 +63,32 @@ impl<'a> RecreatedShoots<'a> {
                 let edits = list_value_edits(old, object.item).into_iter();
                 // A new Shoot can have any valid setting, so only what was not validated is left.
                 (details.unanalyzed, details.other_edits) = edits.partition(|edit| {
-                    edit.values.new.is_some()
-                        && unchecked.iter().any(|section| overlaps(edit, section))
+                    let is_unchecked = unchecked.iter().any(|section| overlaps(edit, section));
+                    edit.values.new.is_some() && (is_unchecked || is_reference(edit))
                 });
             }
         }
     }
 }
 
-/// Lists the configurations of extensions that cpcap has no rules for, by their paths in a report.
+/// Lists the names and configurations of extensions that cpcap has no rules for, by their paths in a report.
 fn list_unchecked_sections(shoot: &DecodedObject<'_>, settings: &Settings) -> Vec<String> {
     let spec = shoot.cursor().field("spec");
     let provider = settings.provider_rules.of(*spec.field("provider").field("type").string());
     let extensions = find_unknown_extensions(spec, provider);
-    let configs = extensions.into_iter().flat_map(|extension| extension.configs);
-    configs.map(|(path, _)| path).collect()
+    let mut sections = Vec::new();
+    for extension in extensions {
+        sections.push(extension.type_path);
+        sections.extend(extension.configs.into_iter().map(|(path, _)| path));
+    }
+    sections
+}
+
+/// Whether an edit names another object, which need not be in the input.
+fn is_reference(edit: &FieldEdit) -> bool {
+    let field = remove_subscripts(&edit.path);
+    let mut references = ShootReference::ALL.iter();
+    references.any(|reference| is_within_any(&remove_subscripts(reference.path), &[&field]))
 }
 
 /// Whether an edit is within a section, or adds something that contains it.

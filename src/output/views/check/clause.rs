@@ -72,6 +72,8 @@ impl Topic {
 pub(super) struct Clause {
     pub topic: Topic,
     pub wordings: Wordings,
+    /// Whether it is a gap that also names one of the routine edits.
+    pub names_edit: bool,
 }
 
 /// Clauses, ordered by topic.
@@ -85,9 +87,13 @@ impl Clauses {
         clauses: impl IntoIterator<Item = W>,
     ) {
         for wordings in clauses {
-            let position = self.0.partition_point(|clause| clause.topic <= topic);
-            self.0.insert(position, Clause { topic, wordings: wordings.into() });
+            self.insert(Clause { topic, wordings: wordings.into(), names_edit: false });
         }
+    }
+
+    pub(super) fn insert(&mut self, clause: Clause) {
+        let position = self.0.partition_point(|other| other.topic <= clause.topic);
+        self.0.insert(position, clause);
     }
 
     /// Returns the most important clause, and the others.

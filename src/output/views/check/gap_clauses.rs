@@ -3,7 +3,7 @@
 use std::collections::HashSet;
 
 use super::CheckOutcome;
-use super::clause::{Clauses, Topic};
+use super::clause::{Clause, Clauses, Topic};
 use super::profile_edits::describe_removal;
 use super::routine_clauses::{describe_profile_edits, describe_shoot_edits};
 use super::shoot_edits::{describe_neighbors, describe_reviews};
@@ -20,11 +20,13 @@ pub(super) fn add_gaps(outcome: CheckOutcome<'_>, clauses: &mut Clauses) {
     clauses.add(Topic::Review, describe_reviews(&shoots.for_review, &shoots.draining));
     let gaps = select_gaps(summary);
     for gaps in gaps.chunk_by(|first, second| first.kind == second.kind) {
-        let mut wordings = name_unchecked_edit(outcome, gaps).unwrap_or_default();
+        let edit = name_unchecked_edit(outcome, gaps);
+        let names_edit = edit.is_some();
+        let mut wordings = edit.unwrap_or_default();
         for text in list_gap_wordings(gaps) {
             wordings = wordings.or(text);
         }
-        clauses.add(select_topic(gaps[0].kind), [wordings]);
+        clauses.insert(Clause { topic: select_topic(gaps[0].kind), wordings, names_edit });
     }
 }
 

@@ -51,6 +51,8 @@ pub(crate) struct CheckReport {
     expand: bool,
     has_json: bool,
     findings: Vec<ReportFinding>,
+    /// The edits to review by hand, for annotations.
+    reviews: Vec<ReportFinding>,
     entries: Vec<ReportEntry>,
     matrices: Vec<ChangeMatrix>,
     failures: Failures,
@@ -105,6 +107,7 @@ impl CheckReport {
         self.failures.merge(failures);
         self.matrices.extend(diff::list_matrices(assessment, sources));
         self.findings.extend(diff::list_findings(assessment, sources));
+        self.reviews.extend(diff::list_review_findings(assessment));
         self.summary.merge(&assessment.summary);
         let comparison = self
             .has_json
@@ -130,6 +133,9 @@ impl CheckReport {
 
     /// Returns the findings for the CI formats of `cpcap lint`.
     pub(crate) fn annotations(&self, format: FindingFormat, sources: &Sources) -> LintOutcome {
-        diff::build_annotations(&self.findings, format, sources)
+        // In a check that fails, the errors are what needs to be read.
+        let fails = self.findings.iter().any(|finding| finding.fails);
+        let reviews = if fails { &[] } else { &self.reviews[..] };
+        diff::build_annotations(&[&self.findings[..], reviews].concat(), format, sources)
     }
 }

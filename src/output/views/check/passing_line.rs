@@ -4,7 +4,7 @@ use super::CheckOutcome;
 use super::clause::{Clause, ClauseKind, Clauses, Topic};
 use super::finding_clauses::add_findings;
 use super::gap_clauses::add_gaps;
-use super::routine_clauses::add_routine_edits;
+use super::routine_clauses::{add_routine_edits, describe_routine_edits};
 use crate::analysis::messages::pluralize;
 use crate::base::diagnostic::DiagnosticKind;
 use crate::compare::verdict::{Category, EditKey};
@@ -43,13 +43,18 @@ fn count_others(outcome: CheckOutcome<'_>, first: &Clause, others: &[Clause]) ->
             let mut clauses = others.iter().chain([first]);
             let has_mistake = clauses.any(|clause| clause.topic == Topic::Mistake);
             let findings = count(ClauseKind::Finding) + warnings.saturating_sub(has_mistake.into());
-            [(findings, "more finding", ""), (count(ClauseKind::Gap), "thing", " not checked")]
+            vec![(findings, "more finding", ""), (count(ClauseKind::Gap), "thing", " not checked")]
         }
         ClauseKind::Gap => {
-            [(count(ClauseKind::Gap), "more thing", " not checked"), (warnings, "new warning", "")]
+            let edits = if first.names_edit { describe_routine_edits(outcome).len() } else { 0 };
+            vec![
+                (edits.saturating_sub(1), "more edit", ""),
+                (count(ClauseKind::Gap), "more thing", " not checked"),
+                (warnings, "new warning", ""),
+            ]
         }
         ClauseKind::Routine => {
-            [(count(ClauseKind::Routine), "more edit", ""), (warnings, "new warning", "")]
+            vec![(count(ClauseKind::Routine), "more edit", ""), (warnings, "new warning", "")]
         }
     };
     let total: usize = counts.iter().map(|(count, ..)| count).sum();

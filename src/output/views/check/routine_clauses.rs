@@ -22,7 +22,7 @@ pub(super) fn add_routine_edits(outcome: CheckOutcome<'_>, clauses: &mut Clauses
 }
 
 /// Returns the clauses about the edits that harm nothing, most important first.
-fn describe_routine_edits(outcome: CheckOutcome<'_>) -> Vec<Wordings> {
+pub(super) fn describe_routine_edits(outcome: CheckOutcome<'_>) -> Vec<Wordings> {
     let summary = outcome.summary;
     let mut clauses = describe_profile_edits(outcome);
     if let [clause] = clauses.as_mut_slice()

@@ -102,7 +102,11 @@ impl CheckReport {
         if gaps.is_empty() {
             return;
         }
-        report.coverage.push(format!("Allowed by `check.allow-missing`: {}", gaps.join("; ")));
+        let mut line = format!("Allowed by `check.allow-missing`: {}", gaps.join("; "));
+        if summary.gaps().iter().any(|gap| gap.kind == CoverageGap::MissingProfile) {
+            line += " (use --with or --live)";
+        }
+        report.coverage.push(line);
         // The entry for a missing profile is the same in every pull request.
         let lacks_only_profiles = summary.failing(Category::Unknown) == 0
             && summary
@@ -117,14 +121,14 @@ impl CheckReport {
     /// States in the footer that a profile is missing, if no edit depends on it.
     fn move_unneeded_profiles(&self, report: &mut ChangeReport) {
         let has_gap = self.summary.gaps().iter().any(|gap| gap.kind == CoverageGap::MissingProfile);
-        if self.expand || has_gap {
+        if self.expand {
             return;
         }
         let notes = report.entries.extract_if(.., |entry| {
             entry.section == Category::Note
                 && entry.edits.first().and_then(EditKey::rule) == Some(unknown_profile::RULE.name)
         });
-        if notes.count() > 0 {
+        if notes.count() > 0 && !has_gap {
             let note = "A Shoot's profile is not in the input, but no edited field depends on it";
             report.coverage.push(note.to_owned());
         }

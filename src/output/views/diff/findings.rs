@@ -21,6 +21,8 @@ pub(crate) struct ReportFinding {
     pub fails: bool,
     /// Whether it only says that something was not checked.
     pub is_gap: bool,
+    /// Whether it drains or removes nodes.
+    pub drains_nodes: bool,
     pub landscape: Option<String>,
     pub risk: Option<RiskKind>,
     /// The qualified names of the Shoots that a risk affects.
@@ -62,7 +64,16 @@ pub(crate) struct FindingJson {
 impl ReportFinding {
     pub(crate) fn new(category: Category, fails: bool, finding: Finding) -> Self {
         let is_gap = category == Category::Gap;
-        Self { category, fails, is_gap, landscape: None, risk: None, shoots: Vec::new(), finding }
+        Self {
+            category,
+            fails,
+            is_gap,
+            drains_nodes: false,
+            landscape: None,
+            risk: None,
+            shoots: Vec::new(),
+            finding,
+        }
     }
 
     /// Adds the risk's name, its advice and the Shoots of `pools` to a finding.
@@ -118,6 +129,7 @@ impl ReportFinding {
                 | Category::Accepted
                 | Category::Nodes
                 | Category::Warning
+                | Category::Unanalyzed
         )
     }
 
@@ -126,6 +138,7 @@ impl ReportFinding {
         finding.severity = match self.category {
             _ if self.fails => Severity::Error,
             _ if self.is_gap => Severity::Note,
+            _ if self.drains_nodes => Severity::Warning,
             Category::Nodes | Category::Note => Severity::Note,
             _ => finding.severity.min(Severity::Warning),
         };

@@ -52,7 +52,7 @@ pub(crate) use nodes::{describe_node_counts, describe_totals, list_shoot_names};
 pub use released::{DiffFindings, DiffOutcome, DiffView, json, markdown};
 pub(crate) use releases::describe_release;
 pub(crate) use report::{
-    ChangeReport, LandscapeResult, list_entries, list_findings, list_matrices,
+    ChangeReport, LandscapeResult, list_entries, list_findings, list_matrices, list_review_findings,
 };
 pub(crate) use secrets::redact_values;
 pub(crate) use siblings::collect_distinct;

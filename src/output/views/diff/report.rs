@@ -151,6 +151,26 @@ pub(crate) fn list_findings(assessment: &Assessment<'_>, sources: &Sources) -> V
         .collect()
 }
 
+/// Returns a finding for each edit to review by hand. Only annotations have them.
+pub(crate) fn list_review_findings(assessment: &Assessment<'_>) -> Vec<ReportFinding> {
+    let reviews = assessment.items.iter().filter_map(|item| match item.content {
+        ItemContent::Field(object, field) if item.category == Category::Unanalyzed => {
+            let message = format!("the effect of changing {} was not analyzed", field.path);
+            let finding = Finding {
+                anchor: field.path.clone(),
+                ..object_finding("check/review", object.item, Some(field.place), message)
+            };
+            Some(ReportFinding {
+                is_gap: true,
+                landscape: assessment.policy.landscape.map(str::to_owned),
+                ..ReportFinding::new(item.category, false, finding)
+            })
+        }
+        _ => None,
+    });
+    reviews.collect()
+}
+
 /// Whether a finding concerns a whole file or the repository. It then has no position and no
 /// landscape, and its message names its subject.
 pub(super) fn is_about_repository(finding: &Finding) -> bool {
@@ -318,7 +338,7 @@ impl<'a> ReportContext<'a> {
                 releases::build_finding(*object, impact),
             ),
             ItemContent::SkippedStage(stage, _) => stages::build_finding(item, stage),
-            ItemContent::NodeStep(step) => wrap(nodes::step_finding(self, step)),
+            ItemContent::NodeStep(step) => nodes::step_finding(self, step),
             ItemContent::Hazard(hazard) => hazards::build_finding(self, item, hazard),
             ItemContent::NodeRisk(risk) => nodes::risk_finding(self, item, risk),
             ItemContent::Question(question) => wrap(Finding {

@@ -42,13 +42,15 @@ pub(super) struct NodeEntry<'a> {
     anchor: String,
 }
 
-pub(super) fn step_finding(context: ReportContext<'_>, step: &NodeStep<'_>) -> Finding {
+pub(super) fn step_finding(context: ReportContext<'_>, step: &NodeStep<'_>) -> ReportFinding {
     let mut described = describe_step(context, step);
     let entry = &mut described.entry;
     if !entry.object.is_empty() {
         entry.text = format!("{}: {}", entry.object, entry.text);
     }
-    described.into_finding("check/nodes")
+    let drains_nodes = matches!(entry.marker, EntryMarker::Rollout | EntryMarker::Removed);
+    let finding = described.into_finding("check/nodes");
+    ReportFinding { drains_nodes, ..ReportFinding::new(Category::Nodes, false, finding) }
 }
 
 pub(super) fn risk_finding(
