@@ -26,6 +26,9 @@ type Profiles<'a, const N: usize> = [Option<&'a DecodedObject<'a>>; N];
 /// `visit`, and drops them. A profile without its parent is passed as `None`.
 ///
 /// `visit` returns a result for each member, and these come back in the order of `members`.
+///
+/// # Panics
+/// If `visit` omits a result, because callers pair them with the members by position.
 pub(crate) fn visit_merged<'a, 'm, const N: usize, M: Sync, R: Send>(
     snapshots: [&Snapshot<'a>; N],
     members: &'m [M],
@@ -47,7 +50,7 @@ pub(crate) fn visit_merged<'a, 'm, const N: usize, M: Sync, R: Send>(
             results[*index] = Some(result);
         }
     }
-    results.into_iter().flatten().collect()
+    results.into_iter().map(|result| result.expect("one result for each member")).collect()
 }
 
 /// Returns the indices of the members that share their merges.
@@ -78,19 +81,20 @@ fn group_members<'a, const N: usize>(
 }
 
 impl<'a> Snapshot<'a> {
-    /// Like [`visit_merged`], for one question about each profile.
+    /// Like [`visit_merged`], for one question about each profile. The result is `None` for a profile
+    /// that cannot be merged.
     pub(crate) fn visit_profiles<R: Send>(
         &self,
         profiles: &[ProfileObjects<'a>],
         visit: impl Fn(&EffectiveProfile<'a>) -> R + Sync,
-    ) -> Vec<R> {
+    ) -> Vec<Option<R>> {
         let sharing = MergeSharing::SameProfile;
         visit_merged(
             [self],
             profiles,
             |profile| [Some(profile.item)],
             sharing,
-            |[merged], group| group.iter().filter_map(|_| merged.map(&visit)).collect(),
+            |[merged], group| group.iter().map(|_| merged.map(&visit)).collect(),
         )
     }
 

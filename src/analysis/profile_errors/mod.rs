@@ -4,6 +4,7 @@
 //! typo can make anything compatible. `linter::lint::validate_profiles` finds the errors, and every
 //! command that answers from a profile asks [`ProfileErrors`] which of them it would read.
 
+mod damage;
 mod pruning;
 mod scope;
 mod shoots;
@@ -20,6 +21,7 @@ use crate::base::model::version::Version;
 use crate::base::source::Place;
 use crate::gardener::matching::VersionPrefix;
 
+pub(crate) use damage::{list_displaced_fields, list_split_fields};
 pub(crate) use scope::{EntryName, ErrorScope, ImagePart};
 pub(crate) use shoots::ShootQuestion;
 
@@ -40,6 +42,9 @@ pub(crate) struct ProfileError {
     pub message: String,
     #[serde(skip)]
     pub place: Place,
+    /// Whether a value is lost before the API server validates the object.
+    #[serde(skip)]
+    pub is_structural: bool,
     /// The rejected value.
     #[serde(skip)]
     pub value: Option<String>,
@@ -157,6 +162,39 @@ impl ProfileErrors {
     /// Returns an error in the flavors, provider images or classification of a version.
     pub(crate) fn for_version(&self, image: &str, version: &str) -> Option<&ProfileError> {
         self.find(|scope| scope.version_of(image).is_some_and(|own| own.matches(version)))
+    }
+
+    /// Returns an error in a version that the users of `version` may be updated to. `image` is
+    /// `None` for Kubernetes.
+    pub(crate) fn for_successors(
+        &self,
+        image: Option<&str>,
+        version: &str,
+    ) -> Option<&ProfileError> {
+        let may_follow = |own: &EntryName| {
+            *own != EntryName::Exact(version.to_owned()) && shoots::may_follow(own, version)
+        };
+        self.find(|scope| match (scope, image) {
+            (ErrorScope::KubernetesVersion(own), None) => may_follow(own),
+            (ErrorScope::Image(name, own, part), Some(image)) => {
+                name.matches(image) && *part != ImagePart::Runtimes && may_follow(own)
+            }
+            _ => false,
+        })
+    }
+
+    /// Returns an own error that may hide a whole section of `spec`.
+    pub(crate) fn for_sections(&self) -> Option<&ProfileError> {
+        let is_section = |scope: &ErrorScope| {
+            matches!(
+                scope,
+                ErrorScope::Profile
+                    | ErrorScope::Limits
+                    | ErrorScope::Image(EntryName::Any, ..)
+                    | ErrorScope::KubernetesVersion(EntryName::Any)
+            )
+        };
+        self.own.iter().find(|error| error.is_structural && error.scopes.iter().any(is_section))
     }
 
     /// Returns an error in any machine type or image, for an answer that chooses among them.

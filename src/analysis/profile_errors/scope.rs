@@ -123,10 +123,9 @@ impl ErrorScope {
         let mut descent = Descent { cursor: object, steps, amends: is_child };
         descent.next_field().filter(|name| *name == "spec")?;
         Some(match descent.next_field() {
-            // The type selects the extension, which may derive the flavors.
-            None | Some("machineCapabilities" | "capabilities" | "parent" | "type") => {
-                Self::Profile
-            }
+            None | Some("machineCapabilities" | "capabilities" | "parent") => Self::Profile,
+            // The type selects the extension, which reads the provider images.
+            Some("type") if object.field("spec").field("providerConfig").is_set() => Self::Profile,
             Some("machineTypes") => Self::MachineType(descent.next_entry("name")),
             Some("machineImages") => descent.enter_images(),
             Some("providerConfig") => match descent.next_field() {

@@ -161,7 +161,7 @@ fn is_read_by(
     }
 }
 
-fn may_follow(entry: &EntryName, current: &str) -> bool {
+pub(super) fn may_follow(entry: &EntryName, current: &str) -> bool {
     let versions = entry.as_version().zip(Version::parse(current));
     versions.is_none_or(|((_, version), current)| version >= current)
 }

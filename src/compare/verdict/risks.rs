@@ -16,7 +16,7 @@ use crate::compare::impact::{
 };
 use crate::compare::plan::ChangeState;
 use crate::compare::plan::{ComparedObject, Comparison, OpenQuestion};
-use crate::linter::rules::namespaced::is_invalid_override;
+use crate::linter::rules::namespaced::invalid_overrides::is_invalid_override;
 
 /// One kind of harm that one edit does, however many Shoots, pools or regions it affects.
 pub(crate) struct AssessedRisk<'a> {
@@ -86,11 +86,10 @@ impl<'a> RiskAssessor<'a> {
             policy,
             exit,
             rejected_removals: RejectedRemovals::new(&comparison.diff, sources),
-            // An invalid override replaces the parent's version, so its effects are not the intended ones.
             rejected_objects: rejections()
                 .filter(|finding| {
                     finding.subject.kind() == ObjectKind::Shoot.as_str()
-                        || is_invalid_override(finding.rule)
+                        || is_invalid_override(finding)
                 })
                 .map(|finding| {
                     let file = files.get(&finding.place.file).copied();

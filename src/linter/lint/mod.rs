@@ -36,6 +36,7 @@ use crate::analysis::landscape::pairing::{AmbiguousPairing, StoredObjects};
 use crate::analysis::landscape::rejected_fields::RejectedFields;
 use crate::analysis::landscape::unreadable_fields::ALL_UNREADABLE;
 use crate::analysis::landscape::{DecodedObject, Landscape, ObjectSpec, duplicate_keys};
+use crate::analysis::resolution::ambiguity::ProfileAmbiguities;
 use crate::analysis::resolution::extension::{self, ProfileExtension};
 use crate::analysis::resolution::parents::ParentIndex;
 use crate::analysis::resolution::projects::ProjectNames;
@@ -158,19 +159,22 @@ fn check_snapshot<'a>(
         let run = LintContext {
             sources,
             parents: snapshot.parents(),
-            dependents,
-            conflicts,
-            shoots: shoot::ShootLintContext {
-                ambiguities: snapshot.ties(),
-                profiles: referred,
-                matchers,
-                catalogs: &shoot::build_catalogs(matchers, settings.now),
-                maintenance: &shoot::build_planners(matchers, settings.now),
-                image_lookups: &shoot::build_image_lookups(matchers),
-                projects,
-                hides_profiles: landscape.hides_profiles() || context.hides_profiles(),
-            },
-            patches,
+            ambiguities: snapshot.ties(),
+            fleet: Some(FleetContext {
+                dependents,
+                conflicts,
+                patches,
+                shoots: shoot::ShootLintContext {
+                    ambiguities: snapshot.ties(),
+                    profiles: referred,
+                    matchers,
+                    catalogs: &shoot::build_catalogs(matchers, settings.now),
+                    maintenance: &shoot::build_planners(matchers, settings.now),
+                    image_lookups: &shoot::build_image_lookups(matchers),
+                    projects,
+                    hides_profiles: landscape.hides_profiles() || context.hides_profiles(),
+                },
+            }),
             hides_stored: stored.hides_objects,
             keeps_uncertain: false,
             settings,
@@ -299,10 +303,9 @@ struct BatchResult {
 struct LintContext<'a> {
     sources: &'a Sources,
     parents: &'a ParentIndex<'a>,
-    dependents: &'a ShootsByProfile<'a>,
-    conflicts: &'a UpdateConflicts<'a>,
-    shoots: shoot::ShootLintContext<'a>,
-    patches: &'a ShootPatches<'a>,
+    ambiguities: &'a ProfileAmbiguities<'a>,
+    /// `None` if only profiles are validated, each on its own.
+    fleet: Option<FleetContext<'a>>,
     /// Whether an unreadable document may contain a stored object.
     hides_stored: bool,
     /// Whether to keep the findings that an unreadable value elsewhere in the object could cause.
@@ -310,6 +313,15 @@ struct LintContext<'a> {
     settings: &'a Settings,
     /// The settings for a Shoot that a change creates.
     creation_settings: &'a Settings,
+}
+
+/// What the Shoots and the stored objects add to a lint run.
+#[derive(Clone, Copy)]
+struct FleetContext<'a> {
+    dependents: &'a ShootsByProfile<'a>,
+    conflicts: &'a UpdateConflicts<'a>,
+    shoots: shoot::ShootLintContext<'a>,
+    patches: &'a ShootPatches<'a>,
 }
 
 /// Checks the field names and types of a Kustomize patch. Omitted fields are not errors.
@@ -362,8 +374,9 @@ fn lint_object<'a>(
         unreadable.stored = Some(&ALL_UNREADABLE);
     }
     // The parent is unknown if it is ambiguous or may be in an unreadable document.
-    let is_parent_unknown = parent.is_none() && run.shoots.hides_profiles
-        || run.shoots.ambiguities.for_user(item).is_some();
+    let hides_profiles = run.fleet.is_some_and(|fleet| fleet.shoots.hides_profiles);
+    let is_parent_unknown =
+        parent.is_none() && hides_profiles || run.ambiguities.for_user(item).is_some();
     if is_parent_unknown && matches!(item.body, ObjectSpec::NamespacedCloudProfile(_)) {
         unreadable.parent = Some(&ALL_UNREADABLE);
     }
@@ -387,15 +400,17 @@ fn lint_object<'a>(
                 settings,
             );
             is_complete = parent.is_some() && validated.stage.is_none();
-            run.conflicts.report_unavailable(item, validated.stage, &mut findings);
+            if let Some(fleet) = run.fleet {
+                fleet.conflicts.report_unavailable(item, validated.stage, &mut findings);
+            }
             let texts = [Some(item), parent.map(|matched| matched.parent.item)];
             findings.append(&mut validated.deduplicated(texts));
         }
         ObjectSpec::Shoot(_) => {
-            if let Some(written) = item.shoot() {
-                is_complete = run.shoots.has_readable_profile(item, &written);
+            if let Some((written, FleetContext { shoots, .. })) = item.shoot().zip(run.fleet) {
+                is_complete = shoots.has_readable_profile(item, &written);
                 let input = (run.sources.deployment(), &rejected);
-                shoot::lint_shoot(item, &written, old, run.shoots, settings, input, &mut findings);
+                shoot::lint_shoot(item, &written, old, shoots, settings, input, &mut findings);
             }
         }
     }
@@ -471,7 +486,7 @@ fn run_object_rules<'a>(
     let part = view.part;
     let used = ProfileUsageView {
         item,
-        shoots: run.dependents.shoots_of(item),
+        shoots: run.fleet.map(|fleet| fleet.dependents.shoots_of(item)).unwrap_or_default(),
         now: run.settings.now,
         previous_release: run.sources.deployment().previous_release,
     };
@@ -483,7 +498,9 @@ fn run_object_rules<'a>(
             _ => {}
         }
     }
-    run.conflicts.report(item, findings);
+    if let Some(fleet) = run.fleet {
+        fleet.conflicts.report(item, findings);
+    }
     // Do not also report a misspelled field as missing.
     let misspelled = findings
         .iter()
@@ -493,9 +510,8 @@ fn run_object_rules<'a>(
         part.map_or(&[][..], |part| &part.problems).iter().map(|problem| problem.field.clone());
     // The same goes for a field that a duplicate key overwrites, or that a patch adds.
     let replaced = duplicate_keys::overwritten_fields(item.document, item.object.node);
-    item.refused.and(
-        misspelled.chain(provider_fields).chain(replaced).chain(run.patches.added_fields(item)),
-    )
+    let patched = run.fleet.into_iter().flat_map(|fleet| fleet.patches.added_fields(item));
+    item.refused.and(misspelled.chain(provider_fields).chain(replaced).chain(patched))
 }
 
 fn lint_cloud_profile<'a>(

@@ -3,46 +3,26 @@
 use std::cell::LazyCell;
 use std::collections::{HashMap, HashSet};
 
-use super::conflicts::UpdateConflicts;
-use super::patched_fields::ShootPatches;
-use super::shoot::ShootLintContext;
-use super::{BATCH_SIZE, LintContext, decisions, lint_object, relative_path};
+use super::{BATCH_SIZE, LintContext, decisions, find_syntax_errors, lint_object, relative_path};
 use crate::analysis::Snapshot;
-use crate::analysis::landscape::pairing::{ObjectId, StoredObjects};
-use crate::analysis::landscape::{DecodedObject, Landscape};
+use crate::analysis::landscape::pairing::ObjectId;
+use crate::analysis::landscape::{DecodedObject, ParsedFile};
 use crate::analysis::profile_errors::{
-    EntryName, ErrorScope, ImagePart, ProfileError, ProfileErrors,
+    EntryName, ErrorScope, ImagePart, ProfileError, ProfileErrors, list_displaced_fields,
+    list_split_fields,
 };
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
-use crate::analysis::resolution::projects::ProjectNames;
-use crate::analysis::uses::dependents::ShootsByProfile;
 use crate::base::config::{Operation, Settings};
 use crate::base::finding::{ErrorType, Origin};
 use crate::base::model::object::ObjectKind;
 use crate::base::model::path::{FieldPath, Path};
 use crate::base::reported::Reported;
 use crate::base::sort::StableSort as _;
-use crate::base::source::Place;
+use crate::base::source::{FileId, Place};
 use crate::base::threads;
 use crate::base::yaml::{NodeId, Tree};
-use crate::linter::rules;
-
-const MISSING_CONFIG: &str = "provider/missing-config";
-
-/// These leave the meaning of every entry clear. A missing provider image is part of the answer, and
-/// so is a bastion that cannot start.
-const HARMLESS_RULES: [&str; 10] = [
-    "capability/disabled-gate",
-    "cloudprofile/undetermined-latest-version", // Follows from an error in a version.
-    "cloudprofile/unknown-bastion-image",
-    "cloudprofile/unknown-bastion-machine-type",
-    "cloudprofile/unusable-bastion-image",
-    "lifecycle/disabled-gate",
-    "provider/missing-artifact",
-    MISSING_CONFIG,
-    "provider/missing-region",
-    "provider/unmapped-flavor",
-];
+use crate::linter::rules::provider::missing_config;
+use crate::linter::rules::{self, Invalidation, find_invalidation};
 
 /// The errors of some profiles and their parents.
 #[derive(Default)]
@@ -130,30 +110,17 @@ fn find_rejections<'a>(
         provider_rules: settings.provider_rules.clone(),
         ..Settings::at(settings.now)
     };
-    let nothing = Landscape::empty();
-    let unrelated = Snapshot::new(nothing, nothing, snapshot.sources, &settings.provider_rules);
-    let pairs = StoredObjects::new(nothing, nothing);
     let run = LintContext {
         sources: snapshot.sources,
         parents: snapshot.parents(),
-        dependents: &ShootsByProfile::from_snapshot(&unrelated),
-        conflicts: &UpdateConflicts::new(&unrelated, nothing, &pairs, settings),
-        shoots: ShootLintContext {
-            ambiguities: snapshot.ties(),
-            profiles: unrelated.referred(),
-            matchers: &Default::default(),
-            catalogs: &Default::default(),
-            maintenance: &Default::default(),
-            image_lookups: &Default::default(),
-            projects: &ProjectNames::new(&[]),
-            hides_profiles: false,
-        },
-        patches: &ShootPatches::new(&[]),
+        ambiguities: snapshot.ties(),
+        fleet: None,
         hides_stored: false,
         keeps_uncertain: true,
         settings,
         creation_settings: settings,
     };
+    let dropped = find_dropped_values(snapshot, items);
     let lint = |item: &&'a DecodedObject<'a>| {
         let mut findings = Vec::new();
         // The API server has accepted what it stores, and it may be newer than cpcap.
@@ -161,11 +128,32 @@ fn find_rejections<'a>(
             lint_object(item, None, run, &mut findings);
         }
         findings.retain(|finding| decisions::is_rejection(finding) && !finding.inherited);
-        // A decoding error is often the cause of the others.
-        findings.stable_sort_by_key(|finding| (!is_decoding_error(finding), finding.place.span));
+        let object = item.document.tree.span(item.object.node);
+        let dropped = dropped.get(&item.file).into_iter().flatten();
+        let own = dropped.filter(|error| object.range().contains(&error.place.span.range().start));
+        findings.extend(own.cloned());
+        // These errors are often the cause of the others.
+        findings.stable_sort_by_key(|finding| (!is_structural(finding), finding.place.span));
         findings
     };
     threads::map_each(items, BATCH_SIZE, lint)
+}
+
+/// Returns the errors with which kubectl silently drops a value, for the files of `items`.
+fn find_dropped_values<'a>(
+    snapshot: &Snapshot<'a>,
+    items: &[&'a DecodedObject<'a>],
+) -> HashMap<FileId, Vec<Reported>> {
+    let damaged = items.iter().filter(|item| !item.document.problems.is_empty());
+    let damaged = damaged.filter(|item| !item.source.is_stored());
+    let damaged: HashSet<_> = damaged.map(|item| item.file).collect();
+    let files = snapshot.input.files().iter().chain(snapshot.context.files());
+    let find_errors = |file: &&'a ParsedFile<'a>| {
+        let mut errors = find_syntax_errors(snapshot.sources, std::iter::once(*file));
+        errors.retain(|error| find_invalidation(error.rule) == Invalidation::DroppedValue);
+        (file.file, errors)
+    };
+    files.filter(|file| damaged.contains(&file.file)).map(find_errors).collect()
 }
 
 fn convert_findings<'a>(
@@ -182,24 +170,33 @@ fn convert_findings<'a>(
     let underived = LazyCell::new(|| list_underived_versions(item, snapshot));
     let is_child = item.object.kind == ObjectKind::NamespacedCloudProfile;
     let has_unused_image = findings.iter().any(|finding| {
-        finding.rule == "provider/not-in-child"
+        find_invalidation(finding.rule) == Invalidation::UnusedName
             && finding.field.steps().iter().any(|step| step.name() == Some("machineImages"))
     });
-    let is_harmless = |finding: &Reported| match finding.rule {
-        // If `spec` and `providerConfig` each have a name that the other lacks, either may be wrong.
-        "provider/unmapped-image" | "provider/unmapped-version" => !has_unused_image,
-        rule => finding.origin == Origin::Size || HARMLESS_RULES.contains(&rule),
+    let is_harmless = |finding: &Reported| match find_invalidation(finding.rule) {
+        Invalidation::Nothing => true,
+        Invalidation::UnmappedName => !has_unused_image,
+        Invalidation::Entry
+        | Invalidation::DroppedValue
+        | Invalidation::UnusedName
+        | Invalidation::InheritedVersion => false,
     };
     let convert = |finding: &Reported| {
         let written = &fields[&finding.place.span.start];
-        let paths = if is_harmless(finding) {
+        let mut paths = if is_harmless(finding) {
             Vec::new()
         } else {
             list_invalid_fields(item, finding, written)
         };
+        let split = paths.iter().flat_map(|path| list_split_fields(item.cursor(), path));
+        paths.extend(split.collect::<Vec<_>>());
+        if is_decoding_error(finding) {
+            let field = relative_path(&finding.field, item);
+            paths.extend(list_displaced_fields(item.cursor(), item.object.kind, &field));
+        }
         let locate = |path: &FieldPath| ErrorScope::locate(item.cursor(), path.steps(), is_child);
         let mut scopes: Vec<_> = paths.iter().filter_map(locate).collect();
-        if finding.origin == Origin::Provider && finding.rule != MISSING_CONFIG {
+        if finding.origin == Origin::Provider && finding.rule != missing_config::RULE.name {
             scopes.extend(underived.iter().cloned());
         }
         let source = snapshot.sources.get(finding.place.file);
@@ -212,6 +209,7 @@ fn convert_findings<'a>(
             field: finding.field.to_string(),
             message: finding.message.clone(),
             place: finding.place,
+            is_structural: is_structural(finding),
             value: finding.value.clone(),
             scopes,
         }
@@ -248,6 +246,10 @@ fn list_underived_versions<'a>(
     scopes
 }
 
+fn is_structural(finding: &Reported) -> bool {
+    finding.origin == Origin::Input || is_decoding_error(finding)
+}
+
 /// Decoding errors in `providerConfig` have the origin `Provider`, so this goes by the rule.
 fn is_decoding_error(finding: &Reported) -> bool {
     rules::find(finding.rule).is_some_and(|rule| rule.origin == Origin::Decode)
@@ -260,6 +262,9 @@ fn list_invalid_fields(
     finding: &Reported,
     written: &[FieldPath],
 ) -> Vec<FieldPath> {
+    if find_invalidation(finding.rule) == Invalidation::DroppedValue {
+        return written.to_vec();
+    }
     let field = relative_path(&finding.field, item);
     if is_decoding_error(finding) {
         let meant = finding.meant.as_ref().map(|meant| relative_path(meant, item));

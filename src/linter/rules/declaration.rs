@@ -10,6 +10,7 @@
 /// | `origin` | An [`Origin`](crate::base::finding::Origin): who objects, such as the API server or cpcap |
 /// | `severity` | The default [`Severity`](crate::base::finding::Severity) |
 /// | `verdict` | Required for a warning. A [`DiagnosticKind`](crate::base::diagnostic::DiagnosticKind): what a new warning means for `check`, such as `Mistake(WrongImage)` or `Remark` |
+/// | `invalidates` | Optional, for an error in a profile. An [`Invalidation`](super::Invalidation): the answers that it leaves unknown, if not those about its `Entry` |
 /// | `check` | A [`RuleCheck`](super::RuleCheck): the input, and the function that receives it |
 /// | `scope` | Optional. `Part` if the rule is reliable on a truncated object |
 /// | `reads` | Optional. Its [`FieldDependencies`](super::FieldDependencies), if they are not its group's `READS` |
@@ -27,6 +28,7 @@ macro_rules! rule {
         origin: $origin:ident,
         severity: $severity:ident,
         $(verdict: $verdict:expr,)?
+        $(invalidates: $invalidates:ident,)?
         check: $check:expr,
         $(scope: $scope:ident,)?
         $(reads: $reads:expr,)?
@@ -53,13 +55,19 @@ macro_rules! rule {
             }
         };
 
-        pub(super) const VERDICT: $crate::base::diagnostic::DiagnosticKind = {
+        pub(super) const EFFECTS: $crate::linter::rules::RuleEffects = {
             #[allow(unused_imports)]
             use $crate::base::{
                 coverage::CoverageGap::*,
                 diagnostic::{DiagnosticKind::*, MistakeKind::*, SideEffect::*},
             };
-            verdict!($severity $(, $verdict)?)
+            $crate::linter::rules::RuleEffects {
+                verdict: verdict!($severity $(, $verdict)?),
+                invalidates: first_of!(
+                    $($crate::linter::rules::Invalidation::$invalidates,)?
+                    $crate::linter::rules::Invalidation::Entry
+                ),
+            }
         };
     };
 }
@@ -86,9 +94,8 @@ macro_rules! rules {
         /// The group's rules, in listing order.
         pub static RULES: &[&$crate::linter::rules::Rule] = &[$(&$module::RULE),*];
 
-        /// The `verdict` of each of the `RULES`. The released `Rule` cannot gain a field.
-        pub(super) static VERDICTS: &[$crate::base::diagnostic::DiagnosticKind] =
-            &[$($module::VERDICT),*];
+        /// The effects of each of the `RULES`.
+        pub(super) static EFFECTS: &[$crate::linter::rules::RuleEffects] = &[$($module::EFFECTS),*];
     };
 }
 

@@ -26,6 +26,7 @@ pub mod yaml;
 
 mod dependencies;
 mod edit;
+mod effects;
 mod in_use;
 mod name;
 mod paths;
@@ -59,6 +60,7 @@ use crate::linter::rules::report::FindingSink;
 use crate::linter::suppress::Suppression;
 
 pub use dependencies::FieldDependencies;
+pub(crate) use effects::{Invalidation, RuleEffects};
 pub use namespaced::admission::AdmissionView;
 pub use namespaced::view::NamespacedView;
 pub use provider::view::ProviderConfigView;
@@ -368,22 +370,22 @@ pub struct StoredProfile<'a> {
     pub profile: &'a CloudProfile<'a>,
 }
 
-/// The rules of each group, and what each declares as its `verdict`.
-static GROUPS: &[(&[&Rule], &[DiagnosticKind])] = &[
-    (yaml::RULES, yaml::VERDICTS),
-    (schema::RULES, schema::VERDICTS),
-    (metadata::RULES, metadata::VERDICTS),
-    (cloudprofile::RULES, cloudprofile::VERDICTS),
-    (capability::RULES, capability::VERDICTS),
-    (selection::RULES, selection::VERDICTS),
-    (lifecycle::RULES, lifecycle::VERDICTS),
-    (namespaced::RULES, namespaced::VERDICTS),
-    (shoot::RULES, shoot::VERDICTS),
-    (provider::RULES, provider::VERDICTS),
-    (change::RULES, change::VERDICTS),
-    (design::RULES, design::VERDICTS),
-    (size::RULES, size::VERDICTS),
-    (suppression::RULES, suppression::VERDICTS),
+/// The rules of each group, and their effects.
+static GROUPS: &[(&[&Rule], &[RuleEffects])] = &[
+    (yaml::RULES, yaml::EFFECTS),
+    (schema::RULES, schema::EFFECTS),
+    (metadata::RULES, metadata::EFFECTS),
+    (cloudprofile::RULES, cloudprofile::EFFECTS),
+    (capability::RULES, capability::EFFECTS),
+    (selection::RULES, selection::EFFECTS),
+    (lifecycle::RULES, lifecycle::EFFECTS),
+    (namespaced::RULES, namespaced::EFFECTS),
+    (shoot::RULES, shoot::EFFECTS),
+    (provider::RULES, provider::EFFECTS),
+    (change::RULES, change::EFFECTS),
+    (design::RULES, design::EFFECTS),
+    (size::RULES, size::EFFECTS),
+    (suppression::RULES, suppression::EFFECTS),
 ];
 
 /// All rules, by group and in the order in which they are listed.
@@ -429,10 +431,19 @@ pub fn role(name: &str) -> Option<RuleRole> {
         .map(|(role, _)| *role)
 }
 
+fn find_effects(name: &str) -> Option<RuleEffects> {
+    let mut effects = GROUPS.iter().flat_map(|(rules, effects)| rules.iter().zip(*effects));
+    effects.find(|(rule, _)| rule.name == name).map(|(_, effects)| *effects)
+}
+
 /// Returns the `verdict` that the named rule declares. Any other name is that of a remark.
 pub(crate) fn find_diagnostic_kind(name: &str) -> DiagnosticKind {
-    let mut kinds = GROUPS.iter().flat_map(|(rules, kinds)| rules.iter().zip(*kinds));
-    kinds.find(|(rule, _)| rule.name == name).map_or(DiagnosticKind::Remark, |(_, kind)| *kind)
+    find_effects(name).map_or(DiagnosticKind::Remark, |effects| effects.verdict)
+}
+
+/// Returns what the named rule declares that its error `invalidates`.
+pub(crate) fn find_invalidation(name: &str) -> Invalidation {
+    find_effects(name).map_or(Invalidation::Entry, |effects| effects.invalidates)
 }
 
 /// Looks up a rule by name.

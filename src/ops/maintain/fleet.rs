@@ -193,7 +193,8 @@ pub(crate) fn simulate_profiles<'v, 'a>(
         (Some(report), unknown)
     });
     let mut forecast = FleetForecast { unanswered, ..FleetForecast::default() };
-    for (profile, (report, unknown)) in profiles.into_iter().zip(results) {
+    for (profile, result) in profiles.into_iter().zip(results) {
+        let (report, unknown) = result.unwrap_or_default();
         forecast.profiles.extend(report.is_some().then(|| profile.item.object_id()));
         forecast.report.profiles.extend(report);
         forecast.unknown.extend(unknown);
@@ -220,7 +221,7 @@ pub(crate) fn build_calendars<'a>(
     range: (Time, Time),
 ) -> Vec<Result<VersionCalendar<'a>, Box<UnknownAnswer>>> {
     let is_about_profiles = !forecast.report.profiles.is_empty();
-    snapshot.visit_profiles(&forecast.list_profiles(snapshot), |effective| {
+    let calendars = snapshot.visit_profiles(&forecast.list_profiles(snapshot), |effective| {
         let errors = validated.errors_of(effective.item);
         if is_about_profiles {
             let (valid, _) = remove_invalid_upgrades(effective, &errors);
@@ -233,5 +234,6 @@ pub(crate) fn build_calendars<'a>(
             }
             None => Ok(build_calendar(effective, now, range, snapshot.sources)),
         }
-    })
+    });
+    calendars.into_iter().flatten().collect()
 }

@@ -175,7 +175,10 @@ pub(crate) fn resolve_fleet<'v, 'a>(
         &located,
         |(_, profile)| [Some(profile.item)],
         MergeSharing::SameProfile,
-        |[profile], group| profile.map_or_else(Vec::new, |profile| resolve_group(profile, group)),
+        |[profile], group| match profile {
+            Some(profile) => resolve_group(profile, group),
+            None => group.iter().map(|_| None).collect(),
+        },
     );
     for result in results.into_iter().flatten() {
         match result {

@@ -5,8 +5,14 @@ use std::collections::HashMap;
 use super::usage::EntryUsage;
 use crate::analysis::Snapshot;
 use crate::analysis::landscape::DecodedObject;
+use crate::analysis::merged::{MergeSharing, visit_merged};
+use crate::analysis::profile_errors::{AnswerKind, ShootQuestion, UnknownAnswer};
 use crate::analysis::resolution::effective_profile::SHOOT_RELEVANT_FIELDS;
+use crate::analysis::resolution::prepared::PreparedProfile;
+use crate::analysis::uses::{EntryKey, EntryKind};
+use crate::base::config::{Preview, Settings};
 use crate::base::revisions::Revisions;
+use crate::linter::lint::validate_profiles;
 
 /// The Shoots that use the entry, and whose maintenance can be simulated.
 pub(crate) struct AffectedShoots<'s, 'a> {
@@ -51,6 +57,47 @@ impl<'s, 'a> AffectedShoots<'s, 'a> {
             }
         }
         (Self { snapshots, shoots }, unknown)
+    }
+
+    /// Returns what the plan cannot say, because it would read an invalid entry of a profile.
+    pub(super) fn list_unknown_answers(
+        &self,
+        profile: &'a DecodedObject<'a>,
+        entry: EntryKey<'_>,
+        settings: &Settings,
+    ) -> Vec<UnknownAnswer> {
+        let snapshot = self.snapshots.old;
+        let used = self.shoots.iter().map(|shoot| shoot.profiles.old);
+        let validated = validate_profiles(snapshot, [profile].into_iter().chain(used), settings);
+        let errors = validated.errors_of(profile);
+        let (kind, image) = match entry.what {
+            EntryKind::KubernetesVersion => (AnswerKind::Kubernetes, None),
+            EntryKind::ImageVersion => (AnswerKind::Image, Some(entry.image)),
+            _ => return Vec::new(),
+        };
+        if let Some(error) = errors.for_successors(image, entry.name) {
+            return vec![UnknownAnswer::new(kind, image, error)];
+        }
+        let mut shoots: Vec<_> = self.shoots.iter().collect();
+        shoots.retain(|shoot| !validated.errors_of(shoot.profiles.old).is_empty());
+        let answers = visit_merged(
+            [snapshot],
+            &shoots,
+            |shoot| [Some(shoot.profiles.old)],
+            MergeSharing::SameProfile,
+            |[merged], group| {
+                let matcher = merged.map(|merged| (merged, merged.matcher(Preview::default())));
+                let prepared = matcher
+                    .as_ref()
+                    .map(|(merged, matcher)| PreparedProfile::new(merged, matcher, settings.now));
+                let answers = group.iter().map(|shoot| {
+                    let errors = validated.errors_of(shoot.profiles.old);
+                    errors.for_shoot(shoot.item, prepared.as_ref()?, ShootQuestion::Maintenance)
+                });
+                answers.collect()
+            },
+        );
+        answers.into_iter().flatten().collect()
     }
 }
 

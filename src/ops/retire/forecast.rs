@@ -89,14 +89,14 @@ impl Retirement<'_> {
 impl AffectedShoots<'_, '_> {
     pub(crate) fn forecast(&self, plan: &Retirement<'_>, now: Time) -> Vec<UserForecast<'_>> {
         let Revisions { old, new } = self.snapshots;
-        visit_merged(
+        let forecasts = visit_merged(
             [old, new],
             &self.shoots,
             |shoot| [Some(shoot.profiles.old), Some(shoot.profiles.new)],
             MergeSharing::SameProfile,
             |[before, after], group| {
                 let Some(profiles) = Revisions::new(before, after).transpose() else {
-                    return Vec::new();
+                    return group.iter().map(|_| None).collect();
                 };
                 let matchers = profiles.map(|profile| profile.matcher(Preview::default()));
                 let prepared = Revisions::from_fn(|side| {
@@ -107,15 +107,16 @@ impl AffectedShoots<'_, '_> {
                     // The stored Shoot was defaulted before the edit.
                     let stored = prepared.old.stored(&Shoot::read(shoot.item.cursor())).shoot;
                     let maintenance = simulator.forecast(shoot.item, &stored, &prepared.new);
-                    UserForecast {
+                    Some(UserForecast {
                         item: shoot.item,
                         control_plane: shoot.control_plane,
                         pools: &shoot.pools,
                         maintenance: maintenance.detach(&new.text),
-                    }
+                    })
                 });
                 forecasts.collect()
             },
-        )
+        );
+        forecasts.into_iter().flatten().collect()
     }
 }

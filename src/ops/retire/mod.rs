@@ -21,6 +21,7 @@ pub(crate) use plan::plan_retirement;
 pub use removal::EntryRemoval;
 
 use crate::analysis::landscape::{DecodedObject, ObjectSpec};
+use crate::analysis::profile_errors::UnknownAnswer;
 use crate::analysis::projects::Projects;
 use crate::analysis::resolution::prepared::PreparedProfile;
 use crate::analysis::uses::EntryKey;
@@ -171,6 +172,8 @@ pub(crate) struct RetirementDetails {
     /// Whether the next edit is not written by default.
     pub needs_force: bool,
     pub projects: Projects,
+    /// What the plan cannot say, because it would read an invalid entry of a profile.
+    pub unknown: Vec<UnknownAnswer>,
 }
 
 /// A Shoot that uses the entry.

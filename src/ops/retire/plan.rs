@@ -93,6 +93,10 @@ pub(crate) fn plan_retirement<T>(
         details.lost_upgrade_paths = find_lost_upgrade_paths(profile, entry, &snapshot, now);
     }
     let (affected, skipped) = AffectedShoots::new(&usage, Revisions::new(&snapshot, &new_snapshot));
+    // The removal of an unused entry forces no update.
+    if edit.removal.is_none() {
+        details.unknown = affected.list_unknown_answers(item, entry, settings);
+    }
     let old_items = &snapshot.input.items;
     let new_items = &new_snapshot.input.items;
     let index = old_items.iter().position(|old| old.is_same_object(item));

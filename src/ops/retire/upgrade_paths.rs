@@ -32,7 +32,7 @@ pub(super) fn find_lost_upgrade_paths<'a>(
         |item| [snapshot.nearest_profile(item).and_then(|profile| Some(profile.ok()?.item))],
         MergeSharing::EqualChildren,
         |[profile], group| {
-            let Some(profile) = profile else { return Vec::new() };
+            let Some(profile) = profile else { return vec![None; group.len()] };
             let matcher = profile.matcher(Preview::default());
             let prepared = PreparedProfile::new(profile, &matcher, now);
             let removal = TargetRemoval::new(&matcher, image, entry.name);

@@ -13,7 +13,7 @@ use crate::common::{Dir, root};
 const FILES: [&str; 3] = ["profile.yaml", "child.yaml", "shoots.yaml"];
 
 /// Each line of their output is one answer, in so many fields. The rest are explanations.
-const COMMANDS: [(&str, usize); 7] = [
+const COMMANDS: [(&str, usize); 9] = [
     ("match profile.yaml child.yaml -m * -i * --quiet", usize::MAX),
     ("table profile.yaml child.yaml -f csv", usize::MAX),
     ("table profile.yaml child.yaml -f csv --by image", usize::MAX),
@@ -24,6 +24,8 @@ const COMMANDS: [(&str, usize); 7] = [
         usize::MAX,
     ),
     ("maintain profile.yaml child.yaml -f csv", 8),
+    ("retire image linux 1.0.0 profile.yaml child.yaml shoots.yaml -f csv", usize::MAX),
+    ("verbs child.yaml profile.yaml --quiet", usize::MAX),
 ];
 
 fn make_typo(text: &str, random: &mut fastrand::Rng) -> String {
@@ -43,11 +45,47 @@ fn make_typo(text: &str, random: &mut fastrand::Rng) -> String {
     format!("{}{word}{}", &text[..found.start()], &text[found.end()..])
 }
 
+/// Drops, adds or moves a dash, changes the indentation of a line or block, or repeats a key.
+fn damage_structure(text: &str, random: &mut fastrand::Rng) -> String {
+    let mut lines: Vec<String> = text.lines().map(str::to_owned).collect();
+    let start = lines.iter().position(|line| line == "spec:").unwrap() + 1;
+    let index = random.usize(start..lines.len());
+    let indentation = |line: &str| line.len() - line.trim_start_matches([' ', '-']).len();
+    let set_dash = |line: &mut String, dash: &str| {
+        let end = indentation(line);
+        line.replace_range(end - 2..end, dash);
+    };
+    let depth = indentation(&lines[index]);
+    let nested = lines[index + 1..].iter().take_while(|line| indentation(line) > depth).count();
+    let end = index + 1 + if random.bool() { nested } else { 0 };
+    let has_dash = lines[index].trim_start().starts_with('-');
+    match random.u8(..6) {
+        0 | 1 => set_dash(&mut lines[index], if has_dash { "  " } else { "- " }),
+        2 if has_dash && index + 1 < lines.len() => {
+            set_dash(&mut lines[index], "  ");
+            set_dash(&mut lines[index + 1], "- ");
+        }
+        2 | 3 => lines[index..end].iter_mut().for_each(|line| drop(line.drain(..2))),
+        4 => lines[index..end].iter_mut().for_each(|line| line.insert_str(0, "  ")),
+        _ => {
+            // The last value wins, and differs from the first.
+            let mut copy = lines[index].replace("bios", "uefi").replace("false", "true");
+            set_dash(&mut copy, "  ");
+            lines.insert(index + 1 + nested, copy);
+        }
+    }
+    lines.join("\n") + "\n"
+}
+
+type Mutation = fn(&str, &mut fastrand::Rng) -> String;
+
 /// Returns the answers, and what the command printed on stderr.
 fn ask(dir: &Dir, command: &str) -> (BTreeSet<String>, String) {
     let ran = dir.run(&command.split(' ').collect::<Vec<_>>());
+    // `retire` keeps the row of a Shoot for which it has no answer.
+    let lines = ran.stdout.lines().filter(|line| !line.ends_with(",unknown"));
     // `match` names the profile only if there are several.
-    let answers = ran.stdout.lines().map(|line| line.trim_start_matches("aws ").to_owned());
+    let answers = lines.map(|line| line.trim_start_matches("aws ").to_owned());
     (answers.collect(), ran.stderr)
 }
 
@@ -58,7 +96,12 @@ fn agrees(answer: &str, clean: &str, fields: usize) -> bool {
 }
 
 /// `respell` is applied to every file before the typo.
-fn assert_typos_are_noticed(file: &str, respell: fn(String) -> String, seeds: u64) {
+fn assert_typos_are_noticed(
+    file: &str,
+    respell: fn(String) -> String,
+    mutate: Mutation,
+    seeds: u64,
+) {
     let dir = Dir::new();
     let read = |name| {
         respell(std::fs::read_to_string(root().join("testdata/fixtures/typos").join(name)).unwrap())
@@ -67,13 +110,15 @@ fn assert_typos_are_noticed(file: &str, respell: fn(String) -> String, seeds: u6
         dir.write(name, read(name));
     }
     let clean = COMMANDS.map(|(command, _)| ask(&dir, command).0);
-    assert!(clean.iter().all(|answers| answers.len() > 2), "{clean:#?}");
+    assert!(clean[..7].iter().all(|answers| answers.len() > 2), "{clean:#?}");
+    assert!(clean[7..].iter().all(|answers| answers.len() > 1), "{clean:#?}");
     let position = Regex::new(r"(profile|child)\.yaml:\d+").unwrap();
+    let undecodable = Regex::new("cannot be (decoded|simulated)").unwrap();
     let mut rejected = 0;
     let mut partial = 0;
     let mut failures = Vec::new();
     for seed in 0..seeds {
-        let text = make_typo(&read(file), &mut fastrand::Rng::with_seed(seed));
+        let text = mutate(&read(file), &mut fastrand::Rng::with_seed(seed));
         dir.write(file, &text);
         let lint = dir.run(&["lint", file, "--with", "profile.yaml", "-f", "json"]);
         let report: Value = serde_json::from_str(&lint.stdout).unwrap();
@@ -97,9 +142,14 @@ fn assert_typos_are_noticed(file: &str, respell: fn(String) -> String, seeds: u6
                 .iter()
                 .find(|answer| !expected.iter().any(|clean| agrees(answer, clean, *fields)));
             let wrong = wrong.filter(|_| {
-                !(lacks_image && (is_renamed || command.starts_with("maintain shoots")))
+                !(lacks_image
+                    && (is_renamed
+                        || command.starts_with("maintain shoots")
+                        || command.starts_with("retire")))
             });
-            if wrong.is_some() || answers != *expected && !position.is_match(&stderr) {
+            let is_explained = position.is_match(&stderr)
+                || command.starts_with("retire") && undecodable.is_match(&stderr);
+            if wrong.is_some() || answers != *expected && !is_explained {
                 let clean = read(file);
                 let typo = text.lines().zip(clean.lines()).find(|(new, old)| new != old);
                 failures
@@ -118,12 +168,29 @@ fn assert_typos_are_noticed(file: &str, respell: fn(String) -> String, seeds: u6
 
 #[test]
 fn a_typo_in_a_profile_changes_no_answer() {
-    assert_typos_are_noticed("profile.yaml", identity, if all_cases() { 600 } else { 80 });
+    assert_typos_are_noticed(
+        "profile.yaml",
+        identity,
+        make_typo,
+        if all_cases() { 600 } else { 80 },
+    );
 }
 
 #[test]
 fn a_typo_in_a_namespaced_profile_changes_no_answer() {
-    assert_typos_are_noticed("child.yaml", identity, if all_cases() { 300 } else { 40 });
+    assert_typos_are_noticed("child.yaml", identity, make_typo, if all_cases() { 300 } else { 40 });
+}
+
+#[test]
+fn damage_to_the_structure_of_a_profile_changes_no_answer() {
+    let seeds = if all_cases() { 600 } else { 80 };
+    assert_typos_are_noticed("profile.yaml", identity, damage_structure, seeds);
+}
+
+#[test]
+fn damage_to_the_structure_of_a_namespaced_profile_changes_no_answer() {
+    let seeds = if all_cases() { 300 } else { 40 };
+    assert_typos_are_noticed("child.yaml", identity, damage_structure, seeds);
 }
 
 /// With one architecture, a version that loses its derived flavors is not an error in itself.
@@ -136,5 +203,10 @@ fn a_typo_in_derived_flavors_changes_no_answer() {
             .replace(", arm64", "")
             .replace("arm64", "amd64")
     };
-    assert_typos_are_noticed("profile.yaml", derive_flavors, if all_cases() { 300 } else { 40 });
+    assert_typos_are_noticed(
+        "profile.yaml",
+        derive_flavors,
+        make_typo,
+        if all_cases() { 300 } else { 40 },
+    );
 }

@@ -75,7 +75,8 @@ fn show_matches(
     let mut queried = Vec::new();
     let results = snapshot.visit_profiles(&selected, |profile| run.query(profile));
     for (profile, result) in selected.iter().zip(results) {
-        match result {
+        let missing = || Err(UnusableProfile::Uncertain(Uncertainty::MissingProfile(profile.item)));
+        match result.unwrap_or_else(missing) {
             Ok(result) => queried.push(result),
             Err(UnusableProfile::Uncertain(reason)) => problems.report(&reason),
             Err(UnusableProfile::Rejected(error)) => problems.reject_profile(profile.item, &error),

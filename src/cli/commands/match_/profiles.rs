@@ -130,7 +130,7 @@ pub(super) fn narrow_by_query<'a>(
             && query.look_up(&Matcher::new(&profile.profile)).missing.is_empty();
         has_names.then(|| profile.objects())
     });
-    let matching: Vec<_> = matching.into_iter().flatten().collect();
+    let matching: Vec<_> = matching.into_iter().flatten().flatten().collect();
     if matching.len() > 1 {
         let candidate = |profile: &ProfileObjects<'_>| {
             format!("{} ({})", profile.name().qualified(), profile.item.source.name())

@@ -26,6 +26,7 @@ use crate::ops::retire::{
 };
 use crate::output::views::diff::EditEffects;
 use crate::output::views::retire::{Notifications, PlanGroups, RetireReport};
+use crate::output::views::unknown::describe_unknown;
 use crate::output::{Document, json};
 
 use args::{RetireArgs, RetireFormat, WhatArg};
@@ -192,6 +193,15 @@ impl RetireRun<'_, '_> {
     ) -> CliResult<()> {
         let args = self.args;
         let edits = &mut *self.edits;
+        for sentence in describe_unknown(&details.unknown) {
+            io.complain(&sentence);
+        }
+        if !details.unknown.is_empty() && !args.force {
+            io.complain("help: correct the errors that `cpcap lint` reports, or use --force");
+            edits.is_blocked = true;
+            self.is_complete = false;
+            return Ok(());
+        }
         let changes =
             assessment.map(|assessment| EditEffects::from_assessment(assessment, plan.sources));
         let forecast = shoots.forecast(plan, self.loaded.settings.now);

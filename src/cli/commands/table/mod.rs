@@ -163,7 +163,7 @@ fn tabulate_landscape<'a>(
         let tables: Vec<_> = tables.map(|result| result.map(present)).collect();
         (FilterableNames::new(&written), (subject, tables))
     });
-    let (names, built): (Vec<_>, Vec<_>) = built.into_iter().unzip();
+    let (names, built): (Vec<_>, Vec<_>) = built.into_iter().flatten().unzip();
     let mut unmatched = describe_unmatched_filters(&filters, &names);
     unmatched.extend(describe_unknown_regions(&args.region, &names));
     let mut tables = Vec::new();

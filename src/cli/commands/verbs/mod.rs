@@ -55,7 +55,15 @@ fn show_verbs(
     let objects = landscape.items.iter().filter(|item| {
         as_namespaced(item).is_some() && item.document.readable() && loaded.selection.includes(item)
     });
+    let mut objects: Vec<_> = objects.collect();
+    let has_objects = !objects.is_empty();
+    let validated = problems.validate(snapshot, objects.iter().copied(), &loaded.settings);
+    objects.retain(|item| {
+        let errors = validated.errors_of(item);
+        errors.for_sections().inspect(|error| problems.reject_profile(item, error)).is_none()
+    });
     let requirements: Vec<RequiredVerbs<'_>> = objects
+        .into_iter()
         .map(|item| {
             if let Err(reason) = snapshot.require_unambiguous(item) {
                 problems.report(&reason);
@@ -103,7 +111,7 @@ fn show_verbs(
     let pairing: Vec<AmbiguousPairing> =
         pairs.ambiguous.iter().map(AmbiguousPairing::new).collect();
     let ambiguous = input_errors::print_ambiguous_pairings(&pairing, sources, io);
-    if requirements.is_empty() && loaded.failures.is_empty() && broken.is_empty() {
+    if !has_objects && loaded.failures.is_empty() && broken.is_empty() {
         input_errors::print_missing_namespaced_profile(landscape, io);
     } else if args.rbac && !requirements.is_empty() && text.is_empty() {
         io.complain("no custom verbs are required, so there is nothing to grant");

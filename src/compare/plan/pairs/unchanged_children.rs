@@ -71,7 +71,7 @@ impl<'a> Family<'a> {
             MergeSharing::EqualChildren,
             |[old, new], group| match Revisions::new(old, new).transpose() {
                 Some(profiles) => self.compare_equal(group, profiles, now),
-                None => Vec::new(),
+                None => group.iter().map(|_| None).collect(),
             },
         );
         compared.into_iter().flatten().collect()

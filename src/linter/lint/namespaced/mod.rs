@@ -20,6 +20,7 @@ use crate::base::source::{FileId, Place, Span};
 use crate::gardener::capability::Vocabulary;
 use crate::gardener::matching::Matcher;
 use crate::gardener::merge::{DroppedVersions, PreviousState};
+use crate::linter::rules::namespaced::invalid_overrides::InvalidOverrides;
 use crate::linter::rules::namespaced::overrides;
 use crate::linter::rules::namespaced::view::{MergeResults, StoredNamespaced};
 use crate::linter::rules::{
@@ -307,12 +308,13 @@ fn validate_with_parent<'a>(
         None | Some(ChildAdmissionStep::Parent | ChildAdmissionStep::Merged) => {}
     }
     if stage.is_some() {
-        // Such an override replaces the parent's version, which then seems to lack its other fields.
-        let forbidden =
-            SpanSet::new(item.file, overrides::locate_forbidden_overrides(own, family).into_iter());
+        let mut invalid = InvalidOverrides::default();
+        for finding in findings.iter().chain(&later) {
+            invalid.add(item, finding);
+        }
         let follows = |finding: &Reported| {
             super::relative_path(&finding.field, item).after(["status"]).is_some()
-                && forbidden.contains(finding.place)
+                && invalid.find(finding.place).is_some()
         };
         later.retain(|finding| !follows(finding));
     }

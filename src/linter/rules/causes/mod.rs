@@ -16,7 +16,8 @@ use crate::base::reported::Reported;
 use crate::base::reported::edit_released;
 use crate::base::source::{FileId, Place};
 use crate::linter::rules::capability::misspelled_definition;
-use crate::linter::rules::namespaced::{is_invalid_override, overridden_field};
+use crate::linter::rules::namespaced::invalid_overrides::InvalidOverrides;
+use crate::linter::rules::namespaced::overridden_field;
 use crate::linter::rules::provider::unknown_region;
 use crate::linter::rules::schema::wrong_type;
 use crate::linter::rules::yaml::syntax_error;
@@ -44,8 +45,8 @@ pub(crate) fn link_reported_causes<'f, 's: 'f>(
     files: impl Iterator<Item = &'f ParsedFile<'s>>,
     items: impl Iterator<Item = &'f DecodedObject<'s>>,
 ) {
-    let object_files: HashMap<SubjectId, FileId> =
-        items.filter_map(|item| Some((SubjectId::new(item.known_subject()?), item.file))).collect();
+    let items: HashMap<SubjectId, &DecodedObject<'_>> =
+        items.filter_map(|item| Some((SubjectId::new(item.known_subject()?), item))).collect();
     let files: Files<'_, '_> = files.map(|file| (file.file, file)).collect();
     let mut objects: BTreeMap<SubjectId, Vec<usize>> = BTreeMap::new();
     for (index, finding) in findings.iter().enumerate() {
@@ -55,7 +56,7 @@ pub(crate) fn link_reported_causes<'f, 's: 'f>(
         }
     }
     for (object, positions) in objects.iter().filter(|(_, errors)| errors.len() > 1) {
-        let origin = object_files.get(object).copied();
+        let origin = items.get(object).map(|item| item.file);
         let errors = positions.iter().filter_map(|index| findings.get(*index));
         let mut object_errors = ObjectErrors::new(
             errors.map(|error| LocatedError::new(error, origin, &files)).collect(),
@@ -69,35 +70,34 @@ pub(crate) fn link_reported_causes<'f, 's: 'f>(
             }
         }
     }
-    link_to_invalid_overrides(findings, &files);
+    link_to_invalid_overrides(findings, &items);
     link_misspellings(findings);
     link_to_syntax_errors(findings);
     link_inherited(findings);
 }
 
-/// Links the errors of Shoots to the invalid override that they point at. It replaces the parent's
-/// version, which then seems to lack its other fields.
-fn link_to_invalid_overrides(findings: &mut [Reported], files: &Files<'_, '_>) {
-    let find_entry = |place: Place| {
-        let file = files.get(&place.file)?;
-        let entry = find_element_path(file.path_at(place.span.start).steps(), "versions")?;
-        Some((place.file, file.document_at(place.span.start)?.index, entry))
-    };
-    let overrides = findings.iter().filter(|finding| is_invalid_override(finding.rule));
-    let causes: BTreeMap<_, _> = overrides
-        .filter_map(|finding| {
-            let subject = Some(Arc::clone(&finding.subject));
-            Some((find_entry(finding.place)?, FindingCause { subject, ..to_cause(finding) }))
-        })
-        .collect();
-    if causes.is_empty() {
+/// Links the errors of Shoots to the invalid override that they point at.
+fn link_to_invalid_overrides(
+    findings: &mut [Reported],
+    items: &HashMap<SubjectId, &DecodedObject<'_>>,
+) {
+    let mut invalid = InvalidOverrides::default();
+    for finding in findings.iter() {
+        if let Some(item) = items.get(&finding.subject_id()) {
+            invalid.add(item, finding);
+        }
+    }
+    if invalid.is_empty() {
         return;
     }
     for finding in findings {
         let is_shoot = finding.subject.kind() == ObjectKind::Shoot.as_str();
         if is_shoot && finding.severity == Severity::Error && finding.cause.is_none() {
-            let mut entries = finding.related.iter().filter_map(|label| find_entry(label.place));
-            finding.cause = entries.find_map(|entry| causes.get(&entry)).cloned();
+            let error = finding.related.iter().find_map(|label| invalid.find(label.place));
+            finding.cause = error.map(|error| FindingCause {
+                subject: Some(Arc::clone(&error.subject)),
+                ..to_cause(error)
+            });
         }
     }
 }

@@ -1,6 +1,7 @@
 //! Rules for NamespacedCloudProfiles and their admission checks.
 
 pub mod admission;
+pub(crate) mod invalid_overrides;
 pub mod kubernetes;
 mod override_diff;
 mod override_origins;
@@ -76,11 +77,6 @@ pub(super) static ROLES: &[(RuleRole, &[&Rule])] = &[
     (RuleRole::Shadow, &[&shadowed_entry::RULE]),
     (RuleRole::Unused, &[&override_without_effect::RULE]),
 ];
-
-/// Whether a rule reports an override that has more than the expiration date of a parent's version.
-pub(crate) fn is_invalid_override(rule: &str) -> bool {
-    [overridden_field::RULE.name, changed_override::RULE.name].contains(&rule)
-}
 
 /// Whether a rule reports a failed parent lookup, which ends a request before validation.
 pub(crate) fn is_parent_lookup(rule: &str) -> bool {

@@ -151,24 +151,6 @@ pub(super) fn validate_overrides<'a>(
     problems
 }
 
-/// Returns the spans of the overrides that set or change a forbidden field.
-pub(crate) fn locate_forbidden_overrides(
-    own: &NamespacedView<'_>,
-    family: &MergeResults<'_>,
-) -> Vec<Span> {
-    let errors = validate_overrides(own, family).into_iter();
-    let forbidden = errors.filter(|error| {
-        matches!(
-            error.kind,
-            ImageOverrideErrorKind::Field { .. } | ImageOverrideErrorKind::Changed { .. }
-        )
-    });
-    let images = &family.new.uniform.machine_images;
-    let nodes =
-        forbidden.filter_map(|error| images[error.image].versions[error.version].expirable.node);
-    nodes.map(|node| own.item.document.tree.span(node)).collect()
-}
-
 /// Validates a new override, which must set the expiration date or lifecycle and nothing else.
 fn validate_new_override<'a>(
     version: &MachineImageVersion<'_>,

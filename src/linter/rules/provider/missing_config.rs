@@ -15,6 +15,7 @@ rule! {
     since: "0.1.0",
     origin: Provider,
     severity: Error,
+    invalidates: Nothing,
     check: ProviderError,
 }
 

@@ -22,7 +22,7 @@ mod malformed_setting;
 mod mapping_index;
 pub(crate) mod misnamed_artifact;
 pub(super) mod missing_artifact;
-mod missing_config;
+pub(crate) mod missing_config;
 pub(super) mod missing_region;
 mod named_capabilities;
 mod names;

@@ -18,6 +18,7 @@ rule! {
     since: "0.1.0",
     origin: Provider,
     severity: Error,
+    invalidates: UnusedName,
     check: ProviderError,
 }
 

@@ -21,6 +21,7 @@ rule! {
     since: "0.1.0",
     origin: Provider,
     severity: Error,
+    invalidates: Nothing,
     check: ProviderError,
 }
 

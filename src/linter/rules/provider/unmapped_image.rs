@@ -17,6 +17,7 @@ rule! {
     since: "0.1.0",
     origin: Provider,
     severity: Error,
+    invalidates: UnmappedName,
     check: ProviderError,
 }
 

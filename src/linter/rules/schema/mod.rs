@@ -10,11 +10,11 @@ mod malformed_quantity;
 mod malformed_time;
 pub(crate) mod memory_without_unit;
 mod misplaced_field;
-mod missing_kind;
+pub(crate) mod missing_kind;
 mod missing_quantity;
 mod null_entry;
 mod number_out_of_range;
-pub(super) mod renamed_field;
+pub(crate) mod renamed_field;
 mod retired_group;
 
 mod type_mismatch;

@@ -23,9 +23,11 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
 }
 
 fn report_unchecked(extension: UnknownExtension<'_>, reporter: &mut Reporter<'_>) {
-    let UnknownExtension { section, path, configs } = extension;
+    let UnknownExtension { section, path, configs, .. } = extension;
     let name = section.field("type").string();
-    let (_, config) = configs[0];
+    let Some((_, config)) = configs.first() else {
+        return;
+    };
     if name.is_empty() || template(*name).is_some() {
         return;
     }

@@ -12,6 +12,7 @@ rule! {
     since: "0.1.0",
     origin: Size,
     severity: Error,
+    invalidates: Nothing,
     check: Admission(check),
 }
 

@@ -8,6 +8,7 @@ rule! {
     since: "0.1.0",
     origin: Size,
     severity: Error,
+    invalidates: Nothing,
     check: Object(check),
 }
 

@@ -13,6 +13,7 @@ rule! {
     since: "0.1.0",
     origin: Input,
     severity: Error,
+    invalidates: DroppedValue,
     check: Document(check),
     scope: Part,
 }
