@@ -44,7 +44,7 @@ pub fn describe_lookup_failure(reason: &NoArtifact) -> String {
             }
         }
         NoArtifact::Ambiguous(flavors) => {
-            format!("{} `providerConfig` flavors match equally well", flavors.len())
+            format!("{} `providerConfig` flavors are ambiguous", flavors.len())
         }
         NoArtifact::NoArchitecture(_) => {
             "the flavor does not specify an architecture, so machine creation fails".to_owned()

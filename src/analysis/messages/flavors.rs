@@ -1,6 +1,5 @@
 //! Describes the selection of a flavor, and why there is none.
 
-use super::{join_with_and, pluralize};
 use crate::gardener::capability::SelectionOutcome;
 use crate::gardener::image_selection::Fallback;
 use crate::gardener::matching::{Incompatibility, IndexedImageVersion, Matcher};
@@ -37,20 +36,6 @@ pub(crate) fn name_selection(
             Some(format!("{} (ambiguous)", list_flavor_names(matcher, version, tied).join(" or ")))
         }
     }
-}
-
-/// Describes the consequence of ambiguous flavors.
-pub(crate) fn describe_ambiguity(
-    matcher: &Matcher<'_, '_>,
-    version: &IndexedImageVersion<'_, '_>,
-    tied: &[usize],
-) -> String {
-    format!(
-        "{} ({}) are ambiguous: admission accepts this, but machine creation fails (\"invalid \
-         CloudProfile\")",
-        pluralize(tied.len(), "flavor"),
-        join_with_and(&list_flavor_names(matcher, version, tied))
-    )
 }
 
 /// Says which flavor a region gets instead of the preferred one.

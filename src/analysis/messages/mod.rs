@@ -1,5 +1,6 @@
 //! Message formatting shared by rules and command output: reasons, lists of names and counts.
 
+pub(crate) mod answers;
 pub mod artifacts;
 pub mod bastion;
 pub(crate) mod codes;

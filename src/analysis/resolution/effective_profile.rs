@@ -25,6 +25,7 @@ use crate::gardener::effective;
 use crate::gardener::matching::Matcher;
 use crate::gardener::merge;
 use crate::gardener::provider::lookup::Catalog;
+use crate::gardener::provider::part::Undecodable;
 use crate::gardener::shoot::{CatalogIdentity, ProfileCatalog, WebhookProfile};
 
 /// A profile after mutation, defaulting and merging.
@@ -329,6 +330,12 @@ impl<'a> EffectiveProfile<'a> {
             |artifacts: &&ProfileImageReferences<'a>| artifacts.provider.lookup.is_known();
         let known = self.read_artifacts().filter(is_known)?;
         Some(known.catalog(&self.profile))
+    }
+
+    /// Why the extension cannot read the provider images of [`Self::catalog`], if it cannot.
+    pub(crate) fn decode_error(&self) -> Option<&Undecodable> {
+        let artifacts = self.read_artifacts()?;
+        artifacts.undecodable.as_ref().filter(|_| artifacts.provider.lookup.is_known())
     }
 
     /// The input of the provider's Shoot webhook, if the provider is supported.

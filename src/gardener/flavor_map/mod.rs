@@ -4,10 +4,12 @@
 //! `matching` groups machine types and versions into classes, and knows the flavor that a class
 //! prefers. This module adds the regions, in which a provider extension can only select a flavor that
 //! has a provider image. Everything is computed when it is first needed, and once per class.
+//! `answer` combines both into the one result that every command shows.
 //!
 //! Most mistakes that the API server accepts are a difference between two slices of the map: a version
 //! and its predecessor (`succession`, `shared_images`), or a machine type and its `families`.
 
+mod answer;
 mod availability;
 pub(crate) mod families;
 pub(crate) mod shared_images;
@@ -19,10 +21,12 @@ use std::cell::OnceCell;
 use crate::base::grouping::group_by_key;
 use crate::gardener::capability::CapabilityRow;
 use crate::gardener::image_selection::Fallback;
-use crate::gardener::matching::{Matcher, VersionClass};
+use crate::gardener::matching::{IndexedMachineType, Matcher, VersionClass};
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
 use crate::gardener::provider::lookup::{Catalog, NoArtifact};
+use crate::gardener::provider::part::Undecodable;
 
+pub(crate) use answer::{Answer, Mismatch, MissingImage, Tie};
 use availability::RegionAvailability;
 pub(crate) use slice::MapCell;
 use slice::VersionSlice;
@@ -32,6 +36,8 @@ pub(crate) struct FlavorMap<'m, 't> {
     pub matcher: &'m Matcher<'m, 't>,
     /// `None` if the provider images are not known.
     catalog: Option<&'m Catalog<'m, 't>>,
+    /// Why the extension cannot read any provider image.
+    decode_error: Option<&'m Undecodable>,
     regions: Vec<&'t str>,
     availability: OnceCell<RegionAvailability<'t>>,
     /// The capabilities of each machine class as the provider extension reads them.
@@ -97,11 +103,16 @@ impl<'m, 't> FlavorMap<'m, 't> {
         Self {
             matcher,
             catalog,
+            decode_error: None,
             regions,
             availability: OnceCell::new(),
             provider_rows: vec![OnceCell::new(); matcher.machine_classes()],
             slices: matcher.versions().iter().map(|_| OnceCell::new()).collect(),
         }
+    }
+
+    pub(crate) fn with_decode_error(self, decode_error: Option<&'m Undecodable>) -> Self {
+        Self { decode_error, ..self }
     }
 
     pub(crate) fn regions(&self) -> &[&'t str] {
@@ -164,15 +175,20 @@ impl<'m, 't> FlavorMap<'m, 't> {
         self.matcher.preferred_flavor(machine, &self.matcher.versions()[version]).parts().0
     }
 
-    /// Groups the versions at `indices` in which every class gets the same flavor in every region.
+    /// Groups the versions at `indices` in which every class gets the same flavor in every region, and
+    /// each of `machines` the same answer.
     pub(crate) fn classify_versions(
         &self,
         indices: impl IntoIterator<Item = usize>,
+        machines: &[&IndexedMachineType<'_, 't>],
     ) -> Vec<VersionClass<'m, 't>> {
         self.matcher.classify_versions(indices, |version| {
             let results = (0..self.matcher.machine_classes())
                 .map(|class| (class, self.list_regional_results(class, version)));
-            results.filter(|(_, results)| !results.is_empty()).collect::<Vec<_>>()
+            let results: Vec<_> = results.filter(|(_, results)| !results.is_empty()).collect();
+            let answers =
+                machines.iter().map(|machine| self.answer_if_compatible(machine, version));
+            (results, answers.collect::<Vec<_>>())
         })
     }
 }

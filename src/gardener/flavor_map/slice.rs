@@ -27,8 +27,8 @@ pub(super) struct VersionSlice<'m, 't> {
     /// Each class holds regions in which the same flavors have a provider image.
     region_classes: Vec<Vec<&'t str>>,
     /// By machine class.
-    answers: Vec<OnceCell<Rc<Answer<'t>>>>,
-    shared_answers: RefCell<HashMap<AnswerKey<'t>, Rc<Answer<'t>>>>,
+    answers: Vec<OnceCell<Rc<CellContent<'t>>>>,
+    shared_answers: RefCell<HashMap<AnswerKey<'t>, Rc<CellContent<'t>>>>,
 }
 
 /// Machine classes with equal keys get the same provider images.
@@ -42,7 +42,7 @@ enum AnswerKey<'t> {
     Class(usize),
 }
 
-struct Answer<'t> {
+struct CellContent<'t> {
     id: usize,
     /// A machine class that has this answer.
     class: usize,
@@ -55,7 +55,7 @@ struct Answer<'t> {
 #[derive(Clone, Copy)]
 pub(crate) struct MapCell<'s, 'm, 't> {
     slice: &'s VersionSlice<'m, 't>,
-    answer: &'s Answer<'t>,
+    answer: &'s CellContent<'t>,
 }
 
 impl<'m, 't> VersionSlice<'m, 't> {
@@ -97,7 +97,7 @@ impl<'m, 't> VersionSlice<'m, 't> {
             let id = shared.len();
             let answer = shared.entry(self.build_key(class, row)).or_insert_with(|| {
                 let outcomes = self.list_outcomes(class, row);
-                Rc::new(Answer { id, class, outcomes, images: OnceCell::new() })
+                Rc::new(CellContent { id, class, outcomes, images: OnceCell::new() })
             });
             Rc::clone(answer)
         });

@@ -40,7 +40,7 @@ pub enum Webhook {
     Controller,
 }
 
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Undecodable {
     /// `apiVersion` or `kind` is missing or not recognized by the provider.
     Kind,

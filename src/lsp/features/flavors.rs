@@ -8,6 +8,7 @@ use crate::analysis::landscape::DecodedObject;
 use crate::analysis::profile_errors::AnswerKind;
 use crate::base::model::cloudprofile::read_capabilities;
 use crate::base::model::cursor::Cursor;
+use crate::gardener::flavor_map::FlavorMap;
 use crate::gardener::matching::Matcher;
 use crate::lsp::features::blocks::format_error;
 use crate::output::markdown::escape_paragraph;
@@ -48,6 +49,8 @@ pub(super) fn describe_flavors<'v>(
             .iter()
             .position(|entry| *entry.image.name == image && *entry.version.version() == version)?;
         let entry = &matcher.versions()[index];
+        let catalog = profile.decoded_catalog();
+        let map = FlavorMap::new(&matcher, catalog.as_ref());
         let requested = flavors
             .iter()
             .enumerate()
@@ -58,12 +61,7 @@ pub(super) fn describe_flavors<'v>(
                 let cursor = if in_config { cursor.field("capabilities") } else { cursor };
                 let row = matcher.layout().row(&read_capabilities(cursor));
                 let flavor = matcher.flavor_with(entry, &row, position)?;
-                Some(format_code_block(&table::render_flavor(
-                    &matcher,
-                    index,
-                    flavor,
-                    HOVER_OPTIONS,
-                )))
+                Some(format_code_block(&table::render_flavor(&map, index, flavor, HOVER_OPTIONS)))
             })
             .take(MAX_FLAVORS)
             .chain(describe_unknown(&unknown).iter().map(|text| escape_paragraph(text)))

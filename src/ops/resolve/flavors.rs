@@ -1,10 +1,12 @@
 //! Names the flavor that each worker pool gets in the Shoot's region.
 
-use super::ResolvedPool;
-use crate::analysis::messages::flavors::{describe_ambiguity, describe_fallback, name_selection};
+use super::{AdmissionResult, ResolvedPool};
+use crate::analysis::messages::answers::describe_answer;
+use crate::analysis::messages::flavors::{describe_fallback, list_flavor_names, name_selection};
 use crate::analysis::resolution::prepared::PreparedProfile;
 use crate::base::model::shoot::{Shoot, Worker};
 use crate::gardener::capability::SelectionOutcome;
+use crate::gardener::flavor_map::{Answer, FlavorMap, MissingImage};
 use crate::gardener::image_selection::Fallback;
 use crate::ops::maintain::select_pool_image;
 
@@ -14,7 +16,7 @@ pub(crate) struct PoolFlavor {
     pub name: Option<String>,
     /// Set if the preferred flavor has no provider image in the region.
     pub fallback: Option<Fallback>,
-    /// Describes the fallback, or a tie.
+    /// The reason for the answer, unless the pool's cells or rejection have it, or else the fallback.
     pub warning: Option<String>,
 }
 
@@ -27,6 +29,8 @@ impl PoolFlavor {
     ) -> Vec<Self> {
         let catalog = &profile.offer;
         let matcher = catalog.matcher;
+        let map = FlavorMap::for_regions(matcher, profile.catalog.as_ref(), Vec::new())
+            .with_decode_error(profile.usable.decode_error());
         let describe = |(worker, pool): (&Worker<'v>, &ResolvedPool<'v>)| {
             let preferred = pool.flavor?;
             let index = catalog.version(pool.image.value, pool.version.value)?;
@@ -37,13 +41,27 @@ impl PoolFlavor {
                 .and_then(|_| select_pool_image(profile, shoot, worker, index));
             let fallback = image.and_then(|image| image.fallback);
             let used = fallback.map(|fallback| SelectionOutcome::One(fallback.used));
-            let warning = match preferred {
-                SelectionOutcome::Ambiguous(tied) => {
-                    Some(describe_ambiguity(matcher, version, tied))
+            let machine = catalog.find_machine(*worker.machine_type)?;
+            let answer = map.answer_for_pool((shoot, worker), machine, index);
+            let warning = match &answer {
+                Answer::Ambiguous(tie)
+                    if tie.webhook.is_some() && pool.admitted == AdmissionResult::No =>
+                {
+                    None
                 }
-                _ => fallback.map(|fallback| describe_fallback(matcher, version, fallback)),
+                Answer::Ambiguous(_) | Answer::NoImage(MissingImage::Undecodable(_)) => {
+                    Some(describe_answer(&answer))
+                }
+                Answer::Runs | Answer::NoImage(_) | Answer::Incompatible(_) => {
+                    fallback.map(|fallback| describe_fallback(matcher, version, fallback))
+                }
             };
-            let name = name_selection(matcher, version, used.as_ref().unwrap_or(preferred));
+            let name = match preferred {
+                SelectionOutcome::Ambiguous(tied) if answer.creates_machine() => {
+                    Some(list_flavor_names(matcher, version, tied).join(" or "))
+                }
+                _ => name_selection(matcher, version, used.as_ref().unwrap_or(preferred)),
+            };
             Some(Self { name, fallback, warning })
         };
         shoot.workers.iter().zip(pools).map(|pair| describe(pair).unwrap_or_default()).collect()

@@ -43,7 +43,7 @@ pub fn build_core_table<'t>(
         style: TableStyle::Data,
         errors: &ProfileErrors::default(),
     }
-    .build(profile, None)
+    .build(profile, None, None)
 }
 
 /// Builds any kind of table for a resolved profile.
@@ -118,10 +118,10 @@ impl<'t> TableRequest<'_, 't> {
     ) -> Result<ProfileTable<'t>, TableError> {
         let catalog = match self.style {
             _ if self.options.kind == TableKind::Regions => Some(index_images(profile, core)?),
-            TableStyle::Summary | TableStyle::Page => index_images(profile, core).ok(),
+            TableStyle::Summary | TableStyle::Page => index_for_answers(profile, core),
             TableStyle::Data => None,
         };
-        self.build(core, catalog.as_ref()).map_err(TableError::Empty)
+        self.build(core, catalog.as_ref(), Some(profile)).map_err(TableError::Empty)
     }
 
     /// `core` has exactly one region. Machine types that none of its zones offers are left out.
@@ -146,12 +146,17 @@ impl<'t> TableRequest<'_, 't> {
         }
         let mut offered = core.clone();
         offered.machine_types.value.retain(|machine| is_offered(*machine.name));
-        let catalog = index_images(profile, &offered);
-        let mut table = self.build(&offered, catalog.as_ref().ok())?;
+        let (catalog, unknown_images) = match index_images(profile, &offered) {
+            Ok(catalog) => (Some(catalog), None),
+            Err(_) if self.style != TableStyle::Data && profile.catalog().is_some() => {
+                (index_for_answers(profile, &offered), None)
+            }
+            Err(error) => (None, Some(error.to_string())),
+        };
+        let mut table = self.build(&offered, catalog.as_ref(), Some(profile))?;
         if self.style != TableStyle::Data {
             summary::abbreviate_rows(&mut table, &matcher);
         }
-        let unknown_images = catalog.err().map(|error| error.to_string());
         table.region = Some(TableRegion { name, unavailable_types, unknown_images });
         Ok(table)
     }
@@ -160,10 +165,13 @@ impl<'t> TableRequest<'_, 't> {
         self,
         profile: &CloudProfile<'t>,
         catalog: Option<&Catalog<'_, 't>>,
+        effective: Option<&EffectiveProfile<'t>>,
     ) -> Result<ProfileTable<'t>, EmptyTable> {
         let Self { subject, filters, options, style, .. } = self;
         let matcher = &Matcher::new(profile);
-        let builder = CellBuilder::new(FlavorMap::new(matcher, catalog), style);
+        let map = FlavorMap::new(matcher, catalog)
+            .with_decode_error(effective.and_then(EffectiveProfile::decode_error));
+        let builder = CellBuilder::new(map, style);
         let mut table = match options.kind {
             TableKind::Versions | TableKind::Flavors => {
                 compatibility::build_compatibility_table(&builder, filters, options)?
@@ -205,4 +213,13 @@ fn index_images<'c, 't>(
     let references = profile.artifacts.as_ref().filter(|references| references.is_there);
     let catalog = profile.catalog().and(references).map(|references| references.catalog(core));
     catalog.ok_or(TableError::NoProviderConfig)
+}
+
+/// Like [`index_images`], but a missing `providerConfig` is one without images, as it is for `match`.
+fn index_for_answers<'c, 't>(
+    profile: &'c EffectiveProfile<'t>,
+    core: &'c CloudProfile<'t>,
+) -> Option<Catalog<'c, 't>> {
+    let is_known = artifacts::describe_unavailable_lookup(profile).is_none();
+    Some(profile.artifacts.as_ref().filter(|_| is_known)?.catalog(core))
 }

@@ -1,29 +1,28 @@
 //! Computes the cell for a machine type and an image version, in the regions of a table.
 
 use crate::gardener::capability::SelectionOutcome;
-use crate::gardener::flavor_map::{FlavorMap, RegionalResult};
+use crate::gardener::flavor_map::{Answer, FlavorMap, MissingImage, RegionalResult};
 use crate::gardener::matching::{
-    Incompatibility, IndexedImageVersion, IndexedMachineType, Matcher, PairCompatibility,
+    IndexedImageVersion, IndexedMachineType, Matcher, PairCompatibility,
 };
 use crate::ops::table::{CellValue, TableStyle};
 
 /// Explains a [`CellValue`] in the terms of the profile.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) struct CellDetails<'t> {
-    pub label: CellLabel<'t>,
+    pub label: CellLabel,
+    /// The answer, unless the pair simply runs.
+    pub reason: Option<Answer<'t>>,
     /// The regions in which the result is different.
     pub exceptions: Vec<RegionalException<'t>>,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(crate) enum CellLabel<'t> {
+pub(crate) enum CellLabel {
     #[default]
     None,
     /// The name of the selected flavor, or of those that tie.
     Flavor(String),
-    Incompatible(Incompatibility<'t>),
-    /// The version is compatible, but has no provider image.
-    NoImage,
     /// The machine type or the version is invalid.
     Unknown,
 }
@@ -49,33 +48,50 @@ impl<'m, 't> CellBuilder<'m, 't> {
         Self { matcher: map.matcher, map, style }
     }
 
+    /// Returns a machine type for each key of a row.
+    pub(super) fn list_representatives(&self) -> Vec<&'m IndexedMachineType<'m, 't>> {
+        let matcher = self.matcher;
+        (0..matcher.machine_classes()).map(|class| matcher.representative(class)).collect()
+    }
+
     /// Builds the cell of a version. An outcome that all regions share replaces the preferred one.
     pub(super) fn build(
         &self,
         machine: &IndexedMachineType<'_, 't>,
         version: &IndexedImageVersion<'_, 't>,
     ) -> Cell<'t> {
-        let position = self.matcher.position_of(version);
+        let matcher = self.matcher;
+        let position = matcher.position_of(version);
         let outcomes = self.map.list_regional_results(machine.class, position);
         let value = match outcomes.as_slice() {
-            [(RegionalResult::NoImage, _)] => return build_missing_image(),
+            [(RegionalResult::NoImage, _)] => CellValue::Unfit,
             [(RegionalResult::Fallback(fallback), _)] => {
                 CellValue::Flavor { taken: fallback.used, documented: Vec::new() }
             }
-            _ => convert_to_cell(self.matcher.answer_of_classes(machine.class, version.class)),
+            _ => convert_to_cell(matcher.answer_of_classes(machine.class, version.class)),
         };
         if self.style == TableStyle::Data {
             return (value, CellDetails::default());
         }
-        let matcher = self.matcher;
-        let name = |flavor: usize| matcher.flavor_name(version, flavor).to_owned();
-        let label = match &value {
-            CellValue::Flavor { taken, .. } => CellLabel::Flavor(name(*taken)),
-            CellValue::Ambiguous(tied) => CellLabel::Flavor(name(tied[0])),
-            CellValue::Unfit => {
-                CellLabel::Incompatible(matcher.explain_incompatibility(machine, version))
+        let answer = self.map.answer(machine, position);
+        let value = match (&answer, value) {
+            (Answer::Incompatible(_) | Answer::NoImage(_), _) => return build_failure(answer),
+            (Answer::Ambiguous(_), value @ CellValue::Ambiguous(_)) => value,
+            (Answer::Ambiguous(_), _) => {
+                let preferred = matcher.preferred_flavor(machine, version).parts().0;
+                CellValue::Ambiguous(Vec::from_iter(preferred))
             }
-            _ => CellLabel::None,
+            (_, CellValue::Ambiguous(tied)) => {
+                let taken = self.map.find_flavor(machine, position).unwrap_or(tied[0]);
+                CellValue::Flavor { taken, documented: Vec::new() }
+            }
+            (_, value) => value,
+        };
+        let name = |flavor: usize| matcher.flavor_name(version, flavor).to_owned();
+        let flavor = match &value {
+            CellValue::Flavor { taken, .. } => Some(*taken),
+            CellValue::Ambiguous(tied) => tied.first().copied(),
+            _ => None,
         };
         let mut exceptions = Vec::new();
         for (outcome, regions) in outcomes.iter().filter(|_| outcomes.len() > 1) {
@@ -86,7 +102,9 @@ impl<'m, 't> CellBuilder<'m, 't> {
             };
             exceptions.push(RegionalException { regions: regions.clone(), fallback });
         }
-        (value, CellDetails { label, exceptions })
+        let label = flavor.map_or(CellLabel::None, |flavor| CellLabel::Flavor(name(flavor)));
+        let reason = Some(answer).filter(|answer| *answer != Answer::Runs);
+        (value, CellDetails { label, reason, exceptions })
     }
 
     /// Builds one cell for each flavor of a version, or a single one if it has no flavors.
@@ -102,7 +120,9 @@ impl<'m, 't> CellBuilder<'m, 't> {
         let plain = |value| (value, CellDetails::default());
         let cells = version.flavors.iter().enumerate().map(|(index, row)| match &value {
             _ if !self.matcher.layout().compatible(&machine.row, row) => plain(CellValue::Unfit),
-            _ if details.label == CellLabel::NoImage => build_missing_image(),
+            CellValue::Unfit if self.matcher.is_compatible(machine, version) => {
+                (CellValue::Unfit, details.clone())
+            }
             CellValue::Flavor { taken, .. } if *taken == index => {
                 (CellValue::Taken, details.clone())
             }
@@ -110,17 +130,20 @@ impl<'m, 't> CellBuilder<'m, 't> {
             CellValue::Flavor { taken, .. }
                 if row.preference() > version.flavors[*taken].preference() =>
             {
-                build_missing_image()
+                build_failure(Answer::NoImage(MissingImage::PreferredFlavor))
             }
-            CellValue::Ambiguous(tied) if tied.contains(&index) => plain(CellValue::Tied),
+            CellValue::Ambiguous(tied) if tied.contains(&index) => (
+                CellValue::Tied,
+                CellDetails { reason: details.reason.clone(), ..CellDetails::default() },
+            ),
             _ => plain(CellValue::Passed),
         });
         cells.collect()
     }
 }
 
-fn build_missing_image<'t>() -> Cell<'t> {
-    (CellValue::Unfit, CellDetails { label: CellLabel::NoImage, exceptions: Vec::new() })
+fn build_failure(answer: Answer<'_>) -> Cell<'_> {
+    (CellValue::Unfit, CellDetails { reason: Some(answer), ..CellDetails::default() })
 }
 
 /// Converts a matching result to a cell.

@@ -19,7 +19,9 @@ pub(super) fn build_compatibility_table<'t>(
     let matcher = builder.matcher;
     let rows = machine_rows(&filters.select_machines(matcher)?, options.expand);
     let positions = filters.select_versions(matcher, options.now)?;
-    let classes = builder.map.classify_versions(positions.iter().copied());
+    let machines = builder.list_representatives();
+    let answered = if builder.style == TableStyle::Data { &[] } else { &machines[..] };
+    let classes = builder.map.classify_versions(positions.iter().copied(), answered);
     let mut keys = vec![0; matcher.versions().len()];
     for (key, class) in classes.iter().enumerate() {
         class.indices.iter().for_each(|position| keys[*position] = key);
@@ -35,7 +37,7 @@ pub(super) fn build_compatibility_table<'t>(
         split_by_flavor(&mut table, &classes);
     }
     let mut cells = Vec::new();
-    for machine in (0..matcher.machine_classes()).map(|class| matcher.representative(class)) {
+    for machine in machines {
         for class in &classes {
             if is_by_flavor {
                 cells.extend(builder.build_by_flavor(machine, class.first));

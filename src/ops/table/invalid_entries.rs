@@ -163,7 +163,7 @@ fn withhold_defaults<'t>(
 fn add_unknown_cells<'t>(table: &mut ProfileTable<'t>, core: &CloudProfile<'t>) {
     let column_key = table.column_keys;
     let row_key = table.cells.len() / column_key.max(1);
-    let unknown = CellDetails { label: CellLabel::Unknown, exceptions: Vec::new() };
+    let unknown = CellDetails { label: CellLabel::Unknown, ..CellDetails::default() };
     table.cells = extend_grid(&table.cells, column_key, &CellValue::Unfit);
     table.details = extend_grid(&table.details, column_key, &unknown);
     table.column_keys += 1;

@@ -139,8 +139,8 @@ A machine type and an image version are compatible if their capabilities match. 
 capabilities compare architectures instead. Unusable machine types and expired or unavailable \
 versions never count as compatible.
 
-`!` marks a version in which several flavors match equally well. Gardener cannot create machines \
-with that version. cpcap still lists it as compatible, because the API server accepts it.
+`!` marks a version that is compatible, but gives no working machine, and says why. It still counts \
+as compatible.
 
 A bastion is a temporary SSH host. It can start only in regions where both its machine type and \
 its image are available.

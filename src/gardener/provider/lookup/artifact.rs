@@ -19,7 +19,7 @@ pub struct Artifact<'t> {
 }
 
 /// Why an image lookup fails.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum NoArtifact {
     /// The profile has no such machine type.
     UnknownMachineType,
@@ -83,16 +83,17 @@ impl NoArtifact {
         }
     }
 
-    /// Compares two errors, ignoring flavor spans, which differ per region in the legacy format.
-    fn is_equivalent(&self, other: &Self) -> bool {
-        match (self, other) {
-            (Self::Incompatible { flavors: a }, Self::Incompatible { flavors: b }) => {
-                a.iter().map(|(_, clashes)| clashes).eq(b.iter().map(|(_, clashes)| clashes))
-            }
-            (Self::Ambiguous(a), Self::Ambiguous(b)) => a.len() == b.len(),
-            (Self::NoArchitecture(_), Self::NoArchitecture(_))
-            | (Self::Nameless(_), Self::Nameless(_)) => true,
-            _ => self == other,
+    /// Removes the spans of flavors, which differ between versions and regions that fail alike.
+    pub(crate) fn without_positions(&self) -> Self {
+        let nowhere = Span::default();
+        match self {
+            Self::Incompatible { flavors } => Self::Incompatible {
+                flavors: flavors.iter().map(|(_, clashes)| (nowhere, clashes.clone())).collect(),
+            },
+            Self::Ambiguous(flavors) => Self::Ambiguous(vec![nowhere; flavors.len()]),
+            Self::NoArchitecture(_) => Self::NoArchitecture(nowhere),
+            Self::Nameless(_) => Self::Nameless(nowhere),
+            Self::UnknownMachineType | Self::Absent(_) | Self::Elsewhere => self.clone(),
         }
     }
 }
@@ -120,7 +121,7 @@ impl MissingArtifact {
 }
 
 /// The entry that `providerConfig` lacks.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum AbsentEntry {
     Image,
     Version,
@@ -145,7 +146,7 @@ pub(super) fn is_same_result(
 ) -> bool {
     match (a, b) {
         (Ok(a), Ok(b)) => a.names().eq(b.names()) && a.flavor == b.flavor,
-        (Err(a), Err(b)) => a.is_equivalent(b),
+        (Err(a), Err(b)) => a.without_positions() == b.without_positions(),
         _ => false,
     }
 }

@@ -1,7 +1,9 @@
 //! Decided by [`crate::gardener::shoot::admission::image::PoolAdmission::validate_image`].
 
+use crate::analysis::messages::answers::describe_answer;
 use crate::base::message::Message;
 use crate::gardener::capability::WorkerRequirements;
+use crate::gardener::flavor_map::{Answer, Mismatch};
 use crate::linter::rules::selection::names;
 use crate::linter::rules::shoot::images;
 use crate::linter::rules::shoot::view::ErrorView;
@@ -27,8 +29,10 @@ pub(crate) fn report(
 ) -> Option<FindingBuilder> {
     let catalog = view.catalog()?;
     let machine = catalog.machine_at(machine);
-    let version = catalog.version_at(version);
     let worker = view.pool()?;
+    let pool = (&view.judged.shoot, worker);
+    let answer = view.with_flavor_map(|map| map.answer_for_pool(pool, machine, version))?;
+    let version = catalog.version_at(version);
     let requirements = WorkerRequirements::of(worker, *view.judged.shoot.provider.provider_type);
     let reasons = catalog.matcher.reasons_for(machine, version, requirements);
     let flavors = reasons.flavors.iter().enumerate().map(|(index, clashes)| {
@@ -39,6 +43,15 @@ pub(crate) fn report(
         };
         format!("{flavor} does not match ({})", names::describe_conflicts(clashes))
     });
+    let reason = match answer {
+        Answer::Incompatible(Mismatch::Capabilities { .. })
+            if !catalog.matcher.preview().worker_capabilities =>
+        {
+            messages::capitalize(&describe_answer(&answer))
+        }
+        // The pool's own requirements may decide.
+        _ => messages::truncate_list(flavors, MAX_FLAVORS, "and ").join("; "),
+    };
     let message = Message::new(format!(
         "{} uses machine type {}, whose capabilities are incompatible with version {} of image {}",
         view.describe_pool(),
@@ -46,7 +59,7 @@ pub(crate) fn report(
         view.quoted_value(),
         messages::quoted(*version.image.name)
     ))
-    .explain(messages::truncate_list(flavors, MAX_FLAVORS, "and ").join("; "));
+    .explain(reason);
     let help = images::describe_compatible_versions(
         view,
         version.image_index,

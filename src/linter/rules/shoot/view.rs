@@ -13,6 +13,7 @@ use crate::base::model::object::ObjectKind;
 use crate::base::model::path::FieldPath;
 use crate::base::model::shoot::{ProfileReference, Shoot, Worker};
 use crate::base::source::{Place, Span};
+use crate::gardener::flavor_map::FlavorMap;
 use crate::gardener::maintenance::{Cluster, Maintenance, MaintenancePlan};
 use crate::gardener::shoot::{AdmittedShoot, ProfileCatalog, ShootError};
 use crate::linter::rules::{FindingBuilder, edit, messages};
@@ -78,6 +79,19 @@ impl<'a> ShootView<'a> {
     #[must_use]
     pub fn catalog(&self) -> Option<&'a ProfileCatalog<'a>> {
         if let ProfileLookup::Known(_, catalog) = self.profile { Some(catalog) } else { None }
+    }
+
+    /// Calls `consume` with the flavor map of the Shoot's profile, if that is known.
+    pub(super) fn with_flavor_map<T>(
+        &self,
+        consume: impl for<'m> FnOnce(&FlavorMap<'m, 'a>) -> T,
+    ) -> Option<T> {
+        let ProfileLookup::Known(profile, catalog) = self.profile else {
+            return None;
+        };
+        let images = profile.decoded_catalog();
+        let map = FlavorMap::for_regions(catalog.matcher, images.as_ref(), Vec::new());
+        Some(consume(&map.with_decode_error(profile.decode_error())))
     }
 
     /// Whether the spec or metadata differ from the stored object. The API server skips admission

@@ -1,12 +1,11 @@
 //! The short answer for a machine type and an image: the flavor and provider image of one version,
 //! why that flavor wins, and the versions whose answer differs.
 
-use crate::analysis::messages::flavors::describe_ambiguity;
+use crate::analysis::messages::answers::describe_answer;
 use crate::analysis::messages::{group_by_key, join_with_and, pluralize};
 use crate::base::model::lifecycle::Classification;
 use crate::base::sort::StableSort as _;
-use crate::gardener::capability::SelectionOutcome;
-use crate::gardener::flavor_map::RegionalResult;
+use crate::gardener::flavor_map::{Answer, RegionalResult};
 use crate::gardener::matching::{ImageAnswer, MachineGroup, PairVerdict};
 use crate::output::views::match_::comparison::{self, ComparisonTable};
 use crate::output::views::match_::printer::{MatchStatus, version_name, write_status_line};
@@ -23,14 +22,12 @@ const MAX_NAMED: usize = 3;
 
 /// What a machine type gets in one version.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
-enum VersionAnswer<'v> {
-    /// The name of the flavor, if the version has any, and the regions that do not get it.
-    Compatible(Option<&'v str>, Vec<RegionalGap<'v>>),
-    NoImage,
-    /// The description of the tie.
-    Ambiguous(String),
-    /// The reason.
-    Incompatible(String),
+struct VersionAnswer<'v> {
+    answer: Answer<'v>,
+    /// The name of the flavor, if a machine is created from one.
+    flavor: Option<&'v str>,
+    /// The regions that do not get that flavor.
+    gaps: Vec<RegionalGap<'v>>,
 }
 
 /// Regions without the preferred flavor, and the flavor that they get instead.
@@ -119,7 +116,7 @@ impl<'v> PairAnswer<'_, 'v> {
     fn works(&self, version: usize) -> bool {
         self.image.fitting.contains(&version)
             && self.view.can_start(self.machine, version)
-            && matches!(self.answer(version), VersionAnswer::Compatible(..))
+            && self.view.answer(self.machine, version).creates_machine()
     }
 
     fn answer(&self, version: usize) -> VersionAnswer<'v> {
@@ -127,26 +124,21 @@ impl<'v> PairAnswer<'_, 'v> {
         let matcher = view.matcher;
         let machine = &matcher.machines()[self.machine];
         let entry = &matcher.versions()[version];
-        if let Some(reason) = selection::describe_rejection(view, self.machine, version) {
-            return VersionAnswer::Incompatible(reason);
+        let answer = view.answer(self.machine, version);
+        if !answer.creates_machine() {
+            return VersionAnswer { answer, flavor: None, gaps: Vec::new() };
         }
-        let selected = matcher.preferred_flavor(machine, entry);
-        if let SelectionOutcome::Ambiguous(tied) = selected {
-            return VersionAnswer::Ambiguous(describe_ambiguity(matcher, entry, tied));
-        }
-        if artifacts::is_missing(view, self.machine, version) {
-            return VersionAnswer::NoImage;
-        }
-        let name = |flavor: usize| matcher.flavor_name(entry, flavor);
+        let flavor = view.name_flavor(self.machine, version);
         let results = view.map.list_regional_results(machine.class, version);
-        let used = view.map.used_flavor(machine.class, version);
         let gaps = results.into_iter().filter_map(|(result, regions)| match result {
             RegionalResult::Preferred => None,
-            RegionalResult::Fallback(fallback) if used == Some(fallback.used) => None,
-            RegionalResult::Fallback(fallback) => Some((Some(name(fallback.used)), regions)),
+            RegionalResult::Fallback(fallback) => {
+                let used = Some(matcher.flavor_name(entry, fallback.used));
+                (used != flavor).then_some((used, regions))
+            }
             RegionalResult::NoImage => Some((None, regions)),
         });
-        VersionAnswer::Compatible(used.map(name), gaps.collect())
+        VersionAnswer { answer, flavor, gaps: gaps.collect() }
     }
 
     /// Returns `1877.9.0 (default; supported)`.
@@ -164,11 +156,9 @@ impl<'v> PairAnswer<'_, 'v> {
         let (status, mut description) = pairs::image_status(self.view, self.group, self.image);
         if let Some(lead) = lead.filter(|lead| self.works(*lead)) {
             let version = self.describe_version(lead);
-            description = match self.answer(lead) {
-                VersionAnswer::Compatible(Some(flavor), _) => {
-                    format!("gets the flavor {flavor} of {version}")
-                }
-                _ => format!("compatible with {version}"),
+            description = match self.view.name_flavor(self.machine, lead) {
+                Some(flavor) => format!("gets the flavor {flavor} of {version}"),
+                None => format!("compatible with {version}"),
             };
         }
         let heading = format!(
@@ -183,21 +173,20 @@ impl<'v> PairAnswer<'_, 'v> {
     fn write_lead(&self, lead: usize, answer: &VersionAnswer<'v>, out: &mut Document) {
         let view = self.view;
         let version = self.describe_version(lead);
-        match answer {
-            VersionAnswer::Incompatible(text) | VersionAnswer::Ambiguous(text) => {
-                write_status_line(out, 2, answer.status(), &format!("{version}: {text}."));
-            }
-            VersionAnswer::Compatible(flavor, _) if !self.works(lead) => {
+        match answer.answer {
+            Answer::Runs if !self.works(lead) => {
                 let is_active = view.matcher.current(lead, view.answers.now).is_active();
                 let status = if is_active { MatchStatus::Yes } else { MatchStatus::Inactive };
-                let flavor =
-                    flavor.map_or("compatible".to_owned(), |name| format!("flavor {name}"));
-                write_status_line(out, 2, status, &format!("{version}: {flavor}."));
+                write_status_line(out, 2, status, &format!("{version}: {}.", answer.describe()));
             }
-            VersionAnswer::Compatible(..) | VersionAnswer::NoImage => {}
+            // The lines about its provider images have the reason for each region.
+            Answer::Runs | Answer::NoImage(_) => {}
+            Answer::Incompatible(_) | Answer::Ambiguous(_) => {
+                let text = format!("{version}: {}.", answer.describe());
+                write_status_line(out, 2, answer.status(), &text);
+            }
         }
-        if self.verdict(lead) == PairVerdict::Fits && !matches!(answer, VersionAnswer::Ambiguous(_))
-        {
+        if !matches!(answer.answer, Answer::Incompatible(_) | Answer::Ambiguous(_)) {
             artifacts::write(view, self.machine, &[lead], self.options, out);
         }
         let matcher = view.matcher;
@@ -232,27 +221,21 @@ impl<'v> PairAnswer<'_, 'v> {
     ) {
         let view = self.view;
         let list = self.summarize_versions(versions);
-        let text = match answer {
-            VersionAnswer::Compatible(None, gaps) if gaps.is_empty() => {
-                format!("Also compatible: {list}.")
-            }
-            VersionAnswer::Compatible(..) if is_same => format!("The same flavor in {list}."),
-            _ if is_same => format!("The same for {list}."),
-            VersionAnswer::Compatible(flavor, gaps) => {
-                let flavor =
-                    flavor.map_or("compatible".to_owned(), |name| format!("flavor {name}"));
-                let gaps = gaps.iter().map(|(flavor, regions)| {
-                    let regions = self.options.join_names(regions);
-                    format!("{} in {regions}", flavor.unwrap_or("no provider image"))
-                });
-                match join_with_and(&gaps.collect::<Vec<_>>()) {
-                    gaps if gaps.is_empty() => format!("{list}: {flavor}."),
-                    gaps => format!("{list}: {flavor}, but {gaps}."),
-                }
-            }
-            VersionAnswer::NoImage => format!("{list}: no provider image."),
-            VersionAnswer::Ambiguous(text) | VersionAnswer::Incompatible(text) => {
-                format!("{list}: {text}.")
+        let runs = answer.answer == Answer::Runs;
+        let text = if runs && answer.flavor.is_none() && answer.gaps.is_empty() {
+            format!("Also compatible: {list}.")
+        } else if is_same && runs {
+            format!("The same flavor in {list}.")
+        } else if is_same {
+            format!("The same for {list}.")
+        } else {
+            let gaps = answer.gaps.iter().map(|(flavor, regions)| {
+                let regions = self.options.join_names(regions);
+                format!("{} in {regions}", flavor.unwrap_or("no provider image"))
+            });
+            match join_with_and(&gaps.collect::<Vec<_>>()) {
+                gaps if gaps.is_empty() => format!("{list}: {}.", answer.describe()),
+                gaps => format!("{list}: {}, but {gaps}.", answer.describe()),
             }
         };
         let is_active =
@@ -270,7 +253,7 @@ impl<'v> PairAnswer<'_, 'v> {
                 shared_property: None,
             };
             versions::write(view, &list, self.options, 4, out);
-            if !matches!(answer, VersionAnswer::Incompatible(_)) {
+            if !matches!(answer.answer, Answer::Incompatible(_)) {
                 artifacts::write(view, self.machine, versions, self.options, out);
             }
         }
@@ -300,10 +283,17 @@ impl<'v> PairAnswer<'_, 'v> {
 
 impl VersionAnswer<'_> {
     fn status(&self) -> MatchStatus {
-        match self {
-            Self::Compatible(_, gaps) if gaps.is_empty() => MatchStatus::Yes,
-            Self::Compatible(..) | Self::Ambiguous(_) => MatchStatus::Caveat,
-            Self::NoImage | Self::Incompatible(_) => MatchStatus::No,
+        if self.gaps.is_empty() {
+            MatchStatus::for_answer(&self.answer)
+        } else {
+            MatchStatus::Caveat
+        }
+    }
+
+    fn describe(&self) -> String {
+        match self.flavor {
+            Some(name) if self.answer == Answer::Runs => format!("flavor {name}"),
+            _ => describe_answer(&self.answer),
         }
     }
 }

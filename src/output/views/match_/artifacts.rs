@@ -1,9 +1,10 @@
 //! Shows the provider image (artifact) that workers get in each requested region.
 
+use crate::analysis::messages::answers::describe_answer;
 use crate::analysis::messages::flavors::describe_fallback;
-use crate::analysis::messages::{artifacts, group_by_key};
+use crate::analysis::messages::{artifacts, capitalize, group_by_key};
 use crate::base::sort::StableSort as _;
-use crate::gardener::flavor_map::{MapCell, RegionalOutcome};
+use crate::gardener::flavor_map::{Answer, MapCell, MissingImage};
 use crate::gardener::image_selection::Fallback;
 use crate::gardener::matching::PairVerdict;
 use crate::gardener::provider::lookup::{Catalog, InRegions, NoArtifact};
@@ -68,9 +69,8 @@ pub(super) fn write(
 }
 
 pub(super) fn write_decode_failure(error: &Undecodable, out: &mut Document) {
-    let reason = artifacts::describe_decode_failure(error);
-    let text = format!("No provider image: {reason}.");
-    write_status_line(out, 2, MatchStatus::No, &text);
+    let reason = describe_answer(&Answer::NoImage(MissingImage::Undecodable(error.clone())));
+    write_status_line(out, 2, MatchStatus::No, &format!("{}.", capitalize(&reason)));
 }
 
 /// The maximum number of lines per machine type group in an editor hover.
@@ -187,10 +187,10 @@ pub(super) fn describe_lookup<'t>(
         Err(NoArtifact::Elsewhere) => {
             (MatchStatus::Caveat, artifacts::describe_lookup_failure(&NoArtifact::Elsewhere))
         }
-        Err(reason) => (
-            MatchStatus::No,
-            format!("no provider image: {}", artifacts::describe_lookup_failure(reason)),
-        ),
+        Err(reason) => {
+            let answer = Answer::NoImage(MissingImage::Lookup(reason.without_positions()));
+            (MatchStatus::No, describe_answer(&answer))
+        }
     }
 }
 
@@ -226,14 +226,6 @@ fn describe_regions(
     }
 }
 
-/// Returns whether the lookup of a version's provider image fails in every requested region.
-pub(super) fn is_missing(view: &MappedView<'_>, machine: usize, version: usize) -> bool {
-    if view.artifacts.is_some_and(|lookup| lookup.undecodable.is_some()) {
-        return true;
-    }
-    holds_in_all_regions(view.cell(machine, version), |outcome| !outcome.may_exist())
-}
-
 /// Returns whether the provider webhook rejects the version in every requested region.
 pub(super) fn is_rejected_by_webhook(
     view: &MappedView<'_>,
@@ -241,16 +233,10 @@ pub(super) fn is_rejected_by_webhook(
     version: usize,
 ) -> bool {
     let lookup = view.decoded_artifacts().map(|lookup| &lookup.catalog.provider().lookup);
-    holds_in_all_regions(view.cell(machine, version), |outcome| {
-        lookup.zip(outcome.missing()).is_some_and(|(lookup, reason)| lookup.rejects(reason))
-    })
-}
-
-/// Returns `false` if no provider image was looked up.
-fn holds_in_all_regions(
-    cell: Option<MapCell<'_, '_, '_>>,
-    condition: impl Fn(&RegionalOutcome) -> bool,
-) -> bool {
+    let cell = view.cell(machine, version);
     let mut outcomes = cell.into_iter().flat_map(MapCell::outcomes).peekable();
-    outcomes.peek().is_some() && outcomes.all(|(_, outcome)| condition(outcome))
+    outcomes.peek().is_some()
+        && outcomes.all(|(_, outcome)| {
+            lookup.zip(outcome.missing()).is_some_and(|(lookup, reason)| lookup.rejects(reason))
+        })
 }

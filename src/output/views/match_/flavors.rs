@@ -1,7 +1,8 @@
 //! The editor hover for one flavor of an image version.
 
-use crate::analysis::messages::flavors::{NEVER_PREFERRED, describe_ambiguity};
-use crate::gardener::matching::Matcher;
+use crate::analysis::messages::answers::describe_answer;
+use crate::analysis::messages::flavors::NEVER_PREFERRED;
+use crate::gardener::flavor_map::{Answer, FlavorMap};
 use crate::output::views::match_::MatchDisplayOptions;
 use crate::output::views::match_::printer::{
     MatchStatus, machine_name, version_name, write_status_line,
@@ -10,12 +11,13 @@ use crate::output::{Document, StyledText, TextStyle};
 
 /// Lists the machine types that select a flavor, and those that prefer a different one.
 pub(crate) fn render_flavor(
-    matcher: &Matcher<'_, '_>,
+    map: &FlavorMap<'_, '_>,
     version: usize,
     flavor: usize,
     options: MatchDisplayOptions,
 ) -> Document {
     let mut out = Document::default();
+    let matcher = map.matcher;
     let image_version = &matcher.versions()[version];
     let heading = format!(
         "Flavor {} of {} {}",
@@ -35,7 +37,7 @@ pub(crate) fn render_flavor(
     }
     for (tied, machines) in &usage.ties {
         let names = names(machines);
-        let tie = describe_ambiguity(matcher, image_version, tied);
+        let tie = describe_answer(&Answer::Ambiguous(map.build_tie(version, tied)));
         if tied.contains(&flavor) {
             let text = format!("for {names}: {tie}");
             write_status_line(&mut out, 2, MatchStatus::Caveat, &text);

@@ -1,16 +1,14 @@
 //! Lists everything compatible with a machine type or an image, with a one-line reason for each
 //! exclusion.
 
-use std::collections::BTreeSet;
-
-use crate::analysis::messages::{group_by_key, pluralize};
-use crate::gardener::capability::SelectionOutcome;
-use crate::gardener::matching::{ImageAnswer, MachineGroup, PairVerdict, VersionGroup};
+use crate::analysis::messages::answers::describe_answer;
+use crate::analysis::messages::{capitalize, group_by_key, pluralize};
+use crate::base::sort::StableSort as _;
+use crate::gardener::flavor_map::Answer;
+use crate::gardener::matching::{ImageAnswer, MachineGroup, PairVerdict};
 use crate::output::views::match_::printer::{MatchStatus, machine_name, write_status_line};
 use crate::output::views::match_::versions::{self, VersionList, default_index};
-use crate::output::views::match_::{
-    MappedView, MatchDisplayOptions, artifacts, messages, pairs, regions, selection,
-};
+use crate::output::views::match_::{MappedView, MatchDisplayOptions, messages, pairs, regions};
 use crate::output::{Document, StyledText, TextStyle};
 
 /// Lists the compatible images of each machine type.
@@ -68,18 +66,10 @@ fn merge_identical_groups<'v>(
     let matcher = view.matcher;
     let keyed = view.view.answers.machines.iter().map(|group| {
         let shown = |image: &ImageAnswer<'_, '_, '_>| {
-            let description = if image.fitting.is_empty() {
-                exclusion_reason(view, group, image)
-            } else {
-                status_symbols(view, group, image)
-            };
-            let versions: Vec<_> = image
-                .fitting
-                .iter()
-                .map(|version| (*version, is_available(view, group, *version)))
-                .collect();
+            let exclusion = image.fitting.is_empty().then(|| exclusion_reason(view, group, image));
             let flavor = find_default_flavor(view, group, image);
-            (versions, default_index(matcher, &image.default), flavor, description)
+            let default = default_index(matcher, &image.default);
+            (group_by_reason(view, group, image), default, flavor, exclusion)
         };
         let default = if any_image {
             messages::describe_default(view, group, None, &group.default)
@@ -109,39 +99,28 @@ fn find_default_flavor<'v>(
     group: &MachineGroup<'_, '_, '_>,
     image: &ImageAnswer<'_, '_, '_>,
 ) -> Option<&'v str> {
-    let matcher = view.matcher;
-    let default =
-        default_index(matcher, &image.default).filter(|index| image.fitting.contains(index))?;
-    let version = &matcher.versions()[default];
-    let flavor = view.map.used_flavor(matcher.machines()[group.machines[0]].class, default);
-    Some(matcher.flavor_name(version, flavor?))
+    let default = default_index(view.matcher, &image.default);
+    view.name_flavor(group.machines[0], default.filter(|index| image.fitting.contains(index))?)
 }
 
-/// Returns the status symbols of the versions, for use in the grouping key.
-fn status_symbols(
+/// Groups the active, compatible versions by their status and its reason, the best ones first.
+fn group_by_reason(
     view: &MappedView<'_>,
     group: &MachineGroup<'_, '_, '_>,
     image: &ImageAnswer<'_, '_, '_>,
-) -> String {
-    image
-        .groups
-        .iter()
-        .map(|versions| pairs::group_status(view, group, versions).symbol())
-        .collect()
-}
-
-/// Whether a compatible version has a provider image. Without `--region`, ambiguous flavors are
-/// reported as such, although they fail the lookup too.
-fn is_available(view: &MappedView<'_>, group: &MachineGroup<'_, '_, '_>, version: usize) -> bool {
+) -> Vec<((MatchStatus, Option<String>), Vec<usize>)> {
     let machine = group.machines[0];
-    if view.in_regions {
-        return view.can_start(machine, version);
-    }
-    let matcher = view.matcher;
-    let preferred =
-        matcher.preferred_flavor(&matcher.machines()[machine], &matcher.versions()[version]);
-    matches!(preferred, SelectionOutcome::Ambiguous(_))
-        || !artifacts::is_missing(view, machine, version)
+    let explain = |version: usize| match view.answer(machine, version) {
+        answer if answer.creates_machine() && !view.can_start(machine, version) => {
+            (MatchStatus::No, None)
+        }
+        Answer::Runs => (MatchStatus::Yes, None),
+        answer => (MatchStatus::for_answer(&answer), Some(describe_answer(&answer))),
+    };
+    let mut groups =
+        group_by_key(image.fitting.iter().map(|version| (explain(*version), *version)));
+    groups.stable_sort_by_key(|((status, _), _)| *status);
+    groups
 }
 
 fn write_entry(
@@ -152,58 +131,40 @@ fn write_entry(
     options: MatchDisplayOptions,
     out: &mut Document,
 ) {
-    let matcher = view.matcher;
+    let (status, description) = pairs::image_status(view, group, image);
     if image.fitting.is_empty() {
-        let (status, _) = pairs::image_status(view, group, image);
         let reason = exclusion_reason(view, group, image);
         return write_status_line(out, 2, status, &format!("{name}: {reason}"));
     }
-    let ambiguous = |versions: &&VersionGroup| {
-        pairs::group_status(view, group, versions) == MatchStatus::Caveat
+    let groups = group_by_reason(view, group, image);
+    let heading = match find_default_flavor(view, group, image) {
+        _ if status != MatchStatus::Yes => format!("{name}: {description}"),
+        Some(flavor) => format!("{name}: flavor {flavor} by default"),
+        None => name.to_owned(),
     };
-    let unclear: BTreeSet<usize> = image
-        .groups
-        .iter()
-        .filter(ambiguous)
-        .flat_map(|group| group.versions.iter().copied())
-        .collect();
-    let (status, description) = pairs::image_status(view, group, image);
-    let (servable, without_artifact): (Vec<usize>, Vec<usize>) =
-        image.fitting.iter().partition(|version| is_available(view, group, **version));
-    if servable.is_empty() {
-        return write_status_line(out, 2, status, &format!("{name}: {description}"));
+    write_status_line(out, 2, status, &heading);
+    if groups.iter().all(|(key, _)| *key == (MatchStatus::No, None)) {
+        return;
     }
-    let flavor = find_default_flavor(view, group, image);
-    let flavor = flavor.map_or_else(String::new, |flavor| format!(": flavor {flavor} by default"));
-    write_status_line(out, 2, status, &format!("{name}{flavor}"));
-    let (unclear, clear): (Vec<usize>, Vec<usize>) =
-        servable.iter().partition(|version| unclear.contains(version));
-    let default = default_index(matcher, &image.default);
-    for (versions, status) in [
-        (&clear, MatchStatus::Yes),
-        (&unclear, MatchStatus::Caveat),
-        (&without_artifact, MatchStatus::No),
-    ] {
+    let default = default_index(view.matcher, &image.default);
+    for &((status, ref reason), ref versions) in &groups {
         let list = VersionList { versions, status, default, shared_property: None };
         versions::write(view, &list, options, 4, out);
-    }
-    if !without_artifact.is_empty() {
-        let without_type = regions::regions_without_type(view, group.machines[0]);
-        let available = |region: &&str| !without_type.contains(region);
-        let regions: Vec<&str> = view.regions.iter().copied().filter(available).collect();
-        let regions = if view.in_regions { regions.join(", ") } else { "any region".to_owned() };
-        let symbol = MatchStatus::No.symbol();
-        let text = format!("Versions marked {symbol} have no provider image in {regions}.");
-        out.paragraph(6, text);
-    }
-    if !unclear.is_empty() {
-        out.paragraph(6, "Versions marked ! have ambiguous flavors, so machine creation fails.");
+        match reason {
+            Some(reason) => out.paragraph(6, format!("{}.", capitalize(reason))),
+            None if status == MatchStatus::No => {
+                let reason = regions::describe_unavailable(view, group.machines[0]);
+                out.paragraph(6, format!("{}.", capitalize(&reason)));
+            }
+            None => {}
+        }
     }
     let name = view.image_name(image.image);
-    if let Some((status @ MatchStatus::No, text)) =
+    if let Some((MatchStatus::No, text)) =
         messages::describe_default(view, group, Some(name), &image.default)
+        && status == MatchStatus::Yes
     {
-        write_status_line(out, 4, status, &text);
+        write_status_line(out, 4, MatchStatus::No, &text);
     }
 }
 
@@ -231,8 +192,7 @@ fn exclusion_reason(
         let state = matcher.current(version, view.answers.now);
         return format!("only inactive versions are compatible, such as {name}, which is {state}");
     }
-    let reason = selection::describe_rejection(view, group.machines[0], newest.versions[0]);
-    let reason = reason.unwrap_or_default();
+    let reason = describe_answer(&view.answer(group.machines[0], newest.versions[0]));
     if image.groups.len() == 1 && count == 1 {
         reason
     } else if image.groups.len() == 1 {

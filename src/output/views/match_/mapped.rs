@@ -4,7 +4,7 @@ use std::ops::Deref;
 
 use super::MatchView;
 use crate::analysis::profile_errors::{AnswerKind, UnknownAnswer};
-use crate::gardener::flavor_map::{FlavorMap, MapCell};
+use crate::gardener::flavor_map::{Answer, FlavorMap, MapCell};
 
 /// A [`MatchView`] and the provider images in its regions.
 pub(crate) struct MappedView<'v> {
@@ -27,11 +27,9 @@ impl<'v> MappedView<'v> {
         let context = view.decoded_artifacts();
         let regions = context.map_or(view.regions, |context| context.regions);
         let catalog = context.map(|context| context.catalog);
-        Self {
-            view,
-            map: FlavorMap::for_regions(view.matcher, catalog, regions.to_vec()),
-            unknown: &[],
-        }
+        let decode_error = view.artifacts.and_then(|context| context.undecodable);
+        let map = FlavorMap::for_regions(view.matcher, catalog, regions.to_vec());
+        Self { view, map: map.with_decode_error(decode_error), unknown: &[] }
     }
 
     pub(crate) fn with_unknown(self, unknown: &'v [UnknownAnswer]) -> Self {
@@ -45,6 +43,18 @@ impl<'v> MappedView<'v> {
             answer.is_about(AnswerKind::ImageVersion, name)
                 || answer.is_about(AnswerKind::Image, name)
         })
+    }
+
+    /// Returns the answer for a machine type index and a version index.
+    pub(super) fn answer(&self, machine: usize, version: usize) -> Answer<'v> {
+        self.map.answer(&self.matcher.machines()[machine], version)
+    }
+
+    /// Returns the name of the flavor that a machine type gets, if the version has flavors.
+    pub(super) fn name_flavor(&self, machine: usize, version: usize) -> Option<&'v str> {
+        let matcher = self.view.matcher;
+        let flavor = self.map.find_flavor(&matcher.machines()[machine], version)?;
+        Some(matcher.flavor_name(&matcher.versions()[version], flavor))
     }
 
     /// Returns the provider images for a machine type index and a version index, if they are known.

@@ -1,13 +1,13 @@
 //! The messages of `match` output.
 
+use crate::analysis::messages::artifacts::describe_consequence;
 use crate::analysis::messages::{format_document, join_with_and};
 use crate::base::model::lifecycle::Classification;
-use crate::gardener::capability::SelectionOutcome;
+use crate::gardener::flavor_map::Answer;
 use crate::gardener::matching::{
     CapabilityComparison, DefaultFault, DefaultImageVersion, FlavorSide, MachineGroup,
 };
 use crate::output::views::match_::printer::{MatchStatus, machine_name};
-use crate::output::views::match_::versions::default_index;
 use crate::output::views::match_::{MappedView, artifacts, regions};
 use crate::output::{Document, StyledText, TextStyle};
 
@@ -86,32 +86,25 @@ pub(super) fn describe_default(
             return Some((MatchStatus::No, format!("{pool} is rejected: {reason}.")));
         }
     };
-    let matcher = view.matcher;
     let machine = group.machines[0];
+    let index = view.matcher.position_of(version);
     let state = version.version.expirable.classification_at(view.answers.now);
-    let (status, caveat) =
-        if state == Classification::Expired || state == Classification::Unavailable {
-            let caveat = format!(", which is {state}, so the API server rejects it");
-            (MatchStatus::No, caveat)
-        } else if let SelectionOutcome::Ambiguous(_) =
-            *matcher.preferred_flavor(&matcher.machines()[machine], version)
-        {
-            let caveat = ", whose flavors are ambiguous, so machine creation fails";
-            (MatchStatus::Caveat, caveat.to_owned())
-        } else if let Some(index) = default_index(matcher, default)
-            && !view.can_start(machine, index)
-        {
-            describe_start_failure(view, machine, index)
-        } else if default_index(matcher, default)
-            .is_some_and(|index| artifacts::is_missing(view, machine, index))
-        {
-            (MatchStatus::No, ", which has no provider image".to_owned())
-        } else if only_deprecated {
-            let caveat = format!(", which is {state}: no supported version is compatible");
-            (MatchStatus::Caveat, caveat)
-        } else {
-            (MatchStatus::Yes, String::new())
-        };
+    let (status, caveat) = match view.answer(machine, index) {
+        _ if state == Classification::Expired || state == Classification::Unavailable => {
+            (MatchStatus::No, format!(", which is {state}, so the API server rejects it"))
+        }
+        Answer::Ambiguous(tie) => {
+            let consequence = describe_consequence(tie.webhook);
+            (MatchStatus::Caveat, format!(", whose flavors are ambiguous, so {consequence}"))
+        }
+        _ if !view.can_start(machine, index) => describe_start_failure(view, machine, index),
+        Answer::NoImage(_) => (MatchStatus::No, ", which has no provider image".to_owned()),
+        Answer::Incompatible(_) => (MatchStatus::No, ", which is incompatible".to_owned()),
+        Answer::Runs if only_deprecated => {
+            (MatchStatus::Caveat, format!(", which is {state}: no supported version is compatible"))
+        }
+        Answer::Runs => (MatchStatus::Yes, String::new()),
+    };
     let image = *version.image.name;
     let version = *version.version.version();
     Some((status, format!("{pool} gets {image} {version}{caveat}.")))

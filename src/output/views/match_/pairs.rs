@@ -1,7 +1,10 @@
 //! The detailed result for a machine type and an image: versions, capability comparison and
 //! selected flavor.
 
-use crate::gardener::capability::SelectionOutcome;
+use crate::analysis::messages::answers::{describe_answer, summarize_answer};
+use crate::analysis::messages::group_by_key;
+use crate::base::sort::StableSort as _;
+use crate::gardener::flavor_map::Answer;
 use crate::gardener::matching::{
     DefaultFault, DefaultImageVersion, ImageAnswer, MachineGroup, PairVerdict, VersionGroup,
 };
@@ -72,13 +75,12 @@ pub(super) fn write_pair(
     let same = if view.matcher.vocabulary().is_empty() { "architectures" } else { "flavors" };
     for versions in &image.groups {
         out.blank();
-        let status = group_status(view, group, versions);
-        let (missing, others): (Vec<usize>, Vec<usize>) =
-            versions.versions.iter().partition(|version| {
-                status == MatchStatus::Yes
-                    && artifacts::is_missing(view, group.machines[0], **version)
-            });
-        for (versions, status) in [(&others, status), (&missing, MatchStatus::No)] {
+        let statuses = versions.versions.iter().map(|version| {
+            (MatchStatus::for_answer(&view.answer(group.machines[0], *version)), *version)
+        });
+        let mut by_status = group_by_key(statuses);
+        by_status.stable_sort_by_key(|(status, _)| *status);
+        for &(status, ref versions) in &by_status {
             let default = default_index(view.matcher, &image.default);
             let list = VersionList { versions, status, default, shared_property: Some(same) };
             versions::write(view, &list, options, 2, out);
@@ -95,7 +97,7 @@ pub(super) fn image_status(
     group: &MachineGroup<'_, '_, '_>,
     image: &ImageAnswer<'_, '_, '_>,
 ) -> (MatchStatus, String) {
-    let (status, description) = capability_status(view, group, image);
+    let (status, description) = summarize_versions(view, group, image);
     let machine = group.machines[0];
     let mut compatible = image.fitting.iter();
     if group.usable
@@ -106,48 +108,33 @@ pub(super) fn image_status(
     }
     // With `--region`, a version must also be able to start there.
     if image.fitting.is_empty() || compatible.any(|version| view.can_start(machine, *version)) {
-        (status, description.to_owned())
+        (status, description)
     } else {
         (MatchStatus::No, regions::describe_unavailable(view, machine))
     }
 }
 
-fn capability_status(
+/// Summarizes the best answer among the requested versions.
+fn summarize_versions(
     view: &MappedView<'_>,
     group: &MachineGroup<'_, '_, '_>,
     image: &ImageAnswer<'_, '_, '_>,
-) -> (MatchStatus, &'static str) {
-    let any = |verdict: PairVerdict| image.groups.iter().any(|group| group.verdict == verdict);
-    let compatible = &image.fitting;
-    let clear = |versions: &&VersionGroup| group_status(view, group, versions) == MatchStatus::Yes;
-    let unambiguous: Vec<usize> = image
-        .groups
-        .iter()
-        .filter(clear)
-        .flat_map(|group| group.versions.iter().copied())
-        .filter(|version| compatible.contains(version))
-        .collect();
-    let has_image = |version: &usize| !artifacts::is_missing(view, group.machines[0], *version);
+) -> (MatchStatus, String) {
+    let machine = group.machines[0];
     if !group.usable {
-        (MatchStatus::No, UNUSABLE)
-    } else if image.groups.is_empty() {
-        (MatchStatus::No, "the image has no versions")
-    } else if unambiguous.iter().any(has_image) {
-        (MatchStatus::Yes, "compatible")
-    } else if !unambiguous.is_empty() {
-        (MatchStatus::Caveat, "compatible, but there is no provider image, so no machine can start")
-    } else if !compatible.is_empty() {
-        (
-            MatchStatus::Caveat,
-            "compatible, but the flavors are ambiguous, so machine creation fails",
-        )
-    } else if any(PairVerdict::Fits) {
-        (MatchStatus::Inactive, "compatible only with inactive versions")
-    } else if any(PairVerdict::UnknownArchitecture) {
-        (MatchStatus::No, "the machine type does not have exactly one architecture")
-    } else {
-        (MatchStatus::No, "incompatible")
+        return (MatchStatus::No, UNUSABLE.to_owned());
     }
+    let Some(newest) = image.groups.first() else {
+        return (MatchStatus::No, "the image has no versions".to_owned());
+    };
+    if let Some(best) = image.fitting.iter().map(|version| view.answer(machine, *version)).min() {
+        let status = if best == Answer::Runs { MatchStatus::Yes } else { MatchStatus::Caveat };
+        return (status, summarize_answer(&best));
+    }
+    if image.groups.iter().any(|group| group.verdict == PairVerdict::Fits) {
+        return (MatchStatus::Inactive, "compatible only with inactive versions".to_owned());
+    }
+    (MatchStatus::No, summarize_answer(&view.answer(machine, newest.versions[0])))
 }
 
 /// Writes the comparison and the flavor selection, followed by the provider images.
@@ -185,7 +172,9 @@ pub(super) fn write_comparison(
             ComparisonTable::new(matcher, &matcher.versions()[version], &compared, has_fallback);
         comparison::write(&table, options, out);
     }
-    if let Some(reason) = selection::describe_rejection(view, machine, version) {
+    let answer = view.answer(machine, version);
+    if let Answer::Incompatible(_) = answer {
+        let reason = describe_answer(&answer);
         write_status_line(out, 2, MatchStatus::No, &format!("Incompatible: {reason}."));
     } else if compared.flavors.is_empty() {
         out.paragraph(2, selection::NO_FLAVORS);
@@ -195,29 +184,6 @@ pub(super) fn write_comparison(
         if options.explain {
             bit_table::write(view, (machine, version), &compared.selection, options, out);
         }
-    }
-}
-
-/// Returns the status of a version group, ignoring its classification.
-pub(super) fn group_status(
-    view: &MappedView<'_>,
-    group: &MachineGroup<'_, '_, '_>,
-    versions: &VersionGroup,
-) -> MatchStatus {
-    let matcher = view.matcher;
-    let preferred = matcher.preferred_flavor(
-        &matcher.machines()[group.machines[0]],
-        &matcher.versions()[versions.versions[0]],
-    );
-    match versions.verdict {
-        _ if !group.usable => MatchStatus::No,
-        PairVerdict::Fits if matches!(preferred, SelectionOutcome::Ambiguous(_)) => {
-            MatchStatus::Caveat
-        }
-        PairVerdict::Fits => MatchStatus::Yes,
-        PairVerdict::Incompatible
-        | PairVerdict::UnknownArchitecture
-        | PairVerdict::OtherArchitecture => MatchStatus::No,
     }
 }
 

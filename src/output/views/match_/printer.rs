@@ -3,6 +3,7 @@
 use std::borrow::Borrow;
 
 use crate::analysis::messages::{numbered_name, truncate_list};
+use crate::gardener::flavor_map::Answer;
 use crate::gardener::matching::Matcher;
 use crate::output::views::match_::MatchDisplayOptions;
 use crate::output::{Color, Document, StyledText, TextStyle};
@@ -24,6 +25,14 @@ pub(crate) enum MatchStatus {
 }
 
 impl MatchStatus {
+    pub(super) fn for_answer(answer: &Answer<'_>) -> Self {
+        match answer {
+            Answer::Runs => Self::Yes,
+            Answer::Ambiguous(_) => Self::Caveat,
+            Answer::Incompatible(_) | Answer::NoImage(_) => Self::No,
+        }
+    }
+
     pub(crate) fn symbol(self) -> &'static str {
         match self {
             Self::Yes => "✓",

@@ -1,67 +1,17 @@
 //! Explains why a flavor is selected, or why none is.
 
-use crate::analysis::messages::flavors::{
-    describe_ambiguity, describe_incompatibility, list_flavor_names,
-};
+use crate::analysis::messages::answers::describe_answer;
+use crate::analysis::messages::flavors::list_flavor_names;
 use crate::analysis::messages::{join_with_and, pluralize};
 use crate::gardener::capability::{EliminationStep, FlavorSelection, SelectionOutcome};
-use crate::gardener::matching::{
-    CapabilityComparison, Incompatibility, IndexedImageVersion, Matcher, PairVerdict, TieBreak,
-};
+use crate::gardener::flavor_map::Answer;
+use crate::gardener::matching::{CapabilityComparison, IndexedImageVersion, Matcher, TieBreak};
 use crate::output::Document;
 use crate::output::views::match_::MappedView;
 use crate::output::views::match_::printer::{MatchStatus, write_status_line};
 
 pub(super) const NO_FLAVORS: &str =
     "The version has no flavors, so it is compatible with every machine type.";
-
-/// Says in one clause why a machine type cannot run a version. Returns `None` if it can.
-pub(super) fn describe_rejection(
-    view: &MappedView<'_>,
-    machine: usize,
-    version: usize,
-) -> Option<String> {
-    let matcher = view.matcher;
-    let machine = &matcher.machines()[machine];
-    let version = &matcher.versions()[version];
-    Some(match matcher.verdict(machine, version) {
-        PairVerdict::Fits => return None,
-        PairVerdict::UnknownArchitecture => {
-            "the API server rejects worker pools whose machine type does not have exactly one \
-             architecture"
-                .to_owned()
-        }
-        PairVerdict::OtherArchitecture => format!(
-            "the capabilities match, but the API server also checks the flavors' architectures, and \
-             none lists {}",
-            machine.architecture.unwrap_or_default()
-        ),
-        PairVerdict::Incompatible
-            if version.flavors.is_empty() && !matcher.vocabulary().is_empty() =>
-        {
-            "the version has no flavors, so it has only the default worker capabilities".to_owned()
-        }
-        PairVerdict::Incompatible => {
-            let reason = matcher.explain_incompatibility(machine, version);
-            let required = |capability| matcher.demand()?.value(capability);
-            match &reason {
-                Incompatibility::Value { capability, values, .. } => match required(capability) {
-                    Some(value) if values.is_empty() => format!(
-                        "the machine type has no {capability} {value}, which the worker pool requires"
-                    ),
-                    Some(_) => {
-                        format!(
-                            "{}, which the worker pool requires",
-                            describe_incompatibility(&reason)
-                        )
-                    }
-                    None => describe_incompatibility(&reason),
-                },
-                _ => describe_incompatibility(&reason),
-            }
-        }
-    })
-}
 
 /// A machine type and a version that were compared.
 struct SelectionText<'c, 'v> {
@@ -143,10 +93,19 @@ pub(super) fn write_steps<'v>(
             };
             out.paragraph(2, sentence);
         }
-        SelectionOutcome::Ambiguous(tied) => {
-            let sentence = describe_ambiguity(text.matcher, text.version, tied) + ".";
-            write_status_line(out, 2, MatchStatus::Caveat, &sentence);
-        }
+        SelectionOutcome::Ambiguous(tied) => match view.answer(pair.0, pair.1) {
+            answer @ Answer::Ambiguous(_) => {
+                write_status_line(out, 2, MatchStatus::Caveat, &(describe_answer(&answer) + "."));
+            }
+            _ => out.paragraph(
+                2,
+                format!(
+                    "{} ({}) are equally preferred, so the provider images decide.",
+                    pluralize(tied.len(), "flavor"),
+                    text.name(tied)
+                ),
+            ),
+        },
     }
     text.write_guide_difference(out);
 }

@@ -1,10 +1,12 @@
 //! The texts of a table's cells, and the notes that they refer to.
 
 use std::collections::BTreeMap;
+use std::mem::discriminant;
 
-use crate::analysis::messages::flavors::describe_incompatibility;
-use crate::analysis::messages::{join_truncated, numbered_name};
+use crate::analysis::messages::answers::describe_answer;
+use crate::analysis::messages::{group_by_key, join_truncated, numbered_name};
 use crate::base::sanitize::{escape_line, escape_name};
+use crate::gardener::flavor_map::{Answer, Mismatch};
 use crate::gardener::matching::{Incompatibility, count_occurrence};
 use crate::ops::table::{
     CellLabel, CellValue, ProfileTable, RegionalException, TableKind, TableRow, VersionHeading,
@@ -48,10 +50,13 @@ pub(super) enum Density {
 /// The notes below a table, in the order of their first use.
 #[derive(Default)]
 struct Notes<'p, 't> {
-    reasons: BTreeMap<&'p Incompatibility<'t>, String>,
+    /// The distinct reasons of the table, each with its label once a cell has used it.
+    reasons: Vec<(&'p Answer<'t>, Option<String>)>,
     regions: BTreeMap<&'p RegionalException<'t>, String>,
     flavors: BTreeMap<&'p str, String>,
     density: Density,
+    /// The number of letters in use.
+    letters: usize,
     reason_entries: Vec<DefinitionEntry>,
     region_entries: Vec<DefinitionEntry>,
 }
@@ -67,7 +72,11 @@ impl TableTexts {
         density: Density,
     ) -> Self {
         let mut cells = vec![Vec::new(); table.cells.len()];
-        let mut notes = Notes { density, ..Notes::default() };
+        let reasons = table
+            .visible_cells()
+            .filter_map(|index| Some((table.details.get(index)?.reason.as_ref()?, ())));
+        let reasons = group_by_key(reasons).into_iter().map(|(reason, _)| (reason, None));
+        let mut notes = Notes { density, reasons: reasons.collect(), ..Notes::default() };
         for row in &table.rows {
             for index in table.columns.iter().map(|column| table.cell_index(row, column)) {
                 if cells[index].is_empty() {
@@ -122,8 +131,8 @@ impl<'p, 't> Notes<'p, 't> {
         let Some(details) = table.details.get(index) else {
             return notation.cell(cell, None);
         };
-        let label = match &details.label {
-            CellLabel::None | CellLabel::Incompatible(Incompatibility::Architecture(None)) => None,
+        let flavor = match &details.label {
+            CellLabel::None => None,
             CellLabel::Flavor(_) if *cell == CellValue::Taken => None,
             CellLabel::Flavor(name)
                 if self.density != Density::Full
@@ -135,13 +144,11 @@ impl<'p, 't> Notes<'p, 't> {
             CellLabel::Flavor(name) => {
                 is_other_flavor(row, details).then(|| escape_line(name).into_owned())
             }
-            CellLabel::Incompatible(Incompatibility::Architecture(Some(name))) => {
-                Some(format!("no {}", escape_name(name)))
-            }
-            CellLabel::Incompatible(reason) => Some(self.refer_to_reason(reason, notation)),
             CellLabel::Unknown => return vec![INVALID.to_owned()],
-            CellLabel::NoImage => Some("no image".to_owned()),
         };
+        let reason = details.reason.as_ref().map(|reason| self.refer_to_reason(reason, notation));
+        let parts = reason.into_iter().chain(flavor).filter(|part| !part.is_empty());
+        let label = parts.reduce(|reason, flavor| format!("{reason} {flavor}"));
         let mut lines = notation.cell(cell, label.as_deref());
         for exception in &details.exceptions {
             let marker = self.regions.entry(exception).or_insert_with(|| {
@@ -157,7 +164,8 @@ impl<'p, 't> Notes<'p, 't> {
 
     fn refer_to_flavor(&mut self, name: &'p str, notation: &TableNotation) -> String {
         let letter = self.flavors.entry(name).or_insert_with(|| {
-            let letter = format_letter(self.reason_entries.len());
+            let letter = format_letter(self.letters);
+            self.letters += 1;
             let text = format!("gets the flavor {}", escape_line(name));
             self.reason_entries
                 .push(DefinitionEntry::symbol(format!("{} {letter}", notation.yes), text));
@@ -166,19 +174,37 @@ impl<'p, 't> Notes<'p, 't> {
         letter.clone()
     }
 
-    fn refer_to_reason(
-        &mut self,
-        reason: &'p Incompatibility<'t>,
-        notation: &TableNotation,
-    ) -> String {
-        let letter = self.reasons.entry(reason).or_insert_with(|| {
-            let letter = format_letter(self.reason_entries.len());
-            let text = escape_line(&describe_incompatibility(reason)).into_owned();
-            self.reason_entries
-                .push(DefinitionEntry::symbol(format!("{} {letter}", notation.no), text));
-            letter
+    /// Returns what follows the symbol of a cell. A reason needs a letter only if others of its kind
+    /// can occur.
+    fn refer_to_reason(&mut self, reason: &'p Answer<'t>, notation: &TableNotation) -> String {
+        let (symbol, words) = match reason {
+            Answer::Incompatible(Mismatch::Capabilities {
+                reason: Incompatibility::Architecture(name),
+                ..
+            }) => return name.map_or_else(String::new, |name| format!("no {}", escape_name(name))),
+            Answer::Runs => return String::new(),
+            Answer::Incompatible(_) => (notation.no, ""),
+            Answer::NoImage(_) => (notation.no, "no image"),
+            Answer::Ambiguous(_) => ("?", ""),
+        };
+        let is_alike = |other: &Answer<'t>| discriminant(other) == discriminant(reason);
+        let needs_letter = matches!(reason, Answer::Incompatible(_))
+            || self.reasons.iter().any(|(other, _)| is_alike(other) && *other != reason);
+        let Some((_, label)) = self.reasons.iter_mut().find(|(other, _)| *other == reason) else {
+            return words.to_owned();
+        };
+        let label = label.get_or_insert_with(|| {
+            let mut label = words.to_owned();
+            if needs_letter {
+                label = format!("{words} {}", format_letter(self.letters)).trim_start().to_owned();
+                self.letters += 1;
+            }
+            let term = format!("{symbol} {label}");
+            let text = escape_line(&describe_answer(reason)).into_owned();
+            self.reason_entries.push(DefinitionEntry::symbol(term.trim_end(), text));
+            label
         });
-        letter.clone()
+        label.clone()
     }
 }
 

@@ -7,6 +7,7 @@ use crate::analysis::messages::machine_types::MAX_UNABBREVIATED;
 use crate::analysis::messages::{format_document, numbered_name, pluralize, truncate_list};
 use crate::base::model::lifecycle::{Classification, CurrentClassification};
 use crate::base::sanitize::{escape_line, escape_name};
+use crate::gardener::flavor_map::Answer;
 use crate::ops::table::{
     ArtifactAvailability, CellDetails, CellLabel, CellValue, ProfileTable, RowHardware,
     TableColumn, TableKind, TableRow,
@@ -296,10 +297,10 @@ impl TableNotation {
         let mut meanings = BTreeSet::new();
         for index in table.visible_cells() {
             let cell = &table.cells[index];
-            let label = table.details.get(index).map(|details| &details.label);
-            meanings.extend(LegendItem::for_labelled_cell(cell, label));
+            let details = table.details.get(index);
+            meanings.extend(LegendItem::for_detailed_cell(cell, details));
             if let CellValue::Default { fit, classification, .. } = cell {
-                meanings.extend(LegendItem::for_labelled_cell(fit, label));
+                meanings.extend(LegendItem::for_detailed_cell(fit, details));
                 if *classification == Classification::Expired {
                     meanings.insert(LegendItem::Expired);
                 }
@@ -321,7 +322,6 @@ impl TableNotation {
         let yes = self.yes;
         let no = self.no;
         let taken = self.selected;
-        let no_image = format!("{no} no image");
         let (symbol, text): (&str, _) = match meaning {
             LegendItem::Default => {
                 ("version", "the default for a pool that specifies only the image name")
@@ -331,18 +331,12 @@ impl TableNotation {
                 self.instead_of,
                 "the operator guide predicts a different selection; see `cpcap match`",
             ),
-            LegendItem::NoImage => {
-                (&no_image, "compatible, but `providerConfig` has no image for it")
-            }
             LegendItem::Compatible if table.legacy => {
                 (yes, "compatible architecture (the profile has no machineCapabilities)")
             }
             LegendItem::Compatible => (yes, "compatible (the version has no flavors)"),
             LegendItem::Selected => (taken, "compatible and selected"),
             LegendItem::NotSelected => ("o", "compatible, but Gardener prefers a different flavor"),
-            LegendItem::Tied => {
-                ("?", "ambiguous: another flavor is equally preferred, so machine creation fails")
-            }
             LegendItem::NoDefault => {
                 ("o", "no default; the pool must specify a compatible version")
             }
@@ -388,10 +382,8 @@ enum LegendItem {
     Selected,
     Compatible,
     NotSelected,
-    Tied,
     NoDefault,
     Incompatible,
-    NoImage,
     Unknown,
     Available,
     Unavailable,
@@ -403,24 +395,31 @@ enum LegendItem {
 }
 
 impl LegendItem {
-    fn for_labelled_cell(cell: &CellValue<'_>, label: Option<&CellLabel<'_>>) -> Vec<Self> {
-        match (Self::for_cell(cell), label) {
-            (Self::Differs, _) => vec![Self::Flavor, Self::Differs],
-            (_, Some(CellLabel::Unknown)) => vec![Self::Unknown],
-            (Self::Incompatible, Some(CellLabel::NoImage)) => vec![Self::NoImage],
-            (item, _) => vec![item],
+    /// A note below the table explains a reason that has a symbol of its own.
+    fn for_detailed_cell(cell: &CellValue<'_>, details: Option<&CellDetails<'_>>) -> Vec<Self> {
+        let reason = details.and_then(|details| details.reason.as_ref());
+        match Self::for_cell(cell) {
+            _ if details.is_some_and(|details| details.label == CellLabel::Unknown) => {
+                vec![Self::Unknown]
+            }
+            Some(Self::Default) => vec![Self::Default],
+            _ if reason.is_some_and(|reason| !matches!(reason, Answer::Incompatible(_))) => {
+                Vec::new()
+            }
+            Some(Self::Differs) => vec![Self::Flavor, Self::Differs],
+            item => Vec::from_iter(item),
         }
     }
 
-    fn for_cell(cell: &CellValue<'_>) -> Self {
-        match cell {
+    fn for_cell(cell: &CellValue<'_>) -> Option<Self> {
+        Some(match cell {
             CellValue::Unfit => Self::Incompatible,
             CellValue::Fits => Self::Compatible,
             CellValue::Flavor { documented, .. } if documented.is_empty() => Self::Flavor,
             CellValue::Flavor { .. } => Self::Differs,
             CellValue::Taken => Self::Selected,
             CellValue::Passed => Self::NotSelected,
-            CellValue::Ambiguous(_) | CellValue::Tied => Self::Tied,
+            CellValue::Ambiguous(_) | CellValue::Tied => return None,
             CellValue::Default { .. } => Self::Default,
             CellValue::NoDefault => Self::NoDefault,
             CellValue::Available => Self::Available,
@@ -429,7 +428,7 @@ impl LegendItem {
             CellValue::Listed(ArtifactAvailability::Global) => Self::Global,
             CellValue::Listed(ArtifactAvailability::Nameless) => Self::Nameless,
             CellValue::Listed(ArtifactAvailability::None) => Self::NoArtifact,
-        }
+        })
     }
 }
 

@@ -1,0 +1,236 @@
+//! The map's whole answer for a machine type and an image version. Commands only display it, in the
+//! words of `analysis::messages::answers`.
+
+use super::{FlavorMap, RegionalOutcome};
+use crate::base::model::shoot::{Shoot, Worker};
+use crate::gardener::capability::SelectionOutcome;
+use crate::gardener::image_selection::{ImageSelector, PoolPlacement};
+use crate::gardener::matching::{Incompatibility, IndexedMachineType, PairVerdict};
+use crate::gardener::provider::lookup::{AbsentEntry, Catalog, NoArtifact};
+use crate::gardener::provider::part::Undecodable;
+
+/// Whether a machine type runs a version, whatever its classification. Equal answers read the same,
+/// and a better one sorts first.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub(crate) enum Answer<'t> {
+    /// It runs [`FlavorMap::find_flavor`], in at least one region.
+    Runs,
+    /// No region that offers the machine type has a provider image for it.
+    NoImage(MissingImage),
+    Ambiguous(Tie),
+    Incompatible(Mismatch<'t>),
+}
+
+/// Why the API server rejects a pair.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub(crate) enum Mismatch<'t> {
+    /// The machine type does not have exactly one architecture.
+    UnknownArchitecture,
+    /// The capabilities match, but no flavor lists this architecture.
+    UnlistedArchitecture(&'t str),
+    /// The default worker capabilities, which a version without flavors has, do not match.
+    NoFlavors,
+    /// The machine type has a flavor, but none that meets the requirements of its pool.
+    PoolRequirements,
+    Capabilities {
+        reason: Incompatibility<'t>,
+        /// The value of the deciding capability that the query requires.
+        required: Option<&'static str>,
+    },
+}
+
+/// Flavors that are equally preferred.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub(crate) struct Tie {
+    pub count: usize,
+    /// Their distinct names. Empty if only the flavors in `providerConfig` tie.
+    pub names: Vec<String>,
+    /// The provider whose webhook rejects such Shoots, if any.
+    pub webhook: Option<&'static str>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub(crate) enum MissingImage {
+    /// It has no positions.
+    Lookup(NoArtifact),
+    Undecodable(Undecodable),
+    /// Only this flavor has none, so the machine type gets a less preferred one.
+    PreferredFlavor,
+}
+
+impl Answer<'_> {
+    /// Whether Gardener asks the cloud for a machine.
+    pub(crate) fn creates_machine(&self) -> bool {
+        *self == Self::Runs
+    }
+}
+
+impl<'t> FlavorMap<'_, 't> {
+    /// Answers for the map's regions. `version` is an index into the matcher's list.
+    pub(crate) fn answer(
+        &self,
+        machine: &IndexedMachineType<'_, 't>,
+        version: usize,
+    ) -> Answer<'t> {
+        match self.find_mismatch(machine, version) {
+            Some(mismatch) => Answer::Incompatible(mismatch),
+            None => self.answer_compatible(machine, version),
+        }
+    }
+
+    /// Answers for a pool of a defaulted Shoot, in the Shoot's region.
+    pub(crate) fn answer_for_pool(
+        &self,
+        (shoot, worker): (&Shoot<'t>, &Worker<'t>),
+        machine: &IndexedMachineType<'_, 't>,
+        version: usize,
+    ) -> Answer<'t> {
+        let matcher = self.matcher;
+        let entry = &matcher.versions()[version];
+        let pool = PoolPlacement::for_worker(shoot, worker);
+        if matcher.verdict_for(machine, entry, pool.requirements) != PairVerdict::Fits {
+            let mismatch = self.find_mismatch(machine, version);
+            return Answer::Incompatible(mismatch.unwrap_or(Mismatch::PoolRequirements));
+        }
+        let image = ImageSelector { matcher, catalog: self.catalog }.select(machine, entry, pool);
+        let failures = image.artifact.iter().map(|found| Some(&found.as_ref().err()?.why));
+        let failure = self.find_failure(version, &image.flavor, &failures.collect::<Vec<_>>());
+        failure.unwrap_or(Answer::Runs)
+    }
+
+    /// Returns the flavor that a machine type gets. If flavors tie, that is the one which has a
+    /// provider image, unless several have.
+    pub(crate) fn find_flavor(
+        &self,
+        machine: &IndexedMachineType<'_, 't>,
+        version: usize,
+    ) -> Option<usize> {
+        self.used_flavor(machine.class, version).or_else(|| {
+            let entry = &self.matcher.versions()[version];
+            let (_, tied) = self.matcher.preferred_flavor(machine, entry).parts();
+            let first = *tied.first()?;
+            let mut images = self.cell(machine.class, version)?.images().iter();
+            let artifact = images.find_map(|regional| regional.found.as_ref().ok())?;
+            let row = self.matcher.encode_flavor(entry, &artifact.capabilities);
+            Some(entry.flavors.iter().position(|flavor| *flavor == row).unwrap_or(first))
+        })
+    }
+
+    /// Like [`Self::answer`], without the cost of explaining an incompatible pair.
+    pub(crate) fn answer_if_compatible(
+        &self,
+        machine: &IndexedMachineType<'_, 't>,
+        version: usize,
+    ) -> Option<Answer<'t>> {
+        let verdict = self.matcher.verdict(machine, &self.matcher.versions()[version]);
+        (verdict == PairVerdict::Fits).then(|| self.answer_compatible(machine, version))
+    }
+
+    fn answer_compatible(
+        &self,
+        machine: &IndexedMachineType<'_, 't>,
+        version: usize,
+    ) -> Answer<'t> {
+        let preferred = self.matcher.preferred_flavor(machine, &self.matcher.versions()[version]);
+        let failures = self.list_lookup_failures(machine.class, version);
+        self.find_failure(version, preferred, &failures).unwrap_or(Answer::Runs)
+    }
+
+    fn find_mismatch(
+        &self,
+        machine: &IndexedMachineType<'_, 't>,
+        version: usize,
+    ) -> Option<Mismatch<'t>> {
+        let matcher = self.matcher;
+        let version = &matcher.versions()[version];
+        Some(match matcher.verdict(machine, version) {
+            PairVerdict::Fits => return None,
+            PairVerdict::UnknownArchitecture => Mismatch::UnknownArchitecture,
+            PairVerdict::OtherArchitecture => {
+                Mismatch::UnlistedArchitecture(machine.architecture.unwrap_or_default())
+            }
+            PairVerdict::Incompatible
+                if version.flavors.is_empty() && !matcher.vocabulary().is_empty() =>
+            {
+                Mismatch::NoFlavors
+            }
+            PairVerdict::Incompatible => {
+                let reason = matcher.explain_incompatibility(machine, version);
+                let required = match (&reason, matcher.demand()) {
+                    (Incompatibility::Value { capability, .. }, Some(demand)) => {
+                        demand.value(capability)
+                    }
+                    _ => None,
+                };
+                Mismatch::Capabilities { reason, required }
+            }
+        })
+    }
+
+    /// Returns the failure, if any, in each class of regions that offers the machine class. If no
+    /// region offers it, all of them count.
+    fn list_lookup_failures(&self, class: usize, version: usize) -> Vec<Option<&NoArtifact>> {
+        let Some(cell) = self.cell(class, version) else {
+            return Vec::new();
+        };
+        let is_offered = |(regions, _): &(&[&str], &RegionalOutcome)| {
+            regions.iter().any(|region| self.is_offered(class, region))
+        };
+        let is_offered_anywhere = cell.outcomes().any(|outcome| is_offered(&outcome));
+        let relevant =
+            cell.outcomes().filter(|outcome| !is_offered_anywhere || is_offered(outcome));
+        relevant.map(|(_, outcome)| outcome.missing()).collect()
+    }
+
+    /// Decides for a compatible pair. `failures` has an entry for each lookup of a provider image.
+    fn find_failure(
+        &self,
+        version: usize,
+        preferred: &SelectionOutcome,
+        failures: &[Option<&NoArtifact>],
+    ) -> Option<Answer<'t>> {
+        if let Some(error) = self.decode_error {
+            return Some(Answer::NoImage(MissingImage::Undecodable(error.clone())));
+        }
+        let (_, tied) = preferred.parts();
+        let reasons = failures.iter().flatten().copied();
+        let provider_tie = reasons.clone().find_map(|reason| match reason {
+            NoArtifact::Ambiguous(flavors) => Some(flavors.len()),
+            _ => None,
+        });
+        // An extension selects among its own flavors, so its result overrules a tie in the profile.
+        let is_selected = !failures.is_empty()
+            && self.catalog.is_some_and(|catalog| catalog.is_by_flavor() && !catalog.is_direct());
+        if provider_tie.is_some() || !tied.is_empty() && !is_selected {
+            let tie = self.build_tie(version, tied);
+            return Some(Answer::Ambiguous(Tie {
+                count: provider_tie.unwrap_or(tie.count),
+                ..tie
+            }));
+        }
+        if failures.iter().any(|failure| failure.is_none_or(|why| *why == NoArtifact::Elsewhere)) {
+            return None;
+        }
+        // A region that has some provider images says more than one that has none.
+        let reason = reasons.min_by_key(|reason| match reason {
+            NoArtifact::Absent(AbsentEntry::Region { .. }) => true,
+            NoArtifact::Incompatible { flavors } => flavors.is_empty(),
+            _ => false,
+        })?;
+        Some(Answer::NoImage(MissingImage::Lookup(reason.without_positions())))
+    }
+
+    /// `tied` are indices into the version's flavors.
+    pub(crate) fn build_tie(&self, version: usize, tied: &[usize]) -> Tie {
+        let version = &self.matcher.versions()[version];
+        let mut names = Vec::new();
+        for name in tied.iter().map(|index| self.matcher.flavor_name(version, *index).to_owned()) {
+            if !names.contains(&name) {
+                names.push(name);
+            }
+        }
+        let provider = self.catalog.map(Catalog::provider);
+        let webhook = provider.filter(|provider| provider.lookup.judges_shoots);
+        Tie { count: tied.len(), names, webhook: webhook.map(|provider| provider.name) }
+    }
+}
