@@ -34,7 +34,7 @@ pub fn describe_lookup_failure(reason: &NoArtifact) -> String {
             let common: Vec<&str> = common.map(String::as_str).collect();
             match common.as_slice() {
                 [] if flavors.is_empty() => {
-                    "`providerConfig` lists no flavor for the version".to_owned()
+                    "`providerConfig` lists no flavor of the version for the region".to_owned()
                 }
                 [] => "no `providerConfig` flavor is compatible with the machine type".to_owned(),
                 common => format!(
@@ -47,7 +47,8 @@ pub fn describe_lookup_failure(reason: &NoArtifact) -> String {
             format!("{} `providerConfig` flavors are ambiguous", flavors.len())
         }
         NoArtifact::NoArchitecture(_) => {
-            "the flavor does not specify an architecture, so machine creation fails".to_owned()
+            "the `providerConfig` flavor lacks an architecture, so machine creation fails"
+                .to_owned()
         }
         NoArtifact::Nameless(_) => "the image reference is empty".to_owned(),
         NoArtifact::Elsewhere => {

@@ -15,6 +15,7 @@ pub(crate) mod families;
 pub(crate) mod shared_images;
 mod slice;
 pub(crate) mod succession;
+pub(crate) mod versions;
 
 use std::cell::OnceCell;
 

@@ -303,7 +303,7 @@ fn run_match<'v, T>(
     let profile = (profile, &written);
     let mut view = MatchView::new(profile, lookup, resolved, match_query, file);
     let unknown = withhold_answers(&mut view.answers, &matcher, query.version(), &errors);
-    Some(render(&MappedView::new(&view).with_unknown(&unknown)))
+    Some(render(&MappedView::new(&view).with_unknown(&unknown, &errors)))
 }
 
 /// Describes a capability and, given a value, the machine types that support it.

@@ -1,18 +1,16 @@
 //! Describes the rows of a large table by the hardware that their machine types share.
 
 use std::cmp::Reverse;
-use std::collections::{BTreeMap, BTreeSet, HashMap};
+use std::collections::{BTreeSet, HashMap};
 
+use super::families::list_families;
 use super::{ProfileTable, TableRow};
-use crate::base::grouping::group_by_key;
-use crate::base::sort::StableSort as _;
 use crate::gardener::capability::{ARCHITECTURE, traits};
 use crate::gardener::matching::{Matcher, NameFormatter};
 
 /// A row is labelled by its names if it has at most this many, or this many patterns.
 const MAX_NAMES: usize = 6;
 const MAX_PATTERNS: usize = 2;
-const MAX_FAMILIES: usize = 3;
 
 /// What a row stands for.
 #[derive(Clone, Debug, PartialEq)]
@@ -51,10 +49,8 @@ pub(super) fn describe_rows<'t>(table: &mut ProfileTable<'t>, matcher: &Matcher<
     };
     let values: Vec<_> = table.rows.iter().map(list_values).collect();
     let formatter = NameFormatter::new(layout);
-    let mut by_architecture: HashMap<_, Vec<&str>> = HashMap::new();
-    for row in &table.rows {
-        by_architecture.entry(row.architecture).or_default().extend(&row.names);
-    }
+    let all: Vec<&str> =
+        matcher.machines().iter().map(|machine| *machine.machine_type.name).collect();
     let list_peers = |row: &TableRow<'_>, own: &[ValueLists<'t>]| -> Vec<_> {
         let peers = table.rows.iter().zip(&values).filter(|(other, values)| {
             other.architecture == row.architecture && other.usable == row.usable && *values != own
@@ -88,7 +84,7 @@ pub(super) fn describe_rows<'t>(table: &mut ProfileTable<'t>, matcher: &Matcher<
             let is_clear = own[capability].iter().flatten().all(|value| formatter.is_clear(value));
             words.push(if is_clear { text } else { format!("{}={text}", layout.name(capability)) });
         }
-        let families = list_families(row, &by_architecture[&row.architecture]);
+        let families = list_families(&row.names, &all);
         table.rows[index].hardware = Some(RowHardware { label: words.join(" "), families });
     }
 }
@@ -136,64 +132,4 @@ fn describe_values<'v>(
     };
     let suffix = if own.len() == 1 && others.any(has_more) { " only" } else { "" };
     shared.join("+") + suffix
-}
-
-/// Returns the largest families of a row. `all` are the machine types of its architecture.
-fn list_families(row: &TableRow<'_>, all: &[&str]) -> Vec<(String, usize)> {
-    let mut names = row.names.clone();
-    let mut families = Vec::new();
-    if let Some(word) = find_typical_word(&names, all) {
-        names.retain(|name| !list_words(name).any(|own| own == word));
-        families.push((format!("*{word}*"), row.names.len() - names.len()));
-    }
-    let groups = group_by_key(names.into_iter().map(|name| (format_family(name), name)));
-    families.extend(groups.into_iter().map(|(family, members)| match members[..] {
-        [only] => (only.to_owned(), 1),
-        _ => (family, members.len()),
-    }));
-    families.stable_sort_by_key(|(_, count)| Reverse(*count));
-    families.truncate(MAX_FAMILIES);
-    families
-}
-
-/// Returns a word such as `metal`, which many `names` of several families have, and hardly any other.
-fn find_typical_word<'t>(names: &[&'t str], all: &[&str]) -> Option<&'t str> {
-    let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
-    for word in names.iter().flat_map(|name| list_words(name)) {
-        *counts.entry(word).or_default() += 1;
-    }
-    let others = all.len() - names.len();
-    let is_typical = |(word, count): &(&str, usize)| {
-        let has_word = |name: &&&str| list_words(name).any(|own| own == *word);
-        if 3 * count < names.len() || others == 0 {
-            return false;
-        }
-        let families: BTreeSet<_> =
-            names.iter().filter(has_word).map(|name| format_family(name)).collect();
-        let elsewhere = all.iter().filter(has_word).count().saturating_sub(*count);
-        families.len() > MAX_FAMILIES && 10 * elsewhere < others
-    };
-    counts.into_iter().filter(is_typical).max_by_key(|(_, count)| *count).map(|(word, _)| word)
-}
-
-/// Returns the parts of a name that follow its family and have only letters.
-fn list_words(name: &str) -> impl Iterator<Item = &str> {
-    name.split(['.', '-', '_'])
-        .skip(1)
-        .filter(|word| word.len() > 2 && word.chars().all(char::is_alphabetic))
-}
-
-/// Returns `m5.*` for `m5.large`, `ecs.g6.*` for `ecs.g6.large`, and `Standard_D*_v5` for `Standard_D4s_v5`.
-fn format_family(name: &str) -> String {
-    let digit = name.find(|next: char| next.is_ascii_digit()).unwrap_or(0);
-    let (start, rest) = name.split_at(digit);
-    if start.contains('_') {
-        let suffix = rest.rfind('_').map_or("", |index| &rest[index..]);
-        return format!("{start}*{suffix}");
-    }
-    match rest.find(['.', '-']) {
-        Some(end) if !start.ends_with(['.', '-']) => format!("{start}{}*", &rest[..=end]),
-        _ if start.is_empty() => name.to_owned(),
-        _ => format!("{start}*"),
-    }
 }

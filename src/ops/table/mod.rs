@@ -7,6 +7,7 @@ mod build;
 mod cells;
 mod columns;
 mod compatibility;
+mod families;
 mod filter;
 mod grouping;
 mod hardware;

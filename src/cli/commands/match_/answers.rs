@@ -93,7 +93,7 @@ impl<'r, 'a> MatchRun<'r, 'a> {
         let mut view = MatchView::from_match(matched, self.options, self.now);
         let errors = self.validated.errors_of(matched.profile.item);
         let unknown = withhold_answers(&mut view.answers, view.matcher, view.version, &errors);
-        consume(&MappedView::new(&view).with_unknown(&unknown))
+        consume(&MappedView::new(&view).with_unknown(&unknown, &errors))
     }
 
     fn render(&self, view: &MappedView<'_>) -> ProfileAnswer {

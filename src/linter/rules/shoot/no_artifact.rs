@@ -5,6 +5,7 @@ use crate::base::finding::{Origin, Severity};
 use crate::base::message::Message;
 use crate::gardener::provider::lookup::{AbsentEntry, NoArtifact};
 use crate::linter::rules::FindingBuilder;
+use crate::linter::rules::shoot::images;
 use crate::linter::rules::shoot::view::ErrorView;
 
 rule! {
@@ -40,7 +41,14 @@ pub(crate) fn report(
     } else {
         Message::new(problem).explain("The API server admits the Shoot, but machine creation fails")
     };
-    let mut report = view.report(message).help(suggest_remedy(reason));
+    let remedy = suggest_remedy(reason);
+    let help = match images::find_nearest_running(view, worker) {
+        Some(nearest) => {
+            format!("{remedy}. The nearest version that runs is {}", messages::quoted(nearest))
+        }
+        None => remedy.to_owned(),
+    };
+    let mut report = view.report(message).help(help);
     if !rejected {
         report = report.severity(Severity::Warning).origin(Origin::Selection);
     }

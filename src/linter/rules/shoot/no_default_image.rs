@@ -2,8 +2,10 @@
 
 use crate::base::model::shoot::Worker;
 use crate::gardener::capability::WorkerRequirements;
+use crate::gardener::flavor_map::versions::NoDefaultVersion;
 use crate::gardener::matching::{DefaultFault, DefaultImageVersion, ImageRequest, default_image};
 use crate::gardener::shoot::ProfileCatalog;
+use crate::linter::rules::shoot::images;
 use crate::linter::rules::shoot::view::ErrorView;
 use crate::linter::rules::{FindingBuilder, ShootView, messages};
 
@@ -32,6 +34,7 @@ pub(crate) fn report(view: &ErrorView<'_>, reason: &DefaultFault) -> Option<Find
     } else {
         format!("set `machine.image` to a compatible image: {others}")
     };
+    let mut blames_machine_type = *reason == DefaultFault::NoImageFits;
     let (because, help) = match reason {
         DefaultFault::NoImages => (
             format!("{} has no machine images", view.profile_name()),
@@ -70,12 +73,17 @@ pub(crate) fn report(view: &ErrorView<'_>, reason: &DefaultFault) -> Option<Find
             };
             let place = if worker.is_in_place() { ", and supports in-place updates" } else { "" };
             let is_named = worker.image.is_some_and(|image| !image.name.is_empty());
-            let problem = if *preview > 0 {
+            let cause = NoDefaultVersion::new(catalog.matcher, image, written, *preview);
+            blames_machine_type = cause != NoDefaultVersion::Absent;
+            let problem = if cause == NoDefaultVersion::OnlyPreviews {
                 format!(
                     "all compatible versions of image {}{begins} are in preview and must be \
                      requested explicitly",
                     messages::quoted(image)
                 )
+            } else if cause == NoDefaultVersion::Absent {
+                let others = if is_named { "" } else { ", and later images are not tried" };
+                format!("image {} has no version{begins}{others}", messages::quoted(image))
             } else if is_named {
                 format!(
                     "no version of image {}{begins} supports {architecture} and is compatible \
@@ -90,7 +98,10 @@ pub(crate) fn report(view: &ErrorView<'_>, reason: &DefaultFault) -> Option<Find
                     messages::quoted(image)
                 )
             };
-            (problem, named)
+            let help = catalog
+                .image(image)
+                .map(|index| images::describe_compatible_versions(view, index, &named));
+            (problem, help.unwrap_or(named))
         }
     };
     let message = format!(
@@ -102,7 +113,7 @@ pub(crate) fn report(view: &ErrorView<'_>, reason: &DefaultFault) -> Option<Find
     if let DefaultFault::NoSuchImage = reason {
         report = view.suggest_closest(report, names());
     }
-    if let DefaultFault::NoCandidate { .. } | DefaultFault::NoImageFits = reason {
+    if blames_machine_type {
         let machine = catalog.find_machine(*worker.machine_type);
         let span = machine.map(|machine| machine.machine_type.name.span);
         report = view.label_in_profile(report, span, "the machine type");

@@ -1,5 +1,6 @@
 //! Decided by [`crate::gardener::shoot::admission::image::PoolAdmission::validate_image_version`].
 
+use crate::linter::rules::shoot::images;
 use crate::linter::rules::shoot::versions::INACTIVE_VERSIONS;
 use crate::linter::rules::shoot::view::ErrorView;
 use crate::linter::rules::{FindingBuilder, edit, messages};
@@ -28,6 +29,7 @@ pub(crate) fn report(
     };
     let (supported, expired): (Vec<&str>, Vec<&str>) =
         supported.iter().copied().partition(is_active);
+    let supported = images::select_alternatives(view, image, supported, usize::MAX);
     let names = || catalog.image_names();
     let name = messages::quoted(image);
     let version = view.quoted_value();

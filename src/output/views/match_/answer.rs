@@ -74,6 +74,11 @@ impl<'v> PairAnswer<'_, 'v> {
         for (other, versions) in &groups {
             self.write_others(other, other == &answer, versions, out);
         }
+        if !self.view.runs(self.machine, lead)
+            && let Some(text) = messages::describe_nearest(self.view, self.machine, lead)
+        {
+            out.paragraph(2, text);
+        }
         let name = self.view.image_name(self.image.image);
         let default =
             messages::describe_default(self.view, self.group, Some(name), &self.image.default);

@@ -69,7 +69,8 @@ fn merge_identical_groups<'v>(
             let exclusion = image.fitting.is_empty().then(|| exclusion_reason(view, group, image));
             let flavor = find_default_flavor(view, group, image);
             let default = default_index(matcher, &image.default);
-            (group_by_reason(view, group, image), default, flavor, exclusion)
+            let alternative = messages::describe_alternative(view, group, image);
+            (group_by_reason(view, group, image), default, flavor, exclusion, alternative)
         };
         let default = if any_image {
             messages::describe_default(view, group, None, &group.default)
@@ -124,6 +125,20 @@ fn group_by_reason(
 }
 
 fn write_entry(
+    view: &MappedView<'_>,
+    group: &MachineGroup<'_, '_, '_>,
+    image: &ImageAnswer<'_, '_, '_>,
+    name: &str,
+    options: MatchDisplayOptions,
+    out: &mut Document,
+) {
+    write_versions(view, group, image, name, options, out);
+    if let Some(text) = messages::describe_alternative(view, group, image) {
+        out.paragraph(4, text);
+    }
+}
+
+fn write_versions(
     view: &MappedView<'_>,
     group: &MachineGroup<'_, '_, '_>,
     image: &ImageAnswer<'_, '_, '_>,
@@ -186,20 +201,30 @@ fn exclusion_reason(
     {
         return description;
     }
+    let is_whole_image = count == matcher.range_of(image.image).len();
+    if count == 1 && !is_whole_image {
+        return match view.answer(group.machines[0], newest.versions[0]) {
+            answer @ Answer::Incompatible(_) => {
+                format!("{description}: {}", describe_answer(&answer))
+            }
+            _ => description,
+        };
+    }
+    let noun = if is_whole_image { "version" } else { "requested version" };
     if let Some(idle) = image.groups.iter().find(|group| group.verdict == PairVerdict::Fits) {
         let version = idle.versions[0];
         let name = *matcher.versions()[version].version.version();
         let state = matcher.current(version, view.answers.now);
-        return format!("only inactive versions are compatible, such as {name}, which is {state}");
+        return format!("only inactive {noun}s are compatible, such as {name}, which is {state}");
     }
     let reason = describe_answer(&view.answer(group.machines[0], newest.versions[0]));
     if image.groups.len() == 1 && count == 1 {
         reason
     } else if image.groups.len() == 1 {
-        format!("{reason} ({})", pluralize(count, "version"))
+        format!("{reason} ({})", pluralize(count, noun))
     } else {
         let name = *matcher.versions()[newest.versions[0]].version.version();
-        format!("none of {} is compatible; {name}: {reason}", pluralize(count, "version"))
+        format!("none of {} is compatible; {name}: {reason}", pluralize(count, noun))
     }
 }
 

@@ -3,7 +3,8 @@
 use std::ops::Deref;
 
 use super::MatchView;
-use crate::analysis::profile_errors::{AnswerKind, UnknownAnswer};
+use crate::analysis::profile_errors::{AnswerKind, ProfileErrors, UnknownAnswer};
+use crate::gardener::flavor_map::versions::sort_nearest_first;
 use crate::gardener::flavor_map::{Answer, FlavorMap, MapCell};
 
 /// A [`MatchView`] and the provider images in its regions.
@@ -12,6 +13,7 @@ pub(crate) struct MappedView<'v> {
     pub(super) map: FlavorMap<'v, 'v>,
     /// The answers that were removed from `view`.
     pub unknown: &'v [UnknownAnswer],
+    errors: Option<&'v ProfileErrors>,
 }
 
 impl<'v> Deref for MappedView<'v> {
@@ -29,11 +31,37 @@ impl<'v> MappedView<'v> {
         let catalog = context.map(|context| context.catalog);
         let decode_error = view.artifacts.and_then(|context| context.undecodable);
         let map = FlavorMap::for_regions(view.matcher, catalog, regions.to_vec());
-        Self { view, map: map.with_decode_error(decode_error), unknown: &[] }
+        Self { view, map: map.with_decode_error(decode_error), unknown: &[], errors: None }
     }
 
-    pub(crate) fn with_unknown(self, unknown: &'v [UnknownAnswer]) -> Self {
-        Self { unknown, ..self }
+    pub(crate) fn with_unknown(
+        self,
+        unknown: &'v [UnknownAnswer],
+        errors: &'v ProfileErrors,
+    ) -> Self {
+        Self { unknown, errors: Some(errors), ..self }
+    }
+
+    /// Whether a new worker pool with a machine type gets working machines from a version.
+    pub(super) fn runs(&self, machine: usize, version: usize) -> bool {
+        let entry = &self.matcher.versions()[version];
+        let error = |errors: &'v ProfileErrors| {
+            errors.for_version(*entry.image.name, *entry.version.version())
+        };
+        self.matcher.current(version, self.answers.now).is_active()
+            && self.errors.and_then(error).is_none()
+            && self.map.answer_if_compatible(&self.matcher.machines()[machine], version)
+                == Some(Answer::Runs)
+            && self.can_start(machine, version)
+    }
+
+    /// Returns the version of the same image that best replaces `version`, requested or not.
+    pub(super) fn find_nearest_running(&self, machine: usize, version: usize) -> Option<usize> {
+        let matcher = self.matcher;
+        let entry = &matcher.versions()[version];
+        let mut versions: Vec<usize> = matcher.range_of(entry.image_index).collect();
+        sort_nearest_first(matcher, &mut versions, *entry.version.version(), self.answers.now);
+        versions.into_iter().find(|other| self.runs(machine, *other))
     }
 
     /// Whether a requested version of the image at an index was left out.

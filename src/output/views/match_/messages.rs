@@ -4,10 +4,11 @@ use crate::analysis::messages::artifacts::describe_consequence;
 use crate::analysis::messages::{format_document, join_with_and};
 use crate::base::model::lifecycle::Classification;
 use crate::gardener::flavor_map::Answer;
+use crate::gardener::flavor_map::versions::NoDefaultVersion;
 use crate::gardener::matching::{
-    CapabilityComparison, DefaultFault, DefaultImageVersion, FlavorSide, MachineGroup,
+    CapabilityComparison, DefaultFault, DefaultImageVersion, FlavorSide, ImageAnswer, MachineGroup,
 };
-use crate::output::views::match_::printer::{MatchStatus, machine_name};
+use crate::output::views::match_::printer::{MatchStatus, machine_name, version_name};
 use crate::output::views::match_::{MappedView, artifacts, regions};
 use crate::output::{Document, StyledText, TextStyle};
 
@@ -82,7 +83,7 @@ pub(super) fn describe_default(
             (version, *only_deprecated)
         }
         Err(problem) => {
-            let reason = describe_rejection(problem, image.is_some());
+            let reason = describe_rejection(view, problem, image.is_some());
             return Some((MatchStatus::No, format!("{pool} is rejected: {reason}.")));
         }
     };
@@ -132,28 +133,57 @@ fn describe_start_failure(
     }
 }
 
-fn describe_rejection(problem: &DefaultFault, has_image: bool) -> String {
-    match problem {
-        DefaultFault::NoImages => "the profile has no images".to_owned(),
-        DefaultFault::NoSuchImage => "the image is not in the profile".to_owned(),
-        DefaultFault::NoImageFits => "no image has a compatible version".to_owned(),
-        DefaultFault::NotAVersion => "this is not a version or a version prefix".to_owned(),
-        DefaultFault::NoCandidate { preview: 0, .. } if has_image => {
-            "the image has no compatible version".to_owned()
+fn describe_rejection(view: &MappedView<'_>, problem: &DefaultFault, has_image: bool) -> String {
+    let (image, previews) = match problem {
+        DefaultFault::NoImages => return "the profile has no images".to_owned(),
+        DefaultFault::NoSuchImage => return "the image is not in the profile".to_owned(),
+        DefaultFault::NoImageFits => return "no image has a compatible version".to_owned(),
+        DefaultFault::NotAVersion => return "this is not a version or a version prefix".to_owned(),
+        DefaultFault::NoCandidate { image, preview } => (image.as_str(), *preview),
+    };
+    let prefix = view.version.unwrap_or_default();
+    let scope = if prefix.is_empty() { "" } else { " with this prefix" };
+    let (subject, of_image, others) = if has_image {
+        ("the image", String::new(), "")
+    } else {
+        (image, format!(" of {image}"), ", and the API server does not try other images")
+    };
+    match NoDefaultVersion::new(view.matcher, image, prefix, previews) {
+        NoDefaultVersion::Absent => format!("{subject} has no version{scope}{others}"),
+        NoDefaultVersion::Incompatible if prefix.is_empty() => {
+            format!("{subject} has no compatible version{others}")
         }
-        DefaultFault::NoCandidate { preview: 1.., .. } if has_image => {
-            "only preview versions are compatible, and they must be specified explicitly".to_owned()
+        NoDefaultVersion::Incompatible => {
+            format!("no version{of_image}{scope} is compatible{others}")
         }
-        DefaultFault::NoCandidate { image, preview: 0 } => {
-            format!(
-                "{image} has no compatible version, and the API server does not try other images"
-            )
-        }
-        DefaultFault::NoCandidate { image, .. } => {
-            format!(
-                "only preview versions of {image} are compatible, and they must be specified \
+        NoDefaultVersion::OnlyPreviews => format!(
+            "only preview versions{of_image}{scope} are compatible, and they must be specified \
              explicitly"
-            )
-        }
+        ),
     }
+}
+
+/// Names the version to use instead of one that does not run, if there is one.
+pub(super) fn describe_nearest(
+    view: &MappedView<'_>,
+    machine: usize,
+    version: usize,
+) -> Option<String> {
+    let nearest = view.find_nearest_running(machine, version)?;
+    let name = version_name(view.matcher, nearest);
+    let state = view.matcher.current(nearest, view.answers.now);
+    Some(format!("The nearest version that runs is {name} ({state})."))
+}
+
+/// Like [`describe_nearest`], if none of the requested versions of an image runs.
+pub(super) fn describe_alternative(
+    view: &MappedView<'_>,
+    group: &MachineGroup<'_, '_, '_>,
+    image: &ImageAnswer<'_, '_, '_>,
+) -> Option<String> {
+    let machine = group.machines[0];
+    if !group.usable || image.fitting.iter().any(|version| view.runs(machine, *version)) {
+        return None;
+    }
+    describe_nearest(view, machine, image.groups.first()?.versions[0])
 }

@@ -9,7 +9,7 @@ use crate::gardener::matching::{
     DefaultFault, DefaultImageVersion, ImageAnswer, MachineGroup, PairVerdict, VersionGroup,
 };
 use crate::output::views::match_::comparison::{self, ComparisonTable};
-use crate::output::views::match_::printer::{MatchStatus, write_status_line};
+use crate::output::views::match_::printer::{MatchStatus, version_name, write_status_line};
 use crate::output::views::match_::versions::{self, VersionList, default_index};
 use crate::output::views::match_::{
     MappedView, MatchDisplayOptions, artifacts, bit_table, messages, regions, selection,
@@ -88,6 +88,9 @@ pub(super) fn write_pair(
         write_selection(view, group, versions, options, out);
     }
     out.blank();
+    if let Some(text) = messages::describe_alternative(view, group, image) {
+        out.paragraph(0, text);
+    }
     write_default(view, group, Some(name), &image.default, 0, out);
 }
 
@@ -131,10 +134,28 @@ fn summarize_versions(
         let status = if best == Answer::Runs { MatchStatus::Yes } else { MatchStatus::Caveat };
         return (status, summarize_answer(&best));
     }
+    let matcher = view.matcher;
+    let count: usize = image.groups.iter().map(|group| group.versions.len()).sum();
+    let is_whole_image = count == matcher.range_of(image.image).len();
+    let name = version_name(matcher, newest.versions[0]);
     if image.groups.iter().any(|group| group.verdict == PairVerdict::Fits) {
-        return (MatchStatus::Inactive, "compatible only with inactive versions".to_owned());
+        let description = match count {
+            _ if is_whole_image => "compatible only with inactive versions".to_owned(),
+            1 => {
+                let state = matcher.current(newest.versions[0], view.answers.now);
+                format!("compatible with {name}, which is {state}")
+            }
+            _ => "of the requested versions, only inactive ones are compatible".to_owned(),
+        };
+        return (MatchStatus::Inactive, description);
     }
-    (MatchStatus::No, summarize_answer(&view.answer(machine, newest.versions[0])))
+    let summary = summarize_answer(&view.answer(machine, newest.versions[0]));
+    let description = match count {
+        _ if is_whole_image || newest.verdict == PairVerdict::UnknownArchitecture => summary,
+        1 => format!("{summary} with {name}"),
+        _ => format!("{summary} with the {count} requested versions"),
+    };
+    (MatchStatus::No, description)
 }
 
 /// Writes the comparison and the flavor selection, followed by the provider images.
