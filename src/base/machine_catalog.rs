@@ -90,6 +90,10 @@ pub(crate) struct MachineFacts {
     pub millicpus: Vec<u64>,
     pub memory_mib: Vec<u64>,
     pub gpus: Vec<u64>,
+    /// OpenStack's `Disk` is not 0.
+    pub has_root_disk: Vec<bool>,
+    /// Azure's `PremiumIO`.
+    pub has_premium_storage: Vec<bool>,
     /// The supported values, by the name of a [`Feature`] or of a CSV column.
     pub features: BTreeMap<String, Vec<String>>,
 }
@@ -131,6 +135,8 @@ impl MachineFacts {
         unite(&mut self.millicpus, &other.millicpus);
         unite(&mut self.memory_mib, &other.memory_mib);
         unite(&mut self.gpus, &other.gpus);
+        unite(&mut self.has_root_disk, &other.has_root_disk);
+        unite(&mut self.has_premium_storage, &other.has_premium_storage);
         for (name, values) in &other.features {
             unite(self.features.entry(name.clone()).or_default(), values);
         }

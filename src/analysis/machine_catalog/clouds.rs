@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 
-use super::round_number;
+use super::{parse_flag, round_number};
 use crate::base::machine_catalog::{
     ACCELERATION, BOOT_MODE, GENERATION, HOST_TYPE, MachineCatalog, MachineFacts, PROCESSOR,
     STORAGE, TPM,
@@ -10,11 +10,12 @@ use crate::base::machine_catalog::{
 use crate::gardener::provider::machine_names::MachineName;
 
 /// The keys of a record that are read, in lowercase.
-pub(super) const FIELDS: [&str; 19] = [
+pub(super) const FIELDS: [&str; 20] = [
     "accelerators",
     "architecture",
     "baremetal",
     "capabilities",
+    "disk",
     "ebsinfo",
     "gpuinfo",
     "guestcpus",
@@ -43,7 +44,9 @@ pub(super) fn read_record(record: &Value) -> Option<(&'static str, &str, Machine
         return Some(("gcp", name, read_machine_type(name, record)));
     }
     if has_any(["vcpus", "ram"]) {
-        return Some(("openstack", name, read_sizes(&record["vcpus"], &record["ram"])));
+        let mut facts = read_sizes(&record["vcpus"], &record["ram"]);
+        facts.has_root_disk.extend(record["disk"].as_u64().map(|size| size > 0));
+        return Some(("openstack", name, facts));
     }
     let is_machine = record["resourcetype"]
         .as_str()
@@ -170,10 +173,11 @@ fn read_size(name: &str, capabilities: &[Value]) -> MachineFacts {
     facts.set_feature(&PROCESSOR, values("CpuArchitectureType"));
     facts.set_feature(&GENERATION, values("HyperVGenerations"));
     facts.set_feature(&STORAGE, values("DiskControllerTypes"));
-    match text("AcceleratedNetworkingEnabled").map(str::to_ascii_lowercase).as_deref() {
-        Some("true") => facts.set_feature(&ACCELERATION, ["accelerated", "basic"]),
-        Some("false") => facts.set_feature(&ACCELERATION, ["basic"]),
-        _ => {}
+    facts.has_premium_storage.extend(text("PremiumIO").and_then(parse_flag));
+    match text("AcceleratedNetworkingEnabled").and_then(parse_flag) {
+        Some(true) => facts.set_feature(&ACCELERATION, ["accelerated", "basic"]),
+        Some(false) => facts.set_feature(&ACCELERATION, ["basic"]),
+        None => {}
     }
     facts
 }

@@ -1,6 +1,6 @@
 //! Interprets the headings and the cells of a catalog in CSV.
 
-use super::round_number;
+use super::{parse_flag, round_number};
 use crate::base::machine_catalog::{ACCELERATION, FEATURES, MachineFacts, PROCESSOR};
 use crate::base::spreadsheet::numbers::Measurement;
 use crate::gardener::hardware::Size;
@@ -81,10 +81,20 @@ impl Column {
                 facts.set_feature(&ACCELERATION, known);
             }
             Self::Capability(name) => {
+                read_disk_fact(name, cell, facts);
                 facts.features.entry(name.clone()).or_default().extend(values.map(str::to_owned));
             }
         }
         Ok(())
+    }
+}
+
+/// A profile may also define a capability with such a name, so any other value is no error.
+fn read_disk_fact(heading: &str, cell: &str, facts: &mut MachineFacts) {
+    match normalize_heading(heading).as_str() {
+        "disk" => facts.has_root_disk.extend(cell.parse::<u64>().ok().map(|size| size > 0)),
+        "premiumio" => facts.has_premium_storage.extend(parse_flag(cell)),
+        _ => {}
     }
 }
 

@@ -116,3 +116,7 @@ impl<R: Read> Read for LimitedReader<'_, R> {
 fn round_number(number: f64) -> Option<u64> {
     (0.0..1e15).contains(&number).then(|| number.round() as u64)
 }
+
+fn parse_flag(text: &str) -> Option<bool> {
+    text.trim().to_ascii_lowercase().parse().ok()
+}

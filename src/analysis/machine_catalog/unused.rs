@@ -9,8 +9,8 @@ use crate::base::machine_catalog::{CapabilityColumn, FEATURES, MachineCatalog};
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::gardener::hardware::{HardwareIndex, ListedValue, Size, read_listed_value};
 
-/// The other columns of `gcloud compute machine-types list` and `openstack flavor list`.
-const CLI_COLUMNS: [&str; 20] = [
+/// The other columns of `gcloud compute machine-types list` and `openstack flavor list`, and one of Azure.
+const CLI_COLUMNS: [&str; 21] = [
     "creation_timestamp",
     "deprecated",
     "description",
@@ -24,6 +24,7 @@ const CLI_COLUMNS: [&str; 20] = [
     "kind",
     "maximum_persistent_disks",
     "maximum_persistent_disks_size_gb",
+    "premiumio",
     "properties",
     "rxtx factor",
     "self_link",

@@ -3,13 +3,17 @@
 use super::artifacts::{describe_consequence, describe_decode_failure, describe_lookup_failure};
 use super::flavors::describe_incompatibility;
 use super::{join_with_and, pluralize};
-use crate::gardener::flavor_map::{Answer, Mismatch, MissingImage, Tie};
+use crate::gardener::flavor_map::{
+    Answer, HardwareConflict, ImageEvidence, Mismatch, MissingImage, Tie,
+};
+use crate::gardener::hardware::Authority;
 use crate::gardener::matching::Incompatibility;
 
 /// Returns the reason for an answer, as a clause that names neither the machine type nor the version.
 pub(crate) fn describe_answer(answer: &Answer<'_>) -> String {
     match answer {
         Answer::Runs => "compatible".to_owned(),
+        Answer::Doubtful(conflict) => format!("does not boot: {}", describe_conflict(conflict)),
         Answer::Incompatible(mismatch) => describe_mismatch(mismatch),
         Answer::Ambiguous(tie) => describe_tie(tie),
         Answer::NoImage(MissingImage::Lookup(reason)) => {
@@ -28,6 +32,7 @@ pub(crate) fn describe_answer(answer: &Answer<'_>) -> String {
 pub(crate) fn summarize_answer(answer: &Answer<'_>) -> String {
     match answer {
         Answer::Runs => "compatible".to_owned(),
+        Answer::Doubtful(_) => "compatible, but does not boot".to_owned(),
         Answer::Incompatible(Mismatch::UnknownArchitecture) => {
             "the machine type does not have exactly one architecture".to_owned()
         }
@@ -40,6 +45,46 @@ pub(crate) fn summarize_answer(answer: &Answer<'_>) -> String {
             "compatible, but there is no provider image, so no machine can start".to_owned()
         }
     }
+}
+
+/// Returns the hardware's side of a conflict, as the predicate of a sentence about the machine type.
+pub(crate) fn describe_limit(conflict: &HardwareConflict) -> String {
+    match conflict {
+        HardwareConflict::Architecture { real, .. } => format!("is {real}"),
+        HardwareConflict::Generation { needed, .. } => {
+            format!("needs generation {}", *needed as u8)
+        }
+        HardwareConflict::PremiumDisk(_) => "takes no premium disk".to_owned(),
+        HardwareConflict::NoRootDisk => "has no root disk".to_owned(),
+    }
+}
+
+fn describe_conflict(conflict: &HardwareConflict) -> String {
+    let (authority, other_side) = match conflict {
+        HardwareConflict::Architecture { authority, declared, .. } => {
+            (*authority, format!("but the profile declares it as {declared}"))
+        }
+        HardwareConflict::Generation { authority, image, evidence, .. } => {
+            let evidence = match evidence {
+                ImageEvidence::Reference => " according to its reference",
+                ImageEvidence::Flavor => " according to its flavor",
+                ImageEvidence::Name => " according to its name",
+                ImageEvidence::Variant => ", because the version has a separate gen2 variant",
+            };
+            (*authority, format!("but the image is generation {}{evidence}", *image as u8))
+        }
+        HardwareConflict::PremiumDisk(name) => {
+            (Authority::Catalog, format!("but the pool's volume has the type {name}"))
+        }
+        HardwareConflict::NoRootDisk => {
+            (Authority::Catalog, "and the pool has no `volume`".to_owned())
+        }
+    };
+    let source = match authority {
+        Authority::Catalog => "the catalog",
+        Authority::Name => "its name",
+    };
+    format!("the machine type {} according to {source}, {other_side}", describe_limit(conflict))
 }
 
 fn describe_tie(tie: &Tie) -> String {

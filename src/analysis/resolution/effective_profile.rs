@@ -22,6 +22,7 @@ use crate::base::pool::impl_detach;
 use crate::base::source::Sources;
 use crate::gardener::capability::worker;
 use crate::gardener::effective;
+use crate::gardener::hardware::BootIndex;
 use crate::gardener::matching::Matcher;
 use crate::gardener::merge;
 use crate::gardener::provider::lookup::Catalog;
@@ -336,6 +337,11 @@ impl<'a> EffectiveProfile<'a> {
     pub(crate) fn decode_error(&self) -> Option<&Undecodable> {
         let artifacts = self.read_artifacts()?;
         artifacts.undecodable.as_ref().filter(|_| artifacts.provider.lookup.is_known())
+    }
+
+    /// Finds out what the machine types of `matcher` need in order to boot.
+    pub(crate) fn index_hardware(&self, matcher: &Matcher<'_, '_>) -> BootIndex {
+        BootIndex::new(matcher, &self.item.hardware(&self.profile))
     }
 
     /// The input of the provider's Shoot webhook, if the provider is supported.

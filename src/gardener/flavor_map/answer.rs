@@ -1,12 +1,13 @@
 //! The map's whole answer for a machine type and an image version. Commands only display it, in the
 //! words of `analysis::messages::answers`.
 
+use super::conflicts::{HardwareConflict, SelectedImage};
 use super::{FlavorMap, RegionalOutcome};
 use crate::base::model::shoot::{Shoot, Worker};
 use crate::gardener::capability::SelectionOutcome;
 use crate::gardener::image_selection::{ImageSelector, PoolPlacement};
 use crate::gardener::matching::{Incompatibility, IndexedMachineType, PairVerdict};
-use crate::gardener::provider::lookup::{AbsentEntry, Catalog, NoArtifact};
+use crate::gardener::provider::lookup::{AbsentEntry, Artifact, Catalog, NoArtifact};
 use crate::gardener::provider::part::Undecodable;
 
 /// Whether a machine type runs a version, whatever its classification. Equal answers read the same,
@@ -15,6 +16,8 @@ use crate::gardener::provider::part::Undecodable;
 pub(crate) enum Answer<'t> {
     /// It runs [`FlavorMap::find_flavor`], in at least one region.
     Runs,
+    /// Gardener accepts the pair, but the hardware cannot boot it.
+    Doubtful(HardwareConflict),
     /// No region that offers the machine type has a provider image for it.
     NoImage(MissingImage),
     Ambiguous(Tie),
@@ -61,7 +64,7 @@ pub(crate) enum MissingImage {
 impl Answer<'_> {
     /// Whether Gardener asks the cloud for a machine.
     pub(crate) fn creates_machine(&self) -> bool {
-        *self == Self::Runs
+        matches!(self, Self::Runs | Self::Doubtful(_))
     }
 }
 
@@ -95,7 +98,13 @@ impl<'t> FlavorMap<'_, 't> {
         let image = ImageSelector { matcher, catalog: self.catalog }.select(machine, entry, pool);
         let failures = image.artifact.iter().map(|found| Some(&found.as_ref().err()?.why));
         let failure = self.find_failure(version, &image.flavor, &failures.collect::<Vec<_>>());
-        failure.unwrap_or(Answer::Runs)
+        failure.unwrap_or_else(|| {
+            let artifact = image.artifact.as_ref().and_then(|found| found.as_ref().ok());
+            let selected = SelectedImage { version, flavor: image.flavor.parts().0, artifact };
+            let conflict = self.find_image_conflict(machine, selected);
+            let conflict = conflict.or_else(|| self.find_disk_conflict(machine, worker));
+            conflict.map_or(Answer::Runs, Answer::Doubtful)
+        })
     }
 
     /// Returns the flavor that a machine type gets. If flavors tie, that is the one which has a
@@ -109,8 +118,7 @@ impl<'t> FlavorMap<'_, 't> {
             let entry = &self.matcher.versions()[version];
             let (_, tied) = self.matcher.preferred_flavor(machine, entry).parts();
             let first = *tied.first()?;
-            let mut images = self.cell(machine.class, version)?.images().iter();
-            let artifact = images.find_map(|regional| regional.found.as_ref().ok())?;
+            let artifact = self.find_artifact(machine.class, version)?;
             let row = self.matcher.encode_flavor(entry, &artifact.capabilities);
             Some(entry.flavors.iter().position(|flavor| *flavor == row).unwrap_or(first))
         })
@@ -133,7 +141,22 @@ impl<'t> FlavorMap<'_, 't> {
     ) -> Answer<'t> {
         let preferred = self.matcher.preferred_flavor(machine, &self.matcher.versions()[version]);
         let failures = self.list_lookup_failures(machine.class, version);
-        self.find_failure(version, preferred, &failures).unwrap_or(Answer::Runs)
+        if let Some(failure) = self.find_failure(version, preferred, &failures) {
+            return failure;
+        }
+        if !self.limits(machine).restricts_image() {
+            return Answer::Runs;
+        }
+        let flavor = self.find_flavor(machine, version);
+        let artifact = self.find_artifact(machine.class, version);
+        let conflict =
+            self.find_image_conflict(machine, SelectedImage { version, flavor, artifact });
+        conflict.map_or(Answer::Runs, Answer::Doubtful)
+    }
+
+    /// Returns the provider image in the first region that has one.
+    fn find_artifact(&self, class: usize, version: usize) -> Option<&Artifact<'t>> {
+        self.cell(class, version)?.images().iter().find_map(|regional| regional.found.as_ref().ok())
     }
 
     fn find_mismatch(

@@ -11,7 +11,10 @@
 
 mod answer;
 mod availability;
+mod conflict_groups;
+mod conflicts;
 pub(crate) mod families;
+pub(crate) mod new_conflicts;
 pub(crate) mod shared_images;
 mod slice;
 pub(crate) mod succession;
@@ -21,6 +24,7 @@ use std::cell::OnceCell;
 
 use crate::base::grouping::group_by_key;
 use crate::gardener::capability::CapabilityRow;
+use crate::gardener::hardware::BootIndex;
 use crate::gardener::image_selection::Fallback;
 use crate::gardener::matching::{IndexedMachineType, Matcher, VersionClass};
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
@@ -29,6 +33,7 @@ use crate::gardener::provider::part::Undecodable;
 
 pub(crate) use answer::{Answer, Mismatch, MissingImage, Tie};
 use availability::RegionAvailability;
+pub(crate) use conflicts::{HardwareConflict, ImageEvidence};
 pub(crate) use slice::MapCell;
 use slice::VersionSlice;
 
@@ -39,6 +44,8 @@ pub(crate) struct FlavorMap<'m, 't> {
     catalog: Option<&'m Catalog<'m, 't>>,
     /// Why the extension cannot read any provider image.
     decode_error: Option<&'m Undecodable>,
+    /// `None` if the answers only say what Gardener does.
+    boot_index: Option<&'m BootIndex>,
     regions: Vec<&'t str>,
     availability: OnceCell<RegionAvailability<'t>>,
     /// The capabilities of each machine class as the provider extension reads them.
@@ -105,6 +112,7 @@ impl<'m, 't> FlavorMap<'m, 't> {
             matcher,
             catalog,
             decode_error: None,
+            boot_index: None,
             regions,
             availability: OnceCell::new(),
             provider_rows: vec![OnceCell::new(); matcher.machine_classes()],
@@ -114,6 +122,10 @@ impl<'m, 't> FlavorMap<'m, 't> {
 
     pub(crate) fn with_decode_error(self, decode_error: Option<&'m Undecodable>) -> Self {
         Self { decode_error, ..self }
+    }
+
+    pub(crate) fn with_hardware(self, boot_index: Option<&'m BootIndex>) -> Self {
+        Self { boot_index, ..self }
     }
 
     pub(crate) fn regions(&self) -> &[&'t str] {

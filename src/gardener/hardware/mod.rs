@@ -3,6 +3,7 @@
 //! The cloud's catalog has the most authority, then its naming scheme. The rules that compare a machine
 //! type with its relatives are silent about what either of them gives.
 
+mod boot;
 mod contradictions;
 mod evidence;
 mod mapping;
@@ -20,6 +21,7 @@ use crate::base::machine_catalog::{
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::gardener::provider::machine_names::MachineName;
 
+pub(crate) use boot::{BootIndex, BootLimits, Generation};
 pub(crate) use contradictions::{Contradiction, WrongValues};
 pub(crate) use evidence::{IgnoredColumn, SizeEvidence};
 pub(crate) use mapping::{ListedValue, read_listed_value};
@@ -27,7 +29,7 @@ pub(crate) use plausibility::MachineSizes;
 pub(crate) use size_verdicts::SizeVerdict;
 pub(crate) use sizes::Size;
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) enum Authority {
     Catalog,
     Name,

@@ -57,7 +57,7 @@ pub struct MatchResults<'m, 'a, 't> {
 }
 
 /// Machine types with identical explicit and omitted capabilities.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub struct MachineGroup<'m, 'a, 't> {
     /// The machine type indices, in profile order.
     pub machines: Vec<usize>,
@@ -70,7 +70,7 @@ pub struct MachineGroup<'m, 'a, 't> {
 }
 
 /// The result for one machine type group and one image.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub struct ImageAnswer<'m, 'a, 't> {
     /// The image's index in the profile.
     pub image: usize,

@@ -25,7 +25,7 @@ pub struct ImageRequest<'w> {
 }
 
 /// The result of defaulting a pool's image version.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub enum DefaultImageVersion<'m, 'a, 't> {
     /// A version was selected from the candidates.
     Chosen {

@@ -1,6 +1,7 @@
 //! Indexes the entries of a profile once, for all Shoots that use it.
 
 use std::collections::BTreeMap;
+use std::sync::OnceLock;
 
 use crate::base::model::cloudprofile::{CloudProfile, ExpirableVersion, Region, VolumeType, Zone};
 use crate::base::model::constraint::Constraint;
@@ -12,6 +13,7 @@ use crate::base::release::{Behavior, GardenerRelease};
 use crate::base::sort::StableSort as _;
 use crate::base::source::Span;
 use crate::gardener::capability::WorkerRequirements;
+use crate::gardener::hardware::BootIndex;
 use crate::gardener::matching::{IndexedImageVersion, IndexedMachineType, Matcher, PairVerdict};
 
 /// Lookup tables for an effective profile at a given time. The first of duplicate names wins.
@@ -32,6 +34,7 @@ pub struct ProfileCatalog<'a> {
     constraints: BTreeMap<usize, Option<Constraint>>,
     /// The Kubernetes versions that are active.
     active: Vec<&'a ExpirableVersion<'a>>,
+    boot_index: OnceLock<BootIndex>,
 }
 
 /// Identifies a profile.
@@ -89,6 +92,7 @@ impl<'a> ProfileCatalog<'a> {
                 profile.kubernetes_versions.iter().map(|version| *version.version),
             ),
             constraints: constraints.collect(),
+            boot_index: OnceLock::new(),
             active: profile
                 .kubernetes_versions
                 .iter()
@@ -122,6 +126,11 @@ impl<'a> ProfileCatalog<'a> {
     #[must_use]
     pub fn image(&self, name: &str) -> Option<usize> {
         self.images.get(name).copied()
+    }
+
+    /// Calls `build` only for the first Shoot of the profile.
+    pub(crate) fn boot_index(&self, build: impl FnOnce() -> BootIndex) -> &BootIndex {
+        self.boot_index.get_or_init(build)
     }
 
     pub(crate) fn image_names(&self) -> impl Iterator<Item = &'a str> + use<'a> {

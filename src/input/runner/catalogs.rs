@@ -55,25 +55,21 @@ pub(super) fn load_catalogs(
     files: &[CatalogFile],
     landscapes: &mut [LoadedInputs<'_>],
     request: &InputRequest<'_>,
-    io: &Io<'_>,
+    io: &mut Io<'_>,
 ) -> CliResult<()> {
-    let Some(first) =
-        landscapes.first().filter(|_| !files.is_empty() && request.machine_catalogs.is_some())
-    else {
+    let is_required = request.machine_catalogs.is_some();
+    let is_wanted = !files.is_empty() && (is_required || request.consults_catalogs);
+    let Some(first) = landscapes.first().filter(|_| is_wanted) else {
         return Ok(());
     };
-    let config = first.reader.config();
-    config.map_or(Ok(()), |config| config.confine_catalogs(&io.cwd))?;
-    let read = |file: &CatalogFile| {
-        read_file(file, io).map_err(|error| {
-            CliError::input(format!("cannot read the machine catalog {}: {error}", file.name))
-        })
+    let catalogs = match read_catalogs(files, first, io) {
+        Ok(catalogs) => Arc::new(catalogs),
+        Err(CliError::Input(message) | CliError::Config(message)) if !is_required => {
+            io.complain(&format!("warning: {message}; continuing without catalogs"));
+            return Ok(());
+        }
+        Err(error) => return Err(error),
     };
-    let settings = config.iter().flat_map(|config| &config.file.catalog_capabilities);
-    let catalogs = Arc::new(MachineCatalogs {
-        files: files.iter().map(read).collect::<CliResult<_>>()?,
-        mappings: settings.map(|setting| setting.mapping.clone()).collect(),
-    });
     // The setting also serves the profiles that this run leaves out.
     let is_whole = !first.is_partial
         && !first.is_limited
@@ -88,9 +84,28 @@ pub(super) fn load_catalogs(
     });
     for loaded in landscapes {
         loaded.sources.set_machine_catalogs(&catalogs);
-        loaded.catalog_audit = Some(Arc::clone(&audit));
+        loaded.catalog_audit = is_required.then(|| Arc::clone(&audit));
     }
     Ok(())
+}
+
+fn read_catalogs(
+    files: &[CatalogFile],
+    loaded: &LoadedInputs<'_>,
+    io: &Io<'_>,
+) -> CliResult<MachineCatalogs> {
+    let config = loaded.reader.config();
+    config.map_or(Ok(()), |config| config.confine_catalogs(&io.cwd))?;
+    let read = |file: &CatalogFile| {
+        read_file(file, io).map_err(|error| {
+            CliError::input(format!("cannot read the machine catalog {}: {error}", file.name))
+        })
+    };
+    let settings = config.iter().flat_map(|config| &config.file.catalog_capabilities);
+    Ok(MachineCatalogs {
+        files: files.iter().map(read).collect::<CliResult<_>>()?,
+        mappings: settings.map(|setting| setting.mapping.clone()).collect(),
+    })
 }
 
 fn read_file(file: &CatalogFile, io: &Io<'_>) -> io::Result<MachineCatalog> {

@@ -77,6 +77,8 @@ pub(crate) struct InputRequest<'a> {
     pub rules: Option<&'a SettingsArgs>,
     /// The values of `--machine-catalog`, if the command reads catalogs.
     pub machine_catalogs: Option<&'a [PathBuf]>,
+    /// Set by commands that only take hints from the configured catalogs, and so work without them.
+    pub consults_catalogs: bool,
     pub skip_baseline: bool,
     /// Set if the output is text that can be printed once for each landscape.
     pub per_landscape: bool,
@@ -108,6 +110,7 @@ impl<'a> InputRequest<'a> {
             now: None,
             rules: None,
             machine_catalogs: None,
+            consults_catalogs: false,
             skip_baseline: false,
             per_landscape: false,
             memory_factor: memory::REPORT_FACTOR,

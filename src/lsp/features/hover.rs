@@ -300,10 +300,12 @@ fn run_match<'v, T>(
     let catalog = profile.catalog();
     let lookup = (&matcher, catalog.as_ref());
     let file = analysis.sources.get(profile.item.file).name();
+    let boot_index = profile.index_hardware(&matcher);
     let profile = (profile, &written);
     let mut view = MatchView::new(profile, lookup, resolved, match_query, file);
     let unknown = withhold_answers(&mut view.answers, &matcher, query.version(), &errors);
-    Some(render(&MappedView::new(&view).with_unknown(&unknown, &errors)))
+    view.split_by_hardware(&boot_index);
+    Some(render(&MappedView::new(&view).with_hardware(&boot_index).with_unknown(&unknown, &errors)))
 }
 
 /// Describes a capability and, given a value, the machine types that support it.

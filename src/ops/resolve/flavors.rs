@@ -29,15 +29,20 @@ impl PoolFlavor {
     ) -> Vec<Self> {
         let catalog = &profile.offer;
         let matcher = catalog.matcher;
+        let boot_index = catalog.boot_index(|| profile.usable.index_hardware(matcher));
         let map = FlavorMap::for_regions(matcher, profile.catalog.as_ref(), Vec::new())
+            .with_hardware(Some(boot_index))
             .with_decode_error(profile.usable.decode_error());
         let describe = |(worker, pool): (&Worker<'v>, &ResolvedPool<'v>)| {
-            let preferred = pool.flavor?;
+            // It is unknown if the profile's images are unreadable.
+            pool.classification?;
+            let preferred = pool.flavor.unwrap_or(&SelectionOutcome::Nothing);
             let index = catalog.version(pool.image.value, pool.version.value)?;
             let version = catalog.version_at(index);
             let image = pool
                 .artifact
                 .as_ref()
+                .and(pool.flavor)
                 .and_then(|_| select_pool_image(profile, shoot, worker, index));
             let fallback = image.and_then(|image| image.fallback);
             let used = fallback.map(|fallback| SelectionOutcome::One(fallback.used));
@@ -49,9 +54,9 @@ impl PoolFlavor {
                 {
                     None
                 }
-                Answer::Ambiguous(_) | Answer::NoImage(MissingImage::Undecodable(_)) => {
-                    Some(describe_answer(&answer))
-                }
+                Answer::Doubtful(_)
+                | Answer::Ambiguous(_)
+                | Answer::NoImage(MissingImage::Undecodable(_)) => Some(describe_answer(&answer)),
                 Answer::Runs | Answer::NoImage(_) | Answer::Incompatible(_) => {
                     fallback.map(|fallback| describe_fallback(matcher, version, fallback))
                 }

@@ -169,7 +169,11 @@ impl<'t> TableRequest<'_, 't> {
     ) -> Result<ProfileTable<'t>, EmptyTable> {
         let Self { subject, filters, options, style, .. } = self;
         let matcher = &Matcher::new(profile);
+        let for_people =
+            effective.filter(|_| style != TableStyle::Data && options.kind.is_compatibility());
+        let boot_index = for_people.map(|profile| profile.index_hardware(matcher));
         let map = FlavorMap::new(matcher, catalog)
+            .with_hardware(boot_index.as_ref())
             .with_decode_error(effective.and_then(EffectiveProfile::decode_error));
         let builder = CellBuilder::new(map, style);
         let mut table = match options.kind {

@@ -1,5 +1,7 @@
 //! Computes the cell for a machine type and an image version, in the regions of a table.
 
+use std::collections::HashMap;
+
 use crate::gardener::capability::SelectionOutcome;
 use crate::gardener::flavor_map::{Answer, FlavorMap, MissingImage, RegionalResult};
 use crate::gardener::matching::{
@@ -41,17 +43,29 @@ pub(super) struct CellBuilder<'m, 't> {
     pub matcher: &'m Matcher<'m, 't>,
     pub map: FlavorMap<'m, 't>,
     pub style: TableStyle,
+    /// A machine type for each key of a row.
+    pub representatives: Vec<&'m IndexedMachineType<'m, 't>>,
+    /// The key of each machine type's row, by its name and occurrence.
+    row_keys: HashMap<(&'t str, usize), usize>,
 }
 
 impl<'m, 't> CellBuilder<'m, 't> {
     pub(super) fn new(map: FlavorMap<'m, 't>, style: TableStyle) -> Self {
-        Self { matcher: map.matcher, map, style }
+        let matcher = map.matcher;
+        let conflicts = map.group_by_conflicts().machines;
+        let classes = matcher.classify_machine_types(0..conflicts.len(), |index| conflicts[index]);
+        let mut row_keys = HashMap::new();
+        for (key, class) in classes.iter().enumerate() {
+            let members = class.members().map(|machine| (*machine.machine_type.name, machine.nth));
+            row_keys.extend(members.map(|member| (member, key)));
+        }
+        let representatives = classes.iter().map(|class| class.first).collect();
+        Self { matcher, map, style, representatives, row_keys }
     }
 
-    /// Returns a machine type for each key of a row.
-    pub(super) fn list_representatives(&self) -> Vec<&'m IndexedMachineType<'m, 't>> {
-        let matcher = self.matcher;
-        (0..matcher.machine_classes()).map(|class| matcher.representative(class)).collect()
+    /// Machine types with the same key have the same cells.
+    pub(super) fn row_key(&self, machine: &IndexedMachineType<'_, 't>) -> usize {
+        self.row_keys[&(*machine.machine_type.name, machine.nth)]
     }
 
     /// Builds the cell of a version. An outcome that all regions share replaces the preferred one.

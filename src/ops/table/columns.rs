@@ -66,7 +66,7 @@ pub(super) fn merge_columns<'t>(
     } else if is_by_flavor && columns.iter().any(|single| single.column.flavor.is_some()) {
         merger.merge_by_flavor(columns)
     } else {
-        let defaults = find_default_versions(table, matcher);
+        let defaults = find_default_versions(table, builder);
         merger.merge_by_content(columns, &defaults)
     };
 }
@@ -188,11 +188,15 @@ impl<'m, 't> ColumnMerger<'m, 't> {
 }
 
 /// Returns for each image the supported version that most of the table's machine types get by default.
-fn find_default_versions<'t>(table: &ProfileTable<'t>, matcher: &Matcher<'_, 't>) -> Vec<usize> {
+fn find_default_versions<'t>(
+    table: &ProfileTable<'t>,
+    builder: &CellBuilder<'_, 't>,
+) -> Vec<usize> {
+    let matcher = builder.matcher;
     let classes = group_by_key(table.rows.iter().map(|row| (row.key, row.names.len())));
     let find_default = |image: &str| {
         let defaults = classes.iter().filter_map(|(class, counts)| {
-            let machine = matcher.representative(*class);
+            let machine = builder.representatives[*class];
             let architecture = machine.architecture.unwrap_or(DEFAULT_ARCHITECTURE);
             let request =
                 ImageRequest { image: Some(image), architecture, ..ImageRequest::default() };

@@ -17,9 +17,9 @@ pub(super) fn build_compatibility_table<'t>(
     options: TableOptions,
 ) -> Result<ProfileTable<'t>, EmptyTable> {
     let matcher = builder.matcher;
-    let rows = machine_rows(&filters.select_machines(matcher)?, options.expand);
+    let rows = machine_rows(builder, &filters.select_machines(matcher)?, options.expand);
     let positions = filters.select_versions(matcher, options.now)?;
-    let machines = builder.list_representatives();
+    let machines = &builder.representatives;
     let answered = if builder.style == TableStyle::Data { &[] } else { &machines[..] };
     let classes = builder.map.classify_versions(positions.iter().copied(), answered);
     let mut keys = vec![0; matcher.versions().len()];
@@ -79,15 +79,16 @@ fn split_by_flavor<'t>(table: &mut ProfileTable<'t>, classes: &[VersionClass<'_,
     table.flavors = known.into_values();
 }
 
-/// Creates one row per machine class.
+/// Creates one row for the machine types of each key.
 pub(super) fn machine_rows<'t>(
+    builder: &CellBuilder<'_, 't>,
     machines: &[&IndexedMachineType<'_, 't>],
     expand: bool,
 ) -> Vec<TableRow<'t>> {
     let row = |machine: &&IndexedMachineType<'_, 't>| TableRow {
         usable: is_usable(machine.machine_type.usable.value),
         architecture: machine.architecture,
-        ..TableRow::new(*machine.machine_type.name, machine.nth, machine.class)
+        ..TableRow::new(*machine.machine_type.name, machine.nth, builder.row_key(machine))
     };
     merge_rows(machines.iter().map(row), expand)
 }

@@ -14,6 +14,8 @@ enum Pattern<'t> {
     Word(&'t str),
     /// `m5.*` or `Standard_D*ps_v5`
     Ends(&'t str, &'t str),
+    /// `Standard_D*p*_v5`
+    Letter(&'t str, char, &'t str),
 }
 
 /// Returns patterns or names, each with the number of `members` that it stands for. `all` are the
@@ -32,7 +34,7 @@ pub(super) fn list_families(members: &[&str], all: &[&str]) -> Vec<(String, usiz
     // A word identifies a row only if many of its members have it.
     exclusive.retain(|(pattern, names)| match pattern {
         Pattern::Word(_) => !others.is_empty() && 3 * names.len() >= members.len(),
-        Pattern::Ends(..) => names.len() > 1,
+        Pattern::Ends(..) | Pattern::Letter(..) => names.len() > 1,
     });
     exclusive.stable_sort_by_key(|(_, names)| Reverse(names.len()));
     let mut covered = HashSet::new();
@@ -53,6 +55,10 @@ impl Pattern<'_> {
     fn matches(self, name: &str) -> bool {
         match self {
             Self::Word(word) => name.contains(word),
+            Self::Letter(start, letter, end) => name
+                .strip_prefix(start)
+                .and_then(|rest| rest.strip_suffix(end))
+                .is_some_and(|middle| middle.contains(letter)),
             Self::Ends(start, end) => {
                 name.strip_prefix(start).is_some_and(|rest| rest.ends_with(end))
             }
@@ -63,20 +69,23 @@ impl Pattern<'_> {
         match self {
             Self::Word(word) => format!("*{word}*"),
             Self::Ends(start, end) => format!("{start}*{end}"),
+            Self::Letter(start, letter, end) => format!("{start}*{letter}*{end}"),
         }
     }
 }
 
-/// Returns `m5.*` for `m5.large`, `ecs.g6.*` for `ecs.g6.large`, and both `Standard_D*_v5` and
-/// `Standard_D*ps_v5` for `Standard_D4ps_v5`. The words after the first one follow.
+/// Returns `m5.*` for `m5.large`, `ecs.g6.*` for `ecs.g6.large`, and `Standard_D*_v5`,
+/// `Standard_D*ps_v5` and `Standard_D*p*_v5` for `Standard_D4ps_v5`. Its words after the first follow.
 fn list_patterns(name: &str) -> Vec<Pattern<'_>> {
     let digit = name.find(|next: char| next.is_ascii_digit()).unwrap_or(0);
     let (start, rest) = name.split_at(digit);
     let mut patterns = Vec::new();
     if start.contains('_') {
         let features = rest.trim_start_matches(|next: char| next.is_ascii_digit() || next == '-');
-        patterns.push(Pattern::Ends(start, rest.rfind('_').map_or("", |index| &rest[index..])));
-        patterns.push(Pattern::Ends(start, features));
+        let version = rest.rfind('_').map_or("", |index| &rest[index..]);
+        patterns.extend([Pattern::Ends(start, version), Pattern::Ends(start, features)]);
+        let letter = features.chars().next().filter(char::is_ascii_lowercase);
+        patterns.extend(letter.map(|letter| Pattern::Letter(start, letter, version)));
     } else if let Some(end) = rest.find(['.', '-']).filter(|_| !start.ends_with(['.', '-'])) {
         patterns.push(Pattern::Ends(&name[..=digit + end], ""));
     } else if !start.is_empty() {

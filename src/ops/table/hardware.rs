@@ -5,7 +5,9 @@ use std::collections::{BTreeSet, HashMap};
 
 use super::families::list_families;
 use super::{ProfileTable, TableRow};
+use crate::analysis::messages::answers::describe_limit;
 use crate::gardener::capability::{ARCHITECTURE, traits};
+use crate::gardener::flavor_map::Answer;
 use crate::gardener::matching::{Matcher, NameFormatter};
 
 /// A row is labelled by its names if it has at most this many, or this many patterns.
@@ -84,9 +86,20 @@ pub(super) fn describe_rows<'t>(table: &mut ProfileTable<'t>, matcher: &Matcher<
             let is_clear = own[capability].iter().flatten().all(|value| formatter.is_clear(value));
             words.push(if is_clear { text } else { format!("{}={text}", layout.name(capability)) });
         }
+        words.extend(describe_conflict(table, row));
         let families = list_families(&row.names, &all);
         table.rows[index].hardware = Some(RowHardware { label: words.join(" "), families });
     }
+}
+
+/// Says how the real hardware sets a row apart from those with the same capabilities.
+fn describe_conflict(table: &ProfileTable<'_>, row: &TableRow<'_>) -> Option<String> {
+    table.columns.iter().find_map(|column| {
+        match &table.details[table.cell_index(row, column)].reason {
+            Some(Answer::Doubtful(conflict)) => Some(format!("but {}", describe_limit(conflict))),
+            _ => None,
+        }
+    })
 }
 
 /// Returns a few capabilities that tell a row from all of its `peers`.

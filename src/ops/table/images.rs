@@ -31,18 +31,23 @@ pub(super) fn build_image_table<'t>(
             ..TableColumn::new(*image.name, None, key)
         },
     );
-    let mut table =
-        empty_table(matcher, options, machine_rows(&machines, options.expand), columns.collect());
+    let mut table = empty_table(
+        matcher,
+        options,
+        machine_rows(builder, &machines, options.expand),
+        columns.collect(),
+    );
     table.column_keys = matcher.profile().machine_images.len();
-    table.cells = vec![CellValue::Unfit; table.column_keys * matcher.machine_classes()];
+    table.cells = vec![CellValue::Unfit; table.column_keys * builder.representatives.len()];
     table.details = vec![CellDetails::default(); table.cells.len()];
-    let mut known = vec![false; matcher.machine_classes()];
+    let mut known = vec![false; builder.representatives.len()];
     for machine in machines {
-        if std::mem::replace(&mut known[machine.class], true) {
+        let key = builder.row_key(machine);
+        if std::mem::replace(&mut known[key], true) {
             continue;
         }
         for column in &table.columns {
-            let index = machine.class * table.column_keys + column.key;
+            let index = key * table.column_keys + column.key;
             (table.cells[index], table.details[index]) =
                 build_cell(builder, machine, column, options);
         }

@@ -174,8 +174,10 @@ fn explain_cells<'t>(
     };
     let lookups = (&matcher, catalog.as_ref());
     let file = table.subject.file;
-    let view = MatchView::new((profile, written), lookups, entries, match_query, file);
-    CellExplanations::new(table, &MappedView::new(&view), unknown)
+    let mut view = MatchView::new((profile, written), lookups, entries, match_query, file);
+    let boot_index = profile.index_hardware(&matcher);
+    view.split_by_hardware(&boot_index);
+    CellExplanations::new(table, &MappedView::new(&view).with_hardware(&boot_index), unknown)
 }
 
 /// Renders one page for one or more profiles.

@@ -93,7 +93,12 @@ impl<'r, 'a> MatchRun<'r, 'a> {
         let mut view = MatchView::from_match(matched, self.options, self.now);
         let errors = self.validated.errors_of(matched.profile.item);
         let unknown = withhold_answers(&mut view.answers, view.matcher, view.version, &errors);
-        consume(&MappedView::new(&view).with_unknown(&unknown, &errors))
+        let boot_index = matched.profile.index_hardware(&matched.matcher);
+        // JSON says only what Gardener does.
+        if self.args.format == MatchFormat::Human {
+            view.split_by_hardware(&boot_index);
+        }
+        consume(&MappedView::new(&view).with_hardware(&boot_index).with_unknown(&unknown, &errors))
     }
 
     fn render(&self, view: &MappedView<'_>) -> ProfileAnswer {

@@ -46,6 +46,7 @@ pub(in crate::cli) fn run(args: &MatchArgs, io: &mut Io<'_>) -> CliResult {
         subject: CommandSubject::Profiles,
         needs_shoots: false,
         reads_examples: true,
+        consults_catalogs: args.format == MatchFormat::Human && !args.display.quiet,
         ..InputRequest::new(&args.input, &args.paths)
     };
     let command = (AnalysisCommand::Match, args.preview.enabled());

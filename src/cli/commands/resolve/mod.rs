@@ -38,6 +38,7 @@ pub(in crate::cli) fn run(args: &ResolveArgs, io: &mut Io<'_>) -> CliResult {
         // A stored Shoot has no manifest to print.
         subject: if args.write { CommandSubject::Manifests } else { CommandSubject::Shoots },
         reports_coverage: !args.display.quiet,
+        consults_catalogs: !args.write,
         ..InputRequest::new(&args.input, &args.paths)
     };
     let command = (AnalysisCommand::Resolve, args.preview.enabled());

@@ -64,6 +64,7 @@ pub(in crate::cli) fn run(args: &TableArgs, io: &mut Io<'_>) -> CliResult {
         subject: CommandSubject::Profiles,
         needs_shoots: false,
         reads_examples: true,
+        consults_catalogs: !matches!(args.format, MatrixFormat::Csv | MatrixFormat::Json),
         ..InputRequest::new(&args.input, &args.paths)
     };
     runner::run(&request, io, |loaded, io| {

@@ -25,6 +25,7 @@ pub(crate) mod rejected_on_reapply;
 pub(crate) mod removed_in_use;
 pub(crate) mod repeated_merge_key;
 pub(crate) mod resized_machine_type;
+pub(crate) mod unbootable_pair;
 pub(crate) mod unknown_stored_state;
 pub(crate) mod unusual_machine_type;
 pub(crate) mod unverified_machine_type;
@@ -50,6 +51,7 @@ rules! {
     unusual_machine_type,
     unverified_machine_type,
     boot_disk_changed,
+    unbootable_pair,
     landscape_mismatch,
     dropped_vocabulary,
     first_migration,
@@ -86,6 +88,7 @@ pub(super) static ROLES: &[(RuleRole, &[&Rule])] = &[
             &unusual_machine_type::RULE,
             &unverified_machine_type::RULE,
             &boot_disk_changed::RULE,
+            &unbootable_pair::RULE,
             &landscape_mismatch::RULE,
             &dropped_vocabulary::RULE,
             &first_migration::RULE,

@@ -131,12 +131,18 @@ fn check_processor(
     let report = FindingBuilder::new(name.span, path.field("name"), message)
         .value(*name)
         .help(format!("set its architecture to `{expected}`"));
+    let defined = view.vocabulary.architectures();
+    if !defined.is_empty() && defined.iter().all(|value| value.value != expected) {
+        return Some(report.help(format!(
+            "add `{expected}` to `machineCapabilities`, and set its architecture to `{expected}`"
+        )));
+    }
     let edits = declared_values(&machine_type.capabilities, ARCHITECTURE)
         .iter()
         .map(|value| value.span)
         .chain([machine_type.architecture.span])
         // A defaulted value has the span of another node.
-        .filter(|span| view.vocabulary.architectures().iter().all(|value| value.span != *span))
+        .filter(|span| defined.iter().all(|value| value.span != *span))
         .filter_map(|span| replace_name(view.item.text, span, own, expected));
     let edits = edit::sort_edits(edits.collect());
     if edits.is_empty() {
@@ -210,13 +216,14 @@ fn find_outliers<'a>(view: &ProfileView<'a>) -> HashMap<&'a str, Outlier<'a>> {
 
 /// `None` if a profile with capabilities does not give the machine type exactly one.
 fn find_architecture<'t>(
-    view: &ProfileView<'_>,
+    view: &ProfileView<'t>,
     machine_type: &MachineType<'t>,
 ) -> Option<&'t str> {
-    match declared_values(&machine_type.capabilities, ARCHITECTURE) {
-        _ if view.vocabulary.is_empty() => {
-            Some(machine_type.architecture.unwrap_or(DEFAULT_ARCHITECTURE))
-        }
+    if view.vocabulary.is_empty() {
+        return Some(machine_type.architecture.unwrap_or(DEFAULT_ARCHITECTURE));
+    }
+    let values = view.vocabulary.defaulted(&machine_type.capabilities, ARCHITECTURE);
+    match values.unwrap_or_else(|| declared_values(&machine_type.capabilities, ARCHITECTURE)) {
         [only] => Some(only.value),
         _ => None,
     }

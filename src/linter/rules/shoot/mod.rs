@@ -66,6 +66,7 @@ mod skipped_rotation;
 mod too_many_volumes;
 pub(super) mod too_much_reserved;
 pub(super) mod unavailable_in_version;
+mod unbootable_pool;
 mod unchecked_extension;
 pub(super) mod unfit_image_version;
 pub(super) mod unfit_machine_type;
@@ -149,6 +150,7 @@ rules! {
     unknown_zone,
     repeated_zone,
     no_artifact,
+    unbootable_pool,
     malformed_value,
     malformed_kubernetes_version,
     name_too_long,

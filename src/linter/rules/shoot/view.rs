@@ -14,6 +14,7 @@ use crate::base::model::path::FieldPath;
 use crate::base::model::shoot::{ProfileReference, Shoot, Worker};
 use crate::base::source::{Place, Span};
 use crate::gardener::flavor_map::FlavorMap;
+use crate::gardener::hardware::BootIndex;
 use crate::gardener::maintenance::{Cluster, Maintenance, MaintenancePlan};
 use crate::gardener::shoot::{AdmittedShoot, ProfileCatalog, ShootError};
 use crate::linter::rules::{FindingBuilder, edit, messages};
@@ -91,7 +92,16 @@ impl<'a> ShootView<'a> {
         };
         let images = profile.decoded_catalog();
         let map = FlavorMap::for_regions(catalog.matcher, images.as_ref(), Vec::new());
-        Some(consume(&map.with_decode_error(profile.decode_error())))
+        Some(consume(
+            &map.with_decode_error(profile.decode_error()).with_hardware(self.boot_index()),
+        ))
+    }
+
+    pub(super) fn boot_index(&self) -> Option<&'a BootIndex> {
+        let ProfileLookup::Known(profile, catalog) = self.profile else {
+            return None;
+        };
+        Some(catalog.boot_index(|| profile.index_hardware(catalog.matcher)))
     }
 
     /// Whether the spec or metadata differ from the stored object. The API server skips admission

@@ -24,7 +24,7 @@ use crate::gardener::provider::machine_names::find_family;
 use crate::linter::rules::FindingBuilder;
 use crate::linter::rules::change::resized_machine_type::{self, UsedMachineType};
 use crate::linter::rules::change::{
-    boot_disk_changed, unusual_machine_type, unverified_machine_type,
+    boot_disk_changed, unbootable_pair, unusual_machine_type, unverified_machine_type,
 };
 use crate::linter::rules::design::{implausible_machine_type, not_in_catalog};
 use crate::linter::rules::provider::no_artifact;
@@ -97,6 +97,21 @@ pub(super) fn find_changed_boot_disks(comparison: &Comparison<'_>) -> Vec<Report
         let warn = |report| build_warning(&boot_disk_changed::RULE, object.item, report);
         Some(reports.filter_map(warn).collect())
     })
+}
+
+pub(super) fn find_unbootable_pairs(comparison: &Comparison<'_>, now: Time) -> Vec<Reported> {
+    let review = |object: ComparedObject<'_>| {
+        let written = object.item.body.profile().filter(|own| {
+            object.state != ChangeState::Same
+                && !(own.machine_types.is_empty() && own.machine_images.is_empty())
+        })?;
+        let reports = object.details.with_profiles(&object, |profiles| {
+            Some(unbootable_pair::check(profiles.old, profiles.new?, written, now))
+        })?;
+        let warn = |report| build_warning(&unbootable_pair::RULE, object.item, report);
+        Some(reports.into_iter().filter_map(warn).collect::<Vec<_>>())
+    };
+    comparison.objects().filter_map(review).flatten().collect()
 }
 
 pub(super) fn find_unusual_machine_types(comparison: &Comparison<'_>, now: Time) -> Vec<Reported> {

@@ -107,6 +107,7 @@ impl<'v> PairAnswer<'_, 'v> {
                 !self.image.fitting.contains(version),
                 !is_compatible,
                 self.default != Some(*version),
+                !self.view.runs(self.machine, *version),
                 versions::display_rank(state),
             )
         })
@@ -158,13 +159,17 @@ impl<'v> PairAnswer<'_, 'v> {
     }
 
     fn write_heading(&self, lead: Option<usize>, out: &mut Document) {
-        let (status, mut description) = pairs::image_status(self.view, self.group, self.image);
+        let (mut status, mut description) = pairs::image_status(self.view, self.group, self.image);
         if let Some(lead) = lead.filter(|lead| self.works(*lead)) {
             let version = self.describe_version(lead);
             description = match self.view.name_flavor(self.machine, lead) {
                 Some(flavor) => format!("gets the flavor {flavor} of {version}"),
                 None => format!("compatible with {version}"),
             };
+            if let Answer::Doubtful(_) = self.view.answer(self.machine, lead) {
+                status = MatchStatus::Caveat;
+                description += ", but does not boot";
+            }
         }
         let heading = format!(
             "{} × {}: {} {description}",
@@ -186,7 +191,7 @@ impl<'v> PairAnswer<'_, 'v> {
             }
             // The lines about its provider images have the reason for each region.
             Answer::Runs | Answer::NoImage(_) => {}
-            Answer::Incompatible(_) | Answer::Ambiguous(_) => {
+            Answer::Doubtful(_) | Answer::Incompatible(_) | Answer::Ambiguous(_) => {
                 let text = format!("{version}: {}.", answer.describe());
                 write_status_line(out, 2, answer.status(), &text);
             }

@@ -93,8 +93,14 @@ pub(crate) fn render_by_machine_type(
         for machine in &group.machines {
             let mut lines = Vec::new();
             for version in &compatible {
+                let answer = view.answer(*machine, *version);
                 for regional in look_up_artifacts(view, *machine, *version) {
-                    let (status, text) = describe_lookup(view, (*machine, *version), regional);
+                    let (mut status, mut text) =
+                        describe_lookup(view, (*machine, *version), regional);
+                    if matches!(answer, Answer::Doubtful(_)) && regional.found.is_ok() {
+                        status = MatchStatus::Caveat;
+                        text += &format!("; {}", describe_answer(&answer));
+                    }
                     let name = version_name(view.matcher, *version);
                     let place = describe_regions(lookup, regional, options);
                     lines.push((status, format!("{name}{place}: {text}")));
@@ -134,14 +140,16 @@ pub(super) fn write_version<'t>(
     };
     let fold = !options.expand
         && results.iter().filter(|regional| regional.found.is_ok()).count() > SHOWN_ARTIFACTS;
+    let is_doubtful = matches!(view.answer(pair.0, pair.1), Answer::Doubtful(_));
+    let best = if is_doubtful { MatchStatus::Caveat } else { MatchStatus::Yes };
     if fold {
-        write_summary(name, results, out);
+        write_summary(name, best, results, out);
     }
     for regional in results {
         let (status, text) = describe_lookup(view, pair, regional);
         if !fold || status != MatchStatus::Yes {
             let regions = describe_regions(lookup, regional, options);
-            write_status_line(out, 2, status, &format!("{name}{regions}: {text}"));
+            write_status_line(out, 2, status.max(best), &format!("{name}{regions}: {text}"));
         }
     }
 }
@@ -195,7 +203,12 @@ pub(super) fn describe_lookup<'t>(
 }
 
 /// Summarizes a long list of artifacts in one line.
-fn write_summary(version: &str, results: &[InRegions<'_, '_>], out: &mut Document) {
+fn write_summary(
+    version: &str,
+    status: MatchStatus,
+    results: &[InRegions<'_, '_>],
+    out: &mut Document,
+) {
     let available: Vec<&InRegions<'_, '_>> =
         results.iter().filter(|regional| regional.found.is_ok()).collect();
     let regions: usize = available.iter().map(|regional| regional.regions.len()).sum();
@@ -208,7 +221,7 @@ fn write_summary(version: &str, results: &[InRegions<'_, '_>], out: &mut Documen
              --expand for details",
             short_artifact_name(&artifacts::format_reference(artifact))
         );
-        write_status_line(out, 2, MatchStatus::Yes, &text);
+        write_status_line(out, 2, status, &text);
     }
 }
 

@@ -11,6 +11,9 @@ use crate::output::views::match_::versions::{self, VersionList, default_index};
 use crate::output::views::match_::{MappedView, MatchDisplayOptions, messages, pairs, regions};
 use crate::output::{Document, StyledText, TextStyle};
 
+/// A status, and the reason that the flavor map gives for it.
+type ExplainedStatus = (MatchStatus, Option<String>);
+
 /// Lists the compatible images of each machine type.
 pub(super) fn write_images(
     view: &MappedView<'_>,
@@ -109,7 +112,7 @@ fn group_by_reason(
     view: &MappedView<'_>,
     group: &MachineGroup<'_, '_, '_>,
     image: &ImageAnswer<'_, '_, '_>,
-) -> Vec<((MatchStatus, Option<String>), Vec<usize>)> {
+) -> Vec<(ExplainedStatus, Vec<usize>)> {
     let machine = group.machines[0];
     let explain = |version: usize| match view.answer(machine, version) {
         answer if answer.creates_machine() && !view.can_start(machine, version) => {
@@ -152,6 +155,7 @@ fn write_versions(
         return write_status_line(out, 2, status, &format!("{name}: {reason}"));
     }
     let groups = group_by_reason(view, group, image);
+    let default = default_index(view.matcher, &image.default);
     let heading = match find_default_flavor(view, group, image) {
         _ if status != MatchStatus::Yes => format!("{name}: {description}"),
         Some(flavor) => format!("{name}: flavor {flavor} by default"),
@@ -161,7 +165,6 @@ fn write_versions(
     if groups.iter().all(|(key, _)| *key == (MatchStatus::No, None)) {
         return;
     }
-    let default = default_index(view.matcher, &image.default);
     for &((status, ref reason), ref versions) in &groups {
         let list = VersionList { versions, status, default, shared_property: None };
         versions::write(view, &list, options, 4, out);

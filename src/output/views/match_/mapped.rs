@@ -4,8 +4,11 @@ use std::ops::Deref;
 
 use super::MatchView;
 use crate::analysis::profile_errors::{AnswerKind, ProfileErrors, UnknownAnswer};
+use crate::base::grouping::group_by_key;
 use crate::gardener::flavor_map::versions::sort_nearest_first;
 use crate::gardener::flavor_map::{Answer, FlavorMap, MapCell};
+use crate::gardener::hardware::BootIndex;
+use crate::gardener::matching::{MachineGroup, VersionGroup};
 
 /// A [`MatchView`] and the provider images in its regions.
 pub(crate) struct MappedView<'v> {
@@ -24,6 +27,29 @@ impl<'v> Deref for MappedView<'v> {
     }
 }
 
+impl MatchView<'_, '_, '_> {
+    /// Splits the groups of machine types and of versions whose members do not all boot alike.
+    pub(crate) fn split_by_hardware(&mut self, boot_index: &BootIndex) {
+        let numbers = MappedView::new(self).with_hardware(boot_index).map.group_by_conflicts();
+        let split = |indices: &[usize], numbers: &[usize]| {
+            let parts = group_by_key(indices.iter().map(|index| (numbers[*index], *index)));
+            parts.into_iter().map(|(_, indices)| indices)
+        };
+        for mut group in std::mem::take(&mut self.answers.machines) {
+            for image in &mut group.images {
+                for VersionGroup { versions, verdict } in std::mem::take(&mut image.groups) {
+                    let parts = split(&versions, &numbers.versions);
+                    image.groups.extend(parts.map(|versions| VersionGroup { versions, verdict }));
+                }
+            }
+            let parts = split(&group.machines, &numbers.machines);
+            self.answers
+                .machines
+                .extend(parts.map(|machines| MachineGroup { machines, ..group.clone() }));
+        }
+    }
+}
+
 impl<'v> MappedView<'v> {
     pub(crate) fn new(view: &'v MatchView<'v, 'v, 'v>) -> Self {
         let context = view.decoded_artifacts();
@@ -32,6 +58,11 @@ impl<'v> MappedView<'v> {
         let decode_error = view.artifacts.and_then(|context| context.undecodable);
         let map = FlavorMap::for_regions(view.matcher, catalog, regions.to_vec());
         Self { view, map: map.with_decode_error(decode_error), unknown: &[], errors: None }
+    }
+
+    /// The view must have been split by the same hardware, unless it has only one pair.
+    pub(crate) fn with_hardware(self, boot_index: &'v BootIndex) -> Self {
+        Self { map: self.map.with_hardware(Some(boot_index)), ..self }
     }
 
     pub(crate) fn with_unknown(

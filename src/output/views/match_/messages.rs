@@ -101,6 +101,7 @@ pub(super) fn describe_default(
         _ if !view.can_start(machine, index) => describe_start_failure(view, machine, index),
         Answer::NoImage(_) => (MatchStatus::No, ", which has no provider image".to_owned()),
         Answer::Incompatible(_) => (MatchStatus::No, ", which is incompatible".to_owned()),
+        Answer::Doubtful(_) => (MatchStatus::Caveat, ", which does not boot".to_owned()),
         Answer::Runs if only_deprecated => {
             (MatchStatus::Caveat, format!(", which is {state}: no supported version is compatible"))
         }

@@ -2,7 +2,7 @@
 //! selected flavor.
 
 use crate::analysis::messages::answers::{describe_answer, summarize_answer};
-use crate::analysis::messages::group_by_key;
+use crate::analysis::messages::{capitalize, group_by_key};
 use crate::base::sort::StableSort as _;
 use crate::gardener::flavor_map::Answer;
 use crate::gardener::matching::{
@@ -131,8 +131,15 @@ fn summarize_versions(
         return (MatchStatus::No, "the image has no versions".to_owned());
     };
     if let Some(best) = image.fitting.iter().map(|version| view.answer(machine, *version)).min() {
-        let status = if best == Answer::Runs { MatchStatus::Yes } else { MatchStatus::Caveat };
-        return (status, summarize_answer(&best));
+        let default = default_index(view.matcher, &image.default);
+        let default = default.filter(|version| image.fitting.contains(version));
+        return match (&best, default.map(|version| view.answer(machine, version))) {
+            (Answer::Runs, Some(Answer::Doubtful(_))) => {
+                (MatchStatus::Caveat, "the default version does not boot".to_owned())
+            }
+            (Answer::Runs, _) => (MatchStatus::Yes, summarize_answer(&best)),
+            _ => (MatchStatus::Caveat, summarize_answer(&best)),
+        };
     }
     let matcher = view.matcher;
     let count: usize = image.groups.iter().map(|group| group.versions.len()).sum();
@@ -199,6 +206,10 @@ pub(super) fn write_comparison(
         write_status_line(out, 2, MatchStatus::No, &format!("Incompatible: {reason}."));
     } else if compared.flavors.is_empty() {
         out.paragraph(2, selection::NO_FLAVORS);
+    }
+    if let Answer::Doubtful(_) = answer {
+        let text = format!("{}.", capitalize(&describe_answer(&answer)));
+        write_status_line(out, 2, MatchStatus::Caveat, &text);
     }
     if !legacy {
         selection::write_steps(view, (machine, version), &compared, has_fallback, out);

@@ -28,7 +28,7 @@ impl MatchStatus {
     pub(super) fn for_answer(answer: &Answer<'_>) -> Self {
         match answer {
             Answer::Runs => Self::Yes,
-            Answer::Ambiguous(_) => Self::Caveat,
+            Answer::Doubtful(_) | Answer::Ambiguous(_) => Self::Caveat,
             Answer::Incompatible(_) | Answer::NoImage(_) => Self::No,
         }
     }

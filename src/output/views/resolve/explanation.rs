@@ -77,8 +77,10 @@ fn explain_pools<'a>(
                 let lookup = (&matcher, catalog.as_ref());
                 let file = shoot.profile_place.file;
                 let view = MatchView::new((profile, &written), lookup, entries, query, file);
+                let boot_index = profile.index_hardware(&matcher);
+                let mapped = MappedView::new(&view).with_hardware(&boot_index);
                 for pair in explanations::list_pairs(&view) {
-                    pair.write_selection(&MappedView::new(&view), width, out);
+                    pair.write_selection(&mapped, width, out);
                 }
             }
             Err(reason) => out.paragraph(2, format!("No flavor is selected, because {reason}.")),

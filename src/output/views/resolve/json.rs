@@ -118,7 +118,7 @@ struct JsonPool<'a> {
     /// The preferred flavor, if it is not used because it has no provider image in the region.
     #[serde(skip_serializing_if = "Option::is_none")]
     preferred_flavor: Option<usize>,
-    /// Equally preferred flavors. The API server accepts them, but machine creation fails.
+    /// Equally preferred flavors. Machine creation fails, unless the provider's webhook rejects the Shoot.
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
     tied_flavors: &'a [usize],
     /// The provider image, such as an AMI.

@@ -14,7 +14,7 @@ use crate::ops::table::{
 use crate::output::DefinitionEntry;
 use crate::output::views::table::headings::{list_footnotes, list_heading_legend};
 use crate::output::views::table::names::{column_group, column_names};
-use crate::output::views::table::notation::{INVALID, TableNotation, is_other_flavor};
+use crate::output::views::table::notation::{DOUBTFUL, INVALID, TableNotation, is_other_flavor};
 
 /// With more names than this, a row cannot show them all.
 const LARGE_ROW: usize = 40;
@@ -136,6 +136,7 @@ impl<'p, 't> Notes<'p, 't> {
             CellLabel::Flavor(_) if *cell == CellValue::Taken => None,
             CellLabel::Flavor(name)
                 if self.density != Density::Full
+                    && details.reason.is_none()
                     && is_other_flavor(row, details)
                     && matches!(cell, CellValue::Flavor { .. }) =>
             {
@@ -149,7 +150,7 @@ impl<'p, 't> Notes<'p, 't> {
         let reason = details.reason.as_ref().map(|reason| self.refer_to_reason(reason, notation));
         let parts = reason.into_iter().chain(flavor).filter(|part| !part.is_empty());
         let label = parts.reduce(|reason, flavor| format!("{reason} {flavor}"));
-        let mut lines = notation.cell(cell, label.as_deref());
+        let mut lines = notation.for_reason(details.reason.as_ref()).cell(cell, label.as_deref());
         for exception in &details.exceptions {
             let marker = self.regions.entry(exception).or_insert_with(|| {
                 let marker = format!("[{}]", self.region_entries.len() + 1);
@@ -186,6 +187,7 @@ impl<'p, 't> Notes<'p, 't> {
             Answer::Incompatible(_) => (notation.no, ""),
             Answer::NoImage(_) => (notation.no, "no image"),
             Answer::Ambiguous(_) => ("?", ""),
+            Answer::Doubtful(_) => (DOUBTFUL, ""),
         };
         let is_alike = |other: &Answer<'t>| discriminant(other) == discriminant(reason);
         let needs_letter = matches!(reason, Answer::Incompatible(_))

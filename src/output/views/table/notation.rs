@@ -21,6 +21,9 @@ const NAMES: usize = 3;
 /// The cell of an invalid entry. A bare `?` stands for ambiguous flavors.
 pub(super) const INVALID: &str = "? invalid";
 
+/// Replaces the symbol of a pair that Gardener accepts, but that does not boot.
+pub(super) const DOUBTFUL: &str = "!";
+
 /// A Unicode or ASCII symbol set. The symbols are readable without colour.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct TableNotation {
@@ -77,6 +80,14 @@ pub(crate) enum CellTone {
 impl TableNotation {
     pub(crate) fn new(ascii: bool) -> Self {
         if ascii { ASCII } else { UNICODE }
+    }
+
+    /// Returns the symbols for a cell with this reason.
+    pub(super) fn for_reason(self, reason: Option<&Answer<'_>>) -> Self {
+        match reason {
+            Some(Answer::Doubtful(_)) => Self { yes: DOUBTFUL, selected: DOUBTFUL, ..self },
+            _ => self,
+        }
     }
 
     /// Formats a cell. A `label` names another flavor than the row's, or says why there is none.
@@ -451,6 +462,9 @@ pub(crate) fn cell_tone_at(
         }
         CellTone::Good if column.classification == expired || listed == expired => {
             CellTone::Expired
+        }
+        CellTone::Good if details.is_some_and(|details| details.reason.is_some()) => {
+            CellTone::Mixed
         }
         CellTone::Good if details.is_some_and(is_exception) => CellTone::Mixed,
         // By flavor, most cells are incompatible.

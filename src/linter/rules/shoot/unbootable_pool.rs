@@ -1,0 +1,94 @@
+use crate::analysis::messages::answers::{describe_answer, describe_limit};
+use crate::base::message::Message;
+use crate::base::model::path::FieldPath;
+use crate::base::model::shoot::Worker;
+use crate::gardener::flavor_map::{Answer, HardwareConflict};
+use crate::gardener::hardware::BootLimits;
+use crate::linter::rules::shoot::images;
+use crate::linter::rules::{FindingBuilder, Reporter, ShootView, messages};
+
+rule! {
+    name: "shoot/unbootable-pool",
+    summary: "Gardener accepts a worker pool whose machine type cannot boot its image or root disk.",
+    since: "1.3.0",
+    origin: Design,
+    severity: Warning,
+    verdict: Mistake(WrongImage),
+    check: Shoot(check),
+    reads: Lookup { spec: &["spec.region"], pool: &["machine", "volume"] },
+}
+
+fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
+    for (index, (_, worker)) in view.pools().enumerate() {
+        if let Some(report) = check_pool(view, index, worker) {
+            reporter.report(report);
+        }
+    }
+}
+
+fn check_pool<'a>(
+    view: &ShootView<'a>,
+    index: usize,
+    worker: &Worker<'a>,
+) -> Option<FindingBuilder> {
+    let catalog = view.catalog_if_defaulted()?;
+    let machine = catalog.find_machine(*worker.machine_type)?;
+    // This spares most pools the lookup of their provider image.
+    if view.boot_index()?.limits(machine) == BootLimits::default() {
+        return None;
+    }
+    let image = worker.image?;
+    let name = (*image.name, image.version.unwrap_or_default());
+    let version = catalog.version(name.0, name.1)?;
+    let pool = (&view.judged.shoot, worker);
+    let answer = view.with_flavor_map(|map| map.answer_for_pool(pool, machine, version))?;
+    let Answer::Doubtful(conflict) = &answer else {
+        return None;
+    };
+    let machine_type = *worker.machine_type;
+    let message = Message::new(format!(
+        "pool {} (machine type {}, image {}) {}",
+        messages::quoted(*worker.name),
+        messages::quoted(machine_type),
+        messages::quoted(&format!("{}:{}", name.0, name.1)),
+        describe_answer(&answer)
+    ))
+    .summarize(format!(
+        "pool {} does not boot: {machine_type} {}",
+        *worker.name,
+        describe_limit(conflict)
+    ))
+    .explain("The API server accepts the Shoot");
+    let path = FieldPath::from("spec.provider.workers").index(index).field("machine").field("type");
+    let report = FindingBuilder::new(worker.machine_type.span, path, message).value(machine_type);
+    Some(report.help(suggest_remedy(view, worker, conflict)))
+}
+
+fn suggest_remedy<'a>(
+    view: &ShootView<'a>,
+    worker: &Worker<'a>,
+    conflict: &HardwareConflict,
+) -> String {
+    match conflict {
+        HardwareConflict::Architecture { real, .. } => {
+            format!("set the machine type's architecture to `{real}` in the profile")
+        }
+        HardwareConflict::Generation { needed, .. } => {
+            match images::find_nearest_running(view, worker) {
+                Some(nearest) => {
+                    format!("the nearest version that runs is {}", messages::quoted(nearest))
+                }
+                None => format!(
+                    "choose an image of generation {}, or another machine type",
+                    *needed as u8
+                ),
+            }
+        }
+        HardwareConflict::PremiumDisk(_) => {
+            "choose a standard volume type, or a machine type with premium storage".to_owned()
+        }
+        HardwareConflict::NoRootDisk => {
+            "add a `volume`, or choose a machine type with a disk".to_owned()
+        }
+    }
+}
