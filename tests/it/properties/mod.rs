@@ -1,6 +1,7 @@
 //! Properties that must hold for generated input.
 
 pub(crate) mod algebra;
+mod answers;
 mod catalogs;
 pub(crate) mod commands;
 pub(crate) mod corpus;
