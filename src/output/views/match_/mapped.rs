@@ -3,8 +3,12 @@
 use std::ops::Deref;
 
 use super::MatchView;
-use crate::analysis::profile_errors::{AnswerKind, UnknownAnswer};
-use crate::gardener::flavor_map::{FlavorMap, MapCell};
+use crate::analysis::profile_errors::{AnswerKind, ProfileErrors, UnknownAnswer};
+use crate::base::grouping::group_by_key;
+use crate::gardener::flavor_map::versions::sort_nearest_first;
+use crate::gardener::flavor_map::{Answer, FlavorMap, MapCell};
+use crate::gardener::hardware::BootIndex;
+use crate::gardener::matching::{MachineGroup, VersionGroup};
 
 /// A [`MatchView`] and the provider images in its regions.
 pub(crate) struct MappedView<'v> {
@@ -12,6 +16,7 @@ pub(crate) struct MappedView<'v> {
     pub(super) map: FlavorMap<'v, 'v>,
     /// The answers that were removed from `view`.
     pub unknown: &'v [UnknownAnswer],
+    errors: Option<&'v ProfileErrors>,
 }
 
 impl<'v> Deref for MappedView<'v> {
@@ -22,20 +27,72 @@ impl<'v> Deref for MappedView<'v> {
     }
 }
 
+impl MatchView<'_, '_, '_> {
+    /// Splits the groups of machine types and of versions whose members do not all boot alike.
+    pub(crate) fn split_by_hardware(&mut self, boot_index: &BootIndex) {
+        let numbers = MappedView::new(self).with_hardware(boot_index).map.group_by_conflicts();
+        let split = |indices: &[usize], numbers: &[usize]| {
+            let parts = group_by_key(indices.iter().map(|index| (numbers[*index], *index)));
+            parts.into_iter().map(|(_, indices)| indices)
+        };
+        for mut group in std::mem::take(&mut self.answers.machines) {
+            for image in &mut group.images {
+                for VersionGroup { versions, verdict } in std::mem::take(&mut image.groups) {
+                    let parts = split(&versions, &numbers.versions);
+                    image.groups.extend(parts.map(|versions| VersionGroup { versions, verdict }));
+                }
+            }
+            let parts = split(&group.machines, &numbers.machines);
+            self.answers
+                .machines
+                .extend(parts.map(|machines| MachineGroup { machines, ..group.clone() }));
+        }
+    }
+}
+
 impl<'v> MappedView<'v> {
     pub(crate) fn new(view: &'v MatchView<'v, 'v, 'v>) -> Self {
         let context = view.decoded_artifacts();
         let regions = context.map_or(view.regions, |context| context.regions);
         let catalog = context.map(|context| context.catalog);
-        Self {
-            view,
-            map: FlavorMap::for_regions(view.matcher, catalog, regions.to_vec()),
-            unknown: &[],
-        }
+        let decode_error = view.artifacts.and_then(|context| context.undecodable);
+        let map = FlavorMap::for_regions(view.matcher, catalog, regions.to_vec());
+        Self { view, map: map.with_decode_error(decode_error), unknown: &[], errors: None }
     }
 
-    pub(crate) fn with_unknown(self, unknown: &'v [UnknownAnswer]) -> Self {
-        Self { unknown, ..self }
+    /// The view must have been split by the same hardware, unless it has only one pair.
+    pub(crate) fn with_hardware(self, boot_index: &'v BootIndex) -> Self {
+        Self { map: self.map.with_hardware(Some(boot_index)), ..self }
+    }
+
+    pub(crate) fn with_unknown(
+        self,
+        unknown: &'v [UnknownAnswer],
+        errors: &'v ProfileErrors,
+    ) -> Self {
+        Self { unknown, errors: Some(errors), ..self }
+    }
+
+    /// Whether a new worker pool with a machine type gets working machines from a version.
+    pub(super) fn runs(&self, machine: usize, version: usize) -> bool {
+        let entry = &self.matcher.versions()[version];
+        let error = |errors: &'v ProfileErrors| {
+            errors.for_version(*entry.image.name, *entry.version.version())
+        };
+        self.matcher.current(version, self.answers.now).is_active()
+            && self.errors.and_then(error).is_none()
+            && self.map.answer_if_compatible(&self.matcher.machines()[machine], version)
+                == Some(Answer::Runs)
+            && self.can_start(machine, version)
+    }
+
+    /// Returns the version of the same image that best replaces `version`, requested or not.
+    pub(super) fn find_nearest_running(&self, machine: usize, version: usize) -> Option<usize> {
+        let matcher = self.matcher;
+        let entry = &matcher.versions()[version];
+        let mut versions: Vec<usize> = matcher.range_of(entry.image_index).collect();
+        sort_nearest_first(matcher, &mut versions, *entry.version.version(), self.answers.now);
+        versions.into_iter().find(|other| self.runs(machine, *other))
     }
 
     /// Whether a requested version of the image at an index was left out.
@@ -45,6 +102,18 @@ impl<'v> MappedView<'v> {
             answer.is_about(AnswerKind::ImageVersion, name)
                 || answer.is_about(AnswerKind::Image, name)
         })
+    }
+
+    /// Returns the answer for a machine type index and a version index.
+    pub(super) fn answer(&self, machine: usize, version: usize) -> Answer<'v> {
+        self.map.answer(&self.matcher.machines()[machine], version)
+    }
+
+    /// Returns the name of the flavor that a machine type gets, if the version has flavors.
+    pub(super) fn name_flavor(&self, machine: usize, version: usize) -> Option<&'v str> {
+        let matcher = self.view.matcher;
+        let flavor = self.map.find_flavor(&matcher.machines()[machine], version)?;
+        Some(matcher.flavor_name(&matcher.versions()[version], flavor))
     }
 
     /// Returns the provider images for a machine type index and a version index, if they are known.
