@@ -2,7 +2,7 @@
 
 use super::flavors::{describe_flavor_effect, describe_flavor_transition};
 use super::messages::{
-    MAX_NAMES, artifact_transition, format_transition, name_list, remaining_references,
+    MAX_NAMES, artifact_transition, entry_noun, format_transition, name_list, remaining_references,
     value_transition,
 };
 use super::siblings::CombinedChange;
@@ -582,27 +582,6 @@ pub(crate) fn describe_entry(entry: &ImpactEntry<'_>, count: usize) -> String {
         }
         (ImpactEntryKind::Setting, kind, name) if !kind.is_empty() => format!("{kind} {name}"),
         _ => format!("{noun} {entry}"),
-    }
-}
-
-pub(crate) fn entry_noun(list: ImpactEntryKind) -> &'static str {
-    match list {
-        ImpactEntryKind::KubernetesVersion => "Kubernetes version",
-        ImpactEntryKind::MachineImage => "machine image",
-        ImpactEntryKind::ImageVersion => "image version",
-        ImpactEntryKind::MachineType => "machine type",
-        ImpactEntryKind::VolumeType => "volume type",
-        ImpactEntryKind::Region => "region",
-        ImpactEntryKind::Zone => "zone",
-        ImpactEntryKind::Limit => "limit",
-        ImpactEntryKind::Capability => "capability",
-        ImpactEntryKind::WorkerPool => "worker pool",
-        ImpactEntryKind::Profile => "profile",
-        ImpactEntryKind::Architecture => "architecture",
-        ImpactEntryKind::AutoUpdate => "automatic updates",
-        ImpactEntryKind::Volume => "volume size",
-        ImpactEntryKind::AccessRestriction => "access restriction",
-        ImpactEntryKind::Setting => "setting",
     }
 }
 

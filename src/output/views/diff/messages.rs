@@ -9,7 +9,7 @@ use crate::analysis::landscape::placeholders::{PLACEHOLDER_HELP, has_placeholder
 use crate::analysis::messages::{self, join_with_commas, pluralize};
 use crate::base::model::object::qualified_name;
 use crate::base::source::{Place, Sources};
-use crate::compare::impact::{AffectedPool, Change};
+use crate::compare::impact::{AffectedPool, Change, ImpactEntryKind};
 use crate::compare::plan::{
     ChangeState, ChangedObject, DanglingReferences, OpenQuestion, OpenReason,
 };
@@ -235,4 +235,25 @@ pub(super) fn list_shoots<'a>(
         (name, names.filter(|name| !name.is_empty()).collect())
     });
     shoots.collect()
+}
+
+pub(crate) fn entry_noun(list: ImpactEntryKind) -> &'static str {
+    match list {
+        ImpactEntryKind::KubernetesVersion => "Kubernetes version",
+        ImpactEntryKind::MachineImage => "machine image",
+        ImpactEntryKind::ImageVersion => "image version",
+        ImpactEntryKind::MachineType => "machine type",
+        ImpactEntryKind::VolumeType => "volume type",
+        ImpactEntryKind::Region => "region",
+        ImpactEntryKind::Zone => "zone",
+        ImpactEntryKind::Limit => "limit",
+        ImpactEntryKind::Capability => "capability",
+        ImpactEntryKind::WorkerPool => "worker pool",
+        ImpactEntryKind::Profile => "profile",
+        ImpactEntryKind::Architecture => "architecture",
+        ImpactEntryKind::AutoUpdate => "automatic updates",
+        ImpactEntryKind::Volume => "volume size",
+        ImpactEntryKind::AccessRestriction => "access restriction",
+        ImpactEntryKind::Setting => "setting",
+    }
 }

@@ -3,8 +3,7 @@
 use std::collections::{BTreeSet, HashMap};
 
 use super::availability::{changes_availability, describe_availability};
-use super::impacts::entry_noun;
-use super::messages::{MAX_NAMES, value_transition};
+use super::messages::{MAX_NAMES, entry_noun, value_transition};
 use crate::analysis::messages::{group_by_key, join_truncated, join_with_and, pluralize};
 use crate::base::model::natural::compare_naturally;
 use crate::base::revisions::Revisions;
