@@ -10,6 +10,7 @@ mod plan;
 mod released;
 mod removal;
 mod selection;
+mod stray_names;
 mod upgrade_paths;
 mod usage;
 

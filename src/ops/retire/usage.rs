@@ -1,5 +1,6 @@
 //! Collects the objects that use an entry, or might.
 
+use super::stray_names::find_stray_name;
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::landscape::fleet::describe_partial_fleet;
 use crate::analysis::uses::{EntryKey, EntryKind, ProfileUses, UsageKind};
@@ -62,6 +63,14 @@ impl<'a> EntryUsage<'a> {
                 Uncertainty::PartialVersion(_) => usage.may_be_used = true,
                 Uncertainty::NoShoots(_) => usage.knows_shoots = false,
                 _ => {}
+            }
+        }
+        for shoot in &profile.shoots {
+            if let Some(path) = find_stray_name(shoot.item, entry.name)
+                && !usage.shoots.iter().any(|user| user.item.is_same_object(shoot.item))
+            {
+                usage.hides_users = true;
+                usage.unreadable_fields.push((shoot.item, path));
             }
         }
         usage
