@@ -7,6 +7,7 @@ use crate::analysis::resolution::effective_profile::{EffectiveProfile, ProfileOb
 use crate::analysis::{Snapshot, Uncertainty};
 use crate::base::model::path::FieldPath;
 use crate::base::model::time::Time;
+use crate::gardener::matching::QueriedKind;
 use crate::linter::lint::ValidatedProfiles;
 use crate::ops::match_::{
     MatchOptions, NameLookup, ProfileMatch, find_fatal_error, find_unreadable_field,
@@ -40,6 +41,8 @@ pub(super) struct QueriedProfile<'a> {
     pub names: NameLookup<'a>,
     /// `None` if the profile lacks a requested name.
     pub answer: Option<ProfileAnswer>,
+    /// What to use instead of a version that the profile lacks.
+    pub replacement: Option<String>,
 }
 
 pub(super) struct ProfileAnswer {
@@ -64,7 +67,28 @@ impl<'r, 'a> MatchRun<'r, 'a> {
             unreadable_images: artifacts::unreadable_lookup_field(profile),
             names: NameLookup::new(&matched, &self.options.query),
             answer: has_names.then(|| self.with_view(&matched, |view| self.render(view))),
+            replacement: self.suggest_replacement(&matched),
         })
+    }
+
+    /// Names a version that runs, if the request is for one machine type and an absent version of one image.
+    fn suggest_replacement(&self, matched: &ProfileMatch<'_, 'a>) -> Option<String> {
+        let query = &self.options.query;
+        let missing = &matched.entries.missing;
+        let absent = missing.first().filter(|name| name.what == QueriedKind::Version)?;
+        let names = matched.matcher.names(QueriedKind::Image);
+        let is_requested = |name: &str| query.images.iter().any(|pattern| pattern.matches(name));
+        let images: Vec<usize> =
+            (0..names.len()).filter(|index| is_requested(names[*index])).collect();
+        let is_certain = missing.len() == 1
+            && query.names_one_machine_type()
+            && self.validated.errors_of(matched.profile.item).is_empty();
+        match (&matched.entries.machines[..], &images[..]) {
+            (&[machine], &[image]) if is_certain => self.with_view(matched, |view| {
+                view::describe_replacement(view, machine, image, &absent.text)
+            }),
+            _ => None,
+        }
     }
 
     /// A profile with a syntax error is still usable if the relevant lists end before the error.

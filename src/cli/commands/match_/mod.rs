@@ -132,6 +132,9 @@ fn check_requested_names<'a>(
         Err(MatchError::UnknownRegion(message)) => io.complain(&message),
         Err(MatchError::UnknownNames(messages)) => {
             messages.iter().for_each(|message| io.complain(message));
+            if let [QueriedProfile { replacement: Some(replacement), .. }] = queried {
+                io.complain(replacement);
+            }
         }
     }
     // The requested entry may be one whose name is invalid.

@@ -88,10 +88,19 @@ impl<'v> MappedView<'v> {
 
     /// Returns the version of the same image that best replaces `version`, requested or not.
     pub(super) fn find_nearest_running(&self, machine: usize, version: usize) -> Option<usize> {
-        let matcher = self.matcher;
-        let entry = &matcher.versions()[version];
-        let mut versions: Vec<usize> = matcher.range_of(entry.image_index).collect();
-        sort_nearest_first(matcher, &mut versions, *entry.version.version(), self.answers.now);
+        let entry = &self.matcher.versions()[version];
+        self.find_replacement(machine, entry.image_index, *entry.version.version())
+    }
+
+    /// Like [`Self::find_nearest_running`], for a version or prefix that the image need not have.
+    pub(super) fn find_replacement(
+        &self,
+        machine: usize,
+        image: usize,
+        requested: &str,
+    ) -> Option<usize> {
+        let mut versions: Vec<usize> = self.matcher.range_of(image).collect();
+        sort_nearest_first(self.matcher, &mut versions, requested, self.answers.now);
         versions.into_iter().find(|other| self.runs(machine, *other))
     }
 

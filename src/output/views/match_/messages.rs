@@ -176,6 +176,19 @@ pub(super) fn describe_nearest(
     Some(format!("The nearest version that runs is {name} ({state})."))
 }
 
+/// Like [`describe_nearest`], for a version that the image does not have.
+pub(crate) fn describe_replacement(
+    view: &MappedView<'_>,
+    machine: usize,
+    image: usize,
+    requested: &str,
+) -> Option<String> {
+    let nearest = view.find_replacement(machine, image, requested)?;
+    let name = version_name(view.matcher, nearest);
+    let state = view.matcher.current(nearest, view.answers.now);
+    Some(format!("the nearest version that runs is {name} ({state})"))
+}
+
 /// Like [`describe_nearest`], if none of the requested versions of an image runs.
 pub(super) fn describe_alternative(
     view: &MappedView<'_>,

@@ -41,6 +41,7 @@ pub use json::{MatchReport, SCHEMA_VERSION, json};
 pub(crate) use json::{ProfileViews, write_json};
 
 pub(crate) use mapped::MappedView;
+pub(crate) use messages::describe_replacement;
 pub(crate) use printer::MatchStatus;
 pub use query::MatchQuery;
 pub(crate) use versions::describe_lifecycle;
