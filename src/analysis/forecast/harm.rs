@@ -8,6 +8,7 @@ use super::steps::{Component, UpdateStep};
 use crate::base::config::risk::RiskKind;
 use crate::base::model::time::Time;
 use crate::base::revisions::Revisions;
+use crate::gardener::flavor_map::HardwareConflict;
 use crate::gardener::maintenance::UpdateFailure;
 use crate::gardener::provider::lookup::MissingArtifact;
 use crate::gardener::shoot::{ImageVersion, Rejection, RejectionCause};
@@ -52,6 +53,8 @@ pub(crate) enum Harm<'a> {
     ConsecutiveUpgrades(VersionMove<'a>, &'a str),
     ForcedUpgrade(VersionMove<'a>),
     VariantChanged(VersionMove<'a>),
+    /// The pool's machine type cannot boot the target of an update.
+    Unbootable(VersionMove<'a>, HardwareConflict),
     /// The target of an update has a worse flavor for the pool.
     WorseFlavor(VersionMove<'a>, RiskKind, Arc<FlavorChange>),
     /// The old and the new flavors of a version.
@@ -78,6 +81,7 @@ impl Harm<'_> {
             Self::ConsecutiveUpgrades(..) => RiskKind::ConsecutiveUpgrades,
             Self::ForcedUpgrade(_) => RiskKind::ForcedUpgrade,
             Self::VariantChanged(_) => RiskKind::VariantChanged,
+            Self::Unbootable(..) => RiskKind::Unbootable,
             Self::WorseFlavor(_, kind, _) => *kind,
             Self::FlavorChanged(..) => RiskKind::FlavorChanged,
             Self::ArtifactChanged(..) | Self::NetworkingChanged(..) | Self::ArtifactSwapped(..) => {

@@ -14,6 +14,7 @@ mod new_updates;
 mod next_window;
 mod regressions;
 mod steps;
+mod unbootable;
 mod variants;
 mod windows;
 
@@ -25,6 +26,7 @@ use crate::base::config::Deployment;
 use crate::base::memo::Memo;
 use crate::base::model::shoot::Shoot;
 use crate::base::model::time::Time;
+use crate::gardener::hardware::BootIndex;
 use crate::gardener::maintenance::{Cluster, Maintenance, SimulatedWindow};
 use crate::gardener::provider::lookup::Catalog;
 use crate::gardener::shoot::unmanaged::ImagePolicy;
@@ -118,6 +120,7 @@ pub(crate) struct Forecaster<'p, 'a> {
     shared_lookup: Option<&'p ImageLookupCache<'a, 'a>>,
     image_lookup: OnceLock<Option<ImageLookupCache<'a, 'a>>>,
     artifacts: OnceLock<Option<Catalog<'a, 'a>>>,
+    boot_index: OnceLock<BootIndex>,
     /// The cache of the profiles with the same `providerConfig`, which replaces `image_uses`.
     shared_image_uses: Option<&'p ImageUseCache>,
     image_uses: ImageUseCache,
@@ -145,6 +148,7 @@ impl<'p, 'a> Forecaster<'p, 'a> {
             shared_lookup: None,
             image_lookup: OnceLock::new(),
             artifacts: OnceLock::new(),
+            boot_index: OnceLock::new(),
             shared_image_uses: None,
             image_uses: Memo::new(),
             selections: Memo::new(),

@@ -59,7 +59,8 @@ pub(crate) fn describe_limit(conflict: &HardwareConflict) -> String {
     }
 }
 
-fn describe_conflict(conflict: &HardwareConflict) -> String {
+/// Returns why a pair does not boot.
+pub(crate) fn describe_conflict(conflict: &HardwareConflict) -> String {
     let (authority, other_side) = match conflict {
         HardwareConflict::Architecture { authority, declared, .. } => {
             (*authority, format!("but the profile declares it as {declared}"))

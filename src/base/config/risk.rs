@@ -69,6 +69,9 @@ risk_kinds! {
     VariantChanged = 8, "variantChanged",
         "Maintenance moves a pool to an image version for other hardware, such as a `-gen2` variant.",
         "Maintenance selects the highest version, whatever its suffix. Release one version without a suffix, with a flavor for each variant; `cpcap migrate --capability` defines the capability, and `--set` assigns it to machine types. Alternatively, give each variant its own image name. Until then, classify the new versions as `preview`.";
+    Unbootable = 30, "unbootable",
+        "Maintenance moves a pool to an image version that its machine type cannot boot. It fails only if `check.fail-on` lists it.",
+        "Correct the version's provider image, or classify the version as `preview`. `cpcap match` names the versions that run.";
     FlavorDowngraded = 22, "flavorDowngraded",
         "Maintenance moves a pool to a less preferred flavor, such as from gen2 to gen1, or without accelerated networking.",
         "Give the new version the flavors of its predecessor, or classify it as `preview` until they exist.";
@@ -150,6 +153,11 @@ impl RiskKind {
         )
     }
 
+    /// Whether it rests on evidence about hardware, so that it is reported but fails only on request.
+    pub(crate) fn is_advisory(self) -> bool {
+        self == Self::Unbootable
+    }
+
     /// Whether it needs its own name or `protect.exposure`, and no broader setting implies it.
     pub(crate) fn is_exposure(self) -> bool {
         matches!(self, Self::AccessOpened | Self::AudienceChanged)
@@ -157,7 +165,13 @@ impl RiskKind {
 
     /// Whether the harm is a single update, so that a report names its maintenance window.
     pub(crate) fn is_update(self) -> bool {
-        matches!(self, Self::ForcedUpgrade | Self::FlavorDowngraded | Self::CapabilityOmitted)
+        matches!(
+            self,
+            Self::ForcedUpgrade
+                | Self::Unbootable
+                | Self::FlavorDowngraded
+                | Self::CapabilityOmitted
+        )
     }
 
     /// Returns the kind with this name.

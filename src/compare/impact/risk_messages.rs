@@ -8,6 +8,7 @@ use crate::analysis::forecast::{
     Component, FlavorChange, FlavorValues, Harm, ImageArchitecture, ValueChange, VersionMove,
 };
 use crate::analysis::messages::QuoteStyle;
+use crate::analysis::messages::answers::describe_conflict;
 use crate::analysis::messages::artifacts::{
     describe_consequence, describe_lookup_failure, format_fields,
 };
@@ -132,6 +133,9 @@ fn describe_effect<'a>(
             let target = if has_no_target { ", which has no target" } else { "" };
             format!("forced upgrade of {}{time}{target}", describe_update(*update))
         }
+        Harm::Unbootable(update, _) => {
+            format!("maintenance will update {}, which does not boot", describe_update(*update))
+        }
         Harm::VariantChanged(update) => format!(
             "maintenance will update {}, a variant for other hardware",
             describe_update(*update)
@@ -241,6 +245,7 @@ fn describe_reason<'a>(
         Harm::ConsecutiveUpgrades(first, _) => {
             format!("{} has expired by then, or does within a day", first.to?)
         }
+        Harm::Unbootable(_, conflict) => describe_conflict(conflict),
         Harm::VariantChanged(_) => {
             "Gardener treats the suffix as a pre-release of an ordinary version".to_owned()
         }
@@ -340,6 +345,7 @@ fn list_entries<'a>(located: &PoolRegression<'a>) -> Vec<ImpactEntry<'a>> {
         | Harm::ArtifactSwapped(update, _)
         | Harm::ConsecutiveUpgrades(update, _)
         | Harm::WorseFlavor(update, ..)
+        | Harm::Unbootable(update, _)
         | Harm::VariantChanged(update) => versions(update, true).collect(),
         Harm::UpdateFails(update, _)
         | Harm::NoUpgradePath(update, _)

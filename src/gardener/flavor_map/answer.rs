@@ -88,9 +88,24 @@ impl<'t> FlavorMap<'_, 't> {
         machine: &IndexedMachineType<'_, 't>,
         version: usize,
     ) -> Answer<'t> {
+        match self.answer_for_placement(PoolPlacement::for_worker(shoot, worker), machine, version)
+        {
+            Answer::Runs => {
+                self.find_disk_conflict(machine, worker).map_or(Answer::Runs, Answer::Doubtful)
+            }
+            answer => answer,
+        }
+    }
+
+    /// Like [`Self::answer_for_pool`], whatever the pool's root disk.
+    pub(crate) fn answer_for_placement(
+        &self,
+        pool: PoolPlacement<'_, 't>,
+        machine: &IndexedMachineType<'_, 't>,
+        version: usize,
+    ) -> Answer<'t> {
         let matcher = self.matcher;
         let entry = &matcher.versions()[version];
-        let pool = PoolPlacement::for_worker(shoot, worker);
         if matcher.verdict_for(machine, entry, pool.requirements) != PairVerdict::Fits {
             let mismatch = self.find_mismatch(machine, version);
             return Answer::Incompatible(mismatch.unwrap_or(Mismatch::PoolRequirements));
@@ -101,9 +116,7 @@ impl<'t> FlavorMap<'_, 't> {
         failure.unwrap_or_else(|| {
             let artifact = image.artifact.as_ref().and_then(|found| found.as_ref().ok());
             let selected = SelectedImage { version, flavor: image.flavor.parts().0, artifact };
-            let conflict = self.find_image_conflict(machine, selected);
-            let conflict = conflict.or_else(|| self.find_disk_conflict(machine, worker));
-            conflict.map_or(Answer::Runs, Answer::Doubtful)
+            self.find_image_conflict(machine, selected).map_or(Answer::Runs, Answer::Doubtful)
         })
     }
 

@@ -128,8 +128,8 @@ fn simulate_group<'v, 'a>(
             return ShootResult::Unanswered(UnresolvedShoot::Unread(object, path));
         }
         let admitted = profile.stored(&written);
-        let (forecast, variant_changes) =
-            simulator.forecast_with_variants(item, &admitted.shoot, profile);
+        let (forecast, unsuitable) =
+            simulator.forecast_with_remarks(item, &admitted.shoot, profile);
         let forecast = ShootForecast {
             profile: own.name(),
             profile_place: DocumentLocation::of(own.item, snapshot.sources),
@@ -141,7 +141,7 @@ fn simulate_group<'v, 'a>(
             item,
             undefaulted: undefaulted.collect(),
             flavor_names: Arc::default(),
-            variant_changes,
+            variant_changes: unsuitable.variants,
         };
         ShootResult::Simulated(Box::new(forecast), shoot)
     };

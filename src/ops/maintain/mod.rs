@@ -44,7 +44,7 @@ pub(crate) use node_totals::NodesOnDate;
 pub(crate) use profile::find_missing_upgrade_paths;
 pub use shoot::ForecastOptions;
 pub use simulation::{MaintenanceForecast, forecast_profiles, forecast_shoot, forecast_shoots};
-pub(crate) use variants::{VARIANT_REMARK, VariantChange};
+pub(crate) use variants::{UnbootableTarget, VARIANT_REMARK, VariantChange};
 pub(crate) use windows::FleetSimulator;
 
 /// The version of the JSON format. Adding fields does not change it.

@@ -2,6 +2,8 @@
 
 use super::{ShootForecast, VersionComponent};
 use crate::analysis::forecast::{ForecastWindow, Forecaster};
+use crate::analysis::messages::answers::describe_conflict;
+use crate::gardener::flavor_map::HardwareConflict;
 
 pub(crate) const VARIANT_REMARK: &str =
     "the target is a different variant, built for other hardware";
@@ -14,28 +16,50 @@ pub(crate) struct VariantChange {
     pub to: String,
 }
 
+/// The target of an update that the pool's machine type cannot boot.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub(crate) struct UnbootableTarget {
+    pub image: String,
+    pub version: String,
+    pub conflict: HardwareConflict,
+}
+
+/// The updates that do not suit the hardware of a pool.
+#[derive(Default)]
+pub(crate) struct UnsuitableUpdates {
+    pub variants: Vec<VariantChange>,
+    pub unbootable: Vec<UnbootableTarget>,
+}
+
 /// `forecast` is the report of `windows`. Returns the updates that it marks.
-pub(super) fn explain_variant_changes<'v>(
+pub(super) fn explain_unsuitable_updates<'v>(
     forecast: &mut ShootForecast<'v>,
     windows: &[ForecastWindow<'v>],
     forecaster: &Forecaster<'_, 'v>,
     region: &'v str,
-) -> Vec<VariantChange> {
-    let mut changes = Vec::new();
+) -> UnsuitableUpdates {
+    let mut updates = UnsuitableUpdates::default();
     for (report, window) in forecast.windows.iter_mut().zip(windows) {
         let rows = report.versions.iter_mut().filter(|row| row.what == VersionComponent::Image);
         let pools = window.simulated.cluster.pools.iter().filter(|pool| pool.image.is_some());
         for (row, pool) in rows.zip(pools) {
-            let target = row.after.as_ref().map(|after| after.version);
-            if let Some(target) = target.filter(|to| forecaster.changes_variant(pool, region, to)) {
+            let Some(target) = row.after.as_ref().map(|after| after.version) else { continue };
+            let image = row.image.unwrap_or_default();
+            if forecaster.changes_variant(pool, region, target) {
                 row.reason = format!("{}; {VARIANT_REMARK}", row.reason);
-                changes.push(VariantChange {
-                    image: row.image.unwrap_or_default().to_owned(),
+                updates.variants.push(VariantChange {
+                    image: image.to_owned(),
                     from: row.before.version.to_owned(),
                     to: target.to_owned(),
                 });
             }
+            if let Some(conflict) = forecaster.find_conflict(pool, region, (image, target)) {
+                let reason = describe_conflict(&conflict);
+                row.reason = format!("{}; the target does not boot: {reason}", row.reason);
+                let [image, version] = [image, target].map(str::to_owned);
+                updates.unbootable.push(UnbootableTarget { image, version, conflict });
+            }
         }
     }
-    changes
+    updates
 }

@@ -13,7 +13,7 @@ use crate::base::source::Sources;
 use crate::ops::maintain::cleanup::explain_cleanups;
 use crate::ops::maintain::nodes::explain_node_effects;
 use crate::ops::maintain::shoot::report_shoot;
-use crate::ops::maintain::variants::{VariantChange, explain_variant_changes};
+use crate::ops::maintain::variants::{UnsuitableUpdates, explain_unsuitable_updates};
 use crate::ops::maintain::{ForecastOptions, ShootForecast, SimulationMode};
 
 /// The forecasts of one profile, by the equivalence key of their Shoots.
@@ -41,16 +41,16 @@ impl<'v> FleetSimulator<'v> {
         shoot: &Shoot<'v>,
         profile: &'v PreparedProfile<'v>,
     ) -> ShootForecast<'v> {
-        self.forecast_with_variants(item, shoot, profile).0
+        self.forecast_with_remarks(item, shoot, profile).0
     }
 
-    /// Also returns the updates that move a pool to another variant.
-    pub(super) fn forecast_with_variants(
+    /// Also returns the updates that do not suit the hardware of a pool.
+    pub(crate) fn forecast_with_remarks(
         &mut self,
         item: &'v DecodedObject<'v>,
         shoot: &Shoot<'v>,
         profile: &'v PreparedProfile<'v>,
-    ) -> (ShootForecast<'v>, Vec<VariantChange>) {
+    ) -> (ShootForecast<'v>, UnsuitableUpdates) {
         let options = self.options;
         let range = (options.start, options.until.unwrap_or(options.start));
         let prepare = || ProfileForecasts {
@@ -69,11 +69,15 @@ impl<'v> FleetSimulator<'v> {
             select_windows(&forecasts.forecaster, subject, options)
         });
         let mut forecast = report_shoot(subject, &windows, profile, options, self.sources);
-        let variants =
-            explain_variant_changes(&mut forecast, &windows, &forecasts.forecaster, *shoot.region);
+        let unsuitable = explain_unsuitable_updates(
+            &mut forecast,
+            &windows,
+            &forecasts.forecaster,
+            *shoot.region,
+        );
         explain_node_effects(&mut forecast, item, shoot);
         explain_cleanups(&mut forecast, item);
-        (forecast, variants)
+        (forecast, unsuitable)
     }
 }
 

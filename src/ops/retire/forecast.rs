@@ -12,8 +12,8 @@ use crate::base::pool::Detach as _;
 use crate::base::revisions::Revisions;
 use crate::gardener::maintenance::just_after;
 use crate::ops::maintain::{
-    FleetSimulator, ForecastOptions, ShootForecast, UpdateOutcome, VersionComponent,
-    VersionForecast, WindowForecast,
+    FleetSimulator, ForecastOptions, ShootForecast, UnbootableTarget, UpdateOutcome,
+    VersionComponent, VersionForecast, WindowForecast,
 };
 
 /// What maintenance does to a Shoot's use of the entry.
@@ -72,6 +72,7 @@ pub(crate) struct UserForecast<'a> {
     /// The worker pools that use the entry.
     pub pools: &'a [&'a str],
     pub maintenance: ShootForecast<'a>,
+    pub unbootable: Vec<UnbootableTarget>,
 }
 
 impl Retirement<'_> {
@@ -106,12 +107,14 @@ impl AffectedShoots<'_, '_> {
                 let forecasts = group.iter().map(|shoot| {
                     // The stored Shoot was defaulted before the edit.
                     let stored = prepared.old.stored(&Shoot::read(shoot.item.cursor())).shoot;
-                    let maintenance = simulator.forecast(shoot.item, &stored, &prepared.new);
+                    let (maintenance, unsuitable) =
+                        simulator.forecast_with_remarks(shoot.item, &stored, &prepared.new);
                     Some(UserForecast {
                         item: shoot.item,
                         control_plane: shoot.control_plane,
                         pools: &shoot.pools,
                         maintenance: maintenance.detach(&new.text),
+                        unbootable: unsuitable.unbootable,
                     })
                 });
                 forecasts.collect()

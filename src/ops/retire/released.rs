@@ -41,6 +41,7 @@ impl<'a> Retirement<'a> {
     pub(crate) fn forecast_shoots(&'a self, now: Time) -> Vec<UserForecast<'a>> {
         let mut simulator = self.simulator(now);
         let forecast = |shoot: &'a RetirementShoot<'a>| UserForecast {
+            unbootable: Vec::new(),
             item: shoot.item,
             control_plane: shoot.whole,
             pools: &shoot.pools,

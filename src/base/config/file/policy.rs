@@ -63,7 +63,7 @@ pub(crate) struct AllowMissing {
 
 impl Default for CheckPolicy {
     fn default() -> Self {
-        let enforced = RiskKind::ALL.iter().filter(|kind| !kind.is_opt_in());
+        let enforced = RiskKind::ALL.iter().filter(|kind| !kind.is_opt_in() && !kind.is_advisory());
         Self {
             fail_on: enforced.map(|kind| kind.code()).collect(),
             protect: ProtectedShoots::default(),

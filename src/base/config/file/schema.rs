@@ -143,8 +143,8 @@ enum ApplicationsSchema {
 #[derive(Debug, JsonSchema)]
 #[schemars(rename = "Policy", rename_all = "kebab-case", deny_unknown_fields)]
 struct PolicySchema {
-    /// The risks that fail the check. Default: all but those that need `protect` or
-    /// `deny-node-replacement`.
+    /// The risks that fail the check. Default: all but `unbootable`, and those that need `protect`
+    /// or `deny-node-replacement`.
     fail_on: Option<Vec<RiskSchema>>,
     /// A newly forced upgrade fails if it is due within this number of days. Default: 14.
     forced_upgrade_days: Option<u16>,

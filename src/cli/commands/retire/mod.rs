@@ -1,6 +1,7 @@
 //! `cpcap retire`: plans the retirement of profile entries and applies the next edit.
 
 pub(in crate::cli) mod args;
+mod unbootable;
 
 use std::path::{Path, PathBuf};
 
@@ -205,6 +206,7 @@ impl RetireRun<'_, '_> {
         let changes =
             assessment.map(|assessment| EditEffects::from_assessment(assessment, plan.sources));
         let forecast = shoots.forecast(plan, self.loaded.settings.now);
+        unbootable::warn_about_unbootable_targets(&forecast, io);
         let report = RetireReport::from_forecast(plan, details, forecast, changes.as_ref());
         self.notifications.add(plan, &report, &details.projects);
         match args.format {

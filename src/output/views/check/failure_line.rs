@@ -190,6 +190,7 @@ fn describe_risk(kind: RiskKind, scope: &FailureScope, shoots: &str) -> String {
         }
         RiskKind::ForcedUpgrade => format!("{shoots} would be upgraded without enough notice"),
         RiskKind::VariantChanged => format!("{shoots} would get an image for other hardware"),
+        RiskKind::Unbootable => format!("{shoots} would get an image that does not boot"),
         RiskKind::FlavorDowngraded => format!("{shoots} would get a less preferred flavor"),
         RiskKind::CapabilityOmitted => {
             format!("{shoots} would get a flavor that omits a capability")

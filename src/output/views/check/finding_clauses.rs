@@ -9,7 +9,7 @@ use super::wording::Wordings;
 use crate::analysis::messages::{join_with_and, pluralize};
 use crate::compare::impact::ReleaseEffect;
 use crate::compare::plan::NodeTotals;
-use crate::compare::verdict::{Category, LikelyMistake, ReleaseScope, Summary};
+use crate::compare::verdict::{Category, FailureKind, LikelyMistake, ReleaseScope, Summary};
 use crate::output::views::diff::{
     describe_harm, describe_node_counts, describe_release, describe_side_effect, describe_totals,
     describe_updates, list_release_effects, list_shoot_names,
@@ -28,7 +28,10 @@ pub(super) fn add_findings(outcome: CheckOutcome<'_>, clauses: &mut Clauses) {
         clauses.add(Topic::Blocker, ["an existing error blocks the deployment".to_owned()]);
     }
     if let Some((kind, scope)) = outcome.failures.most_important_accepted() {
-        clauses.add(Topic::AcceptedRisk, [describe_consequence(kind, scope, outcome.entries)]);
+        // Such a risk passes by default, so nobody has accepted it.
+        let is_advisory = matches!(kind, FailureKind::Risk(risk) if risk.is_advisory());
+        let topic = if is_advisory { Topic::Hazard } else { Topic::AcceptedRisk };
+        clauses.add(topic, [describe_consequence(kind, scope, outcome.entries)]);
     }
     clauses.add(Topic::Move, describe_moves(summary));
     clauses.add(Topic::Mistake, select_mistake(summary).map(describe_mistake));

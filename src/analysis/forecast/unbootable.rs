@@ -1,0 +1,74 @@
+//! Finds the image updates after which a pool's nodes do not boot.
+
+use super::harm::{Harm, describe_step};
+use super::image_regressions::PoolComparison;
+use super::steps::{Component, UpdateStep};
+use super::{Forecast, Forecaster};
+use crate::base::model::time::Time;
+use crate::base::revisions::Revisions;
+use crate::gardener::flavor_map::{Answer, FlavorMap, HardwareConflict};
+use crate::gardener::image_selection::PoolPlacement;
+use crate::gardener::maintenance::MaintainedPool;
+use crate::gardener::shoot::ImageVersion;
+
+impl<'a> Forecaster<'_, 'a> {
+    /// Asks the flavor map whether a pool can boot a version.
+    pub(crate) fn find_conflict(
+        &self,
+        pool: &MaintainedPool<'a>,
+        region: &'a str,
+        (image, version): ImageVersion<'a>,
+    ) -> Option<HardwareConflict> {
+        let matcher = self.catalog.matcher;
+        let machine = self.maintenance.machine(pool.machine_type)?;
+        let boot_index = self.boot_index.get_or_init(|| self.profile.index_hardware(matcher));
+        if !boot_index.limits(machine).restricts_image() {
+            return None;
+        }
+        let catalog = self.artifacts.get_or_init(|| self.profile.decoded_catalog()).as_ref();
+        let map =
+            FlavorMap::for_regions(matcher, catalog, vec![region]).with_hardware(Some(boot_index));
+        let placement =
+            PoolPlacement { region, architecture: pool.architecture, requirements: pool.demand };
+        match map.answer_for_placement(placement, machine, self.catalog.version(image, version)?) {
+            Answer::Doubtful(conflict) => Some(conflict),
+            _ => None,
+        }
+    }
+
+    /// Returns the first of `steps` whose target does not boot.
+    fn find_unbootable_target<'s>(
+        &self,
+        forecast: &Forecast<'a>,
+        pool: usize,
+        steps: &[UpdateStep<'s, 'a>],
+    ) -> Option<(UpdateStep<'s, 'a>, HardwareConflict)> {
+        let pool = forecast.cluster.pools.get(pool)?;
+        steps.iter().filter(|step| !step.fails()).find_map(|step| {
+            Some((*step, self.find_conflict(pool, forecast.region, (step.from.0, step.target()?))?))
+        })
+    }
+}
+
+impl<'a> PoolComparison<'_, 'a> {
+    /// Returns the first update from a version that boots to one that does not, unless the old
+    /// forecast has such an update by then.
+    pub(super) fn find_unbootable_update(
+        &self,
+        steps: &Revisions<Vec<UpdateStep<'_, 'a>>>,
+    ) -> Option<(Option<Time>, Harm<'a>)> {
+        let Revisions { old, new } = self.forecasters;
+        let (step, conflict) = new.find_unbootable_target(self.new, self.pool, &steps.new)?;
+        // `shoot/unbootable-pool` reports a pool that does not boot already.
+        let pool = self.new.cluster.pools.get(self.pool)?;
+        if new.find_conflict(pool, self.new.region, step.from).is_some() {
+            return None;
+        }
+        let known = old.find_unbootable_target(self.old, self.previous, &steps.old);
+        if known.is_some_and(|(known, _)| known.time() <= step.time()) {
+            return None;
+        }
+        let update = describe_step(Component::Image(self.pool), step);
+        Some((step.window.simulated.date, Harm::Unbootable(update, conflict)))
+    }
+}
