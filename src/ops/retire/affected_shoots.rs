@@ -11,7 +11,7 @@ use crate::analysis::resolution::effective_profile::SHOOT_RELEVANT_FIELDS;
 use crate::analysis::resolution::prepared::PreparedProfile;
 use crate::analysis::uses::{EntryKey, EntryKind};
 use crate::base::config::{Preview, Settings};
-use crate::base::revisions::Revisions;
+use crate::base::revisions::{Revisions, Side};
 use crate::linter::lint::validate_profiles;
 
 /// The Shoots that use the entry, and whose maintenance can be simulated.
@@ -60,14 +60,28 @@ impl<'s, 'a> AffectedShoots<'s, 'a> {
     }
 
     /// Returns what the plan cannot say, because it would read an invalid entry of a profile.
+    /// An error that the edit itself corrects, such as a second supported version, does not count.
     pub(super) fn list_unknown_answers(
         &self,
+        profiles: Revisions<&'a DecodedObject<'a>>,
+        entry: EntryKey<'_>,
+        settings: &Settings,
+    ) -> Vec<UnknownAnswer> {
+        let list = |side| self.list_unknown_in(side, profiles[side], entry, settings);
+        // The positions must be those of the files as they are.
+        let answers = list(Side::Old);
+        if answers.is_empty() || list(Side::New).is_empty() { Vec::new() } else { answers }
+    }
+
+    fn list_unknown_in(
+        &self,
+        side: Side,
         profile: &'a DecodedObject<'a>,
         entry: EntryKey<'_>,
         settings: &Settings,
     ) -> Vec<UnknownAnswer> {
-        let snapshot = self.snapshots.old;
-        let used = self.shoots.iter().map(|shoot| shoot.profiles.old);
+        let snapshot = self.snapshots[side];
+        let used = self.shoots.iter().map(|shoot| shoot.profiles[side]);
         let validated = validate_profiles(snapshot, [profile].into_iter().chain(used), settings);
         let errors = validated.errors_of(profile);
         let (kind, image) = match entry.what {
@@ -79,11 +93,11 @@ impl<'s, 'a> AffectedShoots<'s, 'a> {
             return vec![UnknownAnswer::new(kind, image, error)];
         }
         let mut shoots: Vec<_> = self.shoots.iter().collect();
-        shoots.retain(|shoot| !validated.errors_of(shoot.profiles.old).is_empty());
+        shoots.retain(|shoot| !validated.errors_of(shoot.profiles[side]).is_empty());
         let answers = visit_merged(
             [snapshot],
             &shoots,
-            |shoot| [Some(shoot.profiles.old)],
+            |shoot| [Some(shoot.profiles[side])],
             MergeSharing::SameProfile,
             |[merged], group| {
                 let matcher = merged.map(|merged| (merged, merged.matcher(Preview::default())));
@@ -91,7 +105,7 @@ impl<'s, 'a> AffectedShoots<'s, 'a> {
                     .as_ref()
                     .map(|(merged, matcher)| PreparedProfile::new(merged, matcher, settings.now));
                 let answers = group.iter().map(|shoot| {
-                    let errors = validated.errors_of(shoot.profiles.old);
+                    let errors = validated.errors_of(shoot.profiles[side]);
                     errors.for_shoot(shoot.item, prepared.as_ref()?, ShootQuestion::Maintenance)
                 });
                 answers.collect()

@@ -93,13 +93,16 @@ pub(crate) fn plan_retirement<T>(
         details.lost_upgrade_paths = find_lost_upgrade_paths(profile, entry, &snapshot, now);
     }
     let (affected, skipped) = AffectedShoots::new(&usage, Revisions::new(&snapshot, &new_snapshot));
-    // The removal of an unused entry forces no update.
-    if edit.removal.is_none() {
-        details.unknown = affected.list_unknown_answers(item, entry, settings);
-    }
     let old_items = &snapshot.input.items;
     let new_items = &new_snapshot.input.items;
     let index = old_items.iter().position(|old| old.is_same_object(item));
+    // The removal of an unused entry forces no update.
+    if edit.removal.is_none()
+        && let Some(new_item) = index.and_then(|index| new_items.get(index))
+    {
+        let profiles = Revisions::new(item, new_item);
+        details.unknown = affected.list_unknown_answers(profiles, entry, settings);
+    }
     let effective = index.and_then(|index| new_snapshot.profile_for(new_items.get(index)?).ok());
     let others = list_other_versions(merged, entry, now);
     let nearby_shoot = shoots_near(item, snapshot.objects(), sources).next();

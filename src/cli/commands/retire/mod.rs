@@ -198,7 +198,9 @@ impl RetireRun<'_, '_> {
             io.complain(&sentence);
         }
         if !details.unknown.is_empty() && !args.force {
-            io.complain("help: correct the errors that `cpcap lint` reports, or use --force");
+            io.complain(
+                "help: correct the errors that `cpcap lint` reports, or use --write --force",
+            );
             edits.is_blocked = true;
             self.is_complete = false;
             return Ok(());
