@@ -67,8 +67,8 @@ impl GardenChange {
     /// The marks that the report of `check --server-dry-run` may start with.
     pub fn allowed_verdicts(&self) -> &'static [char] {
         match (self.entry["unconfirmed"] == true, self.is_accepted()) {
-            (true, _) => &['!'],
-            (false, true) => &['✓', '!'],
+            (true, _) => &['?', '!'],
+            (false, true) => &['✓', '?', '!'],
             (false, false) => &['✗'],
         }
     }

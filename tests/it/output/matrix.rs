@@ -84,6 +84,12 @@ pub(super) fn assert_cells_match(shown: &[ShownRow], displayed: &Value, json: &V
             positions.iter().map(|(row, column)| &json["rows"][row]["cells"][column]).collect();
         let texts: Vec<&String> =
             on_page[key].iter().map(|&(row, column)| &shown[row].1[column]).collect();
+        // The JSON compares only capabilities, but the API server also needs one architecture.
+        let has_pairs = ["versions", "flavors", "images"].contains(&kind);
+        if has_pairs && json["rows"][positions[0].0]["architecture"].is_null() {
+            assert!(texts.iter().all(|text| text.contains('✗')), "{kind} {key:?}: {texts:?}");
+            continue;
+        }
         assert!(
             cells.iter().all(|cell| texts.iter().any(|text| is_same_cell(kind, text, cell)))
                 && texts.iter().all(|text| cells.iter().any(|cell| is_same_cell(kind, text, cell))),

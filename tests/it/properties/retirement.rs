@@ -213,7 +213,12 @@ fn the_plan_matches_maintenance_on_each_date() {
         let retire =
             |more: &[&str]| dir.run(&[&["retire", entry_kind], &names[..], &with, more].concat());
         let with_notice: &[&str] = if rng.bool() { &["--notice", notice] } else { &[] };
-        let plan = json(&retire(&[with_notice, &["-f", "json"]].concat()));
+        let ran = retire(&[with_notice, &["-f", "json"]].concat());
+        if ran.stderr.starts_with("cpcap: no answer for") {
+            assert_eq!(dir.run(&["lint", "profile.yaml", "child.yaml"]).exit.code(), 1);
+            continue;
+        }
+        let plan = json(&ran);
         let edited = plan["edit"]["accepted"] == true;
         if edited {
             retire(&[with_notice, &["--write", "--force"]].concat());

@@ -88,7 +88,7 @@ fn a_hook_is_named_when_it_changes() {
     assert_report(
         &dir,
         &STORED,
-        "✗ Failed: unknown: for Shoot garden-shop/web",
+        "✗ Failed: the result is unknown: Helm does not update a hook in Shoot garden-shop/web",
         "may not send this update",
     );
     commit(&dir);

@@ -46,7 +46,9 @@ fn is_correct(old: &Objects, new: Option<&Objects>, report: &Report) -> bool {
     if name == UNUSED {
         report.is_green
     } else if new.contains_key(name) {
-        report.mark == '?' && is_named && !shows_secret
+        // Other audiences for a login are a finding. Any other edit has to be reviewed.
+        let has_new_audience = new[name].to_string().contains("audiences: [mutated]");
+        report.mark == if has_new_audience { '!' } else { '?' } && is_named && !shows_secret
     } else {
         report.text.starts_with('✗') && is_named && report.text.contains("check/deleted-in-use")
     }
