@@ -15,6 +15,8 @@ rule! {
     reads: Lookup { spec: &["spec.kubernetes"], pool: &["machine", "kubernetes", "cri"] },
 }
 
+const UNUSABLE_VERSIONS: &str = "Also compatible, but no machine would start";
+
 pub(crate) fn report(
     view: &ErrorView<'_>,
     image: &str,
@@ -27,9 +29,11 @@ pub(crate) fn report(
         let index = catalog.version(image, version);
         index.is_some_and(|index| catalog.matcher.current(index, catalog.now).is_active())
     };
-    let (supported, expired): (Vec<&str>, Vec<&str>) =
+    let (mut unusable, expired): (Vec<&str>, Vec<&str>) =
         supported.iter().copied().partition(is_active);
-    let supported = images::select_alternatives(view, image, supported, usize::MAX);
+    let supported = images::select_alternatives(view, image, unusable.clone(), usize::MAX);
+    // The API server lists these too.
+    unusable.retain(|version| !supported.contains(version));
     let names = || catalog.image_names();
     let name = messages::quoted(image);
     let version = view.quoted_value();
@@ -60,11 +64,13 @@ pub(crate) fn report(
                 messages::did_you_mean(intended)
             )
         };
-        if expired.is_empty() {
-            advice
-        } else {
-            format!("{advice}. {INACTIVE_VERSIONS}: {}", list(&expired))
+        let mut sentences = vec![advice];
+        for (label, versions) in [(UNUSABLE_VERSIONS, &unusable), (INACTIVE_VERSIONS, &expired)] {
+            if !versions.is_empty() {
+                sentences.push(format!("{label}: {}", list(versions)));
+            }
         }
+        sentences.join(". ")
     } else {
         format!(
             "{}available: {}",
