@@ -15,7 +15,7 @@ pub(super) enum Column {
     Name,
     Cpu,
     Gpu,
-    /// The MiB that a number without a unit stands for.
+    /// The unit of a number that has none, in MiB.
     Memory(f64),
     Architecture,
     Capability(String),

@@ -15,7 +15,7 @@ pub(crate) enum Generation {
     Second = 2,
 }
 
-/// The default stands for hardware of which nothing is known.
+/// The default describes hardware of which nothing is known.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) struct BootLimits {
     /// The real architecture, if the profile declares another one.
@@ -30,7 +30,7 @@ pub(crate) struct BootLimits {
 #[derive(Debug)]
 pub(crate) struct BootIndex {
     limits: HashMap<String, BootLimits>,
-    /// The capability that stands for the generation.
+    /// The capability that represents the generation.
     generations: Option<CapabilityMapping>,
 }
 

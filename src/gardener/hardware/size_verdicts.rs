@@ -10,7 +10,7 @@ use crate::gardener::provider::machine_names::NamedGpus;
 pub(crate) struct SizeVerdict {
     pub authority: Authority,
     pub is_right: bool,
-    /// The hardware's quantity. `None` stands for at least one.
+    /// The hardware's quantity. `None` means at least one.
     pub actual: Option<String>,
     /// `actual` in the unit of the catalog.
     value: Option<u64>,

@@ -73,7 +73,7 @@ impl FindingBuilder {
         self
     }
 
-    /// Marks a finding that only asks for more input. `lint` gives it a closing line instead of an excerpt.
+    /// Marks a finding that only asks for more input. `lint` lists it in the summary, without an excerpt.
     pub(crate) fn missing_input(mut self, input: MissingInput) -> Self {
         self.missing_input = Some(input);
         self

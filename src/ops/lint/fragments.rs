@@ -79,7 +79,7 @@ fn lint_edited(input: InputFile, edits: &[Edit], job: &LintJob<'_>) -> Vec<Findi
     findings
 }
 
-/// Returns the text that a span had before the `edits`, which are in order. New text stands for
+/// Returns the text that a span had before the `edits`, which are in order. New text maps to
 /// all that it replaces.
 fn restore_span(span: Span, edits: &[Edit]) -> Span {
     let restore = |offset: usize, is_end: bool| {

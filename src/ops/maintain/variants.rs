@@ -56,8 +56,11 @@ pub(super) fn explain_unsuitable_updates<'v>(
             if let Some(conflict) = forecaster.find_conflict(pool, region, (image, target)) {
                 let reason = describe_conflict(&conflict);
                 row.reason = format!("{}; the target does not boot: {reason}", row.reason);
-                let [image, version] = [image, target].map(str::to_owned);
-                updates.unbootable.push(UnbootableTarget { image, version, conflict });
+                updates.unbootable.push(UnbootableTarget {
+                    image: image.to_owned(),
+                    version: target.to_owned(),
+                    conflict,
+                });
             }
         }
     }

@@ -80,15 +80,15 @@ impl<'s, 'a> AffectedShoots<'s, 'a> {
         entry: EntryKey<'_>,
         settings: &Settings,
     ) -> Vec<UnknownAnswer> {
-        let snapshot = self.snapshots[side];
-        let used = self.shoots.iter().map(|shoot| shoot.profiles[side]);
-        let validated = validate_profiles(snapshot, [profile].into_iter().chain(used), settings);
-        let errors = validated.errors_of(profile);
         let (kind, image) = match entry.what {
             EntryKind::KubernetesVersion => (AnswerKind::Kubernetes, None),
             EntryKind::ImageVersion => (AnswerKind::Image, Some(entry.image)),
             _ => return Vec::new(),
         };
+        let snapshot = self.snapshots[side];
+        let used = self.shoots.iter().map(|shoot| shoot.profiles[side]);
+        let validated = validate_profiles(snapshot, [profile].into_iter().chain(used), settings);
+        let errors = validated.errors_of(profile);
         if let Some(error) = errors.for_successors(image, entry.name) {
             return vec![UnknownAnswer::new(kind, image, error)];
         }

@@ -18,7 +18,7 @@ enum Pattern<'t> {
     Letter(&'t str, char, &'t str),
 }
 
-/// Returns patterns or names, each with the number of `members` that it stands for. `all` are the
+/// Returns patterns or names, each with the number of `members` that it matches. `all` are the
 /// machine types of the profile.
 pub(super) fn list_families(members: &[&str], all: &[&str]) -> Vec<(String, usize)> {
     let own: HashSet<&str> = members.iter().copied().collect();

@@ -33,7 +33,7 @@ enum Topic {
     PartlyChecked,
 }
 
-/// Whether a closing line says all there is to say about a finding, so that it needs no excerpt.
+/// Whether the summary fully describes a finding, so that it needs no excerpt.
 pub(super) fn replaces_excerpt(finding: &Finding, consequences: &Consequences) -> bool {
     matches!(consequences.of(finding), Consequence::Unchecked(Some(_)))
 }

@@ -189,7 +189,7 @@ fn group_help_applies_to_each_finding() {
             }
         }
         for (key, number) in &expected {
-            // A closing line stands for the findings that only ask for more input.
+            // The summary replaces the findings that only ask for more input.
             let is_gap = |line: &str| line.contains(" Not checked: ") && line.contains(&key.0);
             if human.stdout.lines().any(is_gap) && !human.stdout.contains(&format!("[{}]", key.0)) {
                 continue;

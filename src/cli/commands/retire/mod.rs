@@ -1,7 +1,6 @@
 //! `cpcap retire`: plans the retirement of profile entries and applies the next edit.
 
 pub(in crate::cli) mod args;
-mod unbootable;
 
 use std::path::{Path, PathBuf};
 
@@ -26,7 +25,9 @@ use crate::ops::retire::{
     plan_retirement,
 };
 use crate::output::views::diff::EditEffects;
-use crate::output::views::retire::{Notifications, PlanGroups, RetireReport};
+use crate::output::views::retire::{
+    Notifications, PlanGroups, RetireReport, describe_unbootable_targets,
+};
 use crate::output::views::unknown::describe_unknown;
 use crate::output::{Document, json};
 
@@ -54,6 +55,7 @@ pub(in crate::cli) fn run(args: &RetireArgs, io: &mut Io<'_>) -> CliResult {
         reports_coverage: !args.display.quiet,
         per_landscape: args.format == RetireFormat::Table,
         notes_missing_export: args.format == RetireFormat::Table,
+        consults_catalogs: matches!(args.format, RetireFormat::Table | RetireFormat::Markdown),
         ..args.inputs.request(&paths)
     };
     let command = EditCommand {
@@ -208,7 +210,9 @@ impl RetireRun<'_, '_> {
         let changes =
             assessment.map(|assessment| EditEffects::from_assessment(assessment, plan.sources));
         let forecast = shoots.forecast(plan, self.loaded.settings.now);
-        unbootable::warn_about_unbootable_targets(&forecast, io);
+        for warning in describe_unbootable_targets(&forecast, assessment) {
+            io.complain(&warning);
+        }
         let report = RetireReport::from_forecast(plan, details, forecast, changes.as_ref());
         self.notifications.add(plan, &report, &details.projects);
         match args.format {

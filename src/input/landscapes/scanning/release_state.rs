@@ -104,6 +104,9 @@ pub(crate) fn find_release_state(
         let unprocessed = (!job.post_renderers.is_empty()).then(|| renderer.run(&mut probe, tree));
         let output = unprocessed.as_ref().map_or(Ok(output), |answer| answer.as_deref());
         let templates = output.ok().and_then(list_object_templates).and_then(|templates| {
+            if is_included(job.with_chart_files(tree, files), expression, tree, renderer) {
+                return None;
+            }
             blank_other_templates(&mut probe, &templates);
             list_affected_templates(&probe, expression, &templates)
         });
@@ -169,6 +172,27 @@ fn may_render_object(text: &str) -> bool {
     text.contains(GROUP) && (names_gardener_kind(text) || kinds_in(text).next().is_none())
 }
 
+/// Whether a template with the expression is included by its path. To find out, each of them is
+/// replaced by one that fails unless Helm renders it for its own sake.
+fn is_included(
+    mut job: RenderJob,
+    expression: &StateExpression,
+    tree: &FileTree,
+    renderer: RenderQueries<'_>,
+) -> bool {
+    let mut has_guard = false;
+    for (path, text) in &mut job.generated {
+        let name = name_isolated_template(&job.target, path, text);
+        if let Some(name) = name.filter(|_| !expression.find_all(text).is_empty()) {
+            *text = format!(
+                r#"{{{{ if ne (base .Template.Name) {name:?} }}}}{{{{ fail "" }}}}{{{{ end }}}}"#
+            );
+            has_guard = true;
+        }
+    }
+    has_guard && renderer.run(&mut job, tree).is_err()
+}
+
 fn blank_other_templates(job: &mut RenderJob, kept: &HashSet<String>) {
     for (path, text) in &mut job.generated {
         let name = name_isolated_template(&job.target, path, text);
@@ -184,14 +208,6 @@ fn list_affected_templates(
     expression: &StateExpression,
     rendered: &HashSet<String>,
 ) -> Option<HashSet<String>> {
-    // A template can include another one by its path.
-    if job
-        .generated
-        .values()
-        .any(|text| text.contains(".Template.") || text.contains("/templates/"))
-    {
-        return None;
-    }
     let users = job.generated.iter().filter(|(_, text)| !expression.find_all(text).is_empty());
     let names = users.map(|(path, text)| {
         let name = name_isolated_template(&job.target, path, text)?;

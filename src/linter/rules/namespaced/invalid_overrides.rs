@@ -1,7 +1,7 @@
 //! Traces a finding back to the invalid override that causes it.
 //!
 //! An override replaces the parent's version. If it sets more than it may, the merged version seems
-//! to lack its other fields, which gives errors that nobody has to correct.
+//! to lack its other fields, which gives errors that need no correction.
 
 use std::collections::BTreeMap;
 

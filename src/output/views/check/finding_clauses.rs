@@ -28,7 +28,7 @@ pub(super) fn add_findings(outcome: CheckOutcome<'_>, clauses: &mut Clauses) {
         clauses.add(Topic::Blocker, ["an existing error blocks the deployment".to_owned()]);
     }
     if let Some((kind, scope)) = outcome.failures.most_important_accepted() {
-        // Such a risk passes by default, so nobody has accepted it.
+        // Such a risk passes by default, so it does not count as accepted.
         let is_advisory = matches!(kind, FailureKind::Risk(risk) if risk.is_advisory());
         let topic = if is_advisory { Topic::Hazard } else { Topic::AcceptedRisk };
         clauses.add(topic, [describe_consequence(kind, scope, outcome.entries)]);

@@ -39,7 +39,7 @@ fn count_others(outcome: CheckOutcome<'_>, first: &Clause, others: &[Clause]) ->
     let warnings = outcome.entries.iter().filter(is_counted).count();
     let counts = match first.topic.kind() {
         ClauseKind::Finding => {
-            // The clause about a mistake stands for one of the warnings.
+            // The clause about a mistake replaces one of the warnings.
             let mut clauses = others.iter().chain([first]);
             let has_mistake = clauses.any(|clause| clause.topic == Topic::Mistake);
             let findings = count(ClauseKind::Finding) + warnings.saturating_sub(has_mistake.into());

@@ -86,13 +86,8 @@ impl<'v> MappedView<'v> {
             && self.can_start(machine, version)
     }
 
-    /// Returns the version of the same image that best replaces `version`, requested or not.
-    pub(super) fn find_nearest_running(&self, machine: usize, version: usize) -> Option<usize> {
-        let entry = &self.matcher.versions()[version];
-        self.find_replacement(machine, entry.image_index, *entry.version.version())
-    }
-
-    /// Like [`Self::find_nearest_running`], for a version or prefix that the image need not have.
+    /// Returns the version of an image that best replaces a version or prefix, which the image need
+    /// not have.
     pub(super) fn find_replacement(
         &self,
         machine: usize,

@@ -1,7 +1,7 @@
 //! The messages of `match` output.
 
 use crate::analysis::messages::artifacts::describe_consequence;
-use crate::analysis::messages::{format_document, join_with_and};
+use crate::analysis::messages::{capitalize, format_document, join_with_and};
 use crate::base::model::lifecycle::Classification;
 use crate::gardener::flavor_map::Answer;
 use crate::gardener::flavor_map::versions::NoDefaultVersion;
@@ -170,10 +170,10 @@ pub(super) fn describe_nearest(
     machine: usize,
     version: usize,
 ) -> Option<String> {
-    let nearest = view.find_nearest_running(machine, version)?;
-    let name = version_name(view.matcher, nearest);
-    let state = view.matcher.current(nearest, view.answers.now);
-    Some(format!("The nearest version that runs is {name} ({state})."))
+    let entry = &view.matcher.versions()[version];
+    let sentence =
+        describe_replacement(view, machine, entry.image_index, *entry.version.version())?;
+    Some(format!("{}.", capitalize(&sentence)))
 }
 
 /// Like [`describe_nearest`], for a version that the image does not have.

@@ -5,6 +5,7 @@ mod groups;
 mod notifications;
 mod shoots;
 mod steps;
+mod unbootable;
 
 use schemars::JsonSchema;
 use serde::Serialize;
@@ -29,6 +30,7 @@ pub(crate) use groups::PlanGroups;
 pub(crate) use notifications::Notifications;
 pub(crate) use shoots::ShootListing;
 use steps::StepSubject;
+pub(crate) use unbootable::describe_unbootable_targets;
 
 /// The version of the JSON format.
 pub const SCHEMA_VERSION: u32 = 1;

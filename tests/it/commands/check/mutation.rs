@@ -198,7 +198,7 @@ pub(super) fn mutate(line: &str) -> Option<String> {
 pub(super) struct Report {
     pub text: String,
     pub is_green: bool,
-    /// The first character of the report. `✗` also stands for a check that could not run.
+    /// The first character of the report. `✗` also marks a check that could not run.
     pub mark: char,
     has_unrendered_edit: bool,
 }

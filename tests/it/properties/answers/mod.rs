@@ -81,7 +81,8 @@ fn for_each_pair(check: impl Fn(&Dir, &Profile, (usize, usize), &Cell, &str)) {
 #[test]
 fn match_table_resolve_and_lint_agree_on_every_pair_and_its_reason() {
     for_each_pair(|dir, profile, (row, column), cell, context| {
-        let (machine, version) = (&profile.machines[row].name, profile.versions[column].name);
+        let machine = &profile.machines[row].name;
+        let version = profile.versions[column].name;
         dir.write("shoot.json", profile.write_shoot(machine, version));
         let (matched, _) =
             run(dir, &format!("match profile.json --region eu -m {machine} -i linux:{version}"));
@@ -128,7 +129,8 @@ fn repairing_what_a_reason_blames_changes_it_and_an_alternative_runs() {
         if cell.cause == Cause::Nothing {
             return;
         }
-        let (machine, version) = (&profile.machines[row].name, profile.versions[column].name);
+        let machine = &profile.machines[row].name;
+        let version = profile.versions[column].name;
         let (matched, _) =
             run(dir, &format!("match profile.json --region eu -m {machine} -i linux:{version}"));
         let named = matched.split_once("The nearest version that runs is ");
