@@ -1,8 +1,7 @@
 //! A parallel map with deterministic output order.
 
-use std::collections::BTreeMap;
-use std::sync::LazyLock;
 use std::sync::atomic::{AtomicUsize, Ordering};
+use std::sync::{LazyLock, Mutex, PoisonError};
 
 pub const MOST: usize = 4;
 
@@ -19,36 +18,58 @@ pub fn parallel_map<'i, T: Sync, R: Send>(
     report_progress: &mut dyn FnMut(usize, usize),
 ) -> Vec<R> {
     let batch = batch.max(1);
-    let batches: Vec<&'i [T]> = items.chunks(batch).collect();
+    let mut slots = Vec::new();
+    slots.resize_with(items.len().div_ceil(batch), || Mutex::new(None));
+    let fill_slot = |index: usize| {
+        let rest = &items[index * batch..];
+        let result = work(&rest[..batch.min(rest.len())]);
+        *slots[index].lock().unwrap_or_else(PoisonError::into_inner) = Some(result);
+    };
+    run_tasks(slots.len(), threads, &fill_slot, &mut |started| {
+        report_progress((started * batch).min(items.len()), items.len());
+    });
+    let mut results = Vec::with_capacity(slots.len());
+    for slot in slots {
+        if let Ok(Some(result)) = slot.into_inner() {
+            results.push(result);
+        }
+    }
+    results
+}
+
+/// Calls `task` with each number below `count`. It is not generic, so that the code for threads is
+/// compiled once.
+fn run_tasks(
+    count: usize,
+    threads: usize,
+    task: &(dyn Fn(usize) + Sync),
+    report_started: &mut dyn FnMut(usize),
+) {
     let next = AtomicUsize::new(0);
-    let run = |report_progress: &mut dyn FnMut(usize, usize)| {
-        let mut results = BTreeMap::new();
+    let run = |report_started: &mut dyn FnMut(usize)| {
         loop {
-            let batch_index = next.fetch_add(1, Ordering::Relaxed);
-            let Some(chunk) = batches.get(batch_index) else {
-                return results;
-            };
-            results.insert(batch_index, work(chunk));
-            report_progress((next.load(Ordering::Relaxed) * batch).min(items.len()), items.len());
+            let index = next.fetch_add(1, Ordering::Relaxed);
+            if index >= count {
+                return;
+            }
+            task(index);
+            report_started(next.load(Ordering::Relaxed));
         }
     };
     std::thread::scope(|scope| {
-        let others: Vec<_> = (1..threads.min(batches.len()))
+        let others: Vec<_> = (1..threads.min(count))
             .take_while(|index| *index < *CORES)
             // If a thread cannot be started, the existing ones do its work.
             .map_while(|_| {
-                let work = || run(&mut |_, _| {});
-                std::thread::Builder::new().spawn_scoped(scope, work).ok()
+                std::thread::Builder::new().spawn_scoped(scope, || run(&mut |_| {})).ok()
             })
             .collect();
-        let mut results = run(report_progress);
+        run(report_started);
         for other in others {
             // Propagate panics, as single-threaded code would.
-            results
-                .append(&mut other.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic)));
+            other.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic));
         }
-        results.into_values().collect()
-    })
+    });
 }
 
 /// Like [`parallel_map`], with one result per item.
@@ -58,7 +79,11 @@ pub(crate) fn map_each<'i, T: Sync, R: Send>(
     work: impl Fn(&'i T) -> R + Sync,
 ) -> Vec<R> {
     let map_batch = |items: &'i [T]| items.iter().map(&work).collect::<Vec<_>>();
-    parallel_map(items, MOST, batch, map_batch, &mut |_, _| {}).into_iter().flatten().collect()
+    let mut results = Vec::with_capacity(items.len());
+    for mut batch in parallel_map(items, MOST, batch, map_batch, &mut |_, _| {}) {
+        results.append(&mut batch);
+    }
+    results
 }
 
 #[cfg(test)]

@@ -13,31 +13,34 @@ use crate::base::sanitize::hide_url_logins;
 /// # Errors
 /// Returns the writer's error.
 pub(crate) fn write(value: &impl Serialize, out: &mut dyn Write) -> io::Result<()> {
-    write_with(value, PrettyFormatter::new(), out)
+    write_with(value, JsonStyle::pretty(), out)
 }
 
 /// Like [`write`], but hides the logins in URLs.
 pub(crate) fn write_report(value: &impl Serialize, out: &mut dyn Write) -> io::Result<()> {
-    write_with(value, HidingLogins(PrettyFormatter::new()), out)
+    write_with(value, JsonStyle { hides_logins: true, ..JsonStyle::pretty() }, out)
 }
 
-fn write_with(
-    value: &impl Serialize,
-    formatter: impl Formatter,
-    out: &mut dyn Write,
-) -> io::Result<()> {
+fn write_with(value: &impl Serialize, style: JsonStyle, out: &mut dyn Write) -> io::Result<()> {
+    let ends_line = style.indentation.is_some();
     // Buffering avoids a dynamic call for each token.
     let mut out = BufWriter::with_capacity(1 << 16, out);
-    value.serialize(&mut Serializer::with_formatter(&mut out, formatter))?;
-    writeln!(out)?;
+    value.serialize(&mut Serializer::with_formatter(&mut out, style))?;
+    if ends_line {
+        writeln!(out)?;
+    }
     out.flush()
+}
+
+fn format_with(value: &impl Serialize, style: JsonStyle) -> io::Result<String> {
+    let mut bytes = Vec::new();
+    write_with(value, style, &mut bytes)?;
+    String::from_utf8(bytes).map_err(io::Error::other)
 }
 
 /// Returns JSON on one line, and hides the logins in URLs.
 pub(crate) fn to_compact_report(value: &impl Serialize) -> io::Result<String> {
-    let mut bytes = Vec::new();
-    value.serialize(&mut Serializer::with_formatter(&mut bytes, HidingLogins(CompactFormatter)))?;
-    String::from_utf8(bytes).map_err(io::Error::other)
+    format_with(value, JsonStyle { indentation: None, hides_logins: true })
 }
 
 /// Returns pretty-printed JSON.
@@ -45,27 +48,42 @@ pub(crate) fn to_compact_report(value: &impl Serialize) -> io::Result<String> {
 /// # Errors
 /// Fails only if serialization does.
 pub(crate) fn to_pretty_string(value: &impl Serialize) -> io::Result<String> {
-    Ok(serde_json::to_string_pretty(value)? + "\n")
+    format_with(value, JsonStyle::pretty())
 }
 
-struct HidingLogins<F>(F);
+/// One formatter for all styles, because each `Serialize` is compiled again for each formatter.
+struct JsonStyle {
+    /// `None` puts everything on one line.
+    indentation: Option<PrettyFormatter<'static>>,
+    hides_logins: bool,
+}
 
-/// Leaves the layout to the inner formatter.
+impl JsonStyle {
+    fn pretty() -> Self {
+        Self { indentation: Some(PrettyFormatter::new()), hides_logins: false }
+    }
+}
+
+/// Leaves the layout to serde_json's formatters.
 macro_rules! forward {
     ($($method:ident($($first:ident)?)),+) => {$(
         fn $method<W: Write + ?Sized>(&mut self, out: &mut W $(, $first: bool)?) -> io::Result<()> {
-            self.0.$method(out $(, $first)?)
+            match &mut self.indentation {
+                Some(pretty) => pretty.$method(out $(, $first)?),
+                None => CompactFormatter.$method(out $(, $first)?),
+            }
         }
     )+};
 }
 
-impl<F: Formatter> Formatter for HidingLogins<F> {
+impl Formatter for JsonStyle {
     fn write_string_fragment<W: Write + ?Sized>(
         &mut self,
         out: &mut W,
         text: &str,
     ) -> io::Result<()> {
-        self.0.write_string_fragment(out, &hide_url_logins(text))
+        let text = if self.hides_logins { hide_url_logins(text) } else { text.into() };
+        out.write_all(text.as_bytes())
     }
 
     forward!(begin_array(), end_array(), begin_array_value(first), end_array_value());

@@ -100,15 +100,9 @@ pub(super) fn kubernetes_versions<'a, 't: 'a>(
     mut visit: impl FnMut(&Path<'_>, &'a ExpirableVersion<'t>),
 ) {
     let VisitScope { profile, part, .. } = scope.into();
-    if !part.has_all_lists() {
-        return;
-    }
     let spec = part.root();
     let kubernetes = spec.field("kubernetes");
-    let versions = kubernetes.field("versions");
-    for (i, version) in profile.kubernetes_versions.iter().enumerate() {
-        visit(&versions.index(i), version);
-    }
+    visit_list(part, &kubernetes.field("versions"), &profile.kubernetes_versions, &mut visit);
 }
 
 /// Visits each image whose name and update strategy are validated.
@@ -129,27 +123,27 @@ pub(super) fn machine_images<'a, 't: 'a>(
 /// Visits each version covered by the API server's image version rules.
 pub(super) fn image_versions<'a, 't: 'a>(
     scope: impl Into<VisitScope<'a, 't>>,
-    visit: impl FnMut(&Path<'_>, &'t str, &'a MachineImageVersion<'t>),
+    mut visit: impl FnMut(&Path<'_>, &'t str, &'a MachineImageVersion<'t>),
 ) {
     let VisitScope { profile, part, .. } = scope.into();
-    visit_versions(profile, part, |i, j| part.validates_version(i, j), visit);
+    visit_versions(profile, part, &|i, j| part.validates_version(i, j), &mut visit);
 }
 
 /// Visits each version covered by the additional image version rules, which apply to complete
 /// images only.
 pub(super) fn additional_image_versions<'a, 't: 'a>(
     scope: impl Into<VisitScope<'a, 't>>,
-    visit: impl FnMut(&Path<'_>, &'t str, &'a MachineImageVersion<'t>),
+    mut visit: impl FnMut(&Path<'_>, &'t str, &'a MachineImageVersion<'t>),
 ) {
     let VisitScope { profile, part, .. } = scope.into();
-    visit_versions(profile, part, |i, _| part.validates_additional(i), visit);
+    visit_versions(profile, part, &|i, _| part.validates_additional(i), &mut visit);
 }
 
 fn visit_versions<'a, 't: 'a>(
     profile: &'a CloudProfile<'t>,
     part: ValidatedPart<'_>,
-    is_validated: impl Fn(usize, usize) -> bool,
-    mut visit: impl FnMut(&Path<'_>, &'t str, &'a MachineImageVersion<'t>),
+    is_validated: &dyn Fn(usize, usize) -> bool,
+    visit: &mut dyn FnMut(&Path<'_>, &'t str, &'a MachineImageVersion<'t>),
 ) {
     let spec = part.root();
     let images = spec.field("machineImages");
@@ -180,14 +174,7 @@ pub(super) fn machine_types<'a, 't: 'a>(
     mut visit: impl FnMut(&Path<'_>, &'a MachineType<'t>),
 ) {
     let VisitScope { profile, part, .. } = scope.into();
-    if !part.has_all_lists() {
-        return;
-    }
-    let spec = part.root();
-    let types = spec.field("machineTypes");
-    for (i, machine_type) in profile.machine_types.iter().enumerate() {
-        visit(&types.index(i), machine_type);
-    }
+    visit_list(part, &part.root().field("machineTypes"), &profile.machine_types, &mut visit);
 }
 
 /// Visits the first machine type of each name. The API server does not validate duplicates further.
@@ -210,19 +197,23 @@ pub(super) fn validated_volume_types<'a, 't: 'a>(
     mut visit: impl FnMut(&Path<'_>, &'a VolumeType<'t>),
 ) {
     let VisitScope { profile, part, .. } = scope.into();
-    if !part.has_all_lists() {
-        return;
-    }
-    let spec = part.root();
-    let types = spec.field("volumeTypes");
     let mut seen = HashSet::new();
-    for (i, volume_type) in profile
-        .volume_types
-        .iter()
-        .enumerate()
-        .take_while(|(_, volume_type)| seen.insert(*volume_type.name))
-    {
-        visit(&types.index(i), volume_type);
+    let types = &profile.volume_types;
+    let count = types.iter().take_while(|volume_type| seen.insert(*volume_type.name)).count();
+    visit_list(part, &part.root().field("volumeTypes"), &types[..count], &mut visit);
+}
+
+/// Visits the entries of a list other than the images, if `part` has such lists.
+fn visit_list<'a, T>(
+    part: ValidatedPart<'_>,
+    path: &Path<'_>,
+    entries: &'a [T],
+    visit: &mut dyn FnMut(&Path<'_>, &'a T),
+) {
+    if part.has_all_lists() {
+        for (index, entry) in entries.iter().enumerate() {
+            visit(&path.index(index), entry);
+        }
     }
 }
 
