@@ -18,6 +18,7 @@ pub(crate) mod profile_order;
 pub(crate) mod runner_commands;
 #[doc(hidden)]
 pub mod schemas;
+pub(crate) mod shared_values;
 mod terminal;
 #[doc(hidden)]
 pub mod views;

@@ -12,8 +12,10 @@ use crate::base::model::canonical::SerializationPurpose;
 use crate::base::model::namespaced::NamespacedCloudProfile;
 use crate::base::model::object::API_VERSION;
 use crate::base::source::{FileId, Sources};
+use crate::base::yaml::NodeId;
 use crate::gardener::merge::{self, DroppedVersions, ProfileOverrides};
 use crate::gardener::provider;
+use crate::gardener::provider::merge::ShareValue;
 use crate::gardener::provider::part::Webhook;
 
 /// A NamespacedCloudProfile and its merged spec.
@@ -92,6 +94,22 @@ pub fn render<'p, 'a>(
     sources: &Sources,
     settings: &Settings,
 ) -> Result<RenderedProfile<'p, 'a>, RenderError> {
+    render_sharing((item, child), stored, parents, sources, settings, &|_, _, encode| encode())
+}
+
+/// Like [`ShareValue`], with the parent that has the node.
+pub(crate) type ShareInherited<'s, 'a> =
+    &'s dyn Fn(&'a DecodedObject<'a>, NodeId, &dyn Fn() -> Json) -> Json;
+
+/// Like [`render`], and passes what is inherited of `providerConfig` through `share`.
+pub(crate) fn render_sharing<'p, 'a>(
+    (item, child): (&'a DecodedObject<'a>, &'a NamespacedCloudProfile<'a>),
+    stored: Option<&NamespacedCloudProfile<'a>>,
+    parents: &'p ParentIndex<'a>,
+    sources: &Sources,
+    settings: &Settings,
+    share: ShareInherited<'_, 'a>,
+) -> Result<RenderedProfile<'p, 'a>, RenderError> {
     let require_parsed = |item: &DecodedObject<'_>| {
         if item.document.incomplete || !item.document.readable() {
             Err(RenderError::BreaksOff(item.file))
@@ -107,9 +125,10 @@ pub fn render<'p, 'a>(
         ProfileExtension::new(item, *parent.profile.provider_type, &settings.provider_rules);
     let spec = ProfileExtension::spec_of_child(extension.as_ref(), child, &parent.vocabulary);
     let (prepared, _) = DefaultedChild::for_run(spec, stored.map(|stored| &stored.spec), settings);
+    let share: ShareValue<'_> = &|node, encode| share(parent.item, node, encode);
     Ok(RenderedProfile {
         namesakes: candidates.len() - 1,
-        ..RenderedProfile::new(item, extension.as_ref(), prepared, parent)
+        ..RenderedProfile::new(item, extension.as_ref(), prepared, parent, share)
     })
 }
 
@@ -160,11 +179,12 @@ impl<'p, 'a> RenderedProfile<'p, 'a> {
         extension: Option<&ProfileExtension<'a>>,
         prepared: DefaultedChild<'a>,
         parent: &'p ParentProfile<'a>,
+        share: ShareValue<'_>,
     ) -> Self {
         let DefaultedChild { profile, dropped } = prepared;
         let merged_child = MergedChild::new(&profile, parent);
         let mut spec = merge::render(&merged_child.merged, parent.item.raw(), item.raw());
-        let (provider_part, json) = merge_provider_config(item, extension, parent);
+        let (provider_part, json) = merge_provider_config(item, extension, parent, share);
         if let Some(json) = json {
             spec.insert("providerConfig".to_owned(), json);
         }
@@ -174,19 +194,30 @@ impl<'p, 'a> RenderedProfile<'p, 'a> {
     /// The result as JSON.
     #[must_use]
     pub fn value(&self, shape: RenderShape) -> Json {
-        match shape {
+        self.wrap_spec(shape, self.spec.clone())
+    }
+
+    /// Like [`Self::value`], but moves `spec` into the result.
+    pub(crate) fn take_value(&mut self, shape: RenderShape) -> Json {
+        let spec = std::mem::take(&mut self.spec);
+        self.wrap_spec(shape, spec)
+    }
+
+    fn wrap_spec(&self, shape: RenderShape, spec: Map<String, Json>) -> Json {
+        let mut value = match shape {
             RenderShape::Object => self.object(),
-            RenderShape::Status => json!({ "cloudProfileSpec": self.spec }),
+            RenderShape::Status => json!({}),
             RenderShape::CloudProfile => json!({
                 "apiVersion": API_VERSION,
                 "kind": "CloudProfile",
                 "metadata": { "name": *self.item.object.meta.name },
-                "spec": self.spec,
             }),
-        }
+        };
+        *shape.path().iter().fold(&mut value, |value, key| &mut value[*key]) = Json::Object(spec);
+        value
     }
 
-    /// The stored object with its new status. An undecodable object is never stored, so it is
+    /// The stored object, with a map as its status. An undecodable object is never stored, so it is
     /// printed as written.
     fn object(&self) -> Json {
         let written = || match self.item.document.tree.to_json(self.item.object.node) {
@@ -203,7 +234,6 @@ impl<'p, 'a> RenderedProfile<'p, 'a> {
         if !status.is_object() {
             *status = json!({});
         }
-        status["cloudProfileSpec"] = Json::Object(self.spec.clone());
         Json::Object(object)
     }
 
@@ -222,6 +252,7 @@ fn merge_provider_config(
     item: &DecodedObject<'_>,
     extension: Option<&ProfileExtension<'_>>,
     parent: &ParentProfile<'_>,
+    share: ShareValue<'_>,
 ) -> (ProviderConfigMerge, Option<Json>) {
     let Some(inherited) = parent.item.raw().field("providerConfig") else {
         return (ProviderConfigMerge::Absent, None);
@@ -230,7 +261,7 @@ fn merge_provider_config(
     if item.raw().field("providerConfig").is_none()
         || parent.provided.as_ref().is_some_and(|extension| !extension.provider.sees_children())
     {
-        let unchanged = parent.item.document.tree.to_json(inherited);
+        let unchanged = share(inherited, &|| parent.item.document.tree.to_json(inherited));
         return (ProviderConfigMerge::Parents, Some(unchanged));
     }
     let parts = extension.zip(parent.provided.as_ref());
@@ -241,7 +272,7 @@ fn merge_provider_config(
     };
     let decodes = [own, parents].iter().all(|part| part.undecodable(Webhook::Mutator).is_none());
     let merged = own.provider.merged(&parents.config, &own.config, &parent.vocabulary);
-    let json = provider::merge::render(own.provider, &merged, parents, own);
+    let json = provider::merge::render_sharing(own.provider, &merged, parents, own, share);
     if json.is_none() || !decodes {
         return (ProviderConfigMerge::Unknown, None);
     }

@@ -30,8 +30,22 @@ pub fn object_to_json(
     schema: &Type,
     purpose: SerializationPurpose,
 ) -> Map<String, Json> {
+    object_to_json_without(tree, node, schema, purpose, &[])
+}
+
+/// Like [`object_to_json`], without the fields that the caller replaces.
+pub(crate) fn object_to_json_without(
+    tree: &Tree<'_>,
+    node: NodeId,
+    schema: &Type,
+    purpose: SerializationPurpose,
+    omitted: &[&str],
+) -> Map<String, Json> {
     let mut map = Map::new();
     for field in schema.fields {
+        if omitted.contains(&field.name) {
+            continue;
+        }
         let written = tree.get(node, field.name).map(|entry| entry.value);
         if let Some(json) = written.map_or_else(
             || unset_field_to_json(field, purpose),

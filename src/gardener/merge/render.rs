@@ -63,7 +63,9 @@ fn render_spec(
     // The spec is a Go struct, so it is serialized even if the manifest omits it.
     let mut spec = type_at(&["spec"]).map_or_else(Map::new, |schema_type| match parent.spec() {
         Some(node) => {
-            canonical::object_to_json(parent.tree, node, schema_type, SerializationPurpose::Print)
+            let purpose = SerializationPurpose::Print;
+            let replaced = ["kubernetes", "machineImages", "machineTypes", "providerConfig"];
+            canonical::object_to_json_without(parent.tree, node, schema_type, purpose, &replaced)
         }
         None => canonical::omitted_object_to_json(schema_type, SerializationPurpose::Print),
     });
@@ -126,6 +128,10 @@ fn render_stage(stage: &LifecycleStage<'_>) -> Json {
     rendered
 }
 
+/// The fields of an entry that always come from the merged profile.
+const MERGED_FIELDS: [&str; 5] =
+    ["architectures", "capabilities", "capabilityFlavors", "expirationDate", "lifecycle"];
+
 struct SpecRenderer<'a> {
     parent: RawObject<'a>,
     child: RawObject<'a>,
@@ -159,7 +165,8 @@ impl SpecRenderer<'_> {
         let raw = if span.is_elsewhere() { self.parent } else { self.child };
         let written = node.zip(type_at(path));
         written.map_or_else(Map::new, |(node, schema_type)| {
-            canonical::object_to_json(raw.tree, node, schema_type, SerializationPurpose::Print)
+            let purpose = SerializationPurpose::Print;
+            canonical::object_to_json_without(raw.tree, node, schema_type, purpose, &MERGED_FIELDS)
         })
     }
 

@@ -120,17 +120,39 @@ pub fn render(
     parent: &ProviderConfigSection<'_>,
     child: &ProviderConfigSection<'_>,
 ) -> Option<Json> {
+    render_sharing(provider, merged, parent, child, &|_, encode| encode())
+}
+
+/// Returns the JSON of a node of the parent, which the second argument computes, or a reference to it.
+pub(crate) type ShareValue<'s> = &'s dyn Fn(NodeId, &dyn Fn() -> Json) -> Json;
+
+/// Like [`render`], and passes each version entry of the parent through `share`.
+pub(crate) fn render_sharing(
+    provider: &Provider,
+    merged: &ProviderImages<'_>,
+    parent: &ProviderConfigSection<'_>,
+    child: &ProviderConfigSection<'_>,
+    share: ShareValue<'_>,
+) -> Option<Json> {
     let schema_type = provider.config?;
     let version_type = schema_type.at(&["machineImages", "versions"])?;
-    let mut map = encode_object(parent, parent.cursor.node(), schema_type)?;
-    let render_version = |version: &ProviderVersion<'_>| {
-        let is_inherited = version.at.is_elsewhere();
-        let section = if is_inherited { parent } else { child };
+    let mut map = canonical::object_to_json_without(
+        parent.cursor.tree(),
+        parent.cursor.node()?,
+        schema_type,
+        SerializationPurpose::Encode,
+        &["machineImages"],
+    );
+    let encode_version = |section: &ProviderConfigSection<'_>, version: &ProviderVersion<'_>| {
         let mut map = encode_object(section, version.node, version_type).unwrap_or_default();
         if let Some(finish) = provider.finish_version {
             finish(version, &mut map);
         }
         Json::Object(map)
+    };
+    let render_version = |version: &ProviderVersion<'_>| match version.node {
+        Some(node) if version.at.is_elsewhere() => share(node, &|| encode_version(parent, version)),
+        _ => encode_version(child, version),
     };
     let images = merged.images.iter().map(|image| {
         let versions: Vec<Json> = image.versions.iter().map(render_version).collect();

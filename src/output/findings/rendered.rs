@@ -46,6 +46,11 @@ pub fn json(printed: &RenderOutput<'_, '_, '_>) -> io::Result<String> {
 /// # Errors
 /// Fails only if serialization does.
 pub fn yaml(printed: &RenderOutput<'_, '_, '_>) -> io::Result<String> {
+    Ok(comment_yaml(printed, yaml::write(&printed.rendered.value(printed.shape))?))
+}
+
+/// Adds the header and the provenance to the YAML of the object.
+pub(crate) fn comment_yaml(printed: &RenderOutput<'_, '_, '_>, document: String) -> String {
     let rendered = printed.rendered;
     let mut text = format!("# {}\n", name(rendered.item, printed.sources));
     text.push_str(&format!(
@@ -55,12 +60,11 @@ pub fn yaml(printed: &RenderOutput<'_, '_, '_>) -> io::Result<String> {
     if rendered.provider_part == ProviderConfigMerge::Unknown {
         text.push_str("# without providerConfig, which the provider extension merges\n");
     }
-    let document = yaml::write(&rendered.value(printed.shape))?;
     if !printed.provenance {
-        return Ok(text + &document);
+        return text + &document;
     }
     text.push_str("# fields of the merged spec without a comment come from the parent\n");
-    Ok(text + &yaml::annotate(document, &provenance_comments(rendered, printed.shape)))
+    text + &yaml::annotate(document, &provenance_comments(rendered, printed.shape))
 }
 
 /// Returns a provenance comment for each list entry, and for each field that the child contributes

@@ -5,13 +5,13 @@ pub(in crate::cli) mod args;
 use std::collections::BTreeMap;
 use std::io;
 
-use crate::analysis::landscape::pairing::StoredObjects;
+use crate::analysis::landscape::pairing::{ObjectId, StoredObjects};
 use crate::analysis::landscape::{DecodedObject, parse_files};
 use crate::analysis::messages;
 use crate::analysis::resolution::effective_profile::ProfileObjects;
 use crate::analysis::resolution::parents::as_namespaced;
 use crate::analysis::resolution::rendered::{
-    ProviderConfigMerge, RenderError, RenderedProfile, render,
+    ProviderConfigMerge, RenderError, RenderedProfile, render_sharing,
 };
 use crate::analysis::{Manifests, Snapshot, Uncertainty};
 use crate::base::config::Preview;
@@ -21,6 +21,7 @@ use crate::base::model::namespaced::NamespacedCloudProfile;
 use crate::base::model::object::ObjectKind;
 use crate::base::model::spelling;
 use crate::base::source::FileId;
+use crate::base::yaml::NodeId;
 use crate::cli::problems::{AnalysisCommand, ProblemReporter, run_analysis};
 use crate::gardener::merge::DroppedVersions;
 use crate::host::{CliError, CliResult, Exit, Io};
@@ -28,6 +29,7 @@ use crate::input::input_errors;
 use crate::input::runner::{CommandSubject, InputRequest, LoadedInputs};
 use crate::linter::lint::{LintOutcome, LintRequest, describe_uncertainty};
 use crate::output::findings::rendered::{self as report, RenderOutput};
+use crate::output::shared_values::{DataFormat, SharedValues};
 use crate::output::views::render;
 
 use args::{RenderArgs, RenderFormat};
@@ -79,6 +81,10 @@ fn render_profiles(
     let mut has_ambiguous_parent = false;
     let mut rendered = Vec::new();
     let mut missing_parents = Vec::new();
+    let inherited = SharedValues::new(match args.format {
+        RenderFormat::Yaml => DataFormat::Yaml,
+        RenderFormat::Json => DataFormat::Json,
+    });
     // An unparsable file may contain a NamespacedCloudProfile.
     let mut unreadable: Vec<FileId> =
         input_errors::files_with_syntax_problems(&[landscape, &stored]);
@@ -94,9 +100,17 @@ fn render_profiles(
             continue;
         }
         let old = pairs.of(item).and_then(as_namespaced);
-        match render(item, child, old, snapshot.parents(), sources, &settings) {
-            Ok(profile) => {
-                print_profile(args, &profile, rendered.is_empty(), loaded, io)?;
+        let result = render_sharing(
+            (item, child),
+            old,
+            snapshot.parents(),
+            sources,
+            &settings,
+            &|parent, node, encode| inherited.refer_to((parent.object_id(), node), encode),
+        );
+        match result {
+            Ok(mut profile) => {
+                print_profile(args, &mut profile, &inherited, rendered.is_empty(), loaded, io)?;
                 let errors = rejection_counts.get(&(item.file, (**item.subject()).clone()));
                 rendered.push(RenderedObject {
                     objects: ProfileObjects { item, parent: Some(profile.parent.item) },
@@ -194,22 +208,23 @@ fn describe_missing_parent(
 
 fn print_profile(
     args: &RenderArgs,
-    rendered: &RenderedProfile<'_, '_>,
+    rendered: &mut RenderedProfile<'_, '_>,
+    inherited: &SharedValues<(ObjectId<'_>, NodeId)>,
     is_first: bool,
     loaded: &LoadedInputs<'_>,
     io: &mut Io<'_>,
 ) -> io::Result<()> {
-    let printed = RenderOutput {
-        rendered,
-        sources: &loaded.sources,
-        shape: args.shape.into(),
-        provenance: args.provenance,
-    };
+    let sources = &loaded.sources;
+    let shape = args.shape.into();
     let text = match args.format {
-        _ if args.diff => render::render_overrides(rendered, &loaded.sources)
+        _ if args.diff => render::render_overrides(rendered, sources)
             .text(io.render_options(io.color(io.stdout_terminal, args.display.color))),
-        RenderFormat::Yaml => report::yaml(&printed)?,
-        RenderFormat::Json => report::json(&printed)?,
+        RenderFormat::Yaml => {
+            let document = inherited.serialize(&rendered.take_value(shape))?;
+            let printed = RenderOutput { rendered, sources, shape, provenance: args.provenance };
+            report::comment_yaml(&printed, document)
+        }
+        RenderFormat::Json => inherited.serialize(&rendered.take_value(shape))?,
     };
     let separator = match args.format {
         _ if is_first => "",
