@@ -162,6 +162,11 @@ impl FieldPath {
         self.0.strip_prefix(above.0.as_slice())
     }
 
+    /// Like [`Self::below`], as a path.
+    pub(crate) fn strip_prefix(&self, prefix: &Self) -> Option<Self> {
+        Some(Self(self.below(prefix)?.to_vec()))
+    }
+
     /// The steps after these names, where the path begins with them.
     #[must_use]
     pub fn after<const N: usize>(&self, names: [&str; N]) -> Option<&[PathStep]> {

@@ -2,7 +2,8 @@
 
 use std::collections::HashMap;
 
-use crate::analysis::landscape::InputFile;
+use super::list_items::split_list;
+use crate::analysis::landscape::{DecodedObject, InputFile, Landscape};
 use crate::base::source::{FileId, Source, Sources};
 use crate::base::yaml::{self, YamlDocument};
 
@@ -15,22 +16,28 @@ pub struct MigrationInputs<'s> {
     pub context: &'s [InputFile],
 }
 
-/// The input, split into one unit per document. A file stays whole if splitting would change its
-/// meaning.
+/// The input, split into one unit per document, or per item of a list of profiles. A file stays whole
+/// if splitting would change its meaning.
 pub(super) struct SplitDocuments {
     pub sources: Sources,
     pub inputs: Vec<InputFile>,
     origins: Vec<DocumentOrigin>,
-    /// The unit index for each original file and document.
-    units: HashMap<(FileId, usize), usize>,
+    /// For each original file, the offset at which each of its units starts, and that unit's index.
+    starts: HashMap<FileId, Vec<(usize, usize)>>,
 }
 
 /// A part of an input.
-#[derive(Clone, Copy)]
+#[derive(Default)]
 struct DocumentOrigin {
     input: usize,
     /// The position in the input of its first document.
     document: usize,
+    /// The text of the input between the previous unit and this one.
+    before: String,
+    /// The text of the input after the last item of a list.
+    after: String,
+    /// What the unit has before and after its part of the input, which makes an item a whole list.
+    frame: [String; 2],
 }
 
 impl SplitDocuments {
@@ -39,39 +46,79 @@ impl SplitDocuments {
             sources: sources.clone(),
             inputs: Vec::new(),
             origins: Vec::new(),
-            units: HashMap::new(),
+            starts: HashMap::new(),
         };
         for (index, input) in inputs.iter().enumerate() {
             let source = sources.get(input.file);
-            let documents = yaml::read(source.text());
-            let parts = match input.fault {
-                None => split_documents(source.text(), &documents),
-                Some(_) => None,
-            };
-            for document in 0..documents.len().max(1) {
-                let unit = units.origins.len();
-                match &parts {
-                    Some(parts) => {
-                        let part = document_source(source, parts[document], document);
-                        let file = units.sources.add(part);
-                        units.inputs.push(InputFile { file, fault: None });
-                    }
-                    None if document == 0 => units.inputs.push(*input),
-                    None => {
-                        units.units.insert((input.file, document), unit - 1);
-                        continue;
-                    }
+            let text = source.text();
+            let documents = yaml::read(text);
+            let parts = input.fault.is_none().then(|| split_documents(text, &documents)).flatten();
+            let origin = |document| DocumentOrigin { input: index, document, ..Default::default() };
+            let Some(parts) = parts else {
+                if input.fault.is_some() || !units.add_items(input.file, (0, text), &origin(0)) {
+                    units.add(input.file, 0, *input, origin(0));
                 }
-                units.units.insert((input.file, document), unit);
-                units.origins.push(DocumentOrigin { input: index, document });
+                continue;
+            };
+            let mut start = 0;
+            for (document, part) in parts.into_iter().enumerate() {
+                if !units.add_items(input.file, (start, part), &origin(document)) {
+                    let unit = units.add_source(source, part, &document.to_string());
+                    units.add(input.file, start, unit, origin(document));
+                }
+                start += part.len();
             }
         }
         units
     }
 
-    /// Returns the unit that contains an original document.
-    pub(crate) fn find(&self, file: FileId, document: usize) -> Option<usize> {
-        self.units.get(&(file, document)).copied()
+    fn add(&mut self, file: FileId, start: usize, unit: InputFile, origin: DocumentOrigin) {
+        self.starts.entry(file).or_default().push((start, self.inputs.len()));
+        self.inputs.push(unit);
+        self.origins.push(origin);
+    }
+
+    /// Creates a source with a unique path for one unit.
+    fn add_source(&mut self, source: &Source, text: &str, label: &str) -> InputFile {
+        let path = format!("{}#{label}", source.path());
+        InputFile { file: self.sources.add(source.with_text(text).at(path)), fault: None }
+    }
+
+    /// Adds a unit for each item, and returns whether `text` is a list that can be split.
+    fn add_items(
+        &mut self,
+        file: FileId,
+        (start, text): (usize, &str),
+        list: &DocumentOrigin,
+    ) -> bool {
+        let Some(items) = split_list(text) else {
+            return false;
+        };
+        let source = self.sources.get(file).with_text("");
+        let head = &text[..items[0].start];
+        let tail = &text[items[items.len() - 1].end..];
+        let mut end = 0;
+        for (index, item) in items.iter().enumerate() {
+            let own = [head, &text[item.clone()], tail].concat();
+            let unit = self.add_source(&source, &own, &format!("{}.{index}", list.document));
+            let origin = DocumentOrigin {
+                before: text[end..item.start].to_owned(),
+                after: if index + 1 == items.len() { tail.to_owned() } else { String::new() },
+                frame: [head.to_owned(), tail.to_owned()],
+                ..*list
+            };
+            self.add(file, start + end, unit, origin);
+            end = item.end;
+        }
+        true
+    }
+
+    /// Returns the unit that contains an original object.
+    pub(crate) fn find(&self, item: &DecodedObject<'_>) -> Option<usize> {
+        let offset = item.document.tree.span(item.object.node).start as usize;
+        let starts = self.starts.get(&item.file)?;
+        let (_, unit) = starts[..starts.partition_point(|(start, _)| *start <= offset)].last()?;
+        Some(*unit)
     }
 
     /// The input of a unit.
@@ -84,20 +131,32 @@ impl SplitDocuments {
         self.origins[unit].document
     }
 
-    /// Reassembles the files from their units.
+    /// Returns the part of a unit's text that goes into the file, unless an edit reached beyond it.
+    pub(crate) fn strip_frame<'t>(&self, unit: usize, text: &'t str) -> Option<&'t str> {
+        let [head, tail] = &self.origins[unit].frame;
+        text.strip_prefix(head)?.strip_suffix(tail)
+    }
+
+    /// Reassembles the files from their units, which must pass [`Self::strip_frame`].
     pub(crate) fn join_files(&self, texts: &[String], inputs: usize) -> Vec<String> {
         let mut joined = vec![String::new(); inputs];
-        for (unit, text) in self.origins.iter().zip(texts) {
-            joined[unit.input].push_str(text);
+        for (unit, (origin, text)) in self.origins.iter().zip(texts).enumerate() {
+            let text = self.strip_frame(unit, text).expect("each edit was checked");
+            joined[origin.input].extend([&origin.before, text, &origin.after]);
         }
         joined
     }
 }
 
-/// Creates a source with a unique path for one document.
-fn document_source(source: &Source, text: &str, document: usize) -> Source {
-    let path = format!("{}#{document}", source.path());
-    source.with_text(text).at(path)
+/// Lists the objects of each file in their order.
+pub(super) fn index_objects<'a>(
+    landscape: &'a Landscape<'a>,
+) -> HashMap<FileId, Vec<&'a DecodedObject<'a>>> {
+    let mut objects: HashMap<_, Vec<_>> = HashMap::new();
+    for item in landscape.all() {
+        objects.entry(item.file).or_default().push(item);
+    }
+    objects
 }
 
 /// Splits a text into documents, provided that each parses the same on its own.

@@ -3,6 +3,8 @@
 use std::fmt;
 
 use super::MigrationErrorMessage;
+use crate::analysis::landscape::DecodedObject;
+use crate::base::finding::Finding;
 
 /// Why a profile cannot be migrated.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -27,4 +29,10 @@ impl From<MigrationErrorMessage> for MigrationFailure {
     fn from(why: MigrationErrorMessage) -> Self {
         Self { why, details: Vec::new() }
     }
+}
+
+/// Names the field within the object, because an item of a list is migrated as its only item.
+pub(super) fn describe_error(error: &Finding, item: &DecodedObject<'_>) -> String {
+    let field = error.field.strip_prefix(&item.object.prefix);
+    format!("{}: {}", field.as_ref().unwrap_or(&error.field), error.display_message())
 }

@@ -8,6 +8,7 @@ mod documents;
 mod failure;
 mod family;
 mod images;
+mod list_items;
 mod machine_values;
 mod merge_versions;
 mod plan;

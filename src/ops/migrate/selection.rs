@@ -79,7 +79,7 @@ pub(super) fn select_capabilities(
         let ObjectSpec::CloudProfile(profile_spec) = &item.body else {
             continue;
         };
-        let Some(unit) = units.find(item.file, item.document.index) else {
+        let Some(unit) = units.find(item) else {
             continue;
         };
         let key = (unit, (*item.object.meta.name).to_owned());
@@ -174,7 +174,7 @@ pub(super) fn record_users<'a>(
     let uses = uses::collect_in_full(primary, context, sources, settings.now);
     for profile in &uses.profiles {
         let item = profile.item;
-        let unit = units.find(item.file, item.document.index);
+        let unit = units.find(item);
         let key = unit.map(|unit| (unit, (*item.object.meta.name).to_owned()));
         let Some(selected) = key.and_then(|key| by_profile.get_mut(&key)) else {
             continue;

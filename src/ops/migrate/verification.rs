@@ -3,15 +3,19 @@
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::fmt;
 
+use super::documents::index_objects;
+use super::failure::describe_error;
 use super::suggest::VersionMerge;
 use super::unrestricted::describe_unrestricted_versions;
 use crate::analysis::Manifests;
-use crate::analysis::landscape::{InputFile, parse_files};
+use crate::analysis::landscape::{DecodedObject, InputFile, parse_files};
+use crate::analysis::merged::{MergeSharing, visit_merged};
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::apply::lint_applied;
 use crate::base::config::{Operation, Settings};
 use crate::base::deployment::ApplyMode;
-use crate::base::finding::{Finding, Origin, Severity};
+use crate::base::finding::{Finding, Origin, Severity, Subject};
+use crate::base::model::object::ObjectKind;
 use crate::base::source::{Source, Sources};
 use crate::gardener::capability::Vocabulary;
 use crate::gardener::hardware::{Authority, HardwareIndex};
@@ -168,37 +172,37 @@ pub struct VerificationRequest<'a> {
     pub users: &'a [FileRevision<'a>],
 }
 
-/// The revisions, registered as sources.
+/// The revisions, registered as sources. The first three lists have a file for each request.
 struct VerificationSources {
     sources: Sources,
-    before: InputFile,
-    stored: InputFile,
-    after: InputFile,
+    before: Vec<InputFile>,
+    stored: Vec<InputFile>,
+    after: Vec<InputFile>,
     around: [Vec<InputFile>; 2],
     users: Vec<InputFile>,
 }
 
 impl VerificationSources {
-    fn new(verification: &VerificationRequest<'_>) -> Self {
+    fn new(requests: &[VerificationRequest<'_>]) -> Option<Self> {
+        let first = requests.first()?;
         let mut sources = Sources::default();
         let mut add = |revision: FileRevision<'_>| revision.add_to(&mut sources);
-        let [before, stored, after] =
-            [verification.before, verification.stored, verification.after].map(&mut add);
-        let around = verification
-            .around
-            .map_or_else(Default::default, |texts| texts.map(|text| vec![add(text)]));
-        let users = verification.users.iter().map(|text| add(*text)).collect();
-        Self { sources, before, stored, after, around, users }
+        let before = requests.iter().map(|request| add(request.before)).collect();
+        let stored = requests.iter().map(|request| add(request.stored)).collect();
+        let after = requests.iter().map(|request| add(request.after)).collect();
+        let around =
+            first.around.map_or_else(Default::default, |texts| texts.map(|text| vec![add(text)]));
+        let users = first.users.iter().map(|text| add(*text)).collect();
+        Some(Self { sources, before, stored, after, around, users })
     }
 
-    /// Validates the result as an update or as a new object.
+    /// Validates the results as updates or as new objects.
     fn validate(&self, operation: Operation, settings: &Settings) -> LintOutcome {
         let settings = Settings { operation, silences: false, ..settings.clone() };
-        let slice = std::slice::from_ref;
-        let old = if operation == Operation::Update { slice(&self.stored) } else { &[] };
+        let old = if operation == Operation::Update { &self.stored[..] } else { &[] };
         let [_, around] = &self.around;
         let context = [&around[..], &self.users].concat();
-        lint_applied(&self.sources, slice(&self.after), &context, old, &settings, &mut |_, _| {})
+        lint_applied(&self.sources, &self.after, &context, old, &settings, &mut |_, _| {})
     }
 }
 
@@ -208,11 +212,17 @@ pub(crate) fn exceeds_apply_limit(finding: &Finding) -> bool {
 }
 
 /// Collects the findings about the design of `machineCapabilities`, and about the apply mode.
-fn collect_advice(outcome: &LintOutcome, document: usize) -> Vec<String> {
+fn collect_advice(outcome: &LintOutcome, item: &DecodedObject<'_>) -> Vec<String> {
+    let is_other_child = |subject: &Subject| {
+        subject.kind() == ObjectKind::NamespacedCloudProfile.as_str()
+            && *subject != **item.subject()
+    };
     let findings = outcome.findings.iter().filter(|finding| {
         let is_about_design = matches!(finding.origin, Origin::Design | Origin::Selection)
             && finding.field.below(&"spec.machineCapabilities".into()).is_some();
-        finding.subject.document == document && (is_about_design || exceeds_apply_limit(finding))
+        finding.subject.document == item.document.index
+            && !is_other_child(&finding.subject)
+            && (is_about_design || exceeds_apply_limit(finding))
     });
     findings
         .map(|finding| match &finding.help {
@@ -228,51 +238,66 @@ pub fn prove(
     verification: &VerificationRequest<'_>,
     settings: &Settings,
 ) -> Option<MigrationVerification> {
-    verify_migration(verification, ApplyMode::default(), settings)
+    verify_migrations(&[*verification], ApplyMode::default(), settings).pop().flatten()
 }
 
-/// Like [`prove`], for a given apply mode.
-pub(super) fn verify_migration(
-    verification: &VerificationRequest<'_>,
+/// Like [`prove`], for a given apply mode and for several profiles, whose parent is then read once.
+/// The requests must have the same `around` and `users`, and profiles with different names.
+pub(super) fn verify_migrations(
+    requests: &[VerificationRequest<'_>],
     apply_mode: ApplyMode,
     settings: &Settings,
-) -> Option<MigrationVerification> {
-    let mut revisions = VerificationSources::new(verification);
+) -> Vec<Option<MigrationVerification>> {
+    let Some(mut revisions) = VerificationSources::new(requests) else {
+        return Vec::new();
+    };
     revisions.sources.deployment_mut().apply_mode = apply_mode;
     let sources = &revisions.sources;
-    let files = [&revisions.before, &revisions.after]
-        .map(|input| parse_files(sources, std::slice::from_ref(input)));
+    let inputs = [&revisions.before, &revisions.after];
+    let files = inputs.map(|inputs| parse_files(sources, inputs));
     let around = revisions.around.each_ref().map(|inputs| parse_files(sources, inputs));
     let manifests = [0, 1].map(|side| Manifests::new(&files[side], &around[side]));
     let snapshots =
         manifests.each_ref().map(|side| side.snapshot(sources, &settings.provider_rules));
-    let [old_side, new_side] = [0, 1].map(|side| {
-        let item = snapshots[side].input.all().get(verification.position).copied()?;
-        Some((item, snapshots[side].profile_for(item).ok()?))
-    });
-    let (old_item, old_profile) = old_side?;
-    let (new_item, new_profile) = new_side?;
-    let document = new_item.document.index;
+    let objects = snapshots.each_ref().map(|snapshot| index_objects(snapshot.input));
+    let find_object = |side: usize, index: usize| {
+        objects[side].get(&inputs[side][index].file)?.get(requests[index].position).copied()
+    };
+    let find_profile = |side: usize, index: usize| {
+        Some(snapshots[side].locate_profile(find_object(side, index)?).ok()?.item)
+    };
     let [update, create] = [Operation::Update, Operation::Create]
         .map(|operation| revisions.validate(operation, settings));
-    let describe_errors = |outcome: &LintOutcome| {
-        let errors = outcome.errors_in_document(revisions.after.file, document);
-        let errors = errors.iter().filter(|error| !exceeds_apply_limit(error));
-        errors.map(Finding::field_and_message).collect()
+    let verify = |index: usize, [old, new]: [Option<&EffectiveProfile<'_>>; 2]| {
+        let (old_profile, new_profile) = old.zip(new)?;
+        let old_item = find_object(0, index)?;
+        let new_item = find_object(1, index)?;
+        let describe_errors = |outcome: &LintOutcome| {
+            let errors = outcome.errors_in_document(new_item.file, new_item.document.index);
+            let errors = errors.iter().filter(|error| !exceeds_apply_limit(error));
+            errors.map(|error| describe_error(error, new_item)).collect()
+        };
+        let ArtifactComparison { compared, with_artifact, differences } =
+            compare_artifacts((old_profile, new_profile), requests[index].united)?;
+        let mut advice = collect_advice(&update, new_item);
+        advice.extend(describe_unrestricted_versions(new_profile));
+        Some(MigrationVerification {
+            compared,
+            with_artifact,
+            differences,
+            update: describe_errors(&update),
+            create: describe_errors(&create),
+            advice,
+            size: (old_item.size(), new_item.size()),
+        })
     };
-    let ArtifactComparison { compared, with_artifact, differences } =
-        compare_artifacts((old_profile, new_profile), verification.united)?;
-    let mut result = MigrationVerification {
-        compared,
-        with_artifact,
-        differences,
-        update: describe_errors(&update),
-        create: describe_errors(&create),
-        advice: collect_advice(&update, document),
-        size: (old_item.size(), new_item.size()),
-    };
-    result.advice.extend(describe_unrestricted_versions(new_profile));
-    Some(result)
+    visit_merged(
+        snapshots.each_ref(),
+        &Vec::from_iter(0..requests.len()),
+        |index| [0, 1].map(|side| find_profile(side, *index)),
+        MergeSharing::SameProfile,
+        |profiles, group| group.iter().map(|index| verify(**index, profiles)).collect(),
+    )
 }
 
 /// See [`MigrationVerification`].

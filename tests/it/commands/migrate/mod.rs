@@ -2,6 +2,7 @@
 //! changing the images that workers get.
 
 mod axes;
+mod lists;
 mod pools;
 mod suggested;
 

@@ -1,0 +1,64 @@
+//! Finds the text of each item in a list of profiles, such as the output of `kubectl get`.
+
+use std::ops::Range;
+
+use crate::base::model::cursor::Cursor;
+use crate::base::yaml::{self, NodeId, YamlDocument};
+
+/// Returns the range of each item, if `text` is a list with several profiles, and if each item parses
+/// the same when it is the only one.
+pub(super) fn split_list(text: &str) -> Option<Vec<Range<usize>>> {
+    if !text.contains("CloudProfile") || !text.contains("items") {
+        return None;
+    }
+    let documents = yaml::read(text);
+    let (document, items) = read_items(&documents)?;
+    let tree = &document.tree;
+    let read_kind = |node| Cursor::new(tree, text, node).field("kind").optional_string().value;
+    let item_kind = read_kind(tree.root()?)?.strip_suffix("List")?;
+    let is_profile =
+        |item: &&NodeId| read_kind(**item).unwrap_or(item_kind).ends_with("CloudProfile");
+    items.iter().filter(is_profile).nth(1)?;
+    let ranges: Vec<_> =
+        items.iter().map(|item| extend_item(text, tree.span(*item).range())).collect();
+    if ranges.windows(2).any(|pair| pair[0].end > pair[1].start) {
+        return None;
+    }
+    let head = &text[..ranges.first()?.start];
+    let tail = &text[ranges.last()?.end..];
+    let is_unchanged = |(range, item): (&Range<usize>, &NodeId)| {
+        let alone = [head, &text[range.clone()], tail].concat();
+        let documents = yaml::read(&alone);
+        matches!(read_items(&documents), Some((own, [only])) if own.tree.has_same_json(*only, tree, *item))
+    };
+    ranges.iter().zip(items).all(is_unchanged).then_some(ranges)
+}
+
+/// Returns the items of the only document, unless it has a problem.
+fn read_items<'d, 't>(
+    documents: &'d [YamlDocument<'t>],
+) -> Option<(&'d YamlDocument<'t>, &'d [NodeId])> {
+    let [document] = documents else {
+        return None;
+    };
+    let tree = &document.tree;
+    let root = tree.root().filter(|_| !document.incomplete && document.problems.is_empty())?;
+    Some((document, tree.items(tree.get(root, "items")?.value)))
+}
+
+/// Extends an item in block style over the comments after it, up to their last line break.
+fn extend_item(text: &str, item: Range<usize>) -> Range<usize> {
+    if text[item.start..].starts_with('{') {
+        return item;
+    }
+    let mut start = item.start + text[item.clone()].trim_end().len();
+    let mut end = start;
+    for line in text[start..].split_inclusive('\n') {
+        if !line.trim().is_empty() && !line.trim_start().starts_with('#') {
+            break;
+        }
+        end = start + line.trim_end_matches(['\r', '\n']).len();
+        start += line.len();
+    }
+    item.start..end
+}

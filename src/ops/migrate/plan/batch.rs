@@ -1,0 +1,394 @@
+//! Migrates and verifies the profiles of several documents that have the same parent, which is then
+//! read and validated once for all of them.
+
+use std::cell::OnceCell;
+
+use super::{MigrationRun, ParentIndex};
+use crate::analysis::Manifests;
+use crate::analysis::landscape::{DecodedObject, InputFile, ObjectSpec, parse_files};
+use crate::analysis::messages;
+use crate::analysis::resolution::parents::{ParentProfile, as_namespaced};
+use crate::base::model::object::ObjectKind;
+use crate::base::source::Sources;
+use crate::linter::lint::{LintOutcome, lint_with_context};
+use crate::ops::migrate::documents::index_objects;
+use crate::ops::migrate::failure::{MigrationFailure, describe_error};
+use crate::ops::migrate::family::{
+    ChildRequirements, MigratedParent, MigrationRole, OriginalParent,
+};
+use crate::ops::migrate::merge_versions::merge_variant_versions;
+use crate::ops::migrate::selection::SelectedCapabilities;
+use crate::ops::migrate::stages::plan_stages;
+use crate::ops::migrate::suggest::VersionMerge;
+use crate::ops::migrate::types::ProfileMigration;
+use crate::ops::migrate::verification::{
+    FileRevision, MigrationVerification, VerificationRequest, verify_migrations,
+};
+use crate::ops::migrate::{MigrationStep, MigrationSteps, migrate_profile};
+
+/// The maximum number of existing errors listed per profile.
+const MAX_LISTED_ERRORS: usize = 3;
+
+/// A document, and the position of an object in it.
+type Location = (usize, usize);
+
+/// The documents that are migrated together.
+struct Batch<'b> {
+    locations: &'b [Location],
+    /// The findings in their original text.
+    findings: OnceCell<LintOutcome>,
+}
+
+/// What is needed to verify a text of a profile.
+struct VerificationInputs<'r> {
+    original: FileRevision<'r>,
+    around: Option<[FileRevision<'r>; 2]>,
+    position: usize,
+    merges: Vec<VersionMerge>,
+    users: Vec<FileRevision<'r>>,
+}
+
+impl VerificationInputs<'_> {
+    fn request<'v>(&'v self, stored: &'v str, after: &'v str) -> VerificationRequest<'v> {
+        VerificationRequest {
+            before: self.original,
+            stored: self.original.with_text(stored),
+            after: self.original.with_text(after),
+            around: self.around,
+            position: self.position,
+            united: &self.merges,
+            users: &self.users,
+        }
+    }
+}
+
+/// A migration that is not verified yet.
+struct Draft<'r> {
+    migration: ProfileMigration,
+    inputs: VerificationInputs<'r>,
+    /// The text that the result updates.
+    stored: String,
+    /// The text to verify if the profile is unchanged, but its parent is not.
+    unchanged: Option<&'r str>,
+}
+
+impl Draft<'_> {
+    fn request(&self) -> Option<VerificationRequest<'_>> {
+        let after = self.migration.migrated.text.as_deref().or(self.unchanged)?;
+        Some(self.inputs.request(&self.stored, after))
+    }
+}
+
+type MigrationResult = Result<ProfileMigration, MigrationFailure>;
+
+/// Fails if a selected suggestion is ambiguous.
+fn require_applicable(
+    selected: &SelectedCapabilities,
+    item: &DecodedObject<'_>,
+) -> Result<(), MigrationFailure> {
+    let obstacles = selected.applied().flat_map(|suggestion| &suggestion.hurdles);
+    let obstacles: Vec<String> = obstacles.cloned().collect();
+    if !obstacles.is_empty() {
+        return Err(MigrationFailure {
+            why: format!(
+                "cannot migrate {}, because a selected suggestion is ambiguous",
+                messages::describe_object(item)
+            ),
+            details: obstacles,
+        });
+    }
+    Ok(())
+}
+
+impl MigrationRun<'_> {
+    /// Returns a profile's additional capabilities. A child uses its parent's.
+    fn selected_capabilities(
+        &self,
+        unit: usize,
+        item: &DecodedObject<'_>,
+        migrated_parent: Option<MigratedParent<'_>>,
+    ) -> &SelectedCapabilities {
+        let (unit, name) = match migrated_parent {
+            None => (Some(unit), *item.object.meta.name),
+            Some(MigratedParent { parent, origin }) => {
+                (origin.input, *parent.item.object.meta.name)
+            }
+        };
+        let selected = unit.and_then(|unit| self.selected.get(&(unit, name.to_owned())));
+        selected.unwrap_or(&self.requested)
+    }
+
+    /// Returns all other original documents, which may use a merged version.
+    fn other_documents(&self, own: usize) -> Vec<FileRevision<'_>> {
+        let others = (0..self.documents.inputs.len()).filter(|unit| *unit != own);
+        let others = others.map(|unit| self.documents.source(unit));
+        let context =
+            self.documents.context.iter().map(|input| self.documents.sources.get(input.file));
+        others.chain(context).map(FileRevision::original).collect()
+    }
+
+    /// Migrates the CloudProfiles of some documents or, given their `origins`, the
+    /// NamespacedCloudProfiles. Several documents must each have one child of the same parent.
+    pub(super) fn migrate_documents(&mut self, inputs: &[usize], origins: Option<&ParentIndex>) {
+        let mut locations: Vec<Location> = inputs.iter().map(|input| (*input, 0)).collect();
+        while !locations.is_empty() {
+            let batch = Batch { locations: &locations, findings: OnceCell::new() };
+            let mut remaining = Vec::new();
+            let drafts = self.draft_next_profiles(&batch, origins, &mut remaining);
+            for (input, result) in self.verify_drafts(drafts) {
+                match result {
+                    Err(reason) => self.plan.refused.push((input, reason)),
+                    Ok(migration) => {
+                        if let Some(text) = &migration.migrated.text {
+                            self.plan.texts[input].clone_from(text);
+                        }
+                        self.plan.profiles.push(migration);
+                    }
+                }
+            }
+            locations = remaining;
+        }
+    }
+
+    /// Migrates the next profile of each document, and adds the one after it to `remaining`.
+    fn draft_next_profiles(
+        &self,
+        batch: &Batch<'_>,
+        origins: Option<&ParentIndex>,
+        remaining: &mut Vec<Location>,
+    ) -> Vec<(usize, Result<Draft<'_>, MigrationFailure>)> {
+        let mut sources = Sources::default();
+        let current = batch.locations.iter().map(|(input, _)| self.revisions(*input)[1]);
+        let own: Vec<InputFile> = current.map(|revision| revision.add_to(&mut sources)).collect();
+        let (first, _) = batch.locations[0];
+        let around: Vec<InputFile> = origins
+            .into_iter()
+            .flat_map(|origins| origins.range((first, 0)..(first + 1, 0)))
+            .filter_map(|(_, origin)| self.parent_revisions(first, (*origin)?))
+            .map(|[_, after]| after.add_to(&mut sources))
+            .collect();
+        let files = [&own, &around].map(|inputs| parse_files(&sources, inputs));
+        let manifests = Manifests::new(&files[0], &files[1]);
+        let snapshot = manifests.snapshot(&sources, &self.settings.provider_rules);
+        let objects = index_objects(snapshot.input);
+        let kind = origins.map_or(ObjectKind::CloudProfile, |_| ObjectKind::NamespacedCloudProfile);
+        let mut drafts = Vec::new();
+        for (&(input, start), own) in batch.locations.iter().zip(&own) {
+            let items = objects.get(&own.file).map_or(&[][..], Vec::as_slice);
+            let mut positions =
+                (start..items.len()).filter(|index| items[*index].object.kind == kind);
+            let Some(position) = positions.next() else { continue };
+            remaining.extend(positions.next().map(|next| (input, next)));
+            let item = items[position];
+            let draft = match as_namespaced(item).zip(origins) {
+                Some((child, origins)) => {
+                    let parent =
+                        snapshot.parents().find(item, child, &sources).map(|found| found.parent);
+                    let origin = origins.get(&(input, position)).copied().flatten();
+                    self.draft_child(batch, (input, position), item, parent, origin)
+                }
+                None => self.draft_profile(batch, (input, position), item, None),
+            };
+            drafts.push((input, draft));
+        }
+        drafts
+    }
+
+    fn verify(&self, requests: &[VerificationRequest<'_>]) -> Vec<Option<MigrationVerification>> {
+        verify_migrations(requests, self.documents.sources.profile_apply_mode(), self.settings)
+    }
+
+    fn verify_drafts(
+        &self,
+        drafts: Vec<(usize, Result<Draft<'_>, MigrationFailure>)>,
+    ) -> Vec<(usize, MigrationResult)> {
+        let requests = drafts.iter().filter_map(|(_, draft)| draft.as_ref().ok()?.request());
+        let mut proofs = self.verify(&Vec::from_iter(requests)).into_iter();
+        let mut complete = |draft: Draft<'_>| {
+            if draft.request().is_none() {
+                return Ok(draft.migration);
+            }
+            let mut migration = draft.migration;
+            let text = migration.migrated.text.as_deref();
+            let fits_file =
+                text.is_none_or(|text| self.units.strip_frame(migration.input, text).is_some());
+            migration.proof = proofs.next().flatten().filter(|_| fits_file);
+            if migration.proof.is_none() {
+                return Err(MigrationFailure::from(format!(
+                    "cannot verify the migration of {}, because the result cannot be \
+                     compared with the original",
+                    migration.title
+                )));
+            }
+            Ok(migration)
+        };
+        drafts.into_iter().map(|(input, draft)| (input, draft.and_then(&mut complete))).collect()
+    }
+
+    /// Migrates a NamespacedCloudProfile under its parent.
+    fn draft_child(
+        &self,
+        batch: &Batch<'_>,
+        location: Location,
+        item: &DecodedObject<'_>,
+        parent: Option<&ParentProfile<'_>>,
+        origin: Option<OriginalParent>,
+    ) -> Result<Draft<'_>, MigrationFailure> {
+        let child = messages::describe_object(item);
+        let (Some(parent), Some(origin)) = (parent, origin) else {
+            return Err(
+                format!("the parent of {child} is not in the input; pass it with --with").into()
+            );
+        };
+        if !parent.vocabulary.is_empty() {
+            return self.draft_profile(
+                batch,
+                location,
+                item,
+                Some(MigratedParent { parent, origin }),
+            );
+        }
+        let parent = messages::describe_object(parent.item);
+        Err(MigrationFailure::from(match origin.input {
+            Some(_) => format!("skipped {child}, because {parent} was not migrated"),
+            None => format!(
+                "cannot migrate {child}, because {parent} defines no `machineCapabilities`; \
+                 migrate the parent first, or both together"
+            ),
+        }))
+    }
+
+    /// Returns the parent's document before and after migration, unless it also contains the child.
+    fn parent_revisions(
+        &self,
+        own: usize,
+        origin: OriginalParent,
+    ) -> Option<[FileRevision<'_>; 2]> {
+        match origin.input {
+            Some(input) => (input != own).then(|| self.revisions(input)),
+            None => Some([FileRevision::original(self.documents.sources.get(origin.file)); 2]),
+        }
+    }
+
+    /// Migrates one profile.
+    fn draft_profile(
+        &self,
+        batch: &Batch<'_>,
+        (input, position): Location,
+        item: &DecodedObject<'_>,
+        migrated_parent: Option<MigratedParent<'_>>,
+    ) -> Result<Draft<'_>, MigrationFailure> {
+        let origin = migrated_parent.map(|parent| parent.origin);
+        let around = origin.and_then(|origin| self.parent_revisions(input, origin));
+        let [own, FileRevision { text: current, .. }] = self.revisions(input);
+        let selected = self.selected_capabilities(input, item, migrated_parent);
+        if migrated_parent.is_none() {
+            require_applicable(selected, item)?;
+        }
+        let merges = selected.version_merges();
+        let users = match migrated_parent {
+            None if !merges.is_empty() => self.other_documents(input),
+            _ => Vec::new(),
+        };
+        let inputs = VerificationInputs { original: own, around, position, merges, users };
+        let no_requirements = ChildRequirements::default();
+        let role = match migrated_parent {
+            Some(parent) => MigrationRole::Child(parent),
+            None => {
+                let key = (input, (*item.object.meta.name).to_owned());
+                MigrationRole::Parent(self.requirements.get(&key).unwrap_or(&no_requirements))
+            }
+        };
+        let migrate = |steps: &MigrationSteps| {
+            let rules = &self.settings.provider_rules;
+            let result = migrate_profile(item, role, rules, (steps, &selected.options))?;
+            let merges_versions = [MigrationStep::Images, MigrationStep::Provider]
+                .iter()
+                .all(|step| steps.contains(step));
+            if merges_versions && migrated_parent.is_none() {
+                merge_variant_versions(result, selected, own, (position, current))
+            } else {
+                Ok(result)
+            }
+        };
+        let mut steps = MigrationSteps::from(MigrationStep::ALL);
+        if !self.request.drop_legacy {
+            steps.remove(&MigrationStep::Finish);
+        }
+        let mut migrated = migrate(&steps)?;
+        self.require_valid_profile(batch, input, item, origin)?;
+        let mut stage = None;
+        let mut stored = own.text.to_owned();
+        if let Some(last) = self.request.stage {
+            let is_accepted = |stored: &str, after: &str| {
+                let proofs = self.verify(&[inputs.request(stored, after)]);
+                matches!(&proofs[..], [Some(proof)] if proof.holds_as_update())
+            };
+            let (planned, changes, previous) = plan_stages(last, current, migrate, is_accepted)?;
+            stage = Some(planned);
+            migrated = changes;
+            stored = previous;
+        }
+        let (_, namespace, name) = item.key();
+        let migration = ProfileMigration {
+            input,
+            parent_input: origin.and_then(|origin| origin.input),
+            document: item.document.index,
+            title: messages::describe_object(item),
+            namespace: namespace.to_owned(),
+            name: name.to_owned(),
+            migrated,
+            suggestions: match migrated_parent {
+                None => selected.suggestions.clone(),
+                Some(_) => Vec::new(),
+            },
+            proof: None,
+            stage,
+        };
+        // An unchanged child must still be verified against its migrated parent.
+        let has_new_parent = around.is_some_and(|[before, after]| before.text != after.text)
+            || origin.is_some_and(|origin| origin.is_legacy);
+        Ok(Draft { migration, inputs, stored, unchanged: has_new_parent.then_some(current) })
+    }
+
+    /// Fails if a legacy profile already has errors. A partly migrated profile is exempt, because
+    /// completing the migration may fix them.
+    fn require_valid_profile(
+        &self,
+        batch: &Batch<'_>,
+        input: usize,
+        item: &DecodedObject<'_>,
+        parent: Option<OriginalParent>,
+    ) -> Result<(), MigrationFailure> {
+        let is_legacy = match (&item.body, parent) {
+            (ObjectSpec::CloudProfile(profile), _) => profile.machine_capabilities.is_empty(),
+            (_, parent) => parent.is_some_and(|parent| parent.is_legacy),
+        };
+        if self.request.force || !is_legacy {
+            return Ok(());
+        }
+        let around = match parent.map(|parent| (parent.input, parent.file)) {
+            Some((Some(unit), _)) if unit != input => vec![self.documents.inputs[unit]],
+            Some((None, file)) => vec![InputFile { file, fault: None }],
+            _ => Vec::new(),
+        };
+        let outcome = batch.findings.get_or_init(|| {
+            let own: Vec<_> =
+                batch.locations.iter().map(|(unit, _)| self.documents.inputs[*unit]).collect();
+            lint_with_context(self.documents.sources, &own, &around, &[], self.settings)
+        });
+        let errors =
+            outcome.errors_in_document(self.documents.inputs[input].file, item.document.index);
+        if errors.is_empty() {
+            return Ok(());
+        }
+        let errors = errors.iter().map(|error| describe_error(error, item));
+        Err(MigrationFailure {
+            why: format!(
+                "{} already has errors; fix them first (run `cpcap lint` for details)",
+                messages::describe_object(item)
+            ),
+            details: messages::truncate_list(errors, MAX_LISTED_ERRORS, "and "),
+        })
+    }
+}
