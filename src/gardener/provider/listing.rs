@@ -1,6 +1,7 @@
 //! Lists an image version's provider flavors or architectures with their regional image references.
 //! Uses the image lookup's data without performing selection.
 
+use std::borrow::Cow;
 use std::collections::{BTreeSet, HashMap};
 
 use crate::base::model::cloudprofile::Capabilities;
@@ -27,9 +28,9 @@ pub struct FlavorListing<'t> {
 type ListingKey<'t> = (Option<(usize, Span)>, Vec<(&'t str, Vec<&'t str>)>, usize);
 
 /// A row and its image reference in one region.
-type RegionListing<'t> = (ListingKey<'t>, Option<Capabilities<'t>>, Artifact<'t>);
+type RegionListing<'a, 't> = (ListingKey<'t>, Option<Cow<'a, Capabilities<'t>>>, Artifact<'t>);
 
-impl<'t> Catalog<'_, 't> {
+impl<'a, 't> Catalog<'a, 't> {
     /// Lists an image version's rows for the given regions, or for a single region if images are
     /// global. An architecture in `spec.machineImages` that has no mapping gets an empty row.
     #[must_use]
@@ -40,21 +41,47 @@ impl<'t> Catalog<'_, 't> {
         architectures: &[&'t str],
         regions: &[&str],
     ) -> Vec<FlavorListing<'t>> {
+        let mut lines = self.list_references(image, version, architectures, regions);
+        // The result of a lookup without flavors has no capabilities.
+        if matches!(self.provider().lookup.way, LookupStrategy::Entries(_)) {
+            return lines;
+        }
+        for line in &mut lines {
+            for (_, artifact) in &mut line.artifacts {
+                artifact.capabilities = line.capabilities.clone().unwrap_or_default();
+            }
+        }
+        lines
+    }
+
+    /// Like [`Self::listing`], but only the rows have capabilities.
+    pub(crate) fn list_references(
+        &self,
+        image: &str,
+        version: &str,
+        architectures: &[&'t str],
+        regions: &[&str],
+    ) -> Vec<FlavorListing<'t>> {
         let mut positions: HashMap<ListingKey<'t>, usize> = HashMap::new();
+        let mut keys: Vec<ListingKey<'t>> = Vec::new();
         let mut lines: Vec<FlavorListing<'t>> = Vec::new();
-        let mut add = |region: Option<usize>, region_lines: &[RegionListing<'t>]| {
-            for (key, capabilities, artifact) in region_lines {
-                let next = lines.len();
-                let position = *positions.entry(key.clone()).or_insert(next);
-                if position == next {
-                    let flavor = key.0.map(|(flavor, _)| flavor);
+        let mut add = |region: Option<usize>, region_lines: Vec<RegionListing<'a, 't>>| {
+            for (index, (key, capabilities, artifact)) in region_lines.into_iter().enumerate() {
+                // Most regions have the rows of the first one, which saves hashing their keys.
+                let position = if keys.get(index) == Some(&key) {
+                    index
+                } else {
+                    *positions.entry(key.clone()).or_insert(lines.len())
+                };
+                if position == lines.len() {
                     lines.push(FlavorListing {
-                        flavor,
-                        capabilities: capabilities.clone(),
+                        flavor: key.0.map(|(flavor, _)| flavor),
+                        capabilities: capabilities.map(Cow::into_owned),
                         artifacts: Vec::new(),
                     });
+                    keys.push(key);
                 }
-                lines[position].artifacts.extend(region.map(|region| (region, artifact.clone())));
+                lines[position].artifacts.extend(region.map(|region| (region, artifact)));
             }
         };
         let lines_in = |region: &str| self.list_in_region(image, version, region, architectures);
@@ -64,15 +91,15 @@ impl<'t> Catalog<'_, 't> {
             let mut fallback = None;
             for (index, region) in regions.iter().enumerate() {
                 if mapped.contains(region) {
-                    add(Some(index), &lines_in(region));
+                    add(Some(index), lines_in(region));
                 } else {
-                    add(Some(index), fallback.get_or_insert_with(|| lines_in(region)));
+                    add(Some(index), fallback.get_or_insert_with(|| lines_in(region)).clone());
                 }
             }
             // Include rows that exist only in other regions.
             let requested: BTreeSet<&str> = regions.iter().copied().collect();
             for region in mapped.difference(&requested) {
-                add(None, &lines_in(region));
+                add(None, lines_in(region));
             }
             let architecture = |line: &FlavorListing<'t>| {
                 line.capabilities
@@ -84,7 +111,7 @@ impl<'t> Catalog<'_, 't> {
                 (line.flavor, line.flavor.is_none().then(|| architecture(line)))
             });
         } else {
-            add(Some(0), &lines_in(""));
+            add(Some(0), lines_in(""));
         }
         for architecture in architectures {
             if !lines.iter().any(|line| self.is_for(line, architecture)) {
@@ -127,7 +154,7 @@ impl<'t> Catalog<'_, 't> {
         version: &str,
         region: &str,
         architectures: &[&'t str],
-    ) -> Vec<RegionListing<'t>> {
+    ) -> Vec<RegionListing<'a, 't>> {
         let without_flavors = |architecture: &str| {
             let candidate =
                 self.lookup_without_flavors(image, version, region, architecture)?.ok()?;
@@ -138,7 +165,11 @@ impl<'t> Catalog<'_, 't> {
                 let artifact = without_flavors(architecture)?;
                 let capabilities =
                     vec![architecture_only(Spanned::new(*architecture, artifact.at))];
-                Some(((None, without_spans(&capabilities), 0), Some(capabilities), artifact))
+                Some((
+                    (None, without_spans(&capabilities), 0),
+                    Some(Cow::Owned(capabilities)),
+                    artifact,
+                ))
             };
             return architectures.iter().filter_map(line).collect();
         }
@@ -158,11 +189,8 @@ impl<'t> Catalog<'_, 't> {
                     (None, description, *number)
                 }
             };
-            lines.push((
-                key,
-                Some(candidate.capabilities.clone().into_owned()),
-                self.artifact(&candidate),
-            ));
+            let artifact = self.artifact_without_flavors(&candidate);
+            lines.push((key, Some(candidate.capabilities), artifact));
         }
         lines
     }

@@ -36,14 +36,8 @@ pub fn build_core_table<'t>(
     filters: &TableFilters,
     options: TableOptions,
 ) -> Result<ProfileTable<'t>, EmptyTable> {
-    TableRequest {
-        subject,
-        filters,
-        options,
-        style: TableStyle::Data,
-        errors: &ProfileErrors::default(),
-    }
-    .build(profile, None, None)
+    TableRequest::for_data(subject, filters, options, &ProfileErrors::default())
+        .build(profile, None, None)
 }
 
 /// Builds any kind of table for a resolved profile.
@@ -56,17 +50,20 @@ pub fn build_table<'t>(
     filters: &TableFilters,
     options: TableOptions,
 ) -> Result<ProfileTable<'t>, TableError> {
-    TableRequest {
-        subject,
-        filters,
-        options,
-        style: TableStyle::Data,
-        errors: &ProfileErrors::default(),
-    }
-    .build_across_regions(profile, &profile.profile)
+    TableRequest::for_data(subject, filters, options, &ProfileErrors::default())
+        .build_across_regions(profile, &profile.profile)
 }
 
-impl<'t> TableRequest<'_, 't> {
+impl<'r, 't> TableRequest<'r, 't> {
+    fn for_data(
+        subject: TableSubject<'t>,
+        filters: &'r TableFilters,
+        options: TableOptions,
+        errors: &'r ProfileErrors,
+    ) -> Self {
+        Self { subject, filters, options, style: TableStyle::Data, errors }
+    }
+
     /// Builds the tables for the regions that match a pattern, or for all if there is none. With
     /// patterns, each region gets its own compatibility table.
     pub(crate) fn build_all(

@@ -114,7 +114,12 @@ impl<'t> TableRequest<'_, 't> {
         };
         let mut table = build(self)?;
         if self.style == TableStyle::Page {
-            table.data = Some(Box::new(build(Self { style: TableStyle::Data, ..self })?));
+            // A page shows all rows and columns of a region table.
+            let data = match self.options.kind {
+                TableKind::Regions => table.clone(),
+                _ => build(Self { style: TableStyle::Data, ..self })?,
+            };
+            table.data = Some(Box::new(data));
         }
         Ok(table)
     }

@@ -12,7 +12,7 @@ use crate::base::sort::StableSort as _;
 use crate::ops::editing::expiration_date;
 
 /// A Kubernetes version. It applies to all regions.
-#[derive(Debug, Serialize, JsonSchema)]
+#[derive(Clone, Debug, Serialize, JsonSchema)]
 pub(crate) struct KubernetesVersionDetails<'t> {
     /// The version.
     pub version: &'t str,

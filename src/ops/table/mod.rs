@@ -74,7 +74,7 @@ pub(crate) enum TableStyle {
 }
 
 /// The region that a compatibility table is limited to.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(crate) struct TableRegion<'t> {
     pub name: &'t str,
     /// The machine types that are left out, because no zone offers them.
@@ -133,7 +133,7 @@ pub struct TableSubject<'t> {
 }
 
 /// A table, independent of its output format.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub struct ProfileTable<'t> {
     pub subject: TableSubject<'t>,
     pub kind: TableKind,

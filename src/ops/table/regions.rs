@@ -100,12 +100,12 @@ pub(super) fn build<'t>(
         let image = *version.image.name;
         let name = *version.version.version();
         let rows = catalog
-            .listing(image, name, &version.architectures, &regions)
+            .list_references(image, name, &version.architectures, &regions)
             .into_iter()
             .filter(|listing| architecture.is_none_or(|name| catalog.is_for(listing, name)))
             .map(|listing| TableRow {
                 flavor: Some(name_listing(&matcher, &listing)),
-                ..build_row(catalog, version, &listing, &regions, &mut patterns, options)
+                ..build_row(catalog, version, &listing, &regions, &mut patterns, options, style)
             });
         (position, rows.collect())
     };
@@ -249,6 +249,7 @@ fn build_row<'t>(
     regions: &[&'t str],
     patterns: &mut Interner<RegionPattern>,
     options: TableOptions,
+    style: TableStyle,
 ) -> TableRow<'t> {
     let name = *version.version.version();
     let mut pattern = RegionPattern::new();
@@ -256,8 +257,12 @@ fn build_row<'t>(
     let mut known = Interner::new();
     for (region, artifact) in &listing.artifacts {
         let availability = classify_artifact(catalog, artifact);
-        let names: ArtifactFields<'t> = artifact.names().collect();
         pattern.push((*region, availability));
+        // A page has the references in the explanations of its cells.
+        if style == TableStyle::Page {
+            continue;
+        }
+        let names: ArtifactFields<'t> = artifact.names().collect();
         let index = known.intern((availability, names.clone()));
         if index == artifacts.len() {
             artifacts.push(RegionalArtifact {

@@ -18,6 +18,7 @@ use serde::Serialize;
 use sha2::{Digest, Sha256};
 
 use crate::base::sanitize::escape_line;
+use crate::base::source::is_invisible_or_control;
 use crate::output::html::render_message;
 
 pub(crate) use diff::{ComparedInputs, ComparisonInfo, render_diff_page};
@@ -136,11 +137,7 @@ fn embed_json(data: &impl Serialize) -> String {
     let text = crate::output::json::to_compact_report(data).unwrap_or_else(|_| "{}".to_owned());
     let mut escaped = String::with_capacity(text.len());
     for character in text.chars() {
-        let mut buffer = [0; 4];
-        let shown = character.encode_utf8(&mut buffer);
-        if matches!(character, '<' | '>' | '&')
-            || !matches!(escape_line(shown), std::borrow::Cow::Borrowed(_))
-        {
+        if matches!(character, '<' | '>' | '&') || is_invisible_or_control(character) {
             for unit in character.encode_utf16(&mut [0; 2]) {
                 escaped.push_str(&format!("\\u{unit:04x}"));
             }

@@ -225,17 +225,11 @@ pub(crate) fn render_profiles_page(
                 table_heading(kind).to_owned()
             };
             let body = match table {
-                Ok(mut profile_table) => {
+                Ok(profile_table) => {
                     let index = tables.len();
                     all_reasons.extend(reasons.take().map(|reasons| (index, reasons)));
                     let body =
                         matrix::render_matrix(&profile_table, index, &notation, options.quiet);
-                    let data_rows = profile_table.data.iter_mut().flat_map(|data| &mut data.rows);
-                    for row in profile_table.rows.iter_mut().chain(data_rows) {
-                        if let Some(listed) = &mut row.listed {
-                            listed.artifacts.clear();
-                        }
-                    }
                     tables.push(profile_table);
                     body
                 }

@@ -234,12 +234,18 @@ impl<'a, 't> Catalog<'a, 't> {
     #[must_use]
     pub fn named_regions(&self, image: &str, version: &str) -> Vec<&'t str> {
         let mut seen = HashSet::new();
-        self.entries(image, version)
-            .flatten()
-            .flat_map(|entry| entry.mappings())
-            .map(|mapping| *mapping.name)
-            .filter(|name| seen.insert(*name))
-            .collect()
+        let mut regions = Vec::new();
+        // Most flavors list the same regions in the same order, which saves hashing their names.
+        let mut expected = 0;
+        for mapping in self.entries(image, version).flatten().flat_map(|entry| entry.mappings()) {
+            let name = *mapping.name;
+            if regions.get(expected) == Some(&name) {
+                expected = (expected + 1) % regions.len();
+            } else if seen.insert(name) {
+                regions.push(name);
+            }
+        }
+        regions
     }
 }
 

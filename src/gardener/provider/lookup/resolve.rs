@@ -138,7 +138,13 @@ impl<'a, 't> Catalog<'a, 't> {
     /// capabilities.
     #[must_use]
     pub fn artifact_without_flavors(&self, candidate: &FlavorCandidate<'_, 't>) -> Artifact<'t> {
-        Artifact { capabilities: Vec::new(), ..self.artifact(candidate) }
+        Artifact {
+            fields: self.names(candidate),
+            skip_marketplace_agreement: candidate.skip_marketplace_agreement,
+            capabilities: Vec::new(),
+            flavor: candidate.flavor,
+            at: candidate.at,
+        }
     }
 
     /// Encodes a machine type's capabilities, using the pool's architecture as a fallback.
@@ -255,12 +261,7 @@ impl<'a, 't> Catalog<'a, 't> {
     /// Builds the image reference of a flavor.
     #[must_use]
     pub fn artifact(&self, candidate: &FlavorCandidate<'_, 't>) -> Artifact<'t> {
-        Artifact {
-            fields: self.names(candidate),
-            skip_marketplace_agreement: candidate.skip_marketplace_agreement,
-            capabilities: candidate.capabilities.clone().into_owned(),
-            flavor: candidate.flavor,
-            at: candidate.at,
-        }
+        let capabilities = candidate.capabilities.clone().into_owned();
+        Artifact { capabilities, ..self.artifact_without_flavors(candidate) }
     }
 }
