@@ -6,6 +6,8 @@
 pub(crate) mod object;
 pub(crate) mod references;
 
+use std::collections::HashMap;
+
 use crate::analysis::landscape::ParsedFile;
 use crate::base::sort::StableSort as _;
 use crate::base::source::Sources;
@@ -22,6 +24,8 @@ pub(crate) struct ObjectIndex<'a> {
     objects: Vec<InputObject<'a>>,
     /// Those from which a controller creates a Secret.
     generators: Vec<InputObject<'a>>,
+    /// The objects that have namesakes, by their file.
+    by_path: HashMap<SortKey<'a>, HashMap<&'a str, Vec<InputObject<'a>>>>,
 }
 
 impl<'a> ObjectIndex<'a> {
@@ -31,7 +35,13 @@ impl<'a> ObjectIndex<'a> {
         objects.stable_sort_by(|a, b| sort_key(a).cmp(&sort_key(b)));
         let generators =
             objects.iter().copied().filter(|object| generates_secret(object.kind)).collect();
-        Self { objects, generators }
+        let mut by_path: HashMap<_, HashMap<_, Vec<_>>> = HashMap::new();
+        let groups = objects.chunk_by(|a, b| sort_key(a) == sort_key(b));
+        for object in groups.filter(|group| group.len() > 1).flatten() {
+            let files = by_path.entry(sort_key(object)).or_default();
+            files.entry(object.source.path()).or_default().push(*object);
+        }
+        Self { objects, generators, by_path }
     }
 
     pub(crate) fn all(&self) -> &[InputObject<'a>] {
@@ -56,11 +66,11 @@ impl<'a> ObjectIndex<'a> {
 
     /// The definition of an object that is nearest to another one.
     pub(crate) fn counterpart(&self, object: InputObject<'_>) -> Option<InputObject<'a>> {
-        let rank = |other: &InputObject<'a>| {
-            let is_same_file = other.source.path() == object.source.path();
-            (is_same_file, other.source.nearness(object.source))
-        };
-        self.namesakes(object).iter().copied().max_by_key(rank)
+        let namesakes = self.namesakes(object);
+        let by_path = self.by_path.get(&sort_key(namesakes.first()?));
+        let in_same_file = by_path.and_then(|by_path| by_path.get(object.source.path()));
+        let candidates = in_same_file.map_or(namesakes, Vec::as_slice);
+        candidates.iter().copied().max_by_key(|other| other.source.nearness(object.source))
     }
 
     /// Lists the definitions that a Shoot may refer to. A manifest without a namespace gets that of
@@ -118,7 +128,10 @@ impl<'a> ObjectIndex<'a> {
     }
 }
 
-fn sort_key<'a>(object: &InputObject<'a>) -> (&'a str, &'a str, &'a str) {
+/// The kind, name and namespace.
+type SortKey<'a> = (&'a str, &'a str, &'a str);
+
+fn sort_key<'a>(object: &InputObject<'a>) -> SortKey<'a> {
     (object.kind, object.name, object.namespace)
 }
 

@@ -346,6 +346,7 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
     /// Records the manifests that are applied from `inputs`, and the objects to follow in them.
     fn collect(&mut self, manifests: Vec<InputFile>, inputs: &[&str]) -> Batch {
         let mut children = Vec::new();
+        let first_input = inputs.iter().copied().min();
         let inputs: HashSet<&str> = inputs.iter().copied().collect();
         for manifest in &manifests {
             let mut has_objects = false;
@@ -358,7 +359,7 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
                 }
                 let implied = list_implied_objects(&document.object).unwrap_or_default();
                 for object in std::iter::once(&document.object).chain(&implied) {
-                    if let Some(is_release) = self.follow(object, place, &inputs) {
+                    if let Some(is_release) = self.follow(object, place, &inputs, first_input) {
                         has_release |= is_release;
                         children.push(object.clone());
                     }
@@ -376,7 +377,13 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
 
     /// Queues a deployer's object that may lead to Gardener objects, and returns whether it installs
     /// a chart. Stores the objects that those refer to.
-    fn follow(&mut self, object: &Value, place: Place, inputs: &HashSet<&str>) -> Option<bool> {
+    fn follow(
+        &mut self,
+        object: &Value,
+        place: Place,
+        inputs: &HashSet<&str>,
+        first_input: Option<&str>,
+    ) -> Option<bool> {
         let tree = self.revision.tree;
         let inventory = self.inventory;
         self.store(object, inputs);
@@ -391,7 +398,7 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
             .filter(|written| inputs.contains(written.file.as_str()))
             .last();
         let file = written.map(|written| written.file.as_str());
-        file.or(inputs.iter().copied().min())?.clone_into(&mut definition.file);
+        file.or(first_input)?.clone_into(&mut definition.file);
         let origin = self.loader.origin();
         definition.resolve(&SourceContext {
             tree,
