@@ -318,9 +318,12 @@ impl<'a> EffectiveProfile<'a> {
     /// The image lookup index, if `providerConfig` is readable and the extension can decode it.
     #[must_use]
     pub fn decoded_catalog(&self) -> Option<Catalog<'_, 'a>> {
-        let decoded = |artifacts: &&ProfileImageReferences<'a>| artifacts.undecodable.is_none();
-        let known = self.read_artifacts().filter(decoded)?;
+        let known = self.artifacts.as_ref().filter(|_| self.has_decoded_artifacts())?;
         Some(known.catalog(&self.profile))
+    }
+
+    pub(crate) fn has_decoded_artifacts(&self) -> bool {
+        self.read_artifacts().is_some_and(|artifacts| artifacts.undecodable.is_none())
     }
 
     /// The image lookup index, if `providerConfig` is readable and the provider's lookup is
@@ -335,8 +338,8 @@ impl<'a> EffectiveProfile<'a> {
 
     /// Why the extension cannot read the provider images of [`Self::catalog`], if it cannot.
     pub(crate) fn decode_error(&self) -> Option<&Undecodable> {
-        let artifacts = self.read_artifacts()?;
-        artifacts.undecodable.as_ref().filter(|_| artifacts.provider.lookup.is_known())
+        let error = self.artifacts.as_ref()?.undecodable.as_ref()?;
+        self.read_artifacts()?.provider.lookup.is_known().then_some(error)
     }
 
     /// Finds out what the machine types of `matcher` need in order to boot.

@@ -27,6 +27,10 @@ impl<'o, 'a> ImageLookupCache<'o, 'a> {
         Self { catalog, failures: Memo::new() }
     }
 
+    pub(crate) fn catalog(&self) -> &Catalog<'o, 'a> {
+        &self.catalog
+    }
+
     /// Returns why the lookup fails, or `None` if it succeeds.
     fn find_failure(
         &self,

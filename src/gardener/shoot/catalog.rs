@@ -15,6 +15,7 @@ use crate::base::source::Span;
 use crate::gardener::capability::WorkerRequirements;
 use crate::gardener::hardware::BootIndex;
 use crate::gardener::matching::{IndexedImageVersion, IndexedMachineType, Matcher, PairVerdict};
+use crate::gardener::provider::lookup::Catalog;
 
 /// Lookup tables for an effective profile at a given time. The first of duplicate names wins.
 #[derive(Debug)]
@@ -35,6 +36,8 @@ pub struct ProfileCatalog<'a> {
     /// The Kubernetes versions that are active.
     active: Vec<&'a ExpirableVersion<'a>>,
     boot_index: OnceLock<BootIndex>,
+    /// The index of `providerConfig`, if the caller has built one.
+    pub(crate) provider_images: Option<&'a Catalog<'a, 'a>>,
 }
 
 /// Identifies a profile.
@@ -93,6 +96,7 @@ impl<'a> ProfileCatalog<'a> {
             ),
             constraints: constraints.collect(),
             boot_index: OnceLock::new(),
+            provider_images: None,
             active: profile
                 .kubernetes_versions
                 .iter()

@@ -10,16 +10,35 @@ use crate::analysis::landscape::DecodedObject;
 use crate::base::finding::{ErrorType, Finding, Origin, Severity, Subject, SubjectId};
 use crate::base::reported::Reported;
 use crate::base::source::Place;
+use crate::linter::rules::Rule;
 use crate::linter::rules::provider::already_in_parent;
 
 /// Whether a finding means that the object is not stored.
 #[must_use]
 pub fn is_rejection(finding: &Finding) -> bool {
-    finding.severity == Severity::Error
-        && matches!(
-            finding.origin,
-            Origin::Decode | Origin::Static | Origin::Admission | Origin::Provider | Origin::Size
-        )
+    finding.severity == Severity::Error && can_reject(finding.origin)
+}
+
+fn can_reject(origin: Origin) -> bool {
+    matches!(
+        origin,
+        Origin::Decode | Origin::Static | Origin::Admission | Origin::Provider | Origin::Size
+    )
+}
+
+/// Which findings the caller of a validation reads.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Purpose {
+    AllFindings,
+    /// Only the rejections, including those that an unreadable value elsewhere in the object could cause.
+    Rejections,
+}
+
+impl Purpose {
+    /// Whether a rule for profiles has to run.
+    pub(super) fn needs(self, rule: &Rule) -> bool {
+        self == Self::AllFindings || can_reject(rule.origin)
+    }
 }
 
 /// How the simulation has decided about a manifest.

@@ -31,6 +31,7 @@ use std::cell::LazyCell;
 use std::collections::{BTreeSet, HashSet};
 use std::sync::LazyLock;
 
+use self::decisions::Purpose;
 use crate::analysis::Snapshot;
 use crate::analysis::landscape::pairing::{AmbiguousPairing, StoredObjects};
 use crate::analysis::landscape::rejected_fields::RejectedFields;
@@ -156,6 +157,7 @@ fn check_snapshot<'a>(
     let lint = |items: &[&'a DecodedObject<'a>],
                 matchers: &ProfileMatchers<'_, '_>,
                 progress: &mut dyn FnMut(usize, usize)| {
+        let image_lookups = &shoot::build_image_lookups(matchers);
         let run = LintContext {
             sources,
             parents: snapshot.parents(),
@@ -168,15 +170,15 @@ fn check_snapshot<'a>(
                     ambiguities: snapshot.ties(),
                     profiles: referred,
                     matchers,
-                    catalogs: &shoot::build_catalogs(matchers, settings.now),
+                    catalogs: &shoot::build_catalogs(matchers, image_lookups, settings.now),
                     maintenance: &shoot::build_planners(matchers, settings.now),
-                    image_lookups: &shoot::build_image_lookups(matchers),
+                    image_lookups,
                     projects,
                     hides_profiles: landscape.hides_profiles() || context.hides_profiles(),
                 },
             }),
             hides_stored: stored.hides_objects,
-            keeps_uncertain: false,
+            purpose: Purpose::AllFindings,
             settings,
             creation_settings: creation_settings.as_ref().unwrap_or(settings),
         };
@@ -308,8 +310,7 @@ struct LintContext<'a> {
     fleet: Option<FleetContext<'a>>,
     /// Whether an unreadable document may contain a stored object.
     hides_stored: bool,
-    /// Whether to keep the findings that an unreadable value elsewhere in the object could cause.
-    keeps_uncertain: bool,
+    purpose: Purpose,
     settings: &'a Settings,
     /// The settings for a Shoot that a change creates.
     creation_settings: &'a Settings,
@@ -356,7 +357,7 @@ fn lint_object<'a>(
     let part = extension.as_ref().and_then(|extension| extension.decoded(item));
     let view = ObjectView { item, old, part, apply_mode: item.apply_mode(run.sources), settings };
     let rejected = run_object_rules(item, &view, run, &mut findings);
-    let unread = if run.keeps_uncertain && item.document.readable() {
+    let unread = if run.purpose == Purpose::Rejections && item.document.readable() {
         Default::default()
     } else {
         extension::unreadable_profile_fields(item, extension.as_ref())
@@ -388,7 +389,7 @@ fn lint_object<'a>(
                 ObjectSpec::NamespacedCloudProfile(_) | ObjectSpec::Shoot(_) => None,
             });
             profile_findings =
-                lint_cloud_profile(item, written, extension.as_ref(), old, unreadable, settings);
+                lint_cloud_profile(item, written, extension.as_ref(), old, unreadable, run);
         }
         ObjectSpec::NamespacedCloudProfile(child) => {
             let validated = namespaced::validate_in_stages(
@@ -520,7 +521,7 @@ fn lint_cloud_profile<'a>(
     extension: Option<&ProfileExtension<'a>>,
     old: Option<StoredProfile<'_>>,
     unreadable: UnreadableParts<'_>,
-    settings: &Settings,
+    LintContext { settings, purpose, .. }: LintContext<'_>,
 ) -> Vec<Reported> {
     let mut profile = written.clone();
     if let Some(extension) = extension {
@@ -571,7 +572,9 @@ fn lint_cloud_profile<'a>(
         provider::describe_rewrite(extension, item, changed)
     });
     let mut findings = Vec::new();
-    for rule in rules::all().filter(|rule| rule.applies(item.document.incomplete)) {
+    for rule in
+        rules::all().filter(|rule| rule.applies(item.document.incomplete) && purpose.needs(rule))
+    {
         let mut reporter = rule.object_reporter(item, &mut findings).rewritten(rewriting.as_ref());
         match (&rule.check, old) {
             (
@@ -590,7 +593,12 @@ fn lint_cloud_profile<'a>(
         let core = provider::add_previews(&profile, settings);
         let vocabulary = &Vocabulary::new(&core.machine_capabilities);
         let view = ProfileView { profile: &core, vocabulary, ..view };
-        findings.extend(provider::validate_profile_config(&view, extension, mutated.as_ref()));
+        findings.extend(provider::validate_profile_config(
+            &view,
+            extension,
+            mutated.as_ref(),
+            purpose,
+        ));
     }
     drop_follow_up_errors(&mut findings, item, rejected);
     UnreadableParts { own: &unread, ..unreadable }.retain_certain(&mut findings);

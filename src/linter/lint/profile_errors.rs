@@ -116,7 +116,7 @@ fn find_rejections<'a>(
         ambiguities: snapshot.ties(),
         fleet: None,
         hides_stored: false,
-        keeps_uncertain: true,
+        purpose: decisions::Purpose::Rejections,
         settings,
         creation_settings: settings,
     };

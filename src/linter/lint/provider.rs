@@ -3,6 +3,7 @@
 use std::borrow::Cow;
 use std::collections::BTreeSet;
 
+use super::decisions::Purpose;
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::resolution::extension::{ProfileExtension, ProfileImageReferences};
 use crate::base::config::{Operation, Settings};
@@ -61,6 +62,7 @@ pub(super) fn validate_profile_config<'a>(
     view: &ProfileView<'a>,
     extension: &'a ProfileExtension<'a>,
     mutated: Option<&'a CloudProfile<'a>>,
+    purpose: Purpose,
 ) -> Vec<Reported> {
     let (item, Some(matcher)) = (view.item, view.matcher) else {
         return Vec::new();
@@ -102,7 +104,7 @@ pub(super) fn validate_profile_config<'a>(
         parent: None,
         settings: view.settings,
     };
-    run_provider_rules(&view, None)
+    run_provider_rules(&view, None, purpose)
 }
 
 /// Copies the legacy `architectures` from the defaulted profile `stored`. The API server sets them
@@ -175,12 +177,13 @@ pub(super) fn validate_child_config(
         parent: Some(parent),
         settings: own.settings,
     };
-    run_provider_rules(&view, Some(parent_context))
+    run_provider_rules(&view, Some(parent_context), Purpose::AllFindings)
 }
 
 fn run_provider_rules(
     view: &ProviderConfigView<'_>,
     parent_context: Option<ParentContext<'_>>,
+    purpose: Purpose,
 ) -> Vec<Reported> {
     let item = view.item;
     let mut findings = Vec::new();
@@ -191,7 +194,7 @@ fn run_provider_rules(
             reporter.report(rejection);
         }
     }
-    for rule in rules::all().filter(|rule| applies(rule)) {
+    for rule in rules::all().filter(|rule| applies(rule) && purpose.needs(rule)) {
         if let RuleCheck::Provided(check) = rule.check {
             check(view, &mut rule.object_reporter(item, &mut findings).among(parent_context));
         }

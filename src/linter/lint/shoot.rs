@@ -51,12 +51,15 @@ pub(super) struct ShootLintContext<'a> {
 /// Builds the admission lookup tables of each referenced profile.
 pub(super) fn build_catalogs<'a>(
     matchers: &'a ProfileMatchers<'a, 'a>,
+    image_lookups: &'a BTreeMap<usize, ImageLookupCache<'a, 'a>>,
     now: Time,
 ) -> BTreeMap<usize, ProfileCatalog<'a>> {
     let mut catalogs = BTreeMap::new();
     for (index, (profile, matcher)) in matchers {
         let release = profile.item.release();
-        let catalog = ProfileCatalog::for_release(release, matcher, profile.identity(), now);
+        let mut catalog = ProfileCatalog::for_release(release, matcher, profile.identity(), now);
+        let lookup = image_lookups.get(index).filter(|_| profile.has_decoded_artifacts());
+        catalog.provider_images = lookup.map(ImageLookupCache::catalog);
         catalogs.insert(*index, catalog);
     }
     catalogs

@@ -27,9 +27,11 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
     let names: BTreeSet<&str> = fields.references.iter().copied().chain(fields.in_region).collect();
     for field in names {
         let syntax = ReferenceSyntax::new(view.provided.provider.name, field);
-        let outliers = find_outliers(view, field, syntax);
-        for (position, image, entry) in view.entries() {
-            for value in list_values(view, entry, field) {
+        let values: Vec<_> =
+            view.entries().map(|(_, _, entry)| list_values(view, entry, field)).collect();
+        let outliers = find_outliers(view, field, &values, syntax);
+        for ((position, image, entry), values) in view.entries().zip(values) {
+            for value in values {
                 // Documentation writes `<image-id>`, which stands out only among real references.
                 let defect = find_defect(*value, syntax).filter(|_| !value.contains('<'));
                 let problem = defect
@@ -64,23 +66,23 @@ fn list_values<'a>(
     references.into_iter().filter(|used| used.field == field).map(|used| used.artifact).collect()
 }
 
-/// Returns the values of `field` that lack the shape of the others, each with that difference. The
+/// Returns the `own` values of `field` that lack the shape of the others, each with that difference. The
 /// references of a parent count too.
 fn find_outliers<'a>(
     view: &ProviderConfigView<'a>,
     field: &str,
+    own: &[Vec<Spanned<&'a str>>],
     syntax: ReferenceSyntax,
 ) -> HashMap<&'a str, String> {
     let list = |entry| list_values(view, entry, field).into_iter().map(|value| value.value);
-    let own: Vec<&str> = view.entries().flat_map(|(_, _, entry)| list(entry)).collect();
     // A child has few references, and the search among those of its parent mostly ends early.
     let values = || view.artifacts.config.entries().flat_map(|(_, _, entry)| list(entry));
     let is_literal =
         |value: &&str| !is_example(value) && !value.contains("${") && template(value).is_none();
     let mut outliers = HashMap::new();
     for shape in syntax.shapes() {
-        let lacking: Vec<&str> =
-            own.iter().copied().filter(|value| !(shape.matches)(value)).collect();
+        let own = own.iter().flatten().map(|value| value.value);
+        let lacking: Vec<&str> = own.filter(|value| !(shape.matches)(value)).collect();
         let Some(&first) = lacking.first() else { continue };
         if values().filter(|value| (shape.matches)(value)).nth(MIN_PEERS - 1).is_none() {
             continue;

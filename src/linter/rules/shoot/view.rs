@@ -90,8 +90,9 @@ impl<'a> ShootView<'a> {
         let ProfileLookup::Known(profile, catalog) = self.profile else {
             return None;
         };
-        let images = profile.decoded_catalog();
-        let map = FlavorMap::for_regions(catalog.matcher, images.as_ref(), Vec::new());
+        let built = catalog.provider_images.is_none().then(|| profile.decoded_catalog()).flatten();
+        let images = catalog.provider_images.or(built.as_ref());
+        let map = FlavorMap::for_regions(catalog.matcher, images, Vec::new());
         Some(consume(
             &map.with_decode_error(profile.decode_error()).with_hardware(self.boot_index()),
         ))
