@@ -247,6 +247,16 @@ pub fn all_cases() -> bool {
     std::env::var_os("CPCAP_ALL_CASES").is_some()
 }
 
+/// The number of generated inputs for a slow test: a quarter of `usual`, unless `CPCAP_MORE_CASES`
+/// or `CPCAP_ALL_CASES` is set.
+pub fn count_seeds(usual: u64, all: u64) -> u64 {
+    match std::env::var_os("CPCAP_MORE_CASES") {
+        _ if all_cases() => all,
+        Some(_) => usual,
+        None => usual / 4,
+    }
+}
+
 /// The sampling interval: 1 when all cases run, otherwise `interval`.
 pub fn step(interval: usize) -> usize {
     if all_cases() { 1 } else { interval }

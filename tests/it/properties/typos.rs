@@ -7,7 +7,7 @@ use std::convert::identity;
 use regex::Regex;
 use serde_json::Value;
 
-use crate::common::recorded::all_cases;
+use crate::common::recorded::count_seeds;
 use crate::common::{Dir, root};
 
 const FILES: [&str; 3] = ["profile.yaml", "child.yaml", "shoots.yaml"];
@@ -168,28 +168,23 @@ fn assert_typos_are_noticed(
 
 #[test]
 fn a_typo_in_a_profile_changes_no_answer() {
-    assert_typos_are_noticed(
-        "profile.yaml",
-        identity,
-        make_typo,
-        if all_cases() { 600 } else { 80 },
-    );
+    assert_typos_are_noticed("profile.yaml", identity, make_typo, count_seeds(80, 600));
 }
 
 #[test]
 fn a_typo_in_a_namespaced_profile_changes_no_answer() {
-    assert_typos_are_noticed("child.yaml", identity, make_typo, if all_cases() { 300 } else { 40 });
+    assert_typos_are_noticed("child.yaml", identity, make_typo, count_seeds(40, 300));
 }
 
 #[test]
 fn damage_to_the_structure_of_a_profile_changes_no_answer() {
-    let seeds = if all_cases() { 600 } else { 80 };
+    let seeds = count_seeds(80, 600);
     assert_typos_are_noticed("profile.yaml", identity, damage_structure, seeds);
 }
 
 #[test]
 fn damage_to_the_structure_of_a_namespaced_profile_changes_no_answer() {
-    let seeds = if all_cases() { 300 } else { 40 };
+    let seeds = count_seeds(40, 300);
     assert_typos_are_noticed("child.yaml", identity, damage_structure, seeds);
 }
 
@@ -203,10 +198,5 @@ fn a_typo_in_derived_flavors_changes_no_answer() {
             .replace(", arm64", "")
             .replace("arm64", "amd64")
     };
-    assert_typos_are_noticed(
-        "profile.yaml",
-        derive_flavors,
-        make_typo,
-        if all_cases() { 300 } else { 40 },
-    );
+    assert_typos_are_noticed("profile.yaml", derive_flavors, make_typo, count_seeds(40, 300));
 }

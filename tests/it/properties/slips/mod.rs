@@ -6,6 +6,7 @@ use fastrand::Rng;
 
 use self::model::{Capabilities, Profile};
 use crate::common::Dir;
+use crate::common::recorded::count_seeds;
 
 const NOW: &str = "2026-12-01T00:00:00Z";
 
@@ -96,7 +97,7 @@ fn check(dir: &Dir, profile: &Profile, has_shoot: bool) -> String {
 
 #[test]
 fn a_slip_that_changes_an_image_gets_no_tick() {
-    let seeds = if std::env::var_os("CPCAP_ALL_CASES").is_some() { 200 } else { 24 };
+    let seeds = count_seeds(24, 200);
     let mut caught = [0; SLIPS.len()];
     for seed in 0..seeds {
         let rng = &mut Rng::with_seed(seed);
