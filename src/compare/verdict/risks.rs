@@ -38,6 +38,18 @@ impl AssessedRisk<'_> {
     pub(crate) fn is_scheduled(&self) -> bool {
         self.decision == RiskDecision::HasNotice && !self.pools.is_empty()
     }
+
+    /// The line of a changed flavor or provider image is more precise than that of its version.
+    pub(crate) fn locate_effect(&self, effect: &RiskEffect<'_>) -> Option<Place> {
+        let change = effect.changes.first().filter(|_| effect.risk.causing_release().is_none());
+        let place = change.and_then(|change| change.new).or(effect.risk.place)?;
+        // The edit of an override is not in the file of the parent's version.
+        let item = self.object.item;
+        let is_inherited =
+            item.object.kind == ObjectKind::NamespacedCloudProfile && place.file != item.file;
+        let edit = self.edit.and_then(|edit| edit.new);
+        Some(edit.filter(|edit| is_inherited && edit.file == item.file).unwrap_or(place))
+    }
 }
 
 /// The risks and the other changes of a comparison.

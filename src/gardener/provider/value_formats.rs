@@ -4,6 +4,7 @@
 use std::net::IpAddr;
 
 use crate::base::model::url;
+use crate::gardener::shoot::validation::cidr::Cidr;
 
 /// Compares `text` with an ASCII name using Unicode case folding, in which `ſ` matches `s` and the
 /// Kelvin sign matches `k`.
@@ -28,16 +29,7 @@ pub(crate) fn is_ip(text: &str) -> bool {
 
 /// Whether `text` is a network in CIDR notation.
 pub(crate) fn is_cidr(text: &str) -> bool {
-    let Some((address, bits)) = text.split_once('/') else {
-        return false;
-    };
-    let max_bits = match address.parse() {
-        Ok(IpAddr::V4(_)) => 32,
-        Ok(IpAddr::V6(_)) => 128,
-        Err(_) => return false,
-    };
-    bits.bytes().all(|byte| byte.is_ascii_digit())
-        && bits.parse::<u8>().is_ok_and(|bits| bits <= max_bits)
+    Cidr::parse(text).is_some()
 }
 
 /// Whether `text` consists only of a host and an optional port.

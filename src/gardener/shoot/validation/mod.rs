@@ -7,7 +7,7 @@
 mod admission;
 mod api_server;
 mod changes;
-mod cidr;
+pub(crate) mod cidr;
 mod cleanup;
 mod components;
 mod context;

@@ -12,8 +12,7 @@ use crate::input::landscapes::rendering::dependency_build::{BuildEntry, Dependen
 use crate::input::landscapes::rendering::helmignore::{HelmIgnore, IGNORE_FILE};
 use crate::input::landscapes::rendering::render_input::RenderInput;
 use crate::input::landscapes::rendering::requirements::{
-    CHART_FILE, Dependency, LOCAL_SCHEME, Requirements, is_in_range, read_metadata,
-    verify_archive_name,
+    CHART_FILE, Dependency, Requirements, is_in_range, read_metadata, verify_archive_name,
 };
 use crate::input::landscapes::rendering::resolve_path;
 use crate::input::repository::{FileTree, join_path, split_path};
@@ -192,8 +191,7 @@ fn add_entry(
     dependency: &Dependency,
     version: &str,
 ) -> Result<(), RenderError> {
-    let relative = dependency.repository.strip_prefix(LOCAL_SCHEME).unwrap_or_default();
-    let path = resolve_path(&build.chart, relative)?;
+    let path = dependency.resolve_directory(&build.chart)?;
     build.entries.push(BuildEntry {
         declared: dependency.clone(),
         source: path.clone(),

@@ -37,7 +37,12 @@ impl Dependency {
     /// Returns the directory of a `file://` dependency of `chart`, if it is in the repository.
     pub(super) fn locate(&self, chart: &str) -> Option<String> {
         let path = self.repository.strip_prefix(LOCAL_SCHEME)?;
-        join_path(chart, path).filter(|_| !path.contains(['\\', ':']))
+        self.resolve_directory(chart).ok().filter(|_| !path.contains(['\\', ':']))
+    }
+
+    /// Like [`Self::locate`], for a dependency that is known to be local.
+    pub(super) fn resolve_directory(&self, chart: &str) -> Result<String, RenderError> {
+        resolve_path(chart, self.repository.strip_prefix(LOCAL_SCHEME).unwrap_or_default())
     }
 }
 

@@ -14,7 +14,6 @@ use crate::analysis::messages::{format_date, group_by_key, pluralize};
 use crate::base::config::risk::RiskKind;
 use crate::base::finding::Finding;
 use crate::base::model::natural::compare_naturally;
-use crate::base::model::object::ObjectKind;
 use crate::base::model::time::Time;
 use crate::base::sort::StableSort as _;
 use crate::base::source::Place;
@@ -82,7 +81,7 @@ pub(super) fn build_finding<'a>(
     let message = entry.message();
     // Only the new revision can be annotated.
     let effect = &risk.effects[0];
-    let place = locate_effect(effect, risk).or_else(|| risk.edit?.new);
+    let place = risk.locate_effect(effect).or_else(|| risk.edit?.new);
     let finding = Finding {
         anchor: build_anchor(effect),
         ..object_finding("check/risk", risk.object.item, place, message)
@@ -107,7 +106,7 @@ fn describe_risks<'a>(
         return entry;
     };
     entry.text.clone_from(&first.risk.effect);
-    entry.location = context.location(locate_effect(first, risks[0]));
+    entry.location = context.location(risks[0].locate_effect(first));
     let deadlines = Deadlines::new(context, &effects);
     entry.add_detail("when", deadlines.describe(first));
     entry.add_regions(list_regions(first, &effects), context.expand);
@@ -154,18 +153,6 @@ fn describe_risks<'a>(
     );
     entry.add_detail("accepted", (!reasons.is_empty()).then(|| reasons.join("; ")));
     entry
-}
-
-/// The line of a changed flavor or provider image is more precise than that of its version.
-fn locate_effect(effect: &RiskEffect<'_>, risk: &AssessedRisk<'_>) -> Option<Place> {
-    let change = effect.changes.first().filter(|_| effect.risk.causing_release().is_none());
-    let place = change.and_then(|change| change.new).or(effect.risk.place)?;
-    // The edit of an override is not in the file of the parent's version.
-    let item = risk.object.item;
-    let is_inherited =
-        item.object.kind == ObjectKind::NamespacedCloudProfile && place.file != item.file;
-    let edit = risk.edit.and_then(|edit| edit.new);
-    Some(edit.filter(|edit| is_inherited && edit.file == item.file).unwrap_or(place))
 }
 
 /// A kind of harm, and the profile entry that it concerns.

@@ -119,7 +119,7 @@ fn an_unavailable_file_matters_only_if_helm_may_read_it() {
         commit(&dir);
         replace_in(&dir, "app/values.yaml", "2", "3");
         let expected = if is_read { format!("cannot read {file}") } else { RESIZED.to_owned() };
-        assert_report(&dir, &[], "", &expected);
+        assert_report(&dir, &[], if is_read { "✗" } else { RESIZED }, &expected);
     }
 }
 

@@ -127,7 +127,7 @@ fn a_locked_file_matters_only_if_it_may_leave_its_secret() {
             ("key", "\0GITCRYPT\0a"),
         ]);
         replace_in(&dir, "shoot.yaml", "maximum: 2", "maximum: 3");
-        assert_report(&dir, &[], "", expected);
+        assert_report(&dir, &[], if extra.is_empty() { "✓" } else { "✗" }, expected);
         dir.write("key", "\0GITCRYPT\0b");
         assert_report(&dir, &[], if extra.is_empty() { "?" } else { "✗" }, "git-crypt");
     }
