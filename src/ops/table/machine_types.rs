@@ -9,7 +9,7 @@ use crate::gardener::matching::IndexedMachineType;
 use crate::ops::table::filter::is_usable;
 
 /// A machine type, with its size and the zones that lack it.
-#[derive(Debug, Serialize, JsonSchema)]
+#[derive(Clone, Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 pub(crate) struct MachineTypeDetails<'t> {
     /// Its name.
@@ -30,7 +30,7 @@ pub(crate) struct MachineTypeDetails<'t> {
 }
 
 /// The zones of a region that lack a machine type.
-#[derive(Debug, Serialize, JsonSchema)]
+#[derive(Clone, Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 pub(crate) struct UnavailableZones<'t> {
     /// The region.
