@@ -89,8 +89,14 @@ nav:
       - gardener-releases.md
       - guarantees.md
       - performance.md
-      - upgrading.md
   - Appendix:
+      - Heuristics:
+          - heuristics/sources.md
+          - heuristics/changed-files.md
+          - heuristics/live-objects.md
+          - heuristics/edits.md
+          - heuristics/hardware.md
+          - heuristics/fields-and-references.md
       - Gardener behavior:
           - gardener/README.md
           - gardener/reading.md
@@ -127,7 +133,6 @@ nav:
           - development/testing.md
           - development/guarantee-tests.md
           - development/benchmarks.md
-          - development/public-files.md
           - development/manual.md
           - development/dependencies.md
           - development/releasing.md

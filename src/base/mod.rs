@@ -17,6 +17,7 @@ pub(crate) mod message;
 pub mod model;
 pub(crate) mod pairing;
 pub(crate) mod pool;
+pub(crate) mod progress;
 pub mod release;
 pub(crate) mod reported;
 pub(crate) mod revisions;

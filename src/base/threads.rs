@@ -3,6 +3,8 @@
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{LazyLock, Mutex, PoisonError};
 
+use crate::base::progress::{self, Count};
+
 pub const MOST: usize = 4;
 
 static CORES: LazyLock<usize> =
@@ -25,9 +27,7 @@ pub fn parallel_map<'i, T: Sync, R: Send>(
         let result = work(&rest[..batch.min(rest.len())]);
         *slots[index].lock().unwrap_or_else(PoisonError::into_inner) = Some(result);
     };
-    run_tasks(slots.len(), threads, &fill_slot, &mut |started| {
-        report_progress((started * batch).min(items.len()), items.len());
-    });
+    run_batches(items.len(), batch, threads, &fill_slot, report_progress);
     let mut results = Vec::with_capacity(slots.len());
     for slot in slots {
         if let Ok(Some(result)) = slot.into_inner() {
@@ -37,23 +37,27 @@ pub fn parallel_map<'i, T: Sync, R: Send>(
     results
 }
 
-/// Calls `task` with each number below `count`. It is not generic, so that the code for threads is
-/// compiled once.
-fn run_tasks(
-    count: usize,
+/// Calls `task` with the index of each batch of `total` items. It is not generic, so that the code
+/// for threads is compiled once.
+fn run_batches(
+    total: usize,
+    batch: usize,
     threads: usize,
     task: &(dyn Fn(usize) + Sync),
-    report_started: &mut dyn FnMut(usize),
+    report_progress: &mut dyn FnMut(usize, usize),
 ) {
+    let count = total.div_ceil(batch);
     let next = AtomicUsize::new(0);
-    let run = |report_started: &mut dyn FnMut(usize)| {
+    let count_started = || (next.load(Ordering::Relaxed) * batch).min(total);
+    let run = |report_progress: &mut dyn FnMut(usize, usize)| {
         loop {
             let index = next.fetch_add(1, Ordering::Relaxed);
             if index >= count {
                 return;
             }
-            task(index);
-            report_started(next.load(Ordering::Relaxed));
+            progress::count_tasks(Count::Of(count_started(), total));
+            progress::without_steps(&mut || task(index));
+            report_progress(count_started(), total);
         }
     };
     std::thread::scope(|scope| {
@@ -61,15 +65,16 @@ fn run_tasks(
             .take_while(|index| *index < *CORES)
             // If a thread cannot be started, the existing ones do its work.
             .map_while(|_| {
-                std::thread::Builder::new().spawn_scoped(scope, || run(&mut |_| {})).ok()
+                std::thread::Builder::new().spawn_scoped(scope, || run(&mut |_, _| {})).ok()
             })
             .collect();
-        run(report_started);
+        run(report_progress);
         for other in others {
             // Propagate panics, as single-threaded code would.
             other.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic));
         }
     });
+    progress::count_tasks(Count::Unknown);
 }
 
 /// Like [`parallel_map`], with one result per item.

@@ -53,11 +53,11 @@ const EXAMPLES: &str = "\
 Exit codes: 0 success, 1 problems found, 2 invalid usage or unreadable input.
 
 Examples:
-  cpcap lint shoot.yaml --live                # Validate a Shoot against its live profile
-  cpcap check --live                          # Check a branch before merging it
+  cpcap lint profile.yaml                     # Validate a profile
+  cpcap match -m m5.large profile.yaml        # List the images for a machine type
+  cpcap table profile.yaml                    # Show which image each machine type gets
+  cpcap check                                 # Check a branch before merging it
   cpcap maintain --live --until 90d           # Forecast the upgrades of the next 90 days
-  cpcap match --machine-type m5.large         # List compatible images
-  cpcap retire kubernetes 1.32.8 --live       # Plan the removal of a version
   cpcap explain capability/unregistered-name  # Read about a lint rule
   cpcap lint -h                               # List the options of a command";
 

@@ -1,8 +1,10 @@
-//! Lays out the help: groups the commands by user and task, shortens `-h`, and wraps examples
-//! to the terminal width.
+//! Lays out the help: groups the commands by task, shortens `-h` and the options that many commands
+//! share, and wraps examples to the terminal width.
 
 use std::borrow::Cow;
+use std::collections::HashMap;
 
+use clap::builder::PossibleValue;
 use clap::{Arg, Command};
 
 use crate::output::wrap::display_width;
@@ -16,15 +18,18 @@ const DESCRIPTION_WIDTH: usize = 62;
 const SHORT_EXAMPLES: usize = 2;
 /// With more options than this, `-h` omits the examples to stay within 60 lines.
 const MAX_OPTIONS_WITH_EXAMPLES: usize = 35;
+/// Only the manual explains an option that this many commands have.
+const MIN_SHARING_COMMANDS: usize = 3;
 /// The indentation of an example's first line and of its continuation lines.
 const INDENTS: [&str; 2] = ["  ", "      "];
 const LINE_CONTINUATION: &str = " \\";
 
 /// The headings of `cpcap --help`. Commands that are not listed here appear under "Set up".
-const COMMAND_GROUPS: [(&str, &[&str]); 5] = [
-    ("Get started", &["init", "lint", "check"]),
-    ("For Shoot owners", &["maintain", "match", "table"]),
-    ("For operators", &["add", "uses", "retire", "migrate"]),
+const COMMAND_GROUPS: [(&str, &[&str]); 6] = [
+    ("Validate and match", &["lint", "match", "table"]),
+    ("Check pull requests", &["init", "check"]),
+    ("Follow running Shoots", &["maintain", "uses"]),
+    ("Edit profiles", &["add", "retire", "migrate"]),
     ("Inspect and compare", &["diff", "resolve", "render", "verbs", "report"]),
     ("Reference", &["rules", "explain", "schema", "man"]),
 ];
@@ -38,9 +43,61 @@ pub(super) fn lay_out(cli: Command, columns: usize, short: bool) -> Command {
         "{{about-with-newline}}\n{{usage-heading}} {{usage}}\n\n\
          {commands}{header}Options:{header:#}\n{{options}}{{after-help}}"
     );
+    let mut uses: HashMap<String, usize> = HashMap::new();
+    for option in cli.get_subcommands().flat_map(Command::get_arguments) {
+        *uses.entry(identify_option(option)).or_default() += 1;
+    }
+    let is_shared = |option: &Arg| {
+        !option.is_positional() && uses[&identify_option(option)] >= MIN_SHARING_COMMANDS
+    };
     wrap_footer(cli.term_width(columns).help_template(template), columns).mut_subcommands(
-        |command| wrap_footer(if short { shorten_help(command) } else { command }, columns),
+        |command| {
+            let command =
+                if short { shorten_help(command) } else { summarize_options(command, &is_shared) };
+            wrap_footer(command, columns)
+        },
     )
+}
+
+/// Commands can give one name to different options.
+fn identify_option(option: &Arg) -> String {
+    let help = option.get_long_help().or(option.get_help());
+    format!("{} {}", option.get_id(), help.map(ToString::to_string).unwrap_or_default())
+}
+
+/// Leaves the explanation of the shared options to the manual, and refers to it.
+fn summarize_options(command: Command, is_shared: &dyn Fn(&Arg) -> bool) -> Command {
+    if !command.get_arguments().any(|option| is_shared(option) && option.get_long_help().is_some())
+    {
+        return command;
+    }
+    let footer = command.get_after_help().map(ToString::to_string).unwrap_or_default();
+    let reference = format!("`cpcap man {}` explains each option in full.", command.get_name());
+    command
+        .after_help(format!("{reference}\n\n{footer}"))
+        .mut_args(|option| if is_shared(&option) { summarize_option(option) } else { option })
+}
+
+/// Reduces the help to its first sentence, the possible values and the default.
+fn summarize_option(option: Arg) -> Arg {
+    let mut help = option.get_help().map(ToString::to_string).unwrap_or_default();
+    if option.get_action().takes_values() {
+        let values = option.get_possible_values();
+        let values = values.iter().filter(|value| !value.is_hide_set());
+        let names: Vec<_> = values.map(PossibleValue::get_name).collect();
+        if !names.is_empty() {
+            help += &format!(": {}", names.join(", "));
+        }
+        // A default that depends on the settings is only stated in the text.
+        let text = option.get_long_help().map(ToString::to_string).unwrap_or_default();
+        let stated = text.rsplit_once("[default: ").and_then(|(_, rest)| rest.strip_suffix(']'));
+        let declared = option.get_default_values().first().and_then(|value| value.to_str());
+        if let Some(default) = declared.or(stated) {
+            help += &format!(" [default: {default}]");
+        }
+        return option.long_help(help).hide_possible_values(true).hide_default_value(true);
+    }
+    option.long_help(help)
 }
 
 fn list_commands(cli: &Command, columns: usize) -> String {

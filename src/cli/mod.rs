@@ -23,8 +23,9 @@ use clap::{CommandFactory, FromArgMatches};
 pub use crate::host::io::{Exit, Io};
 pub use args::Cli;
 
+use crate::base::progress::Step;
 use crate::host::signals;
-use crate::host::{CliError, CliResult, io, progress};
+use crate::host::{CliError, CliResult, io, status_line};
 use crate::lsp;
 use args::CliCommand;
 use commands::{
@@ -75,12 +76,12 @@ fn parse_and_dispatch(args: &[OsString], io: &mut Io<'_>, plugin: bool) -> Exit 
         && !matches!(cli.command, CliCommand::Lsp(_))
         && !matches!(options.try_get_one::<bool>("quiet"), Ok(Some(true)))
     {
-        progress::start_status_line(name.to_owned(), io.env);
+        status_line::start_status_line(name.to_owned(), io.env);
     }
     let options = matches.subcommand().map(|(_, options)| options);
     let exit =
         terminal_guard::guard_data_formats(options, io, |io| dispatch_command(&cli, io, plugin));
-    progress::end_status_line();
+    status_line::end_status_line();
     exit
 }
 
@@ -122,7 +123,25 @@ fn dispatch_command(cli: &Cli, io: &mut Io<'_>, plugin: bool) -> Exit {
     }
 }
 
+/// Names what a command does between the steps that all commands share.
+fn name_main_step(command: &CliCommand) -> &'static str {
+    match command {
+        CliCommand::Lint(_) => "validating",
+        CliCommand::Check(_) | CliCommand::Diff(_) => "comparing",
+        CliCommand::Match(_) => "matching",
+        CliCommand::Table(_) => "building tables",
+        CliCommand::Report(_) => "writing pages",
+        CliCommand::Render(_) | CliCommand::Verbs(_) => "merging profiles",
+        CliCommand::Uses(_) | CliCommand::Resolve(_) => "resolving Shoots",
+        CliCommand::Maintain(_) => "forecasting",
+        CliCommand::Migrate(_) => "migrating",
+        CliCommand::Add(_) | CliCommand::Retire(_) => "planning the edit",
+        _ => "reading files",
+    }
+}
+
 fn run_command(cli: &Cli, io: &mut Io<'_>, plugin: bool) -> Exit {
+    let _step = Step::start(name_main_step(&cli.command));
     let result = match &cli.command {
         CliCommand::Lint(args) => lint::run(args, io),
         CliCommand::Match(args) => match_::run(args, io),

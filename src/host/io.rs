@@ -10,7 +10,7 @@ use serde::Serialize;
 use crate::base::model::time::Time;
 use crate::base::sanitize;
 use crate::base::source::{Place, Sources};
-use crate::host::progress::{ProcessStderr, ProcessStdin, ProcessStdout};
+use crate::host::status_line::{ProcessStderr, ProcessStdin, ProcessStdout};
 use crate::output::findings::{FindingDisplayOptions, write_fatal_error};
 use crate::output::runner_commands::escape_runner_commands;
 use crate::output::{Document, TerminalOptions, json};

@@ -11,8 +11,8 @@ pub(crate) mod io;
 pub(crate) mod memory;
 pub(crate) mod paths;
 pub(crate) mod process;
-pub(crate) mod progress;
 pub(crate) mod signals;
+pub(crate) mod status_line;
 
 pub(crate) use error::{CliError, CliResult};
 pub(crate) use io::{Exit, Io};

@@ -43,6 +43,7 @@ use crate::base::model::object::{
 use crate::base::model::schema;
 use crate::base::model::shape::{self, ShapeKind, ShapeProblem};
 use crate::base::model::shoot::{ProfileReference, Shoot};
+use crate::base::progress::Step;
 use crate::base::release::GardenerRelease;
 use crate::base::source::{FileId, Source, Sources, Span};
 use crate::base::threads;
@@ -331,6 +332,7 @@ const FILES_PER_BATCH: usize = 4;
 /// Parses files into YAML documents, preserving their order. Large inputs are parsed in parallel.
 #[must_use]
 pub fn parse_files<'s>(sources: &'s Sources, inputs: &[InputFile]) -> Vec<ParsedFile<'s>> {
+    let _step = Step::start("parsing files");
     let bytes: usize = inputs.iter().map(|input| sources.get(input.file).text().len()).sum();
     let threads = (bytes / BYTES_PER_THREAD).min(threads::MOST);
     let parse = |inputs: &[InputFile]| -> Vec<_> {

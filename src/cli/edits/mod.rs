@@ -1,10 +1,11 @@
 //! Collects edits in memory and checks them, then prints them for `--diff` or writes them for
 //! `--write`.
 
+mod outcome;
 mod resolution;
 mod review;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, HashSet};
 use std::io;
 use std::path::{Path, PathBuf};
 
@@ -31,6 +32,8 @@ use crate::ops::editing::EditTarget;
 use crate::ops::retire::next_midnight;
 use crate::output::views::migrate::MigrationReport;
 
+use outcome::EditOutcome;
+pub(super) use outcome::NO_FILES_CHANGED;
 use resolution::LandscapeEdits;
 pub(super) use resolution::{FileEdits, SourceEditError};
 
@@ -208,12 +211,28 @@ impl EditCommand {
     }
 
     /// Calls `plan` for each landscape and reviews its edits, then prints the reports, prints the
-    /// diff, or writes the files.
+    /// diff, or writes the files. The last line says what was written.
     pub(crate) fn run(
         &self,
         request: &InputRequest<'_>,
         io: &mut Io<'_>,
         mut plan: impl FnMut(&LoadedInputs<'_>, &mut PendingEdits, &mut Io<'_>) -> CliResult,
+    ) -> CliResult {
+        let mut outcome = EditOutcome::NoEdit;
+        let exit = self.plan_and_apply(request, &mut outcome, io, &mut plan)?;
+        if !self.display.quiet || (self.mode.write && outcome == EditOutcome::Blocked) {
+            io.stdout.flush()?;
+            io.complain(&outcome.describe());
+        }
+        Ok(exit)
+    }
+
+    fn plan_and_apply(
+        &self,
+        request: &InputRequest<'_>,
+        outcome: &mut EditOutcome,
+        io: &mut Io<'_>,
+        plan: &mut dyn FnMut(&LoadedInputs<'_>, &mut PendingEdits, &mut Io<'_>) -> CliResult,
     ) -> CliResult {
         let mut plan = |loaded: &LoadedInputs<'_>, edits: &mut PendingEdits, io: &mut Io<'_>| {
             let planned = plan(loaded, edits, io)?;
@@ -234,6 +253,7 @@ impl EditCommand {
                     _ => io.stdout.write_all(reports.as_bytes())?,
                 }
                 io.stdout.flush()?;
+                outcome.add_plan(&edits);
                 print_warnings(&[(loaded, edits)], &[], io);
                 Ok(exit)
             });
@@ -251,17 +271,22 @@ impl EditCommand {
                     }
                 })?;
                 worst = std::cmp::max_by_key(worst, exit, |exit| exit.code());
+                outcome.add_plan(&edits);
                 plans.push((loaded, edits));
             }
-            Ok(if self.finish(&plans, io)? { worst } else { Exit::Failure })
+            Ok(if self.finish(&plans, outcome, io)? { worst } else { Exit::Failure })
         })
     }
 
     /// Prints the diff or writes the files. Returns `false` if the source files cannot be edited.
-    fn finish(&self, plans: &[LandscapeEdits<'_>], io: &mut Io<'_>) -> CliResult<bool> {
+    fn finish(
+        &self,
+        plans: &[LandscapeEdits<'_>],
+        outcome: &mut EditOutcome,
+        io: &mut Io<'_>,
+    ) -> CliResult<bool> {
         if self.mode.write && plans.iter().any(|(_, edits)| edits.is_blocked) {
             print_warnings(plans, &[], io);
-            io.complain("no files were changed");
             return Ok(true);
         }
         let loaded = plans[0].0;
@@ -276,6 +301,7 @@ impl EditCommand {
                 print_diffs(&loaded.sources, &texts, color, io)?;
                 let warning = format!("warning: this diff shows rendered output: {error}");
                 print_warnings(plans, &[warning], io);
+                *outcome = EditOutcome::Blocked;
                 return Ok(true);
             }
             Err(error) => {
@@ -287,7 +313,7 @@ impl EditCommand {
                 for line in self.advise(&error, plans, io) {
                     io.print_detail(&line);
                 }
-                io.complain("no files were changed");
+                *outcome = EditOutcome::Blocked;
                 return Ok(false);
             }
         };
@@ -295,8 +321,10 @@ impl EditCommand {
             print_diffs(&loaded.sources, &resolved.texts, color, io)?;
         } else {
             write_files(&loaded.sources, &resolved.texts, loaded.stdin, io)?;
+            let names = resolved.texts.keys().map(|file| loaded.sources.get(*file).name());
+            *outcome = EditOutcome::Written(names.map(str::to_owned).collect());
             if !self.display.quiet {
-                print_summary(&resolved, &loaded.sources, io);
+                print_summary(&resolved, io);
             }
         }
         print_warnings(plans, &resolved.warnings, io);
@@ -358,10 +386,11 @@ impl EditCommand {
     }
 }
 
-fn print_summary(edits: &FileEdits, sources: &Sources, io: &mut Io<'_>) {
-    for (file, descriptions) in &edits.descriptions {
-        io.complain(&format!("changed {}", sources.get(*file).name()));
-        descriptions.iter().for_each(|line| io.print_detail(line));
+fn print_summary(edits: &FileEdits, io: &mut Io<'_>) {
+    // Several files can serve one edit.
+    let mut seen = HashSet::new();
+    for description in edits.descriptions.values().flatten().filter(|line| seen.insert(*line)) {
+        io.complain(description);
     }
     if !edits.verified.is_empty() {
         let plural = if edits.verified.len() == 1 { "" } else { "s" };

@@ -29,6 +29,7 @@ use crate::apply::{Decisions, MaterializedObjects, OutdatedExports, Store};
 use crate::base::config::Settings;
 use crate::base::coverage::CoverageGap;
 use crate::base::finding::Finding;
+use crate::base::progress::Step;
 use crate::base::reported::{Reported, to_released};
 use crate::base::revisions::Revisions;
 use crate::compare::plan::hazards::add_hazards;
@@ -78,6 +79,7 @@ pub(super) fn analyze_pairs<'a>(
     dry_run: Option<&ServerDryRun<'_>>,
     storage: &'a mut AnalysisStorage<'a>,
 ) -> (Comparison<'a>, Vec<Reported>) {
+    let _step = Step::start("comparing");
     let sources = paired.sources;
     let pairs = &paired.pairs[..];
     let selection = paired.selection;

@@ -9,6 +9,7 @@ use crate::base::config::file::{
     Configuration, HelmRelease, LandscapeConfig, ManifestSource, NAME,
 };
 use crate::base::coverage::GapCode;
+use crate::base::progress::Step;
 use crate::base::revisions::Revisions;
 use crate::base::source::{GapEffect, InputGap, Source, Sources};
 use crate::compare::changed_files::{ChangeReview, PolicyChange};
@@ -183,6 +184,7 @@ impl<'a> Workspace<'a> {
                 self.find_gaps(LoadMode::Discovered, directory, &[]);
             }
         } else if let Some(name) = selected {
+            let _step = Step::start(format_args!("rendering {name}"));
             loaded.push(self.load_named(name)?);
             let mode = match self.landscapes {
                 [_] if self.loader.base.is_some() => LoadMode::Configured,
@@ -190,7 +192,9 @@ impl<'a> Workspace<'a> {
             };
             self.find_gaps(mode, &directory, &[]);
         } else {
-            for landscape in self.landscapes {
+            for (index, landscape) in self.landscapes.iter().enumerate() {
+                let name = format_args!("rendering {}", landscape.name);
+                let _step = Step::start_nth(name, index, self.landscapes.len());
                 loaded.push(self.load_landscape(landscape)?);
             }
             find_unselected_destinations(&mut self.loader);
@@ -216,6 +220,7 @@ impl<'a> Workspace<'a> {
         landscapes: &mut Vec<LandscapeManifests>,
         allows_templates: bool,
     ) -> ChangeReview {
+        let _step = Step::start("tracing the changed files");
         note_unrendered_edits(&mut self.loader, self.landscapes, &self.config_directory);
         note_unlisted_patches(&mut self.loader);
         note_undeployed_edits(&mut self.loader);

@@ -16,6 +16,7 @@ use crate::analysis::landscape::shoot_counts::ShootCounts;
 use crate::analysis::landscape::{InputFile, Landscape, parse_files};
 use crate::base::config::Settings;
 use crate::base::config::baseline::is_baseline;
+use crate::base::progress::Step;
 use crate::base::source::{FileId, Sources};
 use crate::host::{CliError, CliResult, Exit, Io, memory};
 use crate::input::flags::{ApplyModeArgs, InputArgs, ProviderArgs, STDIN};
@@ -321,7 +322,9 @@ pub(crate) fn run_all(
     command: impl FnOnce(&[LoadedInputs<'_>], &mut Io<'_>) -> CliResult,
 ) -> CliResult {
     require_named_stdin(request)?;
+    let step = Step::start("reading files");
     let landscapes = Loader::new(request, io)?.load(io)?;
+    drop(step);
     let result = command(&landscapes, io);
     if result.is_ok() && (request.reports_coverage || landscapes[0].catalog_audit.is_some()) {
         // If the flush fails, the final flush fails too and reports it.

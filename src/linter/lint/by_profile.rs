@@ -7,6 +7,7 @@ use crate::analysis::merged::{MergeSharing, visit_merged};
 use crate::analysis::resolution::shoot_profiles::{ProfileMatchers, ShootProfiles};
 use crate::base::config::Preview;
 use crate::base::model::object::ObjectKind;
+use crate::base::progress::Step;
 
 /// Returns the results of `lint` in the order of `items`. The Shoots of each NamespacedCloudProfile are
 /// linted together, and all other objects with the CloudProfiles in `unmerged`.
@@ -24,6 +25,7 @@ pub(super) fn lint_by_profile<'a, R: Send>(
     + Sync,
     progress: &mut dyn FnMut(usize, usize),
 ) -> Vec<R> {
+    let _step = Step::start("validating");
     // The profile of a Shoot, and that of the stored Shoot if it differs.
     let find_positions = |item: &DecodedObject<'a>| {
         let find =

@@ -16,6 +16,7 @@ use crate::base::config::{Operation, Settings};
 use crate::base::finding::{ErrorType, Origin};
 use crate::base::model::object::ObjectKind;
 use crate::base::model::path::{FieldPath, Path};
+use crate::base::progress::Step;
 use crate::base::reported::Reported;
 use crate::base::sort::StableSort as _;
 use crate::base::source::{FileId, Place};
@@ -54,6 +55,7 @@ pub(crate) fn validate_profiles<'a>(
     profiles: impl IntoIterator<Item = &'a DecodedObject<'a>>,
     settings: &Settings,
 ) -> ValidatedProfiles<'a> {
+    let _step = Step::start("validating profiles");
     let find_parent = |item| snapshot.parent_of(item).ok().map(|parent| parent.item);
     let mut seen = HashSet::new();
     let items = profiles.into_iter().flat_map(|item| find_parent(item).into_iter().chain([item]));

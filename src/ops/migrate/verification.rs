@@ -16,6 +16,7 @@ use crate::base::config::{Operation, Settings};
 use crate::base::deployment::ApplyMode;
 use crate::base::finding::{Finding, Origin, Severity, Subject};
 use crate::base::model::object::ObjectKind;
+use crate::base::progress::Step;
 use crate::base::source::{Source, Sources};
 use crate::gardener::capability::Vocabulary;
 use crate::gardener::hardware::{Authority, HardwareIndex};
@@ -251,6 +252,7 @@ pub(super) fn verify_migrations(
     let Some(mut revisions) = VerificationSources::new(requests) else {
         return Vec::new();
     };
+    let _step = Step::start("verifying images");
     revisions.sources.deployment_mut().apply_mode = apply_mode;
     let sources = &revisions.sources;
     let inputs = [&revisions.before, &revisions.after];

@@ -12,7 +12,7 @@ pub(super) fn render(helps: &[(String, String)]) -> String {
     let empty_sections = Regex::new(r"(?m)^(?:\w+:\n)+(\S)").unwrap();
     let shared = find_shared_options(helps, &option);
     let mut page = String::from(
-        "# Command line\n\nGenerated from `cpcap --help` and `cpcap COMMAND --help`. The options that \
+        "# Command line\n\nGenerated from the help of each command. The options that \
          several commands have in common are under [Shared options](#shared-options).\n",
     );
     for (title, help) in helps {

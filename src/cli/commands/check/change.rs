@@ -7,6 +7,7 @@ use super::args::{CheckArgs, CheckFormat};
 use super::exports::ExportComparison;
 use super::output;
 use crate::base::config::file::{Configuration, LandscapeConfig, NAME};
+use crate::base::progress::Step;
 use crate::base::revisions::Revisions;
 use crate::base::sort::StableSort as _;
 use crate::cli::destination::Destination;
@@ -87,6 +88,7 @@ impl LoadedChange {
         loader: &mut Loader<'_>,
         io: &mut Io<'_>,
     ) -> CliResult<Self> {
+        let _step = Step::start("reading files");
         let reader = &loader.reader.clone();
         let cwd = io.cwd.clone();
         let repository = Repository::discover(&cwd)?;

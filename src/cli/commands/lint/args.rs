@@ -70,9 +70,7 @@ pub(in crate::cli) struct LintArgs {
     /// When reading from stdin, prints the fixed manifest to stdout and the findings to stderr.
     #[arg(long, help_heading = None)]
     pub fix: bool,
-    /// Include fixes that need review.
-    ///
-    /// Requires `--fix` or `--diff`.
+    /// Include fixes that need review, with `--fix` or `--diff`.
     #[arg(long, requires = "fixing", help_heading = None)]
     pub unsafe_fixes: bool,
     /// Print the fixes as a diff without applying them.
@@ -129,12 +127,10 @@ Exit codes:
 Examples:
   cpcap lint profile.yaml
   cpcap lint --fix deploy/
-  cpcap lint --format json --output findings.json deploy/
   cpcap lint --format human --format sarif=findings.sarif deploy/
   cpcap lint --old deployed.yaml profile.yaml  # Validate an update
   cpcap lint --operation create profile.yaml   # Validate a new profile
   cpcap lint --with landscape/ projects/       # Read parent profiles from landscape/
   cpcap lint --statistics deploy/              # Count findings per rule
   cpcap lint --diff --unsafe-fixes deploy/     # Preview all fixes
-  cpcap lint --now 2027-01-01 'profiles/*.yaml'
   kubectl get cloudprofiles -o yaml | cpcap lint -";

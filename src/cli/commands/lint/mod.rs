@@ -13,8 +13,8 @@ use crate::base::finding::Severity;
 use crate::base::source::Sources;
 use crate::base::yaml;
 use crate::cli::destination::{Destination, find_checkout, resolve_destinations};
+use crate::cli::edits::NO_FILES_CHANGED;
 use crate::cli::fixes;
-use crate::host::progress;
 use crate::host::{CliError, CliResult, Exit, Io, disk, memory};
 use crate::input::flags::OperationArg;
 use crate::input::runner::{self, InputRequest, LoadedInputs, require_one_landscape};
@@ -42,13 +42,22 @@ pub(in crate::cli) fn run(args: &LintArgs, io: &mut Io<'_>) -> CliResult {
         memory_factor: memory::LINT_FACTOR,
         ..InputRequest::new(&args.input, &args.paths).with_rules(&args.settings)
     };
-    runner::run_all(&request, io, |loaded, io| lint_and_report(args, &destinations, loaded, io))
+    let mut last_line = None;
+    let exit = runner::run_all(&request, io, |loaded, io| {
+        lint_and_report(args, &destinations, loaded, &mut last_line, io)
+    })?;
+    if let Some(line) = last_line {
+        io.stdout.flush()?;
+        io.complain(&line);
+    }
+    Ok(exit)
 }
 
 fn lint_and_report(
     args: &LintArgs,
     destinations: &[Destination],
     landscapes: &[LoadedInputs<'_>],
+    last_line: &mut Option<String>,
     io: &mut Io<'_>,
 ) -> CliResult {
     if args.fix || args.diff {
@@ -72,7 +81,7 @@ fn lint_and_report(
     input_errors::print_unreadable_users(&outcome.unread_users, sources, io);
     let is_ambiguous = input_errors::print_ambiguous_pairings(&outcome.ambiguous, sources, io);
     let exit = if args.fix || args.diff {
-        apply_fixes(args, destinations, loaded, outcome, &consequences, io)?
+        apply_fixes(args, destinations, loaded, outcome, &consequences, last_line, io)?
     } else {
         outcome.trace_rendered(sources);
         let names = landscapes.iter().filter_map(LoadedInputs::landscape);
@@ -99,13 +108,14 @@ pub(super) fn exit_code(outcome: &LintOutcome, deny: Severity) -> Exit {
     Exit::from_findings(outcome.findings.iter().any(|finding| finding.severity >= deny))
 }
 
-/// Implements `--fix` and `--diff`.
+/// Implements `--fix` and `--diff`. The latter sets the line that ends the output.
 fn apply_fixes(
     args: &LintArgs,
     destinations: &[Destination],
     loaded: &LoadedInputs<'_>,
     outcome: LintOutcome,
     consequences: &Consequences,
+    last_line: &mut Option<String>,
     io: &mut Io<'_>,
 ) -> CliResult {
     let sources = &loaded.sources;
@@ -124,7 +134,9 @@ fn apply_fixes(
         let color = io.color(io.stdout_terminal, args.display.color);
         let has_changes = fixes::print_fix_diffs(sources, &fixed, color, io)?;
         if !args.display.quiet {
-            drop(writeln!(io.stderr, "{}", findings::would_fix(&fixed.outcome.summary)));
+            let flags = if args.unsafe_fixes { "--fix --unsafe-fixes" } else { "--fix" };
+            let fixes = findings::would_fix(&fixed.outcome.summary);
+            *last_line = Some(format!("{NO_FILES_CHANGED}; {flags} {fixes}"));
         }
         return Ok(if has_changes { Exit::Findings } else { exit_without_fixes });
     }
@@ -169,7 +181,7 @@ fn lint_landscapes(
             is_reported: !(args.fix || args.diff || args.write_baseline),
             coverage: loaded.coverage_recorder(),
         };
-        CliResult::Ok(lint_landscape(&job, &mut progress::set_count))
+        CliResult::Ok(lint_landscape(&job, &mut |_, _| {}))
     });
     let (mut outcome, mut consequences) = outcomes.next().transpose()?.unwrap_or_default();
     for other in outcomes {

@@ -93,9 +93,7 @@ fn migrate_landscape(
     if args.format == MigrateFormat::Json {
         io.print_json(&view::json(&plan, name))?;
     } else if !holds && !args.force {
-        edits.add_hint(
-            "help: verification failed, so nothing was written; use --force to migrate anyway",
-        );
+        edits.add_hint("help: verification failed; use --force to migrate anyway");
         edits.is_blocked = true;
     } else if !args.edit.diff && !args.edit.write {
         edits.reports.push(select_single_text(&plan)?.to_owned());

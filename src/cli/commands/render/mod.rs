@@ -20,6 +20,7 @@ use crate::base::finding::{Finding, Origin, Severity, Subject};
 use crate::base::model::namespaced::NamespacedCloudProfile;
 use crate::base::model::object::ObjectKind;
 use crate::base::model::spelling;
+use crate::base::progress::{Count, Step};
 use crate::base::source::FileId;
 use crate::base::yaml::NodeId;
 use crate::cli::problems::{AnalysisCommand, ProblemReporter, run_analysis};
@@ -88,12 +89,11 @@ fn render_profiles(
     // An unparsable file may contain a NamespacedCloudProfile.
     let mut unreadable: Vec<FileId> =
         input_errors::files_with_syntax_problems(&[landscape, &stored]);
-    for (item, child) in landscape
-        .items
-        .iter()
-        .filter(|item| loaded.selection.includes(item))
-        .filter_map(|item| Some((item, as_namespaced(item)?)))
-    {
+    let selected = landscape.items.iter().filter(|item| loaded.selection.includes(item));
+    let children: Vec<_> = selected.filter_map(|item| Some((item, as_namespaced(item)?))).collect();
+    let step = Step::start("merging profiles");
+    for (index, &(item, child)) in children.iter().enumerate() {
+        step.set_count(Count::Of(index + 1, children.len()));
         if let Err(reason) = snapshot.require_unambiguous(item) {
             problems.report(&reason);
             has_ambiguous_parent = true;

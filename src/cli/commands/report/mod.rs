@@ -16,7 +16,7 @@ use crate::base::config::{Preview, Settings};
 use crate::base::model::time::Time;
 use crate::base::source::Sources;
 use crate::cli::problems::{AnalysisCommand, ProblemReporter, run_analysis};
-use crate::host::{CliError, CliResult, Exit, Io, progress};
+use crate::host::{CliError, CliResult, Exit, Io};
 use crate::input::repository::Confinement;
 use crate::input::runner::{CommandSubject, InputRequest, LoadedInputs};
 use crate::input::settings;
@@ -69,7 +69,7 @@ fn write_report(
         Settings { operation: args.operation.into(), answers: true, ..loaded.settings.clone() };
 
     let stored = StoredForms::new(snapshot, &settings);
-    let outcome = stored.apply(snapshot, &settings, &mut progress::set_count).outcome;
+    let outcome = stored.apply(snapshot, &settings, &mut |_, _| {}).outcome;
     let filters = TableFilters::default();
     let options =
         ProfilePageOptions { kind: TableKind::Versions, filters: &filters, now, quiet: args.quiet };

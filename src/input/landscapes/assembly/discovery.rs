@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
 use crate::analysis::landscape::InputFile;
+use crate::base::progress::Step;
 use crate::base::revisions::{Revisions, Side};
 use crate::base::source::FileId;
 use crate::input::landscapes::assembly::revisions::assemble;
@@ -44,10 +45,11 @@ pub(crate) fn discover(
         let side = revision.side();
         deployer_paths[side] = find_withdrawn(loader, revision);
         let inventory = loader.inventory(revision, "");
-        for (root, DeployerRoot { deployer, entries }) in
-            find_roots(revision.tree, &inventory, &deployer_paths[side])
-        {
+        let roots = find_roots(revision.tree, &inventory, &deployer_paths[side]);
+        let count = roots.len();
+        for (index, (root, DeployerRoot { deployer, entries })) in roots.into_iter().enumerate() {
             if directories.iter().any(|directory| is_within(&root, directory)) {
+                let _step = Step::start_nth(format_args!("rendering {root}"), index, count);
                 loader.cache.landscape = landscape_name(split_path(&root).1);
                 let walked = DeployerWalk::load(loader, revision, deployer, &entries, None);
                 for (destination, loaded) in walked.0 {
@@ -223,7 +225,9 @@ fn discover_manifests(
     };
     let roots: Vec<&Kustomization> = inventory.root_kustomizations().filter(is_built).collect();
     let mut manifests = Vec::new();
-    for root in roots {
+    for (index, root) in roots.iter().enumerate() {
+        let name = format_args!("rendering {}", root.directory());
+        let _step = Step::start_nth(name, index, roots.len());
         manifests.extend(loader.render_kustomization(revision, root.directory()));
         skipped.extend(root.inputs.iter().cloned());
         // A file that was dropped from a kustomization is no longer deployed, even if it still exists.

@@ -9,10 +9,11 @@ use serde_json::Value as Json;
 
 use super::live::{KubectlOptions, Scope, list_get_arguments, reports_absence};
 use super::rejection::{classify_failure, list_warnings, shorten_message};
+use crate::base::progress::{Count, Step};
 use crate::base::threads;
 use crate::compare::plan::{DryRunAnswer, DryRunRequest, DryRunServer, DryRunVerb};
+use crate::host::Io;
 use crate::host::process::{ProcessError, stream_output};
-use crate::host::{Io, progress};
 use crate::input::flags::StoredArgs;
 
 /// A flag on the command line overrides its default in a `kuberc` file.
@@ -121,9 +122,11 @@ impl DryRunServer for DryRunClient {
             .flat_map(|requests| requests.chunks(size))
             .enumerate()
             .collect();
+        let step = Step::start("asking the API server");
         let done = AtomicUsize::new(0);
         let count_done = |count| {
-            progress::set_count(done.fetch_add(count, Ordering::Relaxed) + count, requests.len());
+            let done = done.fetch_add(count, Ordering::Relaxed) + count;
+            step.set_count(Count::Of(done, requests.len()));
         };
         count_done(0);
         // Without a server, each further request would wait for the time limit.
@@ -140,7 +143,6 @@ impl DryRunServer for DryRunClient {
             answers
         };
         let answers = threads::parallel_map(&batches, thread_count, 1, send, &mut |_, _| {});
-        progress::set_count(0, 0);
         answers.into_iter().take(first_failure.into_inner().saturating_add(1)).flatten().collect()
     }
 

@@ -12,9 +12,10 @@ use crate::analysis::landscape::export::{
     ExportError, ExportFile, ExportReader, ExportSection, KnownRevisions, MAX_BYTES, merge_files,
 };
 use crate::base::deployment::OwnedObjectKey;
+use crate::base::progress::{Count, Step};
 use crate::host::disk::describe_io_error;
 use crate::host::paths::resolve_argument;
-use crate::host::{CliError, CliResult, Io, memory, progress};
+use crate::host::{CliError, CliResult, Io, memory};
 use crate::input::exports::{ExportOrigin, ExportRequest, Precedence, is_documentation};
 use crate::input::inputs;
 use crate::input::reader::InputReader;
@@ -155,9 +156,10 @@ impl<'r> ExportSource<'r> {
     ) -> CliResult<Vec<(ExportLabel, ExportFile)>> {
         let indexes = self.indexes;
         let has_manifest = |key: &OwnedObjectKey| indexes.iter().any(|index| index.contains(key));
+        let step = Step::start("reading the live objects");
         let mut checked_size = 0;
         let mut observe = |count, size: usize| {
-            progress::set_read_count(count);
+            step.set_count(Count::Objects(count));
             let size = size as u64;
             if size.abs_diff(checked_size) > checked_size / 4 {
                 checked_size = size;
@@ -172,7 +174,6 @@ impl<'r> ExportSource<'r> {
             let file = reader.finish();
             files.extend(label.map(|label| (label, file)));
         }
-        progress::set_read_count(0);
         Ok(files)
     }
 

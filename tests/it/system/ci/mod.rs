@@ -141,15 +141,18 @@ fn the_git_hook_prevents_a_commit() {
     for (name, text) in example_files(&page) {
         dir.write(&name, text);
     }
-    dir.write("landscape/profile.yaml", misspelled_profile());
+    dir.write("profile.yaml", misspelled_profile());
     let committed = git(
         "chmod +x .git/hooks/pre-commit && echo x > note.txt && git add note.txt && git commit \
          -qm note",
     );
     assert!(committed.status.success(), "{}", text(&committed));
-    let committed = git("git add landscape && git commit -qm profile");
+    let committed = git("git add profile.yaml && git commit -qm profile");
     assert!(!committed.status.success());
     assert!(text(&committed).contains("suported"), "{}", text(&committed));
+    dir.write("profile.yaml", misspelled_profile().replace("suported", "supported"));
+    let committed = git("git add profile.yaml && git commit -qm profile");
+    assert!(committed.status.success(), "{}", text(&committed));
 }
 
 /// Creates a branch that adds a typo, and a mock `curl` that records its arguments.

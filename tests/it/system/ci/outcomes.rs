@@ -8,6 +8,9 @@ use super::{example_files, file, yaml};
 use crate::common::Dir;
 
 const GITLAB: &str = ".gitlab-ci.yml";
+const GATE: &str = ".github/workflows/gate.yaml";
+/// Two recipes are for `.gitlab-ci.yml`, so the text before this one identifies it.
+const GITLAB_GATE: &str = "For GitLab CI, add this job";
 const CHANGE: &str = ".github/workflows/change.yaml";
 const DRIFT: &str = ".github/workflows/drift.yaml";
 const OTHER_CI: &str = "## Other CI systems";
@@ -102,11 +105,14 @@ fn assert_outcome(recipe: &str, scenario: Scenario, should_pass: bool, reason: &
     assert!(runner.run_script(&setup, &BTreeMap::new()), "{}", runner.log);
     let page = file("docs/ci.md");
     let is_passed = match example_files(&page).get(recipe) {
-        Some(text) if recipe == GITLAB => runner.run_gitlab(&yaml(text)),
+        Some(text) if recipe == GITLAB => runner.run_gitlab(&yaml(text), "cpcap"),
         Some(text) => runner.run_github(&yaml(text)),
         None => {
-            let script = page.split_once(recipe).unwrap().1.split("```").nth(1).unwrap();
-            runner.run_script(&script.replacen("sh", "set +e", 1), &BTreeMap::new())
+            let block = page.split_once(recipe).unwrap().1.split("```").nth(1).unwrap();
+            match block.strip_prefix("yaml") {
+                Some(pipeline) => runner.run_gitlab(&yaml(pipeline), "cpcap-check"),
+                None => runner.run_script(&block.replacen("sh", "set +e", 1), &BTreeMap::new()),
+            }
         }
     };
     let log = runner.log;
@@ -136,6 +142,21 @@ fn only_a_good_change_ends_green() {
     for recipe in [CHANGE, GITLAB, DRIFT] {
         let scenario = Scenario { lacks_credentials: true, ..change(RESIZE) };
         assert_outcome(recipe, scenario, false, "is not set");
+    }
+}
+
+#[test]
+fn the_short_recipes_stop_a_harmful_change_without_credentials() {
+    let plain = Scenario {
+        base: "rm landscape/kustomization.yaml",
+        lacks_credentials: true,
+        ..Scenario::default()
+    };
+    let renamed_pool = "edit landscape/shoot.yaml 's/name: main/name: other/'";
+    for recipe in [GATE, GITLAB_GATE] {
+        assert_outcome(recipe, Scenario { change: RESIZE, ..plain }, true, "Passed");
+        assert_outcome(recipe, Scenario { change: renamed_pool, ..plain }, false, "poolRenamed");
+        assert_outcome(recipe, Scenario { change: REJECTED, ..plain }, false, "bad-node-count");
     }
 }
 

@@ -26,13 +26,14 @@ impl Runner<'_> {
     }
 
     /// Returns whether the job passes.
-    pub(super) fn run_gitlab(&mut self, pipeline: &Value) -> bool {
-        let job = &pipeline["cpcap"];
+    pub(super) fn run_gitlab(&mut self, pipeline: &Value, name: &str) -> bool {
+        let job = &pipeline[name];
         let mut own = self.expand_all(&pipeline["variables"]);
         own.extend(self.expand_all(&job["variables"]));
         own.retain(|name, _| !self.env.contains_key(name));
         let [before, script, after] = ["before_script", "script", "after_script"].map(|name| {
-            serde_json::from_value::<Vec<String>>(job[name].clone()).unwrap().join("\n")
+            let lines: Option<Vec<String>> = serde_json::from_value(job[name].clone()).unwrap();
+            lines.unwrap_or_default().join("\n")
         });
         let is_passed = self.run_script(&format!("{before}\n{script}"), &own);
         assert!(self.run_script(&after, &own), "{}", self.log);

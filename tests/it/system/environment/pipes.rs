@@ -173,7 +173,7 @@ fn a_slow_command_shows_a_status_line_on_a_terminal_and_clears_it() {
         CI= TERM=xterm script -qec '\"$CPCAP\" table -f csv slow' /dev/null >> log; cat log";
     let terminal = super::capture_output(&mut shell(dir.path(), script)).stdout;
     let (status, output) = terminal.rsplit_once("\r\x1b[K").expect(&terminal);
-    assert!(status.starts_with("\r\x1b[Ktable: working ("), "{status:?}");
+    assert!(status.starts_with("\r\x1b[Ktable: reading files, "), "{status:?}");
     let expected = dir.run(&["table", "-f", "csv", "a.yaml"]).stdout;
     assert_eq!(output.replace('\r', ""), expected.replace('\r', "").replace("a.yaml", "slow"));
 }

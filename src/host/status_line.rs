@@ -4,12 +4,19 @@
 //! The standard streams of the process are wrapped to remove the line before they use the terminal.
 
 use std::io::{self, IsTerminal, Read, Write};
-use std::sync::{Mutex, MutexGuard, PoisonError};
+use std::sync::{LazyLock, Mutex, MutexGuard, PoisonError};
 use std::thread;
 use std::time::{Duration, Instant};
 
+use terminal_size::{Width, terminal_size_of};
+use unicode_width::UnicodeWidthChar as _;
+
+use crate::base::progress;
+use crate::base::sanitize::escape_line;
+
 const INITIAL_DELAY: Duration = Duration::from_secs(1);
 const REDRAW_INTERVAL: Duration = Duration::from_millis(100);
+const DEFAULT_COLUMNS: usize = 80;
 const CLEAR_LINE: &str = "\r\x1b[K";
 
 /// The status line is global because the terminal is.
@@ -24,29 +31,22 @@ struct StatusLine {
     /// Set while reading stdin, and while a line on stderr is incomplete.
     paused: bool,
     visible: bool,
-    /// The number of finished objects, and their total.
-    count: (usize, usize),
-    /// The number of objects read so far, while an export is being read.
-    objects_read: usize,
 }
 
 impl StatusLine {
-    const HIDDEN: Self =
-        Self { active: false, paused: false, visible: false, count: (0, 0), objects_read: 0 };
+    const HIDDEN: Self = Self { active: false, paused: false, visible: false };
 
-    fn draw(&mut self, command: &str, elapsed: Duration, terminal: &mut dyn Write) {
+    /// A line that wraps could not be removed, so it is cut off before the last of `columns`.
+    fn draw(&mut self, text: &str, columns: usize, terminal: &mut dyn Write) {
         if self.paused {
             return;
         }
-        let mut line = format!("{CLEAR_LINE}{command}: ");
-        match self.count {
-            _ if self.objects_read > 0 => {
-                line += &format!("read {} stored objects", self.objects_read);
-            }
-            (done, total) if done < total => line += &format!("{done} of {total} objects"),
-            _ => line += "working",
-        }
-        line += &format!(" ({}s)", elapsed.as_secs());
+        let mut line = CLEAR_LINE.to_owned();
+        let mut width = 0;
+        line.extend(escape_line(text).chars().take_while(|character| {
+            width += character.width().unwrap_or_default();
+            width < columns
+        }));
         self.visible = terminal.write_all(line.as_bytes()).is_ok();
     }
 
@@ -64,6 +64,7 @@ pub(crate) fn start_status_line(command: String, env: &dyn Fn(&str) -> Option<St
         return;
     }
     lock_status_line().active = true;
+    progress::start_recording();
     let started = Instant::now();
     // If no thread can be started, the command runs without a status line.
     drop(thread::Builder::new().spawn(move || {
@@ -73,21 +74,16 @@ pub(crate) fn start_status_line(command: String, env: &dyn Fn(&str) -> Option<St
             if !line.active {
                 return;
             }
-            line.draw(&command, started.elapsed(), &mut io::stderr());
+            if let Some(step) = progress::describe_step() {
+                let text = format!("{command}: {step}, {}s", started.elapsed().as_secs());
+                let size = terminal_size_of(io::stderr());
+                let columns = size.map_or(DEFAULT_COLUMNS, |(Width(columns), _)| columns.into());
+                line.draw(&text, columns, &mut io::stderr());
+            }
             drop(line);
             thread::sleep(REDRAW_INTERVAL);
         }
     }));
-}
-
-/// Reports that `done` of `total` objects have been processed.
-pub(crate) fn set_count(done: usize, total: usize) {
-    lock_status_line().count = (done, total);
-}
-
-/// Reports how many objects of an export have been read, or 0 when it has ended.
-pub(crate) fn set_read_count(objects: usize) {
-    lock_status_line().objects_read = objects;
 }
 
 /// Removes the status line for the rest of the run.
@@ -115,12 +111,17 @@ impl Read for ProcessStdin {
     }
 }
 
-/// Stdout. The first write ends the status line, because a pager may now own the terminal.
+/// Stdout. The first write ends the status line, unless it goes to a file, because a pager may now
+/// own the terminal.
 pub(crate) struct ProcessStdout;
 
 impl Write for ProcessStdout {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
-        end_status_line();
+        static IS_FILE: LazyLock<bool> =
+            LazyLock::new(|| std::fs::metadata("/dev/stdout").is_ok_and(|file| file.is_file()));
+        if lock_status_line().active && !*IS_FILE {
+            end_status_line();
+        }
         io::stdout().write(bytes)
     }
 
@@ -150,20 +151,19 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_line_is_cleared_once_and_not_drawn_while_paused() {
+    fn the_line_is_cut_off_cleared_once_and_not_drawn_while_paused() {
         let mut line = StatusLine::HIDDEN;
         let mut terminal = Vec::<u8>::new();
         line.clear(&mut terminal);
-        line.draw("lint", Duration::from_secs(1), &mut terminal);
-        line.count = (3, 9);
-        line.draw("lint", Duration::from_secs(2), &mut terminal);
+        line.draw("check: rendering a\nb", 80, &mut terminal);
+        line.draw("check: rendering live", 10, &mut terminal);
         line.clear(&mut terminal);
         line.paused = true;
-        line.draw("lint", Duration::from_secs(3), &mut terminal);
+        line.draw("check: validating", 80, &mut terminal);
         line.clear(&mut terminal);
         assert_eq!(
             String::from_utf8_lossy(&terminal),
-            "\r\x1b[Klint: working (1s)\r\x1b[Klint: 3 of 9 objects (2s)\r\x1b[K"
+            "\r\x1b[Kcheck: rendering a\\nb\r\x1b[Kcheck: re\r\x1b[K"
         );
     }
 }

@@ -1,0 +1,138 @@
+//! Records which step a command is in, and how far it is. `host::status_line` shows that.
+//!
+//! Only the thread that called [`start_recording`] records steps, so a library call records nothing.
+
+use std::cell::Cell;
+use std::fmt::Display;
+use std::sync::{Mutex, MutexGuard, PoisonError};
+
+/// The innermost step is the last. They are global because the terminal is.
+static STEPS: Mutex<Vec<StepState>> = Mutex::new(Vec::new());
+
+thread_local! {
+    static IS_RECORDING: Cell<bool> = const { Cell::new(false) };
+}
+
+struct StepState {
+    name: String,
+    count: Count,
+    /// Whether the step sets `count` itself. Otherwise, its parallel tasks are counted.
+    has_own_count: bool,
+}
+
+#[derive(Clone, Copy)]
+pub(crate) enum Count {
+    Unknown,
+    /// How many were started, and the total.
+    Of(usize, usize),
+    /// The total is not known.
+    Objects(usize),
+}
+
+fn lock_steps() -> MutexGuard<'static, Vec<StepState>> {
+    STEPS.lock().unwrap_or_else(PoisonError::into_inner)
+}
+
+pub(crate) fn start_recording() {
+    IS_RECORDING.set(true);
+}
+
+/// Describes the innermost step, as in `rendering live (3 of 8)`.
+pub(crate) fn describe_step() -> Option<String> {
+    let steps = lock_steps();
+    let StepState { name, count, .. } = steps.last()?;
+    Some(match count {
+        Count::Of(started, total) if *total > 1 => format!("{name} ({started} of {total})"),
+        Count::Objects(count) => format!("{name} ({count} objects)"),
+        Count::Unknown | Count::Of(..) => name.clone(),
+    })
+}
+
+/// A step that lasts until it is dropped.
+#[must_use]
+pub(crate) struct Step {
+    /// The index into [`STEPS`], if it is recorded.
+    index: Option<usize>,
+}
+
+impl Step {
+    pub(crate) fn start(name: impl Display) -> Self {
+        let index = IS_RECORDING.get().then(|| {
+            let mut steps = lock_steps();
+            let name = name.to_string();
+            steps.push(StepState { name, count: Count::Unknown, has_own_count: false });
+            steps.len() - 1
+        });
+        Self { index }
+    }
+
+    /// Starts the step at `index` in a series of `total`.
+    pub(crate) fn start_nth(name: impl Display, index: usize, total: usize) -> Self {
+        let step = Self::start(name);
+        step.set_count(Count::Of(index + 1, total));
+        step
+    }
+
+    pub(crate) fn set_count(&self, count: Count) {
+        if let Some(index) = self.index
+            && let Some(state) = lock_steps().get_mut(index)
+        {
+            state.count = count;
+            state.has_own_count = true;
+        }
+    }
+}
+
+impl Drop for Step {
+    fn drop(&mut self) {
+        if let Some(index) = self.index {
+            lock_steps().truncate(index);
+        }
+    }
+}
+
+/// Counts parallel tasks for the innermost step.
+pub(super) fn count_tasks(count: Count) {
+    if IS_RECORDING.get()
+        && let Some(state) = lock_steps().last_mut().filter(|state| !state.has_own_count)
+    {
+        state.count = count;
+    }
+}
+
+/// Runs one of many tasks, whose own steps would pass too quickly to read.
+pub(super) fn without_steps(task: &mut dyn FnMut()) {
+    let was_recording = IS_RECORDING.replace(false);
+    task();
+    IS_RECORDING.set(was_recording);
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{Count, Step, describe_step, start_recording};
+    use crate::base::threads::parallel_map;
+
+    #[test]
+    fn the_innermost_step_is_described_with_its_count() {
+        drop(Step::start("not recorded"));
+        start_recording();
+        let outer = Step::start_nth("rendering live", 2, 8);
+        let describe_tasks = || {
+            let describe = |_: &[u8]| {
+                let _step = Step::start("inside a task");
+                describe_step().unwrap()
+            };
+            parallel_map(&[0; 5], 1, 2, describe, &mut |_, _| {})
+        };
+        assert_eq!(describe_tasks(), ["rendering live (3 of 8)"; 3]);
+        let inner = Step::start("parsing");
+        assert_eq!(describe_tasks(), ["parsing (2 of 5)", "parsing (4 of 5)", "parsing (5 of 5)"]);
+        assert_eq!(describe_step().unwrap(), "parsing");
+        inner.set_count(Count::Objects(7));
+        assert_eq!(describe_step().unwrap(), "parsing (7 objects)");
+        drop(inner);
+        assert_eq!(describe_step().unwrap(), "rendering live (3 of 8)");
+        drop(outer);
+        assert_eq!(describe_step(), None);
+    }
+}

@@ -1,0 +1,38 @@
+//! The last line of a command that edits files.
+
+use super::PendingEdits;
+use crate::analysis::messages::join_with_and;
+
+pub(in crate::cli) const NO_FILES_CHANGED: &str = "no files were changed";
+
+#[derive(PartialEq, Eq)]
+pub(super) enum EditOutcome {
+    NoEdit,
+    /// `--write` would make the edit.
+    Previewed,
+    /// `--write` does not suffice, for a reason that was printed.
+    Blocked,
+    /// The names of the files.
+    Written(Vec<String>),
+}
+
+impl EditOutcome {
+    /// Accounts for the edits of one landscape.
+    pub(super) fn add_plan(&mut self, edits: &PendingEdits) {
+        if edits.is_blocked {
+            *self = Self::Blocked;
+        } else if *self == Self::NoEdit && !edits.descriptions.is_empty() {
+            *self = Self::Previewed;
+        }
+    }
+
+    pub(super) fn describe(&self) -> String {
+        match self {
+            Self::Written(files) if !files.is_empty() => {
+                format!("changed {}", join_with_and(files))
+            }
+            Self::Previewed => format!("{NO_FILES_CHANGED}; use --write to make this edit"),
+            Self::NoEdit | Self::Blocked | Self::Written(_) => NO_FILES_CHANGED.to_owned(),
+        }
+    }
+}
