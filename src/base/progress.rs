@@ -18,6 +18,19 @@ struct StepState {
     count: Count,
     /// Whether the step sets `count` itself. Otherwise, its parallel tasks are counted.
     has_own_count: bool,
+    /// Whether this names the landscape of the other steps.
+    is_landscape: bool,
+}
+
+impl StepState {
+    fn describe(&self) -> String {
+        let name = &self.name;
+        match self.count {
+            Count::Of(started, total) if total > 1 => format!("{name} ({started} of {total})"),
+            Count::Objects(count) => format!("{name} ({count} objects)"),
+            Count::Unknown | Count::Of(..) => name.clone(),
+        }
+    }
 }
 
 #[derive(Clone, Copy)]
@@ -37,14 +50,13 @@ pub(crate) fn start_recording() {
     IS_RECORDING.set(true);
 }
 
-/// Describes the innermost step, as in `rendering live (3 of 8)`.
+/// Describes the innermost step, as in `rendering live (3 of 8)`, after its landscape.
 pub(crate) fn describe_step() -> Option<String> {
     let steps = lock_steps();
-    let StepState { name, count, .. } = steps.last()?;
-    Some(match count {
-        Count::Of(started, total) if *total > 1 => format!("{name} ({started} of {total})"),
-        Count::Objects(count) => format!("{name} ({count} objects)"),
-        Count::Unknown | Count::Of(..) => name.clone(),
+    let step = steps.iter().rfind(|state| !state.is_landscape)?.describe();
+    Some(match steps.iter().rfind(|state| state.is_landscape) {
+        Some(landscape) => format!("{}: {step}", landscape.describe()),
+        None => step,
     })
 }
 
@@ -57,10 +69,25 @@ pub(crate) struct Step {
 
 impl Step {
     pub(crate) fn start(name: impl Display) -> Self {
+        Self::record(&name, false)
+    }
+
+    /// Attributes the following steps to the landscape at `index`, if there are several.
+    pub(crate) fn enter_landscape(name: Option<&str>, index: usize, total: usize) -> Self {
+        let Some(name) = name.filter(|_| total > 1) else {
+            return Self { index: None };
+        };
+        let step = Self::record(&name, true);
+        step.set_count(Count::Of(index + 1, total));
+        step
+    }
+
+    fn record(name: &dyn Display, is_landscape: bool) -> Self {
         let index = IS_RECORDING.get().then(|| {
             let mut steps = lock_steps();
             let name = name.to_string();
-            steps.push(StepState { name, count: Count::Unknown, has_own_count: false });
+            let count = Count::Unknown;
+            steps.push(StepState { name, count, has_own_count: false, is_landscape });
             steps.len() - 1
         });
         Self { index }
@@ -130,6 +157,9 @@ mod tests {
         assert_eq!(describe_step().unwrap(), "parsing");
         inner.set_count(Count::Objects(7));
         assert_eq!(describe_step().unwrap(), "parsing (7 objects)");
+        let landscape = Step::enter_landscape(Some("dev"), 0, 2);
+        assert_eq!(describe_step().unwrap(), "dev (1 of 2): parsing (7 objects)");
+        drop(landscape);
         drop(inner);
         assert_eq!(describe_step().unwrap(), "rendering live (3 of 8)");
         drop(outer);

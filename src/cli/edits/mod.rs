@@ -15,6 +15,7 @@ use owo_colors::{OwoColorize, Style};
 use crate::analysis::landscape::InputFile;
 use crate::analysis::messages;
 use crate::base::model::time::Time;
+use crate::base::progress::Step;
 use crate::base::sanitize::{escape_line, escape_text};
 use crate::base::source::{FileId, Source, Sources};
 use crate::compare::verdict::LandscapePolicy;
@@ -253,7 +254,7 @@ impl EditCommand {
                     _ => io.stdout.write_all(reports.as_bytes())?,
                 }
                 io.stdout.flush()?;
-                outcome.add_plan(&edits);
+                outcome.add_plan(&edits, self.edit_all);
                 print_warnings(&[(loaded, edits)], &[], io);
                 Ok(exit)
             });
@@ -261,7 +262,8 @@ impl EditCommand {
         runner::run_all(request, io, |landscapes, io| {
             let mut plans = Vec::new();
             let mut worst = Exit::Success;
-            for loaded in landscapes {
+            for (index, loaded) in landscapes.iter().enumerate() {
+                let _step = Step::enter_landscape(loaded.landscape(), index, landscapes.len());
                 let mut edits = PendingEdits::new(&loaded.sources);
                 let exit = plan(loaded, &mut edits, io).inspect_err(|_| {
                     if let Some(name) = loaded.landscape().filter(|_| landscapes.len() > 1) {
@@ -271,7 +273,8 @@ impl EditCommand {
                     }
                 })?;
                 worst = std::cmp::max_by_key(worst, exit, |exit| exit.code());
-                outcome.add_plan(&edits);
+                // `finish` fails if the landscapes have separate sources and no flag selects them.
+                outcome.add_plan(&edits, true);
                 plans.push((loaded, edits));
             }
             Ok(if self.finish(&plans, outcome, io)? { worst } else { Exit::Failure })
@@ -321,7 +324,8 @@ impl EditCommand {
             print_diffs(&loaded.sources, &resolved.texts, color, io)?;
         } else {
             write_files(&loaded.sources, &resolved.texts, loaded.stdin, io)?;
-            let names = resolved.texts.keys().map(|file| loaded.sources.get(*file).name());
+            let files = resolved.texts.keys().filter(|file| Some(**file) != loaded.stdin);
+            let names = files.map(|file| loaded.sources.get(*file).name());
             *outcome = EditOutcome::Written(names.map(str::to_owned).collect());
             if !self.display.quiet {
                 print_summary(&resolved, io);

@@ -10,6 +10,8 @@ pub(super) enum EditOutcome {
     NoEdit,
     /// `--write` would make the edit.
     Previewed,
+    /// The same for several landscapes, which may not share the edited source.
+    PreviewedInSeveral,
     /// `--write` does not suffice, for a reason that was printed.
     Blocked,
     /// The names of the files.
@@ -17,12 +19,17 @@ pub(super) enum EditOutcome {
 }
 
 impl EditOutcome {
-    /// Accounts for the edits of one landscape.
-    pub(super) fn add_plan(&mut self, edits: &PendingEdits) {
+    /// Accounts for the edits of one landscape. `covers_all` is whether `--write` would edit the
+    /// other landscapes too.
+    pub(super) fn add_plan(&mut self, edits: &PendingEdits, covers_all: bool) {
         if edits.is_blocked {
             *self = Self::Blocked;
-        } else if *self == Self::NoEdit && !edits.descriptions.is_empty() {
-            *self = Self::Previewed;
+        } else if !edits.descriptions.is_empty() {
+            match self {
+                Self::NoEdit => *self = Self::Previewed,
+                Self::Previewed if !covers_all => *self = Self::PreviewedInSeveral,
+                _ => {}
+            }
         }
     }
 
@@ -32,6 +39,10 @@ impl EditOutcome {
                 format!("changed {}", join_with_and(files))
             }
             Self::Previewed => format!("{NO_FILES_CHANGED}; use --write to make this edit"),
+            Self::PreviewedInSeveral => format!(
+                "{NO_FILES_CHANGED}; use --write to make this edit, with --all-profiles if the \
+                 landscapes have separate sources"
+            ),
             Self::NoEdit | Self::Blocked | Self::Written(_) => NO_FILES_CHANGED.to_owned(),
         }
     }

@@ -11,6 +11,7 @@ use serde_json::Value;
 use super::PendingEdits;
 use crate::analysis::messages;
 use crate::base::model::object::GROUP;
+use crate::base::progress::Step;
 use crate::base::source::{Embedding, FileId, Source, Sources};
 use crate::base::yaml;
 use crate::edit::{
@@ -157,7 +158,8 @@ impl FileEdits {
                     edits.transfer(&renderer, plan, file, unedited)?;
                 }
             }
-            for name in &names {
+            for (index, name) in names.iter().enumerate() {
+                let _step = Step::start_nth("rendering the edit", index, names.len());
                 edits.verify(&renderer, name.as_deref(), plans, &resolved.texts)?;
             }
             Ok(edits)

@@ -1,6 +1,7 @@
 //! Runs a command once for each landscape.
 
 use super::LoadedInputs;
+use crate::base::progress::Step;
 use crate::host::{CliError, CliResult, Exit, Io};
 
 /// Fails if there are several landscapes, because `subject` applies to only one.
@@ -30,6 +31,7 @@ pub(crate) fn for_each_landscape(
     }
     let mut worst = Exit::Success;
     for (index, loaded) in landscapes.iter().enumerate() {
+        let _step = Step::enter_landscape(loaded.landscape(), index, landscapes.len());
         let separator = if index == 0 { "" } else { "\n" };
         let name = loaded.landscape().unwrap_or_default();
         writeln!(io.stdout, "{separator}# Landscape {name}\n")?;

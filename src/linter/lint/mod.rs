@@ -6,6 +6,7 @@ mod consequences;
 mod cross_object;
 pub(crate) mod decisions;
 mod decoding;
+pub(crate) mod hidden_profiles;
 pub mod namespaced;
 mod outcome;
 mod patched_fields;
@@ -205,6 +206,7 @@ fn check_snapshot<'a>(
         findings.append(&mut batch.findings);
         partial.extend(batch.partial);
     }
+    findings.extend(hidden_profiles::report_unreadable_context(&items, snapshot));
     rules::size::add_size_budgets(&mut findings, snapshot, settings.now);
 
     BatchResult { findings, conditions, partial, possible_users: conflicts.possible_users.clone() }

@@ -92,7 +92,7 @@ fn the_overview_lists_every_command_once_with_those_for_everybody_first() {
     let lines = help.lines().take_while(|line| *line != "Options:");
     let mut listed: Vec<&str> =
         lines.filter_map(|line| line.strip_prefix("  ")?.split(' ').next()).collect();
-    assert_eq!(listed[..3], ["init", "lint", "check"]);
+    assert_eq!(listed[..3], ["lint", "match", "table"]);
     let cli = cpcap::cli::Cli::command();
     let mut defined: Vec<&str> = cli.get_subcommands().map(clap::Command::get_name).collect();
     listed.sort_unstable();

@@ -186,7 +186,17 @@ fn help() {
             text.lines().map(|line| line.trim_end().to_owned() + "\n").collect::<String>()
         };
         let complete = match definition.find_subcommand_mut(command) {
-            Some(subcommand) => subcommand.render_long_help().to_string(),
+            Some(subcommand) => {
+                // The options are complete, and the footer is laid out as in the terminal.
+                let footer = ran.stdout.split_once(" explains each option in full.\n\n");
+                match footer {
+                    Some((_, footer)) => {
+                        let mut subcommand = subcommand.clone().after_help(footer.to_owned());
+                        subcommand.render_long_help().to_string()
+                    }
+                    None => ran.stdout.clone(),
+                }
+            }
             None => ran.stdout.clone(),
         };
         helps.push((title.clone(), trimmed(&complete)));

@@ -8,6 +8,7 @@ use super::args::CheckArgs;
 use crate::base::config::Gates;
 use crate::base::config::file::{CheckPolicy, Configuration};
 use crate::base::model::time::Time;
+use crate::base::progress::Step;
 use crate::base::source::{Source, Sources};
 use crate::compare::changed_files::{ChangedFile, Definitions};
 use crate::compare::duplicates::{Duplicates, LandscapeDefinitions};
@@ -77,8 +78,10 @@ impl LandscapeCheck<'_> {
         let mut neighbor_paths = HashSet::new();
         let client = loader.create_dry_run_client(io);
         let dry_run = args.server_dry_run.then(|| ServerDryRun::new(&client));
-        for ((loaded, duplicates), mistakes) in landscapes.iter_mut().zip(duplicates).zip(mistakes)
-        {
+        let total = landscapes.len();
+        let inputs = landscapes.iter_mut().zip(duplicates).zip(mistakes);
+        for (index, ((loaded, duplicates), mistakes)) in inputs.enumerate() {
+            let _step = Step::enter_landscape(loaded.landscape(), index, total);
             // What a rejected copy would do to the original is only a consequence of that error.
             loaded.primary.retain(|input| !duplicates.is_rejected(input.file));
             let base_gates = configure_base(args, reader, self.base_settings, loaded);

@@ -10,6 +10,7 @@ use crate::analysis::landscape::InputFile;
 use crate::analysis::messages;
 use crate::base::config::Settings;
 use crate::base::finding::Severity;
+use crate::base::progress::Step;
 use crate::base::source::Sources;
 use crate::base::yaml;
 use crate::cli::destination::{Destination, find_checkout, resolve_destinations};
@@ -136,7 +137,10 @@ fn apply_fixes(
         if !args.display.quiet {
             let flags = if args.unsafe_fixes { "--fix --unsafe-fixes" } else { "--fix" };
             let fixes = findings::would_fix(&fixed.outcome.summary);
-            *last_line = Some(format!("{NO_FILES_CHANGED}; {flags} {fixes}"));
+            // The exit code would otherwise have no visible reason.
+            let is_failing_silently = !has_changes && exit_without_fixes == Exit::Findings;
+            let hint = if is_failing_silently { "; omit --diff to see the findings" } else { "" };
+            *last_line = Some(format!("{NO_FILES_CHANGED}; {flags} {fixes}{hint}"));
         }
         return Ok(if has_changes { Exit::Findings } else { exit_without_fixes });
     }
@@ -164,7 +168,8 @@ fn lint_landscapes(
     landscapes: &[LoadedInputs<'_>],
     io: &mut Io<'_>,
 ) -> CliResult<(LintOutcome, Consequences)> {
-    let mut outcomes = landscapes.iter().map(|loaded| {
+    let mut outcomes = landscapes.iter().enumerate().map(|(index, loaded)| {
+        let _step = Step::enter_landscape(loaded.landscape(), index, landscapes.len());
         let settings = lint_settings(args, loaded);
         let target = args
             .target_gardener

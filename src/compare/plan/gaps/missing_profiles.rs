@@ -1,23 +1,18 @@
 //! Decides whether the result of a change depends on a profile that is not in the input.
 
 use std::collections::HashSet;
-use std::sync::Arc;
 
 use crate::analysis::Snapshot;
 use crate::analysis::Uncertainty;
 use crate::analysis::landscape::{DecodedObject, ObjectSpec};
 use crate::base::coverage::CoverageGap;
-use crate::base::finding::{Finding, Origin, Severity};
-use crate::base::reported::Reported;
 use crate::base::source::FileId;
 use crate::compare::plan::ChangeState;
 use crate::compare::plan::pairs::objects::ObjectPair;
 use crate::compare::plan::pairs::recreated::RecreatedShoots;
 use crate::compare::plan::results::diagnostics::Diagnostic;
 use crate::gardener::shoot::edit_depends_on_profile;
-
-/// The rules that report a missing profile and a missing parent.
-const MISSING_PROFILE_RULES: [&str; 2] = ["shoot/unknown-profile", "namespaced/unknown-parent"];
+use crate::linter::lint::hidden_profiles::report_hidden_profile;
 
 /// Whether the profile or parent of an object can decide the result of its change.
 fn depends_on_profile<'a>(pair: &ObjectPair<'a>, recreated: &RecreatedShoots<'a>) -> bool {
@@ -81,25 +76,4 @@ pub(crate) fn sort_missing_profiles<'a>(
                 .push(Diagnostic::gap(CoverageGap::MissingProfile, report_hidden_profile(item)));
         }
     }
-}
-
-fn report_hidden_profile(item: &DecodedObject<'_>) -> Reported {
-    let is_shoot = matches!(item.body, ObjectSpec::Shoot(_));
-    let message = "the profile that this object refers to is not among the readable objects, so \
-                   cpcap did not check the change against it";
-    Reported::without_rule(
-        MISSING_PROFILE_RULES[usize::from(!is_shoot)],
-        Severity::Warning,
-        Origin::Input,
-        item.name_at(),
-        message.to_owned(),
-    )
-    .map(|base| Finding {
-        subject: Arc::clone(item.subject()),
-        help: Some(
-            "render or fix the file that has the profile, or pass an export with `--stored`"
-                .to_owned(),
-        ),
-        ..base
-    })
 }

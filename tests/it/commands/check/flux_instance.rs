@@ -35,7 +35,7 @@ fn the_synced_path_is_one_unit() {
         assert_report(&dir, &[], "✗", "changes where the GitRepository `flux-system` points");
         commit(&dir);
         replace_in(&dir, file, "live", "next");
-        assert_report(&dir, &[], "✗", "tries to delete");
+        assert_report(&dir, &[], "!", "tries to delete");
     }
 }
 

@@ -64,7 +64,7 @@ fn the_job_builds_once_without_a_release() {
         fs::read_to_string(dir.path().join("built")).unwrap(),
         format!(
             "install --locked --profile quick --root {}/.cpcap-cache --git https://git.example/cpcap \
-             --rev v1.2.0 cpcap\n",
+             --rev v1.3.0 cpcap\n",
             dir.path().display()
         )
     );

@@ -1,0 +1,53 @@
+//! Reports the objects whose profile may be in a document that cannot be read.
+
+use std::sync::Arc;
+
+use crate::analysis::landscape::DecodedObject;
+use crate::analysis::resolution::effective_profile::IDENTITY_FIELDS;
+use crate::analysis::{Snapshot, Uncertainty};
+use crate::base::finding::{Finding, Origin, Severity};
+use crate::base::reported::Reported;
+
+/// Reports the `items` whose profile is, or may be, an unreadable document of the context. Unlike
+/// the input, the context gets no findings that would explain the skipped checks.
+pub(super) fn report_unreadable_context<'a>(
+    items: &[&'a DecodedObject<'a>],
+    snapshot: &Snapshot<'a>,
+) -> Vec<Reported> {
+    let context = snapshot.context;
+    let unreadable: Vec<_> = context.items.iter().filter(|item| !item.unread.is_empty()).collect();
+    let hides_profiles = context.hides_profiles() && !snapshot.input.hides_profiles();
+    if unreadable.is_empty() && !hides_profiles {
+        return Vec::new();
+    }
+    let is_unchecked = |item: &'a DecodedObject<'a>| match snapshot.locate_profile(item) {
+        Ok(objects) => objects.find_unreadable(IDENTITY_FIELDS).is_some_and(|(profile, _)| {
+            unreadable.iter().any(|other| std::ptr::eq(*other, profile))
+        }),
+        Err(Uncertainty::MissingProfile(_)) => {
+            hides_profiles && item.shoot().is_none_or(|shoot| shoot.profile().is_some())
+        }
+        Err(_) => false,
+    };
+    items.iter().filter(|item| is_unchecked(item)).map(|item| report_hidden_profile(item)).collect()
+}
+
+/// Returns the warning that the profile or parent of `item` is not among the readable objects.
+pub(crate) fn report_hidden_profile(item: &DecodedObject<'_>) -> Reported {
+    let rule = if item.is_shoot() { "shoot/unknown-profile" } else { "namespaced/unknown-parent" };
+    let message = "the profile that this object refers to is not among the readable objects, so \
+                   cpcap did not check the object against it";
+    let help = "render or fix the file that has the profile, or pass an export with `--stored`";
+    let finding = Reported::without_rule(
+        rule,
+        Severity::Warning,
+        Origin::Input,
+        item.name_at(),
+        message.to_owned(),
+    );
+    finding.map(|base| Finding {
+        subject: Arc::clone(item.subject()),
+        help: Some(help.to_owned()),
+        ..base
+    })
+}
