@@ -276,7 +276,10 @@ fn new_findings(example: &Example, number: usize, step: usize) -> (usize, Vec<(S
                     && text.as_bytes().get(unmoved(reported.3) as usize) == Some(&b'*');
                 // Reporting that a Shoot was not checked, or a stored one not compared, is correct.
                 let is_in_export = args.windows(2).any(|pair| pair == ["--stored", &reported.2]);
+                // So it is for a child, if its damaged parent gets no findings of its own.
+                let is_context = args.windows(2).any(|pair| pair == ["--with", name]);
                 let unchecked = reported.0 == "shoot/unknown-profile"
+                    || reported.0 == "namespaced/unknown-parent" && is_context
                     || reported.0 == "change/version-drift" && is_in_export;
                 if reported.0.starts_with("yaml/") || there || alias || unchecked {
                     continue;
