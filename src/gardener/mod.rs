@@ -3,6 +3,7 @@
 pub(crate) mod apply;
 #[doc(hidden)]
 pub mod capability;
+pub(crate) mod cidr;
 pub mod effective;
 pub(crate) mod field_support;
 pub(crate) mod flavor_map;

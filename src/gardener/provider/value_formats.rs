@@ -4,7 +4,7 @@
 use std::net::IpAddr;
 
 use crate::base::model::url;
-use crate::gardener::shoot::validation::cidr::Cidr;
+use crate::gardener::cidr::Cidr;
 
 /// Compares `text` with an ASCII name using Unicode case folding, in which `ſ` matches `s` and the
 /// Kelvin sign matches `k`.

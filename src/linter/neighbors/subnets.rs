@@ -11,7 +11,8 @@ use crate::base::model::path::FieldPath;
 use crate::base::reported::Reported;
 use crate::base::sort::StableSort as _;
 use crate::gardener::apply::field_at;
-use crate::gardener::shoot::validation::{Cidr, NetworkLayout, SubnetField};
+use crate::gardener::cidr::Cidr;
+use crate::gardener::shoot::validation::{NetworkLayout, SubnetField};
 use crate::linter::rules::FindingBuilder;
 use crate::linter::rules::shoot::unusable_network_range;
 

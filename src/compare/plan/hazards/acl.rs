@@ -5,7 +5,7 @@ use std::collections::HashSet;
 use super::{Harm, HarmfulEdit, find_extension};
 use crate::base::model::cursor::Cursor;
 use crate::base::revisions::Revisions;
-use crate::gardener::shoot::validation::{Cidr, CidrSet};
+use crate::gardener::cidr::{Cidr, CidrSet};
 
 const EXTENSION: &str = "spec.extensions[acl]";
 const RANGES: &str = "spec.extensions[acl].providerConfig.rule.cidrs";

@@ -3,7 +3,6 @@
 use std::collections::HashSet;
 
 use super::changes::is_spec_changed;
-use super::cidr::Cidr;
 use super::context::ValidationContext;
 use super::metadata::effective_name;
 use super::references::{SECRET, reference_kind};
@@ -14,6 +13,7 @@ use super::violation::ViolationKind::{
 use crate::base::model::lifecycle::Classification::Unavailable;
 use crate::base::model::shoot::Shoot;
 use crate::base::release::Behavior;
+use crate::gardener::cidr::Cidr;
 
 /// The limit for the Shoot name and the project name together.
 const MAX_NAME_LENGTH: usize = 21;

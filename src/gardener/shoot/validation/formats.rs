@@ -2,13 +2,13 @@
 
 use std::net::IpAddr;
 
-use super::cidr::Cidr;
 use super::field::{ShootField, ViolationHandle};
 use super::violation::ViolationKind::Malformed;
 use crate::base::model::cron::CronExpression;
 use crate::base::model::name;
 use crate::base::model::quantity::Quantity;
 use crate::base::model::url::GoUrl;
+use crate::gardener::cidr::Cidr;
 use crate::gardener::provider::openstack::is_uuid;
 
 /// A format: a description that completes "must be ...", and a test.

@@ -7,7 +7,7 @@
 mod admission;
 mod api_server;
 mod changes;
-pub(crate) mod cidr;
+mod cidr;
 mod cleanup;
 mod components;
 mod context;
@@ -40,7 +40,6 @@ use std::collections::HashSet;
 use crate::gardener::shoot::catalog::ProfileCatalog;
 use context::ValidationContext;
 
-pub(crate) use cidr::{Cidr, CidrSet};
 pub(crate) use cleanup::{name_migrated_binding, plan_cleanup, plan_routine_cleanup};
 pub(super) use context::{ProfileCheck, ShootEnvironment};
 pub use context::{ShootRevision, ValidationRequest};
