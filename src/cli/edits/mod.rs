@@ -5,7 +5,7 @@ mod outcome;
 mod resolution;
 mod review;
 
-use std::collections::{BTreeMap, HashSet};
+use std::collections::BTreeMap;
 use std::io;
 use std::path::{Path, PathBuf};
 
@@ -267,9 +267,7 @@ impl EditCommand {
                 let mut edits = PendingEdits::new(&loaded.sources);
                 let exit = plan(loaded, &mut edits, io).inspect_err(|_| {
                     if let Some(name) = loaded.landscape().filter(|_| landscapes.len() > 1) {
-                        io.complain(&format!(
-                            "cannot edit landscape `{name}`; no files were changed"
-                        ));
+                        io.complain(&format!("cannot edit landscape `{name}`; {NO_FILES_CHANGED}"));
                     }
                 })?;
                 worst = std::cmp::max_by_key(worst, exit, |exit| exit.code());
@@ -391,9 +389,7 @@ impl EditCommand {
 }
 
 fn print_summary(edits: &FileEdits, io: &mut Io<'_>) {
-    // Several files can serve one edit.
-    let mut seen = HashSet::new();
-    for description in edits.descriptions.values().flatten().filter(|line| seen.insert(*line)) {
+    for description in &edits.descriptions {
         io.complain(description);
     }
     if !edits.verified.is_empty() {

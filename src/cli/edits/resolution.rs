@@ -28,7 +28,8 @@ pub(in crate::cli) type LandscapeEdits<'a> = (&'a LoadedInputs<'a>, PendingEdits
 #[derive(Clone, Default)]
 pub(in crate::cli) struct FileEdits {
     pub texts: FileTexts,
-    pub descriptions: BTreeMap<FileId, Vec<String>>,
+    /// The lines that describe the edits, in the order in which they were planned.
+    pub descriptions: Vec<String>,
     pub warnings: Vec<String>,
     /// The named landscapes that were rendered again.
     pub verified: Vec<String>,
@@ -122,7 +123,7 @@ impl FileEdits {
         for (_, edits) in &leaders {
             for file in edits.files(false) {
                 resolved.texts.insert(file, edits.sources.get(file).text().to_owned());
-                resolved.describe(file, &edits.descriptions[&file]);
+                resolved.describe(&edits.descriptions[&file]);
             }
         }
         let is_as_planned = |(loaded, edits): &LandscapeEdits<'_>| {
@@ -180,9 +181,9 @@ impl FileEdits {
         }
     }
 
-    fn describe(&mut self, file: FileId, descriptions: &[String]) {
-        let known = self.descriptions.entry(file).or_default();
-        // Landscapes that share a source plan the same edit.
+    fn describe(&mut self, descriptions: &[String]) {
+        let known = &mut self.descriptions;
+        // Landscapes can plan the same edit. Different edits can have single lines in common.
         if !(0..known.len()).any(|start| known[start..].starts_with(descriptions)) {
             known.extend_from_slice(descriptions);
         }
@@ -253,7 +254,7 @@ impl FileEdits {
             }
         });
         for source in changed {
-            self.describe(source, &edits.descriptions[&file]);
+            self.describe(&edits.descriptions[&file]);
             let lost = find_dropped_comments(&text(&before, source), &text(&self.texts, source));
             let warning = |comment| format!("the edit deletes the comment `{comment}`");
             self.warnings.extend(lost.iter().map(warning));
