@@ -40,8 +40,7 @@ pub(in crate::cli) fn run(args: &MaintainArgs, io: &mut Io<'_>) -> CliResult {
         needs_shoots: has_shoots,
         notes_missing_export: args.format == Default::default() && io.are_directories(&args.paths),
         reports_coverage: !args.display.quiet && has_shoots,
-        consults_catalogs: has_shoots
-            && !matches!(args.format, MaintainFormat::Csv | MaintainFormat::Json),
+        consults_catalogs: has_shoots,
         ..InputRequest::new(&args.input, &args.paths)
     };
     let command = (AnalysisCommand::Maintain, args.preview.enabled());

@@ -55,7 +55,7 @@ pub(in crate::cli) fn run(args: &RetireArgs, io: &mut Io<'_>) -> CliResult {
         reports_coverage: !args.display.quiet,
         per_landscape: args.format == RetireFormat::Table,
         notes_missing_export: args.format == RetireFormat::Table,
-        consults_catalogs: matches!(args.format, RetireFormat::Table | RetireFormat::Markdown),
+        consults_catalogs: true,
         ..args.inputs.request(&paths)
     };
     let command = EditCommand {
