@@ -103,11 +103,12 @@ pub(crate) fn find_release_state(
         // A post-renderer drops the comments that name each object's template.
         let unprocessed = (!job.post_renderers.is_empty()).then(|| renderer.run(&mut probe, tree));
         let output = unprocessed.as_ref().map_or(Ok(output), |answer| answer.as_deref());
-        let templates = output.ok().and_then(list_object_templates).and_then(|templates| {
+        let templates = output.ok().and_then(|output| {
+            let templates = list_object_templates(output)?;
             if is_included(job.with_chart_files(tree, files), expression, tree, renderer) {
                 return None;
             }
-            blank_other_templates(&mut probe, &templates);
+            blank_other_templates(&mut probe, &templates, output);
             list_affected_templates(&probe, expression, &templates)
         });
         let location = job.inputs.iter().find_map(|input| {
@@ -168,8 +169,15 @@ fn name_isolated_template<'p>(chart: &str, path: &'p str, text: &str) -> Option<
 
 /// Whether a template may render a Gardener object in a branch that was not taken. Another kind
 /// can name the API group too, as in the arguments of `lookup`.
-fn may_render_object(text: &str) -> bool {
-    text.contains(GROUP) && (names_gardener_kind(text) || kinds_in(text).next().is_none())
+fn may_render_object(text: &str, has_output: bool) -> bool {
+    if kinds_in(text).next().is_some() {
+        return text.contains(GROUP) && names_gardener_kind(text);
+    }
+    // Without output, nothing shows what kind of object it would take from a helper or a value.
+    let can_insert_object = ["include", "template", "tpl", "toYaml"]
+        .iter()
+        .any(|function| contains_word(text, function));
+    text.contains(GROUP) || (can_insert_object && !has_output)
 }
 
 /// Whether a template with the expression is included by its path. To find out, each of them is
@@ -193,10 +201,16 @@ fn is_included(
     has_guard && renderer.run(&mut job, tree).is_err()
 }
 
-fn blank_other_templates(job: &mut RenderJob, kept: &HashSet<String>) {
+fn blank_other_templates(job: &mut RenderJob, kept: &HashSet<String>, output: &str) {
+    let documents = split_documents(output);
+    let mut with_output: HashSet<String> =
+        documents.filter_map(|text| name_template(&text).map(str::to_owned)).collect();
+    // Helm renders it, but never as a manifest.
+    with_output.insert("NOTES.txt".to_owned());
     for (path, text) in &mut job.generated {
         let name = name_isolated_template(&job.target, path, text);
-        if name.is_some_and(|name| !kept.contains(name)) && !may_render_object(text) {
+        let other = name.filter(|name| !kept.contains(*name));
+        if other.is_some_and(|name| !may_render_object(text, with_output.contains(name))) {
             text.clear();
         }
     }
