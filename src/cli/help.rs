@@ -16,8 +16,10 @@ const MIN_WIDTH: usize = 40;
 const DESCRIPTION_WIDTH: usize = 62;
 /// The number of examples in `-h`.
 const SHORT_EXAMPLES: usize = 2;
-/// With more options than this, `-h` omits the examples to stay within 60 lines.
-const MAX_OPTIONS_WITH_EXAMPLES: usize = 35;
+/// With more options than this, `-h` omits the examples to stay within 60 lines, and `--help` also
+/// summarizes the options under [`SECONDARY_HEADINGS`].
+const MANY_OPTIONS: usize = 35;
+const SECONDARY_HEADINGS: [&str; 2] = ["Output", "Rules"];
 /// Only the manual explains an option that this many commands have.
 const MIN_SHARING_COMMANDS: usize = 3;
 /// The indentation of an example's first line and of its continuation lines.
@@ -65,17 +67,33 @@ fn identify_option(option: &Arg) -> String {
     format!("{} {}", option.get_id(), help.map(ToString::to_string).unwrap_or_default())
 }
 
-/// Leaves the explanation of the shared options to the manual, and refers to it.
+fn has_many_options(command: &Command) -> bool {
+    command.get_arguments().count() > MANY_OPTIONS
+}
+
+/// Leaves the explanation of the shared and the secondary options to the manual, and refers to it.
 fn summarize_options(command: Command, is_shared: &dyn Fn(&Arg) -> bool) -> Command {
-    if !command.get_arguments().any(|option| is_shared(option) && option.get_long_help().is_some())
-    {
+    let is_long = has_many_options(&command);
+    let is_summarized = |option: &Arg| {
+        // A summary would drop the descriptions of the possible values.
+        let has_values =
+            option.get_action().takes_values() && !option.get_possible_values().is_empty();
+        let is_secondary = !has_values
+            && option.get_help_heading().is_some_and(|name| SECONDARY_HEADINGS.contains(&name));
+        is_shared(option) || (is_long && is_secondary)
+    };
+    let loses_text = |option: &Arg| is_summarized(option) && option.get_long_help().is_some();
+    if !command.get_arguments().any(loses_text) {
         return command;
     }
     let footer = command.get_after_help().map(ToString::to_string).unwrap_or_default();
-    let reference = format!("`cpcap man {}` explains each option in full.", command.get_name());
+    let reference = format!(
+        "For the full description of each option, run `cpcap man {} | man -l -`.",
+        command.get_name()
+    );
     command
         .after_help(format!("{reference}\n\n{footer}"))
-        .mut_args(|option| if is_shared(&option) { summarize_option(option) } else { option })
+        .mut_args(|option| if is_summarized(&option) { summarize_option(option) } else { option })
 }
 
 /// Reduces the help to its first sentence, the possible values and the default.
@@ -130,7 +148,7 @@ fn shorten_help(command: Command) -> Command {
     let footer = command.get_after_help().map(ToString::to_string).unwrap_or_default();
     let examples = footer.lines().skip_while(|line| *line != "Examples:");
     let examples: Vec<&str> = examples.take(1 + SHORT_EXAMPLES).collect();
-    let command = if command.get_arguments().count() > MAX_OPTIONS_WITH_EXAMPLES {
+    let command = if has_many_options(&command) {
         command.after_help(None::<&'static str>)
     } else {
         command.after_help(examples.join("\n"))

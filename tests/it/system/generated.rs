@@ -188,7 +188,7 @@ fn help() {
         let complete = match definition.find_subcommand_mut(command) {
             Some(subcommand) => {
                 // The options are complete, and the footer is laid out as in the terminal.
-                let footer = ran.stdout.split_once(" explains each option in full.\n\n");
+                let footer = ran.stdout.split_once(" | man -l -`.\n\n");
                 match footer {
                     Some((_, footer)) => {
                         let mut subcommand = subcommand.clone().after_help(footer.to_owned());
