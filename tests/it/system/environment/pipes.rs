@@ -169,7 +169,7 @@ fn output_to_an_inherited_descriptor_keeps_the_rest_of_the_log() {
 fn a_slow_command_shows_a_status_line_on_a_terminal_and_clears_it() {
     let dir = Dir::with(&[("a.yaml", &super::healthy())]);
     let script = "mkfifo slow; : > log
-        (for _ in $(seq 600); do grep -q working log && break; sleep 0.1; done; cat a.yaml > slow) &
+        (for _ in $(seq 600); do grep -q 'reading files' log && break; sleep 0.1; done; cat a.yaml > slow) &
         CI= TERM=xterm script -qec '\"$CPCAP\" table -f csv slow' /dev/null >> log; cat log";
     let terminal = super::capture_output(&mut shell(dir.path(), script)).stdout;
     let (status, output) = terminal.rsplit_once("\r\x1b[K").expect(&terminal);
