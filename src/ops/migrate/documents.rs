@@ -1,6 +1,7 @@
 //! Splits files into documents, so that migrating one profile does not reparse the others.
 
 use std::collections::HashMap;
+use std::ops::Range;
 
 use super::list_items::split_list;
 use crate::analysis::landscape::{DecodedObject, InputFile, Landscape};
@@ -36,8 +37,10 @@ struct DocumentOrigin {
     before: String,
     /// The text of the input after the last item of a list.
     after: String,
-    /// What the unit has before and after its part of the input, which makes an item a whole list.
-    frame: [String; 2],
+    /// What the unit has before its part of the input. With `tail`, it makes an item a whole list.
+    head: String,
+    /// What the unit has after its part of the input.
+    tail: String,
 }
 
 impl SplitDocuments {
@@ -55,18 +58,26 @@ impl SplitDocuments {
             let parts = input.fault.is_none().then(|| split_documents(text, &documents)).flatten();
             let origin = |document| DocumentOrigin { input: index, document, ..Default::default() };
             let Some(parts) = parts else {
-                if input.fault.is_some() || !units.add_items(input.file, (0, text), &origin(0)) {
+                let items = match &documents[..] {
+                    [only] if input.fault.is_none() => split_list(text, only),
+                    _ => None,
+                };
+                if let Some(items) = items {
+                    units.add_items(input.file, (0, text), &items, &origin(0));
+                } else {
                     units.add(input.file, 0, *input, origin(0));
                 }
                 continue;
             };
             let mut start = 0;
             for (document, part) in parts.into_iter().enumerate() {
-                if !units.add_items(input.file, (start, part), &origin(document)) {
-                    let unit = units.add_source(source, part, &document.to_string());
+                if let Some(items) = part.items {
+                    units.add_items(input.file, (start, part.text), &items, &origin(document));
+                } else {
+                    let unit = units.add_source(source, part.text, &document.to_string());
                     units.add(input.file, start, unit, origin(document));
                 }
-                start += part.len();
+                start += part.text.len();
             }
         }
         units
@@ -84,16 +95,14 @@ impl SplitDocuments {
         InputFile { file: self.sources.add(source.with_text(text).at(path)), fault: None }
     }
 
-    /// Adds a unit for each item, and returns whether `text` is a list that can be split.
+    /// Adds a unit for each of the `items` of the list in `text`.
     fn add_items(
         &mut self,
         file: FileId,
         (start, text): (usize, &str),
+        items: &[Range<usize>],
         list: &DocumentOrigin,
-    ) -> bool {
-        let Some(items) = split_list(text) else {
-            return false;
-        };
+    ) {
         let source = self.sources.get(file).with_text("");
         let head = &text[..items[0].start];
         let tail = &text[items[items.len() - 1].end..];
@@ -104,13 +113,13 @@ impl SplitDocuments {
             let origin = DocumentOrigin {
                 before: text[end..item.start].to_owned(),
                 after: if index + 1 == items.len() { tail.to_owned() } else { String::new() },
-                frame: [head.to_owned(), tail.to_owned()],
+                head: head.to_owned(),
+                tail: tail.to_owned(),
                 ..*list
             };
             self.add(file, start + end, unit, origin);
             end = item.end;
         }
-        true
     }
 
     /// Returns the unit that contains an original object.
@@ -133,7 +142,7 @@ impl SplitDocuments {
 
     /// Returns the part of a unit's text that goes into the file, unless an edit reached beyond it.
     pub(crate) fn strip_frame<'t>(&self, unit: usize, text: &'t str) -> Option<&'t str> {
-        let [head, tail] = &self.origins[unit].frame;
+        let DocumentOrigin { head, tail, .. } = &self.origins[unit];
         text.strip_prefix(head)?.strip_suffix(tail)
     }
 
@@ -159,8 +168,18 @@ pub(super) fn index_objects<'a>(
     objects
 }
 
+/// One of several documents in a file.
+struct DocumentPart<'s> {
+    text: &'s str,
+    /// The ranges of its items, if it is a list that can be split.
+    items: Option<Vec<Range<usize>>>,
+}
+
 /// Splits a text into documents, provided that each parses the same on its own.
-fn split_documents<'s>(text: &'s str, documents: &[YamlDocument<'_>]) -> Option<Vec<&'s str>> {
+fn split_documents<'s>(
+    text: &'s str,
+    documents: &[YamlDocument<'_>],
+) -> Option<Vec<DocumentPart<'s>>> {
     let whole = |document: &YamlDocument<'_>| {
         let is_sound = !document.incomplete && !document.json && document.problems.is_empty();
         Some(document.tree.to_json(document.tree.root().filter(|_| is_sound)?))
@@ -170,12 +189,12 @@ fn split_documents<'s>(text: &'s str, documents: &[YamlDocument<'_>]) -> Option<
     }
     let starts = documents.iter().skip(1).map(|document| document.span.start as usize);
     let ends = starts.clone().chain([text.len()]);
-    let parts: Option<Vec<&str>> =
-        [0].into_iter().chain(starts).zip(ends).map(|(start, end)| text.get(start..end)).collect();
-    let parts = parts?;
-    let are_equivalent = parts.iter().zip(documents).all(|(part, document)| {
-        let alone = yaml::read(part);
-        matches!(&alone[..], [only] if whole(only).is_some() && whole(only) == whole(document))
+    let ranges = [0].into_iter().chain(starts).zip(ends);
+    let parts = ranges.zip(documents).map(|((start, end), original)| {
+        let text = text.get(start..end)?;
+        let [document] = <[_; 1]>::try_from(yaml::read(text)).ok()?;
+        let is_unchanged = whole(&document)? == whole(original)?;
+        is_unchanged.then(|| DocumentPart { text, items: split_list(text, &document) })
     });
-    are_equivalent.then_some(parts)
+    parts.collect()
 }

@@ -5,14 +5,10 @@ use std::ops::Range;
 use crate::base::model::cursor::Cursor;
 use crate::base::yaml::{self, NodeId, YamlDocument};
 
-/// Returns the range of each item, if `text` is a list with several profiles, and if each item parses
-/// the same when it is the only one.
-pub(super) fn split_list(text: &str) -> Option<Vec<Range<usize>>> {
-    if !text.contains("CloudProfile") || !text.contains("items") {
-        return None;
-    }
-    let documents = yaml::read(text);
-    let (document, items) = read_items(&documents)?;
+/// Returns the range of each item, if `document`, the only one in `text`, is a list with several
+/// profiles, and if each item parses the same when it is the only one.
+pub(super) fn split_list(text: &str, document: &YamlDocument<'_>) -> Option<Vec<Range<usize>>> {
+    let items = read_items(document)?;
     let tree = &document.tree;
     let read_kind = |node| Cursor::new(tree, text, node).field("kind").optional_string().value;
     let item_kind = read_kind(tree.root()?)?.strip_suffix("List")?;
@@ -28,22 +24,19 @@ pub(super) fn split_list(text: &str) -> Option<Vec<Range<usize>>> {
     let tail = &text[ranges.last()?.end..];
     let is_unchanged = |(range, item): (&Range<usize>, &NodeId)| {
         let alone = [head, &text[range.clone()], tail].concat();
-        let documents = yaml::read(&alone);
-        matches!(read_items(&documents), Some((own, [only])) if own.tree.has_same_json(*only, tree, *item))
+        let [own] = &yaml::read(&alone)[..] else {
+            return false;
+        };
+        matches!(read_items(own), Some([only]) if own.tree.has_same_json(*only, tree, *item))
     };
     ranges.iter().zip(items).all(is_unchanged).then_some(ranges)
 }
 
-/// Returns the items of the only document, unless it has a problem.
-fn read_items<'d, 't>(
-    documents: &'d [YamlDocument<'t>],
-) -> Option<(&'d YamlDocument<'t>, &'d [NodeId])> {
-    let [document] = documents else {
-        return None;
-    };
+/// Returns the items of a list, unless it has a problem.
+fn read_items<'d>(document: &'d YamlDocument<'_>) -> Option<&'d [NodeId]> {
     let tree = &document.tree;
     let root = tree.root().filter(|_| !document.incomplete && document.problems.is_empty())?;
-    Some((document, tree.items(tree.get(root, "items")?.value)))
+    Some(tree.items(tree.get(root, "items")?.value))
 }
 
 /// Extends an item in block style over the comments after it, up to their last line break.

@@ -9,6 +9,7 @@ use crate::analysis::landscape::{DecodedObject, InputFile, ObjectSpec, parse_fil
 use crate::analysis::messages;
 use crate::analysis::resolution::parents::{ParentProfile, as_namespaced};
 use crate::base::model::object::ObjectKind;
+use crate::base::revisions::Revisions;
 use crate::base::source::Sources;
 use crate::linter::lint::{LintOutcome, lint_with_context};
 use crate::ops::migrate::documents::index_objects;
@@ -42,7 +43,7 @@ struct Batch<'b> {
 /// What is needed to verify a text of a profile.
 struct VerificationInputs<'r> {
     original: FileRevision<'r>,
-    around: Option<[FileRevision<'r>; 2]>,
+    around: Option<Revisions<FileRevision<'r>>>,
     position: usize,
     merges: Vec<VersionMerge>,
     users: Vec<FileRevision<'r>>,
@@ -54,7 +55,7 @@ impl VerificationInputs<'_> {
             before: self.original,
             stored: self.original.with_text(stored),
             after: self.original.with_text(after),
-            around: self.around,
+            around: self.around.map(|parent| [parent.old, parent.new]),
             position: self.position,
             united: &self.merges,
             users: &self.users,
@@ -158,14 +159,14 @@ impl MigrationRun<'_> {
         remaining: &mut Vec<Location>,
     ) -> Vec<(usize, Result<Draft<'_>, MigrationFailure>)> {
         let mut sources = Sources::default();
-        let current = batch.locations.iter().map(|(input, _)| self.revisions(*input)[1]);
+        let current = batch.locations.iter().map(|(input, _)| self.revisions(*input).new);
         let own: Vec<InputFile> = current.map(|revision| revision.add_to(&mut sources)).collect();
         let (first, _) = batch.locations[0];
         let around: Vec<InputFile> = origins
             .into_iter()
             .flat_map(|origins| origins.range((first, 0)..(first + 1, 0)))
             .filter_map(|(_, origin)| self.parent_revisions(first, (*origin)?))
-            .map(|[_, after]| after.add_to(&mut sources))
+            .map(|parent| parent.new.add_to(&mut sources))
             .collect();
         let files = [&own, &around].map(|inputs| parse_files(&sources, inputs));
         let manifests = Manifests::new(&files[0], &files[1]);
@@ -263,10 +264,12 @@ impl MigrationRun<'_> {
         &self,
         own: usize,
         origin: OriginalParent,
-    ) -> Option<[FileRevision<'_>; 2]> {
+    ) -> Option<Revisions<FileRevision<'_>>> {
         match origin.input {
             Some(input) => (input != own).then(|| self.revisions(input)),
-            None => Some([FileRevision::original(self.documents.sources.get(origin.file)); 2]),
+            None => Some(Revisions::both(FileRevision::original(
+                self.documents.sources.get(origin.file),
+            ))),
         }
     }
 
@@ -280,7 +283,7 @@ impl MigrationRun<'_> {
     ) -> Result<Draft<'_>, MigrationFailure> {
         let origin = migrated_parent.map(|parent| parent.origin);
         let around = origin.and_then(|origin| self.parent_revisions(input, origin));
-        let [own, FileRevision { text: current, .. }] = self.revisions(input);
+        let Revisions { old: own, new: FileRevision { text: current, .. } } = self.revisions(input);
         let selected = self.selected_capabilities(input, item, migrated_parent);
         if migrated_parent.is_none() {
             require_applicable(selected, item)?;
@@ -346,7 +349,7 @@ impl MigrationRun<'_> {
             stage,
         };
         // An unchanged child must still be verified against its migrated parent.
-        let has_new_parent = around.is_some_and(|[before, after]| before.text != after.text)
+        let has_new_parent = around.is_some_and(|parent| parent.old.text != parent.new.text)
             || origin.is_some_and(|origin| origin.is_legacy);
         Ok(Draft { migration, inputs, stored, unchanged: has_new_parent.then_some(current) })
     }

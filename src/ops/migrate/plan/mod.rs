@@ -181,9 +181,9 @@ impl MigrationRun<'_> {
     }
 
     /// Returns the original and the current revision of a document.
-    fn revisions(&self, input: usize) -> [FileRevision<'_>; 2] {
+    fn revisions(&self, input: usize) -> Revisions<FileRevision<'_>> {
         let original = FileRevision::original(self.documents.source(input));
-        [original, original.with_text(&self.plan.texts[input])]
+        Revisions::new(original, original.with_text(&self.plan.texts[input]))
     }
 
     /// Fails a CloudProfile's migration if it changes the images of a child that is not migrated.
@@ -193,15 +193,15 @@ impl MigrationRun<'_> {
         let children =
             children.filter_map(|child| Some(((child.origin.input?, child.file), child)));
         for ((parent, file), children) in messages::group_by_key(children) {
-            let [old, new] = self.revisions(parent);
-            if old.text == new.text {
+            let revisions = self.revisions(parent);
+            if revisions.old.text == revisions.new.text {
                 continue;
             }
             let source = self.documents.sources.get(file);
             let changed = find_changed_children(
                 FileRevision::original(source),
                 &Vec::from_iter(children.iter().map(|child| child.position)),
-                Revisions::new(old, new),
+                revisions,
                 &self.version_merges(parent),
                 &self.settings.provider_rules,
             );
