@@ -41,7 +41,6 @@ impl<'a> StoredForms<'a> {
         &'s self,
         snapshot: &Snapshot<'a>,
         settings: &'s Settings,
-        progress: &mut dyn FnMut(usize, usize),
     ) -> AppliedSnapshot<'s> {
         let update = LintedUpdate {
             input: snapshot.input,
@@ -62,7 +61,7 @@ impl<'a> StoredForms<'a> {
         });
         let old = Landscape::empty();
         let pairs = &self.pairs;
-        let outcome = lint_snapshot(snapshot, old, pairs, settings, progress, |findings| {
+        let outcome = lint_snapshot(snapshot, old, pairs, settings, |findings| {
             if let Some(simulation) = simulation {
                 replace_rejections(simulation, findings);
             }

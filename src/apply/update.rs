@@ -1,5 +1,6 @@
 //! Connects the store to `lint --old` and to the commands that edit manifests.
 
+use std::cell::RefCell;
 use std::collections::{HashMap, HashSet};
 
 use crate::analysis::landscape::{DecodedObject, InputFile, ParsedFile, parse_files};
@@ -30,7 +31,12 @@ pub fn lint_applied(
     settings: &Settings,
     progress: &mut dyn FnMut(usize, usize),
 ) -> LintOutcome {
-    lint_with_coverage(sources, [input, context, old], settings, None, progress).into_outcome()
+    let files = [input, context, old].map(|inputs| parse_files(sources, inputs));
+    let [input, context, old] = files.each_ref().map(Vec::from_iter);
+    let request = LintRequest::new(sources, &input, &context, settings).updating(&old);
+    let progress = RefCell::new(progress);
+    let report = |done, total| progress.borrow_mut()(done, total);
+    lint_through_store(LintRequest { progress: Some(&report), ..request }).into_outcome()
 }
 
 /// Like [`lint_applied`] for `[input, context, old]`, and records what the machine catalogs verify.
@@ -39,15 +45,14 @@ pub(crate) fn lint_with_coverage(
     inputs: [&[InputFile]; 3],
     settings: &Settings,
     coverage: Option<&CoverageRecorder>,
-    progress: &mut dyn FnMut(usize, usize),
 ) -> LintRun {
     let files = inputs.map(|inputs| parse_files(sources, inputs));
     let [input, context, old] = files.each_ref().map(Vec::from_iter);
     let request = LintRequest::new(sources, &input, &context, settings).updating(&old);
-    lint_through_store(LintRequest { coverage, ..request }, progress)
+    lint_through_store(LintRequest { coverage, ..request })
 }
 
-fn lint_through_store(request: LintRequest<'_>, progress: &mut dyn FnMut(usize, usize)) -> LintRun {
+fn lint_through_store(request: LintRequest<'_>) -> LintRun {
     let sources = request.sources;
     let settings = request.settings;
     let deployment = sources.deployment();
@@ -61,7 +66,7 @@ fn lint_through_store(request: LintRequest<'_>, progress: &mut dyn FnMut(usize, 
             report_uncompared_shoots(update, sources, findings);
         }
     };
-    request.run_with(progress, &revise)
+    request.run_with(&revise)
 }
 
 /// Returns the errors that applying `edited` newly causes, in any object.
@@ -80,7 +85,7 @@ pub fn rejections_caused_by(
         files.iter().partition(|file| is_replaced(file.file));
     let errors = |input: &[&ParsedFile<'_>]| {
         let request = LintRequest::new(sources, input, &context, &settings).updating(&old);
-        let mut findings = lint_through_store(request, &mut |_, _| {}).into_outcome().findings;
+        let mut findings = lint_through_store(request).into_outcome().findings;
         findings.retain(|finding| finding.severity == Severity::Error);
         findings
     };

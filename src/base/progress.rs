@@ -137,7 +137,7 @@ pub(super) fn without_steps(task: &mut dyn FnMut()) {
 #[cfg(test)]
 mod tests {
     use super::{Count, Step, describe_step, start_recording};
-    use crate::base::threads::parallel_map;
+    use crate::base::threads::map_batches;
 
     #[test]
     fn the_innermost_step_is_described_with_its_count() {
@@ -149,7 +149,7 @@ mod tests {
                 let _step = Step::start("inside a task");
                 describe_step().unwrap()
             };
-            parallel_map(&[0; 5], 1, 2, describe, &mut |_, _| {})
+            map_batches(&[0; 5], 1, 2, describe)
         };
         assert_eq!(describe_tasks(), ["rendering live (3 of 8)"; 3]);
         let inner = Step::start("parsing");

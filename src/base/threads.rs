@@ -77,7 +77,17 @@ fn run_batches(
     progress::count_tasks(Count::Unknown);
 }
 
-/// Like [`parallel_map`], with one result per item.
+/// Like [`parallel_map`], without a callback.
+pub(crate) fn map_batches<'i, T: Sync, R: Send>(
+    items: &'i [T],
+    threads: usize,
+    batch: usize,
+    work: impl Fn(&'i [T]) -> R + Sync,
+) -> Vec<R> {
+    parallel_map(items, threads, batch, work, &mut |_, _| {})
+}
+
+/// Like [`map_batches`], with one result per item.
 pub(crate) fn map_each<'i, T: Sync, R: Send>(
     items: &'i [T],
     batch: usize,
@@ -85,7 +95,7 @@ pub(crate) fn map_each<'i, T: Sync, R: Send>(
 ) -> Vec<R> {
     let map_batch = |items: &'i [T]| items.iter().map(&work).collect::<Vec<_>>();
     let mut results = Vec::with_capacity(items.len());
-    for mut batch in parallel_map(items, MOST, batch, map_batch, &mut |_, _| {}) {
+    for mut batch in map_batches(items, MOST, batch, map_batch) {
         results.append(&mut batch);
     }
     results

@@ -338,7 +338,7 @@ pub fn parse_files<'s>(sources: &'s Sources, inputs: &[InputFile]) -> Vec<Parsed
     let parse = |inputs: &[InputFile]| -> Vec<_> {
         inputs.iter().map(|input| parse_file(sources, *input)).collect()
     };
-    let batches = threads::parallel_map(inputs, threads, 1, parse, &mut |_, _| {});
+    let batches = threads::map_batches(inputs, threads, 1, parse);
     let mut files: Vec<ParsedFile<'s>> = batches.into_iter().flatten().collect();
     let mut patches = HashMap::new();
     for file in &files {
@@ -425,12 +425,11 @@ impl<'t> Landscape<'t> {
             }
             part
         };
-        let parts = threads::parallel_map(
+        let parts = threads::map_batches(
             &files,
             (bytes / BYTES_PER_THREAD).min(threads::MOST),
             FILES_PER_BATCH,
             decode,
-            &mut |_, _| {},
         );
         Self { files, ..Self::concat(parts) }
     }

@@ -17,13 +17,9 @@ pub(super) fn lint_by_profile<'a, R: Send>(
     unmerged: &ShootProfiles<'a>,
     pairs: &StoredObjects<'a>,
     preview: Preview,
-    lint: impl Fn(
-        &[&'a DecodedObject<'a>],
-        &ProfileMatchers<'_, '_>,
-        &mut dyn FnMut(usize, usize),
-    ) -> Vec<R>
+    lint: impl Fn(&[&'a DecodedObject<'a>], &ProfileMatchers<'_, '_>, &dyn Fn(usize, usize)) -> Vec<R>
     + Sync,
-    progress: &mut dyn FnMut(usize, usize),
+    progress: Option<&dyn Fn(usize, usize)>,
 ) -> Vec<R> {
     let _step = Step::start("validating");
     // The profile of a Shoot, and that of the stored Shoot if it differs.
@@ -40,8 +36,12 @@ pub(super) fn lint_by_profile<'a, R: Send>(
         profiles.any(|profile| profile.object.kind == ObjectKind::NamespacedCloudProfile)
     };
     let (shoots, others): (Vec<_>, Vec<_>) = items.iter().copied().partition(needs_merge);
-    let report = &mut |count, _| progress(count, items.len());
-    let mut others = lint(&others, &unmerged.matchers(preview), report).into_iter();
+    let report = |count, _| {
+        if let Some(progress) = progress {
+            progress(count, items.len());
+        }
+    };
+    let mut others = lint(&others, &unmerged.matchers(preview), &report).into_iter();
     let sharing = MergeSharing::SameProfile;
     let merged = visit_merged([snapshot; 2], &shoots, find_profiles, sharing, |profiles, group| {
         let matchers = find_positions(group[0]).into_iter().zip(profiles);
@@ -49,10 +49,10 @@ pub(super) fn lint_by_profile<'a, R: Send>(
             Some((position?, (profile?, profile?.matcher(preview))))
         });
         let group: Vec<_> = group.iter().map(|item| **item).collect();
-        lint(&group, &matchers.collect(), &mut |_, _| {})
+        lint(&group, &matchers.collect(), &|_, _| {})
     });
     if !shoots.is_empty() {
-        progress(items.len(), items.len());
+        report(items.len(), items.len());
     }
     let mut merged = merged.into_iter();
     let next = |item| if needs_merge(item) { merged.next() } else { others.next() };

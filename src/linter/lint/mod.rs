@@ -101,11 +101,10 @@ pub(crate) fn lint_snapshot<'a>(
     stored: &'a Landscape<'a>,
     pairs: &StoredObjects<'a>,
     settings: &Settings,
-    progress: &mut dyn FnMut(usize, usize),
     revise: impl FnOnce(&mut Vec<Reported>),
 ) -> LintOutcome {
     let projects = ProjectNames::new(&[snapshot.input, snapshot.context]);
-    let mut checked = check_snapshot(snapshot, stored, pairs, &projects, None, settings, progress);
+    let mut checked = check_snapshot(snapshot, stored, pairs, &projects, None, settings, None);
     revise(&mut checked.findings);
     let is_stored = |finding: &Reported| snapshot.sources.get(finding.place.file).is_stored();
     checked.findings.retain(|finding| !is_stored(finding));
@@ -120,7 +119,7 @@ pub(crate) fn validate_objects<'a>(
     projects: &ProjectNames<'_>,
     settings: &Settings,
 ) -> Vec<Reported> {
-    check_snapshot(snapshot, stored, pairs, projects, None, settings, &mut |_, _| {}).findings
+    check_snapshot(snapshot, stored, pairs, projects, None, settings, None).findings
 }
 
 fn check_snapshot<'a>(
@@ -130,7 +129,7 @@ fn check_snapshot<'a>(
     projects: &ProjectNames<'_>,
     decisions: Option<DecisionLookup<'_>>,
     settings: &Settings,
-    progress: &mut dyn FnMut(usize, usize),
+    progress: Option<&dyn Fn(usize, usize)>,
 ) -> BatchResult {
     let landscape = snapshot.input;
     let context = snapshot.context;
@@ -157,7 +156,7 @@ fn check_snapshot<'a>(
         &snapshot.resolve_without_merging(&Vec::from_iter(items.iter().copied().chain(previous)));
     let lint = |items: &[&'a DecodedObject<'a>],
                 matchers: &ProfileMatchers<'_, '_>,
-                progress: &mut dyn FnMut(usize, usize)| {
+                mut progress: &dyn Fn(usize, usize)| {
         let image_lookups = &shoot::build_image_lookups(matchers);
         let run = LintContext {
             sources,
@@ -186,7 +185,8 @@ fn check_snapshot<'a>(
         let lint_batch = |items: &[&'a DecodedObject<'a>]| -> Vec<_> {
             items.iter().map(|item| lint_item(item, pairs, decisions, run)).collect()
         };
-        let batches = threads::parallel_map(items, threads::MOST, BATCH_SIZE, lint_batch, progress);
+        let batches =
+            threads::parallel_map(items, threads::MOST, BATCH_SIZE, lint_batch, &mut progress);
         batches.into_iter().flatten().collect()
     };
     let batches = by_profile::lint_by_profile(

@@ -1,5 +1,7 @@
 //! The library's entry points, which each build a [`LintRequest`].
 
+use std::cell::RefCell;
+
 use super::{LintOutcome, LintRequest};
 use crate::analysis::landscape::pairing::KnownPairing;
 use crate::analysis::landscape::{InputFile, ParsedFile, parse_files};
@@ -81,7 +83,12 @@ pub fn lint_paired<'a>(
     progress: &mut dyn FnMut(usize, usize),
 ) -> LintOutcome {
     let [input, context, old] = files;
-    let request =
-        LintRequest { old, pairing: known, ..LintRequest::new(sources, input, context, settings) };
-    request.run_with(progress, &|_, _| {}).into_outcome()
+    let progress = RefCell::new(progress);
+    let request = LintRequest {
+        old,
+        pairing: known,
+        progress: Some(&|done, total| progress.borrow_mut()(done, total)),
+        ..LintRequest::new(sources, input, context, settings)
+    };
+    request.run()
 }

@@ -35,6 +35,9 @@ pub(crate) struct LintRequest<'a> {
     pub projects: Option<&'a ProjectNames<'a>>,
     /// Records what the machine catalogs verify.
     pub coverage: Option<&'a CoverageRecorder>,
+    /// A library user's callback, which is periodically called with the number of validated objects
+    /// and the total. The commands use `base::progress` instead.
+    pub progress: Option<&'a dyn Fn(usize, usize)>,
 }
 
 /// The objects of a lint run, paired with their old revisions.
@@ -65,6 +68,7 @@ impl<'a> LintRequest<'a> {
             neighbors: None,
             projects: None,
             coverage: None,
+            progress: None,
         }
     }
 
@@ -74,40 +78,38 @@ impl<'a> LintRequest<'a> {
     }
 
     pub(crate) fn run(self) -> LintOutcome {
-        self.run_with(&mut |_, _| {}, &|_, _| {}).into_outcome()
+        self.run_with(&|_, _| {}).into_outcome()
     }
 
-    /// Periodically calls `progress(done, total)`, and lets `revise` change the findings before they
-    /// are filtered and counted.
+    /// Lets `revise` change the findings before they are filtered and counted.
     pub(crate) fn run_with(
         self,
-        progress: &mut dyn FnMut(usize, usize),
         revise: &dyn Fn(&LintedUpdate<'_>, &mut Vec<Reported>),
     ) -> LintRun {
-        let (run, _) = self.execute(None, progress, revise);
+        let (run, _) = self.execute(None, revise);
         run
     }
 
     /// Like [`Self::run`], but returns only the findings, with their summaries.
     pub(crate) fn list_findings(self) -> Vec<Reported> {
-        let (run, _) = self.execute(None, &mut |_, _| {}, &|_, _| {});
+        let (run, _) = self.execute(None, &|_, _| {});
         run.findings
     }
 
     /// Lints the new revision of a change that has been simulated.
     pub(crate) fn run_with_decisions(self, decisions: DecisionLookup<'_>) -> (LintRun, Conditions) {
-        self.execute(Some(decisions), &mut |_, _| {}, &|_, _| {})
+        self.execute(Some(decisions), &|_, _| {})
     }
 
     fn execute(
         self,
         decisions: Option<DecisionLookup<'_>>,
-        progress: &mut dyn FnMut(usize, usize),
         revise: &dyn Fn(&LintedUpdate<'_>, &mut Vec<Reported>),
     ) -> (LintRun, Conditions) {
         let sources = self.sources;
         let settings = self.settings;
         let known = self.pairing;
+        let progress = self.progress;
         let files = self.input;
         let old_files = self.old;
         // A file that is given both ways counts as input.

@@ -60,7 +60,7 @@ fn lint_edited(input: InputFile, edits: &[Edit], job: &LintJob<'_>) -> Vec<Findi
     let mut sources = job.sources.clone();
     sources.reuse(input.file, source.with_text(text));
     let settings = Settings { baseline: None, ..job.settings.clone() };
-    let run = lint_with_coverage(&sources, [&[input], &[], &[]], &settings, None, &mut |_, _| {});
+    let run = lint_with_coverage(&sources, [&[input], &[], &[]], &settings, None);
     let mut findings = run.finish().0.findings;
     findings.retain(|finding| finding.place.file == input.file);
     let restore = |place: &mut Place| {

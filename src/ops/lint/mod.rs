@@ -39,16 +39,12 @@ pub(crate) struct LintJob<'a> {
     pub coverage: Option<&'a CoverageRecorder>,
 }
 
-/// Lints a landscape, and periodically calls `progress(done, total)` with object counts.
-pub(crate) fn lint_landscape(
-    job: &LintJob<'_>,
-    progress: &mut dyn FnMut(usize, usize),
-) -> (LintOutcome, Consequences) {
+/// Lints a landscape, for its own Gardener release and for the target of an upgrade.
+pub(crate) fn lint_landscape(job: &LintJob<'_>) -> (LintOutcome, Consequences) {
     let LintJob { sources, primary, context, old, settings, .. } = *job;
     let (mut outcome, mut consequences) =
-        lint_with_coverage(sources, [primary, context, old], settings, job.coverage, progress)
-            .finish();
-    upgrade::add_upgrade_findings(&mut outcome, &mut consequences, job, progress);
+        lint_with_coverage(sources, [primary, context, old], settings, job.coverage).finish();
+    upgrade::add_upgrade_findings(&mut outcome, &mut consequences, job);
     scope::remove_other_shoots(&mut outcome, job);
     if job.is_reported {
         let files = &fixable_files(primary, old, sources);

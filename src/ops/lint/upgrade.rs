@@ -21,7 +21,6 @@ pub(super) fn add_upgrade_findings(
     outcome: &mut LintOutcome,
     consequences: &mut Consequences,
     job: &LintJob<'_>,
-    progress: &mut dyn FnMut(usize, usize),
 ) {
     let inputs = [job.primary, job.context].concat();
     let mut stored = find_stored_upgrade_blockers(job.sources, &inputs, job.settings);
@@ -31,7 +30,7 @@ pub(super) fn add_upgrade_findings(
     let mut findings = from_released(&outcome.findings);
     if let Some(UpgradeTarget { sources, settings }) = &job.target {
         let files = [job.primary, job.context, job.old];
-        let mut target = lint_with_coverage(sources, files, settings, None, progress);
+        let mut target = lint_with_coverage(sources, files, settings, None);
         let caused = take_upgrade_findings(&findings, &mut target.findings, sources.deployment());
         consequences.add_upgrade(&caused, &target.consequences);
         findings.extend(caused);

@@ -11,12 +11,13 @@ use crate::analysis::Manifests;
 use crate::analysis::landscape::{DecodedObject, InputFile, parse_files};
 use crate::analysis::merged::{MergeSharing, visit_merged};
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
-use crate::apply::lint_applied;
+use crate::apply::lint_with_coverage;
 use crate::base::config::{Operation, Settings};
 use crate::base::deployment::ApplyMode;
 use crate::base::finding::{Finding, Origin, Severity, Subject};
 use crate::base::model::object::ObjectKind;
 use crate::base::progress::Step;
+use crate::base::revisions::{Revisions, Side};
 use crate::base::source::{Source, Sources};
 use crate::gardener::capability::Vocabulary;
 use crate::gardener::hardware::{Authority, HardwareIndex};
@@ -179,7 +180,7 @@ struct VerificationSources {
     before: Vec<InputFile>,
     stored: Vec<InputFile>,
     after: Vec<InputFile>,
-    around: [Vec<InputFile>; 2],
+    around: Revisions<Vec<InputFile>>,
     users: Vec<InputFile>,
 }
 
@@ -191,8 +192,9 @@ impl VerificationSources {
         let before = requests.iter().map(|request| add(request.before)).collect();
         let stored = requests.iter().map(|request| add(request.stored)).collect();
         let after = requests.iter().map(|request| add(request.after)).collect();
-        let around =
-            first.around.map_or_else(Default::default, |texts| texts.map(|text| vec![add(text)]));
+        let around = first.around.map_or_else(Revisions::default, |[old, new]| {
+            Revisions::new(vec![add(old)], vec![add(new)])
+        });
         let users = first.users.iter().map(|text| add(*text)).collect();
         Some(Self { sources, before, stored, after, around, users })
     }
@@ -201,9 +203,9 @@ impl VerificationSources {
     fn validate(&self, operation: Operation, settings: &Settings) -> LintOutcome {
         let settings = Settings { operation, silences: false, ..settings.clone() };
         let old = if operation == Operation::Update { &self.stored[..] } else { &[] };
-        let [_, around] = &self.around;
-        let context = [&around[..], &self.users].concat();
-        lint_applied(&self.sources, &self.after, &context, old, &settings, &mut |_, _| {})
+        let context = [&self.around.new[..], &self.users].concat();
+        lint_with_coverage(&self.sources, [&self.after, &context, old], &settings, None)
+            .into_outcome()
     }
 }
 
@@ -255,25 +257,24 @@ pub(super) fn verify_migrations(
     let _step = Step::start("verifying images");
     revisions.sources.deployment_mut().apply_mode = apply_mode;
     let sources = &revisions.sources;
-    let inputs = [&revisions.before, &revisions.after];
+    let inputs = Revisions::new(&revisions.before, &revisions.after);
     let files = inputs.map(|inputs| parse_files(sources, inputs));
-    let around = revisions.around.each_ref().map(|inputs| parse_files(sources, inputs));
-    let manifests = [0, 1].map(|side| Manifests::new(&files[side], &around[side]));
-    let snapshots =
-        manifests.each_ref().map(|side| side.snapshot(sources, &settings.provider_rules));
-    let objects = snapshots.each_ref().map(|snapshot| index_objects(snapshot.input));
-    let find_object = |side: usize, index: usize| {
+    let around = revisions.around.as_ref().map(|inputs| parse_files(sources, inputs));
+    let manifests = Revisions::from_fn(|side| Manifests::new(&files[side], &around[side]));
+    let snapshots = manifests.as_ref().map(|side| side.snapshot(sources, &settings.provider_rules));
+    let objects = snapshots.as_ref().map(|snapshot| index_objects(snapshot.input));
+    let find_object = |side: Side, index: usize| {
         objects[side].get(&inputs[side][index].file)?.get(requests[index].position).copied()
     };
-    let find_profile = |side: usize, index: usize| {
+    let find_profile = |side: Side, index: usize| {
         Some(snapshots[side].locate_profile(find_object(side, index)?).ok()?.item)
     };
     let [update, create] = [Operation::Update, Operation::Create]
         .map(|operation| revisions.validate(operation, settings));
     let verify = |index: usize, [old, new]: [Option<&EffectiveProfile<'_>>; 2]| {
         let (old_profile, new_profile) = old.zip(new)?;
-        let old_item = find_object(0, index)?;
-        let new_item = find_object(1, index)?;
+        let old_item = find_object(Side::Old, index)?;
+        let new_item = find_object(Side::New, index)?;
         let describe_errors = |outcome: &LintOutcome| {
             let errors = outcome.errors_in_document(new_item.file, new_item.document.index);
             let errors = errors.iter().filter(|error| !exceeds_apply_limit(error));
@@ -294,9 +295,9 @@ pub(super) fn verify_migrations(
         })
     };
     visit_merged(
-        snapshots.each_ref(),
+        [&snapshots.old, &snapshots.new],
         &Vec::from_iter(0..requests.len()),
-        |index| [0, 1].map(|side| find_profile(side, *index)),
+        |index| Side::BOTH.map(|side| find_profile(side, *index)),
         MergeSharing::SameProfile,
         |profiles, group| group.iter().map(|index| verify(**index, profiles)).collect(),
     )

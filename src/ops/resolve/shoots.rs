@@ -116,7 +116,7 @@ pub(crate) fn resolve_fleet<'v, 'a>(
     let landscape = snapshot.input;
     let stored = StoredForms::new(snapshot, settings);
     let has_shoots = landscape.shoots().next().is_some();
-    let applied = has_shoots.then(|| stored.apply(snapshot, settings, &mut |_, _| {}));
+    let applied = has_shoots.then(|| stored.apply(snapshot, settings));
     let (rejections, updates) = applied
         .map(|applied| (group_rejections(&applied.outcome.findings), applied.shoots))
         .unwrap_or_default();

@@ -186,7 +186,7 @@ fn lint_landscapes(
             is_reported: !(args.fix || args.diff || args.write_baseline),
             coverage: loaded.coverage_recorder(),
         };
-        CliResult::Ok(lint_landscape(&job, &mut |_, _| {}))
+        CliResult::Ok(lint_landscape(&job))
     });
     let (mut outcome, mut consequences) = outcomes.next().transpose()?.unwrap_or_default();
     for other in outcomes {

@@ -69,7 +69,7 @@ fn write_report(
         Settings { operation: args.operation.into(), answers: true, ..loaded.settings.clone() };
 
     let stored = StoredForms::new(snapshot, &settings);
-    let outcome = stored.apply(snapshot, &settings, &mut |_, _| {}).outcome;
+    let outcome = stored.apply(snapshot, &settings).outcome;
     let filters = TableFilters::default();
     let options =
         ProfilePageOptions { kind: TableKind::Versions, filters: &filters, now, quiet: args.quiet };

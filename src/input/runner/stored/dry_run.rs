@@ -142,7 +142,7 @@ impl DryRunServer for DryRunClient {
             }
             answers
         };
-        let answers = threads::parallel_map(&batches, thread_count, 1, send, &mut |_, _| {});
+        let answers = threads::map_batches(&batches, thread_count, 1, send);
         answers.into_iter().take(first_failure.into_inner().saturating_add(1)).flatten().collect()
     }
 

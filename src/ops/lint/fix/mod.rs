@@ -10,7 +10,7 @@ mod selection;
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
 use crate::analysis::landscape::InputFile;
-use crate::apply::lint_applied;
+use crate::apply::lint_with_coverage;
 use crate::base::config::Settings;
 use crate::base::deployment::ApplyMode;
 use crate::base::finding::{Finding, Severity};
@@ -138,7 +138,7 @@ pub fn fix(sources: &Sources, outcome: LintOutcome, job: FixJob<'_>) -> FixResul
     apply_fixes(&sources, outcome, job, false)
 }
 
-/// Applies the fixes in a result of [`lint_applied`]. The unsafe ones include converting the field
+/// Applies the fixes in a result of [`lint_applied`](crate::apply::lint_applied). The unsafe ones include converting the field
 /// names of GEP-33 where that reveals errors.
 pub(crate) fn fix_applied(sources: &Sources, outcome: LintOutcome, job: FixJob<'_>) -> FixResult {
     apply_fixes(sources, outcome, job, job.with_unsafe)
@@ -216,7 +216,8 @@ fn fix_in_rounds(sources: &Sources, outcome: LintOutcome, job: FixJob<'_>) -> Fi
 }
 
 fn lint_job(sources: &Sources, job: FixJob<'_>) -> LintOutcome {
-    lint_applied(sources, job.judged, job.context, job.old, job.settings, &mut |_, _| {})
+    lint_with_coverage(sources, [job.judged, job.context, job.old], job.settings, None)
+        .into_outcome()
 }
 
 /// Counts the errors per file and rule.
