@@ -69,7 +69,12 @@ fn explain_argument(error: &Error, command: &Command) -> Option<String> {
                 option.get_possible_values().iter().any(|value| value.matches("json", false))
             })
             .map(|_| "to print JSON, use --format json".to_owned()),
-        "-o" | "--output" | "--output-format" => {
+        // kubectl takes a format here, and most other programs a file.
+        "-o" | "--output" => format.map(|_| {
+            "to select an output format, use --format (-f); to save the output, redirect it with `>`"
+                .to_owned()
+        }),
+        "--output-format" => {
             format.map(|_| "to select an output format, use --format (-f)".to_owned())
         }
         "--strict" => find_option(command, "deny")
