@@ -31,12 +31,9 @@ pub fn lint_applied(
     settings: &Settings,
     progress: &mut dyn FnMut(usize, usize),
 ) -> LintOutcome {
-    let files = [input, context, old].map(|inputs| parse_files(sources, inputs));
-    let [input, context, old] = files.each_ref().map(Vec::from_iter);
-    let request = LintRequest::new(sources, &input, &context, settings).updating(&old);
     let progress = RefCell::new(progress);
     let report = |done, total| progress.borrow_mut()(done, total);
-    lint_through_store(LintRequest { progress: Some(&report), ..request }).into_outcome()
+    lint_files(sources, [input, context, old], settings, None, Some(&report)).into_outcome()
 }
 
 /// Like [`lint_applied`] for `[input, context, old]`, and records what the machine catalogs verify.
@@ -46,10 +43,20 @@ pub(crate) fn lint_with_coverage(
     settings: &Settings,
     coverage: Option<&CoverageRecorder>,
 ) -> LintRun {
+    lint_files(sources, inputs, settings, coverage, None)
+}
+
+fn lint_files(
+    sources: &Sources,
+    inputs: [&[InputFile]; 3],
+    settings: &Settings,
+    coverage: Option<&CoverageRecorder>,
+    progress: Option<&dyn Fn(usize, usize)>,
+) -> LintRun {
     let files = inputs.map(|inputs| parse_files(sources, inputs));
     let [input, context, old] = files.each_ref().map(Vec::from_iter);
     let request = LintRequest::new(sources, &input, &context, settings).updating(&old);
-    lint_through_store(LintRequest { coverage, ..request })
+    lint_through_store(LintRequest { coverage, progress, ..request })
 }
 
 fn lint_through_store(request: LintRequest<'_>) -> LintRun {

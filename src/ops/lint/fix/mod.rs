@@ -138,8 +138,8 @@ pub fn fix(sources: &Sources, outcome: LintOutcome, job: FixJob<'_>) -> FixResul
     apply_fixes(&sources, outcome, job, false)
 }
 
-/// Applies the fixes in a result of [`lint_applied`](crate::apply::lint_applied). The unsafe ones include converting the field
-/// names of GEP-33 where that reveals errors.
+/// Applies the fixes in a result of [`lint_with_coverage`]. The unsafe ones include converting the
+/// field names of GEP-33 where that reveals errors.
 pub(crate) fn fix_applied(sources: &Sources, outcome: LintOutcome, job: FixJob<'_>) -> FixResult {
     apply_fixes(sources, outcome, job, job.with_unsafe)
 }
