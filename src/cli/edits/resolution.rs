@@ -253,8 +253,10 @@ impl FileEdits {
                 before.get(file) != self.texts.get(file)
             }
         });
-        for source in changed {
+        if !changed.is_empty() {
             self.describe(&edits.descriptions[&file]);
+        }
+        for source in changed {
             let lost = find_dropped_comments(&text(&before, source), &text(&self.texts, source));
             let warning = |comment| format!("the edit deletes the comment `{comment}`");
             self.warnings.extend(lost.iter().map(warning));
