@@ -173,7 +173,7 @@ fn may_render_object(text: &str, has_output: bool) -> bool {
     if kinds_in(text).next().is_some() {
         return text.contains(GROUP) && names_gardener_kind(text);
     }
-    // Without output, nothing shows what kind of object it would take from a helper or a value.
+    // A helper or a value can supply an object of any kind. Only the output would show which.
     let can_insert_object = ["include", "template", "tpl", "toYaml"]
         .iter()
         .any(|function| contains_word(text, function));
@@ -205,7 +205,7 @@ fn blank_other_templates(job: &mut RenderJob, kept: &HashSet<String>, output: &s
     let documents = split_documents(output);
     let mut with_output: HashSet<String> =
         documents.filter_map(|text| name_template(&text).map(str::to_owned)).collect();
-    // Helm renders it, but never as a manifest.
+    // Helm never installs the notes as a manifest, so they cannot hide an object.
     with_output.insert("NOTES.txt".to_owned());
     for (path, text) in &mut job.generated {
         let name = name_isolated_template(&job.target, path, text);
