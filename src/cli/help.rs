@@ -1,5 +1,5 @@
-//! Lays out the help: groups the commands by task, shortens `-h` and the options that many commands
-//! share, and wraps examples to the terminal width.
+//! Lays out the help: groups the commands by task, shortens the descriptions of options, and wraps
+//! examples to the terminal width.
 
 use std::borrow::Cow;
 use std::collections::HashMap;
@@ -20,7 +20,7 @@ const SHORT_EXAMPLES: usize = 2;
 /// summarizes the options under [`SECONDARY_HEADINGS`].
 const MANY_OPTIONS: usize = 35;
 const SECONDARY_HEADINGS: [&str; 2] = ["Output", "Rules"];
-/// Only the manual explains an option that this many commands have.
+/// `--help` summarizes an option that at least this many commands have.
 const MIN_SHARING_COMMANDS: usize = 3;
 /// The indentation of an example's first line and of its continuation lines.
 const INDENTS: [&str; 2] = ["  ", "      "];
