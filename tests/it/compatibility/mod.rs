@@ -41,3 +41,6 @@ mod added_risk_kinds;
 #[path = "../../../testdata/releases/abcc3ea6/library.rs"]
 #[rustfmt::skip]
 mod added_manifest_set;
+#[path = "../../../testdata/releases/bd1ca595/library.rs"]
+#[rustfmt::skip]
+mod added_unbootable_risk;
