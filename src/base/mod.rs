@@ -22,6 +22,7 @@ pub mod release;
 pub(crate) mod reported;
 pub(crate) mod revisions;
 pub(crate) mod sanitize;
+pub(crate) mod secrets;
 pub(crate) mod short_strings;
 pub(crate) mod sort;
 pub mod source;

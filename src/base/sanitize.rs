@@ -1,8 +1,9 @@
-//! Prepares untrusted text for display: escapes control and invisible characters, and hides the logins
-//! in URLs. Reports get published, and any value that they quote can be a URL.
+//! Prepares untrusted text for display: escapes control and invisible characters, and hides logins.
+//! Reports get published, and any value that they quote can be an address.
 
 use std::borrow::Cow;
 
+use crate::base::secrets::hide_logins;
 use crate::base::source::is_invisible_or_control;
 
 /// Escapes unsafe characters, keeping line breaks and tabs.
@@ -33,45 +34,8 @@ pub(crate) fn escape_name(name: &str) -> Cow<'_, str> {
     if name.is_empty() { Cow::Borrowed("\"\"") } else { escape_line(name) }
 }
 
-/// Replaces the user and password of each URL in `text`.
-pub(crate) fn hide_url_logins(text: &str) -> Cow<'_, str> {
-    replace_url_logins(text.into(), |_| HIDDEN_LOGIN.to_owned())
-}
-
-/// Like [`hide_url_logins`], but preserves byte offsets.
-pub(crate) fn mask_url_logins(text: Cow<'_, str>) -> Cow<'_, str> {
-    replace_url_logins(text, |login| "*".repeat(login.len()))
-}
-
-const HIDDEN_LOGIN: &str = "(hidden)";
-
-fn replace_url_logins<'t>(text: Cow<'t, str>, replace: fn(&str) -> String) -> Cow<'t, str> {
-    if !text.contains('@') || !text.contains("://") {
-        return text;
-    }
-    let mut parts = text.split("://");
-    let mut hidden = parts.next().unwrap_or_default().to_owned();
-    for part in parts {
-        hidden += "://";
-        match find_login_end(part.split([' ', '\n', '`']).next().unwrap_or_default()) {
-            Some(end) => hidden.extend([&replace(&part[..end]), &part[end..]]),
-            None => hidden += part,
-        }
-    }
-    Cow::Owned(hidden)
-}
-
-/// `url` starts after the scheme.
-fn find_login_end(url: &str) -> Option<usize> {
-    let authority = url.split('/').next().unwrap_or_default();
-    // A colon without a port starts a password that has an unescaped slash.
-    let has_password = !authority.starts_with('[')
-        && authority.split_once(':').is_some_and(|(_, port)| port.parse::<u16>().is_err());
-    authority.rfind('@').or_else(|| url.find('@').filter(|_| has_password))
-}
-
 fn escape_matching(text: &str, needs_escape: impl Fn(char) -> bool) -> Cow<'_, str> {
-    let text = hide_url_logins(text);
+    let text = hide_logins(text);
     if !text.contains(&needs_escape) {
         return text;
     }
@@ -130,19 +94,7 @@ pub(crate) fn mask_unsafe_characters(text: &str) -> Cow<'_, str> {
 
 #[cfg(test)]
 mod tests {
-    use super::{
-        escape_line, escape_name, escape_prose, escape_text, hide_url_logins,
-        mask_unsafe_characters,
-    };
-
-    #[test]
-    fn hides_only_the_login_of_a_url() {
-        assert_eq!(hide_url_logins("`https://a:p@ss@host/x@y`"), "`https://(hidden)@host/x@y`");
-        assert_eq!(hide_url_logins("https://a:p/ss@host/x"), "https://(hidden)@host/x");
-        for url in ["oci://host/image@sha256", "oci://host:5000/a@b", "oci://[::1]/a@b"] {
-            assert_eq!(hide_url_logins(url), url);
-        }
-    }
+    use super::{escape_line, escape_name, escape_prose, escape_text, mask_unsafe_characters};
 
     #[test]
     fn nothing_reaches_a_terminal_that_it_would_obey() {

@@ -6,6 +6,7 @@ use crate::base::coverage::{self, CoverageGap};
 use crate::base::finding::Finding;
 use crate::base::reported::from_released;
 use crate::base::revisions::Revisions;
+use crate::base::secrets::ValueContext;
 use crate::compare::impact::{
     Change, ImpactEntry, ImpactEntryKind, Risk, ShootRisk, find_potential_risk,
 };
@@ -109,6 +110,7 @@ fn rebuild_details<'a>(object: &ChangedObject<'a>, lacks_shoots: bool) -> Object
         path: path.clone(),
         place: object.item.name_at(),
         values: Revisions::default(),
+        context: ValueContext::default(),
         is_unknown_field: false,
     });
     ObjectDetails {

@@ -19,7 +19,6 @@ mod remove;
 mod restructure;
 mod restyle;
 mod scalar;
-mod secret_lines;
 mod transfer;
 mod unified_diff;
 mod value_lists;
@@ -38,7 +37,6 @@ pub(crate) use restructure::{
     scalar_to_reference, unnest_entry,
 };
 pub(crate) use scalar::{content_span, is_simple_name, quote_like, replace_name, replace_scalar};
-pub(crate) use secret_lines::{find_secret_lines, find_secret_values, names_credential};
 pub(crate) use transfer::{
     FileTexts, SourceEdit, Transfer, ValueOrigin, apply_source_edits, changed_paths,
     first_difference, input_files, replaced_paths,

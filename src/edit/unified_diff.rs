@@ -1,12 +1,12 @@
 //! Formats an edit as a unified diff.
 
-use std::collections::HashSet;
 use std::ops::Range;
 
 use similar::ChangeTag;
 
-use super::secret_lines::find_secret_values;
 use crate::base::line_diff::diff_lines;
+use crate::base::secrets::{LineSecrecy, SecretSpans};
+use crate::base::source::Source;
 
 const CONTEXT_LINES: usize = 3;
 
@@ -20,22 +20,30 @@ pub(crate) struct UnifiedDiff {
     pub hides_changes: bool,
 }
 
-/// Compares two texts. The context of a hunk stops at each line of `old` that is marked `hidden`,
-/// because a masked line would not apply.
-pub(crate) fn unified_diff(old: &str, new: &str, hidden: &[bool]) -> UnifiedDiff {
-    let secrets: HashSet<&str> = [old, new]
-        .into_iter()
-        .flat_map(|text| text.split_inclusive('\n').zip(find_secret_values(text)))
-        .filter_map(|(line, is_secret)| is_secret.then_some(line))
-        .collect();
-    let [old, new] = [old, new].map(|text| text.split_inclusive('\n').collect::<Vec<_>>());
+/// Compares a file with its new text. The context of a hunk stops at each line that may hold a
+/// secret, because a masked line would not apply.
+pub(crate) fn unified_diff(source: &Source, new: &str) -> UnifiedDiff {
+    // The secrets of a chart are in its values, under any key.
+    let is_confidential = source.is_confidential && !source.is_chart_template;
+    let classify = |text: &str| SecretSpans::find(text, is_confidential).classify_lines(text);
+    let mut old_secrecy = classify(source.text()).into_iter();
+    let mut new_secrecy = classify(new).into_iter();
+    let [old, new] =
+        [source.text(), new].map(|text| text.split_inclusive('\n').collect::<Vec<_>>());
     let lines = diff_lines(&old, &new);
-    let mut hidden = hidden.iter();
+    let secrecy: Vec<Option<LineSecrecy>> = lines
+        .iter()
+        .map(|(tag, _)| match tag {
+            ChangeTag::Delete => old_secrecy.next(),
+            ChangeTag::Insert => new_secrecy.next(),
+            ChangeTag::Equal => old_secrecy.next().max(new_secrecy.next()),
+        })
+        .collect();
     let is_context: Vec<bool> = lines
         .iter()
-        .map(|(tag, _)| {
-            let is_hidden = *tag != ChangeTag::Insert && hidden.next() == Some(&true);
-            *tag == ChangeTag::Equal && !is_hidden
+        .zip(&secrecy)
+        .map(|((tag, _), secrecy)| {
+            *tag == ChangeTag::Equal && *secrecy == Some(LineSecrecy::Public)
         })
         .collect();
     let changed = (0..lines.len()).filter(|index| lines[*index].0 != ChangeTag::Equal);
@@ -55,8 +63,8 @@ pub(crate) fn unified_diff(old: &str, new: &str, hidden: &[bool]) -> UnifiedDiff
         diff.lacks_context |= range.end < lines.len() && !is_context[range.end - 1];
         inserted += insertions;
         deleted += deletions;
-        for (tag, line) in hunk {
-            if *tag != ChangeTag::Equal && secrets.contains(line) {
+        for ((tag, line), secrecy) in hunk.iter().zip(&secrecy[range]) {
+            if *secrecy == Some(LineSecrecy::Secret) {
                 diff.hides_changes = true;
                 diff.hunks += &format!("{tag}(hidden)\n");
                 continue;

@@ -1,6 +1,5 @@
 //! Draws labelled source excerpts. This is the only module that uses miette.
 
-use std::borrow::Cow;
 use std::collections::HashMap;
 use std::fmt;
 use std::io;
@@ -14,16 +13,14 @@ use textwrap::{WordSeparator, WordSplitter};
 
 use crate::base::finding::Severity;
 use crate::base::sanitize;
+use crate::base::secrets::SecretSpans;
 use crate::base::source::{FileId, Place, Source, Sources, Span};
-use crate::edit::find_secret_values;
 use crate::output::TerminalOptions;
 use crate::output::runner_commands::escape_runner_commands;
 use crate::output::wrap::{LongWordPolicy, display_width, wrap_text};
 
 /// Lines of context around a label.
 const CONTEXT_LINES: usize = 1;
-/// How far from a label the `kind` of its document is searched for.
-const SECRET_SEARCH_LINES: usize = 200;
 /// Longer context lines are omitted, and longer labelled lines are cropped around the label.
 pub(crate) const LONG_LINE: usize = 400;
 /// The width of the line number gutter.
@@ -85,8 +82,20 @@ pub(crate) struct ExcerptRenderer<'a> {
     sources: &'a Sources,
     handler: GraphicalReportHandler,
     width: usize,
-    /// The sanitized source of each file.
-    texts: HashMap<FileId, Cow<'a, str>>,
+    texts: HashMap<FileId, PrintableText>,
+}
+
+/// A source without unsafe characters and secrets, but with the same byte offsets.
+struct PrintableText {
+    text: String,
+    secrets: SecretSpans,
+}
+
+impl PrintableText {
+    fn new(source: &Source) -> Self {
+        let secrets = SecretSpans::find(source.text(), false);
+        Self { text: secrets.mask(&sanitize::mask_unsafe_characters(source.text())), secrets }
+    }
 }
 
 impl<'a> ExcerptRenderer<'a> {
@@ -110,14 +119,10 @@ impl<'a> ExcerptRenderer<'a> {
     /// Appends a rendered excerpt to `out`.
     pub(crate) fn draw(&mut self, excerpt: &Excerpt<'_>, out: &mut String) -> io::Result<()> {
         let source = self.sources.get(excerpt.place.file);
-        let text = self.texts.entry(excerpt.place.file).or_insert_with(|| {
-            sanitize::mask_url_logins(sanitize::mask_unsafe_characters(source.text()))
-        });
-        let concealed = (source.is_confidential
-            || is_in_secret(source, excerpt.place.span)
-            || is_hidden_line(source, excerpt.place.span))
-        .then(|| conceal_values(text, source, excerpt));
-        let text = concealed.as_deref().unwrap_or(text);
+        let printable =
+            self.texts.entry(excerpt.place.file).or_insert_with(|| PrintableText::new(source));
+        let concealed = conceal_doubtful_lines(printable, source, excerpt);
+        let text = concealed.as_deref().unwrap_or(&printable.text);
         let window = self.width.max(MIN_WIDTH).saturating_sub(GUTTER);
         let label = |(span, text): &(Span, &str)| {
             let hook = span.start as usize + first_line_span(source, *span).len() / 2;
@@ -219,57 +224,38 @@ impl Diagnostic for ExcerptDiagnostic<'_> {
     }
 }
 
-/// Returns whether the document around `span` is a Secret, or a values file with a password or token.
-fn is_in_secret(source: &Source, span: Span) -> bool {
-    let index = source.line_index(span.start);
-    let text = |line: usize| source.slice(source.line_span(line));
-    let in_document = |line: &&str| !line.starts_with("---");
-    let above = (0..index).rev().map(text).take_while(in_document);
-    let below = (index..source.line_starts().len()).map(text).take_while(in_document);
-    let mut has_secret_key = false;
-    for line in above.take(SECRET_SEARCH_LINES).chain(below.take(SECRET_SEARCH_LINES)) {
-        let (key, value) = line.split_once(':').unwrap_or_default();
-        if key == "kind" {
-            return value.trim().trim_matches(['"', '\'']) == "Secret";
-        }
-        let key = key.as_bytes();
-        has_secret_key |= ["password", "token", "secret"].iter().any(|word| {
-            key.len()
-                .checked_sub(word.len())
-                .is_some_and(|start| key[start..].eq_ignore_ascii_case(word.as_bytes()))
-        });
-    }
-    has_secret_key
-}
-
-/// A syntax error in a secret value has an empty span.
-fn is_hidden_line(source: &Source, span: Span) -> bool {
-    let line = source.slice(source.line_span(source.line_index(span.start)));
-    span.is_empty() && find_secret_values(line).contains(&true)
-}
-
-/// Masks the lines that an excerpt can show, except for the labelled values and the keys that start
-/// a line. Byte offsets are preserved.
-fn conceal_values(text: &str, source: &Source, excerpt: &Excerpt<'_>) -> String {
+/// Masks the doubtful lines that an excerpt can show, except for the labelled values and the keys
+/// that start a line. Byte offsets are preserved. Returns `None` if there is no such line.
+fn conceal_doubtful_lines(
+    printable: &PrintableText,
+    source: &Source,
+    excerpt: &Excerpt<'_>,
+) -> Option<String> {
+    let text = printable.text.as_str();
     let spans = excerpt.labels.iter().map(|(span, _)| *span);
     let spans: Vec<Span> = spans.chain([excerpt.place.span]).collect();
-    let mut bytes = text.as_bytes().to_vec();
-    for span in &spans {
+    let shown_lines = spans.iter().flat_map(|span| {
         let line = source.line_index(span.start);
-        let last = (line + CONTEXT_LINES).min(source.line_starts().len() - 1);
-        for line in line.saturating_sub(CONTEXT_LINES)..=last {
-            let range = source.line_span(line).range();
-            let content = &text[range.clone()];
-            let value = content.trim_start_matches([' ', '-']);
-            let after_key =
-                value.trim_start_matches(|c: char| c.is_ascii_alphanumeric() || c == '_');
-            if content.starts_with("kind: ") || content.starts_with("apiVersion: ") {
-                continue;
-            }
-            let is_key = after_key == ":" || after_key.starts_with(": ");
-            let hidden = if is_key { after_key[1..].trim_start() } else { value };
-            bytes[range.end - hidden.len()..range.end].fill(b'*');
+        line.saturating_sub(CONTEXT_LINES)..source.line_starts().len().min(line + CONTEXT_LINES + 1)
+    });
+    let doubtful: Vec<_> = shown_lines
+        .map(|line| source.line_span(line).range())
+        .filter(|range| source.is_confidential || printable.secrets.is_doubtful(range.clone()))
+        .collect();
+    if doubtful.is_empty() {
+        return None;
+    }
+    let mut bytes = text.as_bytes().to_vec();
+    for range in doubtful {
+        let content = &text[range.clone()];
+        let value = content.trim_start_matches([' ', '-']);
+        let after_key = value.trim_start_matches(|c: char| c.is_ascii_alphanumeric() || c == '_');
+        if content.starts_with("kind: ") || content.starts_with("apiVersion: ") {
+            continue;
         }
+        let is_key = after_key == ":" || after_key.starts_with(": ");
+        let hidden = if is_key { after_key[1..].trim_start() } else { value };
+        bytes[range.end - hidden.len()..range.end].fill(b'*');
     }
     for span in spans {
         let line = source.line_span(source.line_index(span.start));
@@ -278,7 +264,7 @@ fn conceal_values(text: &str, source: &Source, excerpt: &Excerpt<'_>) -> String 
             bytes[shown].copy_from_slice(value);
         }
     }
-    String::from_utf8(bytes).unwrap_or_else(|_| "*".repeat(text.len()))
+    Some(String::from_utf8(bytes).unwrap_or_else(|_| "*".repeat(text.len())))
 }
 
 /// A miette source that uses the line table. The built-in sources rescan the file for every span.

@@ -6,7 +6,7 @@ use serde::Serialize;
 use serde_json::Serializer;
 use serde_json::ser::{CompactFormatter, Formatter, PrettyFormatter};
 
-use crate::base::sanitize::hide_url_logins;
+use crate::base::secrets::hide_logins;
 
 /// Writes pretty-printed JSON and a newline.
 ///
@@ -82,7 +82,7 @@ impl Formatter for JsonStyle {
         out: &mut W,
         text: &str,
     ) -> io::Result<()> {
-        let text = if self.hides_logins { hide_url_logins(text) } else { text.into() };
+        let text = if self.hides_logins { hide_logins(text) } else { text.into() };
         out.write_all(text.as_bytes())
     }
 

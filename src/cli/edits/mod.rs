@@ -2,6 +2,7 @@
 //! `--write`.
 
 mod outcome;
+mod patch;
 mod resolution;
 mod review;
 
@@ -10,16 +11,14 @@ use std::io;
 use std::path::{Path, PathBuf};
 
 use clap::Args;
-use owo_colors::{OwoColorize, Style};
 
 use crate::analysis::landscape::InputFile;
 use crate::analysis::messages;
 use crate::base::model::time::Time;
 use crate::base::progress::Step;
-use crate::base::sanitize::{escape_line, escape_text};
 use crate::base::source::{FileId, Source, Sources};
 use crate::compare::verdict::LandscapePolicy;
-use crate::edit::{FileTexts, find_secret_lines, unified_diff};
+use crate::edit::FileTexts;
 use crate::host::disk::replace_input;
 use crate::host::signals::with_signals_deferred;
 use crate::host::{CliError, CliResult, Exit, Io};
@@ -33,8 +32,8 @@ use crate::ops::editing::EditTarget;
 use crate::ops::retire::next_midnight;
 use crate::output::views::migrate::MigrationReport;
 
-use outcome::EditOutcome;
-pub(super) use outcome::NO_FILES_CHANGED;
+pub(super) use outcome::{EditOutcome, NO_FILES_CHANGED};
+pub(super) use patch::{PatchedFile, print_patch};
 use resolution::LandscapeEdits;
 pub(super) use resolution::{FileEdits, SourceEditError};
 
@@ -428,11 +427,8 @@ fn print_diffs(
     color: bool,
     io: &mut Io<'_>,
 ) -> io::Result<()> {
-    for (file, text) in texts {
-        let old = sources.get(*file);
-        print_diff(old, text, color, io)?;
-    }
-    Ok(())
+    let files = texts.iter().map(|(file, new)| PatchedFile { source: sources.get(*file), new });
+    print_patch(files, color, io).map(drop)
 }
 
 /// Writes all files or none. If one cannot be written, the earlier ones are restored, and a
@@ -478,49 +474,4 @@ pub(super) fn write_source(source: &Source, new: &str, cwd: &Path) -> io::Result
     }
     let encoding = source.encoding();
     replace_input(&cwd.join(source.name()), &encoding.encode(source.text()), &encoding.encode(new))
-}
-
-/// Prints a unified diff. Returns whether the texts differ.
-pub(super) fn print_diff(
-    source: &Source,
-    new: &str,
-    color: bool,
-    io: &mut Io<'_>,
-) -> io::Result<bool> {
-    let name = source.name();
-    let old = source.text();
-    // `patch` ends a file name at the first space unless a tab terminates it.
-    let end = if name.contains(' ') { "\t" } else { "" };
-    let name = format!("{}{end}", escape_line(name));
-    if old == new {
-        return Ok(false);
-    }
-    let diff = unified_diff(old, new, &find_secret_lines(source));
-    if diff.hides_changes {
-        io.complain(&format!("note: changed lines of {} that hold secrets are hidden, so do not apply this patch; let cpcap write the file", source.name()));
-    } else if diff.lacks_context {
-        io.complain(&format!(
-            "note: lines of {} that may hold secrets are left out; apply the patch with `git apply -p0 --unidiff-zero`",
-            source.name()
-        ));
-    }
-    let text = format!("--- {name}\n+++ {name}\n{}", diff.hunks);
-    for (n, line) in text.split_inclusive('\n').enumerate() {
-        let style = match line.as_bytes().first() {
-            _ if n < 2 => Style::new().bold(),
-            Some(b'+') => Style::new().green(),
-            Some(b'-') => Style::new().red(),
-            Some(b'@') => Style::new().cyan(),
-            _ => Style::new(),
-        };
-        let (bare, end) = line.split_at(line.trim_end_matches(['\r', '\n']).len());
-        // Escape control characters for display only, so that a piped diff still applies.
-        let shown = if io.stdout_terminal || color { escape_text(bare) } else { bare.into() };
-        if color {
-            write!(io.stdout, "{}{end}", shown.style(style))?;
-        } else {
-            write!(io.stdout, "{shown}{end}")?;
-        }
-    }
-    Ok(true)
 }

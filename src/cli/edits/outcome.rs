@@ -6,7 +6,7 @@ use crate::analysis::messages::join_with_and;
 pub(in crate::cli) const NO_FILES_CHANGED: &str = "no files were changed";
 
 #[derive(PartialEq, Eq)]
-pub(super) enum EditOutcome {
+pub(in crate::cli) enum EditOutcome {
     NoEdit,
     /// `--write` would make the edit.
     Previewed,
@@ -33,7 +33,7 @@ impl EditOutcome {
         }
     }
 
-    pub(super) fn describe(&self) -> String {
+    pub(in crate::cli) fn describe(&self) -> String {
         match self {
             Self::Written(files) if !files.is_empty() => {
                 format!("changed {}", join_with_and(files))

@@ -10,7 +10,7 @@ use std::io;
 
 use crate::base::finding::Finding;
 use crate::base::source::{FileId, Sources};
-use crate::cli::edits::{print_diff, write_source};
+use crate::cli::edits::{PatchedFile, print_patch, write_source};
 use crate::edit::{FileTexts, find_dropped_comments, first_difference};
 use crate::host::Io;
 use crate::host::disk::describe_io_error;
@@ -207,13 +207,11 @@ pub(super) fn print_fix_diffs(
     color: bool,
     io: &mut Io<'_>,
 ) -> io::Result<bool> {
-    let mut has_changes = false;
-    for file in result.fixed.keys() {
-        let old = before.get(*file);
-        let new = result.sources.get(*file);
-        has_changes |= print_diff(old, new.text(), color, io)?;
-    }
-    Ok(has_changes)
+    let files = result.fixed.keys().map(|file| PatchedFile {
+        source: before.get(*file),
+        new: result.sources.get(*file).text(),
+    });
+    print_patch(files, color, io)
 }
 
 /// Writes the fixed files, or prints fixed stdin. Returns `false` if a file could not be written;

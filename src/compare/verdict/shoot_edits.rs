@@ -9,6 +9,7 @@ use super::{Assessment, Category, ItemContent, ShootId};
 use crate::analysis::messages::group_by_key;
 use crate::base::finding::Subject;
 use crate::base::revisions::Revisions;
+use crate::base::secrets::ValueContext;
 use crate::base::source::Place;
 use crate::compare::impact::{AffectedPool, Change, ImpactEntryKind, ImpactKind, VersionStep};
 use crate::compare::plan::{
@@ -69,6 +70,7 @@ pub(crate) enum ShootEdit {
     Field {
         path: String,
         values: Revisions<Option<Value>>,
+        context: ValueContext,
     },
 }
 
@@ -201,7 +203,11 @@ fn list_routine_edits(object: ComparedObject<'_>, plan: Option<&ShootPlan<'_>>) 
 
 impl ShootEdit {
     fn from_field(field: &FieldEdit) -> Self {
-        Self::Field { path: field.path.clone(), values: field.values.clone() }
+        Self::Field {
+            path: field.path.clone(),
+            values: field.values.clone(),
+            context: field.context,
+        }
     }
 
     fn from_change(change: &Change<'_>) -> Option<Self> {
@@ -213,6 +219,7 @@ impl ShootEdit {
             (_, ImpactEntryKind::AutoUpdate) => Self::Field {
                 path: "spec.maintenance.autoUpdate".to_owned(),
                 values: Revisions::default(),
+                context: ValueContext::default(),
             },
             (ImpactKind::Changed, ImpactEntryKind::KubernetesVersion) => {
                 // A placeholder may stand for the version that the Shoot already runs.
@@ -265,7 +272,7 @@ impl ShootEdit {
                 }
                 _ => Revisions::default(),
             };
-            Self::Field { path, values }
+            Self::Field { path, values, context: ValueContext::default() }
         })
     }
 }

@@ -31,6 +31,7 @@ mod in_use;
 mod name;
 mod paths;
 mod report;
+mod secret_values;
 mod walk;
 
 use std::collections::BTreeSet;

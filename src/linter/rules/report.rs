@@ -9,10 +9,9 @@ use crate::base::finding::{Edit, ErrorType, Finding, Fix, Label, Origin, Severit
 use crate::base::message::Message;
 use crate::base::model::path::{FieldPath, element};
 use crate::base::reported::{MissingInput, Reported};
-use crate::base::sanitize::hide_url_logins;
 use crate::base::source::{FileId, Place, Span};
 use crate::linter::rules::Rule;
-use crate::linter::rules::lookalike;
+use crate::linter::rules::{lookalike, secret_values};
 
 /// A finding under construction.
 #[derive(Clone, Debug)]
@@ -449,7 +448,7 @@ impl<'a> Reporter<'a> {
             error_type: report.error_type,
             value: report.value,
             message: String::new(),
-            help: self.explain_lookalike(place).or(report.help).map(hide_logins),
+            help: self.explain_lookalike(place).or(report.help),
             related,
             fix: report.fix,
             anchor: String::new(),
@@ -460,19 +459,17 @@ impl<'a> Reporter<'a> {
             cause: None,
             afterwards: false,
         };
-        let mut finding = Reported::from(finding).with_message(Message {
-            text: hide_logins(message.text),
-            summary: message.summary.map(hide_logins),
-        });
+        let mut finding = Reported::from(finding).with_message(message);
+        secret_values::hide_finding_logins(&mut finding);
+        if let FindingTarget::Object(item) = self.target
+            && place.file == item.file
+        {
+            secret_values::hide_secret_value(&mut finding, &item.document.tree, self.rule.summary);
+        }
         finding.missing_input = report.missing_input;
         match &mut self.findings {
             FindingSink::Reported(findings) => findings.push(finding),
             FindingSink::Released(findings) => findings.push(finding.into_finding()),
         }
     }
-}
-
-/// The library and the editor pass findings on without preparing them for display.
-fn hide_logins(text: String) -> String {
-    if text.contains("://") { hide_url_logins(&text).into_owned() } else { text }
 }

@@ -6,6 +6,7 @@ use std::io::{self, Write};
 use schemars::JsonSchema;
 use serde::Serialize;
 
+use super::printable_fixes::PrintableFixes;
 use crate::base::finding::{Finding, Fix, Origin, Severity, Subject};
 use crate::base::model::path::FieldPath;
 use crate::base::source::{Source, Sources, Span};
@@ -199,7 +200,9 @@ pub(super) fn write(
     options: FindingDisplayOptions<'_>,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    let findings = outcome.findings.iter().map(|finding| json_finding(finding, sources));
+    let mut fixes = PrintableFixes::default();
+    let findings =
+        outcome.findings.iter().map(|finding| json_finding(finding, sources, &mut fixes));
     let skipped = outcome.skipped.iter().map(|skipped| json_skipped(skipped, sources));
     let report = Report {
         schema_version: SCHEMA_VERSION,
@@ -235,7 +238,11 @@ fn json_folded(outcome: &LintOutcome) -> Vec<JsonFolded<'_>> {
     folded.collect()
 }
 
-fn json_finding<'a>(finding: &'a Finding, sources: &'a Sources) -> JsonFinding<'a> {
+fn json_finding<'a>(
+    finding: &'a Finding,
+    sources: &'a Sources,
+    fixes: &mut PrintableFixes,
+) -> JsonFinding<'a> {
     let source = sources.get(finding.place.file);
     let related = finding.related.iter().map(|label| {
         let source = sources.get(label.place.file);
@@ -265,7 +272,7 @@ fn json_finding<'a>(finding: &'a Finding, sources: &'a Sources) -> JsonFinding<'
         help: finding.help.as_deref(),
         span: json_span(source, finding.place.span),
         related: related.collect(),
-        fix: finding.fix.as_ref().map(json_fix),
+        fix: fixes.select(finding, sources).map(json_fix),
     }
 }
 

@@ -13,6 +13,7 @@ mod junit;
 mod line_hash;
 mod markdown;
 mod origins;
+mod printable_fixes;
 pub mod rendered;
 mod sarif;
 mod shoot_groups;

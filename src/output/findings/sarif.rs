@@ -6,6 +6,7 @@ use std::io::{self, Write};
 
 use serde::Serialize;
 
+use super::printable_fixes::PrintableFixes;
 use crate::base::finding::{Finding, Fix, Origin, Severity, Subject};
 use crate::base::model::path::FieldPath;
 use crate::base::source::{Place, Source, Sources, Span};
@@ -238,6 +239,7 @@ pub(super) fn write(
     let rules = describe_rules(outcome);
     let index: BTreeMap<&str, usize> = rules.iter().map(|rule| rule.id).zip(0..).collect();
     let mut line_hashes = HashMap::new();
+    let mut fixes = PrintableFixes::default();
     let severities = outcome.findings.iter().map(|finding| finding.severity);
     let selected = select_most_severe(severities, MAX_RESULTS);
     let findings = locate_in_repository(&outcome.findings, sources);
@@ -248,7 +250,8 @@ pub(super) fn write(
         let hashes =
             line_hashes.entry(finding.place.file).or_insert_with(|| LineHashes::new(source.text()));
         let line_hash = hashes.fingerprint(source.line_index(finding.place.span.start));
-        let mut converted = build_result(finding, fingerprint, &index, sources, options);
+        let fix = fixes.select(finding, sources);
+        let mut converted = build_result(finding, fix, fingerprint, &index, sources, options);
         converted
             .partial_fingerprints
             .extend(line_hash.map(|hash| ("primaryLocationLineHash", hash)));
@@ -334,6 +337,7 @@ fn describe_rule(rule: &'static Rule, has_findings: bool) -> RuleDescriptor {
 
 fn build_result<'a>(
     finding: &'a Finding,
+    fix: Option<&'a Fix>,
     fingerprint: String,
     index: &BTreeMap<&str, usize>,
     sources: &Sources,
@@ -368,9 +372,8 @@ fn build_result<'a>(
         }],
         related_locations: related.collect(),
         partial_fingerprints: BTreeMap::from([(FINGERPRINT, fingerprint)]),
-        fixes: finding
-            .fix
-            .iter()
+        fixes: fix
+            .into_iter()
             .map(|fix| sarif_fix(fix, sources.get(finding.place.file), options))
             .collect(),
         properties: ResultProperties {

@@ -64,3 +64,31 @@ fn a_changed_line_with_a_secret_is_hidden() {
     assert!(ran.stdout.ends_with("-(hidden)\n+(hidden)\n"), "{}", ran.stdout);
     assert!(ran.stderr.contains("do not apply this patch"), "{}", ran.stderr);
 }
+
+#[test]
+fn a_line_that_only_looks_secret_is_shown() {
+    let text = format!("{}  # about the token: see the wiki\n", PROFILE.trim_end());
+    assert!(!check_patch(&text, COMMANDS[0]));
+}
+
+#[cfg(unix)]
+#[test]
+fn a_patch_names_the_file_that_is_written() {
+    for (cwd, path) in [
+        ("", "live/link.yaml"),
+        ("", "./shared/all.yaml"),
+        ("", "ROOT/shared/all.yaml"),
+        ("live", "link.yaml"),
+    ] {
+        let dir = Dir::with(&[("shared/all.yaml", PROFILE), ("live/README", "")]);
+        std::os::unix::fs::symlink("../shared/all.yaml", dir.path().join("live/link.yaml"))
+            .unwrap();
+        let path = path.replace("ROOT", dir.path().to_str().unwrap());
+        let args = ["lint", "--diff", "--unsafe-fixes", &path];
+        let ran = crate::common::run_in(&dir.path().join(cwd), &args, "", &[]);
+        assert!(ran.stdout.starts_with("--- shared/all.yaml\n"), "{path}: {}", ran.stdout);
+        assert_eq!(ran.stderr.contains("apply it in"), !cwd.is_empty(), "{}", ran.stderr);
+        dir.write("edit.patch", &ran.stdout);
+        git(dir.path(), &["apply", "-p0", "edit.patch"]);
+    }
+}

@@ -14,7 +14,7 @@ use crate::base::progress::Step;
 use crate::base::source::Sources;
 use crate::base::yaml;
 use crate::cli::destination::{Destination, find_checkout, resolve_destinations};
-use crate::cli::edits::NO_FILES_CHANGED;
+use crate::cli::edits::{EditOutcome, NO_FILES_CHANGED};
 use crate::cli::fixes;
 use crate::host::{CliError, CliResult, Exit, Io, disk, memory};
 use crate::input::flags::OperationArg;
@@ -109,7 +109,7 @@ pub(super) fn exit_code(outcome: &LintOutcome, deny: Severity) -> Exit {
     Exit::from_findings(outcome.findings.iter().any(|finding| finding.severity >= deny))
 }
 
-/// Implements `--fix` and `--diff`. The latter sets the line that ends the output.
+/// Implements `--fix` and `--diff`. Both set the line that ends the output.
 fn apply_fixes(
     args: &LintArgs,
     destinations: &[Destination],
@@ -145,6 +145,13 @@ fn apply_fixes(
         return Ok(if has_changes { Exit::Findings } else { exit_without_fixes });
     }
     let written = fixes::write_fixed_files(sources, &mut fixed, loaded.stdin, job, io)?;
+    let files = fixed.fixed.keys().filter(|file| Some(**file) != loaded.stdin);
+    let changed =
+        files.filter(|file| sources.get(**file).text() != fixed.sources.get(**file).text());
+    let names: Vec<String> = changed.map(|file| sources.get(*file).name().to_owned()).collect();
+    if !names.is_empty() && !args.display.quiet {
+        *last_line = Some(EditOutcome::Written(names).describe());
+    }
     fixed.outcome.trace_rendered(&fixed.sources);
     // When fixing stdin, stdout carries the fixed manifest.
     let stream =

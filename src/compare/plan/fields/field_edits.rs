@@ -10,6 +10,7 @@ use crate::base::model::cursor::Cursor;
 use crate::base::model::path::{FieldPath, PathStep};
 use crate::base::pairing::{PairedMember, pair_by_key};
 use crate::base::revisions::{Revisions, Side};
+use crate::base::secrets::ValueContext;
 use crate::base::source::{FileId, Place};
 use crate::base::yaml::NodeValue;
 use crate::compare::impact::{Change, ImpactKind};
@@ -111,7 +112,7 @@ pub(crate) fn add_field_edits(
         (path, values)
     });
     for (path, values) in roots {
-        finder.find_sections(values, path, path);
+        finder.find_sections(values, path, &ValuePath::new(path));
     }
     finder.find_shadowed_sysctls(items);
     finder.mark_unknown_fields(items);
@@ -128,7 +129,7 @@ pub(crate) fn add_field_edits(
         // An edit without an effect, such as a reordering, is still named.
         let unanalyzed: HashSet<_> = details.unanalyzed.iter().map(|edit| &edit.path).collect();
         for (path, values) in roots {
-            finder.find_values(values, path, path);
+            finder.find_values(values, path, &ValuePath::new(path));
         }
         finder.fields.retain(|edit| !unanalyzed.contains(&edit.path));
         details.other_edits = finder.fields;
@@ -168,9 +169,35 @@ pub(crate) fn list_value_edits(old: &DecodedObject<'_>, new: &DecodedObject<'_>)
         FieldFinder { described: Vec::new(), listed: &[], file: new.file, fields: Vec::new() };
     for path in AUTHORED_FIELDS {
         let values = Revisions::new(old, new).map(|item| field_at(item.cursor(), path));
-        finder.find_values(values, path, path);
+        finder.find_values(values, path, &ValuePath::new(path));
     }
     finder.fields
+}
+
+/// A path as a report prints it, with what it says about the secrecy of its value.
+#[derive(Default)]
+struct ValuePath {
+    text: String,
+    context: ValueContext,
+}
+
+impl ValuePath {
+    /// `text` must consist of fields of the API, which hold no secret.
+    fn new(text: &str) -> Self {
+        Self { text: text.to_owned(), context: ValueContext::default() }
+    }
+
+    fn field(&self, name: &str, maps: Revisions<Cursor<'_>>) -> Self {
+        let separator = if self.text.is_empty() { "" } else { "." };
+        Self {
+            text: format!("{}{separator}{name}", self.text),
+            context: self.context.enter_field(name, maps),
+        }
+    }
+
+    fn entry(&self, name: &str) -> Self {
+        Self { text: format!("{}[{name}]", self.text), context: self.context }
+    }
 }
 
 struct FieldFinder {
@@ -199,7 +226,7 @@ impl FieldFinder {
                 if !values.new.is_set() && values.old.is_set() {
                     let path = format!("spec.provider.workers[{name}].sysctls.{key}");
                     let values = Revisions::new(values.old, new.field(key));
-                    self.add(values, "spec.provider.workers[].sysctls", path);
+                    self.add(values, "spec.provider.workers[].sysctls", &ValuePath::new(&path));
                 }
             }
         }
@@ -242,7 +269,7 @@ impl FieldFinder {
     }
 
     /// Descends through the fields that the table divides. `pattern` is `path` without names.
-    fn find_sections(&mut self, values: Revisions<Cursor<'_>>, pattern: &str, path: &str) {
+    fn find_sections(&mut self, values: Revisions<Cursor<'_>>, pattern: &str, path: &ValuePath) {
         if self.described.contains(&pattern) || values.old.same_as(values.new) {
             return;
         }
@@ -255,13 +282,12 @@ impl FieldFinder {
             let pattern = format!("{pattern}[]");
             for (name, entries) in pair_entries(values) {
                 if entries.iter().all(|entry| entry.is_set()) {
-                    self.find_sections(entries, &pattern, &format!("{path}[{name}]"));
+                    self.find_sections(entries, &pattern, &path.entry(name));
                 }
             }
         } else if continues_with('.') {
             for (name, fields) in pair_fields(values) {
-                let [pattern, path] = [pattern, path].map(|parent| format!("{parent}.{name}"));
-                self.find_sections(fields, &pattern, &path);
+                self.find_sections(fields, &format!("{pattern}.{name}"), &path.field(name, values));
             }
         } else {
             self.find_values(values, pattern, path);
@@ -269,7 +295,7 @@ impl FieldFinder {
     }
 
     /// Adds the innermost values that differ.
-    fn find_values(&mut self, values: Revisions<Cursor<'_>>, section: &str, path: &str) {
+    fn find_values(&mut self, values: Revisions<Cursor<'_>>, section: &str, path: &ValuePath) {
         let Revisions { old, new } = values;
         if old.same_as(new) {
             return;
@@ -278,33 +304,34 @@ impl FieldFinder {
         let are = |kind| values.iter().all(|value| value.value() == kind || !value.is_set());
         if are(NodeValue::Mapping) {
             // The header of an added or removed extension config is no setting of its own.
-            let has_header = old.is_set() != new.is_set() && path.ends_with("Config");
+            let has_header = old.is_set() != new.is_set() && path.text.ends_with("Config");
             for (name, fields) in pair_fields(values) {
                 if has_header && matches!(name, "apiVersion" | "kind") {
                     continue;
                 }
-                self.find_values(fields, section, &format!("{path}.{name}"));
+                self.find_values(fields, section, &path.field(name, values));
             }
         } else if are(NodeValue::Sequence) && values.into_iter().all(has_named_entries) {
             for (name, entries) in pair_entries(values) {
-                let path = format!("{path}[{name}]");
+                let path = path.entry(name);
                 if entries.iter().all(|entry| entry.is_set()) {
                     self.find_values(entries, section, &path);
                 } else {
-                    self.add(entries, section, path);
+                    self.add(entries, section, &path);
                 }
             }
         }
         if self.fields.len() == count {
-            self.add(values, section, path.to_owned());
+            self.add(values, section, path);
         }
     }
 
-    fn add(&mut self, values: Revisions<Cursor<'_>>, section: &str, path: String) {
+    fn add(&mut self, values: Revisions<Cursor<'_>>, section: &str, path: &ValuePath) {
         self.fields.push(FieldEdit {
             is_unknown_field: false,
             section: section.to_owned(),
-            path,
+            path: path.text.clone(),
+            context: path.context,
             place: Place { file: self.file, span: values.new.at() },
             values: values.map(|value| {
                 let node = value.node().filter(|_| value.is_set())?;
@@ -320,14 +347,13 @@ fn pair_values<'t>(
     mut values: Revisions<Cursor<'t>>,
     side: Side,
     path: &FieldPath,
-) -> Option<(Revisions<Cursor<'t>>, String)> {
-    let mut label = String::new();
+) -> Option<(Revisions<Cursor<'t>>, ValuePath)> {
+    let mut label = ValuePath::default();
     for step in path.steps() {
         match step {
             PathStep::Name(name) => {
+                label = label.field(name, values);
                 values = values.map(|value| value.field(name));
-                let separator = if label.is_empty() { "" } else { "." };
-                label = format!("{label}{separator}{name}");
             }
             PathStep::Index(index) => {
                 let lists = values.map(|list| list.list(|entry| entry).value);
@@ -339,7 +365,7 @@ fn pair_values<'t>(
                     lists.map(|list| list.get(*index).copied())
                 };
                 values = entries.transpose()?;
-                label = format!("{label}[{name}]");
+                label = label.entry(&name);
             }
         }
     }

@@ -5,6 +5,7 @@ use std::collections::HashMap;
 use crate::base::model::cursor::Cursor;
 use crate::base::model::object::ObjectKind;
 use crate::base::revisions::Revisions;
+use crate::base::secrets::ValueContext;
 use crate::base::source::{FileId, Place};
 use crate::base::yaml::NodeValue;
 use crate::compare::plan::pairs::objects::ComparedRevisions;
@@ -26,7 +27,8 @@ pub(crate) fn list_extensions<'a>(
             let inherited = parent.cursor().field("spec");
             for (name, own) in child.cursor().field("spec").map(|name, own| (*name, own)).value {
                 if name != "parent" {
-                    finder.compare(inherited.field(name), own, name, format!("spec.{name}"));
+                    let path = format!("spec.{name}");
+                    finder.compare(inherited.field(name), own, name, path, ValueContext::default());
                 }
             }
         }
@@ -39,14 +41,29 @@ struct ExtensionFinder<'e> {
 }
 
 impl ExtensionFinder<'_> {
-    fn compare(&mut self, inherited: Cursor<'_>, own: Cursor<'_>, name: &str, path: String) {
+    fn compare(
+        &mut self,
+        inherited: Cursor<'_>,
+        own: Cursor<'_>,
+        name: &str,
+        path: String,
+        context: ValueContext,
+    ) {
         if !own.is_set() || own.same_as(inherited) {
             return;
         }
         match (own.value(), merge_key(name)) {
             (NodeValue::Mapping, _) if inherited.is_set() => {
+                let maps = Revisions::new(inherited, own);
                 for (name, own) in own.map(|name, own| (*name, own)).value {
-                    self.compare(inherited.field(name), own, name, format!("{path}.{name}"));
+                    let context = context.enter_field(name, maps);
+                    self.compare(
+                        inherited.field(name),
+                        own,
+                        name,
+                        format!("{path}.{name}"),
+                        context,
+                    );
                 }
             }
             (NodeValue::Sequence, Some(key)) => {
@@ -56,11 +73,12 @@ impl ExtensionFinder<'_> {
                     let name = *entry.field(key).string();
                     let absent = inherited.field("");
                     let inherited = entries.get(name).copied().unwrap_or(absent);
-                    self.compare(inherited, entry, "", format!("{path}[{name}]"));
+                    self.compare(inherited, entry, "", format!("{path}[{name}]"), context);
                 }
             }
             _ => self.edits.push(FieldEdit {
                 is_unknown_field: false,
+                context,
                 section: path.clone(),
                 path,
                 place: Place { file: self.file, span: own.at() },

@@ -3,6 +3,7 @@
 use serde_json::Value;
 
 use crate::base::revisions::Revisions;
+use crate::base::secrets::{ValueContext, redact_values};
 use crate::base::source::Place;
 use crate::compare::impact::ImpactEntryKind;
 
@@ -17,11 +18,18 @@ pub(crate) struct FieldEdit {
     pub place: Place,
     /// The old and the new value. `None` if it is not set.
     pub values: Revisions<Option<Value>>,
+    /// Decides which parts of the values are secret.
+    pub context: ValueContext,
     /// Whether cpcap does not know the field, so that nothing explains its effect.
     pub is_unknown_field: bool,
 }
 
 impl FieldEdit {
+    /// Returns the old and the new value without secrets.
+    pub(crate) fn printable_values(&self) -> Revisions<Option<Value>> {
+        redact_values(self.context, &self.values)
+    }
+
     /// Returns the innermost list, the name of its entry, and the path within that entry.
     pub(crate) fn split_at_entry(&self) -> Option<(&str, &str, &str)> {
         let (entry, suffix) = self.path.rsplit_once("].")?;

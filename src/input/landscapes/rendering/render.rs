@@ -10,6 +10,7 @@ use serde_json::{Value, json};
 use crate::analysis::landscape::kustomize::KUSTOMIZATION_FILE_NAMES;
 use crate::base::config::file::HelmRelease;
 use crate::base::model::object::{API_VERSION, ObjectKind};
+use crate::base::secrets::mentions_secrets;
 use crate::base::yaml;
 use crate::host::Io;
 use crate::host::process::{ProcessError, ProcessLimits};
@@ -35,7 +36,7 @@ use crate::input::landscapes::rendering::render_input::RenderInput;
 use crate::input::landscapes::rendering::requirements::CHART_FILE;
 use crate::input::landscapes::rendering::resolve_path;
 use crate::input::landscapes::rendering::sandbox::{Sandbox, SandboxOptions};
-use crate::input::landscapes::rendering::secrets::{SecretWords, may_hold_secrets};
+use crate::input::landscapes::rendering::secrets::SecretWords;
 use crate::input::landscapes::rendering::unpacked_dependencies::plan_verification;
 use crate::input::landscapes::rendering::values_schema::{SchemaSupport, inspect_schemas};
 use crate::input::repository::{
@@ -590,9 +591,9 @@ impl RenderJob {
     /// Returns whether the job may handle secrets. A packaged chart is assumed to.
     pub(crate) fn may_hold_secrets(&self, tree: &FileTree) -> bool {
         self.has_secret_values
-            || self.generated.values().any(|text| may_hold_secrets(text))
+            || self.generated.values().any(|text| mentions_secrets(text))
             || self.inputs.iter().any(|input| {
-                input.path.ends_with(".tgz") || may_hold_secrets(&tree.read_lossy(&input.path))
+                input.path.ends_with(".tgz") || mentions_secrets(&tree.read_lossy(&input.path))
             })
     }
 
@@ -636,7 +637,7 @@ impl RenderJob {
                 Renderer::Kustomize | Renderer::Copy => {
                     is_manifest_name(&path)
                         && (has_kind(&text) || path == self.entry_file)
-                        && !may_hold_secrets(&text)
+                        && !mentions_secrets(&text)
                 }
             };
             if !is_public {

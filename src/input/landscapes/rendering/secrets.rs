@@ -17,26 +17,6 @@ const QUOTES: [char; 3] = ['"', '\'', '`'];
 const STRUCTURAL_KEYS: [&str; 8] =
     ["apiVersion", "kind", "name", "namespace", "op", "path", "resources", "type"];
 
-/// Returns whether a manifest, template or values file may define or feed a Secret.
-pub(crate) fn may_hold_secrets(text: &str) -> bool {
-    let text = text.to_ascii_lowercase();
-    // A Shoot only refers to its credentials.
-    let text = text.replace("secretbindingname", "").replace("credentialsbindingname", "");
-    [
-        "secret",
-        "passw",
-        "token",
-        "credential",
-        "apikey",
-        "accesskey",
-        "privatekey",
-        "private_key",
-        "kubeconfig",
-    ]
-    .iter()
-    .any(|word| text.contains(word))
-}
-
 /// The words of files that may hold secrets. Files are not parsed, because they may be invalid.
 #[derive(Default)]
 pub(crate) struct SecretWords(BTreeSet<String>);

@@ -6,8 +6,8 @@ use super::{
 };
 use crate::base::message::Message;
 use crate::base::reported::Reported;
+use crate::base::secrets::{LineSecrecy, SecretSpans};
 use crate::base::source::Source;
-use crate::edit::find_secret_values;
 use crate::linter::rules::Rule;
 
 /// The rules that can quote a value.
@@ -24,13 +24,16 @@ static QUOTING_RULES: [&Rule; 8] = [
 
 /// Rewords the findings in the secret lines of `source`, and makes them point to no text.
 pub(crate) fn hide_secret_values(findings: &mut [Reported], source: &Source) {
-    let mut secret_lines = None;
+    let mut secrets = None;
     for finding in findings {
         if QUOTING_RULES.iter().all(|rule| rule.name != finding.rule) {
             continue;
         }
-        let secret_lines = secret_lines.get_or_insert_with(|| find_secret_values(source.text()));
-        let is_secret = |start| secret_lines.get(source.line_index(start)) == Some(&true);
+        let secrets = secrets.get_or_insert_with(|| SecretSpans::find(source.text(), false));
+        let is_secret = |start| {
+            let line = source.line_span(source.line_index(start));
+            secrets.classify(line.range()) == LineSecrecy::Secret
+        };
         let mut places = finding.related.iter().map(|label| label.place).chain([finding.place]);
         if !places.any(|place| is_secret(place.span.start)) {
             continue;

@@ -9,13 +9,12 @@ use super::wording::Wordings;
 use crate::analysis::messages::{group_by_key, join_with_and, pluralize};
 use crate::analysis::neighbors::references::ShootReference;
 use crate::base::revisions::Revisions;
+use crate::base::secrets::{ValueContext, redact_values};
 use crate::base::sort::StableSort as _;
 use crate::compare::impact::{ImpactEntryKind, VersionStep};
 use crate::compare::plan::{NodeTotals, remove_subscripts};
 use crate::compare::verdict::{EditedNeighbor, EditedShoot, ShootEdit};
-use crate::output::views::diff::{
-    collect_distinct, describe_node_counts, list_shoot_names, redact_values,
-};
+use crate::output::views::diff::{collect_distinct, describe_node_counts, list_shoot_names};
 
 /// Further edits of a Shoot are only counted.
 const MAX_EDITS: usize = 2;
@@ -228,9 +227,9 @@ fn describe_edit(edit: &ShootEdit, old_sizes: OldSizes, names: FieldNames) -> Pr
         }
         ShootEdit::Operation(name) => Predicate::new("request", format!("the operation {name}")),
         ShootEdit::Wake => Predicate::new("wake", "up"),
-        ShootEdit::Field { path, values } => match (names, name_setting(path)) {
+        ShootEdit::Field { path, values, context } => match (names, name_setting(path)) {
             (FieldNames::Short, Some(setting)) => Predicate::new("change", setting),
-            _ => describe_field(path, values, names),
+            _ => describe_field(path, values, *context, names),
         },
     }
 }
@@ -240,9 +239,14 @@ fn describe_step(verb: &'static str, mut target: String, step: VersionStep) -> P
     Predicate::new(if step.is_downgrade { "downgrade" } else { verb }, target)
 }
 
-fn describe_field(path: &str, values: &Revisions<Option<Value>>, names: FieldNames) -> Predicate {
+fn describe_field(
+    path: &str,
+    values: &Revisions<Option<Value>>,
+    context: ValueContext,
+    names: FieldNames,
+) -> Predicate {
     let field = name_field(path, names);
-    let Revisions { old, new } = redact_values(path, values);
+    let Revisions { old, new } = redact_values(context, values);
     if let Some(value) = new.as_ref().and_then(format_short_value)
         && new == values.new
     {

@@ -7,10 +7,10 @@ use super::context::ReportContext;
 use super::entry::EntrySubject;
 use super::flavors::describe_flavor_edits;
 use super::messages::{MAX_NAMES, object_title};
-use super::secrets::redact_values;
 use super::value_diff::{ValueDiffLine, diff_values};
 use crate::analysis::messages::{group_by_key, join_truncated, pluralize};
 use crate::base::revisions::Revisions;
+use crate::base::secrets::ValueContext;
 use crate::compare::plan::FieldEdit;
 use crate::compare::verdict::{Category, EditKey, EditedNeighbor, ItemContent};
 
@@ -56,7 +56,7 @@ pub(super) fn list_entries(context: ReportContext<'_>) -> Vec<ReportEntry> {
             {
                 format!("{path}: {} → {} (use --expand)", lengths.old, lengths.new)
             } else {
-                diff = diff_values(&first.path, &first.values, context.expand);
+                diff = diff_values(first.context, &first.values, context.expand);
                 path
             };
             let entry = ReportEntry {
@@ -104,14 +104,18 @@ fn describe_neighbor(context: ReportContext<'_>, neighbor: &EditedNeighbor) -> R
         let keys = join_truncated(&neighbor.hidden_keys, shown, shown + 1);
         entry.add_detail("changed", Some(format!("{keys} (values are not shown)")));
         if content.is_changed() {
-            entry.diff = diff_values("", &values, context.expand);
+            entry.diff = diff_values(ValueContext::default(), &values, context.expand);
         }
         // Without its values, the edit cannot be compared with that of another object.
         return entry;
     }
-    let lines = diff_values("", &values, true).iter().map(ValueDiffLine::line).map(Some).collect();
+    let lines = diff_values(ValueContext::default(), &values, true)
+        .iter()
+        .map(ValueDiffLine::line)
+        .map(Some)
+        .collect();
     entry.edits.push(EditKey::Field { path: role.to_owned(), values: lines });
-    entry.diff = diff_values("", &values, context.expand);
+    entry.diff = diff_values(ValueContext::default(), &values, context.expand);
     entry
 }
 
@@ -134,7 +138,7 @@ fn describe_values(field: &FieldEdit, is_shoot: bool) -> Option<String> {
     if field.values.iter().all(Option::is_none) {
         return Some(String::new());
     }
-    let texts = printable_values(field).map(|value| {
+    let texts = field.printable_values().map(|value| {
         let text = match value {
             None => "unset".to_owned(),
             Some(Value::Array(_) | Value::Object(_)) if is_shoot => return None,
@@ -157,9 +161,4 @@ fn count_lines(field: &FieldEdit) -> Option<Revisions<String>> {
         Some(_) => None,
     });
     lengths.transpose()
-}
-
-/// Returns the old and the new value without credentials.
-pub(super) fn printable_values(field: &FieldEdit) -> Revisions<Option<Value>> {
-    redact_values(&field.path, &field.values)
 }

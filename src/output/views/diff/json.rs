@@ -6,7 +6,6 @@ use std::collections::BTreeMap;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use super::fields::printable_values;
 use super::nodes::{JsonPoolPlan, pool_plans};
 use super::summary::AffectedCounts;
 use super::{EventJson, FindingJson, list_findings, messages};
@@ -451,7 +450,7 @@ fn convert_object<'v>(
         unanalyzed: unanalyzed
             .iter()
             .map(|field| {
-                let Revisions { old: before, new: after } = printable_values(field);
+                let Revisions { old: before, new: after } = field.printable_values();
                 UnanalyzedJson {
                     field: field.path.clone(),
                     place: convert_place(field.place, sources),

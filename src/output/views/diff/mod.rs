@@ -26,7 +26,6 @@ mod releases;
 mod report;
 mod risks;
 mod routine;
-mod secrets;
 mod siblings;
 mod stages;
 mod status;
@@ -55,7 +54,6 @@ pub(crate) use releases::describe_release;
 pub(crate) use report::{
     ChangeReport, LandscapeResult, list_entries, list_findings, list_matrices, list_review_findings,
 };
-pub(crate) use secrets::redact_values;
 pub(crate) use siblings::collect_distinct;
 pub(crate) use status::{EntryMarker, ReportStatus};
 pub(crate) use summary::describe_side_effect;

@@ -3,10 +3,10 @@
 use serde_json::Value;
 use similar::ChangeTag;
 
-use super::secrets::redact_values;
 use crate::analysis::messages::pluralize;
 use crate::base::line_diff::{DiffLine, diff_lines};
 use crate::base::revisions::Revisions;
+use crate::base::secrets::{ValueContext, redact_values};
 use crate::base::yaml;
 
 /// A longer diff is complete only with `--expand`.
@@ -31,9 +31,9 @@ impl ValueDiffLine {
     }
 }
 
-/// Compares the values of the field at `path`. Credentials are hidden.
+/// Compares the values of a field. Secrets are hidden.
 pub(super) fn diff_values(
-    path: &str,
+    context: ValueContext,
     values: &Revisions<Option<Value>>,
     expand: bool,
 ) -> Vec<ValueDiffLine> {
@@ -41,7 +41,7 @@ pub(super) fn diff_values(
     if !values.is_changed() {
         return vec![ValueDiffLine::remark("# only comments or formatting change")];
     }
-    let texts = redact_values(path, &values).map(|value| match value {
+    let texts = redact_values(context, &values).map(|value| match value {
         None => String::new(),
         Some(Value::String(text)) => text,
         Some(value) => yaml::write(&value).unwrap_or_else(|_| value.to_string()),

@@ -38,6 +38,7 @@ mod render_counts;
 mod renderers;
 mod respelling;
 mod scope;
+mod secrets;
 mod shared_fields;
 mod sibling_profiles;
 mod siblings;

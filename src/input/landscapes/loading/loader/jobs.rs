@@ -7,6 +7,7 @@ use std::sync::Arc;
 
 use crate::analysis::landscape::InputFile;
 use crate::base::model::object::GROUP;
+use crate::base::secrets::mentions_secrets;
 use crate::base::source::FileId;
 use crate::host::process::ProcessError;
 use crate::input::landscapes::error::{RenderError, SourceFailure};
@@ -18,7 +19,6 @@ use crate::input::landscapes::rendering::render::{RenderJob, Renderer};
 use crate::input::landscapes::rendering::rendered::{
     object_label, split_documents, with_default_namespace,
 };
-use crate::input::landscapes::rendering::secrets::may_hold_secrets;
 use crate::input::landscapes::scanning::values_trials::SampleRelease;
 use crate::input::repository::{FileTree, is_manifest_name, join_path};
 
@@ -212,7 +212,7 @@ impl ManifestLoader<'_> {
             let is_template = templates.contains(path.as_str());
             if (!source.is_confidential || source.is_chart_template && !is_template)
                 && (has_secrets
-                    || job.definitions.contains(path) && may_hold_secrets(source.text()))
+                    || job.definitions.contains(path) && mentions_secrets(source.text()))
                 && (job.renderer == Renderer::Helm || !contains_gardener_objects(source.text()))
             {
                 let mut source = source.clone();

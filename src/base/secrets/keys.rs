@@ -1,0 +1,114 @@
+//! What the name of a key says about its value. Case and punctuation are ignored.
+
+/// A value is secret if its key, or an enclosing one, ends with one of these words.
+const CREDENTIAL_WORDS: [&str; 33] = [
+    "accesskey",
+    "accesskeyid",
+    "accountkey",
+    "apikey",
+    "apikeys",
+    "appkey",
+    "authkey",
+    "basicauth",
+    "clientkey",
+    "connectionstring",
+    "credential",
+    "credentials",
+    "dockerconfig",
+    "dsn",
+    "encryptionkey",
+    "kubeconfig",
+    "licencekey",
+    "licensekey",
+    "masterkey",
+    "pass",
+    "passcode",
+    "passphrase",
+    "passwd",
+    "password",
+    "passwords",
+    "privatekey",
+    "pwd",
+    "secretkey",
+    "sharedkey",
+    "signingkey",
+    "tlskey",
+    "token",
+    "tokens",
+];
+/// Like [`CREDENTIAL_WORDS`], but the value can also describe a Secret object.
+const SECRET_WORDS: [&str; 3] = ["secret", "secretgenerator", "secrets"];
+/// Endings that say how a credential is written, as in `passwordHash` or `client-key-data`.
+const ENCODING_WORDS: [&str; 8] = ["b", "base", "data", "hash", "json", "pem", "txt", "value"];
+/// Endings of keys that name a Secret without holding it.
+const REFERENCE_WORDS: [&str; 7] = [
+    "credentialsref",
+    "existingsecret",
+    "imagepullsecrets",
+    "keyref",
+    "secretname",
+    "secretnamespace",
+    "secretref",
+];
+/// Endings that only resemble a credential. The last two are settings in Gardener's API.
+const LOOKALIKES: [&str; 4] = ["bypass", "compass", "etcdencryptionkey", "httptokens"];
+const PUBLIC_SECTIONS: [&str; 11] = [
+    "images",
+    "imageversions",
+    "kubernetes",
+    "kubernetesversions",
+    "machinecapabilities",
+    "machineimages",
+    "machinetypes",
+    "regions",
+    "versions",
+    "volumetypes",
+    "workers",
+];
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub(super) enum KeyRole {
+    #[default]
+    Other,
+    Credential,
+    Secret,
+    Reference,
+    /// Identifies an object.
+    Identity,
+    Data,
+    StringData,
+    Value,
+    /// An HTTP header with credentials.
+    Authorization,
+    /// The URL of a webhook is its password.
+    Webhook,
+    PublicSection,
+}
+
+impl KeyRole {
+    pub(super) fn classify(key: &str) -> Self {
+        let letters = key.chars().filter(char::is_ascii_alphabetic);
+        let key: String = letters.map(|letter| letter.to_ascii_lowercase()).collect();
+        let stem = ENCODING_WORDS.iter().find_map(|word| key.strip_suffix(word)).unwrap_or(&key);
+        let ends_with = |words: &[&str]| words.iter().any(|word| stem.ends_with(word));
+        match key.as_str() {
+            "apiversion" | "kind" | "metadata" | "name" | "namespace" => Self::Identity,
+            "data" => Self::Data,
+            "stringdata" => Self::StringData,
+            "value" => Self::Value,
+            key if PUBLIC_SECTIONS.contains(&key) => Self::PublicSection,
+            _ if ends_with(&LOOKALIKES) => Self::Other,
+            _ if ends_with(&REFERENCE_WORDS) => Self::Reference,
+            _ if ends_with(&SECRET_WORDS) => Self::Secret,
+            _ if ends_with(&CREDENTIAL_WORDS) => Self::Credential,
+            _ if ends_with(&["authorization"]) => Self::Authorization,
+            key if key.contains("webhook") => Self::Webhook,
+            _ => Self::Other,
+        }
+    }
+}
+
+/// Whether the value of a key or variable with this name is secret.
+pub(super) fn names_credential(name: &str) -> bool {
+    matches!(KeyRole::classify(name), KeyRole::Credential | KeyRole::Secret | KeyRole::StringData)
+}

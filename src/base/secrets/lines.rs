@@ -1,0 +1,135 @@
+//! Reads text by its indentation: templates, damaged documents, comments and YAML inside strings.
+
+use std::ops::Range;
+
+use super::keys::{KeyRole, names_credential};
+use super::text::{PRIVATE_KEY_BOUNDARY, declares_secret_kind, is_credential_comment};
+use super::{MapIdentity, Scope, Secrecy, ValueContext};
+
+pub(super) struct ScannedLine {
+    /// The whole line, without its line break.
+    pub range: Range<usize>,
+    /// What follows the key, including a comment.
+    pub rest: Range<usize>,
+    pub comment: Range<usize>,
+    context: ValueContext,
+    pub has_secret_value: bool,
+    pub has_secret_comment: bool,
+}
+
+impl ScannedLine {
+    /// Whether the line has a secret, or a key whose secrets follow.
+    pub(super) fn is_about_secret(&self) -> bool {
+        self.has_secret_value || self.context.holds_credentials()
+    }
+
+    /// Whether the line describes a profile or a Shoot, or has no value.
+    pub(super) fn is_public(&self) -> bool {
+        self.rest.is_empty() || self.context.scope == Scope::Public
+    }
+}
+
+/// Classifies the lines of `text[range]` that are not blank.
+pub(super) fn scan_lines(text: &str, range: Range<usize>) -> Vec<ScannedLine> {
+    let mut lines = Vec::new();
+    let mut start = range.start;
+    for line in text[range.clone()].split(['\n', '\r']) {
+        if !line.trim().is_empty() {
+            lines.push(Line::parse(line.trim_end(), start));
+        }
+        start += line.len() + 1;
+    }
+    // Without a tree, it is unknown which map a `kind` belongs to.
+    let is_secret = declares_secret_kind(&text[range]);
+    let mut enclosing: Vec<(usize, ValueContext)> = Vec::new();
+    let mut is_in_private_key = false;
+    let mut scanned = Vec::new();
+    for (index, line) in lines.iter().enumerate() {
+        let depth = enclosing.partition_point(|(column, _)| *column < line.column);
+        if line.has_indentation() {
+            enclosing.truncate(depth);
+        }
+        let mut context = enclosing.last().map(|(_, context)| *context).unwrap_or_default();
+        if let Some(key) = line.key {
+            let name = find_name(&lines, index);
+            context = context.enter(key, MapIdentity { is_secret, name, is_dns_config: false });
+            enclosing.push((line.column, context));
+        }
+        let is_header = matches!(line.key, Some("apiVersion" | "kind"));
+        let value = line.value.trim_matches(['"', '\'', ',']);
+        let has_value = value.contains(|c| !"|>-+{}[]~".contains(c)) && value != "null";
+        let has_secret_value =
+            is_in_private_key || has_value && context.classify(value) == Secrecy::Secret;
+        if value.contains(PRIVATE_KEY_BOUNDARY) {
+            is_in_private_key = !value.contains("-END ");
+        }
+        let has_rest = !is_header && (has_value || !line.comment.is_empty()) || has_secret_value;
+        scanned.push(ScannedLine {
+            range: line.range.clone(),
+            rest: if has_rest { line.value_start } else { line.range.end }..line.range.end,
+            comment: line.range.end - line.comment.len()..line.range.end,
+            context,
+            has_secret_value,
+            has_secret_comment: is_credential_comment(line.comment),
+        });
+    }
+    scanned
+}
+
+/// Finds the `name` next to a `value`, in the same list item.
+fn find_name<'t>(lines: &[Line<'t>], index: usize) -> Option<&'t str> {
+    let previous = index.checked_sub(1).filter(|_| !lines[index].starts_item);
+    let next = lines.get(index + 1).filter(|line| !line.starts_item);
+    let mut neighbors = previous.map(|previous| &lines[previous]).into_iter().chain(next);
+    neighbors.find(|line| line.key == Some("name")).map(|line| line.value)
+}
+
+struct Line<'t> {
+    range: Range<usize>,
+    /// The column of the content, after the dash of a list item.
+    column: usize,
+    starts_item: bool,
+    key: Option<&'t str>,
+    value_start: usize,
+    value: &'t str,
+    comment: &'t str,
+}
+
+impl<'t> Line<'t> {
+    fn parse(text: &'t str, start: usize) -> Self {
+        let content = text.trim_start_matches([' ', '\t', '-']);
+        let column = text.len() - content.len();
+        let (key, rest) = match split_key(content) {
+            Some((key, rest)) => (Some(key), rest.trim_start()),
+            None => (None, content),
+        };
+        let comment_start = if rest.starts_with('#') { Some(0) } else { rest.find(" #") };
+        let (value, comment) = rest.split_at(comment_start.unwrap_or(rest.len()));
+        Self {
+            range: start..start + text.len(),
+            column,
+            starts_item: text[..column].contains('-'),
+            key,
+            value_start: start + text.len() - rest.len(),
+            value: value.trim_end(),
+            comment: comment.trim_start(),
+        }
+    }
+
+    /// Comments and template actions can start in any column.
+    fn has_indentation(&self) -> bool {
+        self.key.is_some() || !self.value.is_empty() && !self.value.starts_with("{{")
+    }
+}
+
+/// Splits a line after its key. The key of a credential counts even if its colon was forgotten.
+fn split_key(content: &str) -> Option<(&str, &str)> {
+    let (word, rest) = content.split_once([' ', '\t']).unwrap_or((content, ""));
+    let is_name = word.chars().all(|c| c.is_alphabetic() || "_-".contains(c));
+    if is_name && (names_credential(word) || KeyRole::classify(word) == KeyRole::Data) {
+        return Some((word, rest));
+    }
+    let entry = content.split_once(": ").or_else(|| Some((content.strip_suffix(':')?, "")));
+    let (key, rest) = entry.filter(|(key, _)| !key.contains(['{', '[', '#', '=', ':']))?;
+    Some((key.trim_matches(['"', '\'', ' ']), rest))
+}

@@ -1,0 +1,167 @@
+//! The positions of the secrets in a file, for the writers that quote its text.
+
+use std::ops::Range;
+
+use super::lines::{ScannedLine, scan_lines};
+use super::logins::find_logins;
+use super::trees::LocatedValue;
+use crate::base::sort::StableSort as _;
+use crate::base::yaml::{self, YamlDocument};
+
+/// A syntax error can detach a value from a key that is this many lines away.
+const DAMAGE_REACH: usize = 2;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum LineSecrecy {
+    Public,
+    /// Nothing marks the value as a secret, but it is close to one. It is shown only if it is the
+    /// subject of a finding or an edit.
+    Doubtful,
+    Secret,
+}
+
+/// Both lists are sorted, and their ranges do not overlap.
+#[derive(Debug, Default)]
+pub(crate) struct SecretSpans {
+    secret: Vec<Range<usize>>,
+    doubtful: Vec<Range<usize>>,
+}
+
+impl SecretSpans {
+    /// Finds the secrets of a file. If it `is_confidential`, any of its values may feed a Secret.
+    pub(crate) fn find(text: &str, is_confidential: bool) -> Self {
+        let mut spans = Self { secret: find_logins(text), doubtful: Vec::new() };
+        let mut end = 0;
+        for document in &yaml::read(text) {
+            let range = document.span.range();
+            if text.get(end..range.start).and(text.get(range.clone())).is_none() {
+                continue;
+            }
+            spans.add_lines(&scan_lines(text, end..range.start), is_confidential);
+            end = range.end;
+            spans.add_scalars(text, document);
+            if !document.problems.is_empty() {
+                let lines = scan_lines(text, range);
+                let has_secrets = lines.iter().any(ScannedLine::is_about_secret);
+                spans.add_lines(&lines, is_confidential || has_secrets && document.incomplete);
+                spans.add_damaged_lines(&lines, document);
+            } else if is_confidential || text[range.clone()].contains('#') {
+                spans.add_comments(&scan_lines(text, range), is_confidential);
+            }
+        }
+        // The parser can stop before the end of a damaged file.
+        spans.add_lines(&scan_lines(text, end..text.len()), is_confidential);
+        Self { secret: merge(spans.secret), doubtful: merge(spans.doubtful) }
+    }
+
+    fn add_scalars(&mut self, text: &str, document: &YamlDocument<'_>) {
+        let root = LocatedValue::root(&document.tree);
+        for value in root.into_iter().flat_map(LocatedValue::list_secrets) {
+            let range = document.tree.span(value.node).range();
+            let written = text.get(range.clone()).unwrap_or_default();
+            // A block of text, such as a patch, can have a secret in one line and a version in another.
+            if written.contains('\n') && !value.context.holds_credentials() {
+                let lines = scan_lines(text, range.clone());
+                if lines.iter().any(|line| line.has_secret_value) {
+                    self.add_lines(&lines, true);
+                    continue;
+                }
+            }
+            self.secret.push(range);
+        }
+    }
+
+    fn add_lines(&mut self, lines: &[ScannedLine], is_confidential: bool) {
+        let secret = lines.iter().filter(|line| line.has_secret_value);
+        self.secret.extend(secret.map(|line| line.rest.clone()));
+        self.add_comments(lines, is_confidential);
+    }
+
+    /// Adds what a tree does not have: comments, and the values that are merely doubtful.
+    fn add_comments(&mut self, lines: &[ScannedLine], is_confidential: bool) {
+        for line in lines {
+            if line.has_secret_comment {
+                self.secret.push(line.comment.clone());
+            }
+            if is_confidential && !line.is_public() {
+                self.doubtful.push(line.rest.clone());
+            } else if line.is_about_secret() {
+                self.doubtful.push(line.comment.clone());
+            }
+        }
+    }
+
+    /// Adds the lines around a syntax error, if they may belong to a secret nearby.
+    fn add_damaged_lines(&mut self, lines: &[ScannedLine], document: &YamlDocument<'_>) {
+        let around = |index: usize| {
+            index.saturating_sub(DAMAGE_REACH)..lines.len().min(index + DAMAGE_REACH + 1)
+        };
+        for problem in document.problems.iter().filter(|_| document.incomplete) {
+            let index = lines.partition_point(|line| line.range.end < problem.span.start as usize);
+            for nearby in around(index) {
+                // A secret never starts above its key.
+                let above = &lines[around(nearby).start..=nearby];
+                if above.iter().any(ScannedLine::is_about_secret) {
+                    self.secret.push(lines[nearby].rest.clone());
+                }
+            }
+        }
+    }
+
+    /// Classifies a line, or any other range of bytes.
+    pub(crate) fn classify(&self, line: Range<usize>) -> LineSecrecy {
+        if overlaps(&self.secret, &line) {
+            LineSecrecy::Secret
+        } else if self.is_doubtful(line) {
+            LineSecrecy::Doubtful
+        } else {
+            LineSecrecy::Public
+        }
+    }
+
+    /// Whether a line has doubtful text, possibly beside a secret.
+    pub(crate) fn is_doubtful(&self, line: Range<usize>) -> bool {
+        overlaps(&self.doubtful, &line)
+    }
+
+    /// Classifies each line of the text in which the secrets were found.
+    pub(crate) fn classify_lines(&self, text: &str) -> Vec<LineSecrecy> {
+        let mut start = 0;
+        let classify = |line: &str| {
+            start += line.len();
+            self.classify(start - line.len()..start)
+        };
+        text.split_inclusive('\n').map(classify).collect()
+    }
+
+    /// Overwrites the secrets with asterisks. `text` must have the byte offsets of the original.
+    pub(crate) fn mask(&self, text: &str) -> String {
+        let mut bytes = text.as_bytes().to_vec();
+        for range in &self.secret {
+            let secret = bytes.get_mut(range.clone()).unwrap_or_default();
+            for line in secret.split_mut(|byte| matches!(byte, b'\n' | b'\r')) {
+                let indentation = line.iter().take_while(|byte| **byte == b' ').count();
+                line[indentation..].fill(b'*');
+            }
+        }
+        String::from_utf8(bytes).unwrap_or_else(|_| "*".repeat(text.len()))
+    }
+}
+
+fn overlaps(ranges: &[Range<usize>], line: &Range<usize>) -> bool {
+    let index = ranges.partition_point(|range| range.end <= line.start);
+    ranges.get(index).is_some_and(|range| range.start < line.end)
+}
+
+fn merge(mut ranges: Vec<Range<usize>>) -> Vec<Range<usize>> {
+    ranges.retain(|range| !range.is_empty());
+    ranges.stable_sort_by_key(|range| range.start);
+    ranges.dedup_by(|next, previous| {
+        let touches = next.start <= previous.end;
+        if touches {
+            previous.end = previous.end.max(next.end);
+        }
+        touches
+    });
+    ranges
+}

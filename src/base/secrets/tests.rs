@@ -1,0 +1,76 @@
+use super::{SecretSpans, hide_logins};
+
+fn mask(text: &str) -> String {
+    SecretSpans::find(text, false).mask(text)
+}
+
+#[test]
+fn hides_the_values_of_credential_keys() {
+    for text in [
+        "pwd: hunter2",
+        "adminPass: hunter2",
+        "DB_PASSWORD_2: hunter2",
+        "licenseKey: hunter2",
+        "connectionString: hunter2",
+        "client-key-data: hunter2",
+        "password: {nested: [{value: hunter2}]}",
+        "password: |\n  first\n  name: hunter2\n",
+        "shared: &a hunter2\ntoken: *a\n",
+        "token: hunter2\ntoken: other\n",
+        "env: [{value: hunter2, name: API_TOKEN}]",
+        "args: [--token=hunter2]",
+        "headers: {Authorization: hunter2}",
+        "mirror: bot:hunter2@mirror.example.org",
+        "items: [{data: {a: hunter2}, kind: Secret}]",
+        "a: b # password: hunter2",
+        "# password: hunter2\n---\na: b\n",
+        "config: |\n  kind: Secret\n  data:\n    a: hunter2\n",
+        "config: |\n  [db]\n  password = hunter2\n",
+        "{{ if .a }}\npassword:\n{{- if .b }}\n  value: hunter2\n{{ end }}\n",
+        "a:\n  b: c\n  password hunter2\n  d: e\n",
+    ] {
+        assert!(!mask(text).contains("hunter2"), "{text}");
+    }
+    assert_eq!(mask("password: 123456"), "password: ******");
+}
+
+#[test]
+fn shows_values_that_only_look_secret() {
+    for text in [
+        "enableStaticTokenKubeconfig: false # required since 1.27",
+        "automountServiceAccountToken: 'true'",
+        "secretName: login\nsecretBindingName: aws\nexistingSecret: login\n",
+        "secret: {name: login, namespace: garden}",
+        "imagePullSecrets: [{name: login}]",
+        "password: {secretKeyRef: {name: login, key: db}}",
+        "password: ${DB_PASSWORD}",
+        "resourceRef: {apiVersion: v1, kind: Secret, name: login}",
+        "autoRotation: {credentials: {etcdEncryptionKey: {rotationPeriod: 168h}}}",
+        "apiVersion: service.dns.extensions.gardener.cloud/v1alpha1\nproviders: [{credentials: a}]",
+        "status: {credentials: {rotation: {kubeconfig: {phase: Completed}}}}",
+        "httpTokens: required\nbypass: all\n",
+        "workers: [{name: token, minimum: 1}]",
+        "version: 1.34.3 # about the token: see the wiki",
+    ] {
+        assert_eq!(mask(text), text);
+    }
+}
+
+#[test]
+fn hides_only_the_login_of_an_address() {
+    assert_eq!(hide_logins("`https://a:p@ss@host/x@y`"), "`https://(hidden)@host/x@y`");
+    assert_eq!(hide_logins("https://a:p/ss@host/x"), "https://(hidden)@host/x");
+    assert_eq!(hide_logins("host `a:p:ss@host:5000` is"), "host `(hidden)@host:5000` is");
+    assert_eq!(hide_logins("proxy=user:pass@10.0.0.1"), "proxy=(hidden)@10.0.0.1");
+    for text in [
+        "oci://host/image@sha256",
+        "oci://host:5000/a@b",
+        "oci://[::1]/a@b",
+        "host:5000/image:1.2@sha256:abc",
+        "git@example.org:team/repository",
+        "oidc:jane@example.org",
+        r#"{"owner":"jane@example.org"}"#,
+    ] {
+        assert_eq!(hide_logins(text), text);
+    }
+}

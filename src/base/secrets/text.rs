@@ -1,0 +1,88 @@
+//! Recognizes credentials within a string, such as a command line or a configuration file.
+
+use super::keys::names_credential;
+
+pub(super) const PRIVATE_KEY_BOUNDARY: &str = "PRIVATE KEY-----";
+const QUOTES: [char; 3] = ['"', '\'', '\\'];
+
+/// Whether a value cannot be a secret under any key: it is empty, a boolean, or a variable.
+pub(super) fn is_inert(text: &str) -> bool {
+    let variable = text.strip_prefix("${").and_then(|rest| rest.strip_suffix('}'));
+    text.is_empty()
+        || ["true", "false"].iter().any(|word| text.eq_ignore_ascii_case(word))
+        || variable.is_some_and(|name| name.chars().all(|c| c.is_ascii_uppercase() || c == '_'))
+}
+
+/// Whether a text has a private key, a bearer token or a Secret manifest, or assigns a credential.
+pub(super) fn contains_credential(text: &str) -> bool {
+    let names_variable = |assignment: Assignment<'_>| {
+        assignment.key == "name" && names_credential(assignment.first_word())
+    };
+    text.contains(PRIVATE_KEY_BOUNDARY)
+        || text.contains("Bearer ")
+        || list_assignments(text).any(Assignment::is_credential)
+        || list_assignments(text).any(names_variable) && has_key(text, "value")
+        || declares_secret_kind(text) && has_key(text, "data")
+}
+
+/// Whether a comment is a commented-out credential. Prose such as `# the token: see the wiki` is not.
+pub(super) fn is_credential_comment(comment: &str) -> bool {
+    let content = comment.trim_start_matches(['#', '-', ' ', '\t']);
+    list_assignments(content).any(|assignment| {
+        let is_last_word = !assignment.value.trim().contains(' ');
+        assignment.is_credential() && (content.starts_with(assignment.key) || is_last_word)
+    })
+}
+
+/// Whether a text has `kind: Secret`, in YAML or JSON.
+pub(super) fn declares_secret_kind(text: &str) -> bool {
+    text.match_indices("Secret").any(|(index, word)| {
+        let before = text[..index].trim_end_matches(|c| QUOTES.contains(&c) || " \t:".contains(c));
+        before.ends_with("kind") && !text[index + word.len()..].starts_with(char::is_alphanumeric)
+    })
+}
+
+/// Whether a manifest, template or values file may define or feed a Secret. Such a file can pass a
+/// secret on under any key, so this asks for much less evidence than a single value does.
+pub(crate) fn mentions_secrets(text: &str) -> bool {
+    const WORD_PARTS: [&str; 5] = ["secret", "passw", "token", "credential", "kubeconfig"];
+    let lowercase = text.to_ascii_lowercase();
+    // A Shoot only refers to its credentials.
+    let lowercase =
+        lowercase.replace("secretbindingname", "").replace("credentialsbindingname", "");
+    WORD_PARTS.iter().any(|part| lowercase.contains(part))
+        || list_assignments(text).any(|assignment| names_credential(assignment.key))
+}
+
+/// `key: value` or `key=value`, anywhere in a text.
+#[derive(Clone, Copy)]
+struct Assignment<'t> {
+    key: &'t str,
+    /// The rest of the text.
+    value: &'t str,
+}
+
+impl<'t> Assignment<'t> {
+    fn first_word(self) -> &'t str {
+        let value = self.value.trim_start().trim_start_matches(QUOTES);
+        let is_end = |c: char| c.is_whitespace() || QUOTES.contains(&c) || c == ',';
+        let word = value.split(is_end).next().unwrap_or_default();
+        if word.starts_with("${") { word } else { word.trim_end_matches(['}', ']', ';']) }
+    }
+
+    fn is_credential(self) -> bool {
+        names_credential(self.key) && !is_inert(self.first_word())
+    }
+}
+
+fn list_assignments(text: &str) -> impl Iterator<Item = Assignment<'_>> {
+    text.match_indices([':', '=']).map(|(index, _)| {
+        let before = text[..index].trim_end_matches(|c| QUOTES.contains(&c) || c == ' ');
+        let prefix = before.trim_end_matches(|c: char| c.is_alphanumeric() || "_.-".contains(c));
+        Assignment { key: &before[prefix.len()..], value: &text[index + 1..] }
+    })
+}
+
+fn has_key(text: &str, key: &str) -> bool {
+    list_assignments(text).any(|assignment| assignment.key == key)
+}

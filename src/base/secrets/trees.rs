@@ -1,0 +1,93 @@
+//! Finds the secrets in a parsed document.
+
+use std::collections::HashSet;
+
+use super::{MapIdentity, Secrecy, ValueContext};
+use crate::base::source::Span;
+use crate::base::yaml::{NodeId, NodeKind, NodeValue, Tree};
+
+/// A node with its context.
+#[derive(Clone, Copy)]
+pub(crate) struct LocatedValue<'t> {
+    tree: &'t Tree<'t>,
+    pub node: NodeId,
+    pub context: ValueContext,
+}
+
+impl<'t> LocatedValue<'t> {
+    pub(super) fn root(tree: &'t Tree<'t>) -> Option<Self> {
+        Some(Self { tree, node: tree.root()?, context: ValueContext::default() })
+    }
+
+    /// Finds the value at `span`. The span of a key finds the value of that key.
+    pub(crate) fn at(tree: &'t Tree<'t>, span: Span) -> Option<Self> {
+        let mut value = Self::root(tree)?;
+        let starts_before = |node: NodeId| tree.span(node).start <= span.start;
+        let is_within =
+            |outer: Span| outer != span && outer.start <= span.start && span.end <= outer.end;
+        while is_within(tree.span(value.node)) {
+            value = match tree.node(value.node).kind {
+                NodeKind::Mapping(pairs) => {
+                    let index = pairs.partition_point(|(key, _)| starts_before(*key));
+                    let (key, node) = pairs.get(index.checked_sub(1)?)?;
+                    let context = value.context.enter(tree.key(*key), value.identify());
+                    Self { tree, node: *node, context }
+                }
+                NodeKind::Sequence(items) => {
+                    let index = items.partition_point(|item| starts_before(*item));
+                    Self { node: *items.get(index.saturating_sub(1))?, ..value }
+                }
+                NodeKind::Scalar { .. } | NodeKind::Alias(_) => break,
+            };
+        }
+        Some(value)
+    }
+
+    fn identify(self) -> MapIdentity<'t> {
+        MapIdentity::read(|key| match self.tree.value(self.tree.get(self.node, key)?.value) {
+            NodeValue::String(text) => Some(text),
+            _ => None,
+        })
+    }
+
+    /// Whether this is a scalar that must be hidden as a whole.
+    pub(crate) fn is_secret(self) -> bool {
+        let node = self.tree.target(self.node);
+        let NodeKind::Scalar { text, .. } = self.tree.node(node).kind else {
+            return false;
+        };
+        !matches!(self.tree.value(node), NodeValue::Null | NodeValue::Bool(_))
+            && self.context.classify(text) == Secrecy::Secret
+    }
+
+    /// Lists the secret scalars in this value, including those of duplicate keys.
+    pub(crate) fn list_secrets(self) -> Vec<Self> {
+        let tree = self.tree;
+        let mut secrets = Vec::new();
+        let mut followed_aliases = HashSet::new();
+        let mut pending = vec![self];
+        while let Some(value) = pending.pop() {
+            match tree.node(value.node).kind {
+                NodeKind::Mapping(pairs) => {
+                    let map = value.identify();
+                    pending.extend(pairs.iter().map(|(key, node)| Self {
+                        tree,
+                        node: *node,
+                        context: value.context.enter(tree.key(*key), map),
+                    }));
+                }
+                NodeKind::Sequence(items) => {
+                    pending.extend(items.iter().map(|node| Self { node: *node, ..value }));
+                }
+                NodeKind::Alias(Some(node)) => {
+                    if followed_aliases.insert((node, value.context)) {
+                        pending.push(Self { node, ..value });
+                    }
+                }
+                NodeKind::Scalar { .. } if value.is_secret() => secrets.push(value),
+                NodeKind::Scalar { .. } | NodeKind::Alias(None) => {}
+            }
+        }
+        secrets
+    }
+}

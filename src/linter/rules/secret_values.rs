@@ -1,0 +1,48 @@
+//! Keeps a finding from quoting a secret. The library and the editor pass findings on as they are.
+
+use std::borrow::Cow;
+
+use crate::base::message::Message;
+use crate::base::reported::Reported;
+use crate::base::secrets::{HIDDEN, LocatedValue, hide_logins};
+use crate::base::yaml::Tree;
+
+pub(super) fn hide_finding_logins(finding: &mut Reported) {
+    let hide = |text: &mut String| {
+        if let Cow::Owned(hidden) = hide_logins(text) {
+            *text = hidden;
+        }
+    };
+    if finding.message.contains('@') || finding.summary().contains('@') {
+        let mut message = finding.to_message();
+        message.summary.iter_mut().chain([&mut message.text]).for_each(hide);
+        finding.set_message(message);
+    }
+    finding.help.iter_mut().for_each(hide);
+    finding.related.iter_mut().for_each(|label| hide(&mut label.text));
+}
+
+/// Words a finding about a secret in `tree` without its value. `summary` describes its rule.
+pub(super) fn hide_secret_value(finding: &mut Reported, tree: &Tree<'_>, summary: &str) {
+    let Some(value) = LocatedValue::at(tree, finding.place.span) else {
+        return;
+    };
+    if finding.value.is_some() && !value.list_secrets().is_empty() {
+        finding.value = Some(HIDDEN.to_owned());
+    }
+    let is_about_key = finding.place.span.end <= tree.span(value.node).start;
+    if is_about_key || !value.is_secret() {
+        return;
+    }
+    let mut letters = summary.trim_end_matches('.').chars();
+    let clause: String =
+        letters.next().into_iter().flat_map(char::to_lowercase).chain(letters).collect();
+    finding.set_message(
+        Message::new(clause).explain("The value is not shown, because it may be a secret"),
+    );
+    finding.help = None;
+    finding.related.clear();
+    if let Some(fix) = &mut finding.fix {
+        "correct the value".clone_into(&mut fix.title);
+    }
+}
