@@ -18,6 +18,8 @@ pub(crate) enum Fragment {
     FlowMap(Vec<FragmentEntry>),
     List(Vec<FragmentItem>),
     FlowList(Vec<FragmentItem>),
+    /// An item of a block list, with comment lines above it.
+    Commented(Vec<String>, Box<Fragment>),
 }
 
 pub(crate) enum FragmentEntry {
@@ -64,6 +66,7 @@ impl SourceLayout<'_> {
         match fragment {
             Fragment::Node(node) => self.tree.to_json(*node),
             Fragment::Flow(value) => value.clone(),
+            Fragment::Commented(_, value) => self.evaluate_fragment(value),
             Fragment::Raw(text) => text.as_str().into(),
             Fragment::List(items) | Fragment::FlowList(items) => {
                 items.iter().map(|item| self.evaluate_fragment(&item.value)).collect()
@@ -96,6 +99,7 @@ impl SourceLayout<'_> {
             Fragment::Node(node) => self.slice(self.start(*node), self.end(*node)).to_owned(),
             Fragment::Flow(value) => self.render_flow_value(value),
             Fragment::Raw(text) => text.clone(),
+            Fragment::Commented(_, value) => self.render_flow(value),
             Fragment::List(items) | Fragment::FlowList(items) => format!(
                 "[{}]",
                 join_flow_members(items.iter().map(|item| self.render_flow(&item.value)))
@@ -181,14 +185,19 @@ impl SourceLayout<'_> {
     fn render_block_items(&self, items: &[FragmentItem], column: usize) -> String {
         let mut lines = Vec::new();
         for item in items {
-            let mut line = format!("- {}", self.render_block(&item.value, column + 2));
+            let (comments, value) = match &item.value {
+                Fragment::Commented(comments, value) => (comments.as_slice(), &**value),
+                value => (&[][..], value),
+            };
+            let mut line = format!("- {}", self.render_block(value, column + 2));
             if let Some(original) = item.comment_source {
                 lines.extend(self.leading_comments(original, true));
-                if self.is_flow(original) && !matches!(item.value, Fragment::Node(_)) {
+                if self.is_flow(original) && !matches!(value, Fragment::Node(_)) {
                     let end = self.end(original);
                     line.push_str(self.slice(end, self.line_end(end)));
                 }
             }
+            lines.extend_from_slice(comments);
             lines.push(line);
         }
         lines.join(&format_line_break(column))

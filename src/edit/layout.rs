@@ -262,9 +262,15 @@ impl<'a> SourceLayout<'a> {
         if !(before.is_empty() || dash && before == "-") {
             return offset;
         }
+        // The dash can be on an earlier line, alone or with a comment.
+        let mut lacks_dash = dash && before.is_empty();
         while from > 0 {
             let above = self.line_start(strip_newline(self.slice(0, from)).len());
-            if !self.slice(above, from).trim_start().starts_with('#') {
+            let line = self.slice(above, from).trim();
+            let comment = line.strip_prefix('-').filter(|_| lacks_dash).map(str::trim_start);
+            if comment.is_some_and(|rest| rest.is_empty() || rest.starts_with('#')) {
+                lacks_dash = false;
+            } else if !line.starts_with('#') {
                 break;
             }
             from = above;
@@ -280,7 +286,7 @@ impl<'a> SourceLayout<'a> {
         let start = self.comments_start(node, dash);
         self.slice(start, self.line_start(self.start(node)))
             .split(LINE_BREAKS)
-            .map(str::trim)
+            .map(|line| line.trim_start_matches([' ', '-']).trim())
             .filter(|line| !line.is_empty())
             .map(str::to_owned)
     }

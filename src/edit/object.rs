@@ -1,7 +1,9 @@
 //! Edits one object while tracking the value that it should have afterwards. The edited text is
 //! discarded unless it parses to exactly that value.
 
+use std::cell::OnceCell;
 use std::collections::{BTreeSet, HashMap};
+use std::ops::Range;
 
 use serde_json::Value as Json;
 
@@ -12,7 +14,7 @@ use crate::analysis::landscape::DecodedObject;
 use crate::base::finding::Edit;
 use crate::base::model::path::{FieldPath, PathStep};
 use crate::base::source::Span;
-use crate::base::yaml::{self, NodeId, NodeKind};
+use crate::base::yaml::{self, Comment, NodeId, NodeKind, YamlDocument};
 
 /// The pending edits of an object, and the value that they should produce.
 pub(crate) struct ObjectEditor<'a> {
@@ -22,8 +24,9 @@ pub(crate) struct ObjectEditor<'a> {
     edit_index: BTreeSet<(Span, String)>,
     /// The object that the edited text must contain.
     pub expected: Json,
-    /// The index of the object's document.
-    document: usize,
+    document: &'a YamlDocument<'a>,
+    /// The comments of the text, in order. They are only valid within `document`.
+    comments: OnceCell<Vec<Comment>>,
     /// The object's index in its `List`, or `None` if it is the document root.
     list_index: Option<usize>,
 }
@@ -47,7 +50,8 @@ impl<'a> ObjectEditor<'a> {
             edits: Vec::new(),
             edit_index: BTreeSet::new(),
             expected: tree.to_json(root),
-            document: item.document.index,
+            document: item.document,
+            comments: OnceCell::new(),
             list_index,
         })
     }
@@ -56,6 +60,20 @@ impl<'a> ObjectEditor<'a> {
         if self.edit_index.insert((edit.span, edit.text.clone())) {
             self.edits.push(edit);
         }
+    }
+
+    /// Returns the comments that start within a range of the object.
+    pub(super) fn find_comments(&self, range: Range<usize>) -> Vec<Span> {
+        if !self.layout.slice(range.start, range.end).contains('#') {
+            return Vec::new();
+        }
+        let documents = std::slice::from_ref(self.document);
+        let comments =
+            self.comments.get_or_init(|| yaml::all_comments(self.layout.text, documents));
+        let count_before =
+            |offset| comments.partition_point(|comment| comment.span.range().start < offset);
+        let within = &comments[count_before(range.start)..count_before(range.end)];
+        within.iter().map(|comment| comment.span).collect()
     }
 
     /// Replaces the string at `path`, keeping its quoting style.
@@ -207,7 +225,7 @@ pub(crate) fn finish_all(editors: &[ObjectEditor<'_>]) -> Option<String> {
     let edited = apply_edits(text, edits.cloned().collect())?;
     let mut by_document: HashMap<usize, Vec<&ObjectEditor<'_>>> = HashMap::new();
     for editor in editors {
-        by_document.entry(editor.document).or_default().push(editor);
+        by_document.entry(editor.document.index).or_default().push(editor);
     }
     let before = yaml::read(text);
     let after = yaml::read(&edited);

@@ -28,7 +28,9 @@ pub(super) fn update_capabilities(
     let mut entries = images::keep_entries(layout.tree, map, is_unchanged);
     entries.extend(images::capability_entries(declared));
     let value = Fragment::Map(entries).flow_if(layout.is_flow(map));
-    editor.set(path, node, "capabilities", value, (ARCHITECTURE, false))
+    editor.keep_comments(layout.tree.target(node), |editor| {
+        editor.set(path, node, "capabilities", value, (ARCHITECTURE, false))
+    })
 }
 
 /// Builds the flavors of the version `node`. If they `replace` a block list of architectures, the

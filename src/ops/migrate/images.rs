@@ -6,7 +6,7 @@ use serde_json::json;
 
 use crate::base::model::cloudprofile::Capability;
 use crate::base::yaml::{NodeId, Tree};
-use crate::edit::{Fragment, FragmentEntry, FragmentItem, SourceLayout};
+use crate::edit::{Fragment, FragmentEntry, FragmentItem, ItemMerge, SourceLayout};
 use crate::gardener::capability::ARCHITECTURE;
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
 use crate::gardener::provider::Provider;
@@ -19,8 +19,9 @@ pub(super) type DeclaredCapabilities = Vec<(String, Vec<String>)>;
 /// What to do with a legacy entry.
 pub(super) enum LegacyEntryAction {
     Keep,
-    Remove,
-    Replace(Fragment),
+    /// It becomes a part of another entry.
+    Merge,
+    Replace(ItemMerge),
 }
 
 /// The inputs that determine a version's flavors.
@@ -66,13 +67,14 @@ pub(super) fn migrate_image<'t, 'w>(
             flavors: Vec::new(),
             declared: Vec::new(),
             left_out: Vec::new(),
+            dropped: Vec::new(),
         };
         for index in &group {
             if let (Some(version), Some(node)) = (versions.get(*index), items.get(*index)) {
                 builder.add_entry(version, *node);
             }
         }
-        let FlavorBuilder { flavors, declared, left_out, .. } = builder;
+        let FlavorBuilder { flavors, declared, left_out, mut dropped, .. } = builder;
         let legacy_format = group.iter().any(|index| versions[*index].flavors.is_empty());
         if !flavors.is_empty() {
             migrated.declared.insert(name, declared);
@@ -84,17 +86,21 @@ pub(super) fn migrate_image<'t, 'w>(
         // Merge into the entry that already has flavors, or else into the first.
         let with_flavors = group.iter().find(|index| !versions[**index].flavors.is_empty());
         let target = *with_flavors.unwrap_or(&group[0]);
-        for index in group {
-            migrated.entries[index] = LegacyEntryAction::Remove;
+        let mut merged = Vec::new();
+        for index in group.into_iter().filter(|index| *index != target) {
+            migrated.entries[index] = LegacyEntryAction::Merge;
+            merged.push(items[index]);
         }
+        dropped.retain(|node| *node != items[target]);
         let mut entries = keep_entries(layout.tree, items[target], |name| {
             !LEGACY_FIELDS.contains(&name) && name != "capabilityFlavors"
         });
         // Keep flow style unless the entry gains further flavors.
         let is_flow = layout.is_flow(list) || (layout.is_flow(items[target]) && flavors.len() == 1);
         entries.push(FragmentEntry::New("capabilityFlavors", Fragment::List(flavors)));
+        let value = Fragment::Map(entries).flow_if(is_flow);
         migrated.entries[target] =
-            LegacyEntryAction::Replace(Fragment::Map(entries).flow_if(is_flow));
+            LegacyEntryAction::Replace(ItemMerge { target: items[target], merged, dropped, value });
     }
     migrated
 }
@@ -149,6 +155,8 @@ struct FlavorBuilder<'a, 'w, 't> {
     flavors: Vec<FragmentItem>,
     declared: Vec<DeclaredCapabilities>,
     left_out: Vec<String>,
+    /// The entries and regions that have a reference for an architecture in `left_out`.
+    dropped: Vec<NodeId>,
 }
 
 impl FlavorBuilder<'_, '_, '_> {
@@ -185,6 +193,7 @@ impl FlavorBuilder<'_, '_, '_> {
             ArchitectureAt::Version => {
                 let architecture = version.architecture();
                 if !requirements.architectures.contains(&architecture) {
+                    self.dropped.push(node);
                     return self.leave_out(architecture);
                 }
                 let mut declared = declare_architecture(architecture);
@@ -220,6 +229,9 @@ impl FlavorBuilder<'_, '_, '_> {
                 self.leave_out(architecture);
             }
         }
+        let unlisted =
+            mappings.iter().filter(|(name, _)| !requirements.architectures.contains(name));
+        self.dropped.extend(unlisted.map(|(_, node)| *node));
         let has_architecture = |node: &NodeId| tree.get(*node, ARCHITECTURE).is_some();
         let without_architecture = |node: NodeId| {
             let entries = keep_entries(tree, node, |name| name != ARCHITECTURE);
@@ -260,7 +272,7 @@ impl FlavorBuilder<'_, '_, '_> {
         }
     }
 
-    /// Adds a flavor with the comments of `lead`. The first entry's comments stay in place.
+    /// Adds a flavor with the comments of `lead`.
     fn add_flavor(
         &mut self,
         lead: Option<NodeId>,
@@ -269,7 +281,6 @@ impl FlavorBuilder<'_, '_, '_> {
     ) {
         let capabilities = Fragment::Map(capability_entries(&declared));
         moved.insert(0, FragmentEntry::New("capabilities", capabilities));
-        let lead = lead.filter(|_| !self.flavors.is_empty());
         self.declared.push(declared);
         self.flavors.push(FragmentItem { comment_source: lead, value: Fragment::Map(moved) });
     }

@@ -134,6 +134,7 @@ fn merge_in_section(
         let node = items[base];
         let path = section.path().index(i).field("versions").index(base);
         let mut flavors = Vec::new();
+        let mut sources = Vec::new();
         let mut flavor_values = Vec::new();
         let mut architectures: Vec<Json> = Vec::new();
         let mut all_list_architectures = true;
@@ -141,6 +142,7 @@ fn merge_in_section(
         ordered.stable_sort_by_key(|(j, _)| *j != base);
         for (j, value) in &ordered {
             let list = tree.get(items[*j], "capabilityFlavors")?.value;
+            sources.push(list);
             for flavor in tree.items(list) {
                 let value = with_value(editor, *flavor, capability, value, section)?;
                 // An earlier run may have copied the flavors of a version that was in use.
@@ -162,15 +164,18 @@ fn merge_in_section(
                 None => all_list_architectures = false,
             }
         }
+        let mut flavors = Fragment::List(flavors);
+        editor.adopt_comments(&mut flavors, &sources);
         let mut set = |name, value: Fragment| {
             let current = tree.get(node, name).map(|entry| tree.to_json(entry.value));
             if current == Some(editor.layout.evaluate_fragment(&value)) {
                 Some(())
             } else {
-                editor.set(&path, node, name, value, ("", false))
+                editor
+                    .keep_comments(node, |editor| editor.set(&path, node, name, value, ("", false)))
             }
         };
-        set("capabilityFlavors", Fragment::List(flavors))?;
+        set("capabilityFlavors", flavors)?;
         if !is_base(&base) {
             set("version", Fragment::Flow(json!(merge.version)))?;
         }
@@ -178,7 +183,7 @@ fn merge_in_section(
             if all_list_architectures {
                 set("architectures", Fragment::Flow(Json::Array(architectures)))?;
             } else {
-                editor.remove(&path, node, "architectures")?;
+                editor.remove_keeping_comments(&path, node, "architectures")?;
             }
         }
         for j in positions().filter(|j| *j != base && !merge.keeps_variants()) {

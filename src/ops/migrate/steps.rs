@@ -256,8 +256,9 @@ impl<'a> ProfileMigrator<'a> {
             return Some(());
         }
         let tree = editor.layout.tree;
-        let known = tree.get(spec, "machineCapabilities");
-        let known = known.map_or(&[][..], |list| tree.items(list.value));
+        let entry = tree.get(spec, "machineCapabilities");
+        let key = entry.as_ref().map_or(spec, |entry| entry.key);
+        let known = entry.map_or(&[][..], |list| tree.items(list.value));
         let kept = known
             .iter()
             .map(|node| FragmentItem { comment_source: Some(*node), value: Fragment::Node(*node) });
@@ -270,13 +271,10 @@ impl<'a> ProfileMigrator<'a> {
         };
         let value =
             Fragment::List(kept.chain(migrated.vocabulary.iter().map(definition)).collect());
-        editor.set_before(
-            &"spec".into(),
-            spec,
-            "machineCapabilities",
-            value,
-            &["machineImages", "machineTypes"],
-        )
+        let before = ["machineImages", "machineTypes"];
+        editor.keep_comments(key, |editor| {
+            editor.set_before(&"spec".into(), spec, "machineCapabilities", value, &before)
+        })
     }
 
     /// Migrates `providerConfig`, and returns the flavors of each image version.
@@ -319,14 +317,14 @@ impl<'a> ProfileMigrator<'a> {
                 ));
             }
             let mut values = Vec::new();
-            for (entry, item) in entries.iter().zip(items) {
+            for (entry, item) in entries.into_iter().zip(items) {
                 match entry {
                     LegacyEntryAction::Keep => values.push(tree.to_json(*item)),
-                    LegacyEntryAction::Remove => editor.remove_item(versions, *item)?,
-                    LegacyEntryAction::Replace(fragment) => {
+                    LegacyEntryAction::Merge => {}
+                    LegacyEntryAction::Replace(merge) => {
                         migrated.provider_entries += 1;
-                        values.push(editor.layout.evaluate_fragment(fragment));
-                        editor.replace_item(*item, fragment);
+                        values.push(editor.layout.evaluate_fragment(&merge.value));
+                        editor.merge_items(versions, merge)?;
                     }
                 }
             }
@@ -424,10 +422,12 @@ impl<'a> ProfileMigrator<'a> {
                     let finishes = self.includes_step(MigrationStep::Finish);
                     let value = build_flavors(editor.layout, *node, &flavors, finishes);
                     let beside = ("architectures", finishes);
-                    editor.set(&path, *node, "capabilityFlavors", value, beside)?;
+                    editor.keep_comments(tree.target(*node), |editor| {
+                        editor.set(&path, *node, "capabilityFlavors", value, beside)
+                    })?;
                     migrated.image_versions += 1;
                 } else if self.includes_step(MigrationStep::Finish) {
-                    editor.remove(&path, *node, "architectures")?;
+                    editor.remove_keeping_comments(&path, *node, "architectures")?;
                 }
             }
         }
@@ -539,7 +539,9 @@ impl<'a> ProfileMigrator<'a> {
             if machine.capabilities.is_empty() && !declared.is_empty() {
                 let value = build_capability_map(editor.layout, *node, &declared);
                 let beside = (ARCHITECTURE, finishes);
-                editor.set(&path, *node, "capabilities", value, beside)?;
+                editor.keep_comments(tree.target(*node), |editor| {
+                    editor.set(&path, *node, "capabilities", value, beside)
+                })?;
                 migrated.machine_types += 1;
                 continue;
             }
@@ -552,7 +554,7 @@ impl<'a> ProfileMigrator<'a> {
             let declares_architecture =
                 || machine.capabilities.iter().any(|capability| *capability.name == ARCHITECTURE);
             if finishes && (self.architectures.len() == 1 || declares_architecture()) {
-                editor.remove(&path, *node, ARCHITECTURE)?;
+                editor.remove_keeping_comments(&path, *node, ARCHITECTURE)?;
             }
         }
         Some(())
