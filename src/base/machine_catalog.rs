@@ -50,14 +50,14 @@ pub(crate) struct MachineCatalog {
     pub features: BTreeSet<String>,
     /// The columns of a CSV file that are neither a name, a size nor the architecture.
     pub columns: Vec<CapabilityColumn>,
-    pub size_columns: Vec<SizeColumn>,
+    pub field_columns: Vec<FieldColumn>,
     /// The first line of each machine type in a CSV file.
     pub lines: HashMap<String, u64>,
 }
 
-/// Where a CSV file has the CPUs, the memory or the GPUs.
+/// Where a CSV file has the CPUs, the memory, the GPUs or the architecture.
 #[derive(Debug, PartialEq, Eq)]
-pub(crate) struct SizeColumn {
+pub(crate) struct FieldColumn {
     /// The field of a machine type that it gives.
     pub field: &'static str,
     pub heading: String,

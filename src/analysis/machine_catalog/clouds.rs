@@ -142,6 +142,11 @@ fn read_instance_type(name: &str, record: &Value) -> MachineFacts {
     facts
 }
 
+/// For a constrained size, Azure's `vCPUs` is the count of its parent.
+pub(super) fn limit_to_usable_cpus(name: MachineName<'_>, millicpus: u64) -> u64 {
+    name.constrained_cpus().map_or(millicpus, |count| count.saturating_mul(1000).min(millicpus))
+}
+
 fn read_size(name: &str, capabilities: &[Value]) -> MachineFacts {
     let text = |key: &str| {
         let entry =
@@ -154,9 +159,9 @@ fn read_size(name: &str, capabilities: &[Value]) -> MachineFacts {
     let Some(cpus) = number("vCPUs", 1000.0).or_else(|| number("vCPUsAvailable", 1000.0)) else {
         return MachineFacts::default();
     };
-    // For a constrained size, `vCPUs` is the count of its parent. `vCPUsAvailable` has had errors.
     let name = MachineName::parse("azure", name);
-    let cpus = name.constrained_cpus().map_or(cpus, |count| count.saturating_mul(1000));
+    // `vCPUsAvailable` has had errors, so either count passes.
+    let cpus = limit_to_usable_cpus(name, cpus);
     let mut facts = MachineFacts {
         millicpus: number("vCPUsAvailable", 1000.0).into_iter().chain([cpus]).collect(),
         memory_mib: Vec::from_iter(number("MemoryGB", 1024.0)),

@@ -14,6 +14,8 @@ const BYTE: f64 = 1.0 / (GIB * GIB);
 pub(super) enum Column {
     Name,
     Cpu,
+    /// Azure's `vCPUsAvailable`.
+    AvailableCpu,
     Gpu,
     /// The unit of a number that has none, in MiB.
     Memory(f64),
@@ -27,7 +29,7 @@ pub(super) fn normalize_heading(heading: &str) -> String {
 }
 
 impl Column {
-    /// Also knows the headings of `gcloud` and `openstack`.
+    /// Also knows the headings of `az`, `gcloud` and `openstack`.
     pub(super) fn from_heading(heading: &str) -> Self {
         let letters = normalize_heading(heading);
         if let Some(unit) = read_memory_heading(&letters) {
@@ -36,6 +38,7 @@ impl Column {
         match letters.as_str() {
             "name" | "machinetype" => Self::Name,
             "cpu" | "cpus" | "vcpu" | "vcpus" | "guestcpus" => Self::Cpu,
+            "vcpusavailable" => Self::AvailableCpu,
             "gpu" | "gpus" | "guestacceleratorcount" => Self::Gpu,
             "architecture" | "arch" => Self::Architecture,
             _ => {
@@ -46,23 +49,24 @@ impl Column {
         }
     }
 
-    pub(super) fn size(&self) -> Option<Size> {
+    /// Returns the field of a machine type that the column gives.
+    pub(super) fn field(&self) -> Option<&'static str> {
         match self {
-            Self::Cpu => Some(Size::Cpu),
-            Self::Gpu => Some(Size::Gpu),
-            Self::Memory(_) => Some(Size::Memory),
-            Self::Name | Self::Architecture | Self::Capability(_) => None,
+            Self::Cpu | Self::AvailableCpu => Some(Size::Cpu.field()),
+            Self::Gpu => Some(Size::Gpu.field()),
+            Self::Memory(_) => Some(Size::Memory.field()),
+            Self::Architecture => Some(PROCESSOR.name),
+            Self::Name | Self::Capability(_) => None,
         }
     }
 
     /// Adds a cell that is not empty to `facts`. The error says what was expected.
     pub(super) fn read(&self, cell: &str, facts: &mut MachineFacts) -> Result<(), &'static str> {
-        let values = cell
-            .split([',', ';', '|', '+', ' ', '[', ']', '"', '\''])
-            .filter(|value| !value.is_empty());
         match self {
             Self::Name => {}
-            Self::Cpu => facts.millicpus.extend(read_cpus(cell).ok_or("a number of CPUs")?),
+            Self::Cpu | Self::AvailableCpu => {
+                facts.millicpus.extend(read_cpus(cell).ok_or("a number of CPUs")?);
+            }
             Self::Gpu => facts.gpus.extend(read_gpus(cell).ok_or("a number of GPUs")?),
             Self::Memory(unit) => facts
                 .memory_mib
@@ -71,7 +75,8 @@ impl Column {
             Self::Architecture => facts
                 .set_feature(&PROCESSOR, [PROCESSOR.normalize(cell).ok_or("`amd64` or `arm64`")?]),
             Self::Capability(name) if name == ACCELERATION.name => {
-                let known = values.map(|value| ACCELERATION.normalize(value));
+                let known =
+                    split_values(cell).into_iter().map(|value| ACCELERATION.normalize(value));
                 let mut known: Vec<_> =
                     known.collect::<Option<_>>().ok_or("`accelerated`, `basic` or both")?;
                 // Hardware with accelerated networking also works without it.
@@ -82,11 +87,19 @@ impl Column {
             }
             Self::Capability(name) => {
                 read_disk_fact(name, cell, facts);
-                facts.features.entry(name.clone()).or_default().extend(values.map(str::to_owned));
+                let values = split_values(cell).into_iter().map(str::to_owned);
+                facts.features.entry(name.clone()).or_default().extend(values);
             }
         }
         Ok(())
     }
+}
+
+/// A cell that is no list of values, such as `[]` or `gen1+`, is returned whole.
+fn split_values(cell: &str) -> Vec<&str> {
+    let values = cell.split([',', ';', '|', '+', ' ', '[', ']', '"', '\'']);
+    let values: Vec<&str> = values.filter(|value| !value.is_empty()).collect();
+    if values.is_empty() || cell.ends_with('+') { vec![cell] } else { values }
 }
 
 /// A profile may also define a capability with such a name, so any other value is no error.

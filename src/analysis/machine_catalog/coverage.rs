@@ -3,13 +3,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
-use super::ignored_sizes::IgnoredSizes;
+use super::ignored_facts::IgnoredFacts;
 use super::unused::{CapabilityUsage, CatalogProblem};
 use crate::analysis::Snapshot;
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::{join_truncated, pluralize};
 use crate::base::config::RuleSelection;
-use crate::base::machine_catalog::ACCELERATION;
+use crate::base::machine_catalog::{ACCELERATION, MachineCatalog};
 use crate::base::model::cloudprofile::{CloudProfile, MachineType};
 use crate::gardener::capability::ARCHITECTURE;
 use crate::gardener::hardware::{Authority, HardwareIndex, Size};
@@ -47,7 +47,7 @@ pub(crate) struct CatalogCoverage {
     pub catalogs: BTreeSet<String>,
     /// The catalogs that share names with a profile but list another cloud, and that profile.
     pub coincidences: Vec<(String, String)>,
-    pub ignored_sizes: IgnoredSizes,
+    ignored_facts: IgnoredFacts,
     pub has_profiles: bool,
     /// Whether a catalog may describe a profile that could not be read.
     pub is_uncertain: bool,
@@ -124,7 +124,7 @@ impl CatalogCoverage {
                 self.uncovered.insert(item.object.qualified());
                 continue;
             };
-            self.ignored_sizes.add_profile(&index, &own.machine_types);
+            self.ignored_facts.add_profile(&index, &own.machine_types);
             if !selection.shows(MISMATCH_RULE, item.file) {
                 self.disabled.insert(item.object.qualified());
                 continue;
@@ -176,6 +176,24 @@ impl CatalogCoverage {
         for gap in gaps {
             *self.gaps.entry(gap).or_default() += 1;
         }
+    }
+
+    /// Lists the ignored parts of a catalog that describes a profile. Unless the run `is_complete`,
+    /// another profile may use a column.
+    pub(crate) fn list_problems(
+        &self,
+        catalog: &MachineCatalog,
+        is_complete: bool,
+    ) -> Vec<CatalogProblem> {
+        let mut problems = self.ignored_facts.list_problems(&catalog.name);
+        for column in &catalog.columns {
+            if !column.values.is_empty()
+                && !self.ignored_facts.has_column(&catalog.name, &column.name)
+            {
+                problems.extend(self.usage.check_column(catalog, column, is_complete));
+            }
+        }
+        problems
     }
 
     /// Says why a catalog that describes no profile was not used for one that shares names with it.

@@ -3,7 +3,7 @@
 mod clouds;
 mod columns;
 pub(crate) mod coverage;
-mod ignored_sizes;
+mod ignored_facts;
 mod json;
 mod rows;
 pub(crate) mod unused;

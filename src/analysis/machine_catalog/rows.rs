@@ -2,11 +2,12 @@
 
 use std::io;
 
+use super::clouds::limit_to_usable_cpus;
 use super::columns::{Column, normalize_heading};
 use super::{Collector, FORMATS};
 use crate::analysis::messages::quoted;
 use crate::base::machine_catalog::{
-    CapabilityColumn, ColumnValue, MachineCatalog, MachineFacts, SizeColumn,
+    CapabilityColumn, ColumnValue, FieldColumn, MachineCatalog, MachineFacts,
 };
 use crate::base::spreadsheet::{Row, RowError, Spreadsheet};
 use crate::gardener::provider::machine_names::MachineName;
@@ -42,9 +43,9 @@ fn find_provider(headings: &[String]) -> Option<&'static str> {
 fn locate_columns(catalog: &mut MachineCatalog, columns: &[Column], headings: &Row) {
     let line = u64::from(headings.line);
     for (column, heading) in columns.iter().zip(&headings.cells) {
-        if let Some(size) = column.size() {
+        if let Some(field) = column.field() {
             let heading = heading.clone();
-            catalog.size_columns.push(SizeColumn { field: size.field(), heading, line });
+            catalog.field_columns.push(FieldColumn { field, heading, line });
         } else if let Column::Capability(name) = column
             && catalog.columns.iter().all(|known| known.name != *name)
         {
@@ -107,14 +108,18 @@ pub(super) fn read_rows(text: &str, collector: &mut Collector<'_>) -> io::Result
             return Err(fail(line, "the name is empty"));
         }
         let mut facts = MachineFacts::default();
+        let mut available = MachineFacts::default();
         for (column, cell) in columns.iter().zip(&cells).filter(|(_, cell)| !cell.is_empty()) {
+            let target = if *column == Column::AvailableCpu { &mut available } else { &mut facts };
             column
-                .read(cell, &mut facts)
+                .read(cell, target)
                 .map_err(|expected| fail(line, &format!("{} is not {expected}", quoted(cell))))?;
         }
-        if !facts.gpus.is_empty()
-            && MachineName::parse(provider.unwrap_or_default(), name).has_other_accelerators()
-        {
+        // No heading reveals Azure, but its names do.
+        let parsed = MachineName::parse(provider.unwrap_or("azure"), name);
+        let usable = facts.millicpus.iter().map(|cpus| limit_to_usable_cpus(parsed, *cpus));
+        facts.millicpus = available.millicpus.into_iter().chain(usable).collect();
+        if !facts.gpus.is_empty() && parsed.has_other_accelerators() {
             facts.gpus.push(0);
         }
         locate_values(&mut collector.catalog.columns, &facts, line.into());

@@ -7,7 +7,9 @@ use crate::analysis::messages::{closest_match, pluralize, quoted, suggest_altern
 use crate::base::config::file::{ConfigProblem, ConfiguredMapping};
 use crate::base::machine_catalog::{CapabilityColumn, FEATURES, MachineCatalog};
 use crate::base::model::cloudprofile::CloudProfile;
-use crate::gardener::hardware::{HardwareIndex, ListedValue, Size, read_listed_value};
+use crate::gardener::hardware::{
+    HardwareIndex, ListedValue, Size, has_mostly_unknown_cells, read_listed_value,
+};
 
 /// The other columns of `gcloud compute machine-types list` and `openstack flavor list`, and one of Azure.
 const CLI_COLUMNS: [&str; 21] = [
@@ -71,23 +73,24 @@ impl CapabilityUsage {
     }
 
     /// Unless the run `is_complete`, another profile may use a column, so only typos are reported.
-    pub(crate) fn check_catalog(
+    pub(super) fn check_column(
         &self,
         catalog: &MachineCatalog,
+        column: &CapabilityColumn,
         is_complete: bool,
     ) -> Vec<CatalogProblem> {
-        let mut problems = Vec::new();
-        for column in catalog.columns.iter().filter(|column| !column.values.is_empty()) {
-            let meanings = self.meanings.get(&(catalog.name.clone(), column.name.clone()));
-            if meanings.is_some() || FEATURES.iter().any(|feature| feature.name == column.name) {
-                let meanings = Vec::from_iter(meanings.into_iter().flatten().map(String::as_str));
-                problems.extend(check_values(catalog, column, &meanings));
-            } else if let Some(message) = self.describe_unused_column(&column.name, is_complete) {
-                let file = catalog.name.clone();
-                problems.push(CatalogProblem { file, line: column.line, message });
-            }
-        }
-        problems
+        let meanings = self.meanings.get(&(catalog.name.clone(), column.name.clone()));
+        let is_read = meanings.is_some() || FEATURES.iter().any(|known| known.name == column.name);
+        let meanings = Vec::from_iter(meanings.into_iter().flatten().map(String::as_str));
+        let message = if !is_read {
+            self.describe_unused_column(&column.name, is_complete)
+        } else if has_mostly_unknown_cells(catalog, &column.name, &meanings) {
+            describe_unknown_column(column, &meanings)
+        } else {
+            return check_values(catalog, column, &meanings);
+        };
+        let file = catalog.name.clone();
+        Vec::from_iter(message.map(|message| CatalogProblem { file, line: column.line, message }))
     }
 
     fn describe_unused_column(&self, name: &str, is_complete: bool) -> Option<String> {
@@ -144,6 +147,21 @@ impl CapabilityUsage {
     }
 }
 
+fn describe_unknown_column(column: &CapabilityColumn, meanings: &[&str]) -> Option<String> {
+    let example = column
+        .values
+        .iter()
+        .find(|listed| !read_listed_value(&listed.value, &column.name, meanings).is_understood())?;
+    Some(format!(
+        "the column {} is ignored, because most of its cells have a value that no profile \
+         defines, such as {} in line {}{}",
+        quoted(&column.name),
+        quoted(&example.value),
+        example.first_line,
+        suggest_alternatives(&example.value, "values", &meanings.iter().copied().collect())
+    ))
+}
+
 fn check_values(
     catalog: &MachineCatalog,
     column: &CapabilityColumn,
@@ -161,14 +179,22 @@ fn check_values(
                 "{subject} looks misspelled, so its cell is ignored; did you mean {}?",
                 quoted(intended)
             ),
-            ListedValue::Undefined => format!(
+            ListedValue::OtherModel => format!(
                 "{subject} is ignored, because no profile defines this value{}",
                 suggest_alternatives(&listed.value, "values", &meanings.iter().copied().collect())
             ),
+            ListedValue::Undefined => format!(
+                "{subject} is not defined by any profile, so its cell is ignored{}",
+                suggest_alternatives(&listed.value, "values", &meanings.iter().copied().collect())
+            ),
         };
-        Some(CatalogProblem { file: catalog.name.clone(), line: listed.first_line, message })
+        let file = catalog.name.clone();
+        Some((CatalogProblem { file, line: listed.first_line, message }, listed.count))
     });
     let mut problems: Vec<_> = problems.collect();
+    // `Gen1 & 2` is one mistake.
+    problems.dedup_by_key(|(problem, count)| (problem.line, *count));
+    let mut problems: Vec<_> = problems.into_iter().map(|(problem, _)| problem).collect();
     let omitted = problems.len().saturating_sub(MAX_PROBLEMS_PER_COLUMN);
     if omitted > 1 {
         problems.truncate(MAX_PROBLEMS_PER_COLUMN + 1);

@@ -13,10 +13,6 @@ const UNIT_FACTOR: i128 = 100;
 /// Machines differ more in their CPUs than in their memory per CPU.
 const CPU_UNIT_FACTOR: i128 = 500;
 
-/// A spreadsheet that disagrees with this many plausible machine types, and agrees with none, has
-/// something else in that column, such as the number of sockets.
-const MIN_CONTRADICTIONS: usize = 5;
-
 /// How a catalog relates to the cloud of a profile.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Relevance {
@@ -38,17 +34,6 @@ pub(crate) enum SizeEvidence {
     Implausible(u64),
     /// A number has two plausible readings, and the profile has neither.
     Ambiguous([u64; 2]),
-}
-
-/// A size that a catalog gets wrong for most machine types of a profile.
-pub(crate) struct IgnoredColumn<'c> {
-    pub catalog: &'c MachineCatalog,
-    pub size: Size,
-    /// Whether its values are implausible, rather than only different.
-    pub has_wrong_unit: bool,
-    /// An example.
-    pub machine_type: String,
-    pub value: u64,
 }
 
 /// `types` are those of `profile` and of the child in question.
@@ -91,39 +76,6 @@ pub(super) fn assess_relevance(
         }
     };
     if is_related { Relevance::Describes } else { Relevance::Unrelated }
-}
-
-pub(super) fn find_ignored_column<'c>(
-    catalog: &'c MachineCatalog,
-    size: Size,
-    types: &[&MachineType<'_>],
-) -> Option<IgnoredColumn<'c>> {
-    let mut compared = 0;
-    let mut implausible = Vec::new();
-    let mut disputed = Vec::new();
-    for own in types {
-        let evidence = catalog.types.get(*own.name).and_then(|facts| weigh_size(size, facts, own));
-        compared += usize::from(evidence.is_some());
-        if let Some(SizeEvidence::Implausible(value) | SizeEvidence::SharesImplausible(value)) =
-            evidence
-        {
-            implausible.push((*own.name, value));
-        }
-        if let Some(SizeEvidence::Implausible(value) | SizeEvidence::Contradicts(value)) = evidence
-            && MachineSizes::read(own).is_some_and(|sizes| sizes.find_implausible().is_none())
-        {
-            disputed.push((*own.name, value));
-        }
-    }
-    let has_wrong_unit = 2 * implausible.len() > compared;
-    // A profile can omit all its GPUs, but hardly gets every CPU count wrong.
-    let has_other_meaning = catalog.is_spreadsheet
-        && size != Size::Gpu
-        && compared >= MIN_CONTRADICTIONS
-        && disputed.len() == compared;
-    let examples = if has_wrong_unit { implausible } else { disputed };
-    let &(name, value) = examples.first().filter(|_| has_wrong_unit || has_other_meaning)?;
-    Some(IgnoredColumn { catalog, size, has_wrong_unit, machine_type: name.to_owned(), value })
 }
 
 /// Returns `None` if `facts` lack the size. An omitted size of the machine type is zero.

@@ -66,11 +66,19 @@ pub(super) fn is_same_value(first: &str, second: &str) -> bool {
 
 /// How a value in a catalog relates to the values that profiles define.
 pub(crate) enum ListedValue<'m> {
-    /// A profile defines it, or it belongs to the feature that the column is named after.
+    /// A profile defines it, or it belongs to the feature that the column describes.
     Known,
     /// It is a typo of this value.
     Misspelled(&'m str),
+    /// No profile defines it, but it is another model of a defined product.
+    OtherModel,
     Undefined,
+}
+
+impl ListedValue<'_> {
+    pub(crate) fn is_understood(&self) -> bool {
+        matches!(self, Self::Known | Self::OtherModel)
+    }
 }
 
 /// `meanings` are the values of `feature` that profiles define.
@@ -79,13 +87,45 @@ pub(crate) fn read_listed_value<'m>(
     feature: &str,
     meanings: &[&'m str],
 ) -> ListedValue<'m> {
-    let built_in = FEATURES.iter().filter(|known| known.name == feature);
-    let known = meanings.iter().copied().chain(built_in.flat_map(|known| known.list_values()));
-    if known.clone().any(|known| is_same_value(value, known)) {
+    let known = list_known_values(feature, meanings);
+    if known.iter().any(|known| is_same_value(value, known)) {
         return ListedValue::Known;
     }
-    let candidates = known.filter(|known| have_same_initials(value, known));
-    near_miss(value, candidates).map_or(ListedValue::Undefined, ListedValue::Misspelled)
+    let candidates = known.iter().copied().filter(|known| have_same_initials(value, known));
+    match near_miss(value, candidates) {
+        Some(intended) => ListedValue::Misspelled(intended),
+        None if known.iter().any(|known| is_other_model(value, known)) => ListedValue::OtherModel,
+        None => ListedValue::Undefined,
+    }
+}
+
+/// Whether every value of a cell is understood. The rest of `Gen1 & 2` or `gen1 gne2` is no complete
+/// list, and would make the hardware seem to lack a value.
+pub(super) fn is_understood(cell: &[String], feature: &str, meanings: &[&str]) -> bool {
+    cell.iter().all(|value| read_listed_value(value, feature, meanings).is_understood())
+}
+
+/// A profile that defines only `uefi` still knows what `legacy-bios` is.
+fn list_known_values<'m>(feature: &str, meanings: &[&'m str]) -> Vec<&'m str> {
+    let has_meanings = |known: &Feature| {
+        !meanings.is_empty() && meanings.iter().all(|meaning| known.normalize(meaning).is_some())
+    };
+    let mut values = meanings.to_vec();
+    for known in FEATURES.into_iter().filter(|known| known.name == feature || has_meanings(known)) {
+        values.extend(known.list_values());
+    }
+    values
+}
+
+/// Whether two values differ only in a final model number, like `nvidia-h100` and `nvidia-a100`.
+fn is_other_model(first: &str, second: &str) -> bool {
+    fn find_product(text: &str) -> Option<&str> {
+        let (product, model) = text.rsplit_once(['-', '_', '.'])?;
+        let is_model = model.bytes().all(|byte| byte.is_ascii_alphanumeric())
+            && model.bytes().any(|byte| byte.is_ascii_digit());
+        is_model.then_some(product)
+    }
+    find_product(first).zip(find_product(second)).is_some_and(|(a, b)| a.eq_ignore_ascii_case(b))
 }
 
 /// `nvidia-h100` is other hardware than `nvidia-a100`, not a typo of it.

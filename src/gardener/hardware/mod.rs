@@ -4,6 +4,7 @@
 //! type with its relatives are silent about what either of them gives.
 
 mod boot;
+mod columns;
 mod contradictions;
 mod evidence;
 mod mapping;
@@ -11,19 +12,18 @@ mod plausibility;
 mod size_verdicts;
 mod sizes;
 
-use std::borrow::Cow;
-
-use self::evidence::{Relevance, assess_relevance, find_ignored_column};
+use self::evidence::{Relevance, assess_relevance};
 use crate::base::machine_catalog::{
-    CapabilityMapping, GENERATION, HOST_TYPE, MachineCatalog, MachineCatalogs, MachineFacts,
-    PROCESSOR,
+    CapabilityMapping, FEATURES, GENERATION, HOST_TYPE, MachineCatalog, MachineCatalogs,
+    MachineFacts, PROCESSOR,
 };
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::gardener::provider::machine_names::MachineName;
 
 pub(crate) use boot::{BootIndex, BootLimits, Generation};
+pub(crate) use columns::{ColumnSubject, IgnoredColumn, has_mostly_unknown_cells};
 pub(crate) use contradictions::{Contradiction, WrongValues};
-pub(crate) use evidence::{IgnoredColumn, SizeEvidence};
+pub(crate) use evidence::SizeEvidence;
 pub(crate) use mapping::{ListedValue, read_listed_value};
 pub(crate) use plausibility::MachineSizes;
 pub(crate) use size_verdicts::SizeVerdict;
@@ -42,6 +42,8 @@ pub(crate) struct HardwareIndex<'c> {
     /// The catalogs that share a few names with the profile, but seem to list another cloud.
     pub coincidences: Vec<&'c MachineCatalog>,
     pub ignored_columns: Vec<IgnoredColumn<'c>>,
+    /// The columns most of whose cells are not understood, by catalog and feature.
+    unknown_columns: Vec<(&'c MachineCatalog, &'c str)>,
     configured: &'c [CapabilityMapping],
     /// The capabilities whose meaning is known.
     pub mappings: Vec<CapabilityMapping>,
@@ -78,39 +80,43 @@ impl<'c> HardwareIndex<'c> {
             catalogs: Vec::new(),
             coincidences: Vec::new(),
             ignored_columns: Vec::new(),
+            unknown_columns: Vec::new(),
             configured: catalogs.map_or(&[], |catalogs| &catalogs.mappings),
             mappings: Vec::new(),
         };
+        let mut types = Vec::new();
         if let Some(catalogs) = catalogs {
             let added = child.machine_types.iter().filter(|_| !std::ptr::addr_eq(profile, child));
-            let types: Vec<_> = profile.machine_types.iter().chain(added).collect();
+            types.extend(profile.machine_types.iter().chain(added));
             for catalog in &catalogs.files {
                 match assess_relevance(catalog, profile, &types) {
-                    Relevance::Describes => {
-                        let columns =
-                            Size::ALL.map(|size| find_ignored_column(catalog, size, &types));
-                        index.ignored_columns.extend(columns.into_iter().flatten());
-                        index.catalogs.push(catalog);
-                    }
+                    Relevance::Describes => index.catalogs.push(catalog),
                     Relevance::Coincidence => index.coincidences.push(catalog),
                     Relevance::Unrelated => {}
                 }
             }
         }
         for definition in profile.machine_capabilities.iter() {
-            index.add_capability(
-                *definition.name,
-                definition.values.iter().map(|value| value.value),
-            );
+            index.add_mapping(*definition.name, definition.values.iter().map(|value| value.value));
         }
+        index.unknown_columns = index.find_unknown_columns();
+        let find =
+            |catalog: &&'c MachineCatalog| index.find_ignored_columns(catalog, profile, &types);
+        index.ignored_columns = index.catalogs.iter().flat_map(find).collect();
         index
     }
 
+    /// Adds a capability that the profile does not define yet.
     pub(crate) fn add_capability<'v>(
         &mut self,
         name: &str,
         values: impl IntoIterator<Item = &'v str>,
     ) {
+        self.add_mapping(name, values);
+        self.unknown_columns = self.find_unknown_columns();
+    }
+
+    fn add_mapping<'v>(&mut self, name: &str, values: impl IntoIterator<Item = &'v str>) {
         if name != PROCESSOR.name && self.find_mapping(name).is_none() {
             self.mappings.extend(mapping::recognize(
                 name,
@@ -121,6 +127,40 @@ impl<'c> HardwareIndex<'c> {
         }
     }
 
+    fn find_unknown_columns(&self) -> Vec<(&'c MachineCatalog, &'c str)> {
+        let mut unknown = Vec::new();
+        for &catalog in &self.catalogs {
+            for column in &catalog.columns {
+                let meanings = self.list_meanings(&column.name);
+                let is_read =
+                    !meanings.is_empty() || FEATURES.iter().any(|known| known.name == column.name);
+                if is_read && has_mostly_unknown_cells(catalog, &column.name, &meanings) {
+                    unknown.push((catalog, column.name.as_str()));
+                }
+            }
+        }
+        unknown
+    }
+
+    /// Returns the values of a feature that the capabilities stand for.
+    fn list_meanings(&self, feature: &str) -> Vec<&str> {
+        let mappings = self.mappings.iter().filter(|mapping| mapping.feature == feature);
+        mappings.flat_map(|mapping| &mapping.values).map(|(_, meaning)| meaning.as_str()).collect()
+    }
+
+    fn is_unknown_column(&self, catalog: &MachineCatalog, feature: &str) -> bool {
+        let mut columns = self.unknown_columns.iter();
+        columns.any(|(own, name)| std::ptr::eq(*own, catalog) && *name == feature)
+    }
+
+    fn list_ignored_subjects(
+        &self,
+        catalog: &MachineCatalog,
+    ) -> impl Iterator<Item = &ColumnSubject> {
+        let columns = self.ignored_columns.iter();
+        columns.filter(move |own| std::ptr::eq(own.catalog, catalog)).map(|own| &own.subject)
+    }
+
     pub(crate) fn find_mapping(&self, capability: &str) -> Option<&CapabilityMapping> {
         self.mappings.iter().find(|mapping| mapping.capability == capability)
     }
@@ -129,22 +169,43 @@ impl<'c> HardwareIndex<'c> {
     pub(crate) fn lists_capability(&self, capability: &str) -> bool {
         let feature = self.find_mapping(capability).map(|mapping| mapping.feature.as_str());
         let feature = feature.or((capability == PROCESSOR.name).then_some(capability));
-        feature.is_some_and(|feature| {
-            self.catalogs.iter().any(|catalog| catalog.features.contains(feature))
+        feature.is_some_and(|feature| self.lists_feature(feature))
+    }
+
+    /// Whether a catalog has the feature in a column that is not ignored.
+    pub(crate) fn lists_feature(&self, feature: &str) -> bool {
+        self.catalogs.iter().any(|catalog| {
+            catalog.features.contains(feature)
+                && !self.is_unknown_column(catalog, feature)
+                && self.list_ignored_subjects(catalog).all(|subject| subject.name() != feature)
         })
     }
 
     pub(crate) fn look_up<'h>(&'h self, name: &'h str) -> Hardware<'h> {
         let mut listed: Option<MachineFacts> = None;
-        for catalog in &self.catalogs {
-            let Some(mut facts) = catalog.types.get(name).map(Cow::Borrowed) else { continue };
-            for column in &self.ignored_columns {
-                if std::ptr::eq(column.catalog, *catalog) {
-                    column.size.remove(facts.to_mut());
-                }
-            }
+        for facts in self.catalogs.iter().filter_map(|catalog| self.read_row(catalog, name)) {
             listed.get_or_insert_default().merge(&facts);
         }
+        self.build_hardware(name, listed)
+    }
+
+    /// Returns what a catalog says about a machine type, without the columns that are ignored and
+    /// the cells that are not understood.
+    fn read_row(&self, catalog: &MachineCatalog, name: &str) -> Option<MachineFacts> {
+        let mut facts = catalog.types.get(name)?.clone();
+        for subject in self.list_ignored_subjects(catalog) {
+            subject.remove(&mut facts);
+        }
+        if catalog.is_spreadsheet {
+            facts.features.retain(|feature, cell| {
+                !self.is_unknown_column(catalog, feature)
+                    && mapping::is_understood(cell, feature, &self.list_meanings(feature))
+            });
+        }
+        Some(facts)
+    }
+
+    fn build_hardware<'h>(&'h self, name: &'h str, listed: Option<MachineFacts>) -> Hardware<'h> {
         Hardware { name: MachineName::parse(self.provider, name), listed, mappings: &self.mappings }
     }
 
@@ -175,15 +236,7 @@ impl<'h> Hardware<'h> {
 
     pub(crate) fn capability(&self, name: &str) -> Option<SupportedValues<'h>> {
         let mapping = self.mappings.iter().find(|mapping| mapping.capability == name)?;
-        let meanings: Vec<&str> = mapping.values.iter().map(|(_, meaning)| &**meaning).collect();
-        let is_misspelled = |value: &String| {
-            let value = read_listed_value(value, &mapping.feature, &meanings);
-            matches!(value, ListedValue::Misspelled(_))
-        };
-        // A typo would make the hardware seem to lack the intended value.
-        let listed =
-            self.listed_values(&mapping.feature).filter(|values| !values.iter().any(is_misspelled));
-        let (authority, actual) = match listed {
+        let (authority, actual) = match self.listed_values(&mapping.feature) {
             Some(values) => (Authority::Catalog, values.iter().map(String::as_str).collect()),
             None if mapping.feature == HOST_TYPE.name && self.name.is_bare_metal() => {
                 (Authority::Name, vec!["metal"])

@@ -187,9 +187,7 @@ impl LoadedInputs<'_> {
             if !coverage.catalogs.contains(&file.name) {
                 return Vec::from_iter(coverage.describe_coincidence(&file.name));
             }
-            let mut problems = coverage.ignored_sizes.list_problems(&file.name);
-            problems.extend(usage.check_catalog(catalog, audit.is_complete_for(file, &coverage)));
-            problems
+            coverage.list_problems(catalog, audit.is_complete_for(file, &coverage))
         };
         CatalogReport {
             coverage: coverage.describe(),

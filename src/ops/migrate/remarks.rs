@@ -107,9 +107,7 @@ fn describe_profiles(snapshot: &Snapshot<'_>, request: MigrationRequest<'_>) -> 
                 .clone()
                 .filter_map(|name| index.find_mapping(name))
                 .any(|mapping| mapping.feature == feature.name);
-            if !is_defined
-                && index.catalogs.iter().any(|catalog| catalog.features.contains(feature.name))
-            {
+            if !is_defined && index.lists_feature(feature.name) {
                 hints.insert(format!(
                     "to fill in `{0}` from the catalog too, add `--capability {0}={1}`",
                     feature.name,

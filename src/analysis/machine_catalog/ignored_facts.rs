@@ -1,4 +1,4 @@
-//! Names the columns and cells of catalogs whose sizes are not believed.
+//! Names the columns and cells of catalogs that are understood, but not believed.
 
 use std::collections::HashSet;
 
@@ -6,27 +6,27 @@ use super::unused::{CatalogProblem, MAX_PROBLEMS_PER_COLUMN};
 use crate::analysis::messages::quoted;
 use crate::base::machine_catalog::MachineCatalog;
 use crate::base::model::cloudprofile::MachineType;
-use crate::gardener::hardware::{HardwareIndex, IgnoredColumn, Size, SizeEvidence};
+use crate::gardener::hardware::{ColumnSubject, HardwareIndex, IgnoredColumn, Size, SizeEvidence};
 
 #[derive(Clone, Debug)]
-struct IgnoredSize {
-    size: Size,
+struct IgnoredFact {
+    subject: ColumnSubject,
     is_column: bool,
     problem: CatalogProblem,
 }
 
 /// What the profiles of a run have found. Each column and each cell is listed once.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct IgnoredSizes {
-    entries: Vec<IgnoredSize>,
-    /// The catalog, the field and, for a cell, the machine type of each entry.
-    known: HashSet<(String, &'static str, Option<String>)>,
+pub(crate) struct IgnoredFacts {
+    entries: Vec<IgnoredFact>,
+    /// The catalog, the subject and, for a cell, the machine type of each entry.
+    known: HashSet<(String, String, Option<String>)>,
 }
 
-impl IgnoredSizes {
+impl IgnoredFacts {
     pub(super) fn add_profile(&mut self, index: &HardwareIndex<'_>, types: &[MachineType<'_>]) {
         for column in &index.ignored_columns {
-            self.add(column.size, None, describe_column(column));
+            self.add(column.subject.clone(), None, describe_column(column));
         }
         for machine_type in types.iter().filter(|machine| *machine.usable != Some(false)) {
             let name = *machine_type.name;
@@ -59,25 +59,29 @@ impl IgnoredSizes {
                         quoted(name)
                     ),
                 };
-                self.add(size, Some(name), problem);
+                self.add(ColumnSubject::Size(size), Some(name), problem);
             }
         }
     }
 
-    fn add(&mut self, size: Size, machine_type: Option<&str>, problem: CatalogProblem) {
-        if self.known.insert((problem.file.clone(), size.field(), machine_type.map(str::to_owned)))
-        {
-            self.entries.push(IgnoredSize { size, is_column: machine_type.is_none(), problem });
+    fn add(&mut self, subject: ColumnSubject, machine_type: Option<&str>, problem: CatalogProblem) {
+        let name = subject.name().to_owned();
+        if self.known.insert((problem.file.clone(), name, machine_type.map(str::to_owned))) {
+            self.entries.push(IgnoredFact { subject, is_column: machine_type.is_none(), problem });
         }
     }
 
+    pub(super) fn has_column(&self, catalog: &str, name: &str) -> bool {
+        self.known.contains(&(catalog.to_owned(), name.to_owned(), None))
+    }
+
     /// The cells of a column that is named need no mention.
-    pub(crate) fn list_problems(&self, catalog: &str) -> Vec<CatalogProblem> {
+    pub(super) fn list_problems(&self, catalog: &str) -> Vec<CatalogProblem> {
         let mut problems = Vec::new();
+        let entries = self.entries.iter().filter(|entry| entry.problem.file == catalog);
         for size in Size::ALL {
-            let entries = self.entries.iter();
             let entries =
-                entries.filter(|entry| entry.size == size && entry.problem.file == catalog);
+                entries.clone().filter(|entry| entry.subject == ColumnSubject::Size(size));
             if let Some(column) = entries.clone().find(|entry| entry.is_column) {
                 problems.push(column.problem.clone());
                 continue;
@@ -91,39 +95,48 @@ impl IgnoredSizes {
             }
             problems.extend(cells);
         }
+        let features = entries.filter(|entry| matches!(entry.subject, ColumnSubject::Feature(_)));
+        problems.extend(features.map(|entry| entry.problem.clone()));
         problems
     }
 }
 
 fn describe_column(column: &IgnoredColumn<'_>) -> CatalogProblem {
-    let IgnoredColumn { catalog, size, has_wrong_unit, machine_type, value } = column;
-    let located = catalog.size_columns.iter().find(|column| column.field == size.field());
-    let subject = match located {
-        Some(column) => format!("the column {}", quoted(&column.heading)),
-        None => format!("the `{}` of every machine type", size.field()),
+    let IgnoredColumn { catalog, subject, has_wrong_unit, machine_type, value } = column;
+    let name = subject.name();
+    let fields = catalog.field_columns.iter().filter(|column| column.field == name);
+    let capabilities = catalog.columns.iter().filter(|column| column.name == name);
+    let located = fields
+        .map(|column| (&column.heading, column.line))
+        .chain(capabilities.map(|column| (&column.name, column.line)))
+        .next();
+    let ignored = match located {
+        Some((heading, _)) => format!("the column {}", quoted(heading)),
+        None => format!("the `{name}` of every machine type"),
     };
     let reason = if *has_wrong_unit {
         "its unit seems wrong"
     } else {
-        "it disagrees with every machine type"
+        "it disagrees with most machine types"
     };
-    let advice = match size {
-        _ if !has_wrong_unit => "check that it has this size, and not another one",
-        Size::Memory if located.is_some() => {
+    let advice = match subject {
+        ColumnSubject::Feature(_) => "check what the column lists",
+        ColumnSubject::Size(_) if !has_wrong_unit => {
+            "check that it has this size, and not another one"
+        }
+        ColumnSubject::Size(Size::Memory) if located.is_some() => {
             "name the right unit, as in `memory (GiB)` or `memory (MiB)`"
         }
-        Size::Memory => "write it in MiB",
-        Size::Cpu => "write the number of CPUs",
-        Size::Gpu => "write the number of GPUs",
+        ColumnSubject::Size(Size::Memory) => "write it in MiB",
+        ColumnSubject::Size(Size::Cpu) => "write the number of CPUs",
+        ColumnSubject::Size(Size::Gpu) => "write the number of GPUs",
     };
     CatalogProblem {
         file: catalog.name.clone(),
-        line: located.map_or(1, |column| column.line),
+        line: located.map_or(1, |(_, line)| line),
         message: format!(
-            "{subject} is ignored, because {reason}: {} would have `{}: {}`; {advice}",
-            quoted(machine_type),
-            size.field(),
-            size.format(*value)
+            "{ignored} is ignored, because {reason}: {} would have `{name}: {value}`; {advice}",
+            quoted(machine_type)
         ),
     }
 }
