@@ -110,6 +110,7 @@ impl<'a> From<Impact<'a>> for Change<'a> {
             version_step: VersionStep::default(),
             flavor: None,
             is_out_of_service: false,
+            is_repair: false,
         }
     }
 }

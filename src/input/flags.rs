@@ -208,6 +208,23 @@ pub(crate) struct ContextArgs {
     pub with: Vec<PathBuf>,
 }
 
+/// The catalogs of a command that shows whether a pair boots.
+#[derive(Clone, Debug, Default, Args)]
+pub(crate) struct CatalogArgs {
+    /// Read what each machine type can boot from the cloud's list.
+    ///
+    /// FILE has the same formats as for `cpcap lint`. Can be repeated.
+    #[arg(long, value_name = "FILE", help_heading = "Input")]
+    machine_catalog: Vec<PathBuf>,
+}
+
+impl CatalogArgs {
+    /// Returns the files, if there are any. They must then be readable, and fit a profile.
+    pub(crate) fn files(&self) -> Option<&[PathBuf]> {
+        Some(self.machine_catalog.as_slice()).filter(|files| !files.is_empty())
+    }
+}
+
 /// The reference time for expiration dates and lifecycle stages.
 #[derive(Clone, Copy, Debug, Default, Args)]
 pub(crate) struct ClockArgs {

@@ -75,9 +75,8 @@ impl<'a> PoolComparison<'_, 'a> {
             && old_change.is_none_or(|change| change.time() > step.time())
         {
             harms.push((date(step), Harm::VariantChanged(describe(step))));
-        } else {
-            harms.extend(self.find_unbootable_update(steps));
         }
+        harms.extend(self.find_unbootable_update(steps));
         harms.extend(self.find_worse_flavor(steps));
         harms
     }

@@ -22,16 +22,15 @@ impl<'a> Forecaster<'_, 'a> {
         let matcher = self.catalog.matcher;
         let machine = self.maintenance.machine(pool.machine_type)?;
         let boot_index = self.boot_index.get_or_init(|| self.profile.index_hardware(matcher));
-        if !boot_index.limits(machine).restricts_image() {
+        if boot_index.limits(machine).facts.is_empty() {
             return None;
         }
         let catalog = self.artifacts.get_or_init(|| self.profile.decoded_catalog()).as_ref();
-        let map =
-            FlavorMap::for_regions(matcher, catalog, vec![region]).with_hardware(Some(boot_index));
+        let map = FlavorMap::new(matcher, self.profile.evidence(catalog, boot_index), vec![region]);
         let placement =
             PoolPlacement { region, architecture: pool.architecture, requirements: pool.demand };
         match map.answer_for_placement(placement, machine, self.catalog.version(image, version)?) {
-            Answer::Doubtful(conflict) => Some(conflict),
+            Answer::Doubtful(conflict) if !conflict.is_misnamed_image() => Some(conflict),
             _ => None,
         }
     }

@@ -3,10 +3,8 @@
 use super::artifacts::{describe_consequence, describe_decode_failure, describe_lookup_failure};
 use super::flavors::describe_incompatibility;
 use super::{join_with_and, pluralize};
-use crate::gardener::flavor_map::{
-    Answer, HardwareConflict, ImageEvidence, Mismatch, MissingImage, Tie,
-};
-use crate::gardener::hardware::Authority;
+use crate::gardener::flavor_map::{Answer, HardwareConflict, Mismatch, MissingImage, Tie};
+use crate::gardener::hardware::{Authority, ImageEvidence, ImageFact, Property};
 use crate::gardener::matching::Incompatibility;
 
 /// Returns the reason for an answer, as a clause that names neither the machine type nor the version.
@@ -50,11 +48,12 @@ pub(crate) fn summarize_answer(answer: &Answer<'_>) -> String {
 /// Returns the hardware's side of a conflict, as the predicate of a sentence about the machine type.
 pub(crate) fn describe_limit(conflict: &HardwareConflict) -> String {
     match conflict {
-        HardwareConflict::Architecture { real, .. } => format!("is {real}"),
-        HardwareConflict::Generation { needed, .. } => {
-            format!("needs generation {}", *needed as u8)
+        HardwareConflict::Image(conflict) => {
+            let fact = &conflict.machine;
+            let verb = if fact.property == Property::Architecture { "is" } else { "needs" };
+            format!("{verb} {}", describe_values(&fact.property, &fact.supported))
         }
-        HardwareConflict::PremiumDisk(_) => "takes no premium disk".to_owned(),
+        HardwareConflict::PremiumDisk { .. } => "takes no premium disk".to_owned(),
         HardwareConflict::NoRootDisk => "has no root disk".to_owned(),
     }
 }
@@ -62,30 +61,53 @@ pub(crate) fn describe_limit(conflict: &HardwareConflict) -> String {
 /// Returns why a pair does not boot.
 pub(crate) fn describe_conflict(conflict: &HardwareConflict) -> String {
     let (authority, other_side) = match conflict {
-        HardwareConflict::Architecture { authority, declared, .. } => {
-            (*authority, format!("but the profile declares it as {declared}"))
+        HardwareConflict::Image(conflict) => {
+            (conflict.machine.authority, describe_image_fact(&conflict.image))
         }
-        HardwareConflict::Generation { authority, image, evidence, .. } => {
-            let evidence = match evidence {
-                ImageEvidence::Reference => " according to its reference",
-                ImageEvidence::Flavor => " according to its flavor",
-                ImageEvidence::Name => " according to its name",
-                ImageEvidence::Variant => ", because the version has a separate gen2 variant",
-            };
-            (*authority, format!("but the image is generation {}{evidence}", *image as u8))
-        }
-        HardwareConflict::PremiumDisk(name) => {
-            (Authority::Catalog, format!("but the pool's volume has the type {name}"))
+        HardwareConflict::PremiumDisk { volume_type, is_data_volume } => {
+            let volume = if *is_data_volume { "a data volume" } else { "the pool's volume" };
+            (Some(Authority::Catalog), format!("but {volume} has the type {volume_type}"))
         }
         HardwareConflict::NoRootDisk => {
-            (Authority::Catalog, "and the pool has no `volume`".to_owned())
+            (Some(Authority::Catalog), "and the pool has no `volume`".to_owned())
         }
     };
     let source = match authority {
-        Authority::Catalog => "the catalog",
-        Authority::Name => "its name",
+        Some(Authority::Catalog) => "the catalog",
+        Some(Authority::Name) => "its name",
+        None => "the profile",
     };
     format!("the machine type {} according to {source}, {other_side}", describe_limit(conflict))
+}
+
+/// Returns `generation 2` or `boot mode uefi`.
+pub(crate) fn describe_values(property: &Property, values: &[String]) -> String {
+    let values = values.join(" or ");
+    match property {
+        Property::Architecture => values,
+        Property::Generation => format!("generation {}", values.replace("gen", "")),
+        Property::BootMode => format!("boot mode {values}"),
+        Property::DiskController => format!("disk controller {values}"),
+        Property::HostType => format!("host type {values}"),
+        Property::Other(capability) => format!("{capability} {values}"),
+    }
+}
+
+/// Returns the image's side of a conflict.
+fn describe_image_fact(fact: &ImageFact) -> String {
+    let values = describe_values(&fact.property, &fact.values);
+    let evidence = match fact.evidence {
+        ImageEvidence::Selection => return format!("but the profile declares it as {values}"),
+        ImageEvidence::Reference => " according to its reference".to_owned(),
+        ImageEvidence::Flavor => " according to its flavor".to_owned(),
+        ImageEvidence::Arm => ", like every Arm image".to_owned(),
+        ImageEvidence::Name => " according to its name".to_owned(),
+        ImageEvidence::Variant(keyword) => {
+            format!(", because the version has a separate {keyword} variant")
+        }
+    };
+    let is_identity = matches!(fact.property, Property::Architecture | Property::Generation);
+    format!("but the image is {}{values}{evidence}", if is_identity { "" } else { "for " })
 }
 
 fn describe_tie(tie: &Tie) -> String {

@@ -22,6 +22,7 @@ use crate::base::pool::impl_detach;
 use crate::base::source::Sources;
 use crate::gardener::capability::worker;
 use crate::gardener::effective;
+use crate::gardener::flavor_map::MapEvidence;
 use crate::gardener::hardware::BootIndex;
 use crate::gardener::matching::Matcher;
 use crate::gardener::merge;
@@ -345,6 +346,15 @@ impl<'a> EffectiveProfile<'a> {
     /// Finds out what the machine types of `matcher` need in order to boot.
     pub(crate) fn index_hardware(&self, matcher: &Matcher<'_, '_>) -> BootIndex {
         BootIndex::new(matcher, &self.item.hardware(&self.profile))
+    }
+
+    /// Returns what a flavor map of this profile knows. `catalog` has its provider images.
+    pub(crate) fn evidence<'m>(
+        &'m self,
+        catalog: Option<&'m Catalog<'m, 'a>>,
+        boot_index: &'m BootIndex,
+    ) -> MapEvidence<'m, 'a> {
+        MapEvidence { catalog, decode_error: self.decode_error(), boot_index: Some(boot_index) }
     }
 
     /// The input of the provider's Shoot webhook, if the provider is supported.

@@ -6,6 +6,7 @@ pub mod effective_profile;
 pub(crate) mod equal_children;
 pub mod extension;
 pub mod image_locations;
+pub(crate) mod indexed_profile;
 pub mod parents;
 pub mod prepared;
 pub(crate) mod projects;

@@ -15,7 +15,7 @@ use crate::compare::impact::revision::{select_flavor, version_key};
 use crate::compare::impact::{
     ArtifactReplacement, Change, ImpactCause, ImpactDetail, ProfileRevision,
 };
-use crate::gardener::flavor_map::{FlavorMap, MapCell};
+use crate::gardener::flavor_map::{FlavorMap, MapCell, MapEvidence};
 use crate::gardener::matching::IndexedMachineType;
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
 use crate::gardener::node_setup::NodeField;
@@ -80,7 +80,7 @@ pub(super) fn compare_artifacts<'a>(
         vec![""]
     };
     let maps = Revisions::new((old, before), (new, after)).map(|(revision, catalog)| {
-        FlavorMap::for_regions(revision.matcher, Some(catalog), regions.clone())
+        FlavorMap::new(revision.matcher, MapEvidence::for_selection(Some(catalog)), regions.clone())
     });
     let mut collected = ArtifactImpacts::default();
     for (&(image, version), index) in &new.versions {

@@ -46,11 +46,14 @@ pub(crate) struct Change<'a> {
     pub flavor: Option<FlavorEffect>,
     /// Whether the flavor effect concerns only expired versions or unusable machine types.
     pub is_out_of_service: bool,
+    /// Whether the machine types could not boot what they had, and now get an image that runs, or none.
+    pub is_repair: bool,
 }
 
 impl_detach!(Change {
     what, entry, machine_types, volume_types, images, regions, pools, forced_targets;
-    causes, property, before, after, old, new, past_expiration, version_step, flavor, is_out_of_service
+    causes, property, before, after, old, new, past_expiration, version_step, flavor, is_out_of_service,
+    is_repair
 });
 
 /// What the diff of a Shoot does not show about its new Kubernetes or image version.
@@ -142,6 +145,7 @@ impl<'a> Change<'a> {
             version_step: VersionStep::default(),
             flavor: None,
             is_out_of_service: false,
+            is_repair: false,
         }
     }
 

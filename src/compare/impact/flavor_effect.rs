@@ -21,10 +21,10 @@ pub(crate) enum FlavorEffect {
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum FlavorMove {
+    /// The machine types get no flavor, for this reason. A loss sorts first.
+    Lost(Option<String>),
     /// The names of both flavors. In the legacy format, they are architectures.
     Flavor(Revisions<String>),
-    /// They get none, for this reason.
-    Lost(Option<String>),
     /// The machine types get a flavor that was not meant for them.
     Gained(String),
     /// They get the provider image that other machine types had.

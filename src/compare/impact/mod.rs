@@ -23,6 +23,7 @@ mod properties;
 mod release_overlaps;
 mod released;
 mod releases;
+mod repairs;
 mod reused_images;
 mod revision;
 mod risk;
@@ -441,6 +442,7 @@ pub(crate) fn profile_changes<'a>(
         changes.extend(upgrade_paths::compare_kubernetes_paths(comparison));
         changes.extend_from_slice(&images.upgrade_paths);
         selections::add_flavor_effects(comparison, &mut changes);
+        repairs::mark_repairs(comparison, &mut changes);
         let versions = new_versions::compare_new_versions(comparison, &mut changes);
         (changes, versions)
     };

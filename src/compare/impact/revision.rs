@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::OnceLock;
 
 use crate::analysis::forecast::{FlavorValues, sort_capabilities};
+use crate::analysis::messages::answers::describe_answer;
 use crate::analysis::messages::flavors::describe_incompatibility;
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::base::model::cloudprofile::{
@@ -13,8 +14,10 @@ use crate::base::model::time::Time;
 use crate::base::source::{Place, Span};
 use crate::compare::impact::{ChangeValue, ImpactCause, ProfileOutline};
 use crate::gardener::capability::SelectionOutcome;
+use crate::gardener::flavor_map::{Answer, Mismatch};
 use crate::gardener::image_selection::ImageSelector;
 use crate::gardener::maintenance::Maintenance;
+use crate::gardener::matching::PairVerdict;
 use crate::gardener::matching::{Incompatibility, IndexedImageVersion, Matcher};
 use crate::gardener::provider::lookup::Catalog;
 use crate::gardener::shoot::ProfileCatalog;
@@ -112,6 +115,11 @@ impl<'a> ProfileRevision<'a> {
         let version = &matcher.versions()[*self.versions.get(&version)?];
         let indices = machine_types.into_iter().filter_map(|name| self.machines.get(name));
         let classes: BTreeSet<_> = indices.map(|index| matcher.machines()[*index].class).collect();
+        let lacks_architecture =
+            |class: &usize| matcher.representative(*class).architecture.is_none();
+        if !classes.is_empty() && classes.iter().all(lacks_architecture) {
+            return Some(describe_answer(&Answer::Incompatible(Mismatch::UnknownArchitecture)));
+        }
         let explain =
             |class| matcher.explain_incompatibility(matcher.representative(class), version);
         let reasons: BTreeSet<_> = classes.into_iter().map(explain).collect();
@@ -235,7 +243,7 @@ pub(super) fn select_flavor(
     let version = &revision.matcher.versions()[version];
     let machine = &matcher.machines()[machine];
     (
-        matcher.is_compatible(machine, version),
+        matcher.verdict(machine, version) == PairVerdict::Fits,
         describe_selection(version, matcher.preferred_flavor(machine, version)),
     )
 }

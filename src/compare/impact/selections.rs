@@ -10,8 +10,8 @@ use crate::analysis::messages::flavors::name_selection;
 use crate::base::model::lifecycle::Classification;
 use crate::base::revisions::Revisions;
 use crate::gardener::capability::SelectionOutcome;
-use crate::gardener::flavor_map::FlavorMap;
 use crate::gardener::flavor_map::succession::FlavorPairing;
+use crate::gardener::flavor_map::{FlavorMap, MapEvidence, list_regions};
 use crate::gardener::matching::{
     DefaultImageVersion, ImageRequest, IndexedImageVersion, IndexedMachineType, default_image,
 };
@@ -148,7 +148,11 @@ impl<'c, 'a> EffectFinder<'c, 'a> {
             }
         }
         let catalog = new.catalog.as_ref().filter(|_| old.catalog.is_some());
-        let map = FlavorMap::new(new.matcher, catalog);
+        let map = FlavorMap::new(
+            new.matcher,
+            MapEvidence::for_selection(catalog),
+            list_regions(new.matcher),
+        );
         Self { comparison, map, redefined: redefined.collect(), replaced, previous_users }
     }
 

@@ -38,6 +38,8 @@ pub(crate) enum ProfileEdit {
     Object(ChangeState),
     /// Whether the profile uses capabilities afterwards.
     Format(bool),
+    /// Machine types no longer get images that they cannot boot.
+    Repair,
     Capabilities(CapabilityEdit, Option<FlavorEffect>),
     /// The classification of the versions, and what they have in terms of flavors.
     AddedVersion(String, Option<FlavorEffect>),
@@ -107,7 +109,9 @@ impl EditedProfiles {
         for content in items {
             match content {
                 ItemContent::Change(_, change) => match &change.flavor {
-                    Some(FlavorEffect::Moved(effect)) if !change.is_out_of_service => {
+                    Some(FlavorEffect::Moved(effect))
+                        if !change.is_out_of_service && !change.is_repair =>
+                    {
                         // The first line has no room for reasons.
                         let effect = match effect {
                             FlavorMove::Lost(_) => FlavorMove::Lost(None),
@@ -233,6 +237,7 @@ impl ProfileEdit {
             _ => None,
         });
         let edit = match (change.kind(), change.list(), &change.flavor) {
+            _ if change.is_repair => Some(Self::Repair),
             (ImpactKind::Vocabulary, _, flavor) => {
                 let edits = list_capability_edits(change).into_iter();
                 return edits.map(|edit| Self::Capabilities(edit, flavor.clone())).collect();

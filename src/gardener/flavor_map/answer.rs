@@ -143,8 +143,11 @@ impl<'t> FlavorMap<'_, 't> {
         machine: &IndexedMachineType<'_, 't>,
         version: usize,
     ) -> Option<Answer<'t>> {
-        let verdict = self.matcher.verdict(machine, &self.matcher.versions()[version]);
-        (verdict == PairVerdict::Fits).then(|| self.answer_compatible(machine, version))
+        self.is_admitted(machine, version).then(|| self.answer_compatible(machine, version))
+    }
+
+    pub(crate) fn is_admitted(&self, machine: &IndexedMachineType<'_, 't>, version: usize) -> bool {
+        self.matcher.verdict(machine, &self.matcher.versions()[version]) == PairVerdict::Fits
     }
 
     fn answer_compatible(
@@ -157,7 +160,7 @@ impl<'t> FlavorMap<'_, 't> {
         if let Some(failure) = self.find_failure(version, preferred, &failures) {
             return failure;
         }
-        if !self.limits(machine).restricts_image() {
+        if self.boot_index.is_none() {
             return Answer::Runs;
         }
         let flavor = self.find_flavor(machine, version);

@@ -13,11 +13,7 @@ impl FlavorMap<'_, '_> {
         let mut distinct = vec![vec![None; versions.len()]];
         let mut known = HashMap::new();
         let machines = matcher.machines().iter().map(|machine| {
-            let limits = self.limits(machine);
-            if !limits.restricts_image() {
-                return 0;
-            }
-            *known.entry((machine.class, limits)).or_insert_with(|| {
+            *known.entry((machine.class, self.hardware_group(machine))).or_insert_with(|| {
                 let conflicts = versions.clone().map(|version| {
                     match self.answer_if_compatible(machine, version) {
                         Some(Answer::Doubtful(conflict)) => Some(conflict),

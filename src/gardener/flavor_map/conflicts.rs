@@ -1,46 +1,27 @@
 //! Finds the pairs that Gardener accepts, but that the hardware cannot boot. This needs no capabilities,
 //! but it needs evidence: without any, there is no conflict.
 
+use std::rc::Rc;
+
 use super::FlavorMap;
-use crate::base::model::shoot::Worker;
-use crate::gardener::capability::traits;
-use crate::gardener::hardware::{Authority, BootLimits, Generation};
-use crate::gardener::matching::{IndexedImageVersion, IndexedMachineType};
+use crate::base::model::shoot::{Volume, Worker};
+use crate::base::source::Span;
+use crate::gardener::hardware::{ImageConflict, ImageDescription, ImageFact};
+use crate::gardener::matching::IndexedMachineType;
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
 use crate::gardener::node_setup::BootDisk;
 use crate::gardener::provider::lookup::Artifact;
-use crate::gardener::provider::lookup::architectures::find_named_architecture;
-
-const GEN2: &str = "gen2";
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) enum HardwareConflict {
-    Architecture {
-        real: &'static str,
-        authority: Authority,
-        declared: String,
+    Image(Box<ImageConflict>),
+    /// The catalog says that the machine type takes no premium disk, and the pool has one.
+    PremiumDisk {
+        volume_type: String,
+        is_data_volume: bool,
     },
-    Generation {
-        needed: Generation,
-        authority: Authority,
-        image: Generation,
-        evidence: ImageEvidence,
-    },
-    /// The catalog says that the machine type takes no premium disk, and the pool has this volume type.
-    PremiumDisk(String),
     /// The catalog says that the machine type has no disk, and nothing gives it a volume.
     NoRootDisk,
-}
-
-/// What shows the generation of an image, in order of authority.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(crate) enum ImageEvidence {
-    Reference,
-    Flavor,
-    /// The name of the image or version.
-    Name,
-    /// The profile has the same version with `gen2` in its name.
-    Variant,
 }
 
 /// What a machine type gets from a version.
@@ -51,9 +32,26 @@ pub(super) struct SelectedImage<'s, 't> {
     pub artifact: Option<&'s Artifact<'t>>,
 }
 
+/// Identifies a [`SelectedImage`] for the machine types of one architecture.
+#[derive(PartialEq, Eq, Hash)]
+pub(super) struct ImageKey<'t> {
+    version: usize,
+    flavor: Option<usize>,
+    artifact: Option<(Span, Option<&'t str>)>,
+    architecture: &'t str,
+}
+
+impl HardwareConflict {
+    /// See [`ImageConflict::is_misnamed_image`].
+    pub(crate) fn is_misnamed_image(&self) -> bool {
+        matches!(self, Self::Image(conflict) if conflict.is_misnamed_image())
+    }
+}
+
 impl<'t> FlavorMap<'_, 't> {
-    pub(super) fn limits(&self, machine: &IndexedMachineType<'_, '_>) -> BootLimits {
-        self.boot_index.map(|index| index.limits(machine)).unwrap_or_default()
+    /// Returns a number that the machine types with the same known hardware share.
+    pub(crate) fn hardware_group(&self, machine: &IndexedMachineType<'_, '_>) -> usize {
+        self.boot_index.map_or(0, |index| index.group(machine))
     }
 
     pub(super) fn find_image_conflict(
@@ -61,25 +59,50 @@ impl<'t> FlavorMap<'_, 't> {
         machine: &IndexedMachineType<'_, 't>,
         image: SelectedImage<'_, 't>,
     ) -> Option<HardwareConflict> {
-        let limits = self.limits(machine);
-        let declared = machine.architecture?;
-        if let Some((real, authority)) = limits.architecture
-            && !list_references(image).any(|name| find_named_architecture(name) == Some(real))
-        {
-            return Some(HardwareConflict::Architecture {
-                real,
-                authority,
-                declared: declared.to_owned(),
-            });
-        }
-        let (needed, authority) = limits.generation?;
-        let (image, evidence) = self.find_generation(image, declared)?;
-        (image != needed).then_some(HardwareConflict::Generation {
-            needed,
-            authority,
-            image,
-            evidence,
-        })
+        let facts = self.list_image_facts(image, machine.architecture?)?;
+        let conflict = self.boot_index?.find_conflict(machine, &facts)?;
+        Some(HardwareConflict::Image(Box::new(conflict)))
+    }
+
+    /// Returns what a flavor and the name of its version say, without the provider image.
+    pub(super) fn list_declared_facts(
+        &self,
+        version: usize,
+        flavor: Option<usize>,
+    ) -> Rc<[ImageFact]> {
+        let image = SelectedImage { version, flavor, artifact: None };
+        self.list_image_facts(image, DEFAULT_ARCHITECTURE).unwrap_or_default()
+    }
+
+    fn list_image_facts(
+        &self,
+        image: SelectedImage<'_, 't>,
+        architecture: &'t str,
+    ) -> Option<Rc<[ImageFact]>> {
+        let index = self.boot_index?;
+        let SelectedImage { version, flavor, artifact } = image;
+        let read = || {
+            let entry = &self.matcher.versions()[version];
+            let flavor = flavor.and_then(|flavor| entry.version.capability_flavors.get(flavor));
+            let capabilities = flavor.map(|flavor| &flavor.capabilities).into_iter();
+            let description = ImageDescription {
+                image: *entry.image.name,
+                version: *entry.version.version(),
+                architecture: Some(architecture),
+                references: artifact
+                    .into_iter()
+                    .flat_map(Artifact::names)
+                    .map(|(_, name)| name)
+                    .collect(),
+                capabilities: capabilities
+                    .chain(artifact.map(|found| &found.capabilities))
+                    .collect(),
+            };
+            index.images.list_facts(&description).into()
+        };
+        let artifact = artifact.map(|found| (found.at, found.names().next().map(|(_, name)| name)));
+        let key = ImageKey { version, flavor, artifact, architecture };
+        Some(Rc::clone(self.image_facts.borrow_mut().entry(key).or_insert_with(read)))
     }
 
     pub(super) fn find_disk_conflict(
@@ -87,72 +110,24 @@ impl<'t> FlavorMap<'_, 't> {
         machine: &IndexedMachineType<'_, 't>,
         worker: &Worker<'_>,
     ) -> Option<HardwareConflict> {
-        let limits = self.limits(machine);
+        let limits = self.boot_index?.limits(machine);
         let provider = *self.matcher.profile().provider_type;
-        match &worker.volume {
-            Some(volume) => {
-                let name = volume.volume_type.filter(|_| limits.lacks_premium_storage)?;
-                let is_premium = name.to_ascii_lowercase().starts_with("premium");
-                is_premium.then(|| HardwareConflict::PremiumDisk(name.to_owned()))
-            }
-            None => (limits.lacks_root_disk
-                && provider == "openstack"
-                && BootDisk::new(provider, machine.machine_type) == BootDisk::Local)
-                .then_some(HardwareConflict::NoRootDisk),
+        if worker.volume.is_none()
+            && limits.lacks_root_disk
+            && provider == "openstack"
+            && BootDisk::new(provider, machine.machine_type) == BootDisk::Local
+        {
+            return Some(HardwareConflict::NoRootDisk);
         }
-    }
-
-    fn find_generation(
-        &self,
-        image: SelectedImage<'_, 't>,
-        architecture: &str,
-    ) -> Option<(Generation, ImageEvidence)> {
-        let version = &self.matcher.versions()[image.version];
-        let of_flavor =
-            || self.boot_index?.find_flavor_generation(self.matcher, version, image.flavor?);
-        let of_variant = || {
-            // Arm images exist only in the second generation, so they need no suffix.
-            let is_possible = architecture == DEFAULT_ARCHITECTURE
-                && !list_references(image).flat_map(traits::words).any(|word| word == "g2");
-            (is_possible && self.has_gen2_variant(version)).then_some(Generation::First)
+        let check = |volume: &Volume<'_>, is_data_volume| {
+            let name = volume.volume_type.filter(|_| limits.lacks_premium_storage)?;
+            let is_premium = name.to_ascii_lowercase().starts_with("premium");
+            is_premium.then(|| HardwareConflict::PremiumDisk {
+                volume_type: name.to_owned(),
+                is_data_volume,
+            })
         };
-        let of_reference = find_named_generation(list_references(image));
-        (of_reference.map(|found| (found, ImageEvidence::Reference)))
-            .or_else(|| Some((of_flavor()?, ImageEvidence::Flavor)))
-            .or_else(|| Some((find_named_generation(list_names(version))?, ImageEvidence::Name)))
-            .or_else(|| Some((of_variant()?, ImageEvidence::Variant)))
+        let root = worker.volume.as_ref().and_then(|volume| check(volume, false));
+        root.or_else(|| worker.data_volumes.iter().find_map(|volume| check(volume, true)))
     }
-
-    fn has_gen2_variant(&self, version: &IndexedImageVersion<'_, '_>) -> bool {
-        let own: Vec<String> = list_names(version).flat_map(traits::words).collect();
-        let has_keyword = |name: &str| {
-            name.as_bytes()
-                .windows(GEN2.len())
-                .any(|part| part.eq_ignore_ascii_case(GEN2.as_bytes()))
-        };
-        self.matcher.versions().iter().any(|other| {
-            let list_words = || list_names(other).flat_map(traits::words);
-            list_names(other).any(has_keyword)
-                && other.architectures.contains(&DEFAULT_ARCHITECTURE)
-                && list_words().any(|word| word == GEN2)
-                && list_words().filter(|word| word != GEN2).eq(own.iter().cloned())
-        })
-    }
-}
-
-fn list_references<'s>(image: SelectedImage<'s, 's>) -> impl Iterator<Item = &'s str> {
-    image.artifact.into_iter().flat_map(|artifact| &artifact.fields).map(|(_, value)| value.value)
-}
-
-fn list_names<'t>(version: &IndexedImageVersion<'_, 't>) -> std::array::IntoIter<&'t str, 2> {
-    [*version.image.name, *version.version.version()].into_iter()
-}
-
-fn find_named_generation<'n>(names: impl Iterator<Item = &'n str>) -> Option<Generation> {
-    let generations = names.flat_map(traits::words).filter_map(|word| match word.as_str() {
-        "gen1" => Some(Generation::First),
-        GEN2 => Some(Generation::Second),
-        _ => None,
-    });
-    Generation::find_only(generations.map(Some))
 }

@@ -7,10 +7,12 @@
 //! `answer` combines both into the one result that every command shows.
 //!
 //! Most mistakes that the API server accepts are a difference between two slices of the map: a version
-//! and its predecessor (`succession`, `shared_images`), or a machine type and its `families`.
+//! and its predecessor (`succession`, `shared_images`), a machine type and its `families`, or two
+//! revisions of the profile (`comparison`).
 
 mod answer;
 mod availability;
+pub(crate) mod comparison;
 mod conflict_groups;
 mod conflicts;
 pub(crate) mod families;
@@ -20,11 +22,13 @@ mod slice;
 pub(crate) mod succession;
 pub(crate) mod versions;
 
-use std::cell::OnceCell;
+use std::cell::{OnceCell, RefCell};
+use std::collections::HashMap;
+use std::rc::Rc;
 
 use crate::base::grouping::group_by_key;
 use crate::gardener::capability::CapabilityRow;
-use crate::gardener::hardware::BootIndex;
+use crate::gardener::hardware::{BootIndex, ImageFact};
 use crate::gardener::image_selection::Fallback;
 use crate::gardener::matching::{IndexedMachineType, Matcher, VersionClass};
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
@@ -33,24 +37,46 @@ use crate::gardener::provider::part::Undecodable;
 
 pub(crate) use answer::{Answer, Mismatch, MissingImage, Tie};
 use availability::RegionAvailability;
-pub(crate) use conflicts::{HardwareConflict, ImageEvidence};
+pub(crate) use conflicts::HardwareConflict;
+use conflicts::ImageKey;
 pub(crate) use slice::MapCell;
 use slice::VersionSlice;
 
 /// The answers for one profile. Classes and versions are indices into the matcher's lists.
 pub(crate) struct FlavorMap<'m, 't> {
     pub matcher: &'m Matcher<'m, 't>,
-    /// `None` if the provider images are not known.
     catalog: Option<&'m Catalog<'m, 't>>,
-    /// Why the extension cannot read any provider image.
     decode_error: Option<&'m Undecodable>,
-    /// `None` if the answers only say what Gardener does.
     boot_index: Option<&'m BootIndex>,
     regions: Vec<&'t str>,
     availability: OnceCell<RegionAvailability<'t>>,
     /// The capabilities of each machine class as the provider extension reads them.
     provider_rows: Vec<OnceCell<CapabilityRow<'t>>>,
     slices: Vec<OnceCell<VersionSlice<'m, 't>>>,
+    image_facts: RefCell<HashMap<ImageKey<'t>, Rc<[ImageFact]>>>,
+}
+
+/// What is known about a profile besides its capabilities. `EffectiveProfile::evidence` builds it.
+#[derive(Clone, Copy)]
+pub(crate) struct MapEvidence<'m, 't> {
+    /// `None` if the provider images are not known.
+    pub catalog: Option<&'m Catalog<'m, 't>>,
+    /// Why the extension cannot read any provider image.
+    pub decode_error: Option<&'m Undecodable>,
+    /// `None` if the answers only say what Gardener does.
+    pub boot_index: Option<&'m BootIndex>,
+}
+
+impl<'m, 't> MapEvidence<'m, 't> {
+    /// For callers that read the selected flavors and provider images, and never an [`Answer`].
+    pub(crate) fn for_selection(catalog: Option<&'m Catalog<'m, 't>>) -> Self {
+        Self { catalog, decode_error: None, boot_index: None }
+    }
+}
+
+/// Lists all regions of a matcher's profile.
+pub(crate) fn list_regions<'t>(matcher: &Matcher<'_, 't>) -> Vec<&'t str> {
+    matcher.profile().regions.iter().map(|region| *region.name).collect()
 }
 
 /// What a class of machine types gets in a class of regions.
@@ -97,35 +123,24 @@ impl RegionalOutcome {
 }
 
 impl<'m, 't> FlavorMap<'m, 't> {
-    /// Maps all regions of the matcher's profile.
-    pub(crate) fn new(matcher: &'m Matcher<'m, 't>, catalog: Option<&'m Catalog<'m, 't>>) -> Self {
-        let regions = matcher.profile().regions.iter().map(|region| *region.name);
-        Self::for_regions(matcher, catalog, regions.collect())
-    }
-
-    pub(crate) fn for_regions(
+    /// `regions` may be empty if the map is only asked about worker pools, which have their own.
+    pub(crate) fn new(
         matcher: &'m Matcher<'m, 't>,
-        catalog: Option<&'m Catalog<'m, 't>>,
+        evidence: MapEvidence<'m, 't>,
         regions: Vec<&'t str>,
     ) -> Self {
+        let MapEvidence { catalog, decode_error, boot_index } = evidence;
         Self {
             matcher,
             catalog,
-            decode_error: None,
-            boot_index: None,
+            decode_error,
+            boot_index,
             regions,
             availability: OnceCell::new(),
             provider_rows: vec![OnceCell::new(); matcher.machine_classes()],
             slices: matcher.versions().iter().map(|_| OnceCell::new()).collect(),
+            image_facts: RefCell::default(),
         }
-    }
-
-    pub(crate) fn with_decode_error(self, decode_error: Option<&'m Undecodable>) -> Self {
-        Self { decode_error, ..self }
-    }
-
-    pub(crate) fn with_hardware(self, boot_index: Option<&'m BootIndex>) -> Self {
-        Self { boot_index, ..self }
     }
 
     pub(crate) fn regions(&self) -> &[&'t str] {

@@ -1,61 +1,55 @@
-//! What the hardware of each machine type needs in order to boot, whatever the profile claims.
+//! What the hardware of each machine type needs in order to boot, and its conflicts with an image.
 
 use std::collections::HashMap;
 
+use super::images::{ImageFact, ImageIndex};
+use super::properties::{BOOT_PROPERTIES, BootProperty, CapabilityMeaning, Property};
 use super::{Authority, Hardware, HardwareIndex};
-use crate::base::machine_catalog::{CapabilityMapping, GENERATION, PROCESSOR};
-use crate::gardener::capability::ARCHITECTURES;
-use crate::gardener::matching::{IndexedImageVersion, IndexedMachineType, Matcher};
+use crate::gardener::capability::{ARCHITECTURES, declared_values};
+use crate::gardener::matching::{IndexedMachineType, Matcher};
 use crate::gardener::provider::machine_names::MachineName;
 
-/// The generation of an Azure virtual machine or image. An image has exactly one.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(crate) enum Generation {
-    First = 1,
-    Second = 2,
+/// The values of a property that a machine type has and lacks. Nothing is known about other values.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub(crate) struct MachineFact {
+    pub property: Property,
+    pub supported: Vec<String>,
+    lacking: Vec<String>,
+    /// `None` if only the profile says so.
+    pub authority: Option<Authority>,
+}
+
+/// A property of which a machine type and an image share no value.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub(crate) struct ImageConflict {
+    pub machine: MachineFact,
+    pub image: ImageFact,
 }
 
 /// The default describes hardware of which nothing is known.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(crate) struct BootLimits {
-    /// The real architecture, if the profile declares another one.
-    pub architecture: Option<(&'static str, Authority)>,
-    /// Set if the hardware boots only one generation.
-    pub generation: Option<(Generation, Authority)>,
+    /// Only those that rule out a value. The architecture is here if the profile declares another.
+    pub facts: Vec<MachineFact>,
     pub lacks_premium_storage: bool,
     pub lacks_root_disk: bool,
 }
 
-/// The limits of a profile's machine types.
+/// The facts about the machine types and images of a profile.
 #[derive(Debug)]
 pub(crate) struct BootIndex {
-    limits: HashMap<String, BootLimits>,
-    /// The capability that represents the generation.
-    generations: Option<CapabilityMapping>,
-}
-
-impl Generation {
-    fn parse(value: &str) -> Option<Self> {
-        Some(if GENERATION.normalize(value)? == "gen1" { Self::First } else { Self::Second })
-    }
-
-    /// Returns the generation that all `values` have.
-    pub(crate) fn find_only(mut values: impl Iterator<Item = Option<Self>>) -> Option<Self> {
-        let first = values.next()??;
-        values.all(|other| other == Some(first)).then_some(first)
-    }
-}
-
-impl BootLimits {
-    /// Whether they rule out some images, whatever the pool.
-    pub(crate) fn restricts_image(self) -> bool {
-        self.architecture.is_some() || self.generation.is_some()
-    }
+    /// The distinct limits, starting with the default.
+    limits: Vec<BootLimits>,
+    groups: HashMap<String, usize>,
+    pub images: ImageIndex,
 }
 
 impl BootIndex {
     pub(crate) fn new(matcher: &Matcher<'_, '_>, index: &HardwareIndex<'_>) -> Self {
-        let mut limits = HashMap::new();
+        let images = index.index_images(matcher.profile(), matcher.profile());
+        let mut limits = vec![BootLimits::default()];
+        let mut positions = HashMap::new();
+        let mut groups = HashMap::new();
         for machine in matcher.machines().iter().filter(|machine| machine.nth == 1) {
             let name = *machine.machine_type.name;
             let mut hardware = index.look_up(name);
@@ -63,57 +57,152 @@ impl BootIndex {
             if index.provider.is_empty() {
                 hardware.name = MachineName::parse("azure", name);
             }
-            let own = hardware.find_boot_limits(machine.architecture);
-            if own != BootLimits::default() {
-                limits.insert(name.to_owned(), own);
+            let own = hardware.find_boot_limits(machine, &images.meanings);
+            if own != limits[0] {
+                let position = positions.entry(own).or_insert_with_key(|own| {
+                    limits.push(own.clone());
+                    limits.len() - 1
+                });
+                groups.insert(name.to_owned(), *position);
             }
         }
-        let generations = index.mappings.iter().find(|mapping| mapping.feature == GENERATION.name);
-        Self { limits, generations: generations.cloned() }
+        Self { limits, groups, images }
     }
 
-    pub(crate) fn limits(&self, machine: &IndexedMachineType<'_, '_>) -> BootLimits {
-        self.limits.get(*machine.machine_type.name).copied().unwrap_or_default()
+    /// Returns a number that machine types with equal limits share.
+    pub(crate) fn group(&self, machine: &IndexedMachineType<'_, '_>) -> usize {
+        self.groups.get(*machine.machine_type.name).copied().unwrap_or_default()
     }
 
-    /// Returns the generation that a flavor declares, if it declares only one.
-    pub(crate) fn find_flavor_generation<'t>(
+    pub(crate) fn limits(&self, machine: &IndexedMachineType<'_, '_>) -> &BootLimits {
+        &self.limits[self.group(machine)]
+    }
+
+    /// Returns the first property of which an image has only values that a machine type lacks.
+    pub(crate) fn find_conflict(
         &self,
-        matcher: &Matcher<'_, 't>,
-        version: &IndexedImageVersion<'_, 't>,
-        flavor: usize,
-    ) -> Option<Generation> {
-        let mapping = self.generations.as_ref()?;
-        let layout = matcher.layout();
-        let values = layout.values(&version.flavors[flavor], layout.position(&mapping.capability)?);
-        Generation::find_only(values.into_iter().map(|value| {
-            Generation::parse(&mapping.values.iter().find(|(own, _)| own == value)?.1)
-        }))
+        machine: &IndexedMachineType<'_, '_>,
+        image: &[ImageFact],
+    ) -> Option<ImageConflict> {
+        let compare = |own: &MachineFact| {
+            let other = image.iter().find(|fact| fact.property == own.property)?;
+            let is_conflict = other.values.iter().all(|value| own.lacking.contains(value));
+            is_conflict.then(|| ImageConflict { machine: own.clone(), image: other.clone() })
+        };
+        let facts = &self.limits(machine).facts;
+        facts.iter().find_map(compare).or_else(|| {
+            // The declared architecture counts only if nothing contradicts it.
+            let is_trusted = facts.iter().all(|fact| fact.property != Property::Architecture);
+            let declared = machine.architecture.filter(|_| is_trusted)?;
+            compare(&MachineFact::new(&BOOT_PROPERTIES[0], [declared], None)?)
+        })
+    }
+}
+
+impl MachineFact {
+    /// Returns `None` unless all of `values` are known.
+    fn new<'v>(
+        row: &BootProperty,
+        values: impl IntoIterator<Item = &'v str>,
+        authority: Option<Authority>,
+    ) -> Option<Self> {
+        let values = values.into_iter().map(|value| row.feature.normalize(value));
+        let values = values.collect::<Option<Vec<_>>>()?;
+        let all = row.feature.list_values().into_iter().map(str::to_owned);
+        let (supported, lacking) = all.partition(|value| values.contains(&value.as_str()));
+        Some(Self { property: row.property.clone(), supported, lacking, authority })
+    }
+
+    /// `supported` and `lacking` are values of the capability.
+    fn for_capability(
+        meaning: &CapabilityMeaning,
+        supported: &[&str],
+        lacking: &[&str],
+        authority: Option<Authority>,
+    ) -> Self {
+        let translate = |values: &[&str]| -> Vec<String> {
+            values.iter().filter_map(|value| meaning.translate(value)).collect()
+        };
+        let supported = translate(supported);
+        let mut lacking = translate(lacking);
+        lacking.retain(|value| !supported.contains(value));
+        Self { property: meaning.property.clone(), supported, lacking, authority }
+    }
+}
+
+impl ImageConflict {
+    /// Whether only the name of the provider image is at odds with the profile. The rules and the
+    /// risk for a wrong architecture report that.
+    pub(crate) fn is_misnamed_image(&self) -> bool {
+        self.machine.property == Property::Architecture && self.machine.authority.is_none()
     }
 }
 
 impl Hardware<'_> {
-    fn find_boot_limits(&self, declared: Option<&str>) -> BootLimits {
-        let architecture = match self.listed_values(PROCESSOR.name) {
-            Some([only]) => PROCESSOR.normalize(only).map(|only| (only, Authority::Catalog)),
-            Some(_) => None,
-            None => self.name.processor().map(|named| (named.architecture, Authority::Name)),
-        };
-        let generation = match self.listed_values(GENERATION.name) {
-            Some(values) => {
-                Generation::find_only(values.iter().map(|value| Generation::parse(value)))
-                    .map(|only| (only, Authority::Catalog))
-            }
-            None => self.name.is_gen2_only().then_some((Generation::Second, Authority::Name)),
-        };
+    fn find_boot_limits(
+        &self,
+        machine: &IndexedMachineType<'_, '_>,
+        meanings: &[CapabilityMeaning],
+    ) -> BootLimits {
+        let rows = BOOT_PROPERTIES.iter().filter_map(|row| {
+            let meaning = meanings.iter().find(|meaning| meaning.property == row.property);
+            let listed = self.listed_values(row.feature.name).and_then(|values| {
+                MachineFact::new(row, values.iter().map(String::as_str), Some(Authority::Catalog))
+            });
+            listed
+                .or_else(|| self.read_capability(meaning?))
+                .or_else(|| {
+                    MachineFact::new(row, [self.read_name(&row.property)?], Some(Authority::Name))
+                })
+                .or_else(|| read_declaration(machine, meaning?))
+        });
+        let others = meanings.iter().filter(|meaning| !meaning.decides_boot());
+        let others = others.filter_map(|meaning| self.read_capability(meaning));
         // Other rules report an invalid architecture.
-        let declared = declared.filter(|declared| ARCHITECTURES.contains(declared));
+        let declared = machine.architecture.filter(|declared| ARCHITECTURES.contains(declared));
+        let is_limit = |fact: &MachineFact| match fact.property {
+            Property::Architecture => fact.lacking.iter().any(|value| Some(&**value) == declared),
+            _ => !fact.supported.is_empty() && !fact.lacking.is_empty(),
+        };
         let listed = self.listed.as_ref();
         BootLimits {
-            architecture: architecture.filter(|(real, _)| declared.is_some_and(|own| own != *real)),
-            generation,
+            facts: rows.chain(others).filter(is_limit).collect(),
             lacks_premium_storage: listed.is_some_and(|facts| facts.has_premium_storage == [false]),
             lacks_root_disk: listed.is_some_and(|facts| facts.has_root_disk == [false]),
         }
     }
+
+    fn read_capability(&self, meaning: &CapabilityMeaning) -> Option<MachineFact> {
+        let actual = self.capability(&meaning.capability)?;
+        (actual.authority == Authority::Catalog).then(|| {
+            MachineFact::for_capability(
+                meaning,
+                &actual.supported,
+                &actual.lacking,
+                Some(actual.authority),
+            )
+        })
+    }
+
+    /// Returns the only value of a property that the name allows.
+    pub(super) fn read_name(&self, property: &Property) -> Option<&'static str> {
+        match property {
+            Property::Architecture => self.name.processor().map(|named| named.architecture),
+            Property::Generation => self.name.is_gen2_only().then_some("gen2"),
+            Property::HostType => self.name.is_bare_metal().then_some("metal"),
+            Property::BootMode | Property::DiskController | Property::Other(_) => None,
+        }
+    }
+}
+
+fn read_declaration(
+    machine: &IndexedMachineType<'_, '_>,
+    meaning: &CapabilityMeaning,
+) -> Option<MachineFact> {
+    let declared = declared_values(&machine.machine_type.capabilities, &meaning.capability);
+    let defined = meaning.values.iter().map(|(own, _)| own.as_str());
+    let (supported, lacking): (Vec<_>, Vec<_>) =
+        defined.partition(|own| declared.iter().any(|value| value.value == *own));
+    (!supported.is_empty())
+        .then(|| MachineFact::for_capability(meaning, &supported, &lacking, None))
 }

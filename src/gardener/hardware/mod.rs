@@ -1,4 +1,4 @@
-//! What hardware a machine type really has. Gardener believes whatever a profile says.
+//! What hardware a machine type really has, and what an image needs. Gardener believes whatever a profile says.
 //!
 //! The cloud's catalog has the most authority, then its naming scheme. The rules that compare a machine
 //! type with its relatives are silent about what either of them gives.
@@ -7,25 +7,28 @@ mod boot;
 mod columns;
 mod contradictions;
 mod evidence;
+mod images;
 mod mapping;
 mod plausibility;
+mod properties;
 mod size_verdicts;
 mod sizes;
 
 use self::evidence::{Relevance, assess_relevance};
 use crate::base::machine_catalog::{
-    CapabilityMapping, FEATURES, GENERATION, HOST_TYPE, MachineCatalog, MachineCatalogs,
-    MachineFacts, PROCESSOR,
+    CapabilityMapping, FEATURES, MachineCatalog, MachineCatalogs, MachineFacts, PROCESSOR,
 };
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::gardener::provider::machine_names::MachineName;
 
-pub(crate) use boot::{BootIndex, BootLimits, Generation};
+pub(crate) use boot::{BootIndex, BootLimits, ImageConflict};
 pub(crate) use columns::{ColumnSubject, IgnoredColumn, has_mostly_unknown_cells};
 pub(crate) use contradictions::{Contradiction, WrongValues};
 pub(crate) use evidence::SizeEvidence;
+pub(crate) use images::{ImageDescription, ImageEvidence, ImageFact, ImageIndex};
 pub(crate) use mapping::{ListedValue, read_listed_value};
 pub(crate) use plausibility::MachineSizes;
+pub(crate) use properties::{BOOT_PROPERTIES, BootProperty, CapabilityMeaning, Property};
 pub(crate) use size_verdicts::SizeVerdict;
 pub(crate) use sizes::Size;
 
@@ -209,6 +212,15 @@ impl<'c> HardwareIndex<'c> {
         Hardware { name: MachineName::parse(self.provider, name), listed, mappings: &self.mappings }
     }
 
+    /// See [`ImageIndex::new`].
+    pub(crate) fn index_images(
+        &self,
+        root: &CloudProfile<'_>,
+        own: &CloudProfile<'_>,
+    ) -> ImageIndex {
+        ImageIndex::new(root, own, self.configured)
+    }
+
     /// Whether there is a catalog, but it lacks the machine type.
     pub(crate) fn is_unlisted(&self, name: &str) -> bool {
         !self.catalogs.is_empty()
@@ -226,6 +238,22 @@ impl<'h> Hardware<'h> {
         self.listed.as_ref()?.features.get(feature).map(Vec::as_slice)
     }
 
+    /// Returns the architecture that the catalog or the name gives.
+    pub(crate) fn architecture(&self) -> Option<&'static str> {
+        match self.listed_values(PROCESSOR.name) {
+            Some([only]) => PROCESSOR.normalize(only),
+            _ => self.read_name(&Property::Architecture),
+        }
+    }
+
+    /// Whether the catalog or the name rules out a value of a property.
+    pub(crate) fn is_restricted(&self, row: &BootProperty) -> bool {
+        match self.listed_values(row.feature.name) {
+            Some(values) => values.len() < row.feature.values.len(),
+            None => self.read_name(&row.property).is_some(),
+        }
+    }
+
     /// Whether the catalog gives a capability, which may be the architecture.
     pub(crate) fn is_listed_with(&self, capability: &str) -> bool {
         match self.capability(capability) {
@@ -238,13 +266,10 @@ impl<'h> Hardware<'h> {
         let mapping = self.mappings.iter().find(|mapping| mapping.capability == name)?;
         let (authority, actual) = match self.listed_values(&mapping.feature) {
             Some(values) => (Authority::Catalog, values.iter().map(String::as_str).collect()),
-            None if mapping.feature == HOST_TYPE.name && self.name.is_bare_metal() => {
-                (Authority::Name, vec!["metal"])
+            None => {
+                let row = BOOT_PROPERTIES.iter().find(|row| row.feature.name == mapping.feature)?;
+                (Authority::Name, vec![self.read_name(&row.property)?])
             }
-            None if mapping.feature == GENERATION.name && self.name.is_gen2_only() => {
-                (Authority::Name, vec!["gen2"])
-            }
-            None => return None,
         };
         let mut values = SupportedValues { authority, supported: Vec::new(), lacking: Vec::new() };
         for (own, meaning) in &mapping.values {

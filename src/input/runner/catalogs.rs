@@ -7,6 +7,7 @@ use std::sync::Arc;
 
 use super::{InputRequest, LoadedInputs};
 use crate::analysis::Manifests;
+use crate::analysis::Snapshot;
 use crate::analysis::landscape::{InputFile, parse_files};
 use crate::analysis::machine_catalog::coverage::{CatalogCoverage, CoverageRecorder};
 use crate::analysis::machine_catalog::read_catalog;
@@ -147,6 +148,27 @@ impl LoadedInputs<'_> {
     /// Returns where the command records the profiles of this landscape, if there are catalogs.
     pub(crate) fn coverage_recorder(&self) -> Option<&CoverageRecorder> {
         self.catalog_audit.as_ref().map(|audit| &audit.recorder)
+    }
+
+    /// Checks the catalogs of `--machine-catalog` against a landscape. `has_effect` is whether the
+    /// output can show what they say.
+    pub(crate) fn audit_catalogs(
+        &self,
+        snapshot: &Snapshot<'_>,
+        has_effect: bool,
+        io: &mut Io<'_>,
+    ) -> CliResult<()> {
+        let Some(recorder) = self.coverage_recorder() else {
+            return Ok(());
+        };
+        recorder.record(snapshot, &self.settings.choice);
+        if !has_effect && self.finish_audit().is_some() {
+            io.complain(
+                "warning: --machine-catalog has no effect, because this output says only what \
+                 Gardener does",
+            );
+        }
+        self.require_fitting_catalogs()
     }
 
     /// Returns `None` until every landscape is recorded.

@@ -8,7 +8,7 @@ use crate::analysis::landscape::DecodedObject;
 use crate::analysis::profile_errors::AnswerKind;
 use crate::base::model::cloudprofile::read_capabilities;
 use crate::base::model::cursor::Cursor;
-use crate::gardener::flavor_map::FlavorMap;
+use crate::gardener::flavor_map::{FlavorMap, list_regions};
 use crate::gardener::matching::Matcher;
 use crate::lsp::features::blocks::format_error;
 use crate::output::markdown::escape_paragraph;
@@ -50,7 +50,9 @@ pub(super) fn describe_flavors<'v>(
             .position(|entry| *entry.image.name == image && *entry.version.version() == version)?;
         let entry = &matcher.versions()[index];
         let catalog = profile.decoded_catalog();
-        let map = FlavorMap::new(&matcher, catalog.as_ref());
+        let boot_index = profile.index_hardware(&matcher);
+        let evidence = profile.evidence(catalog.as_ref(), &boot_index);
+        let map = FlavorMap::new(&matcher, evidence, list_regions(&matcher));
         let requested = flavors
             .iter()
             .enumerate()

@@ -305,7 +305,7 @@ fn run_match<'v, T>(
     let mut view = MatchView::new(profile, lookup, resolved, match_query, file);
     let unknown = withhold_answers(&mut view.answers, &matcher, query.version(), &errors);
     view.split_by_hardware(&boot_index);
-    Some(render(&MappedView::new(&view).with_hardware(&boot_index).with_unknown(&unknown, &errors)))
+    Some(render(&MappedView::new(&view, Some(&boot_index)).with_unknown(&unknown, &errors)))
 }
 
 /// Describes a capability and, given a value, the machine types that support it.

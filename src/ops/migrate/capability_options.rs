@@ -71,11 +71,12 @@ impl CapabilityAssignment {
     }
 }
 
-/// An invalid `--capability` or `--set`.
+/// An invalid `--capability`, `--set` or `--set-image`.
 #[derive(Debug)]
-enum OptionError {
+pub(super) enum OptionError {
     CapabilitySyntax,
     AssignmentSyntax,
+    ImageAssignmentSyntax,
     DefinesArchitecture,
     AssignsArchitecture,
     /// Holds the name without the prefix.
@@ -98,13 +99,17 @@ impl fmt::Display for OptionError {
                 "expected NAME=VALUE:GLOB, where GLOB matches the machine types that have the \
                  value",
             ),
+            Self::ImageAssignmentSyntax => f.write_str(
+                "expected NAME=VALUE:IMAGE or NAME=VALUE:IMAGE:VERSION, where IMAGE and VERSION \
+                 are globs",
+            ),
             Self::DefinesArchitecture => write!(
                 f,
                 "`{ARCHITECTURE}` is reserved: its values are derived from the machine types \
                  and image versions"
             ),
             Self::AssignsArchitecture => {
-                write!(f, "`{ARCHITECTURE}` cannot be set: it is taken from each machine type")
+                write!(f, "`{ARCHITECTURE}` cannot be set: it is taken from the profile")
             }
             Self::ReservedPrefix(name) => write!(
                 f,
@@ -159,7 +164,7 @@ fn parse_assignment(text: &str) -> Result<CapabilityAssignment, OptionError> {
 }
 
 /// Parses comma-separated values.
-fn parse_values(text: &str) -> Result<Vec<String>, OptionError> {
+pub(super) fn parse_values(text: &str) -> Result<Vec<String>, OptionError> {
     let values = text.split(',').map(str::trim);
     let mut seen = HashSet::new();
     for value in values.clone() {
@@ -174,6 +179,34 @@ fn parse_values(text: &str) -> Result<Vec<String>, OptionError> {
         }
     }
     Ok(values.map(str::to_owned).collect())
+}
+
+/// Checks that an `option` refers to a `known` capability and its values.
+pub(super) fn require_defined(
+    option: &str,
+    capability: &str,
+    values: &[String],
+    known: &[CapabilitySpec],
+) -> Result<(), MigrationFailure> {
+    let names: BTreeSet<&str> = known.iter().map(|known| known.name.as_str()).collect();
+    let name = quoted(capability);
+    if !names.contains(capability) {
+        let hint = did_you_mean(closest_match(capability, names));
+        return Err(format!(
+            "{option} refers to the undefined capability {name}; {hint}define it with --capability"
+        )
+        .into());
+    }
+    let definitions = known.iter().filter(|known| known.name == capability);
+    let mut defined: Vec<&str> =
+        definitions.flat_map(|known| &known.values).map(String::as_str).collect();
+    let mut seen = HashSet::new();
+    defined.retain(|value| seen.insert(*value));
+    values.iter().find(|value| !seen.contains(value.as_str())).map_or(Ok(()), |value| {
+        let value = quoted(value);
+        let defined = quoted_list(defined);
+        Err(format!("{value} is not a value of capability {name} (available: {defined})").into())
+    })
 }
 
 /// The capabilities to define or assign.
@@ -216,31 +249,9 @@ impl CapabilityOptions {
                 }));
             }
         }
-        let names: BTreeSet<&str> = known.iter().map(|known| known.name.as_str()).collect();
         for assignment in &self.assignments {
+            require_defined("--set", &assignment.axis, &assignment.values, known)?;
             let name = quoted(&assignment.axis);
-            if !names.contains(assignment.axis.as_str()) {
-                let hint = did_you_mean(closest_match(&assignment.axis, names));
-                return Err(format!(
-                    "--set refers to the undefined capability {name}; {hint}define it with \
-                     --capability"
-                )
-                .into());
-            }
-            let definitions = known.iter().filter(|known| known.name == assignment.axis);
-            let mut defined: Vec<&str> =
-                definitions.flat_map(|known| &known.values).map(String::as_str).collect();
-            let mut seen = HashSet::new();
-            defined.retain(|value| seen.insert(*value));
-            let mut values = assignment.values.iter();
-            if let Some(value) = values.find(|value| !seen.contains(value.as_str())) {
-                let value = quoted(value);
-                let defined = quoted_list(defined);
-                return Err(format!(
-                    "{value} is not a value of capability {name} (available: {defined})"
-                )
-                .into());
-            }
             let pattern = &assignment.machine_types;
             if !machine_types.iter().any(|name| pattern.matches(name)) {
                 let closest = closest_match(pattern.text(), machine_types.iter().copied());

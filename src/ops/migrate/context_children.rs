@@ -1,7 +1,9 @@
 //! Finds the NamespacedCloudProfiles that are not migrated, and get other images from their migrated parent.
 
+use super::differences::ArtifactDifference;
+use super::pairs::compare_pairs;
 use super::suggest::VersionMerge;
-use super::verification::{ArtifactDifference, FileRevision, compare_artifacts};
+use super::verification::FileRevision;
 use crate::analysis::Manifests;
 use crate::analysis::landscape::parse_files;
 use crate::analysis::merged::{MergeSharing, visit_merged};
@@ -42,7 +44,9 @@ pub(super) fn find_changed_children(
         |position| [Side::Old, Side::New].map(|side| find_profile(side, *position)),
         MergeSharing::EqualChildren,
         |[old, new], group| {
-            let comparison = old.zip(new).and_then(|profiles| compare_artifacts(profiles, merges));
+            let comparison = Revisions::new(old, new)
+                .transpose()
+                .and_then(|profiles| compare_pairs(profiles, merges));
             let is_changed =
                 comparison.is_some_and(|found| found.differences.iter().any(is_harmful));
             vec![is_changed; group.len()]

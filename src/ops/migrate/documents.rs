@@ -3,8 +3,10 @@
 use std::collections::HashMap;
 use std::ops::Range;
 
+use super::MigrationChanges;
 use super::list_items::split_list;
-use crate::analysis::landscape::{DecodedObject, InputFile, Landscape};
+use super::verification::FileRevision;
+use crate::analysis::landscape::{DecodedObject, InputFile, Landscape, parse_files};
 use crate::base::source::{FileId, Source, Sources};
 use crate::base::yaml::{self, YamlDocument};
 
@@ -197,4 +199,36 @@ fn split_documents<'s>(
         is_unchanged.then(|| DocumentPart { text, items: split_list(text, &document) })
     });
     parts.collect()
+}
+
+/// A profile that several passes edit, each of which parses the result of the previous one.
+#[derive(Clone, Copy)]
+pub(super) struct EditedProfile<'e> {
+    pub original: FileRevision<'e>,
+    /// Its position among the objects of its text.
+    pub position: usize,
+    /// The text before the first pass.
+    pub current: &'e str,
+}
+
+impl EditedProfile<'_> {
+    /// Runs one pass, which returns the new text and descriptions of what it drops. Returns `None`,
+    /// and leaves `changes` alone, if it fails.
+    pub(super) fn edit(
+        self,
+        changes: &mut MigrationChanges,
+        pass: &dyn Fn(&DecodedObject<'_>) -> Option<(String, Vec<String>)>,
+    ) -> Option<()> {
+        let mut sources = Sources::default();
+        let text = changes.text.as_deref().unwrap_or(self.current);
+        let input = self.original.with_text(text).add_to(&mut sources);
+        let files = parse_files(&sources, &[input]);
+        let landscape = Landscape::new(&files);
+        let (text, mut lost) = pass(landscape.all().get(self.position)?)?;
+        changes.lost.append(&mut lost);
+        if text != sources.get(input.file).text() {
+            changes.text = Some(text);
+        }
+        Some(())
+    }
 }

@@ -1,9 +1,9 @@
-//! Decides the capability values of a machine type, from `--set`, the catalog and the suggestions.
+//! Decides the capability values of a machine type, from `--set`, the catalog, its name and the suggestions.
 
 use super::capability_options::{CapabilityOptions, CapabilitySpec};
 use crate::base::model::cloudprofile::MachineType;
 use crate::gardener::capability::declared_values;
-use crate::gardener::hardware::{Authority, HardwareIndex};
+use crate::gardener::hardware::HardwareIndex;
 
 pub(super) struct ValueSources<'a> {
     pub options: &'a CapabilityOptions,
@@ -40,7 +40,7 @@ impl ValueSources<'_> {
         }
     }
 
-    /// Returns the values that the catalog does not rule out, if it has any for the machine type.
+    /// Returns the values that the catalog or the name does not rule out, if either says anything.
     pub(super) fn list_supported(
         &self,
         capability: &CapabilitySpec,
@@ -49,7 +49,6 @@ impl ValueSources<'_> {
         let actual = self.hardware.look_up(machine_type).capability(&capability.name)?;
         let values =
             capability.values.iter().filter(|value| !actual.lacking.contains(&value.as_str()));
-        (actual.authority == Authority::Catalog && !actual.supported.is_empty())
-            .then(|| values.cloned().collect())
+        (!actual.supported.is_empty()).then(|| values.cloned().collect())
     }
 }

@@ -1,50 +1,34 @@
 //! Merges variant versions, such as `1.0.0-gen2`, into flavors of one version. Runs after flavors
-//! have been added.
+//! have been added and labelled.
 
 use serde_json::{Value as Json, json};
 
-use super::images::keep_entries;
+use super::documents::EditedProfile;
 use super::selection::SelectedCapabilities;
 use super::steps::describe_lost_comments;
-use super::suggest::{CapabilitySuggestion, LIFECYCLE_FIELDS, VersionMerge, is_built_in};
-use super::verification::FileRevision;
+use super::suggest::{CapabilitySuggestion, LIFECYCLE_FIELDS, VersionMerge};
 use super::{MigrationChanges, MigrationFailure};
-use crate::analysis::landscape::{DecodedObject, Landscape, parse_files};
+use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages;
 use crate::base::model::path::FieldPath;
 use crate::base::sort::StableSort as _;
-use crate::base::source::Sources;
 use crate::base::yaml::{NodeId, Tree};
-use crate::edit::{Fragment, FragmentEntry, FragmentItem, ObjectEditor};
+use crate::edit::{Fragment, FragmentItem, ObjectEditor};
 
-/// Applies the version merges of the selected suggestions. `current` is the text to edit
-/// if the earlier steps changed nothing.
+/// Applies the version merges of the selected suggestions.
 pub(super) fn merge_variant_versions(
     mut changes: MigrationChanges,
     selected: &SelectedCapabilities,
-    original: FileRevision<'_>,
-    (position, current): (usize, &str),
+    profile: EditedProfile<'_>,
 ) -> Result<MigrationChanges, MigrationFailure> {
     for suggestion in selected.applied().filter(|suggestion| !suggestion.united.is_empty()) {
-        let mut sources = Sources::default();
-        let text = changes.text.as_deref().unwrap_or(current);
-        let input = original.with_text(text).add_to(&mut sources);
-        let files = parse_files(&sources, &[input]);
-        let landscape = Landscape::new(&files);
-        let items = landscape.all();
-        let item = items.get(position).copied();
-        let Some((text, mut lost)) = item.and_then(|item| apply_suggestion(item, suggestion))
-        else {
+        if profile.edit(&mut changes, &|item| apply_suggestion(item, suggestion)).is_none() {
             return Err(format!(
                 "cannot merge the versions that differ by `{}`, probably because of a YAML \
                  anchor; expand the anchor first",
                 suggestion.axis.name
             )
             .into());
-        };
-        changes.lost.append(&mut lost);
-        if text != sources.get(input.file).text() {
-            changes.text = Some(text);
         }
     }
     Ok(changes)
@@ -57,13 +41,11 @@ fn apply_suggestion(
 ) -> Option<(String, Vec<String>)> {
     let mut editor = ObjectEditor::new(item)?;
     let mut lost = Vec::new();
-    // The flavors already declare the built-in capabilities.
-    let capability = Some(suggestion.axis.name.as_str()).filter(|name| !is_built_in(name));
     let sections = [ImageSection::Core, ImageSection::Provider];
     for merge in &suggestion.united {
         for section in sections {
             let images = item.find_node(&section.path())?;
-            let dropped = merge_in_section(&mut editor, images, merge, capability, section)?;
+            let dropped = merge_in_section(&mut editor, images, merge, section)?;
             if section == ImageSection::Core {
                 lost.extend(dropped);
             }
@@ -78,13 +60,13 @@ fn apply_suggestion(
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum ImageSection {
+pub(super) enum ImageSection {
     Core,
     Provider,
 }
 
 impl ImageSection {
-    fn path(self) -> FieldPath {
+    pub(super) fn path(self) -> FieldPath {
         match self {
             Self::Core => "spec.machineImages".into(),
             Self::Provider => "spec.providerConfig.machineImages".into(),
@@ -97,7 +79,6 @@ fn merge_in_section(
     editor: &mut ObjectEditor<'_>,
     images: NodeId,
     merge: &VersionMerge,
-    capability: Option<&str>,
     section: ImageSection,
 ) -> Option<Vec<String>> {
     let mut lost = Vec::new();
@@ -114,17 +95,13 @@ fn merge_in_section(
             continue;
         };
         let items = tree.items(versions);
-        let variants: Vec<(usize, &String)> = items
-            .iter()
-            .enumerate()
-            .filter_map(|(j, item)| {
-                let version = scalar(*item, "version")?;
-                let (_, value) = merge.members.iter().find(|(name, _)| *name == version)?;
-                Some((j, value))
-            })
-            .collect();
+        let is_member = |j: &usize| {
+            scalar(items[*j], "version")
+                .is_some_and(|version| merge.contains(&merge.image, &version))
+        };
+        let variants: Vec<usize> = (0..items.len()).filter(is_member).collect();
         let is_base = |j: &usize| scalar(items[*j], "version").as_ref() == Some(&merge.version);
-        let positions = || variants.iter().map(|(j, _)| *j);
+        let positions = || variants.iter().copied();
         let is_supported =
             |j: &usize| scalar(items[*j], "classification").as_deref() == Some("supported");
         let base = positions().find(is_base).or_else(|| positions().find(is_supported));
@@ -139,17 +116,24 @@ fn merge_in_section(
         let mut architectures: Vec<Json> = Vec::new();
         let mut all_list_architectures = true;
         let mut ordered = variants.clone();
-        ordered.stable_sort_by_key(|(j, _)| *j != base);
-        for (j, value) in &ordered {
+        ordered.stable_sort_by_key(|j| *j != base);
+        for j in &ordered {
             let list = tree.get(items[*j], "capabilityFlavors")?.value;
             sources.push(list);
             for flavor in tree.items(list) {
-                let value = with_value(editor, *flavor, capability, value, section)?;
-                // An earlier run may have copied the flavors of a version that was in use.
-                let json = editor.layout.evaluate_fragment(&value);
+                let capabilities = match section {
+                    ImageSection::Core => *flavor,
+                    ImageSection::Provider => tree.get(*flavor, "capabilities")?.value,
+                };
+                // An earlier run may have copied the flavors of a version that was in use, and both
+                // versions may have an Arm image.
+                let json = tree.to_json(capabilities);
                 if !flavor_values.contains(&json) {
                     flavor_values.push(json);
-                    flavors.push(FragmentItem { comment_source: Some(*flavor), value });
+                    flavors.push(FragmentItem {
+                        comment_source: Some(*flavor),
+                        value: Fragment::Node(*flavor),
+                    });
                 }
             }
             match tree.get(items[*j], "architectures") {
@@ -215,41 +199,6 @@ fn describe_lost_lifecycle(
             merge.version
         )
     })
-}
-
-/// Adds a capability value to a flavor.
-fn with_value(
-    editor: &ObjectEditor<'_>,
-    flavor: NodeId,
-    capability: Option<&str>,
-    value: &str,
-    section: ImageSection,
-) -> Option<Fragment> {
-    let layout = editor.layout;
-    let tree = editor.layout.tree;
-    let Some(capability) = capability else {
-        return Some(Fragment::Node(flavor));
-    };
-    let extended = |map: NodeId| {
-        if tree.get(map, capability).is_some() {
-            return Fragment::Node(map);
-        }
-        let mut entries = keep_entries(tree, map, |_| true);
-        entries.push(FragmentEntry::Named(capability.to_owned(), Fragment::Flow(json!([value]))));
-        Fragment::Map(entries).flow_if(layout.is_flow(map))
-    };
-    if section == ImageSection::Core {
-        return Some(extended(flavor));
-    }
-    let capabilities = tree.get(flavor, "capabilities")?.value;
-    let pairs = tree.entries(flavor).map(|entry| {
-        if tree.key(entry.key) == "capabilities" {
-            FragmentEntry::New("capabilities", extended(capabilities))
-        } else {
-            FragmentEntry::Kept(entry.key, entry.value)
-        }
-    });
-    Some(Fragment::Map(pairs.collect()).flow_if(layout.is_flow(flavor)))
 }
 
 /// Removes the merged versions from the expected value.

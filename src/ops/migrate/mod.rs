@@ -4,40 +4,47 @@
 mod capability_maps;
 mod capability_options;
 mod context_children;
+mod differences;
 mod documents;
 mod failure;
 mod family;
+mod flavor_labels;
+mod image_options;
 mod images;
 mod list_items;
 mod machine_values;
 mod merge_versions;
+mod pairs;
 mod plan;
 mod pools;
+mod progress;
 mod remarks;
 mod selection;
 mod stages;
 mod steps;
 mod suggest;
 mod types;
-mod unrestricted;
 mod verification;
 
 use std::collections::BTreeSet;
 
 pub use capability_options::{CapabilityAssignment, CapabilitySpec};
+pub use differences::{ArtifactDifference, DifferenceCause};
 pub use documents::MigrationInputs;
 pub use failure::MigrationFailure;
+pub(crate) use image_options::ImageAssignment;
+pub(crate) use pairs::{PairGroup, PairSummary};
 pub use plan::plan_migration;
+pub(crate) use plan::plan_with_details;
 pub use pools::{PoolChange, PoolImageResult, PoolVerification};
-pub(crate) use remarks::list_remarks;
+pub(crate) use progress::{CapabilityProgress, ProfileProgress, review_progress};
+pub(crate) use remarks::Remark;
 pub use stages::MigrationStage;
 pub use suggest::{CapabilitySuggestion, SuggestionSelection, VersionMerge};
+pub(crate) use types::{DetailedPlan, MigrationOptions};
 pub use types::{MigrationPlan, MigrationRequest, ProfileMigration};
 pub(crate) use verification::exceeds_apply_limit;
-pub use verification::{
-    ArtifactDifference, DifferenceCause, FileRevision, MigrationVerification, VerificationRequest,
-    prove,
-};
+pub use verification::{FileRevision, MigrationVerification, VerificationRequest, prove};
 
 use crate::analysis::landscape::{DecodedObject, ObjectSpec};
 use crate::analysis::messages;

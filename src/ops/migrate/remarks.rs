@@ -1,153 +1,122 @@
-//! Finds the machine types of a migrated profile that `--set` or the catalog did not decide.
+//! Finds what the operator should know about the options and the catalog of a migration.
 
-use std::collections::{BTreeMap, BTreeSet};
-
-use super::{MigrationInputs, MigrationPlan, MigrationRequest, MigrationStep};
-use crate::analysis::landscape::parse_files;
-use crate::analysis::machine_catalog::coverage::{CoverageRecorder, index_hardware};
+use super::progress::MigratedProfile;
+use crate::analysis::Snapshot;
+use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::{pluralize, quoted};
-use crate::analysis::{Manifests, Snapshot};
-use crate::base::config::Settings;
-use crate::base::grouping::group_by_key;
-use crate::base::machine_catalog::{BOOT_MODE, GENERATION};
-use crate::base::model::cloudprofile::CloudProfile;
+use crate::base::model::cloudprofile::{CloudProfile, MachineType};
 use crate::gardener::capability::{ARCHITECTURE, declared_values};
-use crate::gardener::hardware::{Authority, HardwareIndex};
+use crate::gardener::hardware::{Authority, BOOT_PROPERTIES, HardwareIndex};
 use crate::gardener::matching::Matcher;
 use crate::gardener::provider::azure::{ACCELERATED, NETWORKING};
 
-/// Also records the `coverage` of the migrated profiles, which define the new capabilities.
-pub(crate) fn list_remarks(
-    plan: &MigrationPlan,
-    inputs: MigrationInputs<'_>,
-    request: MigrationRequest<'_>,
-    settings: &Settings,
-    coverage: Option<&CoverageRecorder>,
-) -> Vec<String> {
-    if request.given.is_empty() && coverage.is_none() {
-        return Vec::new();
-    }
-    let mut sources = inputs.sources.clone();
-    for (input, text) in inputs.inputs.iter().zip(&plan.texts) {
-        sources.replace(input.file, text);
-    }
-    let files = parse_files(&sources, inputs.inputs);
-    let context = parse_files(&sources, inputs.context);
-    let manifests = Manifests::new(&files, &context);
-    let snapshot = manifests.snapshot(&sources, &settings.provider_rules);
-    if let Some(coverage) = coverage {
-        coverage.record(&snapshot, &settings.choice);
-    }
-    if request.stage == Some(MigrationStep::Vocabulary) || !plan.refused.is_empty() {
-        return Vec::new();
-    }
-    describe_profiles(&snapshot, request)
+/// A statement about some entries of a migrated profile.
+#[derive(Debug)]
+pub(crate) struct Remark {
+    /// Whether Gardener may admit pairs that do not boot until the operator acts on it.
+    pub is_open: bool,
+    pub summary: String,
+    /// Continues the summary.
+    pub details: String,
+    pub names: Vec<String>,
+    pub help: Option<String>,
 }
 
-fn describe_profiles(snapshot: &Snapshot<'_>, request: MigrationRequest<'_>) -> Vec<String> {
-    let options = request.capability_options();
-    let mut skipped: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
-    let mut undecided = skipped.clone();
-    let mut hints = BTreeSet::new();
-    let mut unaccelerated = BTreeSet::new();
-    let mut contradicted = BTreeSet::new();
-    for item in &snapshot.input.items {
-        let Some((own, (root, index))) = item.body.profile().zip(index_hardware(item, snapshot))
-        else {
-            continue;
-        };
-        let names = root.machine_capabilities.iter().map(|definition| *definition.name);
-        for name in names.clone().filter(|name| *name != ARCHITECTURE) {
-            let is_listed = index.lists_capability(name);
-            if !is_listed && !index.catalogs.is_empty() && !options.assigns(name) {
-                hints.insert(format!(
-                    "the catalog does not describe {}; use --set, or the setting \
-                     `catalog-capabilities`",
-                    quoted(name)
-                ));
-            }
-            if is_listed && name != NETWORKING && is_omitted_by_all_flavors(own, name) {
-                hints.insert(format!(
-                    "no flavor sets {}, so every image claims all of its values; set the \
-                     ones that each image supports",
-                    quoted(name)
-                ));
-            }
-            for machine in own.machine_types.iter() {
-                let values: BTreeSet<&str> = declared_values(&machine.capabilities, name)
+impl Remark {
+    pub(super) fn note(summary: String) -> Self {
+        Self { is_open: false, summary, details: String::new(), names: Vec::new(), help: None }
+    }
+
+    /// `describe` gets the number of machine types with its noun.
+    fn for_machine_types(
+        names: Vec<&str>,
+        describe: impl FnOnce(String) -> String,
+    ) -> Option<Self> {
+        (!names.is_empty()).then(|| Self {
+            names: names.iter().map(|name| (*name).to_owned()).collect(),
+            ..Self::note(describe(pluralize(names.len(), "machine type")))
+        })
+    }
+
+    fn with_help(self, help: &str) -> Self {
+        Self { help: Some(help.to_owned()), ..self }
+    }
+
+    pub(super) fn describe_in_full(&self) -> String {
+        let help = self.help.as_ref().map(|help| format!("; {help}"));
+        format!(
+            "{}{}: {}{}",
+            self.summary,
+            self.details,
+            self.names.join(", "),
+            help.unwrap_or_default()
+        )
+    }
+}
+
+pub(super) fn list_remarks<'a>(
+    profile: &MigratedProfile<'_>,
+    item: &'a DecodedObject<'a>,
+    snapshot: &Snapshot<'a>,
+) -> Vec<Remark> {
+    let MigratedProfile { own, root, hardware, options, .. } = *profile;
+    let has_catalog = !hardware.catalogs.is_empty();
+    // What concerns the definitions is said once, for the profile that has them.
+    let is_root = std::ptr::eq(own, root);
+    let mut remarks = Vec::new();
+    let names = root.machine_capabilities.iter().map(|definition| *definition.name);
+    for name in names.filter(|name| *name != ARCHITECTURE) {
+        remarks.extend(describe_skipped_types(profile, name));
+        if is_root && has_catalog && !hardware.lists_capability(name) && !options.assigns(name) {
+            let remark = Remark::note(format!("the catalog does not describe {}", quoted(name)));
+            remarks.push(remark.with_help("use --set, or the setting `catalog-capabilities`"));
+        }
+    }
+    if !has_catalog {
+        return remarks;
+    }
+    if let Ok(located) = snapshot.locate_profile(item)
+        && !own.machine_types.is_empty()
+    {
+        let names =
+            snapshot.with_merged(located, |merged| list_contradicted(&merged.profile, hardware));
+        let remark = Remark::for_machine_types(names.unwrap_or_default(), |types| {
+            format!("the catalog contradicts {types}")
+        });
+        remarks.extend(remark.map(|remark| remark.with_help("run `cpcap lint` with the catalog")));
+    }
+    remarks.extend(Remark::for_machine_types(list_unaccelerated(own, hardware), |types| {
+        format!("accelerated networking stays off, although the catalog allows it, for {types}")
+    }));
+    let images = hardware.index_images(root, own);
+    // Every Arm image and every Arm machine type has the same value of these.
+    for row in BOOT_PROPERTIES.iter().filter(|row| is_root && row.of_arm.is_some()) {
+        let name = row.feature.name;
+        if images.find_meaning(&row.property).is_none() && hardware.lists_feature(name) {
+            let remark = Remark::note(format!("the catalog also has `{name}`"));
+            remarks.push(remark.with_help(&format!("add `--capability {}`", row.format_option())));
+        }
+    }
+    remarks
+}
+
+/// Describes the machine types that match `--set`, but keep other values.
+fn describe_skipped_types(profile: &MigratedProfile<'_>, name: &str) -> Option<Remark> {
+    let is_skipped = |machine: &&MachineType<'_>| {
+        let declared = declared_values(&machine.capabilities, name);
+        profile.options.find_explicit(name, *machine.name).is_some_and(|assignment| {
+            let has_values = declared.len() == assignment.values.len()
+                && declared
                     .iter()
-                    .map(|value| value.value)
-                    .collect();
-                let list = match options.find_explicit(name, *machine.name) {
-                    Some(assignment)
-                        if !values.is_empty()
-                            && values != assignment.values.iter().map(String::as_str).collect() =>
-                    {
-                        &mut skipped
-                    }
-                    None if is_listed && !index.look_up(*machine.name).is_listed_with(name) => {
-                        &mut undecided
-                    }
-                    _ => continue,
-                };
-                list.entry(name).or_default().insert(*machine.name);
-            }
-        }
-        unaccelerated.extend(list_unaccelerated(own, &index));
-        if !index.catalogs.is_empty()
-            && let Ok(profile) = snapshot.locate_profile(item)
-        {
-            let names =
-                snapshot.with_merged(profile, |merged| list_contradicted(&merged.profile, &index));
-            contradicted.extend(names.into_iter().flatten());
-        }
-        // These decide whether an image boots.
-        for feature in [&GENERATION, &BOOT_MODE] {
-            let is_defined = names
-                .clone()
-                .filter_map(|name| index.find_mapping(name))
-                .any(|mapping| mapping.feature == feature.name);
-            if !is_defined && index.lists_feature(feature.name) {
-                hints.insert(format!(
-                    "to fill in `{0}` from the catalog too, add `--capability {0}={1}`",
-                    feature.name,
-                    feature.list_values().join(",")
-                ));
-            }
-        }
-    }
-    let list = |types: BTreeSet<&str>| {
-        format!("{}: {}", pluralize(types.len(), "machine type"), Vec::from_iter(types).join(", "))
+                    .all(|own| assignment.values.iter().any(|value| value == own.value));
+            !declared.is_empty() && !has_values
+        })
     };
-    let skipped = skipped.into_iter().map(|(name, types)| {
-        format!(
-            "a glob in --set keeps the existing restriction of {}; to correct \
-             it, use the exact name. Skipped {}",
-            quoted(name),
-            list(types)
-        )
-    });
-    let undecided = group_by_key(undecided.into_iter().map(|(name, types)| (types, quoted(name))));
-    let undecided = undecided.into_iter().map(|(types, names)| {
-        format!("the catalog does not decide {} for {}", names.join(" and "), list(types))
-    });
-    let unaccelerated = (!unaccelerated.is_empty()).then(|| {
-        format!(
-            "accelerated networking stays off, although the catalog allows it, for {}",
-            list(unaccelerated)
-        )
-    });
-    let contradicted = (!contradicted.is_empty()).then(|| {
-        format!("the catalog contradicts {}; run `cpcap lint` with it", list(contradicted))
-    });
-    skipped.chain(contradicted).chain(undecided).chain(unaccelerated).chain(hints).collect()
-}
-
-fn is_omitted_by_all_flavors(profile: &CloudProfile<'_>, capability: &str) -> bool {
-    let versions = profile.machine_images.iter().flat_map(|image| image.versions.iter());
-    let mut flavors = versions.flat_map(|version| version.capability_flavors.iter()).peekable();
-    flavors.peek().is_some()
-        && flavors.all(|flavor| declared_values(&flavor.capabilities, capability).is_empty())
+    let skipped = profile.own.machine_types.iter().filter(is_skipped).map(|machine| *machine.name);
+    let remark = Remark::for_machine_types(skipped.collect(), |types| {
+        format!("a glob in --set keeps the existing restriction of {} for {types}", quoted(name))
+    })?;
+    Some(remark.with_help("to correct it, use the exact name"))
 }
 
 fn list_unaccelerated<'t>(profile: &CloudProfile<'t>, index: &HardwareIndex<'_>) -> Vec<&'t str> {

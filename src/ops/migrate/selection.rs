@@ -131,16 +131,17 @@ pub(super) fn select_capabilities(
             return Err(format!("unknown suggestion {} ({hint})", messages::quoted(name)).into());
         }
     }
-    validate_options(request, &by_profile, [primary, context])?;
+    let known = list_known_capabilities(request, &by_profile, [primary, context]);
+    validate_options(request, &known, primary)?;
     Ok(by_profile)
 }
 
-/// Validates `--capability` and `--set` against the profiles.
-fn validate_options(
+/// Lists the capabilities that are defined, requested or selected.
+pub(super) fn list_known_capabilities(
     request: MigrationRequest<'_>,
     by_profile: &BTreeMap<MigratedProfileKey, SelectedCapabilities>,
     [primary, context]: [&Landscape<'_>; 2],
-) -> Result<(), MigrationFailure> {
+) -> Vec<CapabilitySpec> {
     let mut known = request.axes.to_vec();
     for selected in by_profile.values() {
         known.extend_from_slice(&selected.options.capabilities);
@@ -150,13 +151,22 @@ fn validate_options(
             known.extend(profile.machine_capabilities.iter().map(CapabilitySpec::from_definition));
         }
     }
+    known
+}
+
+/// Validates `--capability` and `--set` against the profiles.
+fn validate_options(
+    request: MigrationRequest<'_>,
+    known: &[CapabilitySpec],
+    primary: &Landscape<'_>,
+) -> Result<(), MigrationFailure> {
     let mut machine_types = BTreeSet::new();
     for item in primary.all() {
         if let Some(profile) = item.body.profile() {
             machine_types.extend(profile.machine_types.iter().map(|machine| *machine.name));
         }
     }
-    request.capability_options().validate(&known, &machine_types)
+    request.capability_options().validate(known, &machine_types)
 }
 
 /// Records the objects that use versions that would be merged away.

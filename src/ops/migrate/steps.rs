@@ -14,7 +14,9 @@ use super::{MigrationChanges, MigrationFailure, MigrationStep, MigrationSteps};
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages;
 use crate::analysis::resolution::extension::ProfileExtension;
-use crate::base::model::cloudprofile::{CapabilityDefinition, CloudProfile, MachineImageVersion};
+use crate::base::model::cloudprofile::{
+    CapabilityDefinition, CloudProfile, MachineImageVersion, MachineType,
+};
 use crate::base::model::path::FieldPath;
 use crate::base::yaml::NodeId;
 use crate::edit::{Fragment, FragmentEntry, FragmentItem, ObjectEditor, find_dropped_comments};
@@ -105,7 +107,8 @@ impl<'a> ProfileMigrator<'a> {
             hardware.add_capability(&capability.name, capability.values.iter().map(String::as_str));
         }
         for definition in definitions.iter().filter(|definition| *definition.name != ARCHITECTURE) {
-            if hardware.lists_capability(*definition.name)
+            if (hardware.lists_capability(*definition.name)
+                || contradicts_name(profile_spec, &hardware, *definition.name))
                 && capability_specs.iter().all(|known| known.name != *definition.name)
             {
                 capability_specs.push(CapabilitySpec::from_definition(definition));
@@ -457,6 +460,19 @@ impl<'a> ProfileMigrator<'a> {
         Some(())
     }
 
+    /// Returns the architecture of a machine type whose capabilities have none.
+    fn find_architecture<'m>(&'m self, machine: &MachineType<'m>) -> &'m str {
+        // The API server defaults the legacy field. With several capability values, it has no default.
+        let had_default = self.parent.map_or(self.is_legacy, |parent| parent.origin.is_legacy);
+        let known =
+            || self.values.hardware.look_up(*machine.name).architecture().filter(|_| !had_default);
+        match (machine.architecture.value, self.architectures.as_slice()) {
+            (Some(legacy), _) if !legacy.is_empty() => legacy,
+            (_, [only]) if !had_default => only,
+            _ => known().unwrap_or(DEFAULT_ARCHITECTURE),
+        }
+    }
+
     fn migrate_machine_types(
         &self,
         editor: &mut ObjectEditor<'_>,
@@ -505,9 +521,14 @@ impl<'a> ProfileMigrator<'a> {
         for (i, (machine, node)) in machine_types.zip(tree.items(types)).enumerate() {
             let path = FieldPath::from("spec.machineTypes").index(i);
             let mut declared = DeclaredCapabilities::new();
-            if self.architectures.len() > 1 {
-                let legacy = machine.architecture.value;
-                declared = images::declare_architecture(legacy.unwrap_or(DEFAULT_ARCHITECTURE));
+            let declares_architecture =
+                machine.capabilities.iter().any(|capability| *capability.name == ARCHITECTURE);
+            // Without it, adding a second architecture later would make Gardener reject the type.
+            let is_new = self.is_legacy || self.parent.is_some() && machine.capabilities.is_empty();
+            let needs_architecture =
+                !declares_architecture && (is_new || self.architectures.len() > 1);
+            if needs_architecture {
+                declared = images::declare_architecture(self.find_architecture(machine));
             }
             // If the parent was migrated earlier, these machine types already support every
             // networking mode.
@@ -545,15 +566,15 @@ impl<'a> ProfileMigrator<'a> {
                 migrated.machine_types += 1;
                 continue;
             }
-            declared.retain(|(name, _)| explicit.iter().any(|capability| capability.name == *name));
+            declared.retain(|(name, _)| {
+                name == ARCHITECTURE || explicit.iter().any(|capability| capability.name == *name)
+            });
             if !declared.is_empty() {
                 let old = tree.get(*node, "capabilities")?.value;
                 update_capabilities(editor, &path, (*node, old), &declared)?;
                 migrated.machine_types += 1;
             }
-            let declares_architecture =
-                || machine.capabilities.iter().any(|capability| *capability.name == ARCHITECTURE);
-            if finishes && (self.architectures.len() == 1 || declares_architecture()) {
+            if finishes {
                 editor.remove_keeping_comments(&path, *node, ARCHITECTURE)?;
             }
         }
@@ -565,6 +586,23 @@ impl<'a> ProfileMigrator<'a> {
 pub(super) fn describe_lost_comments(old: &str, new: &str) -> Vec<String> {
     let sentence = |comment| format!("the comment `{comment}`, because its entry was removed");
     find_dropped_comments(old, new).into_iter().map(sentence).collect()
+}
+
+/// Whether a machine type claims a value of a capability that its name rules out.
+fn contradicts_name(
+    profile: &CloudProfile<'_>,
+    hardware: &HardwareIndex<'_>,
+    capability: &str,
+) -> bool {
+    profile.machine_types.iter().any(|machine| {
+        let declared = declared_values(&machine.capabilities, capability);
+        hardware.look_up(*machine.name).capability(capability).is_some_and(|actual| {
+            let claims = |value: &&str| {
+                declared.is_empty() || declared.iter().any(|own| own.value == *value)
+            };
+            !actual.supported.is_empty() && actual.lacking.iter().any(claims)
+        })
+    })
 }
 
 fn index_versions<'a>(profile: &CloudProfile<'a>) -> VersionIndex<'a> {

@@ -1,6 +1,8 @@
 //! The options and results of a migration.
 
 use super::capability_options::{CapabilityAssignment, CapabilityOptions, CapabilitySpec};
+use super::image_options::ImageAssignment;
+use super::pairs::PairSummary;
 use super::pools::PoolVerification;
 use super::stages::MigrationStage;
 use super::suggest::{CapabilitySuggestion, SuggestionSelection};
@@ -22,6 +24,14 @@ pub struct MigrationRequest<'r> {
     pub force: bool,
 }
 
+/// A request with the options that its released type has no field for.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct MigrationOptions<'r> {
+    pub request: MigrationRequest<'r>,
+    /// The capability values to assign to flavors.
+    pub images: &'r [ImageAssignment],
+}
+
 impl MigrationRequest<'_> {
     pub(super) fn capability_options(self) -> CapabilityOptions {
         CapabilityOptions {
@@ -30,6 +40,13 @@ impl MigrationRequest<'_> {
             explicit: self.given.len(),
         }
     }
+}
+
+/// A plan with what happens to the pairs of each of its profiles.
+pub(crate) struct DetailedPlan {
+    pub plan: MigrationPlan,
+    /// Parallel to the profiles of the plan.
+    pub pairs: Vec<PairSummary>,
 }
 
 /// The result for all input files.

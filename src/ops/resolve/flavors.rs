@@ -30,9 +30,8 @@ impl PoolFlavor {
         let catalog = &profile.offer;
         let matcher = catalog.matcher;
         let boot_index = catalog.boot_index(|| profile.usable.index_hardware(matcher));
-        let map = FlavorMap::for_regions(matcher, profile.catalog.as_ref(), Vec::new())
-            .with_hardware(Some(boot_index))
-            .with_decode_error(profile.usable.decode_error());
+        let evidence = profile.usable.evidence(profile.catalog.as_ref(), boot_index);
+        let map = FlavorMap::new(matcher, evidence, Vec::new());
         let describe = |(worker, pool): (&Worker<'v>, &ResolvedPool<'v>)| {
             // It is unknown if the profile's images are unreadable.
             pool.classification?;

@@ -6,7 +6,7 @@ use crate::analysis::messages::artifacts;
 use crate::analysis::profile_errors::ProfileErrors;
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::base::model::cloudprofile::CloudProfile;
-use crate::gardener::flavor_map::FlavorMap;
+use crate::gardener::flavor_map::{FlavorMap, MapEvidence, list_regions};
 use crate::gardener::matching::{Matcher, NamePattern, regions_without_machine_type};
 use crate::gardener::provider::lookup::Catalog;
 use crate::ops::table::cells::CellBuilder;
@@ -169,9 +169,9 @@ impl<'r, 't> TableRequest<'r, 't> {
         let for_people =
             effective.filter(|_| style != TableStyle::Data && options.kind.is_compatibility());
         let boot_index = for_people.map(|profile| profile.index_hardware(matcher));
-        let map = FlavorMap::new(matcher, catalog)
-            .with_hardware(boot_index.as_ref())
-            .with_decode_error(effective.and_then(EffectiveProfile::decode_error));
+        let decode_error = effective.and_then(EffectiveProfile::decode_error);
+        let evidence = MapEvidence { catalog, decode_error, boot_index: boot_index.as_ref() };
+        let map = FlavorMap::new(matcher, evidence, list_regions(matcher));
         let builder = CellBuilder::new(map, style);
         let mut table = match options.kind {
             TableKind::Versions | TableKind::Flavors => {

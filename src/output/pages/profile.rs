@@ -177,7 +177,7 @@ fn explain_cells<'t>(
     let mut view = MatchView::new((profile, written), lookups, entries, match_query, file);
     let boot_index = profile.index_hardware(&matcher);
     view.split_by_hardware(&boot_index);
-    CellExplanations::new(table, &MappedView::new(&view).with_hardware(&boot_index), unknown)
+    CellExplanations::new(table, &MappedView::new(&view, Some(&boot_index)), unknown)
 }
 
 /// Renders one page for one or more profiles.

@@ -19,6 +19,8 @@ const POLICY_KEYS: [&str; 8] = [
     "create-only",
     "promotion-order",
 ];
+/// Stands for the risks that fail by default, in `fail-on`.
+pub(super) const DEFAULT_RISKS: &str = "default";
 const ACCEPTANCE_KEYS: [&str; 5] = ["risk", "reason", "landscape", "shoots", "until"];
 
 /// Decides which risks to existing Shoots fail `cpcap check`.
@@ -103,7 +105,10 @@ impl ConfigParser<'_, '_> {
                     policy.fail_on = self
                         .list_items(node, &path)
                         .into_iter()
-                        .filter_map(|(item, path)| self.risk(item, &path))
+                        .flat_map(|(item, path)| match self.tree.value(item) {
+                            NodeValue::String(DEFAULT_RISKS) => CheckPolicy::default().fail_on,
+                            _ => Vec::from_iter(self.risk(item, &path)),
+                        })
                         .collect();
                 }
                 "deny-node-replacement" => {

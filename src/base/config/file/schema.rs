@@ -144,8 +144,8 @@ enum ApplicationsSchema {
 #[schemars(rename = "Policy", rename_all = "kebab-case", deny_unknown_fields)]
 struct PolicySchema {
     /// The risks that fail the check. Default: all but `unbootable`, and those that need `protect`
-    /// or `deny-node-replacement`.
-    fail_on: Option<Vec<RiskSchema>>,
+    /// or `deny-node-replacement`. To add to those, list `default`.
+    fail_on: Option<Vec<FailingRiskSchema>>,
     /// A newly forced upgrade fails if it is due within this number of days. Default: 14.
     forced_upgrade_days: Option<u16>,
     /// Whether every node replacement fails as the risk `nodesReplaced`, and every removal of a pool
@@ -220,6 +220,11 @@ struct AcceptedRiskSchema {
 #[derive(Debug, JsonSchema)]
 #[schemars(rename = "Risk", extend("enum" = super::RISK_NAMES))]
 struct RiskSchema(String);
+
+/// A risk, or `default` for all that fail by default.
+#[derive(Debug, JsonSchema)]
+#[schemars(rename = "FailingRisk", extend("enum" = [&[super::policy::DEFAULT_RISKS], super::RISK_NAMES].concat()))]
+struct FailingRiskSchema(String);
 
 /// Rule settings for specific paths.
 #[derive(Debug, JsonSchema)]

@@ -36,6 +36,7 @@ pub(in crate::cli) fn run(args: &AddArgs, io: &mut Io<'_>) -> CliResult {
         profiles: &args.profile.profiles,
         now: args.clock.now,
         reports_coverage: !args.display.quiet,
+        consults_catalogs: true,
         per_landscape: args.format == AddFormat::Table,
         notes_missing_export: args.format == AddFormat::Table,
         ..args.inputs.request(&paths)

@@ -45,9 +45,7 @@ pub(in crate::cli) fn run(args: &InitArgs, io: &mut Io<'_>) -> CliResult {
     }
     if !args.quiet {
         writeln!(io.stdout, "wrote {NAME}")?;
-        if !settings.is_empty() {
-            write!(io.stdout, "\nReview the proposed settings:\n\n{settings}")?;
-        }
+        write!(io.stdout, "\nReview the proposed settings:\n\n{settings}")?;
         if !proposal.templates.is_empty() {
             io.complain(&format!(
                 "warning: cpcap cannot evaluate {}. To have the resulting objects checked, render \
@@ -87,11 +85,10 @@ fn format_file(inputs: &str, policy: &str) -> String {
         paragraphs.retain(|paragraph| !paragraph.lines().any(|line| line.starts_with(&example)));
         paragraphs.push(proposed.trim_end());
     }
-    let policy = if policy.is_empty() { "#check:\n" } else { policy };
     format!("{}\n\n{POLICY_COMMENT}{policy}{POLICY_EXAMPLES}", paragraphs.join("\n\n"))
 }
 
-/// Returns the `check` section, or nothing if the defaults are suitable.
+/// Returns the `check` section.
 fn format_policy(proposal: &Proposal) -> String {
     let mut lines = Vec::new();
     let mut allowed = Vec::from_iter(proposal.missing);
@@ -127,8 +124,9 @@ fn format_policy(proposal: &Proposal) -> String {
             "protect: {purposes: [production], exposure: true}",
         ]);
     }
-    if lines.is_empty() {
-        return String::new();
-    }
+    lines.extend([
+        "# Also fail if maintenance moves a pool to an image that its machine type cannot boot.",
+        "fail-on: [default, unbootable]",
+    ]);
     format!("check:\n  {}\n", lines.join("\n  "))
 }

@@ -122,7 +122,7 @@ impl<'r, 'a> MatchRun<'r, 'a> {
         if self.args.format == MatchFormat::Human {
             view.split_by_hardware(&boot_index);
         }
-        consume(&MappedView::new(&view).with_hardware(&boot_index).with_unknown(&unknown, &errors))
+        consume(&MappedView::new(&view, Some(&boot_index)).with_unknown(&unknown, &errors))
     }
 
     fn render(&self, view: &MappedView<'_>) -> ProfileAnswer {

@@ -6,7 +6,8 @@ use clap::{ArgGroup, Args, ValueEnum};
 
 use crate::gardener::matching::{NamePattern, Query, VersionPattern};
 use crate::input::flags::{
-    ClockArgs, ContextArgs, DisplayArgs, InputArgs, PreviewArgs, ProfileArgs, ProviderArgs,
+    CatalogArgs, ClockArgs, ContextArgs, DisplayArgs, InputArgs, PreviewArgs, ProfileArgs,
+    ProviderArgs,
 };
 use crate::input::settings::args::ReleaseArgs;
 use crate::input::values::ImageSelector;
@@ -82,6 +83,8 @@ pub(in crate::cli) struct MatchArgs {
     pub profile: ProfileArgs,
     #[command(flatten)]
     pub context: ContextArgs,
+    #[command(flatten)]
+    pub catalogs: CatalogArgs,
     #[command(flatten)]
     pub input: InputArgs,
     #[command(flatten)]

@@ -46,11 +46,13 @@ pub(in crate::cli) fn run(args: &MatchArgs, io: &mut Io<'_>) -> CliResult {
         subject: CommandSubject::Profiles,
         needs_shoots: false,
         reads_examples: true,
+        machine_catalogs: args.catalogs.files(),
         consults_catalogs: args.format == MatchFormat::Human && !args.display.quiet,
         ..InputRequest::new(&args.input, &args.paths)
     };
     let command = (AnalysisCommand::Match, args.preview.enabled());
     run_analysis(command, &request, io, |loaded, snapshot, problems, io| {
+        loaded.audit_catalogs(snapshot, request.consults_catalogs, io)?;
         show_matches(args, &source, &options, loaded, snapshot, problems, io)
     })
 }

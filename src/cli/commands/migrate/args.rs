@@ -6,7 +6,7 @@ use clap::{ArgAction, Args, ValueEnum};
 
 use crate::cli::edits::EditInputArgs;
 use crate::input::flags::{ClockArgs, DisplayArgs, EditArgs, ProfileArgs};
-use crate::ops::migrate::{CapabilityAssignment, CapabilitySpec, MigrationStep};
+use crate::ops::migrate::{CapabilityAssignment, CapabilitySpec, ImageAssignment, MigrationStep};
 
 /// Migrate profiles to machine capabilities, or add a capability.
 ///
@@ -15,10 +15,13 @@ use crate::ops::migrate::{CapabilityAssignment, CapabilitySpec, MigrationStep};
 /// adds flavors to the image versions and `providerConfig`. The rest of each file is preserved. The
 /// legacy fields are kept unless you pass `--drop-legacy` or `--stage finish`.
 ///
-/// The result is verified: every combination of machine type, image version and region must resolve
-/// to the same image as before, and the profile must be valid both as an update and as a new
-/// object. The results are printed to stderr. If verification fails, the affected worker pools are
-/// listed, and nothing is written unless you pass `--force`.
+/// Machine types and flavors get the values that a catalog, a name or a reference gives. The report
+/// on stderr ends with those that remain unknown, and with the option that states them.
+///
+/// The result is verified: every pair of machine type and image version that ran must keep its image,
+/// as must every worker pool, and the profile must be valid both as an update and as a new object.
+/// A pair that did not boot may get another image, or none. If verification fails, nothing is written
+/// unless you pass `--force`.
 ///
 /// If a profile is partly migrated, the remaining steps are run. Use `--capability` to add a
 /// capability to a profile that is already migrated. NamespacedCloudProfiles are
@@ -47,6 +50,13 @@ pub(in crate::cli) struct MigrateArgs {
     /// exact name replaces values that are already restricted.
     #[arg(long, value_name = "NAME=VALUE:GLOB", value_parser = CapabilityAssignment::parse, help_heading = "Migration")]
     pub set: Vec<CapabilityAssignment>,
+    /// Assign a capability value to image flavors.
+    ///
+    /// GLOB is `IMAGE` or `IMAGE:VERSION`. It applies to the flavors whose reference and name do not
+    /// give the value. Can be repeated; the first matching pattern applies. Only an exact image and
+    /// version replace a value that is known.
+    #[arg(long, value_name = "NAME=VALUE:GLOB", value_parser = ImageAssignment::parse, help_heading = "Migration")]
+    pub set_image: Vec<ImageAssignment>,
     /// Fill in capabilities from the cloud's list.
     ///
     /// FILE has the same formats as for `cpcap lint`. `--set` takes precedence. Can be repeated.
@@ -100,7 +110,7 @@ pub(in crate::cli) struct MigrateArgs {
         help_heading = "Output"
     )]
     pub format: MigrateFormat,
-    /// Do not truncate the lists in the review of the edit.
+    /// Show whole lists, every repaired pair, and the size of each profile.
     #[arg(long, help_heading = "Output")]
     pub expand: bool,
     #[command(flatten)]

@@ -10,8 +10,8 @@ use crate::cli::shoots;
 use crate::host::{CliError, CliResult, Exit, Io};
 use crate::input::runner::{InputRequest, LoadedInputs};
 use crate::ops::migrate::{
-    MigrationInputs, MigrationPlan, MigrationRequest, MigrationStep, SuggestionSelection,
-    list_remarks, plan_migration,
+    MigrationInputs, MigrationOptions, MigrationPlan, MigrationRequest, MigrationStep,
+    SuggestionSelection, plan_with_details, review_progress,
 };
 use crate::output::views::migrate as view;
 
@@ -67,36 +67,41 @@ fn migrate_landscape(
         stage: args.stage.map(MigrationStep::from),
         force: args.force,
     };
-    let plan = plan_migration(migration_inputs, request, settings).map_err(CliError::operation)?;
-    let remarks =
-        list_remarks(&plan, migration_inputs, request, settings, loaded.coverage_recorder());
+    let options = MigrationOptions { request, images: &args.set_image };
+    let mut detailed =
+        plan_with_details(migration_inputs, options, settings).map_err(CliError::operation)?;
+    let coverage = loaded.coverage_recorder();
+    let progress =
+        review_progress(&mut detailed.plan, migration_inputs, options, settings, coverage);
+    let plan = &detailed.plan;
     loaded.require_fitting_catalogs()?;
     let name = |input: usize| inputs.get(input).map_or("", |input| sources.get(input.file).name());
     let is_complete = !is_incomplete && loaded.failures.is_empty();
     let failed = !plan.refused.is_empty() || !is_complete;
     if !plan.profiles.is_empty() || !plan.refused.is_empty() {
-        edits.migration =
-            Some(view::MigrationReport::new(&plan, name, is_complete, args.display.quiet));
+        let options = view::ReportOptions {
+            is_input_complete: is_complete,
+            quiet: args.display.quiet,
+            expand: args.expand,
+        };
+        edits.migration = Some(view::MigrationReport::new(&detailed, &progress, name, options));
     } else if !failed {
         io.complain("no CloudProfile or NamespacedCloudProfile found in the input");
     }
     if plan.profiles.is_empty() && args.format != MigrateFormat::Json {
         return Ok(Exit::Failure);
     }
-    for remark in remarks {
-        edits.add_hint(&format!("note: {remark}"));
-    }
     let holds = plan.holds();
     if holds || args.force {
-        record_edits(&plan, loaded, edits);
+        record_edits(plan, loaded, edits);
     }
     if args.format == MigrateFormat::Json {
-        io.print_json(&view::json(&plan, name))?;
+        io.print_json(&view::json(plan, name))?;
     } else if !holds && !args.force {
         edits.add_hint("help: verification failed; use --force to migrate anyway");
         edits.is_blocked = true;
     } else if !args.edit.diff && !args.edit.write {
-        edits.reports.push(select_single_text(&plan)?.to_owned());
+        edits.reports.push(select_single_text(plan)?.to_owned());
     }
     Ok(shoots::exit_code(!failed && !plan.profiles.is_empty(), !holds))
 }

@@ -9,7 +9,7 @@ use crate::base::model::lifecycle::Classification;
 use crate::gardener::capability::ARCHITECTURES;
 use crate::gardener::matching::{NamePattern, VersionPattern};
 use crate::input::flags::{
-    ClockArgs, ContextArgs, DisplayArgs, InputArgs, ProfileArgs, ProviderArgs,
+    CatalogArgs, ClockArgs, ContextArgs, DisplayArgs, InputArgs, ProfileArgs, ProviderArgs,
 };
 use crate::input::settings::args::ReleaseArgs;
 use crate::input::values::{self, ImageSelector};
@@ -106,6 +106,8 @@ pub(in crate::cli) struct TableArgs {
 
     #[command(flatten)]
     pub context: ContextArgs,
+    #[command(flatten)]
+    pub catalogs: CatalogArgs,
     #[command(flatten)]
     pub input: InputArgs,
     #[command(flatten)]

@@ -64,6 +64,7 @@ pub(in crate::cli) fn run(args: &TableArgs, io: &mut Io<'_>) -> CliResult {
         subject: CommandSubject::Profiles,
         needs_shoots: false,
         reads_examples: true,
+        machine_catalogs: args.catalogs.files(),
         consults_catalogs: !matches!(args.format, MatrixFormat::Csv | MatrixFormat::Json),
         ..InputRequest::new(&args.input, &args.paths)
     };
@@ -73,7 +74,10 @@ pub(in crate::cli) fn run(args: &TableArgs, io: &mut Io<'_>) -> CliResult {
             loaded,
             Preview::default(),
             io,
-            |snapshot, problems, io| tabulate_landscape(args, loaded, snapshot, problems, io),
+            |snapshot, problems, io| {
+                loaded.audit_catalogs(snapshot, request.consults_catalogs, io)?;
+                tabulate_landscape(args, loaded, snapshot, problems, io)
+            },
         )
     })
 }

@@ -87,6 +87,8 @@ impl ChangedObject<'_> {
     /// Whether the verdict or the impacts may depend on the objects that use this profile.
     pub(crate) fn may_affect_users(&self, changes: &[Change<'_>]) -> bool {
         let may_affect = |change: &Change<'_>| match change.kind() {
+            // No node runs an image that does not boot.
+            _ if change.is_repair => false,
             ImpactKind::Impossible
             | ImpactKind::NoArtifact
             | ImpactKind::Incompatible

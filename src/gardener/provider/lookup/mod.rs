@@ -42,6 +42,7 @@ type EntriesByVersion<'a, 't> = BTreeMap<&'t str, Vec<&'a ProviderVersion<'t>>>;
 pub struct Catalog<'a, 't> {
     provider: &'static Provider,
     core: &'a CloudProfile<'t>,
+    config: &'a ProviderImages<'t>,
     vocabulary: Vocabulary<'t>,
     /// Whether the profile defines no capabilities.
     legacy: bool,
@@ -81,6 +82,7 @@ impl<'a, 't> Catalog<'a, 't> {
         Self {
             provider,
             core,
+            config,
             vocabulary,
             legacy,
             layout,
@@ -183,6 +185,17 @@ impl<'a, 't> Catalog<'a, 't> {
             }
         }
         Err(self.absent(image, version))
+    }
+
+    /// Whether the nodes of a machine type get accelerated networking with a provider image.
+    pub(crate) fn accelerates(
+        &self,
+        machine_type: &MachineType<'t>,
+        artifact: &Artifact<'t>,
+    ) -> bool {
+        let accelerates = self.provider.accelerates;
+        accelerates
+            .is_some_and(|accelerates| accelerates(self.core, self.config, machine_type, artifact))
     }
 
     /// Whether a version's flavors are known to be distinct in every region. This cannot be

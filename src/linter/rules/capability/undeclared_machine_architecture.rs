@@ -35,8 +35,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                  `architecture`"
             }
             None => {
-                "The machine type matches images of every architecture, and its worker pools \
-                 default to amd64"
+                "The API server rejects worker pools whose machine type does not have exactly one \
+                 architecture"
             }
         };
         let message = Message::new(format!(

@@ -2,19 +2,20 @@ use crate::analysis::messages::answers::{describe_answer, describe_limit};
 use crate::analysis::messages::machine_types::MachineTypeList;
 use crate::analysis::messages::{group_by_key, pluralize};
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
+use crate::analysis::resolution::indexed_profile::IndexedProfile;
 use crate::base::message::Message;
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::path::FieldPath;
 use crate::base::model::time::Time;
 use crate::base::source::Span;
 use crate::gardener::flavor_map::new_conflicts::list_new_conflicts;
-use crate::gardener::flavor_map::{Answer, FlavorMap};
-use crate::gardener::matching::{IndexedImageVersion, Matcher};
+use crate::gardener::flavor_map::{Answer, list_regions};
+use crate::gardener::matching::IndexedImageVersion;
 use crate::linter::rules::FindingBuilder;
 
 rule! {
     name: "change/unbootable-pair",
-    summary: "A change gives a machine type an image of a generation that it cannot boot.",
+    summary: "A change gives a machine type an image that it cannot boot.",
     since: "1.3.0",
     origin: Change,
     severity: Warning,
@@ -23,64 +24,56 @@ rule! {
 }
 
 /// `written` is the manifest of `new`. What it inherits is reported for its parent.
-pub(crate) fn check(
-    old: Option<&EffectiveProfile<'_>>,
-    new: &EffectiveProfile<'_>,
+pub(crate) fn check<'a>(
+    old: Option<&'a EffectiveProfile<'a>>,
+    new: &'a EffectiveProfile<'a>,
     written: &CloudProfile<'_>,
     now: Time,
 ) -> Vec<FindingBuilder> {
-    with_flavor_map(new, |map| {
-        let conflicts = match old {
-            Some(old) => with_flavor_map(old, |old| list_new_conflicts(Some(old), map, now)),
-            None => list_new_conflicts(None, map, now),
-        };
-        let matcher = map.matcher;
-        let keyed = conflicts.into_iter().map(|found| {
-            let name = *matcher.machines()[found.machine].machine_type.name;
-            ((found.version, found.is_new_machine_type, found.conflict), name)
-        });
-        let mut reports = Vec::new();
-        for ((version, is_new_machine_type, conflict), mut names) in group_by_key(keyed) {
-            let version = &matcher.versions()[version];
-            if is_new_machine_type {
-                names.retain(|name| locate_machine_type(written, name).is_some());
-            }
-            let place = match names.first() {
-                Some(name) if is_new_machine_type => locate_machine_type(written, name),
-                Some(_) => locate_version(written, version),
-                None => None,
-            };
-            let Some((span, path)) = place else { continue };
-            let image = format!("{} {}", *version.image.name, *version.version.version());
-            let summary = match names[..] {
-                [only] => {
-                    format!("{image} does not boot on {only}, which {}", describe_limit(&conflict))
-                }
-                _ => format!("{image} does not boot on {}", pluralize(names.len(), "machine type")),
-            };
-            let message = Message::new(format!(
-                "on {}, {}{image} {}",
-                MachineTypeList::new(matcher.profile(), names).describe(),
-                if is_new_machine_type { "the default version " } else { "" },
-                describe_answer(&Answer::Doubtful(conflict))
-            ));
-            reports.push(FindingBuilder::new(span, path, message.summarize(summary)).value(image).help(
-                "check the provider image, or let Gardener reject such pools by defining the generation \
-                 as a capability (see `cpcap migrate`)",
-            ));
+    let new = IndexedProfile::new(new);
+    let old = old.map(IndexedProfile::new);
+    let regions = list_regions(&new.matcher);
+    let map = new.build_map(regions.clone());
+    let old = old.as_ref().map(|old| old.build_map(regions));
+    let conflicts = list_new_conflicts(old.as_ref(), &map, now);
+    let matcher = map.matcher;
+    let keyed = conflicts.into_iter().map(|found| {
+        let name = *matcher.machines()[found.machine].machine_type.name;
+        ((found.version, found.is_new_machine_type, found.conflict), name)
+    });
+    let mut reports = Vec::new();
+    for ((version, is_new_machine_type, conflict), mut names) in group_by_key(keyed) {
+        let version = &matcher.versions()[version];
+        if is_new_machine_type {
+            names.retain(|name| locate_machine_type(written, name).is_some());
         }
-        reports
-    })
-}
-
-fn with_flavor_map<T>(
-    profile: &EffectiveProfile<'_>,
-    consume: impl FnOnce(&FlavorMap<'_, '_>) -> T,
-) -> T {
-    let matcher = Matcher::new(&profile.profile);
-    let catalog = profile.decoded_catalog();
-    let boot_index = profile.index_hardware(&matcher);
-    consume(&FlavorMap::new(&matcher, catalog.as_ref()).with_hardware(Some(&boot_index)))
+        let place = match names.first() {
+            Some(name) if is_new_machine_type => locate_machine_type(written, name),
+            Some(_) => locate_version(written, version),
+            None => None,
+        };
+        let Some((span, path)) = place else { continue };
+        let image = format!("{} {}", *version.image.name, *version.version.version());
+        let summary = match names[..] {
+            [only] => {
+                format!("{image} does not boot on {only}, which {}", describe_limit(&conflict))
+            }
+            _ => format!("{image} does not boot on {}", pluralize(names.len(), "machine type")),
+        };
+        let message = Message::new(format!(
+            "on {}, {}{image} {}",
+            MachineTypeList::new(matcher.profile(), names).describe(),
+            if is_new_machine_type { "the default version " } else { "" },
+            describe_answer(&Answer::Doubtful(conflict))
+        ));
+        reports.push(
+            FindingBuilder::new(span, path, message.summarize(summary)).value(image).help(
+                "check the provider image, or let Gardener reject such pools with \
+                 a capability (see `cpcap migrate`)",
+            ),
+        );
+    }
+    reports
 }
 
 fn locate_machine_type(written: &CloudProfile<'_>, name: &str) -> Option<(Span, FieldPath)> {

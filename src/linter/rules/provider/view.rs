@@ -10,7 +10,7 @@ use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::cursor::Cursor;
 use crate::base::source::Span;
 use crate::gardener::capability::Vocabulary;
-use crate::gardener::flavor_map::FlavorMap;
+use crate::gardener::flavor_map::{FlavorMap, MapEvidence};
 use crate::gardener::matching::Matcher;
 use crate::gardener::provider::config::{ProviderImage, ProviderVersion};
 use crate::gardener::provider::fault::WebhookError;
@@ -102,7 +102,11 @@ impl<'a> ProviderConfigView<'a> {
 
     /// Maps the effective profile in the [`Self::lookup_regions`].
     pub(super) fn flavor_map<'c>(&self, catalog: &'c Catalog<'c, 'a>) -> FlavorMap<'c, 'a> {
-        FlavorMap::for_regions(self.matcher, Some(catalog), self.lookup_regions(catalog))
+        FlavorMap::new(
+            self.matcher,
+            MapEvidence::for_selection(Some(catalog)),
+            self.lookup_regions(catalog),
+        )
     }
 
     /// The spans of the flavors in `spec.machineImages`. Those that the mutating webhook has copied

@@ -1,15 +1,15 @@
-use crate::analysis::messages::answers::{describe_answer, describe_limit};
+use crate::analysis::messages::answers::{describe_answer, describe_limit, describe_values};
 use crate::base::message::Message;
 use crate::base::model::path::FieldPath;
 use crate::base::model::shoot::Worker;
 use crate::gardener::flavor_map::{Answer, HardwareConflict};
-use crate::gardener::hardware::BootLimits;
+use crate::gardener::hardware::{BootLimits, Property};
 use crate::linter::rules::shoot::images;
 use crate::linter::rules::{FindingBuilder, Reporter, ShootView, messages};
 
 rule! {
     name: "shoot/unbootable-pool",
-    summary: "Gardener accepts a worker pool whose machine type cannot boot its image or root disk.",
+    summary: "Gardener accepts a worker pool whose machine type cannot boot its image or disks.",
     since: "1.3.0",
     origin: Design,
     severity: Warning,
@@ -34,7 +34,7 @@ fn check_pool<'a>(
     let catalog = view.catalog_if_defaulted()?;
     let machine = catalog.find_machine(*worker.machine_type)?;
     // This spares most pools the lookup of their provider image.
-    if view.boot_index()?.limits(machine) == BootLimits::default() {
+    if *view.boot_index()?.limits(machine) == BootLimits::default() {
         return None;
     }
     let image = worker.image?;
@@ -45,6 +45,9 @@ fn check_pool<'a>(
     let Answer::Doubtful(conflict) = &answer else {
         return None;
     };
+    if conflict.is_misnamed_image() {
+        return None;
+    }
     let machine_type = *worker.machine_type;
     let message = Message::new(format!(
         "pool {} (machine type {}, image {}) {}",
@@ -70,21 +73,22 @@ fn suggest_remedy<'a>(
     conflict: &HardwareConflict,
 ) -> String {
     match conflict {
-        HardwareConflict::Architecture { real, .. } => {
+        HardwareConflict::Image(conflict)
+            if conflict.machine.property == Property::Architecture =>
+        {
+            let real = conflict.machine.supported.concat();
             format!("set the machine type's architecture to `{real}` in the profile")
         }
-        HardwareConflict::Generation { needed, .. } => {
-            match images::find_nearest_running(view, worker) {
-                Some(nearest) => {
-                    format!("the nearest version that runs is {}", messages::quoted(nearest))
-                }
-                None => format!(
-                    "choose an image of generation {}, or another machine type",
-                    *needed as u8
-                ),
+        HardwareConflict::Image(conflict) => match images::find_nearest_running(view, worker) {
+            Some(nearest) => {
+                format!("the nearest version that runs is {}", messages::quoted(nearest))
             }
-        }
-        HardwareConflict::PremiumDisk(_) => {
+            None => format!(
+                "choose an image for {}, or another machine type",
+                describe_values(&conflict.machine.property, &conflict.machine.supported)
+            ),
+        },
+        HardwareConflict::PremiumDisk { .. } => {
             "choose a standard volume type, or a machine type with premium storage".to_owned()
         }
         HardwareConflict::NoRootDisk => {

@@ -92,10 +92,8 @@ impl<'a> ShootView<'a> {
         };
         let built = catalog.provider_images.is_none().then(|| profile.decoded_catalog()).flatten();
         let images = catalog.provider_images.or(built.as_ref());
-        let map = FlavorMap::for_regions(catalog.matcher, images, Vec::new());
-        Some(consume(
-            &map.with_decode_error(profile.decode_error()).with_hardware(self.boot_index()),
-        ))
+        let evidence = profile.evidence(images, self.boot_index()?);
+        Some(consume(&FlavorMap::new(catalog.matcher, evidence, Vec::new())))
     }
 
     pub(super) fn boot_index(&self) -> Option<&'a BootIndex> {

@@ -3,7 +3,7 @@
 
 use std::cell::OnceCell;
 
-use super::{MigrationRun, ParentIndex};
+use super::{MigrationRun, ParentIndex, identify};
 use crate::analysis::Manifests;
 use crate::analysis::landscape::{DecodedObject, InputFile, ObjectSpec, parse_files};
 use crate::analysis::messages;
@@ -12,18 +12,20 @@ use crate::base::model::object::ObjectKind;
 use crate::base::revisions::Revisions;
 use crate::base::source::Sources;
 use crate::linter::lint::{LintOutcome, lint_with_context};
-use crate::ops::migrate::documents::index_objects;
+use crate::ops::migrate::documents::{EditedProfile, index_objects};
 use crate::ops::migrate::failure::{MigrationFailure, describe_error};
 use crate::ops::migrate::family::{
     ChildRequirements, MigratedParent, MigrationRole, OriginalParent,
 };
+use crate::ops::migrate::flavor_labels::{LabelSources, label_flavors};
 use crate::ops::migrate::merge_versions::merge_variant_versions;
+use crate::ops::migrate::pairs::PairSummary;
 use crate::ops::migrate::selection::SelectedCapabilities;
 use crate::ops::migrate::stages::plan_stages;
 use crate::ops::migrate::suggest::VersionMerge;
 use crate::ops::migrate::types::ProfileMigration;
 use crate::ops::migrate::verification::{
-    FileRevision, MigrationVerification, VerificationRequest, verify_migrations,
+    FileRevision, VerificationRequest, VerifiedMigration, verify_migrations,
 };
 use crate::ops::migrate::{MigrationStep, MigrationSteps, migrate_profile};
 
@@ -80,7 +82,7 @@ impl Draft<'_> {
     }
 }
 
-type MigrationResult = Result<ProfileMigration, MigrationFailure>;
+type MigrationResult = Result<(ProfileMigration, PairSummary), MigrationFailure>;
 
 /// Fails if a selected suggestion is ambiguous.
 fn require_applicable(
@@ -139,7 +141,8 @@ impl MigrationRun<'_> {
             for (input, result) in self.verify_drafts(drafts) {
                 match result {
                     Err(reason) => self.plan.refused.push((input, reason)),
-                    Ok(migration) => {
+                    Ok((migration, pairs)) => {
+                        self.pairs.insert(identify(&migration), pairs);
                         if let Some(text) = &migration.migrated.text {
                             self.plan.texts[input].clone_from(text);
                         }
@@ -195,7 +198,7 @@ impl MigrationRun<'_> {
         drafts
     }
 
-    fn verify(&self, requests: &[VerificationRequest<'_>]) -> Vec<Option<MigrationVerification>> {
+    fn verify(&self, requests: &[VerificationRequest<'_>]) -> Vec<Option<VerifiedMigration>> {
         verify_migrations(requests, self.documents.sources.profile_apply_mode(), self.settings)
     }
 
@@ -207,21 +210,21 @@ impl MigrationRun<'_> {
         let mut proofs = self.verify(&Vec::from_iter(requests)).into_iter();
         let mut complete = |draft: Draft<'_>| {
             if draft.request().is_none() {
-                return Ok(draft.migration);
+                return Ok((draft.migration, PairSummary::default()));
             }
             let mut migration = draft.migration;
             let text = migration.migrated.text.as_deref();
             let fits_file =
                 text.is_none_or(|text| self.units.strip_frame(migration.input, text).is_some());
-            migration.proof = proofs.next().flatten().filter(|_| fits_file);
-            if migration.proof.is_none() {
+            let Some(verified) = proofs.next().flatten().filter(|_| fits_file) else {
                 return Err(MigrationFailure::from(format!(
                     "cannot verify the migration of {}, because the result cannot be \
                      compared with the original",
                     migration.title
                 )));
-            }
-            Ok(migration)
+            };
+            migration.proof = Some(verified.proof);
+            Ok((migration, verified.pairs))
         };
         drafts.into_iter().map(|(input, draft)| (input, draft.and_then(&mut complete))).collect()
     }
@@ -305,13 +308,18 @@ impl MigrationRun<'_> {
         let migrate = |steps: &MigrationSteps| {
             let rules = &self.settings.provider_rules;
             let result = migrate_profile(item, role, rules, (steps, &selected.options))?;
-            let merges_versions = [MigrationStep::Images, MigrationStep::Provider]
-                .iter()
-                .all(|step| steps.contains(step));
-            if merges_versions && migrated_parent.is_none() {
-                merge_variant_versions(result, selected, own, (position, current))
-            } else {
-                Ok(result)
+            // Both lists of flavors have to stay equal.
+            if !steps.contains(&MigrationStep::Images) || !steps.contains(&MigrationStep::Provider)
+            {
+                return Ok(result);
+            }
+            let edited = EditedProfile { original: own, position, current };
+            let parent = migrated_parent.map(|migrated| &migrated.parent.profile);
+            let sources = LabelSources { assignments: self.images, selected, parent, rules };
+            let result = label_flavors(result, edited, item, sources)?;
+            match migrated_parent {
+                None => merge_variant_versions(result, selected, edited),
+                Some(_) => Ok(result),
             }
         };
         let mut steps = MigrationSteps::from(MigrationStep::ALL);
@@ -325,7 +333,7 @@ impl MigrationRun<'_> {
         if let Some(last) = self.request.stage {
             let is_accepted = |stored: &str, after: &str| {
                 let proofs = self.verify(&[inputs.request(stored, after)]);
-                matches!(&proofs[..], [Some(proof)] if proof.holds_as_update())
+                matches!(&proofs[..], [Some(verified)] if verified.proof.holds_as_update())
             };
             let (planned, changes, previous) = plan_stages(last, current, migrate, is_accepted)?;
             stage = Some(planned);

@@ -9,12 +9,18 @@ use super::context_children::find_changed_children;
 use super::documents::{MigrationInputs, SplitDocuments};
 use super::failure::MigrationFailure;
 use super::family::{ChildRequirements, OriginalParent};
+use super::image_options::{ImageAssignment, validate_image_assignments};
+use super::pairs::PairSummary;
 use super::pools::verify_pools;
+use super::progress::review_progress;
 use super::selection::{
-    MigratedProfileKey, SelectedCapabilities, record_users, select_capabilities,
+    MigratedProfileKey, SelectedCapabilities, list_known_capabilities, record_users,
+    select_capabilities,
 };
 use super::suggest::VersionMerge;
-use super::types::{MigrationPlan, MigrationRequest};
+use super::types::{
+    DetailedPlan, MigrationOptions, MigrationPlan, MigrationRequest, ProfileMigration,
+};
 use super::verification::FileRevision;
 use crate::analysis::Manifests;
 use crate::analysis::landscape::{DecodedObject, parse_files};
@@ -64,6 +70,19 @@ pub fn plan_migration(
     request: MigrationRequest<'_>,
     settings: &Settings,
 ) -> Result<MigrationPlan, MigrationErrorMessage> {
+    let options = MigrationOptions { request, images: &[] };
+    let DetailedPlan { mut plan, .. } = plan_with_details(texts, options, settings)?;
+    review_progress(&mut plan, texts, options, settings, None);
+    Ok(plan)
+}
+
+/// Like [`plan_migration`], before [`review_progress`] completes the advice.
+pub(crate) fn plan_with_details(
+    texts: MigrationInputs<'_>,
+    options: MigrationOptions<'_>,
+    settings: &Settings,
+) -> Result<DetailedPlan, MigrationErrorMessage> {
+    let request = options.request;
     let units = SplitDocuments::new(texts.sources, texts.inputs);
     let mut run = MigrationRun {
         documents: MigrationInputs {
@@ -73,6 +92,8 @@ pub fn plan_migration(
         },
         units: &units,
         request,
+        images: options.images,
+        pairs: HashMap::new(),
         settings,
         requirements: BTreeMap::new(),
         selected: BTreeMap::new(),
@@ -99,6 +120,9 @@ pub fn plan_migration(
     run.verify_context_children();
     run.revert_failed_files();
     let mut plan = run.plan;
+    let find_pairs =
+        |profile: &ProfileMigration| run.pairs.remove(&identify(profile)).unwrap_or_default();
+    let pairs = plan.profiles.iter().map(find_pairs).collect();
     plan.texts = units.join_files(&plan.texts, texts.inputs.len());
     for profile in &mut plan.profiles {
         profile.document += units.document(profile.input);
@@ -109,7 +133,14 @@ pub fn plan_migration(
         *input = units.input(*input);
     }
     plan.pools = verify_pools(texts, &plan.texts, settings);
-    Ok(plan)
+    Ok(DetailedPlan { plan, pairs })
+}
+
+/// The unit and the title of a profile.
+type ProfileId = (usize, String);
+
+fn identify(profile: &ProfileMigration) -> ProfileId {
+    (profile.input, profile.title.clone())
 }
 
 /// Groups the documents that have only a child by its parent. Children with the same name go into
@@ -155,6 +186,7 @@ struct MigrationRun<'s> {
     documents: MigrationInputs<'s>,
     units: &'s SplitDocuments,
     request: MigrationRequest<'s>,
+    images: &'s [ImageAssignment],
     settings: &'s Settings,
     /// The requirements of each CloudProfile's children.
     requirements: BTreeMap<MigratedProfileKey, ChildRequirements>,
@@ -167,6 +199,7 @@ struct MigrationRun<'s> {
     /// The documents with NamespacedCloudProfiles, grouped as they are migrated.
     batches: Vec<Vec<usize>>,
     plan: MigrationPlan,
+    pairs: HashMap<ProfileId, PairSummary>,
 }
 
 impl MigrationRun<'_> {
@@ -318,6 +351,11 @@ impl MigrationRun<'_> {
         let settings = self.settings;
         self.selected =
             select_capabilities(request, landscapes, self.units, &mut self.requirements, settings)?;
+        validate_image_assignments(
+            self.images,
+            &list_known_capabilities(request, &self.selected, landscapes),
+            primary,
+        )?;
         record_users(&mut self.selected, landscapes, self.units, sources, settings);
         Ok(known)
     }

@@ -4,13 +4,18 @@
 mod keywords;
 mod suffixes;
 
+use std::collections::BTreeSet;
+
 use super::capability_options::{CapabilityAssignment, CapabilitySpec};
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::group_by_key;
 use crate::analysis::resolution::extension::ProfileExtension;
+use crate::base::machine_catalog::CapabilityMapping;
 use crate::base::model::cloudprofile::CloudProfile;
-use crate::gardener::capability::ARCHITECTURE;
+use crate::gardener::capability::{ARCHITECTURE, traits};
+use crate::gardener::hardware::{BOOT_PROPERTIES, BootProperty};
 use crate::gardener::provider::azure::{ACCELERATED, NETWORKING};
+use crate::gardener::provider::lookup::references::list_global_references;
 
 /// The fields that a merged version takes from the unsuffixed one. Only one version per minor can
 /// be `supported`, so they usually differ.
@@ -124,6 +129,7 @@ pub(super) fn suggest_capabilities(context: &SuggestionContext<'_>) -> Vec<Capab
             && suggestion.united.is_empty()
             && suggestion.hurdles.is_empty())
     });
+    suggest_boot_properties(context, &mut suggestions);
     suggestions.extend(suggest_networking(context));
     suggestions
 }
@@ -138,6 +144,44 @@ fn find_or_add<'s>(
         suggestions.len() - 1
     });
     &mut suggestions[index]
+}
+
+/// Suggests each property that some image is named after, and of which some machine type lacks a value.
+fn suggest_boot_properties(
+    context: &SuggestionContext<'_>,
+    suggestions: &mut Vec<CapabilitySuggestion>,
+) {
+    let part = context.extension.and_then(|extension| extension.part.as_ref());
+    let names = part.iter().flat_map(|part| part.config.entries()).flat_map(|(_, image, entry)| {
+        let references = list_global_references(entry).map(|reference| *reference.value);
+        references.chain([*image.name, *entry.version])
+    });
+    let words: BTreeSet<String> = names.flat_map(traits::words).collect();
+    let is_named = |row: &&BootProperty| {
+        row.variant.is_some() && words.iter().any(|word| row.read_keyword(word).is_some())
+    };
+    for row in BOOT_PROPERTIES.iter().filter(is_named) {
+        let mut hardware = context.item.hardware(context.spec);
+        let suggested = suggestions.iter().map(|suggestion| &suggestion.axis);
+        for capability in context.capabilities.iter().chain(suggested.clone()) {
+            hardware.add_capability(&capability.name, capability.values.iter().map(String::as_str));
+        }
+        let name = row.feature.name;
+        let is_present = |mapping: &CapabilityMapping| mapping.feature.eq_ignore_ascii_case(name);
+        let mut taken =
+            context.spec.machine_capabilities.iter().map(|definition| *definition.name).chain(
+                context.capabilities.iter().chain(suggested).map(|known| known.name.as_str()),
+            );
+        let mut machine_types = context.spec.machine_types.iter();
+        if !hardware.mappings.iter().any(is_present)
+            && !taken.any(|own| own.eq_ignore_ascii_case(name))
+            && machine_types.any(|machine| hardware.look_up(*machine.name).is_restricted(row))
+        {
+            let values = row.list_preferred_values().into_iter().map(str::to_owned).collect();
+            let capability = CapabilitySpec { name: name.to_owned(), values };
+            suggestions.push(CapabilitySuggestion::new(capability));
+        }
+    }
 }
 
 /// Suggests the networking capability if only machine types enable acceleration.

@@ -164,6 +164,10 @@ fn describe_edit(edit: &ProfileEdit, scope: &EditScope, naming: Naming) -> Optio
         }
         ProfileEdit::Capabilities(edit, _) => edit.to_string(),
         ProfileEdit::Format(true) => "the profile is migrated to capabilities".to_owned(),
+        ProfileEdit::Repair => format!(
+            "{names} {is} repaired for machine types that could not boot {}",
+            if is_plural { "them" } else { "it" }
+        ),
         ProfileEdit::Format(false) => "the profile returns to the legacy format".to_owned(),
         ProfileEdit::AddedVersion(classification, flavors) => {
             let state = match classification.as_str() {

@@ -204,6 +204,9 @@ pub(super) fn describe_changes<'a>(
     if let Some(FlavorEffect::Moved(FlavorMove::Lost(reason))) = &change.flavor {
         entry.add_detail("reason", reason.clone());
     }
+    if change.is_repair {
+        entry.add_detail("repair", Some("the previous image does not boot on them".to_owned()));
+    }
     // The edit that moves a default is usually the entry above it.
     let is_version_edit = |other: &Change<'_>| {
         matches!(other.kind(), ImpactKind::Added | ImpactKind::Removed | ImpactKind::Classification)

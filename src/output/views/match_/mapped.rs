@@ -6,7 +6,7 @@ use super::MatchView;
 use crate::analysis::profile_errors::{AnswerKind, ProfileErrors, UnknownAnswer};
 use crate::base::grouping::group_by_key;
 use crate::gardener::flavor_map::versions::sort_nearest_first;
-use crate::gardener::flavor_map::{Answer, FlavorMap, MapCell};
+use crate::gardener::flavor_map::{Answer, FlavorMap, MapCell, MapEvidence};
 use crate::gardener::hardware::BootIndex;
 use crate::gardener::matching::{MachineGroup, VersionGroup};
 
@@ -30,7 +30,7 @@ impl<'v> Deref for MappedView<'v> {
 impl MatchView<'_, '_, '_> {
     /// Splits the groups of machine types and of versions whose members do not all boot alike.
     pub(crate) fn split_by_hardware(&mut self, boot_index: &BootIndex) {
-        let numbers = MappedView::new(self).with_hardware(boot_index).map.group_by_conflicts();
+        let numbers = MappedView::new(self, Some(boot_index)).map.group_by_conflicts();
         let split = |indices: &[usize], numbers: &[usize]| {
             let parts = group_by_key(indices.iter().map(|index| (numbers[*index], *index)));
             parts.into_iter().map(|(_, indices)| indices)
@@ -51,18 +51,15 @@ impl MatchView<'_, '_, '_> {
 }
 
 impl<'v> MappedView<'v> {
-    pub(crate) fn new(view: &'v MatchView<'v, 'v, 'v>) -> Self {
+    /// The view must have been split by the same hardware, unless it has only one pair.
+    pub(crate) fn new(view: &'v MatchView<'v, 'v, 'v>, boot_index: Option<&'v BootIndex>) -> Self {
         let context = view.decoded_artifacts();
         let regions = context.map_or(view.regions, |context| context.regions);
         let catalog = context.map(|context| context.catalog);
         let decode_error = view.artifacts.and_then(|context| context.undecodable);
-        let map = FlavorMap::for_regions(view.matcher, catalog, regions.to_vec());
-        Self { view, map: map.with_decode_error(decode_error), unknown: &[], errors: None }
-    }
-
-    /// The view must have been split by the same hardware, unless it has only one pair.
-    pub(crate) fn with_hardware(self, boot_index: &'v BootIndex) -> Self {
-        Self { map: self.map.with_hardware(Some(boot_index)), ..self }
+        let evidence = MapEvidence { catalog, decode_error, boot_index };
+        let map = FlavorMap::new(view.matcher, evidence, regions.to_vec());
+        Self { view, map, unknown: &[], errors: None }
     }
 
     pub(crate) fn with_unknown(

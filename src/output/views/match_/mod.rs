@@ -83,7 +83,7 @@ impl<'m, 'a, 't> MatchView<'m, 'a, 't> {
     /// can start.
     #[must_use]
     pub fn any_compatible(&self) -> bool {
-        MappedView::new(self).any_compatible()
+        MappedView::new(self, None).any_compatible()
     }
 
     /// Returns the context for artifact lookups, unless `providerConfig` is unknown or invalid.
@@ -178,8 +178,9 @@ pub(crate) fn render_text(view: &MappedView<'_>, options: MatchDisplayOptions) -
 /// images were requested.
 #[must_use]
 pub fn quiet(views: &[MatchView<'_, '_, '_>], columns: QuietColumns) -> String {
-    let lines =
-        views.iter().map(|view| QuietLines::new(&MappedView::new(view), columns.machine_type));
+    let lines = views
+        .iter()
+        .map(|view| QuietLines::new(&MappedView::new(view, None), columns.machine_type));
     render_quiet(&lines.collect::<Vec<_>>(), columns.profile)
 }
 

@@ -1,20 +1,22 @@
 //! Renders the result of `cpcap migrate`.
 
 mod pools;
+mod profile;
+mod remaining;
 mod report;
 mod suggestions;
 
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::analysis::messages::pluralize;
 use crate::ops::migrate::{
     ArtifactDifference, MigrationFailure, MigrationPlan, MigrationStep, MigrationVerification,
     ProfileMigration,
 };
 
 pub use pools::{GotReport, PoolReport, PoolsReport, pool_lines, unjudged_line};
-pub(crate) use report::MigrationReport;
+pub use profile::lines;
+pub(crate) use report::{MigrationReport, ReportOptions};
 pub use suggestions::{MachineTypesReport, MemberReport, SuggestionReport, UnitedReport};
 
 /// The version of the JSON format.
@@ -22,6 +24,8 @@ pub const SCHEMA_VERSION: u32 = 1;
 
 /// The maximum length of lists in text output.
 const MAX_LISTED: usize = 10;
+/// The maximum number of examples in a line.
+const MAX_NAMES: usize = 3;
 
 /// Counts the omitted entries of a list.
 fn describe_omitted(total: usize) -> Option<String> {
@@ -227,117 +231,4 @@ pub fn json<'a>(plan: &'a MigrationPlan, name: impl Fn(usize) -> &'a str) -> Mig
         pools: plan.pools.as_ref().map(PoolsReport::new),
         refused: plan.refused.iter().map(rejected).collect(),
     }
-}
-
-/// Describes one profile's migration as text.
-#[must_use]
-pub fn lines(migration: &ProfileMigration) -> Vec<String> {
-    let changes = &migration.migrated;
-    let mut lines = Vec::new();
-    if let Some(stage) = &migration.stage {
-        let step = |step: &MigrationStep| format!("`{}`", step.name());
-        let included: Vec<String> = stage.brought_forward.iter().map(step).collect();
-        lines.push(format!("stage: {}", step(&stage.step)));
-        if !included.is_empty() {
-            lines.push(format!(
-                "also includes: {}; otherwise the stage would be rejected or would change \
-                 worker images",
-                included.join(", ")
-            ));
-        }
-    }
-    let Some(proof) = &migration.proof else {
-        lines.push(match &migration.stage {
-            Some(_) => "nothing changes in this stage".to_owned(),
-            None => "nothing is left to migrate".to_owned(),
-        });
-        suggestions::describe_suggestions(&migration.suggestions, &mut lines);
-        return lines;
-    };
-    let definition =
-        |(name, values): &(String, Vec<String>)| format!("{name} [{}]", values.join(", "));
-    if !changes.vocabulary.is_empty() {
-        let definitions: Vec<String> = changes.vocabulary.iter().map(definition).collect();
-        lines.push(format!("capabilities: {}", definitions.join("; ")));
-    }
-    lines.push(format!(
-        "changed: {}, {}, {} in `providerConfig`",
-        pluralize(changes.machine_types, "machine type"),
-        pluralize(changes.image_versions, "image version"),
-        match changes.provider_entries {
-            1 => "1 entry".to_owned(),
-            entries => format!("{entries} entries"),
-        }
-    ));
-    suggestions::describe_suggestions(&migration.suggestions, &mut lines);
-    lines.extend(changes.lost.iter().map(|lost| format!("dropped: {lost}")));
-    lines.extend(changes.optional.iter().map(|fields| format!("optional: {fields}")));
-    add_verification(migration, proof, &mut lines);
-    lines
-}
-
-fn add_verification(
-    migration: &ProfileMigration,
-    proof: &MigrationVerification,
-    lines: &mut Vec<String>,
-) {
-    let (gained, changed): (Vec<_>, Vec<_>) =
-        proof.differences.iter().partition(|difference| difference.is_harmless());
-    lines.push(format!(
-        "images: compared {} of machine type, image version and region ({} with an image); {}",
-        pluralize(proof.compared, "combination"),
-        proof.with_artifact,
-        match (changed.len(), gained.len()) {
-            (0, 0) => "all unchanged".to_owned(),
-            (changed, 0) => format!("{changed} changed"),
-            (0, gained) => format!("none changed, {gained} gained an image"),
-            (changed, gained) => format!("{changed} changed, {gained} gained an image"),
-        }
-    ));
-    let listed = if changed.is_empty() { gained } else { changed };
-    for difference in listed.iter().take(MAX_LISTED) {
-        let change = describe_difference(difference);
-        lines.push(if difference.cause.is_networking() {
-            format!("  {change}")
-        } else {
-            format!("  {change}; {}", difference.cause.words())
-        });
-    }
-    lines.extend(describe_omitted(listed.len()));
-    let (update, create) = match &migration.stage {
-        Some(_) => {
-            ("as an update of the previous stage", "as a new object (not required for a stage)")
-        }
-        None => ("as an update of the original", "as a new object"),
-    };
-    let results = if proof.update == proof.create {
-        vec![("as an update or as a new object", &proof.update)]
-    } else {
-        vec![(update, &proof.update), (create, &proof.create)]
-    };
-    for (operation, errors) in results {
-        if !errors.is_empty() {
-            lines.push(format!("{operation}: {}", pluralize(errors.len(), "error")));
-            lines.extend(errors.iter().take(MAX_LISTED).map(|error| format!("  {error}")));
-            lines.extend(describe_omitted(errors.len()));
-        }
-    }
-    lines.extend(proof.advice.iter().map(|advice| format!("advice: {advice}")));
-    let (before, after) = proof.size;
-    lines.push(format!(
-        "size: {before} → {after} bytes (limits: etcd 1.5 MiB, API request 3 MiB, \
-         client-side apply 256 KiB)"
-    ));
-}
-
-fn describe_difference(difference: &ArtifactDifference) -> String {
-    let ArtifactDifference { machine_type, image, version, region, .. } = difference;
-    let region = if region.is_empty() { String::new() } else { format!(" in {region}") };
-    if difference.cause.is_networking() {
-        let change = difference.cause.words();
-        return format!("{machine_type} with {image} {version}{region}: {change}");
-    }
-    let before = difference.before.as_deref().unwrap_or("none");
-    let after = difference.after.as_deref().unwrap_or("none");
-    format!("{machine_type} with {image} {version}{region}: {before} before, {after} now")
 }

@@ -1,8 +1,13 @@
 //! The text report of `cpcap migrate`: one verdict, then the details.
 
-use super::{describe_difference, lines, pool_lines, unjudged_line};
+use super::profile::{ProfileDetails, describe_difference, describe_profile};
+use super::remaining::{describe_losses, describe_remark, describe_unfinished, summarize_losses};
+use super::{pool_lines, unjudged_line};
 use crate::analysis::messages::pluralize;
-use crate::ops::migrate::{MigrationPlan, ProfileMigration};
+use crate::gardener::flavor_map::comparison::PairEffect;
+use crate::ops::migrate::{
+    DetailedPlan, MigrationPlan, PairSummary, ProfileMigration, ProfileProgress,
+};
 use crate::output::views::edit_review::EditReview;
 use crate::output::views::edit_review::ReviewDetail;
 use crate::output::{Color, Document, StyledText, TextStyle};
@@ -12,32 +17,68 @@ pub(crate) struct MigrationReport {
     /// What was verified.
     success: String,
     failure: Option<String>,
-    /// What could not be verified.
+    /// What could not be verified, or is left to do. It continues the word `Passed`.
     caveat: Option<String>,
     /// The errors that `details` lists.
     errors: Vec<String>,
     details: Document,
+    /// The last part of the report.
+    remaining: Document,
     quiet: bool,
 }
 
+#[derive(Clone, Copy)]
+pub(crate) struct ReportOptions {
+    pub is_input_complete: bool,
+    /// Whether to describe only problems.
+    pub quiet: bool,
+    pub expand: bool,
+}
+
 impl MigrationReport {
-    /// `file` returns the name of an input. With `quiet`, only problems are described.
+    /// `progress` is parallel to the profiles, and `file` returns the name of an input.
     pub(crate) fn new<'a>(
-        plan: &MigrationPlan,
+        DetailedPlan { plan, pairs }: &DetailedPlan,
+        progress: &[ProfileProgress],
         file: impl Fn(usize) -> &'a str,
-        is_input_complete: bool,
-        quiet: bool,
+        ReportOptions { is_input_complete, quiet, expand }: ReportOptions,
     ) -> Self {
+        let profiles = plan.profiles.iter().zip(pairs).zip(progress);
+        let profiles = profiles.map(|((profile, pairs), progress)| {
+            (profile, ProfileDetails { pairs, progress, expand })
+        });
+        let name =
+            |profile: &ProfileMigration| format!("{} ({})", profile.title, file(profile.input));
         let mut details = Document::default();
+        for (profile, own) in profiles.clone() {
+            let title = format!("Machine types that lose an image in {}", name(profile));
+            write_section(&title, describe_losses(own.pairs), &mut details);
+        }
         for (index, (input, rejection)) in plan.refused.iter().enumerate() {
             // The verdict states the first reason.
             let reason = (index > 0).then(|| rejection.why.clone());
             let lines = reason.into_iter().chain(rejection.details.iter().cloned()).collect();
             write_section(file(*input), lines, &mut details);
         }
-        for profile in plan.profiles.iter().filter(|profile| !quiet || !profile.holds()) {
-            let title = format!("{} ({})", profile.title, file(profile.input));
-            write_section(&title, lines(profile), &mut details);
+        let mut remaining = Document::default();
+        let mut open = Vec::new();
+        for (profile, own) in profiles {
+            let unfinished = describe_unfinished(profile, own);
+            let (todo, notes): (Vec<_>, Vec<_>) =
+                unfinished.iter().chain(&own.progress.remarks).partition(|remark| remark.is_open);
+            let mut lines =
+                if quiet && profile.holds() { Vec::new() } else { describe_profile(profile, own) };
+            lines.extend(
+                notes.into_iter().filter(|_| !quiet).flat_map(|note| describe_remark(note, expand)),
+            );
+            write_section(&name(profile), lines, &mut details);
+            let lines = todo.iter().flat_map(|remark| describe_remark(remark, expand));
+            write_section(
+                &format!("Left to do in {}", name(profile)),
+                lines.collect(),
+                &mut remaining,
+            );
+            open.extend(todo.iter().map(|remark| remark.summary.clone()));
         }
         let caveat = describe_caveat(plan);
         if let Some(pools) = &plan.pools {
@@ -54,6 +95,7 @@ impl MigrationReport {
             .refused
             .first()
             .map(|(input, rejection)| format!("{}: {}", file(*input), rejection.why))
+            .or_else(|| pairs.iter().find_map(summarize_losses))
             .or_else(|| plan.profiles.iter().find_map(describe_failure))
             .or_else(|| describe_changed_pools(plan))
             .or_else(|| {
@@ -61,9 +103,15 @@ impl MigrationReport {
             });
         let verifications = plan.profiles.iter().filter_map(|profile| profile.proof.as_ref());
         Self {
-            success: describe_success(plan),
+            caveat: open.into_iter().next().or(caveat).map(|caveat| {
+                match describe_repairs(pairs) {
+                    Some(repairs) => format!(": {repairs}, but {caveat}"),
+                    None => format!(", but {caveat}"),
+                }
+            }),
+            success: describe_success(plan, pairs),
             failure,
-            caveat,
+            remaining,
             errors: verifications.flat_map(|proof| proof.update.iter().cloned()).collect(),
             details,
             quiet,
@@ -89,7 +137,7 @@ impl MigrationReport {
             }
             (_, Some(review), _) if review.fails => passed_but(&review.headline),
             (_, Some(review), _) => (review.status.color(), review.verdict.clone()),
-            (.., Some(caveat)) => passed_but(caveat),
+            (.., Some(caveat)) => (Color::Yellow, format!("! Passed{caveat}")),
             _ if self.quiet => return out,
             _ => (Color::Green, format!("✓ Passed: {}", self.success)),
         };
@@ -102,6 +150,10 @@ impl MigrationReport {
                 needs_server_side && !self.quiet || self.errors.iter().any(|error| error == text)
             });
             out.append(review.details(ReviewDetail::Problems));
+        }
+        if !self.remaining.is_empty() {
+            out.append(self.remaining);
+            out.blank();
         }
         for hint in hints {
             out.line([hint.as_str()]);
@@ -121,7 +173,20 @@ fn write_section(title: &str, lines: Vec<String>, out: &mut Document) {
     }
 }
 
-fn describe_success(plan: &MigrationPlan) -> String {
+fn describe_repairs(pairs: &[PairSummary]) -> Option<String> {
+    let count =
+        |pairs: &PairSummary| pairs.count(PairEffect::Repaired) + pairs.count(PairEffect::Rejected);
+    match pairs.iter().map(count).sum() {
+        0 => None,
+        1 => Some("1 pair that did not boot is repaired".to_owned()),
+        count => Some(format!("{count} pairs that did not boot are repaired")),
+    }
+}
+
+fn describe_success(plan: &MigrationPlan, pairs: &[PairSummary]) -> String {
+    if let Some(repairs) = describe_repairs(pairs) {
+        return format!("{repairs}, and no machine type loses an image that it ran");
+    }
     let changed: Vec<_> =
         plan.profiles.iter().filter(|profile| profile.migrated.text.is_some()).collect();
     let subject = match changed[..] {

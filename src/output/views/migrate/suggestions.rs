@@ -3,7 +3,7 @@
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use super::MAX_LISTED;
+use super::MAX_NAMES;
 use crate::analysis::messages;
 use crate::ops::migrate::{CapabilitySuggestion, VersionMerge};
 
@@ -95,7 +95,12 @@ impl<'a> UnitedReport<'a> {
 }
 
 /// Describes the suggestions as text.
-pub(super) fn describe_suggestions(suggestions: &[CapabilitySuggestion], lines: &mut Vec<String>) {
+pub(super) fn describe_suggestions(
+    suggestions: &[CapabilitySuggestion],
+    expand: bool,
+    lines: &mut Vec<String>,
+) {
+    let limit = if expand { usize::MAX } else { MAX_NAMES };
     for suggestion in suggestions {
         let name = &suggestion.axis.name;
         let definition = format!("{name} [{}]", suggestion.axis.values.join(", "));
@@ -107,39 +112,46 @@ pub(super) fn describe_suggestions(suggestions: &[CapabilitySuggestion], lines: 
         for (value, names) in &suggestion.machine_types {
             lines.push(format!(
                 "  {value} for machine types {}",
-                messages::quoted_short_list(names.iter().map(String::as_str), MAX_LISTED)
+                messages::quoted_short_list(names.iter().map(String::as_str), limit)
             ));
         }
-        for merge in suggestion.united.iter().take(MAX_LISTED) {
-            let members: Vec<String> = merge
-                .members
-                .iter()
-                .map(|(version, value)| format!("`{version}` ({value})"))
-                .collect();
-            lines.push(format!(
-                "  image {}: {} become flavors of version `{}`",
-                messages::quoted(&merge.image),
-                messages::join_with_and(&members),
-                merge.version
-            ));
-            if !merge.users.is_empty() {
-                let users = messages::join_truncated(&merge.users, MAX_USERS, MAX_USERS);
-                lines.push(if merge.keeps_variants() {
-                    format!(
-                        "    in use: {users}; the suffixed version remains until they use `{}` \
-                         and you migrate again",
-                        merge.version
-                    )
-                } else {
-                    format!(
-                        "    in use: {users}; update them first, because a version in use cannot \
-                         be removed"
-                    )
-                });
-            }
+        // Versions that are in use need the operator, so they come first.
+        let (used, unused): (Vec<_>, Vec<_>) =
+            suggestion.united.iter().partition(|merge| !merge.users.is_empty());
+        for merge in used.into_iter().chain(unused).take(limit) {
+            describe_merge(merge, lines);
         }
-        lines.extend(super::describe_omitted(suggestion.united.len()));
+        if suggestion.united.len() > limit {
+            let omitted = messages::pluralize(suggestion.united.len() - limit, "more version");
+            lines.push(format!("  and {omitted} (use --expand)"));
+        }
         lines
             .extend(suggestion.hurdles.iter().map(|ambiguity| format!("  ambiguous: {ambiguity}")));
     }
+}
+
+fn describe_merge(merge: &VersionMerge, lines: &mut Vec<String>) {
+    let members: Vec<String> =
+        merge.members.iter().map(|(version, value)| format!("`{version}` ({value})")).collect();
+    lines.push(format!(
+        "  image {}: {} become flavors of `{}`",
+        messages::quoted(&merge.image),
+        messages::join_with_and(&members),
+        merge.version
+    ));
+    if merge.users.is_empty() {
+        return;
+    }
+    let users = messages::join_truncated(&merge.users, MAX_USERS, MAX_USERS);
+    lines.push(if merge.keeps_variants() {
+        format!(
+            "    in use: {users}; the suffixed version remains until they use `{}` and you migrate \
+             again",
+            merge.version
+        )
+    } else {
+        format!(
+            "    in use: {users}; update them first, because a version in use cannot be removed"
+        )
+    });
 }

@@ -78,7 +78,7 @@ fn explain_pools<'a>(
                 let file = shoot.profile_place.file;
                 let view = MatchView::new((profile, &written), lookup, entries, query, file);
                 let boot_index = profile.index_hardware(&matcher);
-                let mapped = MappedView::new(&view).with_hardware(&boot_index);
+                let mapped = MappedView::new(&view, Some(&boot_index));
                 for pair in explanations::list_pairs(&view) {
                     pair.write_selection(&mapped, width, out);
                 }

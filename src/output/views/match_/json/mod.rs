@@ -308,7 +308,7 @@ pub fn json<'v>(
     now: Time,
     options: MatchDisplayOptions,
 ) -> MatchReport<'v> {
-    let views: Vec<_> = profiles.iter().map(MappedView::new).collect();
+    let views: Vec<_> = profiles.iter().map(|view| MappedView::new(view, None)).collect();
     MatchReport {
         schema_version: SCHEMA_VERSION,
         now: now.to_string(),

@@ -1,0 +1,65 @@
+//! Sets apart the changes that only take an image from machine types that could not boot it.
+
+use std::collections::HashMap;
+
+use super::causes::ProfileComparison;
+use super::{Change, ImpactKind, ProfileRevision};
+use crate::base::revisions::Revisions;
+use crate::gardener::flavor_map::comparison::{EditTrust, MapComparison, MappedPair};
+use crate::gardener::flavor_map::{FlavorMap, list_regions};
+
+/// Marks the repairs. A change that is one for only some of its machine types is split.
+pub(super) fn mark_repairs<'a>(
+    comparison: ProfileComparison<'_, 'a>,
+    changes: &mut Vec<Change<'a>>,
+) {
+    if !changes.iter().any(may_repair) {
+        return;
+    }
+    let profiles = Revisions::new(comparison.old, comparison.new);
+    let regions = list_regions(profiles.new.matcher);
+    let maps = profiles.map(|profile| build_map(profile, regions.clone()));
+    let comparison = MapComparison { maps: maps.as_ref(), trust: EditTrust::None };
+    let mut known = HashMap::new();
+    let mut is_repair = |machine_type: &str, version: (&'a str, &'a str)| {
+        let pairs = profiles.map(|profile| {
+            let machine = *profile.machines.get(machine_type)?;
+            Some(MappedPair { machine, version: *profile.versions.get(&version)? })
+        });
+        pairs.transpose().is_some_and(|pairs| {
+            let key = Revisions::from_fn(|side| {
+                let machine = &profiles[side].matcher.machines()[pairs[side].machine];
+                (machine.class, maps[side].hardware_group(machine), pairs[side].version)
+            });
+            *known
+                .entry((key.old, key.new))
+                .or_insert_with(|| comparison.compare(pairs).is_repair())
+        })
+    };
+    let mut parts = Vec::new();
+    for change in changes.iter_mut().filter(|change| may_repair(change)) {
+        let (repaired, others): (Vec<&str>, Vec<&str>) = change
+            .machine_types
+            .iter()
+            .partition(|name| change.images.iter().all(|version| is_repair(name, *version)));
+        if others.is_empty() {
+            change.is_repair = true;
+        } else if !repaired.is_empty() {
+            change.machine_types = others;
+            parts.push(Change { machine_types: repaired, is_repair: true, ..change.clone() });
+        }
+    }
+    changes.append(&mut parts);
+}
+
+fn may_repair(change: &Change<'_>) -> bool {
+    matches!(change.kind(), ImpactKind::Incompatible | ImpactKind::Flavor | ImpactKind::Artifact)
+        && !change.machine_types.is_empty()
+        && !change.images.is_empty()
+}
+
+fn build_map<'m, 'a>(profile: &'m ProfileRevision<'a>, regions: Vec<&'a str>) -> FlavorMap<'m, 'a> {
+    let boot_index = profile.offer.boot_index(|| profile.usable.index_hardware(profile.matcher));
+    let evidence = profile.usable.evidence(profile.catalog.as_ref(), boot_index);
+    FlavorMap::new(profile.matcher, evidence, regions)
+}

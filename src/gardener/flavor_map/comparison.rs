@@ -1,0 +1,228 @@
+//! Decides what an edit does to a pair of machine type and image version, from its answers before and
+//! after. `migrate` verifies its result with this, and `check` reviews every edit with it.
+
+use super::conflicts::SelectedImage;
+use super::{Answer, FlavorMap, MapCell};
+use crate::base::revisions::Revisions;
+use crate::gardener::matching::IndexedMachineType;
+use crate::gardener::merge::DEFAULT_ARCHITECTURE;
+use crate::gardener::provider::lookup::Artifact;
+
+/// The worst effect sorts first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum PairEffect {
+    /// It ran, and no longer does.
+    Loss,
+    /// It runs another image, or with other networking.
+    Change,
+    /// It did not run, and Gardener admits it although it does not boot.
+    Unfinished,
+    /// It did not boot, and gets an image that does.
+    Repaired,
+    /// It did not boot, and Gardener no longer creates a machine for it.
+    Rejected,
+    /// It had no image, and now runs.
+    Gain,
+    /// It runs the same image.
+    Neutral,
+    /// It has no image in either revision.
+    Unavailable,
+}
+
+/// An [`Answer`] without its reason.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Viability {
+    Runs,
+    DoesNotBoot,
+    Unavailable,
+}
+
+/// What the edit itself may prove about the old revision.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum EditTrust {
+    /// Nothing. Otherwise a wrong label would justify the loss that it causes.
+    None,
+    /// Its capabilities are what the operator states about the hardware and the images.
+    Capabilities,
+}
+
+/// Indices into the lists of a map's matcher.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub(crate) struct MappedPair {
+    pub machine: usize,
+    pub version: usize,
+}
+
+/// What the nodes of a machine type get in one region.
+#[derive(Clone, Debug)]
+pub(crate) struct NodeImage<'t> {
+    pub artifact: Artifact<'t>,
+    pub is_accelerated: bool,
+}
+
+/// The effect of an edit on a pair in one region.
+pub(crate) struct RegionalEffect<'t> {
+    pub region: &'t str,
+    pub effect: PairEffect,
+    pub images: Revisions<Option<NodeImage<'t>>>,
+}
+
+/// Two revisions of a profile. Both maps must have the same regions.
+#[derive(Clone, Copy)]
+pub(crate) struct MapComparison<'c, 'm, 't> {
+    pub maps: Revisions<&'c FlavorMap<'m, 't>>,
+    pub trust: EditTrust,
+}
+
+impl PairEffect {
+    fn classify(before: Viability, after: Viability, is_same_image: bool) -> Self {
+        use Viability::{DoesNotBoot, Runs, Unavailable};
+        match (before, after) {
+            (Unavailable, Unavailable) => Self::Unavailable,
+            (Unavailable, Runs) => Self::Gain,
+            // An image that stays the same boots as it did. Only the evidence about it is new.
+            (_, Runs) if is_same_image => Self::Neutral,
+            (Runs, DoesNotBoot) if is_same_image => Self::Unfinished,
+            (Runs, Runs) => Self::Change,
+            (Runs, DoesNotBoot | Unavailable) => Self::Loss,
+            (DoesNotBoot, Runs) => Self::Repaired,
+            (DoesNotBoot, Unavailable) => Self::Rejected,
+            (DoesNotBoot | Unavailable, DoesNotBoot) => Self::Unfinished,
+        }
+    }
+
+    pub(crate) fn is_repair(self) -> bool {
+        matches!(self, Self::Repaired | Self::Rejected)
+    }
+}
+
+impl NodeImage<'_> {
+    /// Whether both are the same provider image, whatever their networking.
+    pub(crate) fn has_same_reference(&self, other: &NodeImage<'_>) -> bool {
+        self.artifact.names().eq(other.artifact.names())
+            && self.artifact.skip_marketplace_agreement == other.artifact.skip_marketplace_agreement
+    }
+}
+
+impl PartialEq for NodeImage<'_> {
+    fn eq(&self, other: &Self) -> bool {
+        self.has_same_reference(other) && self.is_accelerated == other.is_accelerated
+    }
+}
+
+impl<'t> MapComparison<'_, '_, 't> {
+    /// Returns the worst effect in any region.
+    pub(crate) fn compare(self, pairs: Revisions<MappedPair>) -> PairEffect {
+        let regional = self.compare_regions(pairs).into_iter().map(|found| found.effect).min();
+        // Without provider images, only the answers are known.
+        regional.unwrap_or_else(|| {
+            let Revisions { old, new } = self.maps;
+            PairEffect::classify(
+                old.find_viability(pairs.old),
+                new.find_viability(pairs.new),
+                false,
+            )
+        })
+    }
+
+    /// Returns nothing unless the provider images of both revisions are known.
+    pub(crate) fn compare_regions(self, pairs: Revisions<MappedPair>) -> Vec<RegionalEffect<'t>> {
+        let Revisions { old, new } = self.maps;
+        let answers = Revisions::new(old.find_viability(pairs.old), new.find_viability(pairs.new));
+        let images =
+            old.list_node_images(pairs.old).into_iter().zip(new.list_node_images(pairs.new));
+        let compare =
+            |(region, (before, after)): (&&'t str, (Option<NodeImage<'t>>, Option<_>))| {
+                let is_same_image = before.is_some() && before == after;
+                let was = match &before {
+                    None => Viability::Unavailable,
+                    Some(image) if !is_same_image && self.is_refuted(pairs.new, region, image) => {
+                        Viability::DoesNotBoot
+                    }
+                    Some(_) => answers.old,
+                };
+                let is = if after.is_some() { answers.new } else { Viability::Unavailable };
+                let effect = PairEffect::classify(was, is, is_same_image);
+                RegionalEffect { region, effect, images: Revisions::new(before, after) }
+            };
+        new.regions.iter().zip(images).map(compare).collect()
+    }
+
+    /// Whether the new revision says that the machine type of `pair` cannot boot its `old` image.
+    fn is_refuted(self, pair: MappedPair, region: &str, old: &NodeImage<'t>) -> bool {
+        let map = self.maps.new;
+        let Some(catalog) = map.catalog.filter(|_| self.trust == EditTrust::Capabilities) else {
+            return false;
+        };
+        let entry = &map.matcher.versions()[pair.version];
+        let candidates = catalog.candidates(*entry.image.name, *entry.version.version(), region);
+        let candidates = candidates.unwrap_or_default();
+        let artifacts = candidates.iter().map(|candidate| catalog.artifact(candidate));
+        let mut same = artifacts.filter(|new| new.names().eq(old.artifact.names())).peekable();
+        let machine = &map.matcher.machines()[pair.machine];
+        // Several flavors can share a provider image, which then supports the values of them all.
+        same.peek().is_some()
+            && same.all(|artifact| {
+                let image = SelectedImage {
+                    version: pair.version,
+                    flavor: None,
+                    artifact: Some(&artifact),
+                };
+                map.find_image_conflict(machine, image).is_some()
+            })
+    }
+}
+
+impl<'t> FlavorMap<'_, 't> {
+    fn find_viability(&self, pair: MappedPair) -> Viability {
+        match self.answer_if_compatible(&self.matcher.machines()[pair.machine], pair.version) {
+            Some(Answer::Doubtful(_)) => Viability::DoesNotBoot,
+            Some(Answer::Runs) => Viability::Runs,
+            // The answer covers only the regions that offer the machine type, and a tie in one of
+            // them leaves the others working.
+            Some(Answer::Ambiguous(_) | Answer::NoImage(_)) if self.catalog.is_some() => {
+                Viability::Runs
+            }
+            _ => Viability::Unavailable,
+        }
+    }
+
+    /// Returns the image of a pair in each region, or nothing if the provider images are not known.
+    pub(crate) fn list_node_images(&self, pair: MappedPair) -> Vec<Option<NodeImage<'t>>> {
+        let machine = &self.matcher.machines()[pair.machine];
+        if self.catalog.is_some() && !self.is_admitted(machine, pair.version) {
+            return vec![None; self.regions.len()];
+        }
+        let lookups = self.cell(machine.class, pair.version).map(MapCell::list_by_region);
+        let build = |artifact: Artifact<'t>| NodeImage {
+            is_accelerated: self.accelerates(machine, &artifact),
+            artifact,
+        };
+        lookups.into_iter().flatten().map(|lookup| lookup.ok().map(build)).collect()
+    }
+
+    /// Returns the provider image that a machine type of another revision would get.
+    pub(crate) fn look_up_for(
+        &self,
+        machine: &IndexedMachineType<'_, 't>,
+        version: usize,
+        region: &str,
+    ) -> Option<Artifact<'t>> {
+        let entry = &self.matcher.versions()[version];
+        let architecture = machine.architecture.unwrap_or(DEFAULT_ARCHITECTURE);
+        let version = *entry.version.version();
+        self.catalog?
+            .for_machine_type(
+                *entry.image.name,
+                version,
+                region,
+                machine.machine_type,
+                architecture,
+            )
+            .ok()
+    }
+
+    fn accelerates(&self, machine: &IndexedMachineType<'_, 't>, artifact: &Artifact<'t>) -> bool {
+        self.catalog.is_some_and(|catalog| catalog.accelerates(machine.machine_type, artifact))
+    }
+}

@@ -1,0 +1,310 @@
+//! Finds out how far the migrated profiles have come: which machine types and flavors state each
+//! capability, and which are left to do.
+
+use std::collections::{BTreeMap, HashMap};
+
+use super::capability_options::CapabilityOptions;
+use super::image_options::{ImageAssignment, find_image_assignment};
+use super::remarks::{Remark, list_remarks};
+use super::suggest::is_built_in;
+use super::types::MigrationOptions;
+use super::{MigrationInputs, MigrationPlan, MigrationStep, ProfileMigration};
+use crate::analysis::Manifests;
+use crate::analysis::landscape::parse_files;
+use crate::analysis::machine_catalog::coverage::{CoverageRecorder, index_hardware};
+use crate::analysis::messages::{image_version, join_with_and, pluralize, quoted};
+use crate::base::config::Settings;
+use crate::base::grouping::group_by_key;
+use crate::base::model::cloudprofile::{Capabilities, CapabilityDefinition, CloudProfile};
+use crate::gardener::capability::{RESERVED_PREFIX, declared_values};
+use crate::gardener::hardware::{CapabilityMeaning, HardwareIndex, Property};
+
+/// Above this number of images, the help shows the option for only some of them.
+const MAX_OPTIONS: usize = 3;
+
+#[derive(Debug, Default)]
+pub(crate) struct ProfileProgress {
+    pub capabilities: Vec<CapabilityProgress>,
+    pub remarks: Vec<Remark>,
+    /// How many entries of the verification's advice are not repeated from the remarks.
+    pub advice: usize,
+}
+
+/// The entries of a profile that state a capability.
+#[derive(Debug)]
+pub(crate) struct CapabilityProgress {
+    pub name: String,
+    pub property: Property,
+    pub machine_types: usize,
+    /// Those that lack some value.
+    pub restricted_types: usize,
+    pub flavors: usize,
+    pub labeled_flavors: usize,
+}
+
+/// A profile after the migration.
+pub(super) struct MigratedProfile<'p> {
+    pub own: &'p CloudProfile<'p>,
+    /// The profile that defines the capabilities.
+    pub root: &'p CloudProfile<'p>,
+    pub hardware: &'p HardwareIndex<'p>,
+    pub options: &'p CapabilityOptions,
+    pub images: &'p [ImageAssignment],
+    /// The capabilities that this migration defines.
+    pub added: Vec<&'p str>,
+}
+
+/// Returns the progress of each profile of a plan, and adds what is left to its advice. Also records the
+/// `coverage` of the migrated profiles, which define the new capabilities.
+pub(crate) fn review_progress(
+    plan: &mut MigrationPlan,
+    inputs: MigrationInputs<'_>,
+    options: MigrationOptions<'_>,
+    settings: &Settings,
+    coverage: Option<&CoverageRecorder>,
+) -> Vec<ProfileProgress> {
+    let mut progress = measure_profiles(plan, inputs, options, settings, coverage);
+    progress.resize_with(plan.profiles.len(), ProfileProgress::default);
+    for (profile, progress) in plan.profiles.iter_mut().zip(&mut progress) {
+        if let Some(proof) = &mut profile.proof {
+            progress.advice = proof.advice.len();
+            let open = progress.remarks.iter().filter(|remark| remark.is_open);
+            proof.advice.extend(open.map(Remark::describe_in_full));
+        }
+    }
+    progress
+}
+
+fn measure_profiles(
+    plan: &MigrationPlan,
+    inputs: MigrationInputs<'_>,
+    options: MigrationOptions<'_>,
+    settings: &Settings,
+    coverage: Option<&CoverageRecorder>,
+) -> Vec<ProfileProgress> {
+    let mut sources = inputs.sources.clone();
+    for (input, text) in inputs.inputs.iter().zip(&plan.texts) {
+        sources.replace(input.file, text);
+    }
+    let files = parse_files(&sources, inputs.inputs);
+    let context = parse_files(&sources, inputs.context);
+    let manifests = Manifests::new(&files, &context);
+    let snapshot = manifests.snapshot(&sources, &settings.provider_rules);
+    if let Some(coverage) = coverage {
+        coverage.record(&snapshot, &settings.choice);
+    }
+    if options.request.stage == Some(MigrationStep::Vocabulary) || !plan.refused.is_empty() {
+        return Vec::new();
+    }
+    let profiles = snapshot.input.items.iter().filter(|item| item.body.profile().is_some());
+    let items: HashMap<_, _> = profiles
+        .map(|item| ((item.file, item.document.index, item.key().1, item.key().2), item))
+        .collect();
+    let capability_options = options.request.capability_options();
+    let measure = |migration: &ProfileMigration| {
+        let file = inputs.inputs[migration.input].file;
+        let item =
+            *items.get(&(file, migration.document, &*migration.namespace, &*migration.name))?;
+        let (root, hardware) = index_hardware(item, &snapshot)?;
+        let owners = plan.profiles.iter().filter(|other| {
+            std::ptr::eq(*other, migration) || Some(other.input) == migration.parent_input
+        });
+        let added = owners.flat_map(|owner| &owner.migrated.vocabulary);
+        let profile = MigratedProfile {
+            own: item.body.profile()?,
+            root,
+            hardware: &hardware,
+            options: &capability_options,
+            images: options.images,
+            added: added.map(|(name, _)| name.as_str()).collect(),
+        };
+        let mut progress = profile.measure();
+        progress.remarks.extend(list_remarks(&profile, item, &snapshot));
+        Some(progress)
+    };
+    plan.profiles.iter().map(|migration| measure(migration).unwrap_or_default()).collect()
+}
+
+impl MigratedProfile<'_> {
+    fn measure(&self) -> ProfileProgress {
+        let mut progress = ProfileProgress::default();
+        let meanings = self.hardware.index_images(self.root, self.own).meanings;
+        for definition in self.root.machine_capabilities.iter() {
+            let name = *definition.name;
+            let meaning = meanings.iter().find(|meaning| meaning.capability == name);
+            // The migration and the API server derive the values of these.
+            let Some(meaning) =
+                meaning.filter(|_| !is_built_in(name) && !name.starts_with(RESERVED_PREFIX))
+            else {
+                continue;
+            };
+            let machine_types = self.own.machine_types.iter();
+            let flavors = list_flavors(self.own);
+            progress.capabilities.push(CapabilityProgress {
+                name: name.to_owned(),
+                property: meaning.property.clone(),
+                machine_types: machine_types.len(),
+                restricted_types: machine_types
+                    .filter(|machine| restricts(&machine.capabilities, definition))
+                    .count(),
+                flavors: flavors.clone().count(),
+                labeled_flavors: flavors
+                    .filter(|flavor| !declared_values(flavor.capabilities, name).is_empty())
+                    .count(),
+            });
+            if definition.values.len() > 1 {
+                progress.remarks.extend(self.describe_unlabeled_versions(definition, meaning));
+                progress.remarks.extend(self.describe_unknown_types(definition, meaning));
+            }
+            progress.remarks.extend(self.describe_skipped_versions(name));
+        }
+        progress
+    }
+
+    fn restricts_machine_types(&self, definition: &CapabilityDefinition<'_>) -> bool {
+        let mut machine_types = self.own.machine_types.iter().chain(self.root.machine_types.iter());
+        machine_types.any(|machine| restricts(&machine.capabilities, definition))
+    }
+
+    fn restricts_flavors(&self, definition: &CapabilityDefinition<'_>) -> bool {
+        let mut flavors = list_flavors(self.own).chain(list_flavors(self.root));
+        flavors.any(|flavor| restricts(flavor.capabilities, definition))
+    }
+
+    fn describe_unlabeled_versions(
+        &self,
+        definition: &CapabilityDefinition<'_>,
+        meaning: &CapabilityMeaning,
+    ) -> Option<Remark> {
+        let name = *definition.name;
+        let unlabeled = list_flavors(self.own)
+            .filter(|flavor| declared_values(flavor.capabilities, name).is_empty());
+        let mut versions: Vec<_> = unlabeled.map(|flavor| (flavor.image, flavor.version)).collect();
+        versions.dedup();
+        let restricts_types = self.restricts_machine_types(definition);
+        if versions.is_empty() || !restricts_types && !self.restricts_flavors(definition) {
+            return None;
+        }
+        let options =
+            group_by_key(versions.iter().copied()).into_iter().map(|(image, versions)| {
+                match versions[..] {
+                    [only] => format!("--set-image '{name}=VALUE:{image}:{only}'"),
+                    _ => format!("--set-image '{name}=VALUE:{image}:*'"),
+                }
+            });
+        Some(Remark {
+            is_open: restricts_types && meaning.decides_boot(),
+            details: ", so Gardener admits every machine type there".to_owned(),
+            summary: format!(
+                "{} of {} is unknown",
+                quoted(name),
+                pluralize(versions.len(), "image version")
+            ),
+            names: versions.iter().map(|(image, version)| image_version(image, version)).collect(),
+            help: Some(format!(
+                "state it with {}, where VALUE is {}",
+                join_with_and(&Vec::from_iter(options.take(MAX_OPTIONS))),
+                list_choices(definition)
+            )),
+        })
+    }
+
+    /// Describes the machine types that claim every value only because nothing is known about them.
+    fn describe_unknown_types(
+        &self,
+        definition: &CapabilityDefinition<'_>,
+        meaning: &CapabilityMeaning,
+    ) -> Option<Remark> {
+        let name = *definition.name;
+        let is_listed = self.hardware.lists_capability(name);
+        let is_open = meaning.decides_boot() && self.restricts_flavors(definition);
+        // Without a catalog, `--set` states that the other machine types are unrestricted.
+        if !is_listed && (!is_open || self.options.assigns(name)) {
+            return None;
+        }
+        let unknown = self.own.machine_types.iter().filter(|machine| {
+            let is_stated = restricts(&machine.capabilities, definition)
+                || !self.added.contains(&name)
+                    && !declared_values(&machine.capabilities, name).is_empty()
+                || self.options.find_explicit(name, *machine.name).is_some();
+            !is_stated && self.hardware.look_up(*machine.name).capability(name).is_none()
+        });
+        let names: Vec<String> = unknown.map(|machine| (*machine.name).to_owned()).collect();
+        let source =
+            if is_listed { "" } else { "pass the cloud's list with --machine-catalog, or " };
+        (!names.is_empty()).then(|| Remark {
+            is_open,
+            details: ", so Gardener admits every flavor there".to_owned(),
+            summary: format!(
+                "{} of {} is unknown",
+                quoted(name),
+                pluralize(names.len(), "machine type")
+            ),
+            names,
+            help: Some(format!(
+                "{source}state it with --set '{name}=VALUE:GLOB', where VALUE is {}",
+                list_choices(definition)
+            )),
+        })
+    }
+
+    /// Describes the versions that match `--set-image`, but of which no flavor has its values.
+    fn describe_skipped_versions(&self, name: &str) -> Option<Remark> {
+        let mut versions: BTreeMap<String, bool> = BTreeMap::new();
+        for flavor in list_flavors(self.own) {
+            if let Some(assignment) =
+                find_image_assignment(self.images, name, flavor.image, flavor.version)
+            {
+                let declared = declared_values(flavor.capabilities, name);
+                let has_values = declared.len() == assignment.values.len()
+                    && declared
+                        .iter()
+                        .all(|own| assignment.values.iter().any(|value| value == own.value));
+                *versions.entry(image_version(flavor.image, flavor.version)).or_default() |=
+                    has_values;
+            }
+        }
+        versions.retain(|_, has_values| !*has_values);
+        (!versions.is_empty()).then(|| Remark {
+            is_open: false,
+            details: String::new(),
+            summary: format!(
+                "--set-image skips {} whose {} is known",
+                pluralize(versions.len(), "image version"),
+                quoted(name)
+            ),
+            names: versions.into_keys().collect(),
+            help: Some("to correct a version with one amd64 flavor, use its exact name".to_owned()),
+        })
+    }
+}
+
+struct ListedFlavor<'p> {
+    image: &'p str,
+    version: &'p str,
+    capabilities: &'p Capabilities<'p>,
+}
+
+fn list_flavors<'p>(
+    profile: &'p CloudProfile<'p>,
+) -> impl Iterator<Item = ListedFlavor<'p>> + Clone {
+    profile.machine_images.iter().flat_map(|image| {
+        image.versions.iter().flat_map(move |version| {
+            version.capability_flavors.iter().map(move |flavor| ListedFlavor {
+                image: *image.name,
+                version: *version.version(),
+                capabilities: &flavor.capabilities,
+            })
+        })
+    })
+}
+
+fn restricts(capabilities: &Capabilities<'_>, definition: &CapabilityDefinition<'_>) -> bool {
+    (1..definition.values.len()).contains(&declared_values(capabilities, *definition.name).len())
+}
+
+/// Returns `gen1, gen2 or gen1,gen2`.
+fn list_choices(definition: &CapabilityDefinition<'_>) -> String {
+    let values: Vec<&str> = definition.values.iter().map(|value| value.value).collect();
+    format!("{} or {}", values.join(", "), values.join(","))
+}

@@ -1,0 +1,126 @@
+//! Describes the pairs that a migration loses, and what it leaves to do.
+
+use super::MAX_NAMES;
+use super::profile::ProfileDetails;
+use crate::analysis::messages::answers::describe_conflict;
+use crate::analysis::messages::{group_by_key, join_truncated, pluralize};
+use crate::gardener::flavor_map::HardwareConflict;
+use crate::gardener::flavor_map::comparison::PairEffect;
+use crate::gardener::hardware::{BOOT_PROPERTIES, Property};
+use crate::ops::migrate::{PairGroup, PairSummary, ProfileMigration, Remark};
+
+fn list_groups(pairs: &PairSummary, effect: PairEffect) -> impl Iterator<Item = &PairGroup> {
+    pairs.problems.iter().filter(move |group| group.effect == effect)
+}
+
+/// Lists every loss, with all of its machine types.
+pub(super) fn describe_losses(pairs: &PairSummary) -> Vec<String> {
+    let groups = list_groups(pairs, PairEffect::Loss)
+        .map(|group| ((&group.machine_types, &group.conflict), group.version.as_str()));
+    let describe = |((machine_types, conflict), versions): (
+        (&Vec<String>, &Option<HardwareConflict>),
+        Vec<&str>,
+    )| {
+        let reason =
+            conflict.as_ref().map(|conflict| format!(" ({})", describe_conflict(conflict)));
+        format!(
+            "✗ {}: {}{}",
+            versions.join(", "),
+            machine_types.join(", "),
+            reason.unwrap_or_default()
+        )
+    };
+    group_by_key(groups).into_iter().map(describe).collect()
+}
+
+/// Returns the first loss as a clause.
+pub(super) fn summarize_losses(pairs: &PairSummary) -> Option<String> {
+    let first = list_groups(pairs, PairEffect::Loss).next()?;
+    let others = match pairs.count(PairEffect::Loss) - 1 {
+        0 => String::new(),
+        count => format!(", and so on for {}", pluralize(count, "more pair")),
+    };
+    Some(format!("{} would no longer run {}{others}", first.machine_types[0], first.version))
+}
+
+/// Returns one remark for each property in which pairs still conflict.
+pub(super) fn describe_unfinished(
+    migration: &ProfileMigration,
+    details: ProfileDetails<'_>,
+) -> Vec<Remark> {
+    let groups =
+        list_groups(details.pairs, PairEffect::Unfinished).filter_map(|group| {
+            match &group.conflict {
+                Some(HardwareConflict::Image(conflict)) => {
+                    Some((&conflict.machine.property, group))
+                }
+                _ => None,
+            }
+        });
+    let describe = |(property, groups): (&Property, Vec<&PairGroup>)| {
+        let count: usize = groups.iter().map(|group| group.machine_types.len()).sum();
+        let first = groups[0];
+        Remark {
+            is_open: true,
+            summary: format!("Gardener admits {} that cannot boot", pluralize(count, "pair")),
+            details: format!(
+                ", such as {} with {}: {}",
+                first.machine_types[0],
+                first.version,
+                first.conflict.as_ref().map(describe_conflict).unwrap_or_default()
+            ),
+            names: Vec::new(),
+            help: Some(suggest_next_step(property, migration, details)),
+        }
+    };
+    group_by_key(groups).into_iter().map(describe).collect()
+}
+
+fn suggest_next_step(
+    property: &Property,
+    migration: &ProfileMigration,
+    details: ProfileDetails<'_>,
+) -> String {
+    let is_defined = details.progress.capabilities.iter().any(|own| own.property == *property);
+    let row = BOOT_PROPERTIES.iter().find(|row| row.property == *property);
+    let Some(row) = row.filter(|row| !is_defined && row.variant.is_some()) else {
+        return match property {
+            Property::Architecture => {
+                "correct the architecture or the provider image; `cpcap lint` lists them"
+            }
+            _ => "correct the values with --set or --set-image; `cpcap table` shows all such pairs",
+        }
+        .to_owned();
+    };
+    let mut suggested = migration.suggestions.iter().map(|suggestion| &suggestion.axis);
+    match suggested
+        .find(|axis| axis.values.iter().all(|value| row.feature.normalize(value).is_some()))
+    {
+        Some(axis) => format!("add --suggested={}", axis.name),
+        None => format!("add --capability {}", row.format_option()),
+    }
+}
+
+/// Returns the lines of a remark.
+pub(super) fn describe_remark(remark: &Remark, expand: bool) -> Vec<String> {
+    let shown = if expand { remark.names.len() } else { MAX_NAMES };
+    let names = match remark.names.as_slice() {
+        [] => String::new(),
+        names => format!(": {}", join_truncated(names, shown, shown + 1)),
+    };
+    let help = remark.help.as_ref();
+    if remark.is_open {
+        let help = help.map(|help| format!("  help: {help}"));
+        std::iter::once(format!("! {}{}{names}", remark.summary, remark.details))
+            .chain(help)
+            .collect()
+    } else {
+        let help = help.map(|help| format!("; {help}"));
+        vec![format!(
+            "note: {}{}{names}{}",
+            remark.summary,
+            remark.details,
+            help.unwrap_or_default()
+        )]
+    }
+}
