@@ -360,6 +360,13 @@ impl Document {
         self.push(DocumentBlock::Blank);
     }
 
+    /// Adds a blank line, unless the document ends with one.
+    pub(crate) fn separate(&mut self) {
+        if !matches!(self.blocks.last(), Some(DocumentBlock::Blank)) {
+            self.blank();
+        }
+    }
+
     pub(crate) fn heading(&mut self, text: impl AsRef<str>) {
         self.push(DocumentBlock::Heading(sanitize::escape_line(text.as_ref()).into_owned()));
     }

@@ -22,7 +22,7 @@ impl<'a> Forecaster<'_, 'a> {
         let matcher = self.catalog.matcher;
         let machine = self.maintenance.machine(pool.machine_type)?;
         let boot_index = self.boot_index.get_or_init(|| self.profile.index_hardware(matcher));
-        if boot_index.limits(machine).facts.is_empty() {
+        if boot_index.group(machine) == 0 {
             return None;
         }
         let catalog = self.artifacts.get_or_init(|| self.profile.decoded_catalog()).as_ref();

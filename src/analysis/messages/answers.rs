@@ -4,7 +4,7 @@ use super::artifacts::{describe_consequence, describe_decode_failure, describe_l
 use super::flavors::describe_incompatibility;
 use super::{join_with_and, pluralize};
 use crate::gardener::flavor_map::{Answer, HardwareConflict, Mismatch, MissingImage, Tie};
-use crate::gardener::hardware::{Authority, ImageEvidence, ImageFact, Property};
+use crate::gardener::hardware::{Authority, ImageConflict, ImageEvidence, Property};
 use crate::gardener::matching::Incompatibility;
 
 /// Returns the reason for an answer, as a clause that names neither the machine type nor the version.
@@ -54,6 +54,7 @@ pub(crate) fn describe_limit(conflict: &HardwareConflict) -> String {
             format!("{verb} {}", describe_values(&fact.property, &fact.supported))
         }
         HardwareConflict::PremiumDisk { .. } => "takes no premium disk".to_owned(),
+        HardwareConflict::AcceleratedNetworking => "has no accelerated networking".to_owned(),
         HardwareConflict::NoRootDisk => "has no root disk".to_owned(),
     }
 }
@@ -61,12 +62,13 @@ pub(crate) fn describe_limit(conflict: &HardwareConflict) -> String {
 /// Returns why a pair does not boot.
 pub(crate) fn describe_conflict(conflict: &HardwareConflict) -> String {
     let (authority, other_side) = match conflict {
-        HardwareConflict::Image(conflict) => {
-            (conflict.machine.authority, describe_image_fact(&conflict.image))
-        }
+        HardwareConflict::Image(conflict) => (conflict.machine.authority, describe_image(conflict)),
         HardwareConflict::PremiumDisk { volume_type, is_data_volume } => {
             let volume = if *is_data_volume { "a data volume" } else { "the pool's volume" };
             (Some(Authority::Catalog), format!("but {volume} has the type {volume_type}"))
+        }
+        HardwareConflict::AcceleratedNetworking => {
+            (Some(Authority::Catalog), "but the profile turns it on".to_owned())
         }
         HardwareConflict::NoRootDisk => {
             (Some(Authority::Catalog), "and the pool has no `volume`".to_owned())
@@ -94,10 +96,14 @@ pub(crate) fn describe_values(property: &Property, values: &[String]) -> String 
 }
 
 /// Returns the image's side of a conflict.
-fn describe_image_fact(fact: &ImageFact) -> String {
+fn describe_image(conflict: &ImageConflict) -> String {
+    let fact = &conflict.image;
     let values = describe_values(&fact.property, &fact.values);
+    if fact.property == Property::Architecture && !conflict.is_misnamed_image() {
+        return format!("but the profile declares it as {values}");
+    }
     let evidence = match fact.evidence {
-        ImageEvidence::Selection => return format!("but the profile declares it as {values}"),
+        ImageEvidence::Selection => String::new(),
         ImageEvidence::Reference => " according to its reference".to_owned(),
         ImageEvidence::Flavor => " according to its flavor".to_owned(),
         ImageEvidence::Arm => ", like every Arm image".to_owned(),

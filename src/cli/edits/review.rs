@@ -88,6 +88,9 @@ impl EditCommand {
         let files = edits.descriptions.keys();
         let texts = files.map(|file| (*file, revision.get(*file).text()));
         let mut edited = EditedFiles::new(&loaded.sources, texts);
+        if edits.migration.is_some() {
+            edited.trust_capabilities();
+        }
         let mut inputs = loaded.current_files();
         inputs.extend(edited.copies.values());
         let config = loaded.reader.config();

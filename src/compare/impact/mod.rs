@@ -451,7 +451,8 @@ pub(crate) fn profile_changes<'a>(
         pools::compare_pools(comparison, users, shared.provider, &mut changes);
     let machines = compatibility.map_or(&[][..], |(machines, _)| machines);
     releases.extend_from_slice(
-        spec.releases.get_or_init(|| machine_releases::compare_releases(comparison, machines)),
+        spec.releases
+            .get_or_init(|| machine_releases::compare_releases(comparison, machines, &changes)),
     );
     releases.extend(versions);
     entries::report_reordering(old, new, &vocabulary, &mut changes);

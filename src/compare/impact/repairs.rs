@@ -19,7 +19,14 @@ pub(super) fn mark_repairs<'a>(
     let profiles = Revisions::new(comparison.old, comparison.new);
     let regions = list_regions(profiles.new.matcher);
     let maps = profiles.map(|profile| build_map(profile, regions.clone()));
-    let comparison = MapComparison { maps: maps.as_ref(), trust: EditTrust::None };
+    let edited = profiles.new.usable;
+    let is_stated = edited
+        .parent
+        .into_iter()
+        .chain([edited.item])
+        .any(|item| item.source.has_stated_capabilities);
+    let trust = if is_stated { EditTrust::Capabilities } else { EditTrust::None };
+    let comparison = MapComparison { maps: maps.as_ref(), trust };
     let mut known = HashMap::new();
     let mut is_repair = |machine_type: &str, version: (&'a str, &'a str)| {
         let pairs = profiles.map(|profile| {

@@ -222,7 +222,11 @@ impl<'t> FlavorMap<'_, 't> {
             .ok()
     }
 
-    fn accelerates(&self, machine: &IndexedMachineType<'_, 't>, artifact: &Artifact<'t>) -> bool {
+    pub(super) fn accelerates(
+        &self,
+        machine: &IndexedMachineType<'_, 't>,
+        artifact: &Artifact<'t>,
+    ) -> bool {
         self.catalog.is_some_and(|catalog| catalog.accelerates(machine.machine_type, artifact))
     }
 }

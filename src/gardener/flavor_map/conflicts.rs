@@ -20,6 +20,8 @@ pub(crate) enum HardwareConflict {
         volume_type: String,
         is_data_volume: bool,
     },
+    /// The catalog says that the machine type has no accelerated networking, and the profile turns it on.
+    AcceleratedNetworking,
     /// The catalog says that the machine type has no disk, and nothing gives it a volume.
     NoRootDisk,
 }
@@ -51,7 +53,15 @@ impl HardwareConflict {
 impl<'t> FlavorMap<'_, 't> {
     /// Returns a number that the machine types with the same known hardware share.
     pub(crate) fn hardware_group(&self, machine: &IndexedMachineType<'_, '_>) -> usize {
-        self.boot_index.map_or(0, |index| index.group(machine))
+        let Some(index) = self.boot_index else {
+            return 0;
+        };
+        // In the legacy format, a list of names turns acceleration on.
+        let is_listed = index.limits(machine).lacks_acceleration
+            && self
+                .catalog
+                .is_some_and(|catalog| catalog.lists_as_accelerated(*machine.machine_type.name));
+        2 * index.group(machine) + usize::from(is_listed)
     }
 
     pub(super) fn find_image_conflict(
@@ -60,8 +70,12 @@ impl<'t> FlavorMap<'_, 't> {
         image: SelectedImage<'_, 't>,
     ) -> Option<HardwareConflict> {
         let facts = self.list_image_facts(image, machine.architecture?)?;
-        let conflict = self.boot_index?.find_conflict(machine, &facts)?;
-        Some(HardwareConflict::Image(Box::new(conflict)))
+        let index = self.boot_index?;
+        let conflict = index.find_conflict(machine, &facts).map(Box::new);
+        conflict.map(HardwareConflict::Image).or_else(|| {
+            let artifact = image.artifact.filter(|_| index.limits(machine).lacks_acceleration)?;
+            self.accelerates(machine, artifact).then_some(HardwareConflict::AcceleratedNetworking)
+        })
     }
 
     /// Returns what a flavor and the name of its version say, without the provider image.

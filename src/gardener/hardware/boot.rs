@@ -5,8 +5,10 @@ use std::collections::HashMap;
 use super::images::{ImageFact, ImageIndex};
 use super::properties::{BOOT_PROPERTIES, BootProperty, CapabilityMeaning, Property};
 use super::{Authority, Hardware, HardwareIndex};
+use crate::base::machine_catalog::ACCELERATION;
 use crate::gardener::capability::{ARCHITECTURES, declared_values};
 use crate::gardener::matching::{IndexedMachineType, Matcher};
+use crate::gardener::provider::azure::BASIC;
 use crate::gardener::provider::machine_names::MachineName;
 
 /// The values of a property that a machine type has and lacks. Nothing is known about other values.
@@ -33,6 +35,7 @@ pub(crate) struct BootLimits {
     pub facts: Vec<MachineFact>,
     pub lacks_premium_storage: bool,
     pub lacks_root_disk: bool,
+    pub lacks_acceleration: bool,
 }
 
 /// The facts about the machine types and images of a profile.
@@ -169,6 +172,9 @@ impl Hardware<'_> {
             facts: rows.chain(others).filter(is_limit).collect(),
             lacks_premium_storage: listed.is_some_and(|facts| facts.has_premium_storage == [false]),
             lacks_root_disk: listed.is_some_and(|facts| facts.has_root_disk == [false]),
+            lacks_acceleration: self.listed_values(ACCELERATION.name).is_some_and(|values| {
+                values.iter().all(|value| ACCELERATION.normalize(value) == Some(BASIC))
+            }),
         }
     }
 

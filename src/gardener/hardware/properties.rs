@@ -130,6 +130,10 @@ impl CapabilityMeaning {
         Self { capability: name.to_owned(), property, values }
     }
 
+    pub(crate) fn find_row(&self) -> Option<&'static BootProperty> {
+        BOOT_PROPERTIES.iter().find(|row| row.property == self.property)
+    }
+
     pub(crate) fn decides_boot(&self) -> bool {
         !matches!(self.property, Property::Other(_))
     }

@@ -53,6 +53,15 @@ impl EditedFiles {
         Self { sources, copies }
     }
 
+    /// Makes the capabilities in the edited files evidence about the images that they had before.
+    pub(crate) fn trust_capabilities(&mut self) {
+        for input in self.copies.values() {
+            let mut source = self.sources.get(input.file).clone();
+            source.has_stated_capabilities = true;
+            self.sources.reuse(input.file, source);
+        }
+    }
+
     /// Parses the edited copies.
     pub(crate) fn parse(&self) -> Vec<ParsedFile<'_>> {
         parse_files(&self.sources, &self.copies.values().copied().collect::<Vec<_>>())

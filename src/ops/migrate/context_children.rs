@@ -1,7 +1,7 @@
 //! Finds the NamespacedCloudProfiles that are not migrated, and get other images from their migrated parent.
 
 use super::differences::ArtifactDifference;
-use super::pairs::compare_pairs;
+use super::pairs::{InheritedPairs, compare_pairs};
 use super::suggest::VersionMerge;
 use super::verification::FileRevision;
 use crate::analysis::Manifests;
@@ -38,6 +38,7 @@ pub(super) fn find_changed_children(
         !difference.is_harmless()
             && !merges.any(|merge| merge.contains(&difference.image, &difference.version))
     };
+    let inherited = InheritedPairs::default();
     visit_merged(
         [&snapshots.old, &snapshots.new],
         positions,
@@ -46,7 +47,7 @@ pub(super) fn find_changed_children(
         |[old, new], group| {
             let comparison = Revisions::new(old, new)
                 .transpose()
-                .and_then(|profiles| compare_pairs(profiles, merges));
+                .and_then(|profiles| compare_pairs(profiles, merges, &inherited));
             let is_changed =
                 comparison.is_some_and(|found| found.differences.iter().any(is_harmful));
             vec![is_changed; group.len()]

@@ -45,10 +45,7 @@ fn apply_suggestion(
     for merge in &suggestion.united {
         for section in sections {
             let images = item.find_node(&section.path())?;
-            let dropped = merge_in_section(&mut editor, images, merge, section)?;
-            if section == ImageSection::Core {
-                lost.extend(dropped);
-            }
+            lost.extend(merge_in_section(&mut editor, images, merge, section)?);
         }
     }
     for section in sections {
@@ -112,7 +109,7 @@ fn merge_in_section(
         let path = section.path().index(i).field("versions").index(base);
         let mut flavors = Vec::new();
         let mut sources = Vec::new();
-        let mut flavor_values = Vec::new();
+        let mut flavor_values: Vec<(Json, NodeId)> = Vec::new();
         let mut architectures: Vec<Json> = Vec::new();
         let mut all_list_architectures = true;
         let mut ordered = variants.clone();
@@ -128,12 +125,21 @@ fn merge_in_section(
                 // An earlier run may have copied the flavors of a version that was in use, and both
                 // versions may have an Arm image.
                 let json = tree.to_json(capabilities);
-                if !flavor_values.contains(&json) {
-                    flavor_values.push(json);
-                    flavors.push(FragmentItem {
-                        comment_source: Some(*flavor),
-                        value: Fragment::Node(*flavor),
-                    });
+                if let Some((_, kept)) = flavor_values.iter().find(|(known, _)| *known == json) {
+                    if tree.to_json(*kept) != tree.to_json(*flavor) && !merge.keeps_variants() {
+                        lost.push(format!(
+                            "a provider image of {} {}, because {} has a flavor with the same capabilities",
+                            merge.image, scalar(items[*j], "version")?, merge.version
+                        ));
+                    }
+                } else {
+                    flavor_values.push((json, *flavor));
+                    let value = if editor.layout.is_flow(node) && !editor.layout.is_flow(*flavor) {
+                        Fragment::Flow(tree.to_json(*flavor))
+                    } else {
+                        Fragment::Node(*flavor)
+                    };
+                    flavors.push(FragmentItem { comment_source: Some(*flavor), value });
                 }
             }
             match tree.get(items[*j], "architectures") {
@@ -193,7 +199,7 @@ fn describe_lost_lifecycle(
     let version = tree.key(tree.get(removed, "version")?.value);
     (!names.is_empty()).then(|| {
         format!(
-            "{} of {} {version}, because its flavors share the lifecycle of {}",
+            "{} of {} {version}; that of {} applies",
             messages::quoted_list(names.into_iter()),
             merge.image,
             merge.version

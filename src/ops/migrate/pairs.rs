@@ -1,18 +1,23 @@
 //! Compares the answer for every pair of machine type and image version before and after a migration.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
+use std::sync::{Arc, Mutex, PoisonError};
 
 use super::differences::{ArtifactDifference, DifferenceCause};
 use super::suggest::VersionMerge;
+use crate::analysis::messages::image_version;
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::analysis::resolution::indexed_profile::IndexedProfile;
+use crate::base::grouping::group_by_key;
 use crate::base::revisions::Revisions;
+use crate::base::sort::StableSort as _;
 use crate::gardener::flavor_map::comparison::{
     EditTrust, MapComparison, MappedPair, NodeImage, PairEffect, RegionalEffect,
 };
 use crate::gardener::flavor_map::{Answer, HardwareConflict};
 use crate::gardener::matching::Matcher;
 use crate::gardener::node_setup::ACCELERATED_NETWORKING;
+use crate::gardener::provider::config::ArchitectureAt;
 
 /// The name of an image and a version.
 type VersionName<'t> = (&'t str, &'t str);
@@ -30,8 +35,8 @@ pub(super) struct PairComparison {
 #[derive(Debug, Default)]
 pub(crate) struct PairSummary {
     pub counts: BTreeMap<PairEffect, usize>,
-    /// The pairs that are lost or unfinished.
-    pub problems: Vec<PairGroup>,
+    /// The pairs that are affected or do not boot.
+    pub groups: Vec<PairGroup>,
 }
 
 /// The machine types with the same effect in one version.
@@ -63,6 +68,11 @@ struct PairResult {
     conflict: Option<HardwareConflict>,
 }
 
+/// The results for the entries that children inherit, so that each is computed for only one of them.
+/// All of these children must have the same parent and the same merges.
+#[derive(Default)]
+pub(super) struct InheritedPairs(Mutex<HashMap<(String, bool, String), Arc<PairResult>>>);
+
 struct PairComparer<'c, 'm, 't> {
     comparison: MapComparison<'c, 'm, 't>,
     successions: &'c [Succession<'t>],
@@ -73,6 +83,7 @@ struct PairComparer<'c, 'm, 't> {
 pub(super) fn compare_pairs<'t>(
     profiles: Revisions<&'t EffectiveProfile<'t>>,
     merges: &[VersionMerge],
+    inherited: &InheritedPairs,
 ) -> Option<PairComparison> {
     let mut indexed = profiles.map(IndexedProfile::new);
     for side in [&mut indexed.old, &mut indexed.new] {
@@ -94,65 +105,95 @@ pub(super) fn compare_pairs<'t>(
         is_child: profiles.old.parent.is_some(),
     };
     let accelerated = list_accelerated_types(profiles.old);
-    let mut known = HashMap::new();
-    let groups: Vec<usize> = (0..machines.old.len())
-        .map(|index| {
-            let key = Revisions::from_fn(|side| {
-                let machine = &machines[side][index];
-                (machine.class, machine.architecture, maps[side].hardware_group(machine))
-            });
-            let is_accelerated = accelerated.contains(*machines.old[index].machine_type.name);
-            *known.entry((key.old, key.new, is_accelerated)).or_insert(index)
-        })
-        .collect();
+    let name = |index: usize| machines.old[index].machine_type.name;
+    let groups = group_by_key((0..machines.old.len()).map(|index| {
+        let key = Revisions::from_fn(|side| {
+            let machine = &machines[side][index];
+            (machine.class, machine.architecture, maps[side].hardware_group(machine))
+        });
+        ((key.old, key.new, accelerated.contains(*name(index))), index)
+    }));
+    let own_images = list_own_images(profiles);
+    let has_own_regions =
+        profiles.old.profile.regions.iter().any(|region| !region.name.span.is_elsewhere());
     let mut result = PairComparison::default();
     for succession in &successions {
         let version = &indexed.old.matcher.versions()[succession.indices.old];
         let is_inherited = version.version.version().span.is_elsewhere();
-        let mut results = HashMap::new();
-        let first_problem = result.summary.problems.len();
-        for (machine, group) in machines.old.iter().zip(&groups) {
-            let name = machine.machine_type.name;
-            let pair =
-                results.entry(*group).or_insert_with(|| comparer.compare(*group, succession));
-            result.compared += regions.len();
-            result.with_artifact += pair.with_artifact;
-            result.differences.extend(pair.differences.iter().map(|difference| {
-                ArtifactDifference { machine_type: (*name).to_owned(), ..difference.clone() }
-            }));
+        let is_shared = is_inherited
+            && !has_own_regions
+            && own_images.as_ref().is_some_and(|own| !own.contains(&succession.name));
+        let first_group = result.summary.groups.len();
+        let mut differences = Vec::new();
+        for ((_, _, is_accelerated), members) in &groups {
+            let compare = || comparer.compare(members[0], succession);
+            let first = name(members[0]);
+            let pair = if is_shared && first.span.is_elsewhere() {
+                inherited.get_or_compare(*first, *is_accelerated, succession.name, compare)
+            } else {
+                Arc::new(compare())
+            };
+            result.compared += regions.len() * members.len();
+            result.with_artifact += pair.with_artifact * members.len();
+            for difference in &pair.differences {
+                differences.extend(members.iter().map(|member| {
+                    let machine_type = (*name(*member)).to_owned();
+                    (*member, ArtifactDifference { machine_type, ..difference.clone() })
+                }));
+            }
             // The report of the parent covers the rest.
-            if !is_inherited || !name.span.is_elsewhere() {
-                result.summary.add(pair, *name, succession.name, first_problem);
+            let own = members.iter().map(|member| name(*member));
+            for machine in own.filter(|machine| !is_inherited || !machine.span.is_elsewhere()) {
+                result.summary.add(&pair, *machine, succession.name, first_group);
             }
         }
+        differences.stable_sort_by_key(|(member, _)| *member);
+        result.differences.extend(differences.into_iter().map(|(_, difference)| difference));
     }
     Some(result)
 }
 
+impl InheritedPairs {
+    fn get_or_compare(
+        &self,
+        machine_type: &str,
+        is_accelerated: bool,
+        (image, version): VersionName<'_>,
+        compare: impl FnOnce() -> PairResult,
+    ) -> Arc<PairResult> {
+        let key = (machine_type.to_owned(), is_accelerated, image_version(image, version));
+        let lock = || self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let known = lock().get(&key).cloned();
+        known.unwrap_or_else(|| {
+            let result = Arc::new(compare());
+            lock().insert(key, Arc::clone(&result));
+            result
+        })
+    }
+}
+
 impl PairSummary {
+    pub(crate) fn list_groups(&self, effect: PairEffect) -> impl Iterator<Item = &PairGroup> {
+        self.groups.iter().filter(move |group| group.effect == effect)
+    }
+
     pub(crate) fn count(&self, effect: PairEffect) -> usize {
         self.counts.get(&effect).copied().unwrap_or_default()
     }
 
-    /// The groups from `first_problem` on are about the same version.
-    fn add(
-        &mut self,
-        pair: &PairResult,
-        name: &str,
-        version: VersionName<'_>,
-        first_problem: usize,
-    ) {
+    /// The groups from `first_group` on are about the same version.
+    fn add(&mut self, pair: &PairResult, name: &str, version: VersionName<'_>, first_group: usize) {
         *self.counts.entry(pair.effect).or_default() += 1;
-        if !matches!(pair.effect, PairEffect::Loss | PairEffect::Unfinished) {
+        if pair.effect >= PairEffect::Neutral {
             return;
         }
         let is_same =
             |group: &&mut PairGroup| group.effect == pair.effect && group.conflict == pair.conflict;
-        match self.problems[first_problem..].iter_mut().find(is_same) {
+        match self.groups[first_group..].iter_mut().find(is_same) {
             Some(group) => group.machine_types.push(name.to_owned()),
-            None => self.problems.push(PairGroup {
+            None => self.groups.push(PairGroup {
                 effect: pair.effect,
-                version: format!("{} {}", version.0, version.1),
+                version: image_version(version.0, version.1),
                 machine_types: vec![name.to_owned()],
                 conflict: pair.conflict.clone(),
             }),
@@ -179,7 +220,11 @@ impl<'t> PairComparer<'_, '_, 't> {
                 PairEffect::Loss => !succession.is_removed && self.runs_merged(machine, succession),
                 _ => false,
             };
-            let effect = if keeps_release { PairEffect::Neutral } else { regional.effect };
+            let effect = match regional.effect {
+                _ if keeps_release => PairEffect::Neutral,
+                PairEffect::Gain if succession.is_removed => PairEffect::Unavailable,
+                effect => effect,
+            };
             result.effect = result.effect.min(effect);
             result.with_artifact += usize::from(regional.images.old.is_some());
             let is_moot = keeps_release || succession.is_removed && effect > PairEffect::Change;
@@ -314,6 +359,24 @@ fn list_successions<'t>(
     }
     let reached: HashSet<usize> = successions.iter().map(|found| found.indices.new).collect();
     (reached.len() == names.new.len()).then_some(successions)
+}
+
+/// Returns the versions whose provider images a child defines itself, or `None` if merging its
+/// `providerConfig` can change those of any version.
+fn list_own_images<'t>(
+    profiles: Revisions<&EffectiveProfile<'t>>,
+) -> Option<HashSet<VersionName<'t>>> {
+    let has_config = profiles.old.item.cursor().field("spec").field("providerConfig").is_set();
+    let mut own = HashSet::new();
+    for artifacts in profiles.into_iter().filter_map(|profile| profile.artifacts.as_ref()) {
+        let entries = artifacts.config.entries().filter(|(_, _, entry)| !entry.at.is_elsewhere());
+        own.extend(entries.map(|(_, image, entry)| (*image.name, *entry.version)));
+        // Such an extension keeps only one of the legacy entries of a version.
+        if artifacts.provider.fields.architecture == ArchitectureAt::Version && has_config {
+            return None;
+        }
+    }
+    Some(own)
 }
 
 fn list_accelerated_types<'t>(profile: &EffectiveProfile<'t>) -> HashSet<&'t str> {

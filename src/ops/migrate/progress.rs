@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, HashMap};
 use super::capability_options::CapabilityOptions;
 use super::image_options::{ImageAssignment, find_image_assignment};
 use super::remarks::{Remark, list_remarks};
-use super::suggest::is_built_in;
+use super::suggest::{CapabilitySuggestion, is_built_in};
 use super::types::MigrationOptions;
 use super::{MigrationInputs, MigrationPlan, MigrationStep, ProfileMigration};
 use crate::analysis::Manifests;
@@ -16,8 +16,9 @@ use crate::analysis::messages::{image_version, join_with_and, pluralize, quoted}
 use crate::base::config::Settings;
 use crate::base::grouping::group_by_key;
 use crate::base::model::cloudprofile::{Capabilities, CapabilityDefinition, CloudProfile};
-use crate::gardener::capability::{RESERVED_PREFIX, declared_values};
+use crate::gardener::capability::{ARCHITECTURE, RESERVED_PREFIX, declared_values};
 use crate::gardener::hardware::{CapabilityMeaning, HardwareIndex, Property};
+use crate::gardener::merge::DEFAULT_ARCHITECTURE;
 
 /// Above this number of images, the help shows the option for only some of them.
 const MAX_OPTIONS: usize = 3;
@@ -50,6 +51,7 @@ pub(super) struct MigratedProfile<'p> {
     pub hardware: &'p HardwareIndex<'p>,
     pub options: &'p CapabilityOptions,
     pub images: &'p [ImageAssignment],
+    pub suggestions: &'p [CapabilitySuggestion],
     /// The capabilities that this migration defines.
     pub added: Vec<&'p str>,
 }
@@ -116,6 +118,7 @@ fn measure_profiles(
             hardware: &hardware,
             options: &capability_options,
             images: options.images,
+            suggestions: &migration.suggestions,
             added: added.map(|(name, _)| name.as_str()).collect(),
         };
         let mut progress = profile.measure();
@@ -182,7 +185,9 @@ impl MigratedProfile<'_> {
         let mut versions: Vec<_> = unlabeled.map(|flavor| (flavor.image, flavor.version)).collect();
         versions.dedup();
         let restricts_types = self.restricts_machine_types(definition);
-        if versions.is_empty() || !restricts_types && !self.restricts_flavors(definition) {
+        let restricts_flavors = self.restricts_flavors(definition);
+        let row = meaning.find_row();
+        if versions.is_empty() || !restricts_types && !restricts_flavors {
             return None;
         }
         let options =
@@ -193,7 +198,8 @@ impl MigratedProfile<'_> {
                 }
             });
         Some(Remark {
-            is_open: restricts_types && meaning.decides_boot(),
+            is_open: restricts_types
+                && row.is_some_and(|row| !row.is_ambiguous || restricts_flavors),
             details: ", so Gardener admits every machine type there".to_owned(),
             summary: format!(
                 "{} of {} is unknown",
@@ -222,7 +228,14 @@ impl MigratedProfile<'_> {
         if !is_listed && (!is_open || self.options.assigns(name)) {
             return None;
         }
+        let is_implied_by_arm = meaning.find_row().is_some_and(|row| row.of_arm.is_some());
         let unknown = self.own.machine_types.iter().filter(|machine| {
+            let architectures = declared_values(&machine.capabilities, ARCHITECTURE);
+            if is_implied_by_arm
+                && matches!(architectures, [only] if only.value != DEFAULT_ARCHITECTURE)
+            {
+                return false;
+            }
             let is_stated = restricts(&machine.capabilities, definition)
                 || !self.added.contains(&name)
                     && !declared_values(&machine.capabilities, name).is_empty()

@@ -92,7 +92,11 @@ pub(super) fn list_remarks<'a>(
     // Every Arm image and every Arm machine type has the same value of these.
     for row in BOOT_PROPERTIES.iter().filter(|row| is_root && row.of_arm.is_some()) {
         let name = row.feature.name;
-        if images.find_meaning(&row.property).is_none() && hardware.lists_feature(name) {
+        let is_suggested = profile.suggestions.iter().any(|own| own.axis.name == name);
+        if images.find_meaning(&row.property).is_none()
+            && !is_suggested
+            && hardware.lists_feature(name)
+        {
             let remark = Remark::note(format!("the catalog also has `{name}`"));
             remarks.push(remark.with_help(&format!("add `--capability {}`", row.format_option())));
         }

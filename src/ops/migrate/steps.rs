@@ -494,18 +494,14 @@ impl<'a> ProfileMigrator<'a> {
                 .flatten()
                 .filter_map(|extension| extension.part.as_ref())
                 .flat_map(|part| &part.config.machine_types);
-            // A legacy list is the operator's choice, which the catalog only narrows.
-            let has_list = configured.clone().next().is_some();
             let flag = configured
                 .filter(|machine| *machine.name == name)
                 .filter_map(|machine| machine.accelerated_networking.value)
                 .max();
-            match self.values.list_supported(&define_networking(), name) {
-                Some(values) => {
-                    flag.unwrap_or(!has_list) && values.iter().any(|value| value == ACCELERATED)
-                }
-                None => flag == Some(true),
-            }
+            // The legacy list is the operator's choice, which the catalog only narrows.
+            let supported = self.values.list_supported(&define_networking(), name);
+            flag == Some(true)
+                && supported.is_none_or(|values| values.iter().any(|value| value == ACCELERATED))
         };
         let machine_types = self.profile_spec.machine_types.iter();
         let shared = machine_types.clone().all(|machine| accelerated(*machine.name));

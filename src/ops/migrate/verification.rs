@@ -3,7 +3,7 @@
 use super::differences::ArtifactDifference;
 use super::documents::index_objects;
 use super::failure::describe_error;
-use super::pairs::{PairComparison, PairSummary, compare_pairs};
+use super::pairs::{InheritedPairs, PairComparison, PairSummary, compare_pairs};
 use super::suggest::VersionMerge;
 use crate::analysis::Manifests;
 use crate::analysis::landscape::{DecodedObject, InputFile, parse_files};
@@ -194,6 +194,7 @@ pub(super) fn verify_migrations(
     };
     let [update, create] = [Operation::Update, Operation::Create]
         .map(|operation| revisions.validate(operation, settings));
+    let inherited = InheritedPairs::default();
     let verify = |index: usize, [old, new]: [Option<&EffectiveProfile<'_>>; 2]| {
         let (old_profile, new_profile) = old.zip(new)?;
         let old_item = find_object(Side::Old, index)?;
@@ -203,8 +204,11 @@ pub(super) fn verify_migrations(
             let errors = errors.iter().filter(|error| !exceeds_apply_limit(error));
             errors.map(|error| describe_error(error, new_item)).collect()
         };
-        let PairComparison { compared, with_artifact, differences, summary } =
-            compare_pairs(Revisions::new(old_profile, new_profile), requests[index].united)?;
+        let PairComparison { compared, with_artifact, differences, summary } = compare_pairs(
+            Revisions::new(old_profile, new_profile),
+            requests[index].united,
+            &inherited,
+        )?;
         let proof = MigrationVerification {
             compared,
             with_artifact,

@@ -38,7 +38,7 @@ pub(crate) struct EditReview {
     pub fails: bool,
     /// Whether the edit is written only with `--force`.
     pub is_unsafe: bool,
-    /// Whether the check fails only because an object is too large for client-side apply.
+    /// Whether the only error or risk is that an object is too large for client-side apply.
     pub needs_server_side: bool,
     /// The verdict as one sentence.
     pub headline: String,
@@ -77,7 +77,7 @@ impl EditReview {
         } else {
             "For this edit, `cpcap check` would pass"
         };
-        let is_about_size = assessment.items.iter().filter(|item| item.fails).all(|item| {
+        let is_about_size = assessment.items.iter().filter(|item| item.fails && matches!(item.category, Category::Error | Category::Risk)).all(|item| {
             matches!(&item.content, ItemContent::Finding(finding) if exceeds_apply_limit(finding))
         });
         Self {

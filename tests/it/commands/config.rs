@@ -380,7 +380,9 @@ fn init_writes_a_complete_template() {
     let dir = Dir::new();
     let ran = dir.run(&["init"]);
     dir.write("profile.yaml", PROFILE);
-    assert_eq!((ran.exit.code(), ran.stdout.as_str()), (0, "wrote .cpcap.yaml\n"));
+    assert_eq!(ran.exit.code(), 0);
+    assert!(ran.stdout.starts_with("wrote .cpcap.yaml\n"), "{}", ran.stdout);
+    assert!(ran.stdout.ends_with("  fail-on: [default, unbootable]\n"), "{}", ran.stdout);
     assert_eq!(dir.run(&["lint", "profile.yaml"]).stdout, before);
     let again = dir.run(&["init"]);
     assert_eq!(again.exit.code(), 2);

@@ -13,6 +13,7 @@ mod forecasts;
 pub(crate) mod legacy_equivalence;
 pub(crate) mod maintenance;
 pub(crate) mod merging;
+mod migration;
 pub(crate) mod retirement;
 pub(crate) mod selection;
 mod slips;

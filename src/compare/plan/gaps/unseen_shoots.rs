@@ -192,6 +192,7 @@ pub(crate) fn list_users<'a>(
 /// another flavor matters only through them.
 fn describe_replaced_images(changes: &[Change<'_>], has_provider_images: bool) -> Option<String> {
     let is_replaced = changes.iter().any(|change| match change.kind() {
+        _ if change.is_repair => false,
         ImpactKind::NoArtifact | ImpactKind::Incompatible => true,
         ImpactKind::Artifact => change.moves().iter().any(|moved| moved.before.is_some()),
         ImpactKind::Flavor => !has_provider_images,

@@ -198,6 +198,14 @@ impl<'a, 't> Catalog<'a, 't> {
             .is_some_and(|accelerates| accelerates(self.core, self.config, machine_type, artifact))
     }
 
+    /// Whether `providerConfig` has the legacy flag `acceleratedNetworking` for a machine type.
+    pub(crate) fn lists_as_accelerated(&self, machine_type: &str) -> bool {
+        let mut entries = self.config.machine_types.iter();
+        entries.any(|entry| {
+            *entry.name == machine_type && entry.accelerated_networking.value == Some(true)
+        })
+    }
+
     /// Whether a version's flavors are known to be distinct in every region. This cannot be
     /// determined if legacy entries are involved.
     #[must_use]

@@ -68,8 +68,7 @@ pub(crate) fn check<'a>(
         ));
         reports.push(
             FindingBuilder::new(span, path, message.summarize(summary)).value(image).help(
-                "check the provider image, or let Gardener reject such pools with \
-                 a capability (see `cpcap migrate`)",
+                "check the provider image; `cpcap migrate` labels its flavor, so that Gardener rejects such pools",
             ),
         );
     }

@@ -91,6 +91,9 @@ fn suggest_remedy<'a>(
         HardwareConflict::PremiumDisk { .. } => {
             "choose a standard volume type, or a machine type with premium storage".to_owned()
         }
+        HardwareConflict::AcceleratedNetworking => {
+            "turn off accelerated networking for the machine type in the profile".to_owned()
+        }
         HardwareConflict::NoRootDisk => {
             "add a `volume`, or choose a machine type with a disk".to_owned()
         }

@@ -8,6 +8,7 @@ use crate::ops::migrate::{
     ArtifactDifference, CapabilityProgress, MigrationStep, MigrationVerification, PairSummary,
     ProfileMigration, ProfileProgress,
 };
+use crate::output::findings::format_counts;
 
 /// What the released [`ProfileMigration`] has no field for.
 #[derive(Clone, Copy)]
@@ -60,18 +61,21 @@ pub(super) fn describe_profile(
         let definitions: Vec<String> = changes.vocabulary.iter().map(definition).collect();
         lines.push(format!("capabilities: {}", definitions.join("; ")));
     }
-    lines.push(format!(
-        "changed: {}, {}, {} in `providerConfig`",
-        pluralize(changes.machine_types, "machine type"),
-        pluralize(changes.image_versions, "image version"),
-        match changes.provider_entries {
-            1 => "1 entry".to_owned(),
-            entries => format!("{entries} entries"),
-        }
-    ));
+    let mut changed = format_counts(&[
+        (changes.machine_types, "machine type"),
+        (changes.image_versions, "image version"),
+    ]);
+    match changes.provider_entries {
+        0 => {}
+        1 => changed.push("1 entry in `providerConfig`".to_owned()),
+        entries => changed.push(format!("{entries} entries in `providerConfig`")),
+    }
+    lines.extend((!changed.is_empty()).then(|| format!("changed: {}", changed.join(", "))));
     lines.extend(details.progress.capabilities.iter().filter_map(describe_progress));
     suggestions::describe_suggestions(&migration.suggestions, details.expand, &mut lines);
-    lines.extend(changes.lost.iter().map(|lost| format!("dropped: {lost}")));
+    let shown = if details.expand { changes.lost.len() } else { MAX_LISTED };
+    lines.extend(changes.lost.iter().take(shown).map(|lost| format!("dropped: {lost}")));
+    lines.extend(describe_omitted(changes.lost.len()).filter(|_| !details.expand));
     let optional = changes.optional.iter().filter(|_| details.expand);
     lines.extend(optional.map(|fields| format!("optional: {fields}")));
     add_pairs(proof, details, &mut lines);
@@ -95,10 +99,15 @@ fn describe_progress(progress: &CapabilityProgress) -> Option<String> {
 /// Counts the pairs by their effect, and lists the differences that fail the verification.
 fn add_pairs(proof: &MigrationVerification, details: ProfileDetails<'_>, lines: &mut Vec<String>) {
     let counts = &details.pairs.counts;
-    let rows: Vec<_> = counts
-        .iter()
-        .filter_map(|(effect, count)| Some((*count, describe_effect(*effect)?)))
-        .collect();
+    let describe_row = |(effect, count): (&PairEffect, &usize)| {
+        let example = details.pairs.list_groups(*effect).next().filter(|_| effect.is_repair());
+        let example = example.map(|group| {
+            let lead = if *count > 1 { "such as those of " } else { "" };
+            format!(" ({lead}{})", group.machine_types[0])
+        });
+        Some((*count, format!("{}{}", describe_effect(*effect)?, example.unwrap_or_default())))
+    };
+    let rows: Vec<_> = counts.iter().filter_map(describe_row).collect();
     if counts.keys().all(|effect| *effect >= PairEffect::Neutral) {
         lines.push(format!(
             "images: compared {} of machine type, image version and region; {}",
@@ -133,13 +142,13 @@ fn add_pairs(proof: &MigrationVerification, details: ProfileDetails<'_>, lines: 
 
 fn describe_effect(effect: PairEffect) -> Option<&'static str> {
     Some(match effect {
-        PairEffect::Loss => "ran, but no longer will",
-        PairEffect::Change => "ran, but will get another image or other networking",
-        PairEffect::Unfinished => "did not boot, and still will not",
-        PairEffect::Repaired => "did not boot, and will get an image that does",
-        PairEffect::Rejected => "did not boot, and will be rejected by Gardener",
-        PairEffect::Gain => "had no image, and will get one",
-        PairEffect::Neutral => "ran, and still will",
+        PairEffect::Loss => "lost",
+        PairEffect::Change => "changed to another image or other networking",
+        PairEffect::Unfinished => "admitted, but cannot boot",
+        PairEffect::Repaired => "repaired with an image that boots",
+        PairEffect::Rejected => "rejected now, and did not boot before",
+        PairEffect::Gain => "gained an image",
+        PairEffect::Neutral => "still running",
         PairEffect::Unavailable => return None,
     })
 }

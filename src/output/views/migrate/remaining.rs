@@ -9,13 +9,10 @@ use crate::gardener::flavor_map::comparison::PairEffect;
 use crate::gardener::hardware::{BOOT_PROPERTIES, Property};
 use crate::ops::migrate::{PairGroup, PairSummary, ProfileMigration, Remark};
 
-fn list_groups(pairs: &PairSummary, effect: PairEffect) -> impl Iterator<Item = &PairGroup> {
-    pairs.problems.iter().filter(move |group| group.effect == effect)
-}
-
 /// Lists every loss, with all of its machine types.
 pub(super) fn describe_losses(pairs: &PairSummary) -> Vec<String> {
-    let groups = list_groups(pairs, PairEffect::Loss)
+    let groups = pairs
+        .list_groups(PairEffect::Loss)
         .map(|group| ((&group.machine_types, &group.conflict), group.version.as_str()));
     let describe = |((machine_types, conflict), versions): (
         (&Vec<String>, &Option<HardwareConflict>),
@@ -35,7 +32,7 @@ pub(super) fn describe_losses(pairs: &PairSummary) -> Vec<String> {
 
 /// Returns the first loss as a clause.
 pub(super) fn summarize_losses(pairs: &PairSummary) -> Option<String> {
-    let first = list_groups(pairs, PairEffect::Loss).next()?;
+    let first = pairs.list_groups(PairEffect::Loss).next()?;
     let others = match pairs.count(PairEffect::Loss) - 1 {
         0 => String::new(),
         count => format!(", and so on for {}", pluralize(count, "more pair")),
@@ -49,15 +46,11 @@ pub(super) fn describe_unfinished(
     details: ProfileDetails<'_>,
 ) -> Vec<Remark> {
     let groups =
-        list_groups(details.pairs, PairEffect::Unfinished).filter_map(|group| {
-            match &group.conflict {
-                Some(HardwareConflict::Image(conflict)) => {
-                    Some((&conflict.machine.property, group))
-                }
-                _ => None,
-            }
+        details.pairs.list_groups(PairEffect::Unfinished).map(|group| match &group.conflict {
+            Some(HardwareConflict::Image(conflict)) => (Some(&conflict.machine.property), group),
+            _ => (None, group),
         });
-    let describe = |(property, groups): (&Property, Vec<&PairGroup>)| {
+    let describe = |(property, groups): (Option<&Property>, Vec<&PairGroup>)| {
         let count: usize = groups.iter().map(|group| group.machine_types.len()).sum();
         let first = groups[0];
         Remark {
@@ -77,16 +70,17 @@ pub(super) fn describe_unfinished(
 }
 
 fn suggest_next_step(
-    property: &Property,
+    property: Option<&Property>,
     migration: &ProfileMigration,
     details: ProfileDetails<'_>,
 ) -> String {
-    let is_defined = details.progress.capabilities.iter().any(|own| own.property == *property);
-    let row = BOOT_PROPERTIES.iter().find(|row| row.property == *property);
+    let is_defined =
+        details.progress.capabilities.iter().any(|own| Some(&own.property) == property);
+    let row = BOOT_PROPERTIES.iter().find(|row| Some(&row.property) == property);
     let Some(row) = row.filter(|row| !is_defined && row.variant.is_some()) else {
         return match property {
-            Property::Architecture => {
-                "correct the architecture or the provider image; `cpcap lint` lists them"
+            Some(Property::Architecture) => {
+                "correct the architectures with `cpcap lint --fix --unsafe-fixes`, or the provider images"
             }
             _ => "correct the values with --set or --set-image; `cpcap table` shows all such pairs",
         }
@@ -106,6 +100,7 @@ pub(super) fn describe_remark(remark: &Remark, expand: bool) -> Vec<String> {
     let shown = if expand { remark.names.len() } else { MAX_NAMES };
     let names = match remark.names.as_slice() {
         [] => String::new(),
+        names if !remark.is_open && names.len() > shown + 1 => " (--expand lists them)".to_owned(),
         names => format!(": {}", join_truncated(names, shown, shown + 1)),
     };
     let help = remark.help.as_ref();

@@ -8,6 +8,7 @@ use crate::gardener::flavor_map::comparison::PairEffect;
 use crate::ops::migrate::{
     DetailedPlan, MigrationPlan, PairSummary, ProfileMigration, ProfileProgress,
 };
+use crate::output::views::diff::ReportStatus;
 use crate::output::views::edit_review::EditReview;
 use crate::output::views::edit_review::ReviewDetail;
 use crate::output::{Color, Document, StyledText, TextStyle};
@@ -17,13 +18,16 @@ pub(crate) struct MigrationReport {
     /// What was verified.
     success: String,
     failure: Option<String>,
-    /// What could not be verified, or is left to do. It continues the word `Passed`.
+    /// What could not be verified, or is left to do.
     caveat: Option<String>,
+    /// What the lack of Shoots means for this migration.
+    missing_shoots: Option<String>,
+    repairs: Option<String>,
     /// The errors that `details` lists.
     errors: Vec<String>,
     details: Document,
-    /// The last part of the report.
-    remaining: Document,
+    /// The last sections of the report, each with its title.
+    remaining: Vec<(String, Vec<String>)>,
     quiet: bool,
 }
 
@@ -60,7 +64,7 @@ impl MigrationReport {
             let lines = reason.into_iter().chain(rejection.details.iter().cloned()).collect();
             write_section(file(*input), lines, &mut details);
         }
-        let mut remaining = Document::default();
+        let mut remaining = Vec::new();
         let mut open = Vec::new();
         for (profile, own) in profiles {
             let unfinished = describe_unfinished(profile, own);
@@ -73,11 +77,7 @@ impl MigrationReport {
             );
             write_section(&name(profile), lines, &mut details);
             let lines = todo.iter().flat_map(|remark| describe_remark(remark, expand));
-            write_section(
-                &format!("Left to do in {}", name(profile)),
-                lines.collect(),
-                &mut remaining,
-            );
+            remaining.push((format!("Left to do in {}", name(profile)), lines.collect()));
             open.extend(todo.iter().map(|remark| remark.summary.clone()));
         }
         let caveat = describe_caveat(plan);
@@ -88,8 +88,6 @@ impl MigrationReport {
                 pool_lines(pools)
             };
             write_section("Shoots", lines, &mut details);
-        } else {
-            write_section("Shoots", Vec::from_iter(caveat.clone()), &mut details);
         }
         let failure = plan
             .refused
@@ -103,13 +101,10 @@ impl MigrationReport {
             });
         let verifications = plan.profiles.iter().filter_map(|profile| profile.proof.as_ref());
         Self {
-            caveat: open.into_iter().next().or(caveat).map(|caveat| {
-                match describe_repairs(pairs) {
-                    Some(repairs) => format!(": {repairs}, but {caveat}"),
-                    None => format!(", but {caveat}"),
-                }
-            }),
-            success: describe_success(plan, pairs),
+            caveat: open.into_iter().next().or_else(|| caveat.clone()),
+            missing_shoots: caveat.filter(|_| plan.pools.is_none()),
+            repairs: describe_repairs(pairs),
+            success: describe_success(plan),
             failure,
             remaining,
             errors: verifications.flat_map(|proof| proof.update.iter().cloned()).collect(),
@@ -123,7 +118,9 @@ impl MigrationReport {
         let mut out = Document::default();
         let review = review.filter(|review| review.is_notable() || review.is_unsafe);
         let needs_server_side = review.as_ref().is_some_and(|review| review.needs_server_side);
-        let passed_but = |text: &str| (Color::Yellow, format!("! Passed, but {text}"));
+        let repairs =
+            self.repairs.as_ref().map(|repairs| format!(": {repairs}")).unwrap_or_default();
+        let passed_but = |text: &str| (Color::Yellow, format!("! Passed{repairs}, but {text}"));
         let (color, verdict) = match (&self.failure, &review, &self.caveat) {
             (Some(reason), ..) => (Color::Red, format!("✗ Failed: {reason}")),
             (_, Some(review), _) if review.is_unsafe && review.fails => {
@@ -132,29 +129,38 @@ impl MigrationReport {
             (_, Some(review), _) if review.is_unsafe => {
                 (Color::Red, "✗ Failed: the migration causes the problems below".to_owned())
             }
-            _ if needs_server_side => {
-                passed_but("the migrated profile is so large that it needs server-side apply")
-            }
+            _ if needs_server_side => passed_but("the profile now needs server-side apply"),
             (_, Some(review), _) if review.fails => passed_but(&review.headline),
+            (_, Some(review), Some(caveat)) if review.status != ReportStatus::Risky => {
+                passed_but(caveat)
+            }
             (_, Some(review), _) => (review.status.color(), review.verdict.clone()),
-            (.., Some(caveat)) => (Color::Yellow, format!("! Passed{caveat}")),
+            (.., Some(caveat)) => passed_but(caveat),
             _ if self.quiet => return out,
+            _ if self.repairs.is_some() => (
+                Color::Green,
+                format!("✓ Passed{repairs}, and no machine type loses an image that it ran"),
+            ),
             _ => (Color::Green, format!("✓ Passed: {}", self.success)),
         };
         out.line([StyledText::new(verdict, TextStyle::new(color).bold())]);
         out.append(self.details);
-        out.blank();
+        // A review that fails names the missing Shoots itself.
+        let missing_shoots =
+            self.missing_shoots.filter(|_| review.as_ref().is_none_or(|review| !review.fails));
+        write_section("Shoots", Vec::from_iter(missing_shoots), &mut out);
         if let Some(mut review) = review {
             // The profile's advice covers server-side apply.
             review.omit_errors(|text| {
                 needs_server_side && !self.quiet || self.errors.iter().any(|error| error == text)
             });
+            out.separate();
             out.append(review.details(ReviewDetail::Problems));
         }
-        if !self.remaining.is_empty() {
-            out.append(self.remaining);
-            out.blank();
+        for (title, lines) in self.remaining {
+            write_section(&title, lines, &mut out);
         }
+        out.separate();
         for hint in hints {
             out.line([hint.as_str()]);
         }
@@ -166,7 +172,7 @@ fn write_section(title: &str, lines: Vec<String>, out: &mut Document) {
     if lines.is_empty() {
         return;
     }
-    out.blank();
+    out.separate();
     out.heading(title);
     for line in lines {
         out.line([format!("  {line}")]);
@@ -183,10 +189,7 @@ fn describe_repairs(pairs: &[PairSummary]) -> Option<String> {
     }
 }
 
-fn describe_success(plan: &MigrationPlan, pairs: &[PairSummary]) -> String {
-    if let Some(repairs) = describe_repairs(pairs) {
-        return format!("{repairs}, and no machine type loses an image that it ran");
-    }
+fn describe_success(plan: &MigrationPlan) -> String {
     let changed: Vec<_> =
         plan.profiles.iter().filter(|profile| profile.migrated.text.is_some()).collect();
     let subject = match changed[..] {

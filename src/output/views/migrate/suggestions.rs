@@ -115,43 +115,36 @@ pub(super) fn describe_suggestions(
                 messages::quoted_short_list(names.iter().map(String::as_str), limit)
             ));
         }
-        // Versions that are in use need the operator, so they come first.
-        let (used, unused): (Vec<_>, Vec<_>) =
-            suggestion.united.iter().partition(|merge| !merge.users.is_empty());
-        for merge in used.into_iter().chain(unused).take(limit) {
-            describe_merge(merge, lines);
+        let merges = suggestion.united.iter().map(describe_merge);
+        if !suggestion.united.is_empty() {
+            lines.push(format!("  merges {}", messages::join_truncated(merges, limit, limit)));
         }
-        if suggestion.united.len() > limit {
-            let omitted = messages::pluralize(suggestion.united.len() - limit, "more version");
-            lines.push(format!("  and {omitted} (use --expand)"));
-        }
+        lines.extend(suggestion.united.iter().filter_map(describe_users));
         lines
             .extend(suggestion.hurdles.iter().map(|ambiguity| format!("  ambiguous: {ambiguity}")));
     }
 }
 
-fn describe_merge(merge: &VersionMerge, lines: &mut Vec<String>) {
-    let members: Vec<String> =
-        merge.members.iter().map(|(version, value)| format!("`{version}` ({value})")).collect();
-    lines.push(format!(
-        "  image {}: {} become flavors of `{}`",
-        messages::quoted(&merge.image),
-        messages::join_with_and(&members),
-        merge.version
-    ));
-    if merge.users.is_empty() {
-        return;
-    }
+/// Returns `linux 2.1.0-gen2 into 2.1.0`.
+fn describe_merge(merge: &VersionMerge) -> String {
+    let others = merge.members.iter().map(|(version, _)| version.as_str());
+    let others: Vec<&str> = others.filter(|version| *version != merge.version).collect();
+    format!("{} {} into {}", merge.image, messages::join_with_and(&others), merge.version)
+}
+
+fn describe_users(merge: &VersionMerge) -> Option<String> {
     let users = messages::join_truncated(&merge.users, MAX_USERS, MAX_USERS);
-    lines.push(if merge.keeps_variants() {
-        format!(
-            "    in use: {users}; the suffixed version remains until they use `{}` and you migrate \
-             again",
-            merge.version
-        )
-    } else {
-        format!(
-            "    in use: {users}; update them first, because a version in use cannot be removed"
-        )
-    });
+    let version = messages::image_version(&merge.image, &merge.version);
+    (!merge.users.is_empty()).then(|| {
+        if merge.keeps_variants() {
+            format!(
+                "  in use: {users}; the suffixed version remains until they use {version} and you \
+                 migrate again"
+            )
+        } else {
+            format!(
+                "  in use: {users}; update them first, because a version in use cannot be removed"
+            )
+        }
+    })
 }

@@ -6,6 +6,7 @@ use fastrand::Rng;
 use serde_json::{Value, json};
 
 use super::{fixture, plain_repository};
+use crate::common::recorded::count_seeds;
 use crate::common::{Dir, formats, git};
 
 /// Every marker has these digits, and no fixture has.
@@ -152,7 +153,7 @@ fn assert_no_marker(dir: &Dir, name: &str, text: &str) {
 #[test]
 fn no_report_has_a_planted_secret() {
     const WRAPPERS: usize = 9;
-    let rounds = if std::env::var_os("CPCAP_ALL_CASES").is_some() { 40 } else { 2 };
+    let rounds = count_seeds(4, 40) as usize;
     for seed in 0..rounds * WRAPPERS {
         let mut rng = Rng::with_seed(seed as u64);
         let (name, old) = wrap(seed % WRAPPERS, rng.clone(), 1);

@@ -216,8 +216,12 @@ fn advises_against_boolean_capabilities() {
     assert!(advice(&given).contains("looks like a yes/no flag"));
     let given = ["--capability", "boot=tpm,no-tpm", "--set", "boot=tpm:m"];
     assert!(advice(&given).contains("has the negated value `no-tpm`"));
-    let given =
-        ["--capability", "storage=NVMe,SCSI", "--set", "storage=SCSI:m", "--set", "storage=NVMe:a"];
+    let given = [
+        "--capability=storage=NVMe,SCSI",
+        "--set=storage=SCSI:m",
+        "--set=storage=NVMe:a",
+        "--set-image=storage=NVMe,SCSI:*",
+    ];
     assert_eq!(advice(&given), "[]");
     assert_eq!(advice(&[]), "[]");
     assert_ne!(advice(&["--capability", "storage=NVMe,SCSI"]), "[]", "it has no effect");
@@ -231,7 +235,7 @@ fn reports_optional_fields() {
         let mut generator = ProfileGenerator::new(&mut rng, provider, 0);
         let text = generator.text();
         let dir = Dir::with(&[("profile.yaml", &*text)]);
-        let ran = dir.run(&["migrate", "--now", NOW, "profile.yaml"]);
+        let ran = dir.run(&["migrate", "--now", NOW, "profile.yaml", "--expand"]);
         let findings = ran.stderr.contains("optional: `capabilityFlavors`");
         assert_eq!(findings, provider != "local", "{provider}: {}", ran.stderr);
         // Omitting these flavors results in the same stored object.

@@ -93,13 +93,8 @@ fn suffixed_versions_become_flavors() {
             let mut args = vec!["migrate", "--now", NOW, "p.yaml"];
             args.extend(GEN2);
             args.extend(has_arm.then_some(["--set", "generation=gen2:arm"]).into_iter().flatten());
-            if has_arm {
-                let ran = dir.run(&args);
-                assert_eq!((code(&ran), ran.stdout.as_str()), (1, ""), "{provider}");
-                args.push("--force");
-            }
             let ran = dir.run(&args);
-            assert_eq!(code(&ran), i32::from(has_arm), "{provider}: {}", ran.stderr);
+            assert_eq!(code(&ran), 0, "{provider}: {}", ran.stderr);
             let is = artifacts(&ran.stdout);
             assert!(is.keys().all(|key| key[3] == "1.0.0"), "{}", ran.stdout);
             assert_eq!(
@@ -110,13 +105,13 @@ fn suffixed_versions_become_flavors() {
             assert!(find_artifact(&is, "small", "1.0.0").is_some(), "{provider}");
             assert_eq!(
                 find_artifact(&is, "arm", "1.0.0"),
-                find_artifact(&was, "arm", "1.0.0-gen2"),
+                find_artifact(&was, "arm", "1.0.0"),
                 "{provider}"
             );
             assert_eq!(find_artifact(&is, "arm", "1.0.0").is_some(), has_arm, "{provider}");
-            // The arm64 machine type switches to the gen2 image, which needs `--force`.
-            let differs = ran.stderr.matches("selects a different flavor").count();
-            assert_eq!(differs, usize::from(has_arm), "{}", ran.stderr);
+            // Every Arm image is gen2, so the second one is redundant.
+            let dropped = ran.stderr.matches("dropped: a provider image of").count();
+            assert_eq!(dropped, usize::from(has_arm), "{}", ran.stderr);
             dir.write("new.yaml", &ran.stdout);
             let update = errors_of(&dir, &["--old", "p.yaml", "new.yaml"]);
             assert_eq!(update["summary"]["errors"], 0, "{update}");
@@ -167,11 +162,7 @@ fn each_word_of_a_suffix_suggests_a_capability() {
         (&["--suggested=generation"][..], vec!["1.0.0", "1.0.0-metal"], "1.0.0"),
         (&["--suggested=machineHostType"], vec!["1.0.0", "1.0.0-gen2"], "1.0.0"),
         (&["--suggested"], vec!["1.0.0"], "1.0.0"),
-        (
-            &["--suggested", "--set", "machineHostType=metal:small", "--force"],
-            vec!["1.0.0"],
-            "1.0.0-metal",
-        ),
+        (&["--suggested", "--set", "machineHostType=metal:small"], vec!["1.0.0"], "1.0.0-metal"),
     ] {
         let all = [&["migrate", "p.yaml", "--set", "generation=gen1:small"], args].concat();
         let all: Vec<&str> = match args[0] {
@@ -179,8 +170,7 @@ fn each_word_of_a_suffix_suggests_a_capability() {
             _ => all,
         };
         let ran = dir.run(&all);
-        let switches = owner != "1.0.0";
-        assert_eq!(code(&ran), i32::from(switches), "{args:?}: {}", ran.stderr);
+        assert_eq!(code(&ran), 0, "{args:?}: {}", ran.stderr);
         let is = artifacts(&ran.stdout);
         let versions: std::collections::BTreeSet<&str> =
             is.keys().map(|key| key[3].as_str()).collect();
