@@ -1,9 +1,6 @@
 //! Compares each released version with its predecessor by machine type. That answers for the Shoots
 //! that are not in the input.
 
-use std::collections::HashSet;
-
-use super::Change;
 use super::ProfileRevision;
 use super::causes::ProfileComparison;
 use super::compatibility::{MachineTypeGroup, is_defined_locally};
@@ -19,7 +16,6 @@ use crate::gardener::shoot::ImageVersion;
 pub(super) fn compare_releases<'a>(
     comparison: ProfileComparison<'_, 'a>,
     machines: &[MachineTypeGroup<'a>],
-    changes: &[Change<'a>],
 ) -> Vec<ReleaseImpact<'a>> {
     let profiles = Revisions::new(comparison.old, comparison.new);
     let forecasters = profiles.map(|profile| profile.forecaster(comparison.now));
@@ -33,18 +29,9 @@ pub(super) fn compare_releases<'a>(
         {
             continue;
         }
-        // A machine type that could not boot the version has nothing to lose.
-        let repairs =
-            changes.iter().filter(|change| change.is_repair && change.images.contains(&version));
-        let repaired: HashSet<&str> =
-            repairs.flat_map(|change| &change.machine_types).copied().collect();
         for group in machines {
-            let names = group.names.iter().filter(|name| !repaired.contains(*name));
-            if names.clone().next().is_none() {
-                continue;
-            }
             for mut impact in releases.compare_version(version, group.new) {
-                impact.machine_types.extend(names.clone());
+                impact.machine_types.extend(&group.names);
                 impacts.push(impact);
             }
         }

@@ -452,9 +452,10 @@ pub(crate) fn profile_changes<'a>(
     let machines = compatibility.map_or(&[][..], |(machines, _)| machines);
     releases.extend_from_slice(
         spec.releases
-            .get_or_init(|| machine_releases::compare_releases(comparison, machines, &changes)),
+            .get_or_init(|| machine_releases::compare_releases(comparison, machines)),
     );
     releases.extend(versions);
+    repairs::drop_repaired(&mut releases, &changes);
     entries::report_reordering(old, new, &vocabulary, &mut changes);
     selections::mark_unchanged_selection(new, &mut changes);
     merging::merge_removals(&mut changes);

@@ -1,9 +1,9 @@
 //! Sets apart the changes that only take an image from machine types that could not boot it.
 
-use std::collections::HashMap;
+use std::collections::{HashMap, HashSet};
 
 use super::causes::ProfileComparison;
-use super::{Change, ImpactKind, ProfileRevision};
+use super::{Change, ImpactKind, ProfileRevision, ReleaseImpact};
 use crate::base::revisions::Revisions;
 use crate::gardener::flavor_map::comparison::{EditTrust, MapComparison, MappedPair};
 use crate::gardener::flavor_map::{FlavorMap, list_regions};
@@ -57,6 +57,22 @@ pub(super) fn mark_repairs<'a>(
         }
     }
     changes.append(&mut parts);
+}
+
+/// A machine type that could not boot a version loses nothing with it. Pools stay reported.
+pub(super) fn drop_repaired(releases: &mut Vec<ReleaseImpact<'_>>, changes: &[Change<'_>]) {
+    releases.retain_mut(|impact| {
+        if impact.machine_types.is_empty() || !impact.pools.is_empty() {
+            return true;
+        }
+        let version = (impact.effect.image.as_str(), impact.effect.version.as_str());
+        let repairs =
+            changes.iter().filter(|change| change.is_repair && change.images.contains(&version));
+        let repaired: HashSet<&str> =
+            repairs.flat_map(|change| &change.machine_types).copied().collect();
+        impact.machine_types.retain(|name| !repaired.contains(name));
+        !impact.machine_types.is_empty()
+    });
 }
 
 fn may_repair(change: &Change<'_>) -> bool {
