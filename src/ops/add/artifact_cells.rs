@@ -5,7 +5,9 @@ use std::collections::{BTreeSet, HashSet};
 use super::artifact_table::ArtifactRow;
 use crate::analysis::messages;
 use crate::analysis::resolution::image_locations::ImageReferenceField;
+use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::version::Version;
+use crate::gardener::capability::ARCHITECTURE;
 use crate::gardener::provider::lookup::references::are_different_releases;
 use crate::gardener::provider::lookup::syntax::{ReferenceSyntax, find_defect, find_mismatch};
 
@@ -34,6 +36,41 @@ pub(super) fn describe_missing_column(
         "the column `{missing}` is missing or empty; the header has {}",
         messages::quoted_short_list(found, MAX_LISTED)
     ))
+}
+
+/// Says why each of `columns` has no effect. Those that resemble no capability share one message.
+pub(super) fn describe_ignored_columns(
+    columns: BTreeSet<&str>,
+    profile: Option<&CloudProfile<'_>>,
+    has_flavors: bool,
+) -> Vec<String> {
+    let definitions = profile.iter().flat_map(|profile| profile.machine_capabilities.iter());
+    let capabilities: Vec<&str> =
+        definitions.map(|definition| *definition.name).chain([ARCHITECTURE]).collect();
+    let mut warnings = Vec::new();
+    let mut unknown = Vec::new();
+    for column in columns {
+        let reason = if !has_flavors
+            && capabilities.iter().any(|name| name.eq_ignore_ascii_case(column))
+        {
+            "the copied version has no `capabilityFlavors` in `providerConfig` (see `cpcap migrate`)"
+                .to_owned()
+        } else if let Some(name) = messages::closest_match(column, capabilities.iter().copied()) {
+            format!("rename it to `{name}` if it states that capability")
+        } else {
+            unknown.push(column);
+            continue;
+        };
+        warnings.push(format!("the column {} has no effect: {reason}", messages::quoted(column)));
+    }
+    if !unknown.is_empty() {
+        let names = messages::quoted_short_list(unknown, usize::MAX - 1);
+        warnings.push(format!(
+            "ignored the columns that are neither an image reference nor in `machineCapabilities`: \
+             {names}"
+        ));
+    }
+    warnings
 }
 
 /// Returns the version that a row names, unless it is `version`. A row may omit the suffix.

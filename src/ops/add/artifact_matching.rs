@@ -3,121 +3,45 @@
 use std::collections::{BTreeSet, HashMap};
 
 use super::artifact_cells::{
-    VERSION_COLUMNS, describe_invalid_reference, describe_missing_column, find_duplicate_column,
-    find_other_version,
+    VERSION_COLUMNS, describe_ignored_columns, describe_invalid_reference, describe_missing_column,
+    find_duplicate_column, find_other_version,
 };
 use super::artifact_table::{ArtifactError, ArtifactRow, ArtifactTable};
-use super::new_flavors::{FlavorKey, NewFlavors, has_flavors};
+use super::flavor_edits::FlavorEdits;
+use super::flavor_keys::{
+    FlavorKey, format_values, has_flavors, read_definitions, read_flavor_key,
+};
+use super::row_flavors::{CopiedFlavor, FlavorResolver, RowFlavor, RowFlavorError};
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages;
 use crate::analysis::resolution::image_locations::ImageReferenceField;
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::path::FieldPath;
-use crate::base::yaml::NodeValue;
 use crate::gardener::capability::{ARCHITECTURE, ARCHITECTURES};
 use crate::gardener::matching::Matcher;
 
 const MAX_LISTED: usize = 5;
 
-type CapabilityValues<'a> = Vec<(&'a str, Vec<&'a str>)>;
-
-/// A combination of region and flavor, which needs exactly one row.
-struct ArtifactTarget<'a> {
-    slots: &'a [ImageReferenceField<'a>],
-    capabilities: CapabilityValues<'a>,
-    /// The line of the row that was assigned to it.
-    line: Option<u32>,
+/// The table for a new version, and the version that it is matched with.
+#[derive(Clone, Copy)]
+pub(super) struct ArtifactRequest<'a> {
+    pub table: &'a ArtifactTable,
+    pub version: &'a str,
+    pub item: &'a DecodedObject<'a>,
+    /// The references of the copied version.
+    pub slots: &'a [ImageReferenceField<'a>],
+    /// The profile merged with its parent.
+    pub effective: Option<&'a CloudProfile<'a>>,
+    pub provider: &'a str,
+    pub allows_missing_flavors: bool,
 }
 
-fn contains_ignoring_case(names: &[&str], name: &str) -> bool {
-    names.iter().any(|known| known.eq_ignore_ascii_case(name))
-}
-
-fn find_values<'a>(capabilities: &'a CapabilityValues<'a>, name: &str) -> Option<&'a [&'a str]> {
-    capabilities
-        .iter()
-        .find(|(known, _)| known.eq_ignore_ascii_case(name))
-        .map(|(_, values)| &values[..])
-}
-
-fn describe_target(region: Option<&str>, capabilities: &CapabilityValues<'_>) -> String {
-    let region =
-        region.map_or_else(|| "the global image".to_owned(), |name| format!("region {name}"));
-    capabilities
-        .iter()
-        .fold(region, |text, (name, values)| format!("{text}, {name}={}", values.join(" ")))
-}
-
-impl<'a> ArtifactTarget<'a> {
-    fn new(item: &'a DecodedObject<'_>, slots: &'a [ImageReferenceField<'a>]) -> Self {
-        let tree = &item.document.tree;
-        let mut node = Some(item.object.node);
-        let flavor = slots[0].path.steps().iter().find_map(|step| {
-            node = step.node(tree, node?);
-            tree.get(node?, "capabilities")
-        });
-        let strings = |list| {
-            tree.items(list).iter().filter_map(|value| match tree.value(*value) {
-                NodeValue::String(text) => Some(text),
-                _ => None,
-            })
-        };
-        let capabilities = match flavor {
-            Some(flavor) => tree
-                .entries(flavor.value)
-                .map(|entry| (tree.key(entry.key), strings(entry.value).collect()))
-                .collect(),
-            None => {
-                slots[0].flavor.iter().map(|name| (ARCHITECTURE, vec![name.as_str()])).collect()
-            }
-        };
-        Self { slots, capabilities, line: None }
-    }
-
-    /// Whether the flavor has all requested values. An omitted capability has every defined value.
-    fn supports(&self, requested: &CapabilityValues<'_>, defined: &CapabilityValues<'_>) -> bool {
-        requested.iter().all(|(name, values)| {
-            let supported =
-                find_values(&self.capabilities, name).or_else(|| find_values(defined, name));
-            supported.is_none_or(|supported| {
-                values.iter().all(|value| contains_ignoring_case(supported, value))
-            })
-        })
-    }
-
-    /// Whether a flavor that supports the requested values lists exactly those.
-    fn is_exactly(&self, requested: &CapabilityValues<'_>) -> bool {
-        self.capabilities.len() == requested.len()
-            && requested.iter().all(|(name, values)| {
-                find_values(&self.capabilities, name).is_some_and(|own| own.len() == values.len())
-            })
-    }
-}
-
-/// Returns the capabilities of the flavor that a reference belongs to.
-pub(super) fn read_flavor_key(
-    item: &DecodedObject<'_>,
-    slot: &ImageReferenceField<'_>,
-) -> FlavorKey {
-    ArtifactTarget::new(item, std::slice::from_ref(slot))
-        .capabilities
-        .into_iter()
-        .map(|(name, values)| (name.to_owned(), values.into_iter().map(str::to_owned).collect()))
-        .collect()
-}
-
-struct ArtifactMatcher<'a> {
-    table: &'a ArtifactTable,
-    targets: Vec<ArtifactTarget<'a>>,
-    /// Indices into `targets`, by lower-case region.
-    regions: HashMap<Option<String>, Vec<usize>>,
-    defined: CapabilityValues<'a>,
-    /// The provider's reference fields, such as `ami`.
-    fields: Vec<&'a str>,
-    values: HashMap<FieldPath, String>,
-    /// The architectures that a new flavor can have. Empty in the legacy format.
-    architectures: Vec<&'a str>,
-    new_flavors: NewFlavors,
+/// What was ignored in an artifact table.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct ArtifactRemarks {
+    /// The columns that have no effect.
+    pub warnings: Vec<String>,
+    pub notes: Vec<String>,
 }
 
 /// The result of matching a table with a version.
@@ -125,30 +49,118 @@ struct ArtifactMatcher<'a> {
 pub(super) struct MatchedArtifacts {
     /// The new value of each slot.
     pub values: HashMap<FieldPath, String>,
-    pub new_flavors: NewFlavors,
-    /// The mappings to leave out, in file order: those without a row whose region is not offered.
+    pub flavors: FlavorEdits,
+    /// The mappings to leave out, in file order.
     pub omitted: Vec<FieldPath>,
     pub errors: Vec<ArtifactError>,
-    /// The columns and rows that were ignored.
-    pub notes: Vec<String>,
+    pub remarks: ArtifactRemarks,
 }
 
-impl ArtifactMatcher<'_> {
-    fn is_capability(&self, column: &str) -> bool {
-        column.eq_ignore_ascii_case(ARCHITECTURE) || find_values(&self.defined, column).is_some()
+/// A region of a copied flavor. It needs exactly one row for each flavor that continues that one.
+struct ArtifactTarget<'a> {
+    slots: &'a [ImageReferenceField<'a>],
+    /// An index into the resolver's flavors.
+    flavor: usize,
+    /// The flavor and line of each row that was assigned to it.
+    rows: Vec<(FlavorKey, u32)>,
+}
+
+struct ArtifactMatcher<'a> {
+    request: ArtifactRequest<'a>,
+    resolver: FlavorResolver,
+    targets: Vec<ArtifactTarget<'a>>,
+    /// Indices into `targets`, by lower-case region.
+    regions: HashMap<Option<String>, Vec<usize>>,
+    /// The regions that the profile offers.
+    offered: Vec<&'a str>,
+    /// The provider's reference fields, such as `ami`.
+    fields: Vec<&'a str>,
+    /// The architectures that a new flavor can have. Empty in the legacy format.
+    architectures: Vec<&'a str>,
+    /// For each copied flavor, those that continue it.
+    successors: Vec<Vec<FlavorKey>>,
+    matched: MatchedArtifacts,
+}
+
+fn contains_ignoring_case(names: &[&str], name: &str) -> bool {
+    names.iter().any(|known| known.eq_ignore_ascii_case(name))
+}
+
+fn describe_target(region: Option<&str>, flavor: &FlavorKey) -> String {
+    let region =
+        region.map_or_else(|| "the global image".to_owned(), |name| format!("region {name}"));
+    if flavor.is_empty() { region } else { format!("{region}, {}", format_values(flavor)) }
+}
+
+fn describe_flavor_error(error: RowFlavorError, key: &str) -> String {
+    match error {
+        RowFlavorError::Unknown => {
+            format!("unknown row: the copied version has no entry for {key}")
+        }
+        RowFlavorError::Ambiguous(count) => {
+            format!("ambiguous row: {key} matches {count} flavors; add their capability values")
+        }
+        RowFlavorError::UndefinedValue { capability, value } => {
+            format!("unknown row: `machineCapabilities` does not define {capability}={value}")
+        }
+        RowFlavorError::MissingCapability(name) => {
+            format!("missing `{name}` for the new flavor in {key}")
+        }
+    }
+}
+
+impl<'a> ArtifactMatcher<'a> {
+    fn new(request: ArtifactRequest<'a>) -> Self {
+        let ArtifactRequest { item, slots, effective, .. } = request;
+        let with_flavors = effective.filter(|_| has_flavors(slots));
+        let flavors = FlavorEdits::new(item, slots);
+        let copied = flavors.copied().iter().cloned();
+        let mut copied: Vec<_> =
+            copied.map(|key| CopiedFlavor { key, regions: Vec::new() }).collect();
+        let mut targets = Vec::new();
+        let mut regions: HashMap<_, Vec<usize>> = HashMap::new();
+        let mut fields = Vec::new();
+        for group in slots.chunk_by(|left, right| left.path.parent() == right.path.parent()) {
+            let key = read_flavor_key(item, &group[0]);
+            let flavor = copied.iter().position(|flavor| flavor.key == key).unwrap_or_default();
+            let region = group[0].region.map(str::to_lowercase);
+            copied[flavor].regions.push(region.clone());
+            regions.entry(region).or_default().push(targets.len());
+            targets.push(ArtifactTarget { slots: group, flavor, rows: Vec::new() });
+            for slot in group {
+                if !fields.contains(&slot.field) {
+                    fields.push(slot.field);
+                }
+            }
+        }
+        let offered = effective.iter().flat_map(|profile| profile.regions.iter());
+        Self {
+            request,
+            successors: vec![Vec::new(); copied.len()],
+            resolver: FlavorResolver {
+                copied,
+                defined: with_flavors.map(read_definitions).unwrap_or_default(),
+            },
+            targets,
+            regions,
+            offered: offered.map(|region| *region.name).collect(),
+            fields,
+            architectures: with_flavors.map(list_architectures).unwrap_or_default(),
+            matched: MatchedArtifacts { flavors, ..MatchedArtifacts::default() },
+        }
     }
 
     fn is_known_column(&self, column: &str) -> bool {
         contains_ignoring_case(&["profile", "region"], column)
             || contains_ignoring_case(&VERSION_COLUMNS, column)
             || contains_ignoring_case(&self.fields, column)
-            || self.is_capability(column)
+            || self.resolver.find_capability(column).is_some()
     }
 
     /// Returns a row's region if neither the profile nor the copied version has it.
-    fn unused_region<'r>(&self, row: &'r ArtifactRow, available: &[&str]) -> Option<&'r str> {
+    fn unused_region<'r>(&self, row: &'r ArtifactRow) -> Option<&'r str> {
         row.get("region").filter(|region| {
-            !contains_ignoring_case(available, region)
+            !contains_ignoring_case(&self.offered, region)
                 && !self.regions.contains_key(&Some(region.to_lowercase()))
         })
     }
@@ -156,167 +168,216 @@ impl ArtifactMatcher<'_> {
     /// Returns a row's architecture if it is valid, but neither a copied nor a new flavor can have it.
     fn unused_architecture<'r>(&self, row: &'r ArtifactRow) -> Option<&'r str> {
         row.get(ARCHITECTURE).filter(|architecture| {
-            let requested = vec![(ARCHITECTURE, vec![*architecture])];
-            let is_supported =
-                |target: &ArtifactTarget<'_>| target.supports(&requested, &self.defined);
             contains_ignoring_case(&ARCHITECTURES, architecture)
                 && !contains_ignoring_case(&self.architectures, architecture)
-                && !self.targets.iter().any(is_supported)
+                && !self.resolver.has_architecture(architecture)
         })
     }
 
-    /// Reports the targets that need a row and have none. Returns the regions that are left out
-    /// instead, because they are not `available`.
-    fn check_missing_rows(
-        &self,
-        available: &[&str],
-        matched: &mut MatchedArtifacts,
-    ) -> BTreeSet<&str> {
-        let mut omitted = BTreeSet::new();
-        for target in self.targets.iter().filter(|target| target.line.is_none()) {
-            let slot = &target.slots[0];
-            if let Some(region) = slot.region
-                && !available.is_empty()
-                && !contains_ignoring_case(available, region)
-                && let Some(mapping) = slot.path.parent()
-                && mapping.parent().is_some_and(|list| list.last_name() == "regions")
-            {
-                omitted.insert(region);
-                matched.omitted.push(mapping);
-            } else if target.slots.iter().any(|slot| !slot.value.is_empty()) {
-                let key = describe_target(slot.region, &target.capabilities);
-                matched.errors.push(self.table.error(None, format!("missing row for {key}")));
-            }
-        }
-        omitted
+    fn report(&mut self, line: Option<u32>, message: String) {
+        self.matched.errors.push(self.request.table.error(line, message));
     }
 
-    /// Records a row that no flavor of the copied version supports.
-    fn add_flavor(
+    fn note(&mut self, subject: &str, names: BTreeSet<&str>) {
+        if !names.is_empty() {
+            let names = messages::quoted_short_list(names, MAX_LISTED);
+            let file = &self.request.table.file;
+            self.matched.remarks.notes.push(format!("{file}: {subject}: {names}"));
+        }
+    }
+
+    fn match_rows(&mut self, rows: &[&ArtifactRow]) {
+        let ArtifactRequest { table, item, slots, effective, provider, .. } = self.request;
+        let [mut columns, mut regions, mut architectures] = [const { BTreeSet::new() }; 3];
+        let mut used = Vec::new();
+        for &row in rows {
+            if let Some(name) = find_duplicate_column(row, |name| self.is_known_column(name)) {
+                return self.report(Some(row.line), format!("duplicate column `{name}`"));
+            }
+            let names = row.cells.iter().map(|(name, _)| name.as_str());
+            columns.extend(names.filter(|name| !self.is_known_column(name)));
+            if let Some(region) = self.unused_region(row) {
+                regions.insert(region);
+            } else if let Some(architecture) = self.unused_architecture(row) {
+                architectures.insert(architecture);
+            } else {
+                used.push(row);
+            }
+        }
+        for (row, flavor) in used.iter().zip(self.resolver.resolve(&used)) {
+            let problems =
+                [self.assign(row, flavor).err(), describe_invalid_reference(row, slots, provider)];
+            for message in problems.into_iter().flatten() {
+                self.report(Some(row.line), message);
+            }
+        }
+        let omitted = self.check_missing_rows();
+        let profile = *item.object.meta.name;
+        let unoffered = format!("that `{profile}` does not offer");
+        self.note(&format!("left out the regions that have no row and {unoffered}"), omitted);
+        self.note(&format!("skipped the regions {unoffered}"), regions);
+        self.note("skipped the architectures that the copied version lacks", architectures);
+        let ignored = describe_ignored_columns(columns, effective, has_flavors(slots));
+        let warnings = ignored.into_iter().map(|message| format!("{}: {message}", table.file));
+        self.matched.remarks.warnings = warnings.collect();
+    }
+
+    fn assign(
         &mut self,
         row: &ArtifactRow,
-        requested: &CapabilityValues<'_>,
-    ) -> Result<(), ArtifactError> {
-        let table = self.table;
-        let error = |message: String| table.error(Some(row.line), message);
-        let key = describe_target(row.get("region"), requested);
-        let unknown = || error(format!("unknown row: the copied version has no entry for {key}"));
-        let mut flavor = FlavorKey::new();
-        for (name, defined) in &self.defined {
-            let values = find_values(requested, name).unwrap_or_default();
-            // An omitted capability would claim every value.
-            if values.is_empty()
-                && defined.len() > 1
-                && self
-                    .targets
-                    .iter()
-                    .all(|target| find_values(&target.capabilities, name).is_some())
-            {
-                return Err(error(format!("missing `{name}` for the new flavor in {key}")));
-            }
-            for value in values {
-                let value = defined
-                    .iter()
-                    .find(|known| known.eq_ignore_ascii_case(value))
-                    .ok_or_else(|| {
-                        error(format!(
-                            "unknown row: `machineCapabilities` does not define {name}={value}"
-                        ))
-                    })?;
-                flavor.entry((*name).to_owned()).or_default().insert((*value).to_owned());
-            }
-        }
-        let siblings =
-            self.regions.get(&row.get("region").map(str::to_lowercase)).ok_or_else(unknown)?;
-        let region = self.targets[siblings[0]].slots[0].region;
-        let fields: BTreeSet<&str> = siblings
-            .iter()
-            .flat_map(|index| self.targets[*index].slots)
-            .map(|slot| slot.field)
-            .collect();
-        if fields.iter().all(|field| row.get(field).is_none()) {
-            return Err(error(format!("missing image reference for {key}")));
-        }
-        for field in &self.fields {
-            let Some(value) = row.get(field) else { continue };
-            if !fields.contains(field) {
-                return Err(error(format!("the copied version has no `{field}` for {key}")));
-            }
-            if !self.new_flavors.insert(&flavor, region, field, value) {
-                return Err(error(format!("duplicate row for {key}")));
-            }
-        }
-        Ok(())
-    }
-
-    fn assign(&mut self, row: &ArtifactRow) -> Result<(), ArtifactError> {
-        let table = self.table;
-        let error = |message: String| table.error(Some(row.line), message);
-        let cells = row.cells.iter().filter(|(name, _)| self.is_capability(name));
-        let requested: CapabilityValues<'_> = cells
-            .map(|(name, values)| {
-                let values = values.split([',', ';', ' ']);
-                (name.as_str(), values.filter(|value| !value.is_empty()).collect())
-            })
-            .collect();
-        let region = row.get("region");
-        let key = describe_target(region, &requested);
-        if !self.architectures.is_empty()
-            && !self.targets.iter().any(|target| target.supports(&requested, &self.defined))
-        {
-            return self.add_flavor(row, &requested);
-        }
-        let mut candidates =
-            self.regions.get(&region.map(str::to_lowercase)).cloned().unwrap_or_default();
-        candidates.retain(|index| self.targets[*index].supports(&requested, &self.defined));
-        let exact = candidates.iter().find(|index| self.targets[**index].is_exactly(&requested));
-        let target = match (exact, &candidates[..]) {
-            (Some(index), _) | (None, [index]) => &mut self.targets[*index],
-            (None, []) => {
-                return Err(error(format!(
-                    "unknown row: the copied version has no entry for {key}"
-                )));
-            }
-            (None, several) => {
-                return Err(error(format!(
-                    "ambiguous row: {key} matches {} flavors; add their capability values",
-                    several.len()
-                )));
-            }
+        flavor: Result<RowFlavor, RowFlavorError>,
+    ) -> Result<(), String> {
+        let key = describe_target(row.get("region"), &self.resolver.read_values(row));
+        let flavor = flavor.map_err(|error| describe_flavor_error(error, &key))?;
+        let unknown = || describe_flavor_error(RowFlavorError::Unknown, &key);
+        let region = row.get("region").map(str::to_lowercase);
+        let siblings = self.regions.get(&region).ok_or_else(unknown)?.clone();
+        let Some(origin) = flavor.origin else {
+            return self.add_flavor(row, &flavor.key, &siblings, &key);
         };
-        if let Some(first) = target.line {
-            return Err(error(format!("duplicate row for {key} (first on line {first})")));
+        let index = siblings.into_iter().find(|index| self.targets[*index].flavor == origin);
+        let target = &mut self.targets[index.ok_or_else(unknown)?];
+        if let Some((_, first)) = target.rows.iter().find(|(other, _)| *other == flavor.key) {
+            return Err(format!("duplicate row for {key} (first on line {first})"));
         }
-        target.line = Some(row.line);
+        target.rows.push((flavor.key.clone(), row.line));
+        if !self.successors[origin].contains(&flavor.key) {
+            self.successors[origin].push(flavor.key.clone());
+        }
+        let copied = &self.resolver.copied[origin].key;
         for field in &self.fields {
             match (target.slots.iter().find(|slot| slot.field == *field), row.get(field)) {
+                (Some(slot), Some(value)) if flavor.key == *copied => {
+                    self.matched.values.insert(slot.path.clone(), value.to_owned());
+                }
                 (Some(slot), Some(value)) => {
-                    self.values.insert(slot.path.clone(), value.to_owned());
+                    let flavors = &mut self.matched.flavors;
+                    if !flavors.insert(&flavor.key, Some(copied), slot.region, field, value) {
+                        return Err(format!("duplicate row for {key}"));
+                    }
                 }
                 (Some(slot), None) if !slot.value.is_empty() => {
-                    return Err(error(format!("missing `{field}` for {key}")));
+                    return Err(format!("missing `{field}` for {key}"));
                 }
                 (None, Some(_)) => {
-                    return Err(error(format!("the copied version has no `{field}` for {key}")));
+                    return Err(format!("the copied version has no `{field}` for {key}"));
                 }
                 _ => {}
             }
         }
         Ok(())
     }
+
+    /// Records a row that continues no copied flavor. `siblings` are the targets in its region.
+    fn add_flavor(
+        &mut self,
+        row: &ArtifactRow,
+        flavor: &FlavorKey,
+        siblings: &[usize],
+        key: &str,
+    ) -> Result<(), String> {
+        let region = self.targets[siblings[0]].slots[0].region;
+        let slots = siblings.iter().flat_map(|index| self.targets[*index].slots);
+        let fields: Vec<&str> = slots.map(|slot| slot.field).collect();
+        if fields.iter().all(|field| row.get(field).is_none()) {
+            return Err(format!("missing image reference for {key}"));
+        }
+        for field in &self.fields {
+            let Some(value) = row.get(field) else { continue };
+            if !fields.contains(field) {
+                return Err(format!("the copied version has no `{field}` for {key}"));
+            }
+            if !self.matched.flavors.insert(flavor, None, region, field, value) {
+                return Err(format!("duplicate row for {key}"));
+            }
+        }
+        Ok(())
+    }
+
+    /// Returns the mapping of a target if its region is not offered, so that it needs no row.
+    fn find_unoffered_mapping(&self, target: &ArtifactTarget<'_>) -> Option<FieldPath> {
+        let slot = &target.slots[0];
+        let is_offered =
+            self.offered.is_empty() || contains_ignoring_case(&self.offered, slot.region?);
+        let mapping = slot.path.parent()?;
+        (!is_offered && mapping.parent()?.last_name() == "regions").then_some(mapping)
+    }
+
+    fn needs_row(&self, target: &ArtifactTarget<'_>) -> bool {
+        self.find_unoffered_mapping(target).is_none()
+            && target.slots.iter().any(|slot| !slot.value.is_empty())
+    }
+
+    /// Returns the copied flavors that the table leaves out as a whole. A row with an error may be
+    /// meant for any of them.
+    fn list_missing_flavors(&self) -> Vec<usize> {
+        let has_rows = !self.matched.flavors.is_empty() || !self.matched.values.is_empty();
+        let is_missing = |index: &usize| {
+            self.successors[*index].is_empty()
+                // The global image of a legacy version belongs to no architecture.
+                && !self.resolver.copied[*index].key.is_empty()
+                && self.targets.iter().any(|target| target.flavor == *index && self.needs_row(target))
+        };
+        let is_certain = has_rows && self.matched.errors.is_empty();
+        (0..self.successors.len()).filter(|index| is_certain && is_missing(index)).collect()
+    }
+
+    /// Reports the targets that need a row and have none, and removes the flavors that are not
+    /// continued as they are. Returns the regions that are left out because they are not offered.
+    fn check_missing_rows(&mut self) -> BTreeSet<&'a str> {
+        let missing = self.list_missing_flavors();
+        let mut errors = Vec::new();
+        for (index, copied) in self.resolver.copied.iter().enumerate() {
+            let successors = &self.successors[index];
+            let is_missing = missing.contains(&index);
+            if is_missing || !successors.is_empty() && !successors.contains(&copied.key) {
+                self.matched.flavors.remove(&copied.key);
+            }
+            if is_missing && !self.request.allows_missing_flavors {
+                errors.push(format!(
+                    "missing rows for the flavor with {}; add them, or use --allow-missing-flavors \
+                     to release the version without it",
+                    format_values(&copied.key)
+                ));
+            }
+        }
+        let mut regions = BTreeSet::new();
+        for target in &self.targets {
+            let slot = &target.slots[0];
+            if missing.contains(&target.flavor) {
+                self.matched.omitted.extend(slot.path.parent());
+                continue;
+            }
+            let copied = &self.resolver.copied[target.flavor].key;
+            let flavors = match &self.successors[target.flavor][..] {
+                [] => std::slice::from_ref(copied),
+                successors => successors,
+            };
+            let lacks_row = |flavor: &&FlavorKey| target.rows.iter().all(|(own, _)| own != *flavor);
+            for flavor in flavors.iter().filter(lacks_row) {
+                if let Some(mapping) = self.find_unoffered_mapping(target) {
+                    regions.extend(slot.region);
+                    self.matched.omitted.extend((flavor == copied).then_some(mapping));
+                } else if self.needs_row(target) {
+                    errors
+                        .push(format!("missing row for {}", describe_target(slot.region, flavor)));
+                }
+            }
+        }
+        for message in errors {
+            self.report(None, message);
+        }
+        regions
+    }
 }
 
-/// Matches the table for the new `version` with the `slots` of the copied one. `effective` is the
-/// profile merged with its parent.
-pub(super) fn match_artifacts(
-    table: &ArtifactTable,
-    version: &str,
-    item: &DecodedObject<'_>,
-    slots: &[ImageReferenceField<'_>],
-    effective: Option<&CloudProfile<'_>>,
-    provider: &str,
-) -> MatchedArtifacts {
-    let mut matched = MatchedArtifacts::default();
+/// Matches the table for a new version with the references of the copied one.
+pub(super) fn match_artifacts(request: ArtifactRequest<'_>) -> MatchedArtifacts {
+    let ArtifactRequest { table, version, item, slots, .. } = request;
+    let fail = |line: Option<u32>, message: String| MatchedArtifacts {
+        errors: vec![table.error(line, message)],
+        ..MatchedArtifacts::default()
+    };
     let profile = *item.object.meta.name;
     let rows: Vec<_> = table
         .rows
@@ -324,15 +385,12 @@ pub(super) fn match_artifacts(
         .filter(|row| row.get("profile").is_none_or(|name| name.eq_ignore_ascii_case(profile)))
         .collect();
     if rows.is_empty() && !slots.is_empty() {
-        let message = format!("no row has `{profile}` in the column `profile`");
-        matched.errors.push(table.error(None, message));
-        return matched;
+        return fail(None, format!("no row has `{profile}` in the column `profile`"));
     }
     if slots.is_empty() && !rows.is_empty() {
         let message = "the copied version has no image references in `providerConfig`, or the \
                        provider is not supported";
-        matched.errors.push(table.error(None, message));
-        return matched;
+        return fail(None, message.to_owned());
     }
     for row in &rows {
         if let Some(other) = find_other_version(row, version) {
@@ -341,89 +399,16 @@ pub(super) fn match_artifacts(
                 messages::quoted(other),
                 messages::quoted(version)
             );
-            matched.errors.push(table.error(Some(row.line), message));
-            return matched;
+            return fail(Some(row.line), message);
         }
     }
-    matched.notes.clone_from(&table.notes);
-    if let Some(message) = describe_missing_column(&rows, slots) {
-        matched.errors.push(table.error(None, message));
-        return matched;
+    let mut matcher = ArtifactMatcher::new(request);
+    matcher.matched.remarks.notes.clone_from(&table.notes);
+    match describe_missing_column(&rows, slots) {
+        Some(message) => matcher.report(None, message),
+        None => matcher.match_rows(&rows),
     }
-    let defined = effective
-        .iter()
-        .flat_map(|profile| profile.machine_capabilities.iter())
-        .map(|definition| {
-            (*definition.name, definition.values.iter().map(|value| value.value).collect())
-        })
-        .collect();
-    let mut matcher = ArtifactMatcher {
-        table,
-        targets: Vec::new(),
-        regions: HashMap::new(),
-        defined,
-        fields: Vec::new(),
-        values: HashMap::new(),
-        architectures: effective
-            .filter(|_| has_flavors(slots))
-            .map(list_architectures)
-            .unwrap_or_default(),
-        new_flavors: NewFlavors::default(),
-    };
-    for group in slots.chunk_by(|left, right| left.path.parent() == right.path.parent()) {
-        matcher
-            .regions
-            .entry(group[0].region.map(str::to_lowercase))
-            .or_default()
-            .push(matcher.targets.len());
-        matcher.targets.push(ArtifactTarget::new(item, group));
-        for slot in group {
-            if !matcher.fields.contains(&slot.field) {
-                matcher.fields.push(slot.field);
-            }
-        }
-    }
-    let available: Vec<&str> = effective
-        .iter()
-        .flat_map(|profile| profile.regions.iter())
-        .map(|region| *region.name)
-        .collect();
-    let [mut columns, mut regions, mut architectures] = [const { BTreeSet::new() }; 3];
-    for row in rows {
-        if let Some(name) = find_duplicate_column(row, |name| matcher.is_known_column(name)) {
-            matched.errors.push(table.error(Some(row.line), format!("duplicate column `{name}`")));
-            return matched;
-        }
-        let names = row.cells.iter().map(|(name, _)| name.as_str());
-        columns.extend(names.filter(|name| !matcher.is_known_column(name)));
-        if let Some(region) = matcher.unused_region(row, &available) {
-            regions.insert(region);
-        } else if let Some(architecture) = matcher.unused_architecture(row) {
-            architectures.insert(architecture);
-        } else {
-            matched.errors.extend(matcher.assign(row).err());
-            let invalid = describe_invalid_reference(row, slots, provider);
-            matched.errors.extend(invalid.map(|message| table.error(Some(row.line), message)));
-        }
-    }
-    let omitted = matcher.check_missing_rows(&available, &mut matched);
-    for (names, subject) in [
-        (
-            omitted,
-            format!("left out the regions that have no row and that `{profile}` does not offer"),
-        ),
-        (columns, "ignored unknown columns".to_owned()),
-        (regions, format!("skipped the regions that `{profile}` does not offer")),
-        (architectures, "skipped the architectures that the copied version lacks".to_owned()),
-    ] {
-        if !names.is_empty() {
-            let names = messages::quoted_short_list(names, MAX_LISTED);
-            matched.notes.push(format!("{}: {subject}: {names}", table.file));
-        }
-    }
-    matched.values = matcher.values;
-    matched.new_flavors = matcher.new_flavors;
-    matched
+    matcher.matched
 }
 
 /// Returns the architectures of a profile's machine types.

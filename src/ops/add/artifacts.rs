@@ -47,17 +47,22 @@ pub(super) fn list_blank_references(
 ) -> Vec<BlankReference> {
     let new_slots = find_reference_slots(new, fields, image, version);
     let old_slots = find_reference_slots(old, fields, image, like);
+    let find_before = |slot: &ImageReferenceField<'_>| {
+        let same = old_slots.iter().find(|old| {
+            (old.region, old.field, &old.flavor) == (slot.region, slot.field, &slot.flavor)
+        });
+        same.map_or("", |old| old.value).to_owned()
+    };
     new_slots
         .into_iter()
-        .zip(old_slots)
-        .filter(|(slot, _)| slot.value.is_empty())
-        .map(|(slot, before)| BlankReference {
+        .filter(|slot| slot.value.is_empty())
+        .map(|slot| BlankReference {
+            before: find_before(&slot),
             place: Place { file: new.file, span: new.document.tree.span(slot.node) },
             path: slot.path.to_string(),
             field: slot.field,
             region: slot.region.map(str::to_owned),
             of: slot.flavor,
-            before: before.value.to_owned(),
         })
         .collect()
 }

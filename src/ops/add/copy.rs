@@ -3,10 +3,10 @@
 use std::cmp::Ordering;
 use std::collections::HashMap;
 
-use serde_json::json;
+use serde_json::{Value as Json, json};
 
 use super::deprecation::Deprecations;
-use super::new_flavors::NewFlavors;
+use super::flavor_edits::FlavorEdits;
 use super::selection::is_unreleased_line;
 use super::{AddRequest, LifecycleChange};
 use crate::analysis::landscape::DecodedObject;
@@ -35,8 +35,8 @@ pub(super) struct VersionCopier<'a> {
     pub classification: Classification,
     pub lifecycle_changes: Vec<LifecycleChange>,
     pub deprecations: Deprecations,
-    new_flavors: Option<&'a NewFlavors>,
-    /// The region mappings that are not copied, in file order.
+    flavor_edits: Option<&'a FlavorEdits>,
+    /// The mappings that are not copied, in file order.
     omitted: &'a [FieldPath],
     now: Time,
 }
@@ -69,7 +69,7 @@ impl<'a> VersionCopier<'a> {
             classification,
             lifecycle_changes: Vec::new(),
             deprecations,
-            new_flavors: None,
+            flavor_edits: None,
             omitted: &[],
             now,
         };
@@ -78,8 +78,8 @@ impl<'a> VersionCopier<'a> {
         copier
     }
 
-    pub(crate) fn with_flavors(self, flavors: &'a NewFlavors) -> Self {
-        Self { new_flavors: (!flavors.is_empty()).then_some(flavors), ..self }
+    pub(crate) fn with_flavors(self, flavors: &'a FlavorEdits) -> Self {
+        Self { flavor_edits: (!flavors.is_empty()).then_some(flavors), ..self }
     }
 
     pub(crate) fn without_mappings(self, omitted: &'a [FieldPath]) -> Self {
@@ -171,31 +171,31 @@ impl<'a> VersionCopier<'a> {
             };
             scratch.set(path, node, change.field, value, ("version", false))?;
         }
-        if let Some(flavors) = self.new_flavors {
-            flavors.add_to_spec(scratch.expected_at(path)?);
-        }
-        self.finish_copy(scratch, path, item)
+        self.finish_copy(scratch, path, item, FlavorEdits::apply_to_spec)
     }
 
-    /// Completes a copy by setting its version. `scratch` holds its other changes.
+    /// Completes a copy by setting its version and flavors. `scratch` holds its other changes.
     fn finish_copy(
         &self,
         mut scratch: ObjectEditor<'_>,
         path: &FieldPath,
         item: NodeId,
+        edit_flavors: fn(&FlavorEdits, &mut Json),
     ) -> Option<ItemCopy> {
         let layout = scratch.layout;
         let version = layout.tree.get(item, "version")?.value;
         let name = self.request.entry.name;
         scratch.set_string(&path.clone().field("version"), version, name)?;
-        let mut is_restructured = self.new_flavors.is_some();
+        let before = scratch.expected_at(path)?.clone();
         for mapping in self.omitted.iter().rev().filter(|mapping| mapping.below(path).is_some()) {
             let index = mapping.steps().last()?.position()?;
             let list = scratch.expected_at(&mapping.parent()?)?.as_array_mut()?;
             (index < list.len()).then(|| list.remove(index))?;
-            is_restructured = true;
         }
-        if is_restructured {
+        if let Some(flavors) = self.flavor_edits {
+            edit_flavors(flavors, scratch.expected_at(path)?);
+        }
+        if *scratch.expected_at(path)? != before {
             scratch.rewrite_item(path, item)?;
         }
         let expected = scratch.expected_at(path)?;
@@ -215,7 +215,7 @@ impl<'a> VersionCopier<'a> {
         for list in find_version_lists(item, &extension.provider.fields, entry.image) {
             let mut copies = Vec::new();
             for (index, listed) in list.versions.iter().enumerate() {
-                if listed.version == self.request.like {
+                if listed.version == self.request.like && !self.is_omitted(listed) {
                     let path = list.path.clone().index(index);
                     copies.push(self.copy_provider_entry(&path, listed, references)?);
                 }
@@ -230,6 +230,12 @@ impl<'a> VersionCopier<'a> {
         Some(())
     }
 
+    /// Whether an entry has only mappings that are left out.
+    fn is_omitted(&self, listed: &ProviderVersionNode<'_>) -> bool {
+        let mut mappings = listed.references.iter().filter_map(|slot| slot.path.parent());
+        !listed.references.is_empty() && mappings.all(|mapping| self.omitted.contains(&mapping))
+    }
+
     fn copy_provider_entry(
         &self,
         path: &FieldPath,
@@ -242,10 +248,7 @@ impl<'a> VersionCopier<'a> {
                 scratch.set_string(&slot.path, slot.node, value)?;
             }
         }
-        if let Some(flavors) = self.new_flavors {
-            flavors.add_to_provider_config(scratch.expected_at(path)?);
-        }
-        self.finish_copy(scratch, path, listed.node)
+        self.finish_copy(scratch, path, listed.node, FlavorEdits::apply_to_provider_config)
     }
 }
 

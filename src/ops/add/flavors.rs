@@ -1,17 +1,22 @@
-//! Groups machine types by the flavor that a new version selects for them.
+//! Describes the flavors of a new version, and what each machine type gets from it.
 
 use std::collections::BTreeMap;
 
-use super::new_flavors::{FlavorKey, NewFlavors};
+use super::AddRequest;
+use super::flavor_edits::FlavorEdits;
+use super::flavor_keys::{FlavorKey, format_values};
+use super::losses::{ImageLoss, list_losses};
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages;
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
+use crate::analysis::resolution::indexed_profile::IndexedProfile;
 use crate::analysis::resolution::parents::ParentIndex;
-use crate::analysis::uses::EntryKey;
 use crate::base::model::cloudprofile::{Capabilities, Capability};
+use crate::base::revisions::Revisions;
 use crate::base::sort::StableSort as _;
 use crate::base::source::Sources;
-use crate::gardener::capability::SelectionOutcome;
+use crate::gardener::capability::{ARCHITECTURE, SelectionOutcome};
+use crate::gardener::flavor_map::Answer;
 use crate::gardener::matching::{IndexedImageVersion, Matcher, PairVerdict};
 
 /// The machine types that select the same flavor.
@@ -26,50 +31,95 @@ pub struct FlavorGroup {
     pub machine_types: Vec<String>,
 }
 
+/// How the flavors of a new version differ from those of the copied one. Flavors are given by name.
+#[derive(Debug)]
+pub(crate) enum FlavorChange {
+    Added(String),
+    Restated { flavor: String, values: String },
+    Split { flavor: String, parts: Vec<String> },
+    Dropped(String),
+}
+
 /// What the machine types get in a new version.
 #[derive(Default)]
 pub(super) struct AddedFlavors {
     pub groups: Vec<FlavorGroup>,
     /// The name of each flavor, by the capabilities that JSON has for it.
     pub names: BTreeMap<String, String>,
-    /// The names of the `new` flavors.
-    pub new_names: Vec<String>,
+    pub changes: Vec<FlavorChange>,
+    pub losses: Vec<ImageLoss>,
+    /// The machine types that get an image which they cannot boot.
+    pub unbootable: Vec<String>,
 }
 
+/// `item` is the edited profile, without blank references.
 pub(super) fn describe_added_flavors(
     item: &DecodedObject<'_>,
     parents: &ParentIndex<'_>,
-    entry: EntryKey<'_>,
-    new: &NewFlavors,
+    request: AddRequest<'_>,
+    edits: &FlavorEdits,
     sources: &Sources,
 ) -> AddedFlavors {
     let Some(Ok(effective)) = EffectiveProfile::new(item, parents, sources) else {
         return AddedFlavors::default();
     };
-    let matcher = Matcher::new(&effective.profile);
-    let Some(version) = matcher.versions().iter().find(|candidate| {
-        *candidate.image.name == entry.image && *candidate.version.version() == entry.name
+    let indexed = IndexedProfile::new(&effective);
+    let matcher = &indexed.matcher;
+    let image = request.entry.image;
+    let names = [request.like, request.entry.name];
+    let [Some(old), Some(new)] = names.map(|name| {
+        matcher.versions().iter().position(|candidate| {
+            *candidate.image.name == image && *candidate.version.version() == name
+        })
     }) else {
         return AddedFlavors::default();
     };
     let entries = effective.artifacts.iter().flat_map(|artifacts| artifacts.config.entries());
     let mapped = entries
-        .filter(|(_, image, mapped)| *image.name == entry.image && *mapped.version == entry.name)
+        .filter(|(_, own, mapped)| *own.name == image && names.contains(&*mapped.version))
         .flat_map(|(_, _, mapped)| mapped.flavors.iter().map(|flavor| &flavor.capabilities.value));
-    let declared = version.version.capability_flavors.iter().map(|flavor| &flavor.capabilities);
-    let flavors: Vec<_> = declared.chain(mapped).collect();
+    let declared = matcher.versions()[new].version.capability_flavors.iter();
+    let flavors: Vec<_> = declared.map(|flavor| &flavor.capabilities).chain(mapped).collect();
     let names = flavors
         .iter()
         .map(|flavor| (messages::format_capabilities(flavor), matcher.name_capabilities(flavor)));
-    let new_names = new.keys().filter_map(|key| {
-        let flavor = flavors.iter().find(|flavor| build_flavor_key(flavor) == *key)?;
-        Some(matcher.name_capabilities(flavor))
+    let name_flavor =
+        |key: &FlavorKey| match flavors.iter().find(|flavor| build_flavor_key(flavor) == *key) {
+            Some(flavor) => matcher.name_capabilities(flavor),
+            None => key.get(ARCHITECTURE).into_iter().flatten().cloned().collect(),
+        };
+    let map = indexed.build_map(effective.regions());
+    let unbootable = matcher.machines().iter().filter(|machine| {
+        matches!(map.answer_if_compatible(machine, new), Some(Answer::Doubtful(_)))
     });
     AddedFlavors {
-        groups: group_by_selected_flavor(&matcher, version),
+        groups: group_by_selected_flavor(matcher, &matcher.versions()[new]),
         names: names.collect(),
-        new_names: new_names.collect(),
+        changes: list_changes(edits, &name_flavor),
+        losses: list_losses(&map, Revisions::new(old, new)),
+        unbootable: unbootable.map(|machine| (*machine.machine_type.name).to_owned()).collect(),
     }
+}
+
+fn list_changes(edits: &FlavorEdits, name: &dyn Fn(&FlavorKey) -> String) -> Vec<FlavorChange> {
+    let removed = edits.list_removed().map(|(old, successors)| {
+        // A name leaves out the values that set no flavor apart, so these are spelled out.
+        let describe = |new: &FlavorKey| {
+            let mut changed = new.clone();
+            changed.retain(|capability, values| old.get(capability) != Some(values));
+            format_values(&changed)
+        };
+        let flavor = name(old);
+        match &successors[..] {
+            [] => FlavorChange::Dropped(flavor),
+            [only] => FlavorChange::Restated { flavor, values: describe(only) },
+            _ => FlavorChange::Split {
+                flavor,
+                parts: successors.into_iter().map(describe).collect(),
+            },
+        }
+    });
+    removed.chain(edits.list_additional().map(|new| FlavorChange::Added(name(new)))).collect()
 }
 
 fn build_flavor_key(capabilities: &Capabilities<'_>) -> FlavorKey {

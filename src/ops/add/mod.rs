@@ -6,22 +6,28 @@ mod artifact_table;
 mod artifacts;
 mod copy;
 mod deprecation;
+mod flavor_edits;
+mod flavor_keys;
 mod flavors;
-mod new_flavors;
+mod losses;
 mod previous_stage;
 mod promotion;
+mod row_flavors;
 mod selection;
 
 use std::fmt;
 
+pub(crate) use artifact_matching::ArtifactRemarks;
 pub(crate) use artifact_table::{ArtifactError, ArtifactTable};
 pub use artifacts::BlankReference;
+pub(crate) use flavors::FlavorChange;
 pub use flavors::FlavorGroup;
+pub(crate) use losses::ImageLoss;
 pub(crate) use previous_stage::PreviousStage;
 
 use crate::analysis::landscape::{DecodedObject, InputFile, ParsedFile, parse_files};
 use crate::analysis::resolution::image_locations::ImageReferenceField;
-use crate::analysis::uses::{EntryKey, entry_title};
+use crate::analysis::uses::{EntryKey, EntryKind, entry_title};
 use crate::analysis::{Manifests, Snapshot, messages};
 use crate::base::config::{Preview, Settings};
 use crate::base::model::cloudprofile::ExpirableVersion;
@@ -37,10 +43,11 @@ use crate::ops::editing::{
 };
 pub use crate::ops::retire::EditErrorMessage;
 
-use artifact_matching::{MatchedArtifacts, match_artifacts};
+use artifact_matching::{ArtifactRequest, MatchedArtifacts, match_artifacts};
 use artifacts::{find_reference_slots, list_blank_references};
 use copy::VersionCopier;
 use deprecation::{Deprecations, plan_deprecations};
+use flavor_edits::FlavorEdits;
 use promotion::Promotion;
 use selection::{check_profile, find_listed, is_unreleased_line, select_template};
 
@@ -126,6 +133,8 @@ pub fn add<T>(
 #[derive(Clone, Copy, Default)]
 pub(crate) struct AddOptions<'a> {
     pub artifacts: Option<&'a ArtifactTable>,
+    /// Whether a copied flavor for which `artifacts` has no rows is left out.
+    pub allows_missing_flavors: bool,
     /// The source of the image references if there are no `artifacts`.
     pub previous_stage: Option<PreviousStage<'a>>,
     /// Whether a version that is already listed is made `supported`.
@@ -158,12 +167,13 @@ pub(crate) struct RelatedChanges {
     pub filled_references: usize,
     /// The landscape that they were copied from.
     pub source_landscape: Option<String>,
-    /// The flavors that the copied version lacks.
-    pub new_flavors: Vec<String>,
+    pub flavor_changes: Vec<FlavorChange>,
+    pub losses: Vec<ImageLoss>,
+    /// The machine types that get an image which they cannot boot.
+    pub unbootable: Vec<String>,
     /// The name of each flavor, by the capabilities that JSON has for it.
     pub flavor_names: std::collections::BTreeMap<String, String>,
-    /// What was ignored in the artifact table.
-    pub artifact_notes: Vec<String>,
+    pub remarks: ArtifactRemarks,
     /// The deprecated versions, each with its new expiration date, if it gets one.
     pub deprecated: Vec<(String, Option<Time>)>,
     pub expiration: Option<Time>,
@@ -183,7 +193,7 @@ impl RelatedChanges {
 #[derive(Debug)]
 pub(crate) enum AddError {
     Edit(EditError),
-    Artifacts { profile: String, errors: Vec<ArtifactError>, notes: Vec<String> },
+    Artifacts { profile: String, errors: Vec<ArtifactError>, remarks: ArtifactRemarks },
 }
 
 impl fmt::Display for AddError {
@@ -271,7 +281,7 @@ fn copy_version<'a, T>(
     let (spec, extension) = check_profile(item, snapshot, entry)?;
     let fields = extension.as_ref().map(|extension| &extension.provider.fields);
     let slots = find_reference_slots(item, fields, entry.image, like);
-    let mut matched = new_references(options.artifacts, entry.name, item, &slots, snapshot)?;
+    let mut matched = new_references(options, entry.name, item, &slots, snapshot)?;
     if let Some(stage) = options.previous_stage {
         stage.fill_in(item, &snapshot.input.all(), fields, request, &mut matched);
     }
@@ -285,7 +295,7 @@ fn copy_version<'a, T>(
             Deprecations::default()
         };
         VersionCopier::new(item, spec, extension.as_ref(), request, deprecations, now)
-            .with_flavors(&matched.new_flavors)
+            .with_flavors(&matched.flavors)
             .without_mappings(&matched.omitted)
     };
     let deprecate = options.deprecate_previous;
@@ -309,11 +319,9 @@ fn copy_version<'a, T>(
 
     let file = edited.sources.add(item.source.with_text(text.as_str()));
     let output = parse_files(&edited.sources, &[InputFile { file, fault: None }]);
-    let context = files.iter().filter(|file| file.file != item.file);
-    let new_manifests = Manifests::with_preview(&output, context, Preview::default());
-    let new_snapshot = new_manifests.snapshot(&edited.sources, &settings.provider_rules);
+    let new_manifests = Manifests::new(&output, &[]);
     let (new_item, version) =
-        find_added(&new_snapshot.input.items, item, entry).ok_or_else(uneditable)?;
+        find_added(&new_manifests.input.items, item, entry).ok_or_else(uneditable)?;
     let blanks = match options.artifacts {
         Some(_) => Vec::new(),
         None => list_blank_references(new_item, fields, (entry.image, entry.name), (item, like)),
@@ -322,26 +330,23 @@ fn copy_version<'a, T>(
         let blank = EditedFiles::new(sources, [(item.file, text.as_str())]);
         introduced_errors(&errors, blank.new_errors(files, settings)).len() >= blanks.len()
     };
-    let flavors = flavors::describe_added_flavors(
-        new_item,
-        new_snapshot.parents(),
-        entry,
-        &matched.new_flavors,
-        &edited.sources,
-    );
+    let completed_text = copier.edit_text(&known_references).ok_or_else(uneditable)?;
+    let flavors = describe_flavors(new, &matched.flavors, &edited, files).ok_or_else(uneditable)?;
     let related = RelatedChanges {
         action: VersionAction::Add,
         stays_in_preview: request.classification.is_none()
             && copier.classification == Classification::Preview,
-        filled_references: known_references.len() + matched.new_flavors.count_references(),
+        filled_references: known_references.len() + matched.flavors.count_references(),
         source_landscape: options.previous_stage.map(|stage| stage.name.to_owned()),
-        new_flavors: flavors.new_names,
+        flavor_changes: flavors.changes,
+        losses: flavors.losses,
+        unbootable: flavors.unbootable,
         flavor_names: flavors.names,
-        artifact_notes: matched.notes,
+        remarks: matched.remarks,
         deprecated: copier.deprecations.versions.clone(),
         expiration: options.expiration,
         deprecation_helps: resolves_errors(request.classification, true),
-        completed_text: copier.edit_text(&known_references).ok_or_else(uneditable)?,
+        completed_text,
     };
     let span = version.version.span;
     let mut storage = AssessmentStorage::default();
@@ -366,30 +371,61 @@ fn copy_version<'a, T>(
     Ok(report(&addition, related, &assessment))
 }
 
-/// Returns the value for each image reference, from `table` or else blank, and notes on the table.
+/// Describes the flavors of the new version in the `edited` copies of `files`.
+fn describe_flavors(
+    new: NewVersion<'_, '_>,
+    edits: &FlavorEdits,
+    edited: &EditedFiles,
+    files: &[ParsedFile<'_>],
+) -> Option<flavors::AddedFlavors> {
+    if new.request.entry.what != EntryKind::ImageVersion {
+        return Some(flavors::AddedFlavors::default());
+    }
+    let output = edited.parse();
+    let context = files.iter().filter(|file| file.file != new.item.file);
+    let manifests = Manifests::with_preview(&output, context, Preview::default());
+    let snapshot = manifests.snapshot(&edited.sources, &new.settings.provider_rules);
+    let (item, _) = find_added(&snapshot.input.items, new.item, new.request.entry)?;
+    let parents = snapshot.parents();
+    Some(flavors::describe_added_flavors(item, parents, new.request, edits, &edited.sources))
+}
+
+/// Returns the value for each image reference, from the table or else blank, and remarks on the table.
 fn new_references<'a>(
-    table: Option<&ArtifactTable>,
+    options: AddOptions<'_>,
     version: &str,
     item: &'a DecodedObject<'a>,
     slots: &[ImageReferenceField<'_>],
     snapshot: &Snapshot<'a>,
 ) -> Result<MatchedArtifacts, AddError> {
-    let Some(table) = table else {
+    let Some(table) = options.artifacts else {
         let blanks = slots.iter().map(|slot| (slot.path.clone(), String::new()));
-        return Ok(MatchedArtifacts { values: blanks.collect(), ..MatchedArtifacts::default() });
+        return Ok(MatchedArtifacts {
+            values: blanks.collect(),
+            flavors: FlavorEdits::new(item, slots),
+            ..MatchedArtifacts::default()
+        });
     };
     let effective = snapshot.profile_for(item).ok();
     let profile = effective.map(|effective| &effective.profile);
     let extension = snapshot.parents().provided(item, snapshot.sources);
     let provider = extension.map_or("", |extension| extension.provider.name);
-    let matched = match_artifacts(table, version, item, slots, profile, provider);
+    let matched = match_artifacts(ArtifactRequest {
+        table,
+        version,
+        item,
+        slots,
+        effective: profile,
+        provider,
+        allows_missing_flavors: options.allows_missing_flavors,
+    });
     if matched.errors.is_empty() {
         return Ok(matched);
     }
     Err(AddError::Artifacts {
         profile: messages::describe_object(item),
         errors: matched.errors,
-        notes: matched.notes,
+        remarks: matched.remarks,
     })
 }
 

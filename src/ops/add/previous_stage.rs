@@ -3,12 +3,14 @@
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
 use super::AddRequest;
-use super::artifact_matching::{MatchedArtifacts, read_flavor_key};
+use super::artifact_matching::MatchedArtifacts;
 use super::artifacts::find_reference_slots;
-use super::new_flavors::{FlavorKey, has_flavors};
+use super::flavor_keys::{
+    FlavorKey, find_replaced, find_undefined, format_values, has_flavors, read_definitions,
+    read_flavor_key,
+};
 use crate::analysis::landscape::{DecodedObject, ObjectSpec};
 use crate::analysis::resolution::image_locations::ImageReferenceField;
-use crate::base::model::cloudprofile::CloudProfile;
 use crate::gardener::provider::config::ProviderFieldNames;
 
 /// The manifests of the landscape that gets a version first.
@@ -40,14 +42,15 @@ impl<'a> PreviousStage<'a> {
         let image = request.entry.image;
         let slots = find_reference_slots(item, fields, image, request.like);
         let own = index_references(item, &slots);
-        let [before, released] = [request.like, request.entry.name].map(|version| {
-            index_references(source, &find_reference_slots(source, fields, image, version))
-        });
+        let released_slots = find_reference_slots(source, fields, image, request.entry.name);
+        let released = index_references(source, &released_slots);
+        let before =
+            index_references(source, &find_reference_slots(source, fields, image, request.like));
         if released.is_empty() {
             return;
         }
         if own.iter().any(|(key, value)| before.get(key).is_some_and(|other| other != value)) {
-            matched.notes.push(format!(
+            matched.remarks.notes.push(format!(
                 "no image references were copied to `{}`, because landscape `{}` uses different \
                  images for {}",
                 *item.object.meta.name, self.name, request.like
@@ -63,6 +66,15 @@ impl<'a> PreviousStage<'a> {
         let known: HashSet<&FlavorKey> =
             own.keys().chain(before.keys()).map(|(flavor, ..)| flavor).collect();
         let accepts_flavors = has_flavors(&slots);
+        let defined = read_definitions(profile);
+        // The release has replaced or dropped these flavors.
+        let mut ended = matched.flavors.copied().to_vec();
+        ended.retain(|flavor| {
+            accepts_flavors
+                && has_flavors(&released_slots)
+                && before.keys().any(|(other, ..)| other == flavor)
+                && released_slots.iter().all(|slot| read_flavor_key(source, slot) != *flavor)
+        });
         let mut skipped = BTreeSet::new();
         for ((flavor, region, field), value) in &released {
             let has_region =
@@ -70,14 +82,20 @@ impl<'a> PreviousStage<'a> {
             if known.contains(flavor) || !has_region {
                 continue;
             }
-            if accepts_flavors && defines_values(profile, flavor) {
-                matched.new_flavors.insert(flavor, *region, field, value);
+            if accepts_flavors && find_undefined(flavor, &defined).is_none() {
+                let origin = find_replaced(flavor, ended.iter(), &defined);
+                matched.flavors.insert(flavor, origin, *region, field, value);
             } else {
                 skipped.insert(format_values(flavor));
             }
         }
+        if skipped.is_empty() {
+            for flavor in &ended {
+                matched.flavors.remove(flavor);
+            }
+        }
         for flavor in skipped {
-            matched.notes.push(format!(
+            matched.remarks.notes.push(format!(
                 "skipped a new flavor with {flavor} of landscape `{}`: `{}` must define these values, \
                  and {} must use `capabilityFlavors`",
                 self.name, *item.object.meta.name, request.like
@@ -125,23 +143,4 @@ fn index_references<'t>(
     }
     references.retain(|_, value| !value.is_empty());
     references
-}
-
-fn defines_values(profile: &CloudProfile<'_>, flavor: &FlavorKey) -> bool {
-    flavor.iter().all(|(name, values)| {
-        profile.machine_capabilities.iter().any(|definition| {
-            *definition.name == name.as_str()
-                && values
-                    .iter()
-                    .all(|value| definition.values.iter().any(|defined| defined.value == value))
-        })
-    })
-}
-
-/// `architecture=amd64, bootMode=uefi`. A flavor whose values the profile does not define has no name.
-fn format_values(flavor: &FlavorKey) -> String {
-    let parts = flavor.iter().map(|(name, values)| {
-        format!("{name}={}", values.iter().map(String::as_str).collect::<Vec<_>>().join(" "))
-    });
-    parts.collect::<Vec<_>>().join(", ")
 }

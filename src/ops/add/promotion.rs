@@ -2,6 +2,7 @@
 
 use serde_json::json;
 
+use super::artifact_matching::ArtifactRemarks;
 use super::deprecation::{Deprecations, plan_deprecations};
 use super::{
     AddOptions, AddRequest, Addition, EditInputs, LifecycleChange, RelatedChanges, VersionAction,
@@ -77,7 +78,7 @@ impl Promotion<'_> {
             expiration: self.options.expiration,
             deprecation_helps,
             completed_text: text.clone(),
-            artifact_notes: Vec::from_iter(note),
+            remarks: ArtifactRemarks { notes: Vec::from_iter(note), ..ArtifactRemarks::default() },
             ..RelatedChanges::default()
         };
         let supported = Classification::Supported.as_str();

@@ -8,7 +8,9 @@ use crate::analysis::uses::{self, EntryKind};
 use crate::base::model::time::Time;
 use crate::compare::plan::ChangeVerdict;
 use crate::compare::verdict::Assessment;
-use crate::ops::add::{Addition, BlankReference, FlavorGroup, RelatedChanges, VersionAction};
+use crate::ops::add::{
+    Addition, BlankReference, FlavorChange, FlavorGroup, ImageLoss, RelatedChanges, VersionAction,
+};
 use crate::ops::editing::find_rejections;
 use crate::output::views::diff::{DiffReport, EditEffects};
 use crate::output::views::retire::{
@@ -222,7 +224,16 @@ impl<'a> AddReport<'a> {
                 None => format!("set {references}"),
             });
         }
-        lines.extend(related.new_flavors.iter().map(|flavor| format!("added the flavor {flavor}")));
+        lines.extend(related.flavor_changes.iter().map(|change| match change {
+            FlavorChange::Added(flavor) => format!("added the flavor {flavor}"),
+            FlavorChange::Restated { flavor, values } => {
+                format!("set {values} in the flavor {flavor}")
+            }
+            FlavorChange::Split { flavor, parts } => {
+                format!("split the flavor {flavor} into {}", messages::join_with_and(parts))
+            }
+            FlavorChange::Dropped(flavor) => format!("left out the flavor {flavor}"),
+        }));
         lines.extend(describe_deprecations(related).map(|version| format!("deprecated {version}")));
         lines
     }
@@ -283,6 +294,9 @@ impl<'a> AddReport<'a> {
             self.profile.place.file,
             self.line
         ));
+        for loss in describe_losses(addition, related) {
+            out.wrapped(0, format!("! {loss}."));
+        }
         out.wrapped(0, self.describe_summary(addition.entry.what, related));
         if self.provider_unknown {
             out.wrapped(
@@ -346,8 +360,20 @@ impl<'a> AddReport<'a> {
                 .as_ref()
                 .map_or_else(|| "--artifacts".to_owned(), |name| format!("landscape `{name}`"));
             text.push_str(&format!(" It has {references} from {source}."));
-            for flavor in &related.new_flavors {
-                text.push_str(&format!(" The flavor {flavor} is new."));
+            for change in &related.flavor_changes {
+                text.push_str(&match change {
+                    FlavorChange::Added(flavor) => format!(" The flavor {flavor} is new."),
+                    FlavorChange::Restated { flavor, values } => {
+                        format!(" The flavor {flavor} gets {values}.")
+                    }
+                    FlavorChange::Split { flavor, parts } => {
+                        format!(
+                            " The flavor {flavor} is split into {}.",
+                            messages::join_with_and(parts)
+                        )
+                    }
+                    FlavorChange::Dropped(flavor) => format!(" The flavor {flavor} is left out."),
+                });
             }
         } else if kind == EntryKind::ImageVersion
             && related.action == VersionAction::Add
@@ -383,13 +409,34 @@ impl<'a> AddReport<'a> {
                 (true, [label]) => related.name_flavor(label).to_owned(),
                 (true, [label, ..]) => format!("{} (ambiguous)", related.name_flavor(label)),
             };
-            table.row([
-                flavor,
-                join_truncated(group.machine_types, MAX_MACHINE_TYPES, MAX_MACHINE_TYPES),
-            ]);
+            let names = group.machine_types.iter().cloned();
+            let (unbootable, others): (Vec<String>, Vec<String>) =
+                names.partition(|name| related.unbootable.contains(name));
+            for (remark, names) in [("", others), (" (does not boot)", unbootable)] {
+                if !names.is_empty() {
+                    let names = join_truncated(&names, MAX_MACHINE_TYPES, MAX_MACHINE_TYPES);
+                    table.row([format!("{flavor}{remark}"), names]);
+                }
+            }
         }
         table
     }
+}
+
+/// Returns a clause for each reason for which machine types lose their image. It names them all.
+pub(crate) fn describe_losses(addition: &Addition<'_>, related: &RelatedChanges) -> Vec<String> {
+    let describe = |loss: &ImageLoss| {
+        format!(
+            "{} can run {} {}, but not {} ({}): {}",
+            pluralize(loss.machine_types.len(), "machine type"),
+            addition.entry.image,
+            addition.like,
+            addition.entry.name,
+            loss.reason,
+            loss.machine_types.join(", ")
+        )
+    };
+    related.losses.iter().map(describe).collect()
 }
 
 fn describe_promotion(expiration: Option<Time>) -> String {

@@ -41,10 +41,15 @@ pub(in crate::cli) struct AddArgs {
     ///
     /// The file needs one row for each offered region of each flavor. Use a `region` column, one
     /// column per capability, and a column for the image reference, such as `ami`. Other columns,
-    /// and regions that the profile does not offer, are ignored. Rows with other capability values
-    /// than those of the copied version add a flavor.
+    /// and regions that the profile does not offer, are ignored. The flavors of the new version get
+    /// the capability values of their rows, so the file can restrict, split or add a flavor.
     #[arg(long, value_name = "FILE")]
     pub artifacts: Option<PathBuf>,
+    /// Leave out the flavors for which `--artifacts` has no rows.
+    ///
+    /// The output lists the machine types that lose their image.
+    #[arg(long, requires = "artifacts")]
+    pub allow_missing_flavors: bool,
     /// Deprecate the previous version in the same edit.
     #[arg(long)]
     pub deprecate_previous: bool,

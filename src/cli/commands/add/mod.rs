@@ -20,12 +20,12 @@ use crate::host::{CliError, CliResult, Io};
 use crate::input::runner::{InputRequest, LoadedInputs};
 use crate::input::{inputs, values};
 use crate::ops::add::{
-    AddError, AddOptions, AddRequest, Addition, ArtifactTable, EditInputs, PreviousStage,
-    RelatedChanges, add_version,
+    AddError, AddOptions, AddRequest, Addition, ArtifactRemarks, ArtifactTable, EditInputs,
+    PreviousStage, RelatedChanges, add_version,
 };
 use crate::ops::editing::{EditError, EditTarget, list_edit_targets};
 use crate::output::json;
-use crate::output::views::add::AddReport;
+use crate::output::views::add::{AddReport, describe_losses};
 use crate::output::views::diff::EditEffects;
 
 use args::{AddArgs, AddFormat, AddWhat, NewClassification};
@@ -85,6 +85,7 @@ fn add_to_landscape(
             .as_ref()
             .map(|stage| PreviousStage { name: &stage.name, items: &stage_objects.items }),
         artifacts: artifacts.as_ref(),
+        allows_missing_flavors: args.allow_missing_flavors,
         promotes: args.promotes(),
         is_one_of_several: args.all_profiles,
         deprecate_previous: args.deprecate_previous,
@@ -132,7 +133,11 @@ fn add_to_landscape(
                 }
                 let changes = EditEffects::from_assessment(assessment, addition.sources);
                 let report = AddReport::new(addition, &changes).with_related(&related, assessment);
-                print_notes(&related.artifact_notes, io);
+                // A report starts with the losses.
+                if args.edit.write || args.edit.diff || args.format == AddFormat::Json {
+                    print_losses(addition, &related, loaded, io);
+                }
+                print_remarks(&related.remarks, io);
                 let document = || report.document(addition, &related);
                 edits.reports.push(match args.format {
                     AddFormat::Table => {
@@ -146,8 +151,8 @@ fn add_to_landscape(
             },
         );
         match (&result, &target) {
-            (Err(AddError::Artifacts { errors, notes, .. }), _) => {
-                print_notes(notes, io);
+            (Err(AddError::Artifacts { errors, remarks, .. }), _) => {
+                print_remarks(remarks, io);
                 for error in errors {
                     io.complain(&error.to_string());
                 }
@@ -196,8 +201,24 @@ fn select_targets(
     Ok(targets.into_iter().map(Some).collect())
 }
 
-fn print_notes(notes: &[String], io: &mut Io<'_>) {
-    for note in notes {
+fn print_losses(
+    addition: &Addition<'_>,
+    related: &RelatedChanges,
+    loaded: &LoadedInputs<'_>,
+    io: &mut Io<'_>,
+) {
+    let landscape = loaded.landscape().map(|name| format!("[{name}] ")).unwrap_or_default();
+    let profile = messages::describe_object(addition.profile);
+    for loss in describe_losses(addition, related) {
+        io.complain(&format!("{landscape}warning: in {profile}, {loss}"));
+    }
+}
+
+fn print_remarks(remarks: &ArtifactRemarks, io: &mut Io<'_>) {
+    for warning in &remarks.warnings {
+        io.complain(&format!("warning: {warning}"));
+    }
+    for note in &remarks.notes {
         io.complain(&format!("note: {note}"));
     }
 }

@@ -1,0 +1,44 @@
+//! Finds the machine types that run the copied version, but not the new one.
+
+use crate::analysis::messages::answers::describe_answer;
+use crate::base::grouping::group_by_key;
+use crate::base::revisions::Revisions;
+use crate::gardener::flavor_map::comparison::{EditTrust, MapComparison, MappedPair, PairEffect};
+use crate::gardener::flavor_map::{Answer, FlavorMap};
+
+/// Machine types that lose their image for the same reason.
+#[derive(Debug)]
+pub(crate) struct ImageLoss {
+    pub reason: String,
+    pub machine_types: Vec<String>,
+}
+
+/// `versions` are the indices of the copied and the new version.
+pub(super) fn list_losses(map: &FlavorMap<'_, '_>, versions: Revisions<usize>) -> Vec<ImageLoss> {
+    let comparison = MapComparison { maps: Revisions::new(map, map), trust: EditTrust::None };
+    let machines = map.matcher.machines().iter().enumerate();
+    let usable = machines.filter(|(_, machine)| machine.is_usable() && machine.nth == 1);
+    let losses = usable.filter_map(|(index, machine)| {
+        let pairs = versions.map(|version| MappedPair { machine: index, version });
+        if comparison.compare(pairs) != PairEffect::Loss {
+            return None;
+        }
+        let reason = match map.answer(machine, versions.new) {
+            Answer::Runs => {
+                let regions: Vec<&str> = comparison
+                    .compare_regions(pairs)
+                    .into_iter()
+                    .filter(|regional| regional.effect == PairEffect::Loss)
+                    .map(|regional| regional.region)
+                    .filter(|region| map.is_offered(machine.class, region))
+                    .collect();
+                (!regions.is_empty())
+                    .then(|| format!("no provider image in {}", regions.join(", ")))?
+            }
+            answer => describe_answer(&answer),
+        };
+        Some((reason, (*machine.machine_type.name).to_owned()))
+    });
+    let groups = group_by_key(losses).into_iter();
+    groups.map(|(reason, machine_types)| ImageLoss { reason, machine_types }).collect()
+}
