@@ -1,7 +1,6 @@
 //! Compares the images that a worker pool gets, now and through maintenance. What counts is the
 //! provider image, not the names of the capabilities that select it.
 
-use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use super::harm::{Harm, ImageArchitecture, VersionMove, describe_step};
@@ -9,9 +8,8 @@ use super::images::{FlavorValues, SelectedImage};
 use super::steps::{Component, UpdateStep};
 use super::{Forecast, Forecaster};
 use crate::base::model::time::Time;
-use crate::base::model::version::Version;
 use crate::base::revisions::Revisions;
-use crate::gardener::capability::traits;
+use crate::gardener::capability::variants::VariantKeywords;
 use crate::gardener::node_setup::NodeField;
 use crate::gardener::provider::lookup::architectures::find_named_architecture;
 use crate::gardener::shoot::{RejectionCause, TypeName};
@@ -290,10 +288,6 @@ fn find_variant_change<'f, 'a>(
     updates.iter().find(changes_variant).map(|(step, _)| *step)
 }
 
-fn suffix(version: &str) -> &str {
-    Version::parse(version).map_or("", |version| version.pre)
-}
-
 /// Whether one version's suffix names a hardware feature that the other image has neither in its
 /// suffix nor in its flavor.
 pub(super) fn has_other_features(
@@ -301,28 +295,20 @@ pub(super) fn has_other_features(
     first: &SelectedImage<'_>,
     second: &SelectedImage<'_>,
 ) -> bool {
-    if suffix(first.version.1) == suffix(second.version.1) {
+    if !first.version.1.contains('-') && !second.version.1.contains('-') {
         return false;
     }
-    let defined: BTreeSet<String> = forecaster
-        .profile
-        .profile
-        .machine_capabilities
-        .iter()
-        .flat_map(|definition| definition.values.iter())
-        .map(|value| value.value.to_ascii_lowercase())
-        .filter(|value| value.len() > 1 && value.bytes().any(|byte| byte.is_ascii_alphabetic()))
-        .collect();
+    let keywords = VariantKeywords::new(&forecaster.profile.profile);
     let lacks_feature = |image: &SelectedImage<'_>, other: &SelectedImage<'_>| {
-        let mut features = traits::list_features(suffix(image.version.1), &defined);
+        let mut specific = Vec::new();
         if let [flavor] = &image.flavors[..] {
             for (_, values) in flavor {
                 if let [only] = values[..] {
-                    features.extend(traits::list_features(only, &defined));
+                    specific.push(only);
                 }
             }
         }
-        !traits::list_features(suffix(other.version.1), &defined).is_subset(&features)
+        !keywords.list_missing_features(image.version.1, &specific, other.version.1).is_empty()
     };
     lacks_feature(first, second) || lacks_feature(second, first)
 }

@@ -3,9 +3,13 @@
 use super::artifacts::{describe_consequence, describe_decode_failure, describe_lookup_failure};
 use super::flavors::describe_incompatibility;
 use super::{join_with_and, pluralize};
+use crate::gardener::capability::worker::Requirement;
 use crate::gardener::flavor_map::{Answer, HardwareConflict, Mismatch, MissingImage, Tie};
 use crate::gardener::hardware::{Authority, ImageConflict, ImageEvidence, Property};
 use crate::gardener::matching::Incompatibility;
+
+/// Follows the name of a replacement whose suffix names other hardware than the requested version.
+pub(crate) const OTHER_VARIANT: &str = "a different variant, built for other hardware";
 
 /// Returns the reason for an answer, as a clause that names neither the machine type nor the version.
 pub(crate) fn describe_answer(answer: &Answer<'_>) -> String {
@@ -116,6 +120,12 @@ fn describe_image(conflict: &ImageConflict) -> String {
     format!("but the image is {}{values}{evidence}", if is_identity { "" } else { "for " })
 }
 
+/// Returns `gardener-bootType secure, which the worker pool requires`.
+pub(crate) fn describe_requirements(unmet: &[Requirement]) -> String {
+    let values: Vec<String> = unmet.iter().map(|(name, value)| format!("{name} {value}")).collect();
+    format!("{}, which the worker pool requires", join_with_and(&values))
+}
+
 fn describe_tie(tie: &Tie) -> String {
     let flavors = match &tie.names[..] {
         [] => pluralize(tie.count, "`providerConfig` flavor"),
@@ -145,8 +155,13 @@ fn describe_mismatch(mismatch: &Mismatch<'_>) -> String {
         Mismatch::NoFlavors => {
             "the version has no flavors, so it has only the default worker capabilities".to_owned()
         }
-        Mismatch::PoolRequirements => {
-            "no flavor of the machine type meets the requirements of the worker pool".to_owned()
+        Mismatch::PoolRequirements(unmet) => {
+            format!("no flavor for the machine type has {}", describe_requirements(unmet))
+        }
+        Mismatch::NoInPlaceUpdates => {
+            "the version lacks `inPlaceUpdates.supported: true`, which an in-place update strategy \
+             requires"
+                .to_owned()
         }
         Mismatch::Capabilities {
             reason: Incompatibility::Value { capability, values, .. },

@@ -1,9 +1,11 @@
 //! Describes maintenance updates and their causes. Shared by rules and command output.
 
+use crate::analysis::messages::answers::describe_requirements;
 use crate::analysis::messages::{QuoteStyle, format_date, group_by_key};
 use crate::base::model::cloudprofile::ExpirableVersion;
 use crate::base::model::lifecycle::{Classification, CurrentClassification};
 use crate::base::model::time::Time;
+use crate::gardener::capability::worker::Requirement;
 use crate::gardener::maintenance::{
     Absence, CandidateExclusion, CandidateSkipReason, ExcludedTargets, ImageFilter, InPlaceFault,
     MaintainedPool, Strategy, UpdateCause, UpdateFailure, UpdateScope,
@@ -66,11 +68,16 @@ pub(crate) fn explain_missing_upgrade_path(
     let Some(excluded) = excluded.filter(|_| problem != UpdateFailure::NotAVersion) else {
         return describe_missing_upgrade_path(problem, names);
     };
-    let context =
-        PoolContext { pool: excluded.pool.as_ref(), kubernetes: excluded.kubernetes, names };
-    let reasons = excluded.versions.iter().map(|(version, exclusion)| (exclusion, *version));
+    let reasons = excluded.versions.iter();
+    let reasons = reasons.map(|target| ((&target.exclusion, &target.unmet), target.version));
     let reasons = group_by_key(reasons).into_iter().take(MAX_EXCLUSIONS);
-    let reasons = reasons.map(|(exclusion, versions)| {
+    let reasons = reasons.map(|((exclusion, unmet), versions)| {
+        let context = PoolContext {
+            pool: excluded.pool.as_ref(),
+            kubernetes: excluded.kubernetes,
+            unmet: unmet.clone(),
+            names,
+        };
         let predicate = context.describe_exclusion(exclusion, false, excluded.strategy);
         format!("{} {predicate}", names.format_name(versions[0]))
     });
@@ -115,13 +122,14 @@ pub(crate) fn describe_blocked_updates(
     )
 }
 
-/// The context for describing image versions relative to one worker pool.
-#[derive(Clone, Copy)]
+/// The context for describing an image version relative to one worker pool.
 pub(crate) struct PoolContext<'p, 't> {
     /// `None` for the control plane, to which no filters apply.
     pub pool: Option<&'p MaintainedPool<'t>>,
     /// The Kubernetes version of the control plane.
     pub kubernetes: &'p str,
+    /// The requirements of the pool that rule out the version, although it suits the machine type.
+    pub unmet: Vec<Requirement>,
     pub names: QuoteStyle,
 }
 
@@ -140,6 +148,11 @@ impl PoolContext<'_, '_> {
                 "does not support {}, only {}",
                 names.format_name(pool.architecture),
                 names.format_list(has)
+            ),
+            ImageFilter::Capabilities if !self.unmet.is_empty() => format!(
+                "has no flavor for machine type {} with {}",
+                names.format_name(pool.machine_type),
+                describe_requirements(&self.unmet)
             ),
             ImageFilter::Capabilities => format!(
                 "has no flavor compatible with machine type {}",

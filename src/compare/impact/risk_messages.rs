@@ -70,14 +70,14 @@ fn find_release_impact<'a>(
         }
         Harm::UpdateFails(update, _) | Harm::NoUpgradePath(update, _) => {
             let excluded = find_excluded_targets(located, *update, profile)?;
-            let (
-                version,
-                CandidateExclusion::By(ImageFilter::Architecture(_) | ImageFilter::Capabilities),
-            ) = excluded.versions.first()?
-            else {
-                return None;
-            };
-            Some(ReleaseImpact::for_missing_flavor((update.from.0, version), machine_type, profile))
+            let first = excluded.versions.first()?;
+            let lacks_flavor = matches!(
+                first.exclusion,
+                CandidateExclusion::By(ImageFilter::Architecture(_) | ImageFilter::Capabilities)
+            );
+            let target = (update.from.0, first.version);
+            (lacks_flavor && first.unmet.is_empty())
+                .then(|| ReleaseImpact::for_missing_flavor(target, machine_type, profile))
         }
         _ => None,
     }

@@ -5,6 +5,7 @@ pub mod architecture;
 mod row;
 mod select;
 pub mod traits;
+pub(crate) mod variants;
 mod vocabulary;
 pub mod worker;
 

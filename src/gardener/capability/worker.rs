@@ -152,6 +152,9 @@ pub(crate) fn complete_flavor<'c, 't>(
     flavor
 }
 
+/// A capability and the value that a worker pool requires.
+pub(crate) type Requirement = (&'static str, &'static str);
+
 /// The capabilities that a worker pool requires of its image.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct WorkerRequirements {

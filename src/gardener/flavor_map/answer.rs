@@ -5,6 +5,7 @@ use super::conflicts::{HardwareConflict, SelectedImage};
 use super::{FlavorMap, RegionalOutcome};
 use crate::base::model::shoot::{Shoot, Worker};
 use crate::gardener::capability::SelectionOutcome;
+use crate::gardener::capability::worker::Requirement;
 use crate::gardener::image_selection::{ImageSelector, PoolPlacement};
 use crate::gardener::matching::{Incompatibility, IndexedMachineType, PairVerdict};
 use crate::gardener::provider::lookup::{AbsentEntry, Artifact, Catalog, NoArtifact};
@@ -34,7 +35,9 @@ pub(crate) enum Mismatch<'t> {
     /// The default worker capabilities, which a version without flavors has, do not match.
     NoFlavors,
     /// The machine type has a flavor, but none that meets the requirements of its pool.
-    PoolRequirements,
+    PoolRequirements(Vec<Requirement>),
+    /// The pool is updated in place, and the version lacks `inPlaceUpdates`.
+    NoInPlaceUpdates,
     Capabilities {
         reason: Incompatibility<'t>,
         /// The value of the deciding capability that the query requires.
@@ -107,8 +110,13 @@ impl<'t> FlavorMap<'_, 't> {
         let matcher = self.matcher;
         let entry = &matcher.versions()[version];
         if matcher.verdict_for(machine, entry, pool.requirements) != PairVerdict::Fits {
-            let mismatch = self.find_mismatch(machine, version);
-            return Answer::Incompatible(mismatch.unwrap_or(Mismatch::PoolRequirements));
+            let mismatch = self.find_mismatch(machine, version).unwrap_or_else(|| {
+                match matcher.list_unmet_requirements(machine, entry, pool.requirements) {
+                    unmet if unmet.is_empty() => Mismatch::NoInPlaceUpdates,
+                    unmet => Mismatch::PoolRequirements(unmet),
+                }
+            });
+            return Answer::Incompatible(mismatch);
         }
         let image = ImageSelector { matcher, catalog: self.catalog }.select(machine, entry, pool);
         let failures = image.artifact.iter().map(|found| Some(&found.as_ref().err()?.why));
@@ -187,6 +195,9 @@ impl<'t> FlavorMap<'_, 't> {
             PairVerdict::UnknownArchitecture => Mismatch::UnknownArchitecture,
             PairVerdict::OtherArchitecture => {
                 Mismatch::UnlistedArchitecture(machine.architecture.unwrap_or_default())
+            }
+            PairVerdict::Incompatible if matcher.is_compatible(machine, version) => {
+                Mismatch::NoInPlaceUpdates
             }
             PairVerdict::Incompatible
                 if version.flavors.is_empty() && !matcher.vocabulary().is_empty() =>

@@ -17,6 +17,7 @@ mod conflict_groups;
 mod conflicts;
 pub(crate) mod families;
 pub(crate) mod new_conflicts;
+mod replacements;
 pub(crate) mod shared_images;
 mod slice;
 pub(crate) mod succession;
@@ -39,6 +40,7 @@ pub(crate) use answer::{Answer, Mismatch, MissingImage, Tie};
 use availability::RegionAvailability;
 pub(crate) use conflicts::HardwareConflict;
 use conflicts::ImageKey;
+pub(crate) use replacements::Replacement;
 pub(crate) use slice::MapCell;
 use slice::VersionSlice;
 

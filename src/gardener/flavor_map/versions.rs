@@ -1,11 +1,6 @@
-//! Finds out why a request for a version has no result, and what to use instead.
+//! Finds out why a request for a version has no result.
 
-use std::cmp::Reverse;
-
-use crate::base::model::lifecycle::Classification;
-use crate::base::model::time::Time;
 use crate::base::model::version::Version;
-use crate::base::sort::StableSort as _;
 use crate::gardener::matching::{Matcher, VersionPrefix};
 
 /// Why a pool that gives no exact version gets no default from an image.
@@ -37,29 +32,4 @@ impl NoDefaultVersion {
             Self::Absent
         }
     }
-}
-
-/// Sorts the indices of an image's versions by how well they replace the `requested` version or prefix.
-/// Previews come last. Otherwise, more leading numbers in common are better, and then an upgrade.
-pub(crate) fn sort_nearest_first(
-    matcher: &Matcher<'_, '_>,
-    versions: &mut Vec<usize>,
-    requested: &str,
-    now: Time,
-) {
-    let list_numbers = |text: &str| {
-        Version::parse(text).map_or([u64::MAX; 3], |own| [own.major, own.minor, own.patch])
-    };
-    let requested = list_numbers(requested);
-    matcher.sort_newest_first(versions);
-    let mut ranked: Vec<(usize, usize)> = versions.drain(..).enumerate().collect();
-    let count = ranked.len();
-    ranked.stable_sort_by_key(|&(age, index)| {
-        let own = list_numbers(*matcher.versions()[index].version.version());
-        let shared = own.iter().zip(&requested).take_while(|(own, other)| own == other).count();
-        let is_preview = matcher.current(index, now) == Classification::Preview;
-        let is_downgrade = own < requested;
-        (is_preview, Reverse(shared), is_downgrade, if is_downgrade { age } else { count - age })
-    });
-    versions.extend(ranked.into_iter().map(|(_, index)| index));
 }

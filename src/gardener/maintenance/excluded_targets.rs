@@ -8,6 +8,7 @@ use crate::base::model::normalised::NormalisedComparison;
 use crate::base::model::time::Time;
 use crate::base::model::version::Version;
 use crate::base::sort::StableSort as _;
+use crate::gardener::capability::worker::Requirement;
 use crate::gardener::maintenance::image::is_same_name;
 use crate::gardener::maintenance::{
     CandidateExclusion, CandidateSkipReason, DEFAULT_CRI, DeadEndVersion, MaintainedPool,
@@ -21,7 +22,7 @@ const MAX_VERSIONS: usize = 500;
 #[derive(Clone, Debug)]
 pub(crate) struct ExcludedTargets<'t> {
     /// The most promising version comes first. Empty if the profile has no newer version.
-    pub versions: Vec<(&'t str, CandidateExclusion<'t>)>,
+    pub versions: Vec<ExcludedTarget<'t>>,
     /// `None` for a Kubernetes version.
     pub pool: Option<MaintainedPool<'t>>,
     /// The Kubernetes version of the control plane.
@@ -29,7 +30,27 @@ pub(crate) struct ExcludedTargets<'t> {
     pub strategy: Strategy,
 }
 
+#[derive(Clone, Debug)]
+pub(crate) struct ExcludedTarget<'t> {
+    pub version: &'t str,
+    pub exclusion: CandidateExclusion<'t>,
+    /// See [`Maintenance::list_unmet_requirements`].
+    pub unmet: Vec<Requirement>,
+}
+
 impl<'t> Maintenance<'_, '_, 't> {
+    /// Returns the requirements of a pool that rule out a version which suits its machine type.
+    pub(crate) fn list_unmet_requirements(
+        &self,
+        pool: &MaintainedPool<'_>,
+        version: usize,
+    ) -> Vec<Requirement> {
+        let version = &self.matcher.versions()[version];
+        self.machine(pool.machine_type).map_or_else(Vec::new, |machine| {
+            self.matcher.list_unmet_requirements(machine, version, pool.demand)
+        })
+    }
+
     /// Returns `None` if some newer version is not ruled out, or if that cannot be determined.
     pub(crate) fn find_excluded_images(
         &self,
@@ -75,12 +96,13 @@ impl<'t> Maintenance<'_, '_, 't> {
             } else {
                 return None;
             };
-            Some((self.version_text(index), exclusion))
+            let unmet = self.list_unmet_requirements(&pool, index);
+            Some(ExcludedTarget { version: self.version_text(index), exclusion, unmet })
         };
         let mut versions: Vec<_> = newer.into_iter().map(exclude).collect::<Option<_>>()?;
-        versions.stable_sort_by_key(|(_, exclusion)| match exclusion {
+        versions.stable_sort_by_key(|target| match target.exclusion {
             CandidateExclusion::By(_) => None,
-            CandidateExclusion::Aside(reason) => Some(*reason),
+            CandidateExclusion::Aside(reason) => Some(reason),
         });
         Some(ExcludedTargets { versions, pool: Some(pool), kubernetes, strategy })
     }
@@ -107,7 +129,8 @@ impl<'t> Maintenance<'_, '_, 't> {
                 state if state == Classification::Expired => CandidateSkipReason::Expired,
                 _ => return None,
             };
-            Some((*entry.version, CandidateExclusion::Aside(reason)))
+            let exclusion = CandidateExclusion::Aside(reason);
+            Some(ExcludedTarget { version: *entry.version, exclusion, unmet: Vec::new() })
         });
         Some(ExcludedTargets {
             versions: excluded.collect(),

@@ -126,7 +126,8 @@ impl<'a, 't> Matcher<'a, 't> {
         machine: &IndexedMachineType<'_, '_>,
         version: &IndexedImageVersion<'_, '_>,
     ) -> PairVerdict {
-        Self::decide_verdict(self.answer_of_classes(machine.class, version.class), machine, version)
+        let compatibility = self.answer_of_classes(machine.class, version.class);
+        Self::decide_verdict(compatibility, machine, version, self.demand)
     }
 
     /// Returns the admission result for a pair and a worker pool. Pool requirements apply only in
@@ -138,16 +139,20 @@ impl<'a, 't> Matcher<'a, 't> {
         version: &IndexedImageVersion<'_, '_>,
         demand: WorkerRequirements,
     ) -> PairVerdict {
-        Self::decide_verdict(self.answer_for(machine, version, demand), machine, version)
+        let applied = if self.preview().worker_capabilities { Some(demand) } else { self.demand };
+        Self::decide_verdict(self.answer_for(machine, version, demand), machine, version, applied)
     }
 
     fn decide_verdict(
         compatibility: &PairCompatibility,
         machine: &IndexedMachineType<'_, '_>,
         version: &IndexedImageVersion<'_, '_>,
+        demand: Option<WorkerRequirements>,
     ) -> PairVerdict {
         match machine.architecture {
-            _ if !compatibility.compatible => PairVerdict::Incompatible,
+            _ if !compatibility.compatible || version.refuses_update_strategy(demand) => {
+                PairVerdict::Incompatible
+            }
             None => PairVerdict::UnknownArchitecture,
             Some(name) if version.architectures.contains(&name) => PairVerdict::Fits,
             Some(_) => PairVerdict::OtherArchitecture,
@@ -294,7 +299,9 @@ fn group_versions<'a, 't>(
     };
     let sorted = by_image.into_iter().map(|(image, mut all)| {
         matcher.sort_newest_first(&mut all);
-        let classes = matcher.classify_versions(all.iter().copied(), list_origins);
+        let classes = matcher.classify_versions(all.iter().copied(), |index| {
+            (list_origins(index), matcher.versions()[index].refuses_update_strategy(matcher.demand))
+        });
         let groups: Vec<_> = classes.into_iter().map(|class| class.indices).collect();
         let group_indices: BTreeMap<usize, usize> = groups
             .iter()

@@ -119,6 +119,10 @@ pub fn select_bastion<'t>(matcher: &Matcher<'_, 't>, now: Time) -> BastionSelect
     bastion
 }
 
+fn by_name(index: usize) -> BastionChoice {
+    BastionChoice { index, by: BastionChoiceReason::Name }
+}
+
 fn select_entries<'t>(
     bastion: &mut BastionSelection<'t>,
     matcher: &Matcher<'_, 't>,
@@ -126,11 +130,9 @@ fn select_entries<'t>(
 ) -> Result<(), NoBastion<'t>> {
     let profile = matcher.profile();
     let written = profile.bastion.as_ref();
-    let named_image = written.and_then(|bastion| bastion.machine_image);
     bastion.wanted = list_supported_architectures(matcher, now);
 
     let machines = matcher.machines();
-    let by_name = |index| BastionChoice { index, by: BastionChoiceReason::Name };
     let machine = match written.and_then(|bastion| bastion.machine_type) {
         Some(name) => {
             let index = machines.iter().position(|machine| *machine.machine_type.name == *name);
@@ -139,7 +141,28 @@ fn select_entries<'t>(
         None => select_smallest(machines, &bastion.wanted).ok_or(NoBastion::NoMachineType)?,
     };
     bastion.machine = Some(machine);
-    let machine = &machines[machine.index];
+    select_version(bastion, matcher, &machines[machine.index], now)
+}
+
+/// Returns the index of the version that a bastion would get if `spec.bastion` named a machine type.
+pub(crate) fn find_bastion_version(
+    matcher: &Matcher<'_, '_>,
+    machine: &IndexedMachineType<'_, '_>,
+    now: Time,
+) -> Option<usize> {
+    let mut bastion = BastionSelection::default();
+    select_version(&mut bastion, matcher, machine, now).ok()?;
+    Some(bastion.version?.index)
+}
+
+fn select_version<'t>(
+    bastion: &mut BastionSelection<'t>,
+    matcher: &Matcher<'_, 't>,
+    machine: &IndexedMachineType<'_, '_>,
+    now: Time,
+) -> Result<(), NoBastion<'t>> {
+    let profile = matcher.profile();
+    let named_image = profile.bastion.as_ref().and_then(|bastion| bastion.machine_image);
     if machine.architecture.is_none() {
         return Err(NoBastion::NoArchitecture);
     }

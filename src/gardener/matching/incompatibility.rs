@@ -3,7 +3,8 @@
 use std::cmp::Reverse;
 
 use super::{IndexedImageVersion, IndexedMachineType, Matcher};
-use crate::gardener::capability::ARCHITECTURE;
+use crate::gardener::capability::worker::Requirement;
+use crate::gardener::capability::{ARCHITECTURE, WorkerRequirements};
 
 /// Why no flavor of a version is compatible with a machine type. Flavors for other architectures play
 /// no part.
@@ -53,6 +54,28 @@ impl<'t> Matcher<'_, 't> {
             nearest: self.flavor_name(version, *nearest).to_owned(),
             conflicts: conflicts.iter().map(describe).collect(),
         }
+    }
+
+    /// Returns the fewest requirements of a pool that keep it from using a version. Empty unless the
+    /// machine type itself has a flavor.
+    pub(crate) fn list_unmet_requirements(
+        &self,
+        machine: &IndexedMachineType<'_, 't>,
+        version: &IndexedImageVersion<'_, 't>,
+        demand: WorkerRequirements,
+    ) -> Vec<Requirement> {
+        if !self.is_compatible(machine, version)
+            || self.answer_for(machine, version, demand).compatible
+        {
+            return Vec::new();
+        }
+        let flavors = self.reasons_for(machine, version, demand).flavors;
+        let unmet = flavors.iter().filter_map(|conflicts| {
+            let names = conflicts.iter().map(|conflict| conflict.capability);
+            let required = names.map(|name| demand.values().find(|(own, _)| *own == name));
+            required.collect::<Option<Vec<_>>>()
+        });
+        unmet.min_by_key(Vec::len).unwrap_or_default()
     }
 
     /// Returns the flavor for the machine type's architecture that comes closest to being compatible.

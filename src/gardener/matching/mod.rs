@@ -33,6 +33,7 @@ pub use answers::{
     ImageAnswer, MachineGroup, MatchRequest, MatchResults, PairVerdict, QueriedSide, VersionGroup,
     ask,
 };
+pub(crate) use bastion::find_bastion_version;
 pub use bastion::{
     BastionChoice, BastionChoiceReason, BastionSelection, MachineExclusion, NoBastion,
     VersionExclusion, machine_exclusions, select_bastion, version_exclusion,
@@ -121,6 +122,11 @@ impl IndexedImageVersion<'_, '_> {
     pub(crate) fn supports_in_place_updates(&self) -> bool {
         let updates = self.version.in_place_updates.as_ref();
         updates.is_some_and(|updates| updates.supported.value == Some(true))
+    }
+
+    /// Whether a pool needs `inPlaceUpdates`, which the version lacks. No flavor makes up for that.
+    pub(crate) fn refuses_update_strategy(&self, demand: Option<WorkerRequirements>) -> bool {
+        demand.is_some_and(|demand| demand.in_place) && !self.supports_in_place_updates()
     }
 }
 

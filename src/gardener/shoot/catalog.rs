@@ -212,15 +212,24 @@ impl<'a> ProfileCatalog<'a> {
             let is_compatible = machine.is_none_or(|machine| {
                 self.matcher.verdict_for(machine, candidate, requirements) == PairVerdict::Fits
             });
-            let updates = candidate.version.in_place_updates.as_ref();
-            let in_place = !worker.is_in_place()
-                || updates.is_some_and(|updates| *updates.supported == Some(true));
+            let in_place = !candidate.refuses_update_strategy(Some(requirements));
+            let has_runtimes = worker.cri.as_ref().is_none_or(|cri| {
+                let offered = candidate.version.cri.iter().find(|own| *own.name == *cri.name);
+                offered.is_some_and(|offered| {
+                    cri.container_runtimes.iter().all(|runtime| {
+                        offered
+                            .container_runtimes
+                            .iter()
+                            .any(|own| own.value == *runtime.runtime_type)
+                    })
+                })
+            });
             let constraint = self.constraint(index).flatten();
             let kubelet = constraint.is_none_or(|constraint| {
                 kubelet.as_ref().is_none_or(|kubelet| constraint.check(kubelet))
             });
             let is_active = self.matcher.current(index, self.now).is_active();
-            if architecture && is_compatible && in_place && kubelet && is_active {
+            if architecture && is_compatible && in_place && has_runtimes && kubelet && is_active {
                 let name = *candidate.version.version();
                 versions.push((version::Version::parse(name), name));
             }

@@ -17,6 +17,7 @@ use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::schema::{Field, Shape, Type};
 use crate::base::model::shoot::Shoot;
 use crate::base::source::Span;
+use crate::gardener::capability::WorkerRequirements;
 use crate::gardener::matching::{Matcher, NamePattern, Query, VersionPattern};
 use crate::linter::lint::describe_uncertainty;
 use crate::lsp::features::blocks::format_error;
@@ -95,7 +96,14 @@ fn describe_pool<'v>(
     index: usize,
     reasons: bool,
 ) -> Option<String> {
-    let region = Some(Shoot::region_of(item.cursor()));
+    let manifest = item.shoot()?;
+    let worker =
+        manifest.workers.get(index).filter(|_| analysis.settings.preview.worker_capabilities);
+    let context = PoolQuery {
+        region: Shoot::region_of(item.cursor()),
+        requirements: worker
+            .map(|worker| WorkerRequirements::of(worker, *manifest.provider.provider_type)),
+    };
     analysis.with_profile(item, |profile| {
         if let Some(unknown) = pools::find_unknown_answer(analysis, item, profile) {
             return Some(escape_paragraph(&describe_unknown(&[unknown]).concat()));
@@ -107,7 +115,7 @@ fn describe_pool<'v>(
                 let image = pool.image.value;
                 let versions = [pool.version.value];
                 let names = [&[machine][..], &[image], &versions];
-                let reasons = run_match(analysis, profile, names, region, render_match);
+                let reasons = run_match(analysis, profile, names, Some(context), render_match);
                 text.extend(reasons.map(|compatible| format!("\n\n{compatible}")));
             }
             text
@@ -262,12 +270,21 @@ fn render_match(result: &MappedView<'_>) -> String {
     format_code_block(&table::render_text(result, HOVER_OPTIONS).quiet(true))
 }
 
-/// Runs a `cpcap match` query, limited to `region` if the profile has it.
+/// What a worker pool adds to a query.
+#[derive(Clone, Copy)]
+struct PoolQuery<'p> {
+    /// It limits the query if the profile has it.
+    region: &'p str,
+    /// `None` unless the preview is enabled.
+    requirements: Option<WorkerRequirements>,
+}
+
+/// Runs a `cpcap match` query.
 fn run_match<'v, T>(
     analysis: &DocumentAnalysis<'v>,
     profile: &EffectiveProfile<'v>,
     [machine_types, images, versions]: [&[&str]; 3],
-    region: Option<&str>,
+    pool: Option<PoolQuery<'_>>,
     render: impl FnOnce(&MappedView<'_>) -> T,
 ) -> Option<T> {
     let names = |names: &[&str]| {
@@ -279,13 +296,14 @@ fn run_match<'v, T>(
         images: names(images).ok()?,
         versions: versions.collect::<Result<_, _>>().ok()?,
     };
-    let matcher = Matcher::new(&profile.profile);
+    let requirements = pool.and_then(|pool| pool.requirements);
+    let matcher = Matcher::new(&profile.profile).with_requirements(requirements);
     let resolved = query.look_up(&matcher);
     if !resolved.missing.is_empty() {
         return None;
     }
     let mut regions = profile.regions();
-    let region = region.filter(|region| regions.contains(region));
+    let region = pool.map(|pool| pool.region).filter(|region| regions.contains(region));
     regions.retain(|name| region.is_none_or(|region| region == *name));
     let match_query = MatchQuery {
         asked: query.queried_side(),
@@ -297,7 +315,10 @@ fn run_match<'v, T>(
     };
     let errors = analysis.errors(profile);
     let written = analysis.written(profile);
-    let catalog = profile.catalog();
+    let catalog = profile.catalog().map(|catalog| match requirements {
+        Some(requirements) => catalog.for_worker(requirements),
+        None => catalog,
+    });
     let lookup = (&matcher, catalog.as_ref());
     let file = analysis.sources.get(profile.item.file).name();
     let boot_index = profile.index_hardware(&matcher);

@@ -5,6 +5,7 @@ use super::completion_context::CompletionContext;
 use super::fields::find_shoot_config;
 use crate::analysis::embedded::string_field;
 use crate::analysis::landscape::{DecodedObject, ObjectSpec};
+use crate::analysis::messages::answers::describe_answer;
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::analysis::resolution::prepared::PreparedProfile;
 use crate::base::model::cloudprofile::{CloudProfile, ExpirableVersion};
@@ -13,7 +14,8 @@ use crate::base::model::schema::Shape;
 use crate::base::model::shoot::Worker;
 use crate::base::sort::StableSort as _;
 use crate::base::yaml::NodeId;
-use crate::gardener::matching::Matcher;
+use crate::gardener::flavor_map::{Answer, FlavorMap};
+use crate::gardener::image_selection::PoolPlacement;
 use crate::gardener::shoot::validation::Extension;
 
 /// The fields in which an add-on's configuration names an entry of `spec.resources`.
@@ -205,7 +207,7 @@ fn rank_versions(
     versions.iter().map(named).collect()
 }
 
-/// The image versions that are compatible with a pool, best first.
+/// The image versions that are compatible with a pool, best first. Those that do not run say why.
 fn list_image_versions<'v>(
     analysis: &DocumentAnalysis<'v>,
     item: &'v DecodedObject<'v>,
@@ -226,7 +228,7 @@ fn list_image_versions<'v>(
         span.start <= position && position < span.end
     };
     let image = find_nested_string(item, machine, ["image", "name"]).unwrap_or_default();
-    let matcher = Matcher::new(&profile.profile);
+    let matcher = profile.matcher(analysis.settings.preview);
     let prepared = PreparedProfile::new(profile, &matcher, analysis.settings.now);
     let stored = prepared.stored(&shoot).shoot;
     let Some(image) = prepared.offer.image(image) else {
@@ -236,17 +238,36 @@ fn list_image_versions<'v>(
     let workers = shoot.workers.iter().zip(stored.workers.iter());
     let worker =
         workers.filter(|(written, _)| is_here(written)).map(|(_, defaulted)| defaulted).next();
-    let listed = |version: &str| {
-        let position = matcher
-            .range_of(image)
-            .find(|position| *matcher.versions()[*position].version.version() == version)?;
-        Some(&matcher.versions()[position].version.expirable)
+    let Some(worker) = worker else {
+        return Vec::new();
     };
-    let compatible = match worker {
-        Some(worker) => prepared.offer.compatible_versions(&stored, worker, image),
-        None => Vec::new(),
-    };
-    rank_versions(analysis, compatible.into_iter().filter_map(listed).collect())
+    let catalog = &prepared.offer;
+    let find =
+        |version: &str| catalog.version(*profile.profile.machine_images[image].name, version);
+    let compatible =
+        catalog.compatible_versions(&stored, worker, image).into_iter().filter_map(find);
+    let listed = compatible.map(|index| &catalog.version_at(index).version.expirable);
+    let boot_index = profile.index_hardware(&matcher);
+    // Without a `providerConfig`, the provider images set no version apart.
+    let has_config = profile.artifacts.as_ref().is_some_and(|artifacts| artifacts.is_there);
+    let evidence = profile.evidence(prepared.catalog.as_ref().filter(|_| has_config), &boot_index);
+    let map = FlavorMap::new(&matcher, evidence, Vec::new());
+    let pool = PoolPlacement::for_worker(&stored, worker);
+    let machine = catalog.find_machine(*worker.machine_type);
+    let mut running = Vec::new();
+    let mut failing = Vec::new();
+    for (version, detail) in rank_versions(analysis, listed.collect()) {
+        let pair = machine.zip(find(&version));
+        match pair.map(|(machine, index)| map.answer_for_placement(pool, machine, index)) {
+            Some(Answer::Runs) | None => running.push((version, detail)),
+            Some(answer) => {
+                let reason = describe_answer(&answer);
+                failing.push((version, detail.map(|detail| format!("{detail}; {reason}"))));
+            }
+        }
+    }
+    running.append(&mut failing);
+    running
 }
 
 /// The string at `parent.name` below a map.

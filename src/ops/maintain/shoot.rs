@@ -246,11 +246,8 @@ impl<'v> WindowReporter<'_, 'v> {
                 None if moves => ("candidate", Vec::new(), "is eligible".to_owned()),
                 None => ("candidate", Vec::new(), "passes every filter".to_owned()),
                 Some(removed) => {
-                    let message = pool_context(row).describe_exclusion(
-                        removed,
-                        row.index == Some(index),
-                        strategy,
-                    );
+                    let message = pool_context(self.maintenance, row, Some(index))
+                        .describe_exclusion(removed, row.index == Some(index), strategy);
                     match removed {
                         CandidateExclusion::By(filter) => {
                             (filter.code(), filter_values(filter), message)
@@ -334,7 +331,8 @@ impl<'v> WindowReporter<'_, 'v> {
         let since = row.index.and_then(|index| {
             last_transition(self.find_version(row.component, index)?, row.window.at)
         });
-        maintenance::describe_cause(cause, since, "the profile", &pool_context(row))
+        let context = pool_context(self.maintenance, row, row.index);
+        maintenance::describe_cause(cause, since, "the profile", &context)
     }
 
     /// Why this version was chosen.
@@ -450,9 +448,19 @@ fn describe_update_range(component: ShootComponent<'_>) -> &'static str {
     }
 }
 
-fn pool_context<'w, 'v>(row: &VersionRow<'w, 'v>) -> PoolContext<'w, 'v> {
+/// `version` is an index into the versions of the row's component.
+fn pool_context<'w, 'v>(
+    maintenance: &Maintenance<'_, '_, '_>,
+    row: &VersionRow<'w, 'v>,
+    version: Option<usize>,
+) -> PoolContext<'w, 'v> {
+    let pool = row.pool.map(|(_, pool)| pool);
+    let image = version.filter(|_| matches!(row.component, ShootComponent::Image(..)));
     PoolContext {
-        pool: row.pool.map(|(_, pool)| pool),
+        pool,
+        unmet: pool.zip(image).map_or_else(Vec::new, |(pool, version)| {
+            maintenance.list_unmet_requirements(pool, version)
+        }),
         kubernetes: row.window.cluster.kubernetes,
         names: QuoteStyle::Plain,
     }

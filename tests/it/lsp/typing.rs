@@ -198,3 +198,29 @@ fn provider_sections_are_completed_without_a_header() {
         assert_eq!(found, expected, "{typed}");
     }
 }
+
+#[test]
+fn a_version_that_does_not_boot_is_offered_last_with_the_reason() {
+    let profile = "\
+apiVersion: core.gardener.cloud/v1beta1
+kind: CloudProfile
+metadata: {name: shop}
+spec:
+  type: azure
+  kubernetes: {versions: [{version: 1.32.0}]}
+  regions: [{name: eu, zones: [{name: eu-a}]}]
+  machineTypes: [{name: Standard_D2s_v6, cpu: '2', gpu: '0', memory: 8Gi}]
+  machineImages: [{name: linux, versions: [{version: 1.0.0}, {version: 1.0.0-gen2}]}]
+";
+    let text = BRACKETS.replace("local", "azure").replace("small", "Standard_D2s_v6");
+    let dir = Dir::with(&[("profile.yaml", profile), ("web.yaml", &text)]);
+    let mut client = Client::new(dir.path(), &json!({}));
+    let uri = client.open(&dir.path().join("web.yaml"), &text);
+    let position = after_in(&text, "linux, version: ", false);
+    let params = json!({"textDocument": {"uri": uri}, "position": position});
+    let answer = client.call("textDocument/completion", &params);
+    let all = answer["result"].as_array().unwrap();
+    assert_eq!(labels(all), ["1.0.0-gen2", "1.0.0"]);
+    assert_eq!(all[0]["detail"], "supported");
+    assert!(all[1]["detail"].as_str().unwrap().starts_with("supported; does not boot"), "{all:?}");
+}

@@ -1,19 +1,22 @@
 use std::ops::Range;
 
+use crate::analysis::messages::answers::describe_conflict;
 use crate::analysis::messages::bastion as bastion_messages;
-use crate::base::model::lifecycle::{Classification, CurrentClassification};
+use crate::base::model::lifecycle::CurrentClassification;
 use crate::base::model::path::FieldPath;
 use crate::base::source::Span;
 use crate::gardener::capability::{ARCHITECTURE, ARCHITECTURES};
+use crate::gardener::flavor_map::Answer;
 use crate::gardener::matching::{
-    BastionSelection, IndexedMachineType, Matcher, NoBastion, PairVerdict, select_bastion,
-    version_exclusion,
+    BastionSelection, IndexedMachineType, Matcher, NoBastion, PairVerdict, find_bastion_version,
+    select_bastion,
 };
 use crate::linter::rules::cloudprofile::bastion::{
     BastionRequirements, requested_image, requested_machine_type,
 };
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages, paths};
 
+use super::answers::with_flavor_map;
 use super::classes::{ProfileClasses, has_known_architectures};
 use super::names;
 
@@ -69,7 +72,10 @@ fn explain_failure<'a>(
     bastion: &BastionSelection<'_>,
 ) -> Option<String> {
     let already_reported = match bastion.fault {
-        None => return describe_incompatible_version(view, matcher, bastion),
+        None => {
+            return describe_incompatible_version(view, matcher, bastion)
+                .or_else(|| describe_unbootable_version(view, matcher, bastion));
+        }
         Some(NoBastion::NoImage) => false,
         // A machine type without an architecture is already a validation error.
         Some(NoBastion::NoMachineType) => {
@@ -148,6 +154,26 @@ fn describe_incompatible_version<'a>(
     })
 }
 
+/// Reports a version that does not boot. A profile without `spec.bastion` may not use bastions at all.
+fn describe_unbootable_version<'a>(
+    view: &ProfileView<'a>,
+    matcher: &'a Matcher<'a, 'a>,
+    bastion: &BastionSelection<'_>,
+) -> Option<String> {
+    matcher.profile().bastion.as_ref()?;
+    let machine = &matcher.machines()[bastion.machine?.index];
+    let version = bastion.version?.index;
+    match with_flavor_map(view, matcher, |map| map.answer(machine, version)) {
+        Answer::Doubtful(conflict) if !conflict.is_misnamed_image() => Some(format!(
+            "{} does not boot on {}: {}",
+            names::format_versions(&[&matcher.versions()[version]]),
+            bastion_messages::describe_machine_type(machine),
+            describe_conflict(&conflict)
+        )),
+        _ => None,
+    }
+}
+
 /// The span and path of the field that determines the selection.
 fn locate_cause(matcher: &Matcher<'_, '_>, bastion: &BastionSelection<'_>) -> (Span, FieldPath) {
     let profile = matcher.profile();
@@ -170,31 +196,31 @@ fn locate_cause(matcher: &Matcher<'_, '_>, bastion: &BastionSelection<'_>) -> (S
     }
 }
 
-fn suggest_remedy(
-    view: &ProfileView<'_>,
-    matcher: &Matcher<'_, '_>,
+fn suggest_remedy<'a>(
+    view: &ProfileView<'a>,
+    matcher: &'a Matcher<'a, 'a>,
     bastion: &BastionSelection<'_>,
 ) -> String {
-    // An explicitly set version only needs to be compatible.
-    let serves = |machine: &&IndexedMachineType<'_, '_>, version: usize| match bastion.version {
-        Some(requested) => {
-            requested.index == version
-                && matcher.verdict(machine, &matcher.versions()[version]) == PairVerdict::Fits
-        }
-        None => version_exclusion(matcher, machine, version, view.settings.now).is_none(),
-    };
-    let is_candidate = |version: &usize| {
-        bastion.version.is_some()
-            || matcher.current(*version, view.settings.now) == Classification::Supported
-    };
-    let versions: Vec<usize> =
-        find_candidate_versions(matcher, bastion).filter(is_candidate).collect();
-    let mut machines = matcher.machines().iter().filter(|machine| machine.is_usable());
-    match machines.find(|machine| versions.iter().any(|version| serves(machine, *version))) {
-        Some(machine) => format!(
+    // The version that the bastion would get on another machine type must run there.
+    let alternative = with_flavor_map(view, matcher, |map| {
+        let classes = matcher.classify_machine_types(0..matcher.machines().len(), |index| {
+            let machine = &matcher.machines()[index];
+            (machine.is_usable(), map.hardware_group(machine))
+        });
+        let mut machines =
+            classes.iter().map(|class| class.first).filter(|machine| machine.is_usable());
+        machines
+            .find(|machine| {
+                find_bastion_version(matcher, machine, view.settings.now)
+                    .is_some_and(|version| map.answer(machine, version) == Answer::Runs)
+            })
+            .map(|machine| *machine.machine_type.name)
+    });
+    match alternative {
+        Some(name) => format!(
             "set `spec.bastion.machineType.name` to a compatible machine type such as {}, or add a \
              compatible supported version",
-            messages::quoted(*machine.machine_type.name)
+            messages::quoted(name)
         ),
         None if bastion.machine.is_none() => {
             "set `spec.bastion.machineType.name`. Gardener uses that machine type even if it has \

@@ -4,12 +4,14 @@ use crate::base::message::Message;
 use crate::base::model::lifecycle::Classification;
 use crate::base::model::path::FieldPath;
 use crate::gardener::capability::ARCHITECTURES;
+use crate::gardener::flavor_map::Answer;
 use crate::gardener::matching::{
     DefaultFault, DefaultImageVersion, ImageRequest, IndexedImageVersion, IndexedMachineType,
     PairVerdict, default_image,
 };
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages};
 
+use super::answers::with_flavor_map;
 use super::classes::{ProfileClasses, classify_version, has_known_architectures, is_readable};
 use super::names;
 
@@ -161,10 +163,13 @@ fn report<'a>(
         names::format_machine_types(machines)
     ))
     .explain(explanation);
-    let alternatives = images
-        .iter()
-        .filter(|other| has_default_version(view, machine, *other.name))
-        .map(|other| *other.name);
+    let alternatives: Vec<&str> = with_flavor_map(view, matcher, |map| {
+        let runs = |name: &&str| {
+            find_default_version(view, machine, name)
+                .is_some_and(|version| map.answer(machine, version) == Answer::Runs)
+        };
+        images.iter().map(|other| *other.name).filter(runs).collect()
+    });
     let alternatives = messages::quoted_short_list(alternatives, 2);
     let help = help_for(failure, &name, &alternatives);
     let mut report = FindingBuilder::new(
@@ -212,22 +217,20 @@ fn explain_skipped_versions<'a>(
     Some(text)
 }
 
-/// Whether version defaulting succeeds for a pool that specifies this image.
-fn has_default_version<'a>(
+/// Returns the active version that a pool gets if it specifies only this image.
+fn find_default_version<'a>(
     view: &ProfileView<'a>,
     machine: &IndexedMachineType<'a, 'a>,
     image: &str,
-) -> bool {
+) -> Option<usize> {
     let architecture = machine.architecture.unwrap_or("amd64");
     let request = ImageRequest { image: Some(image), architecture, ..ImageRequest::default() };
-    let Some(matcher) = view.matcher else {
-        return false;
-    };
+    let matcher = view.matcher?;
     match default_image(matcher, Some(machine), request, view.settings.now) {
         Ok(DefaultImageVersion::Chosen { version, .. }) => {
-            classify_version(view, version).is_active()
+            classify_version(view, version).is_active().then(|| matcher.position_of(version))
         }
-        Ok(DefaultImageVersion::Kept) | Err(_) => false,
+        Ok(DefaultImageVersion::Kept) | Err(_) => None,
     }
 }
 

@@ -1,6 +1,7 @@
 //! Rules for image compatibility and flavor selection.
 
 mod ambiguous_flavors;
+mod answers;
 mod bastion_fails;
 mod classes;
 mod dead_vocabulary;

@@ -1,8 +1,14 @@
 //! Finds alternative image versions to suggest when a pool's version is rejected.
 
+use crate::analysis::messages::answers::OTHER_VARIANT;
+use crate::base::model::constraint::Operator;
+use crate::base::model::normalised::cmp_normalised;
 use crate::base::model::shoot::Worker;
-use crate::gardener::flavor_map::Answer;
-use crate::gardener::flavor_map::versions::sort_nearest_first;
+use crate::base::model::version::Version;
+use crate::base::sort::StableSort as _;
+use crate::gardener::flavor_map::{Answer, FlavorMap};
+use crate::gardener::image_selection::PoolPlacement;
+use crate::gardener::matching::IndexedImageVersion;
 use crate::linter::rules::messages;
 use crate::linter::rules::shoot::view::{ErrorView, ShootView};
 
@@ -15,57 +21,102 @@ pub(super) fn is_defaulted(written: &Worker<'_>, worker: &Worker<'_>) -> bool {
     }
 }
 
-/// Keeps the `versions` of an image with which a pool gets working machines, the nearest one first.
-fn list_running_versions<'a>(
-    view: &ShootView<'a>,
-    worker: &Worker<'a>,
-    image: &str,
-    versions: &[&str],
-) -> Vec<&'a str> {
-    let Some(catalog) = view.catalog() else {
-        return Vec::new();
-    };
-    let mut indices: Vec<usize> =
-        versions.iter().filter_map(|version| catalog.version(image, version)).collect();
-    if let Some(machine) = catalog.find_machine(*worker.machine_type) {
-        let pool = (&view.judged.shoot, worker);
-        view.with_flavor_map(|map| {
-            indices.retain(|index| map.answer_for_pool(pool, machine, *index) == Answer::Runs);
-        });
-    }
-    let requested = worker.image.and_then(|image| *image.version).unwrap_or_default();
-    sort_nearest_first(catalog.matcher, &mut indices, requested, catalog.now);
-    indices.into_iter().map(|index| *catalog.version_at(index).version.version()).collect()
+/// The versions of an image that the API server admits for a pool. Each list starts with the nearest one.
+#[derive(Default)]
+pub(super) struct Alternatives<'a> {
+    /// They run, and are of the requested variant.
+    pub running: Vec<&'a str>,
+    /// They run, but are built for other hardware.
+    pub other_variants: Vec<&'a str>,
+    /// No machine starts from them.
+    pub failing: Vec<&'a str>,
 }
 
-/// Returns the version of a pool's image that best replaces one that does not run.
-pub(super) fn find_nearest_running<'a>(
+/// Asks the flavor map about each version of an image that a pool could specify instead of its own.
+pub(super) fn list_alternatives<'a>(
     view: &ShootView<'a>,
     worker: &Worker<'a>,
-) -> Option<&'a str> {
-    let catalog = view.catalog()?;
+    image: usize,
+) -> Alternatives<'a> {
+    let mut alternatives = Alternatives::default();
+    let Some(catalog) = view.catalog() else {
+        return alternatives;
+    };
+    let name = *catalog.profile().machine_images[image].name;
+    let admitted = catalog.compatible_versions(&view.judged.shoot, worker, image);
+    let versions = admitted.into_iter().filter_map(|version| catalog.version(name, version));
+    let versions = versions.filter(|index| can_update_to(view, worker, catalog.version_at(*index)));
+    let machine = catalog.find_machine(*worker.machine_type);
+    let requested = worker.image.and_then(|image| *image.version).unwrap_or_default();
+    view.with_flavor_map(|map| {
+        for found in map.rank_replacements(machine, versions.collect(), requested, catalog.now) {
+            let version = *catalog.version_at(found.version).version.version();
+            if !runs(view, map, worker, found.version) {
+                alternatives.failing.push(version);
+            } else if found.is_other_variant {
+                alternatives.other_variants.push(version);
+            } else {
+                alternatives.running.push(version);
+            }
+        }
+    });
+    alternatives
+}
+
+/// Whether a pool gets working machines from a version. Whatever affects all versions alike is
+/// left to other rules: the pool's disks, an unknown machine type and a missing `providerConfig`.
+pub(super) fn runs<'a>(
+    view: &ShootView<'a>,
+    map: &FlavorMap<'_, 'a>,
+    worker: &Worker<'a>,
+    version: usize,
+) -> bool {
+    let Some(machine) = view.catalog().and_then(|own| own.find_machine(*worker.machine_type))
+    else {
+        return true;
+    };
+    let pool = PoolPlacement::for_worker(&view.judged.shoot, worker);
+    match map.answer_for_placement(pool, machine, version) {
+        Answer::NoImage(_) => view.lacks_provider_config(),
+        answer => answer == Answer::Runs,
+    }
+}
+
+/// Whether a version is open to a pool that already exists and is updated in place.
+fn can_update_to(
+    view: &ShootView<'_>,
+    worker: &Worker<'_>,
+    target: &IndexedImageVersion<'_, '_>,
+) -> bool {
+    let old = view.judged.old.as_ref().and_then(|old| old.worker(*worker.name));
+    let Some(current) = old.and_then(|old| *old.image?.version).filter(|_| worker.is_in_place())
+    else {
+        return true;
+    };
+    let name = *target.version.version();
+    let updates = target.version.in_place_updates.as_ref();
+    let minimum = updates.and_then(|updates| *updates.min_version_for_update);
+    let is_at_most = |low, high| cmp_normalised(low, Operator::LessEqual, high) == Some(true);
+    name == current
+        || is_at_most(current, name) && minimum.is_some_and(|minimum| is_at_most(minimum, current))
+}
+
+/// Names the version of a pool's image that best replaces one that does not run.
+pub(super) fn describe_nearest_running<'a>(
+    view: &ShootView<'a>,
+    worker: &Worker<'a>,
+) -> Option<String> {
+    let catalog = view.catalog().filter(|_| !view.lacks_provider_config())?;
     // Without the machine type, no version is known to run.
     catalog.find_machine(*worker.machine_type)?;
-    let image = *worker.image?.name;
-    let compatible = catalog.compatible_versions(&view.judged.shoot, worker, catalog.image(image)?);
-    list_running_versions(view, worker, image, &compatible).first().copied()
-}
-
-/// Leaves out the `versions` that do not run, unless none does: then the version is not the problem.
-/// Of the others, keeps the `limit` nearest ones, in their order.
-pub(super) fn select_alternatives<'v>(
-    view: &ErrorView<'_>,
-    image: &str,
-    mut versions: Vec<&'v str>,
-    limit: usize,
-) -> Vec<&'v str> {
-    let running = view.pool().map(|worker| list_running_versions(view, worker, image, &versions));
-    if let Some(running) = running.filter(|running| !running.is_empty()) {
-        let nearest = &running[..limit.min(running.len())];
-        versions.retain(|version| nearest.contains(version));
-    }
-    versions.truncate(limit);
-    versions
+    let alternatives = list_alternatives(view, worker, catalog.image(*worker.image?.name)?);
+    let nearest = match alternatives.running.first() {
+        Some(version) => messages::quoted(version),
+        None => {
+            format!("{}, {OTHER_VARIANT}", messages::quoted(alternatives.other_variants.first()?))
+        }
+    };
+    Some(format!("the nearest version that runs is {nearest}"))
 }
 
 /// Lists the nearest versions of an image that the rejected pool could use, or returns `fallback`.
@@ -75,13 +126,25 @@ pub(super) fn describe_compatible_versions(
     fallback: &str,
 ) -> String {
     const MAX_LISTED: usize = 6;
-    let versions = view.catalog().zip(view.pool()).map_or_else(Vec::new, |(catalog, worker)| {
-        let compatible = catalog.compatible_versions(&view.judged.shoot, worker, image);
-        let name = *catalog.profile().machine_images[image].name;
-        select_alternatives(view, name, compatible, MAX_LISTED)
-    });
-    if versions.is_empty() {
-        return fallback.to_owned();
+    let alternatives = view.pool().map(|worker| list_alternatives(view, worker, image));
+    let Alternatives { running, other_variants, failing } = alternatives.unwrap_or_default();
+    let list = |mut versions: Vec<&str>| {
+        versions.truncate(MAX_LISTED);
+        versions.stable_sort_by(|left, right| Version::parse(right).cmp(&Version::parse(left)));
+        messages::quoted_list(versions)
+    };
+    if !running.is_empty() {
+        format!("compatible versions: {}", list(running))
+    } else if !other_variants.is_empty() {
+        format!(
+            "only other variants are compatible, which are built for other hardware: {}",
+            list(other_variants)
+        )
+    } else if !failing.is_empty() {
+        "no compatible version of the image runs (see `cpcap match`): choose a different image or \
+         machine type"
+            .to_owned()
+    } else {
+        fallback.to_owned()
     }
-    format!("compatible versions: {}", messages::quoted_list(versions))
 }

@@ -43,21 +43,33 @@ pub(crate) fn report(
         };
         format!("{flavor} does not match ({})", names::describe_conflicts(clashes))
     });
+    let image = format!(
+        "version {} of image {}",
+        view.quoted_value(),
+        messages::quoted(*version.image.name)
+    );
+    if let Answer::Incompatible(Mismatch::PoolRequirements(_)) = answer {
+        let message =
+            format!("{} cannot use {image}: {}", view.describe_pool(), describe_answer(&answer));
+        let fallback =
+            "no version of the image meets the pool's requirements: choose a different image";
+        let help = images::describe_compatible_versions(view, version.image_index, fallback);
+        let report = view.report(message).help(help);
+        return Some(view.label_in_profile(report, version.version.version().span, "the version"));
+    }
     let reason = match answer {
         Answer::Incompatible(Mismatch::Capabilities { .. })
             if !catalog.matcher.preview().worker_capabilities =>
         {
             messages::capitalize(&describe_answer(&answer))
         }
-        // The pool's own requirements may decide.
+        // The pool's own requirements may rule out flavors too.
         _ => messages::truncate_list(flavors, MAX_FLAVORS, "and ").join("; "),
     };
     let message = Message::new(format!(
-        "{} uses machine type {}, whose capabilities are incompatible with version {} of image {}",
+        "{} uses machine type {}, whose capabilities are incompatible with {image}",
         view.describe_pool(),
-        messages::quoted(*machine.machine_type.name),
-        view.quoted_value(),
-        messages::quoted(*version.image.name)
+        messages::quoted(*machine.machine_type.name)
     ))
     .explain(reason);
     let help = images::describe_compatible_versions(

@@ -42,9 +42,9 @@ pub(crate) fn report(
         Message::new(problem).explain("The API server admits the Shoot, but machine creation fails")
     };
     let remedy = suggest_remedy(reason);
-    let help = match images::find_nearest_running(view, worker) {
+    let help = match images::describe_nearest_running(view, worker) {
         Some(nearest) => {
-            format!("{remedy}. The nearest version that runs is {}", messages::quoted(nearest))
+            format!("{remedy}. {}", messages::capitalize(&nearest))
         }
         None => remedy.to_owned(),
     };

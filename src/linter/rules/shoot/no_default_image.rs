@@ -1,7 +1,9 @@
 //! Decided by [`crate::gardener::shoot::mutate::choose_image`].
 
+use crate::analysis::messages::answers::describe_requirements;
 use crate::base::model::shoot::Worker;
 use crate::gardener::capability::WorkerRequirements;
+use crate::gardener::capability::worker::Requirement;
 use crate::gardener::flavor_map::versions::NoDefaultVersion;
 use crate::gardener::matching::{DefaultFault, DefaultImageVersion, ImageRequest, default_image};
 use crate::gardener::shoot::ProfileCatalog;
@@ -84,6 +86,17 @@ pub(crate) fn report(view: &ErrorView<'_>, reason: &DefaultFault) -> Option<Find
             } else if cause == NoDefaultVersion::Absent {
                 let others = if is_named { "" } else { ", and later images are not tried" };
                 format!("image {} has no version{begins}{others}", messages::quoted(image))
+            } else if let Some((version, unmet)) =
+                find_unmet_requirements(view, worker, image, written)
+            {
+                blames_machine_type = false;
+                format!(
+                    "no version of image {}{begins} suits the pool. For example, {} has no flavor for \
+                     machine type {machine} with {}",
+                    messages::quoted(image),
+                    messages::quoted(version),
+                    describe_requirements(&unmet)
+                )
             } else if is_named {
                 format!(
                     "no version of image {}{begins} supports {architecture} and is compatible \
@@ -121,9 +134,33 @@ pub(crate) fn report(view: &ErrorView<'_>, reason: &DefaultFault) -> Option<Find
     Some(report)
 }
 
-/// The images for which defaulting would succeed if the pool specified them.
-fn find_usable_images<'a>(
+/// Returns the version that the machine type alone would get, if it fails requirements of the pool.
+fn find_unmet_requirements<'a>(
     view: &ShootView<'a>,
+    worker: &Worker<'a>,
+    image: &str,
+    prefix: &str,
+) -> Option<(&'a str, Vec<Requirement>)> {
+    let catalog = view.catalog()?;
+    let machine = catalog.find_machine(*worker.machine_type)?;
+    let request = ImageRequest {
+        image: Some(image),
+        version: Some(prefix).filter(|prefix| !prefix.is_empty()),
+        architecture: worker.architecture.unwrap_or_default(),
+        ..ImageRequest::default()
+    };
+    let default = default_image(catalog.matcher, Some(machine), request, catalog.now).ok()?;
+    let DefaultImageVersion::Chosen { version, .. } = default else {
+        return None;
+    };
+    let requirements = WorkerRequirements::of(worker, *view.judged.shoot.provider.provider_type);
+    let unmet = catalog.matcher.list_unmet_requirements(machine, version, requirements);
+    (!unmet.is_empty()).then_some((*version.version.version(), unmet))
+}
+
+/// The images for which defaulting would select a version that runs if the pool specified them.
+fn find_usable_images<'a>(
+    view: &'a ShootView<'a>,
     catalog: &'a ProfileCatalog<'a>,
     worker: &'a Worker<'a>,
 ) -> impl Iterator<Item = &'a str> {
@@ -141,7 +178,10 @@ fn find_usable_images<'a>(
         };
         match default_image(catalog.matcher, machine, wanted, catalog.now) {
             Ok(DefaultImageVersion::Chosen { version, .. }) => {
-                version.version.expirable.classification_at(catalog.now).is_active()
+                let index = catalog.matcher.position_of(version);
+                catalog.matcher.current(index, catalog.now).is_active()
+                    && view.with_flavor_map(|map| images::runs(view, map, worker, index))
+                        == Some(true)
             }
             Ok(DefaultImageVersion::Kept) | Err(_) => false,
         }

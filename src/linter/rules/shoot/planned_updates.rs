@@ -139,8 +139,15 @@ impl<'a> PendingUpdate<'_, 'a> {
     }
 
     fn pool_context(&self) -> PoolContext<'_, 'a> {
+        let unmet = match (self.view.maintenance, self.pool(), self.image.and(self.index)) {
+            (Some(prepared), Some(pool), Some(version)) => {
+                prepared.list_unmet_requirements(pool, version)
+            }
+            _ => Vec::new(),
+        };
         PoolContext {
             pool: self.pool(),
+            unmet,
             kubernetes: self.planned.cluster.kubernetes,
             names: QuoteStyle::Quoted,
         }

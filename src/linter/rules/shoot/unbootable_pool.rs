@@ -79,15 +79,13 @@ fn suggest_remedy<'a>(
             let real = conflict.machine.supported.concat();
             format!("set the machine type's architecture to `{real}` in the profile")
         }
-        HardwareConflict::Image(conflict) => match images::find_nearest_running(view, worker) {
-            Some(nearest) => {
-                format!("the nearest version that runs is {}", messages::quoted(nearest))
-            }
-            None => format!(
-                "choose an image for {}, or another machine type",
-                describe_values(&conflict.machine.property, &conflict.machine.supported)
-            ),
-        },
+        HardwareConflict::Image(conflict) => images::describe_nearest_running(view, worker)
+            .unwrap_or_else(|| {
+                format!(
+                    "choose an image for {}, or another machine type",
+                    describe_values(&conflict.machine.property, &conflict.machine.supported)
+                )
+            }),
         HardwareConflict::PremiumDisk { .. } => {
             "choose a standard volume type, or a machine type with premium storage".to_owned()
         }

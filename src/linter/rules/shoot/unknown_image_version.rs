@@ -15,6 +15,7 @@ rule! {
     reads: Lookup { spec: &["spec.kubernetes"], pool: &["machine", "kubernetes", "cri"] },
 }
 
+const OTHER_VARIANTS: &str = "Other variants, built for other hardware";
 const UNUSABLE_VERSIONS: &str = "Also compatible, but no machine would start";
 
 pub(crate) fn report(
@@ -31,9 +32,14 @@ pub(crate) fn report(
     };
     let (mut unusable, expired): (Vec<&str>, Vec<&str>) =
         supported.iter().copied().partition(is_active);
-    let supported = images::select_alternatives(view, image, unusable.clone(), usize::MAX);
-    // The API server lists these too.
-    unusable.retain(|version| !supported.contains(version));
+    let pool = view.pool().zip(catalog.image(image));
+    let alternatives = pool.map(|(worker, image)| images::list_alternatives(view, worker, image));
+    let alternatives = alternatives.unwrap_or_default();
+    let mut extract = |wanted: &[&str]| -> Vec<&str> {
+        unusable.extract_if(.., |version| wanted.contains(version)).collect()
+    };
+    let supported = extract(&alternatives.running);
+    let other_variants = extract(&alternatives.other_variants);
     let names = || catalog.image_names();
     let name = messages::quoted(image);
     let version = view.quoted_value();
@@ -55,7 +61,11 @@ pub(crate) fn report(
             messages::quoted_list(names.collect::<Vec<_>>().iter().map(String::as_str))
         };
         let compatible = list(&supported);
-        let advice = if compatible.is_empty() {
+        let advice = if compatible.is_empty() && !other_variants.is_empty() {
+            "the image currently has no compatible version of this variant".to_owned()
+        } else if compatible.is_empty() && !unusable.is_empty() {
+            "the image currently has no version that runs in this pool".to_owned()
+        } else if compatible.is_empty() {
             "the image currently has no version compatible with this pool".to_owned()
         } else {
             format!(
@@ -65,7 +75,11 @@ pub(crate) fn report(
             )
         };
         let mut sentences = vec![advice];
-        for (label, versions) in [(UNUSABLE_VERSIONS, &unusable), (INACTIVE_VERSIONS, &expired)] {
+        for (label, versions) in [
+            (OTHER_VARIANTS, &other_variants),
+            (UNUSABLE_VERSIONS, &unusable),
+            (INACTIVE_VERSIONS, &expired),
+        ] {
             if !versions.is_empty() {
                 sentences.push(format!("{label}: {}", list(versions)));
             }

@@ -96,6 +96,14 @@ impl<'a> ShootView<'a> {
         Some(consume(&FlavorMap::new(catalog.matcher, evidence, Vec::new())))
     }
 
+    /// Whether the profile needs a `providerConfig` and has none, so that no version has an image.
+    pub(super) fn lacks_provider_config(&self) -> bool {
+        let ProfileLookup::Known(profile, _) = self.profile else {
+            return false;
+        };
+        profile.artifacts.as_ref().is_some_and(|artifacts| !artifacts.is_there)
+    }
+
     pub(super) fn boot_index(&self) -> Option<&'a BootIndex> {
         let ProfileLookup::Known(profile, catalog) = self.profile else {
             return None;

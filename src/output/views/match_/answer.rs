@@ -232,6 +232,7 @@ impl<'v> PairAnswer<'_, 'v> {
         let view = self.view;
         let list = self.summarize_versions(versions);
         let runs = answer.answer == Answer::Runs;
+        let is_same = is_same && answer.gaps.is_empty();
         let text = if runs && answer.flavor.is_none() && answer.gaps.is_empty() {
             format!("Also compatible: {list}.")
         } else if is_same && runs {
@@ -293,11 +294,7 @@ impl<'v> PairAnswer<'_, 'v> {
 
 impl VersionAnswer<'_> {
     fn status(&self) -> MatchStatus {
-        if self.gaps.is_empty() {
-            MatchStatus::for_answer(&self.answer)
-        } else {
-            MatchStatus::Caveat
-        }
+        MatchStatus::for_answer(&self.answer)
     }
 
     fn describe(&self) -> String {

@@ -2,8 +2,10 @@
 
 use std::fmt::Display;
 
-use crate::analysis::messages::bastion as describe;
+use crate::analysis::messages::answers::describe_answer;
+use crate::analysis::messages::{bastion as describe, capitalize};
 use crate::base::sanitize::escape_line;
+use crate::gardener::flavor_map::Answer;
 use crate::gardener::matching::{
     BastionChoiceReason, BastionSelection, PairVerdict, VersionExclusion, machine_exclusions,
     version_exclusion,
@@ -90,6 +92,7 @@ pub(super) fn write(
     let fails = |resolved: &ResolvedBastion<'_>| {
         resolved.artifacts.iter().any(|regional| regional.found.is_err())
     };
+    let answer = resolved.as_ref().map(|resolved| view.answer(resolved.machine, resolved.index));
     let (status, caveat) = match &resolved {
         _ if !can_start(view, bastion) && view.regions.is_empty() => {
             let caveat = if view.in_regions {
@@ -101,6 +104,12 @@ pub(super) fn write(
         }
         _ if !can_start(view, bastion) => {
             (MatchStatus::No, ", but cannot start in any of the given regions")
+        }
+        _ if matches!(answer, Some(Answer::Doubtful(_))) => {
+            (MatchStatus::Caveat, ", but does not boot")
+        }
+        _ if matches!(answer, Some(Answer::Incompatible(_))) => {
+            (MatchStatus::Caveat, ", but they are incompatible")
         }
         Some(resolved) if !without_type.is_empty() || fails(resolved) => {
             (MatchStatus::Caveat, ", but not in every region")
@@ -134,10 +143,8 @@ pub(super) fn write(
             );
             write_status_line(out, 2, MatchStatus::Caveat, &text);
         }
-        if is_incompatible(view, resolved) {
-            let text = "The version is incompatible with the machine type. Gardener does not \
-                        validate this.";
-            write_status_line(out, 2, MatchStatus::Caveat, text);
+        if let Some(text) = answer.as_ref().and_then(describe_caveat) {
+            write_status_line(out, 2, MatchStatus::Caveat, &text);
         }
         if let Some(error) = view.artifacts.and_then(|lookup| lookup.undecodable) {
             artifacts::write_decode_failure(error, out);
@@ -156,6 +163,19 @@ pub(super) fn write(
     }
     if options.explain {
         write_candidates(view, bastion, out);
+    }
+}
+
+/// Returns the reason for an answer, unless the lines about the provider images have it.
+fn describe_caveat(answer: &Answer<'_>) -> Option<String> {
+    let reason = describe_answer(answer);
+    match answer {
+        Answer::Doubtful(_) => Some(format!("{}.", capitalize(&reason))),
+        Answer::Incompatible(_) => Some(format!(
+            "The version is incompatible with the machine type: {reason}. Gardener does not \
+             validate this."
+        )),
+        Answer::Runs | Answer::NoImage(_) | Answer::Ambiguous(_) => None,
     }
 }
 
@@ -203,8 +223,18 @@ fn write_candidates(view: &MappedView<'_>, bastion: &BastionSelection<'_>, out: 
             out.blank();
             out.paragraph(0, format!("Versions of image {}:", view.image_name(image)));
         }
-        let reason = exclusion.map(describe::describe_skipped_version);
-        write_candidate(&version_name(matcher, version), reason, out);
+        let name = version_name(matcher, version);
+        // Gardener can select a version that does not run.
+        let machine = bastion.machine.filter(|_| exclusion.is_none());
+        match machine.map(|machine| view.answer(machine.index, version)) {
+            Some(Answer::Runs) | None => {
+                write_candidate(&name, exclusion.map(describe::describe_skipped_version), out);
+            }
+            Some(answer) => {
+                let text = format!("{name}: {}", describe_answer(&answer));
+                write_status_line(out, 2, MatchStatus::Caveat, &text);
+            }
+        }
     }
 }
 

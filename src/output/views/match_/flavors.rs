@@ -2,6 +2,7 @@
 
 use crate::analysis::messages::answers::describe_answer;
 use crate::analysis::messages::flavors::NEVER_PREFERRED;
+use crate::base::grouping::group_by_key;
 use crate::gardener::flavor_map::{Answer, FlavorMap};
 use crate::output::views::match_::MatchDisplayOptions;
 use crate::output::views::match_::printer::{
@@ -31,9 +32,21 @@ pub(crate) fn render_flavor(
         options.join_names(&names.collect::<Vec<_>>())
     };
     let usage = matcher.flavor_use(image_version, flavor);
-    if !usage.wins.is_empty() {
-        let text = format!("selected for {}", names(&usage.wins));
-        write_status_line(&mut out, 2, MatchStatus::Yes, &text);
+    let find_conflict = |index: usize| {
+        let answer = map.answer(&matcher.machines()[index], version);
+        matches!(answer, Answer::Doubtful(_)).then_some(answer)
+    };
+    for (conflict, machines) in
+        group_by_key(usage.wins.iter().map(|index| (find_conflict(*index), *index)))
+    {
+        let text = format!("selected for {}", names(&machines));
+        match conflict {
+            Some(answer) => {
+                let text = format!("{text}, but {}", describe_answer(&answer));
+                write_status_line(&mut out, 2, MatchStatus::Caveat, &text);
+            }
+            None => write_status_line(&mut out, 2, MatchStatus::Yes, &text),
+        }
     }
     for (tied, machines) in &usage.ties {
         let names = names(machines);

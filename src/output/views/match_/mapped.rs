@@ -5,8 +5,7 @@ use std::ops::Deref;
 use super::MatchView;
 use crate::analysis::profile_errors::{AnswerKind, ProfileErrors, UnknownAnswer};
 use crate::base::grouping::group_by_key;
-use crate::gardener::flavor_map::versions::sort_nearest_first;
-use crate::gardener::flavor_map::{Answer, FlavorMap, MapCell, MapEvidence};
+use crate::gardener::flavor_map::{Answer, FlavorMap, MapCell, MapEvidence, Replacement};
 use crate::gardener::hardware::BootIndex;
 use crate::gardener::matching::{MachineGroup, VersionGroup};
 
@@ -90,10 +89,11 @@ impl<'v> MappedView<'v> {
         machine: usize,
         image: usize,
         requested: &str,
-    ) -> Option<usize> {
-        let mut versions: Vec<usize> = self.matcher.range_of(image).collect();
-        sort_nearest_first(self.matcher, &mut versions, requested, self.answers.now);
-        versions.into_iter().find(|other| self.runs(machine, *other))
+    ) -> Option<Replacement> {
+        let versions = self.matcher.range_of(image).collect();
+        let own = Some(&self.matcher.machines()[machine]);
+        let ranked = self.map.rank_replacements(own, versions, requested, self.answers.now);
+        ranked.into_iter().find(|other| self.runs(machine, other.version))
     }
 
     /// Whether a requested version of the image at an index was left out.

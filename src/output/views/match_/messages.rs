@@ -1,5 +1,6 @@
 //! The messages of `match` output.
 
+use crate::analysis::messages::answers::OTHER_VARIANT;
 use crate::analysis::messages::artifacts::describe_consequence;
 use crate::analysis::messages::{capitalize, format_document, join_with_and};
 use crate::base::model::lifecycle::Classification;
@@ -184,9 +185,11 @@ pub(crate) fn describe_replacement(
     requested: &str,
 ) -> Option<String> {
     let nearest = view.find_replacement(machine, image, requested)?;
-    let name = version_name(view.matcher, nearest);
-    let state = view.matcher.current(nearest, view.answers.now);
-    Some(format!("the nearest version that runs is {name} ({state})"))
+    let name = version_name(view.matcher, nearest.version);
+    let state = view.matcher.current(nearest.version, view.answers.now);
+    let remark =
+        if nearest.is_other_variant { format!(", {OTHER_VARIANT}") } else { String::new() };
+    Some(format!("the nearest version that runs is {name} ({state}){remark}"))
 }
 
 /// Like [`describe_nearest`], if none of the requested versions of an image runs.

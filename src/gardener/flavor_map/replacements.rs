@@ -1,0 +1,103 @@
+//! Ranks the versions that advice can name instead of one that is absent or does not run.
+
+use std::cmp::Reverse;
+
+use super::FlavorMap;
+use crate::base::model::lifecycle::Classification;
+use crate::base::model::time::Time;
+use crate::base::model::version::Version;
+use crate::base::sort::StableSort as _;
+use crate::gardener::capability::variants::VariantKeywords;
+use crate::gardener::hardware::BOOT_PROPERTIES;
+use crate::gardener::matching::{IndexedMachineType, Matcher};
+
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Replacement {
+    /// An index into the matcher's list.
+    pub version: usize,
+    /// Whether it is built for other hardware than the requested version, as far as their suffixes tell.
+    pub is_other_variant: bool,
+}
+
+impl<'t> FlavorMap<'_, 't> {
+    /// Sorts versions of an image by how well they replace the `requested` version or prefix. Those of
+    /// the same variant come first.
+    pub(crate) fn rank_replacements(
+        &self,
+        machine: Option<&IndexedMachineType<'_, 't>>,
+        mut versions: Vec<usize>,
+        requested: &str,
+        now: Time,
+    ) -> Vec<Replacement> {
+        sort_nearest_first(self.matcher, &mut versions, requested, now);
+        let keywords = VariantKeywords::new(self.matcher.profile());
+        let count_differences = |version: usize| {
+            let name = *self.matcher.versions()[version].version.version();
+            let values = machine.map_or_else(Vec::new, |own| self.list_flavor_values(own, version));
+            // What the machine type is known to need outranks what was requested.
+            let has = |feature: &String| machine.and_then(|own| self.has_feature(own, feature));
+            let dropped = keywords.list_missing_features(name, &values, requested);
+            let added = keywords.list_missing_features(requested, &[], name);
+            [
+                dropped.iter().filter(|feature| has(feature) != Some(false)).count(),
+                added.iter().filter(|feature| has(feature) != Some(true)).count(),
+            ]
+        };
+        let mut ranked: Vec<_> =
+            versions.into_iter().map(|version| (count_differences(version), version)).collect();
+        ranked.stable_sort_by_key(|(differences, _)| *differences);
+        let convert = |(differences, version): ([usize; 2], usize)| Replacement {
+            version,
+            is_other_variant: differences != [0, 0],
+        };
+        ranked.into_iter().map(convert).collect()
+    }
+
+    /// Returns the values that the preferred flavor of a machine type states.
+    fn list_flavor_values(
+        &self,
+        machine: &IndexedMachineType<'_, 't>,
+        version: usize,
+    ) -> Vec<&'t str> {
+        let entry = &self.matcher.versions()[version];
+        let (flavor, _) = self.matcher.preferred_flavor(machine, entry).parts();
+        let flavor = flavor.and_then(|index| entry.version.capability_flavors.get(index));
+        let capabilities = flavor.into_iter().flat_map(|flavor| &flavor.capabilities);
+        capabilities.flat_map(|own| own.values.iter()).map(|value| value.value).collect()
+    }
+
+    /// Whether a machine type has the feature that a suffix names, if that is known.
+    fn has_feature(&self, machine: &IndexedMachineType<'_, 't>, feature: &str) -> Option<bool> {
+        let facts = &self.boot_index?.limits(machine).facts;
+        BOOT_PROPERTIES.iter().find_map(|row| {
+            let value = row.read_keyword(&feature.to_ascii_lowercase())?;
+            let fact = facts.iter().find(|fact| fact.property == row.property)?;
+            Some(fact.supported.iter().any(|own| own == value))
+        })
+    }
+}
+
+/// Sorts the indices of an image's versions by how well they replace the `requested` version or prefix.
+/// Previews come last. Otherwise, more leading numbers in common are better, and then an upgrade.
+fn sort_nearest_first(
+    matcher: &Matcher<'_, '_>,
+    versions: &mut Vec<usize>,
+    requested: &str,
+    now: Time,
+) {
+    let list_numbers = |text: &str| {
+        Version::parse(text).map_or([u64::MAX; 3], |own| [own.major, own.minor, own.patch])
+    };
+    let requested = list_numbers(requested);
+    matcher.sort_newest_first(versions);
+    let mut ranked: Vec<(usize, usize)> = versions.drain(..).enumerate().collect();
+    let count = ranked.len();
+    ranked.stable_sort_by_key(|&(age, index)| {
+        let own = list_numbers(*matcher.versions()[index].version.version());
+        let shared = own.iter().zip(&requested).take_while(|(own, other)| own == other).count();
+        let is_preview = matcher.current(index, now) == Classification::Preview;
+        let is_downgrade = own < requested;
+        (is_preview, Reverse(shared), is_downgrade, if is_downgrade { age } else { count - age })
+    });
+    versions.extend(ranked.into_iter().map(|(_, index)| index));
+}
