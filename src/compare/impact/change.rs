@@ -162,6 +162,11 @@ impl<'a> Change<'a> {
         self.what.kind()
     }
 
+    /// Whether it only reorders capabilities or their values.
+    pub(crate) fn is_reordering(&self) -> bool {
+        self.kind() == ImpactKind::Vocabulary && self.causes == [ImpactCause::ReorderedVocabulary]
+    }
+
     /// The kind of the affected entry.
     pub(crate) fn list(&self) -> Option<ImpactEntryKind> {
         self.entry.as_ref().map(|entry| entry.list)

@@ -21,15 +21,18 @@ pub(super) fn compare_releases<'a>(
     let forecasters = profiles.map(|profile| profile.forecaster(comparison.now));
     let releases = ReleaseComparison { profiles, forecasters };
     let mut impacts = releases.find_early_kubernetes();
+    let has_own_types = machines.iter().any(|group| group.own);
     for (&version, &index) in &profiles.new.versions {
-        if !is_defined_locally(profiles.new.image_version(index))
+        // The parent answers for the pairs that a child only inherits.
+        let is_own = is_defined_locally(profiles.new.image_version(index));
+        if !is_own && !has_own_types
             || !comparison.edits.affects_image(version.0)
             || !is_released(profiles.new, version)
             || is_released(profiles.old, version) && !comparison.edits.is_edited(version)
         {
             continue;
         }
-        for group in machines {
+        for group in machines.iter().filter(|group| is_own || group.own) {
             for mut impact in releases.compare_version(version, group.new) {
                 impact.machine_types.extend(&group.names);
                 impacts.push(impact);

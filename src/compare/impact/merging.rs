@@ -135,9 +135,7 @@ impl<'a> ChangeMerger<'a> {
         for change in &mut self.changes {
             if is_per_pool(change) {
                 deduplicate_names(change);
-            } else if change.kind() == ImpactKind::Vocabulary
-                && change.causes == [ImpactCause::ReorderedVocabulary]
-            {
+            } else if change.is_reordering() {
                 self.machine_types.extend(std::mem::take(&mut change.machine_types));
                 self.images.extend(std::mem::take(&mut change.images));
                 change.machine_types.extend(&self.machine_types);

@@ -56,7 +56,8 @@ pub(crate) use outline::ProfileOutline;
 pub(crate) use release_overlaps::settle_version_comparisons;
 pub use released::{Impact, ImpactMerger, compare_profiles, compare_shoots};
 pub(crate) use releases::{
-    ReleaseEffect, ReleaseEffectKind, ReleaseImpact, merge_release_impacts, name_machine_types,
+    DateOverride, ReleaseEffect, ReleaseEffectKind, ReleaseImpact, merge_release_impacts,
+    name_machine_types,
 };
 pub use revision::ProfileRevision;
 pub(crate) use risk::{ShootRisk, merge_risks};
@@ -451,8 +452,7 @@ pub(crate) fn profile_changes<'a>(
         pools::compare_pools(comparison, users, shared.provider, &mut changes);
     let machines = compatibility.map_or(&[][..], |(machines, _)| machines);
     releases.extend_from_slice(
-        spec.releases
-            .get_or_init(|| machine_releases::compare_releases(comparison, machines)),
+        spec.releases.get_or_init(|| machine_releases::compare_releases(comparison, machines)),
     );
     releases.extend(versions);
     repairs::drop_repaired(&mut releases, &changes);

@@ -48,8 +48,9 @@ pub(super) fn compare_new_versions<'a>(
     let edited = new.versions.iter().filter(|(name, _)| is_edited(name));
     let mut indices: Vec<usize> = edited.map(|(_, index)| *index).collect();
     indices.sort_unstable();
+    let has_own_types = has_own_types(new);
     indices.retain(|index| {
-        is_defined_locally(new.image_version(*index))
+        (has_own_types || is_defined_locally(new.image_version(*index)))
             && new.matcher.current(*index, now) != Classification::Expired
     });
     let mut impacts = compare_releases(comparison, changes);
@@ -65,20 +66,24 @@ pub(super) fn compare_new_versions<'a>(
     let mut effects = HashMap::new();
     for version in indices.into_iter().map(|index| &new.matcher.versions()[index]) {
         let name = name_version(version);
-        if changed.contains(&name) {
+        let is_own = is_defined_locally(version.version);
+        if is_own && changed.contains(&name) {
             impacts.extend(find_reused_image(comparison, name));
         }
         if let Some(index) = old.versions.get(&name) {
             // A migration labels the provider images that the machine types shared before.
-            if !vocabulary.contains(&ImpactCause::FirstMigration) {
+            if is_own && !vocabulary.contains(&ImpactCause::FirstMigration) {
                 let baseline = Baseline { profile: old, version: &old.matcher.versions()[*index] };
                 impacts.extend(find_shared_images(new, baseline, version));
             }
         } else if let Some(predecessor) = find_predecessor(version) {
-            let is_kept = new.versions.contains_key(&name_version(predecessor));
-            let baseline =
-                Baseline { profile: if is_kept { new } else { old }, version: predecessor };
-            impacts.extend(find_shared_images(new, baseline, version));
+            if is_own {
+                let is_kept = new.versions.contains_key(&name_version(predecessor));
+                let baseline =
+                    Baseline { profile: if is_kept { new } else { old }, version: predecessor };
+                impacts.extend(find_shared_images(new, baseline, version));
+                effects.insert(name, find_inherited_flavors(new, predecessor, version));
+            }
             let mut found = compare_versions(comparison, predecessor, version);
             found.retain(|impact| {
                 !impacts.iter().any(|known| {
@@ -87,7 +92,6 @@ pub(super) fn compare_new_versions<'a>(
                 })
             });
             impacts.extend(found);
-            effects.insert(name, find_inherited_flavors(new, predecessor, version));
         }
     }
     for change in changes.iter_mut().filter(|change| is_addition(change)) {
@@ -117,7 +121,7 @@ fn compare_releases<'a>(
         .filter_map(|name| new.versions.get(name))
         .filter(|index| new.matcher.current(**index, now) == Classification::Supported)
         .map(|index| &new.matcher.versions()[*index])
-        .filter(|version| is_defined_locally(version.version))
+        .filter(|version| is_defined_locally(version.version) || has_own_types(new))
         .collect();
     if releases.is_empty() {
         return Vec::new();
@@ -135,6 +139,11 @@ fn compare_releases<'a>(
         !matches!(impact.effect.kind, ReleaseEffectKind::MovedFlavor { from: None, .. })
     });
     impacts
+}
+
+/// Whether the profile defines machine types itself. The parent answers for those that a child inherits.
+fn has_own_types(profile: &ProfileRevision<'_>) -> bool {
+    profile.usable.item.body.profile().is_some_and(|own| !own.machine_types.is_empty())
 }
 
 fn name_version<'a>(version: &IndexedImageVersion<'_, 'a>) -> ImageVersion<'a> {
@@ -158,6 +167,9 @@ fn compare_versions<'a>(
 ) -> Vec<ReleaseImpact<'a>> {
     let profile = comparison.new;
     let mut impacts = compare_flavors(comparison, predecessor, version);
+    if !is_defined_locally(version.version) {
+        return impacts;
+    }
     for property in list_lost_properties(predecessor.version, version.version) {
         let kind = ReleaseEffectKind::LostProperty(property);
         let impact = ReleaseImpact::new(kind, name_version(version), profile);
@@ -172,10 +184,13 @@ fn compare_flavors<'a>(
     version: &IndexedImageVersion<'a, 'a>,
 ) -> Vec<ReleaseImpact<'a>> {
     let name = name_version(version);
+    let is_own = is_defined_locally(version.version);
     let mut impacts = Vec::new();
     for (transition, classes) in compare_with_predecessor(new.matcher, predecessor, version) {
         let machines = new.matcher.list_usable_members(&classes).into_iter();
-        let mut machines: Vec<&str> = machines.map(|machine| *machine.machine_type.name).collect();
+        let names = machines.map(|machine| machine.machine_type.name);
+        let names = names.filter(|name| is_own || !name.span.is_elsewhere());
+        let mut machines: Vec<&str> = names.map(|name| *name).collect();
         // A flavor may be added together with the machine types that it is built for.
         if transition.cause == TransitionCause::NewFlavor {
             machines.retain(|machine| old.machines.contains_key(machine));

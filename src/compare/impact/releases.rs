@@ -8,9 +8,10 @@ use super::{AffectedPool, ImpactEntry, ProfileOutline, ProfileRevision};
 use crate::analysis::forecast::{FlavorChange, ValueChange};
 use crate::analysis::messages::machine_types::MachineTypeList;
 use crate::analysis::messages::rejections::format_version;
-use crate::analysis::messages::{group_by_key, join_with_and};
+use crate::analysis::messages::{format_date, group_by_key, join_with_and, pluralize};
 use crate::base::config::risk::RiskKind;
 use crate::base::model::lifecycle::Classification;
+use crate::base::model::time::Time;
 use crate::base::pool::impl_detach;
 use crate::base::revisions::Revisions;
 use crate::base::source::Place;
@@ -53,6 +54,15 @@ pub(crate) enum ReleaseEffectKind {
         /// The capability that the flavor no longer sets, so that it claims them.
         omitted: Option<String>,
     },
+    /// The parent extends the version beyond these dates of its projects, earliest first.
+    EarlierOverrides(Vec<DateOverride>),
+}
+
+/// The expiration date that a NamespacedCloudProfile sets for a version of its parent.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct DateOverride {
+    pub date: Time,
+    pub profile: String,
 }
 
 /// An effect with the pools or machine types that it reaches.
@@ -108,6 +118,7 @@ impl ReleaseEffect {
                 | ReleaseEffectKind::SharedImage(_)
                 | ReleaseEffectKind::ReusedImage(_)
                 | ReleaseEffectKind::LostProperty(_)
+                | ReleaseEffectKind::EarlierOverrides(_)
         )
     }
 
@@ -154,6 +165,16 @@ impl ReleaseEffect {
             ReleaseEffectKind::MovedFlavor { from: None, to, .. } => {
                 format!("{version} extends the flavor {to} to {users}")
             }
+            ReleaseEffectKind::EarlierOverrides(overrides) => match &overrides[..] {
+                [DateOverride { date, profile }] => format!(
+                    "{version} still expires on {} in {profile}, which overrides the date",
+                    format_date(*date)
+                ),
+                _ => format!(
+                    "{version} now expires earlier in {} that override the date",
+                    pluralize(overrides.len(), "NamespacedCloudProfile")
+                ),
+            },
         }
     }
 

@@ -18,6 +18,7 @@ mod rejections;
 mod results;
 mod units;
 
+pub(crate) use self::pairs::projects::ProjectEffects;
 use crate::analysis::landscape::ParsedFile;
 use crate::base::config::Settings;
 use crate::base::reported::Reported;

@@ -359,6 +359,13 @@ impl<'a> Assessment<'a> {
         }
     }
 
+    /// Removes the findings that do not fail the command, and that another item repeats.
+    pub(crate) fn remove_notes(&mut self, is_repeated: impl Fn(&Reported) -> bool) {
+        self.items.retain(|item| {
+            item.fails || !matches!(&item.content, ItemContent::Finding(note) if is_repeated(note))
+        });
+    }
+
     fn add_releases(&mut self) {
         let landscape = self.policy.landscape;
         for object in self.comparison.objects() {

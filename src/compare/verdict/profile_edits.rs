@@ -103,9 +103,10 @@ impl EditedProfiles {
         let mut routine: Scopes<'a, ProfileEdit> = BTreeMap::new();
         let redefines_capabilities = object.details.redefines_capabilities();
         let profile = object.details.profile.as_ref();
-        let unchanged = profile.and_then(|profile| {
-            find_unchanged_selection(&object.details.changes, profile.are_images_known)
-        });
+        let unchanged =
+            profile.filter(|_| !object.details.projects.changes_selection).and_then(|profile| {
+                find_unchanged_selection(&object.details.changes, profile.are_images_known)
+            });
         for content in items {
             match content {
                 ItemContent::Change(_, change) => match &change.flavor {

@@ -101,6 +101,7 @@ impl<'a, 't> Matcher<'a, 't> {
             worker_results: Vec::new(),
             demand: None,
             flavor_names: Arc::default(),
+            projects: None,
         }
     }
 
@@ -118,6 +119,7 @@ impl<'a, 't> Matcher<'a, 't> {
             worker_results: self.worker_results.clone(),
             demand: self.demand,
             flavor_names: Arc::clone(&self.flavor_names),
+            projects: None,
         }
     }
 

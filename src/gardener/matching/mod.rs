@@ -11,6 +11,7 @@ mod flavors;
 mod incompatibility;
 mod index;
 mod names;
+mod projects;
 mod query;
 mod regions;
 
@@ -48,6 +49,7 @@ pub(crate) use flavor_names::NameFormatter;
 pub use flavors::{FlavorUse, OutrankedFlavor};
 pub(crate) use incompatibility::Incompatibility;
 pub use names::{NamePattern, VersionPattern};
+pub(crate) use projects::{ProjectEntries, Projects};
 pub use query::{QueriedKind, Query, ResolvedQuery, UnmatchedName};
 pub use regions::regions_without_machine_type;
 
@@ -72,6 +74,7 @@ pub struct Matcher<'a, 't> {
     /// The worker pool requirements applied to all queries, if any.
     demand: Option<WorkerRequirements>,
     flavor_names: Arc<OnceLock<flavor_names::FlavorNames>>,
+    projects: Option<Projects<'a, 't>>,
 }
 
 /// A machine type of a profile, prepared for comparison.

@@ -12,6 +12,7 @@ mod outcome;
 mod patched_fields;
 mod postprocess;
 mod profile_errors;
+mod projects;
 mod provider;
 mod public;
 mod request;
@@ -47,7 +48,7 @@ use crate::analysis::uses::dependents::ShootsByProfile;
 use crate::base::config::{Operation, Settings};
 use crate::base::deployment::ApplyMode;
 use crate::base::finding::{Origin, Severity};
-use crate::base::model::cloudprofile::CloudProfile;
+use crate::base::model::cloudprofile::{CloudProfile, MachineType};
 use crate::base::model::path::FieldPath;
 use crate::base::model::shape::{ActualValue, ShapeKind, ShapeProblem};
 use crate::base::reported::Reported;
@@ -56,7 +57,7 @@ use crate::base::threads;
 use crate::base::yaml::YamlDocument;
 use crate::gardener::capability::{Vocabulary, worker};
 use crate::gardener::effective;
-use crate::gardener::matching::Matcher;
+use crate::gardener::matching::{Matcher, Projects};
 use crate::gardener::merge::DroppedVersions;
 use crate::linter::lint::conflicts::UpdateConflicts;
 use crate::linter::lint::decoding::{
@@ -163,6 +164,7 @@ fn check_snapshot<'a>(
             parents: snapshot.parents(),
             ambiguities: snapshot.ties(),
             fleet: Some(FleetContext {
+                objects: snapshot.objects(),
                 dependents,
                 conflicts,
                 patches,
@@ -219,10 +221,15 @@ fn lint_item<'a>(
     run: LintContext<'a>,
 ) -> BatchResult {
     let mut out = BatchResult::default();
-    if !lint_object(item, pairs.of(item), run, &mut out.findings) {
+    let decision = decisions.map(|decide| decide(item));
+    // A version that the parent releases now is no new override in a child that is not sent.
+    let is_kept =
+        decision.is_some_and(|decision| !decision.is_sent) && projects::replaces_version(item, run);
+    let old = pairs.of(item).or(is_kept.then_some(item));
+    if !lint_object(item, old, run, &mut out.findings) {
         out.partial.push((item.file, item.document.index));
     }
-    if let Some(decision) = decisions.map(|decide| decide(item)) {
+    if let Some(decision) = decision {
         add_conditions(item, decision, &out.findings, run, &mut out.conditions);
         if decision.is_new_shoot {
             for warning in find_creation_warnings(item, &out.findings, run) {
@@ -321,6 +328,8 @@ struct LintContext<'a> {
 /// What the Shoots and the stored objects add to a lint run.
 #[derive(Clone, Copy)]
 struct FleetContext<'a> {
+    /// The input and its context.
+    objects: &'a [&'a DecodedObject<'a>],
     dependents: &'a ShootsByProfile<'a>,
     conflicts: &'a UpdateConflicts<'a>,
     shoots: shoot::ShootLintContext<'a>,
@@ -523,8 +532,9 @@ fn lint_cloud_profile<'a>(
     extension: Option<&ProfileExtension<'a>>,
     old: Option<StoredProfile<'_>>,
     unreadable: UnreadableParts<'_>,
-    LintContext { settings, purpose, .. }: LintContext<'_>,
+    run: LintContext<'a>,
 ) -> Vec<Reported> {
+    let LintContext { settings, purpose, .. } = run;
     let mut profile = written.clone();
     if let Some(extension) = extension {
         extension.mutate(&mut profile);
@@ -547,12 +557,22 @@ fn lint_cloud_profile<'a>(
         effective::canonicalise(&mut profile, !old.profile.machine_capabilities.is_empty());
     }
     let vocabulary = Vocabulary::new(&profile.machine_capabilities);
-    let mut stored = profile.clone();
-    effective::canonicalise(&mut stored, false);
-    if settings.preview.worker_capabilities {
-        worker::add_to(&mut stored);
-    }
-    let matcher = Matcher::new(&stored);
+    let store = |added: &[MachineType<'a>]| {
+        let mut stored = profile.clone();
+        stored.machine_types.value.extend_from_slice(added);
+        effective::canonicalise(&mut stored, false);
+        if settings.preview.worker_capabilities {
+            worker::add_to(&mut stored);
+        }
+        stored
+    };
+    let stored = store(&[]);
+    let entries = projects::collect_project_entries(item, run);
+    let family = entries.as_ref().map(|entries| store(&entries.machine_types));
+    let family = family.as_ref().map(Matcher::new);
+    let projects = entries.as_ref().zip(family.as_ref());
+    let projects = projects.map(|(entries, matcher)| Projects { entries, matcher });
+    let matcher = Matcher::new(&stored).with_projects(projects);
     let part = ValidatedPart::CloudProfile;
     let matcher = Some(&matcher);
     let vocabulary = &vocabulary;

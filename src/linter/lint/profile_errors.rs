@@ -3,6 +3,7 @@
 use std::cell::LazyCell;
 use std::collections::{HashMap, HashSet};
 
+use super::projects::replaces_version;
 use super::{BATCH_SIZE, LintContext, decisions, find_syntax_errors, lint_object, relative_path};
 use crate::analysis::Snapshot;
 use crate::analysis::landscape::pairing::ObjectId;
@@ -130,6 +131,9 @@ fn find_rejections<'a>(
             lint_object(item, None, run, &mut findings);
         }
         findings.retain(|finding| decisions::is_rejection(finding) && !finding.inherited);
+        if !findings.is_empty() && replaces_version(item, run) {
+            drop_errors_of_stored_entries(&mut findings, item, snapshot, run);
+        }
         let object = item.document.tree.span(item.object.node);
         let dropped = dropped.get(&item.file).into_iter().flatten();
         let own = dropped.filter(|error| object.range().contains(&error.place.span.range().start));
@@ -139,6 +143,33 @@ fn find_rejections<'a>(
         findings
     };
     threads::map_each(items, BATCH_SIZE, lint)
+}
+
+/// Keeps the errors that a child has as an update of its export, unless the export has them too. The
+/// API server accepted its entries before the parent had them, and keeps them in effect.
+fn drop_errors_of_stored_entries<'a: 'r, 'r>(
+    findings: &mut Vec<Reported>,
+    item: &'a DecodedObject<'a>,
+    snapshot: &Snapshot<'a>,
+    run: LintContext<'r>,
+) {
+    let is_export = |form: &&DecodedObject<'_>| form.source.is_stored() && form.key() == item.key();
+    let Some(stored) = snapshot.other_forms().find(is_export) else {
+        return;
+    };
+    let [update, existing] = [item, stored].map(|object| {
+        let mut errors = Vec::new();
+        lint_object(object, Some(stored), run, &mut errors);
+        errors.retain(|error| decisions::is_rejection(error));
+        errors
+    });
+    // The two files have only the position of the parent's entry in common.
+    let identify = |error: &Reported| (error.rule, error.related.first().map(|label| label.place));
+    findings.retain(|finding| {
+        update.iter().any(|error| (error.rule, error.place) == (finding.rule, finding.place))
+            && (finding.related.is_empty()
+                || existing.iter().all(|error| identify(error) != identify(finding)))
+    });
 }
 
 /// Returns the errors with which kubectl silently drops a value, for the files of `items`.

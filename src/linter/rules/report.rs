@@ -404,6 +404,10 @@ impl<'a> Reporter<'a> {
         let related: Vec<Label> = report
             .related
             .into_iter()
+            // The entries of a CloudProfile's projects are in files that are not known here.
+            .filter(|(file, span, _)| {
+                file.is_some() || self.parent.is_some() || !span.is_elsewhere()
+            })
             .map(|(file, span, text)| Label { place: self.place(file, span), text })
             .collect();
         let origin = if relation.is_some() {

@@ -9,12 +9,14 @@ mod deprecation;
 mod flavor_edits;
 mod flavor_keys;
 mod flavors;
+mod inherited;
 mod losses;
 mod previous_stage;
 mod promotion;
 mod row_flavors;
 mod selection;
 
+use std::collections::HashMap;
 use std::fmt;
 
 pub(crate) use artifact_matching::ArtifactRemarks;
@@ -32,6 +34,7 @@ use crate::analysis::{Manifests, Snapshot, messages};
 use crate::base::config::{Preview, Settings};
 use crate::base::model::cloudprofile::ExpirableVersion;
 use crate::base::model::lifecycle::Classification;
+use crate::base::model::path::FieldPath;
 use crate::base::model::time::Time;
 use crate::base::source::{Place, Sources};
 use crate::compare::plan::Diff;
@@ -49,7 +52,10 @@ use copy::VersionCopier;
 use deprecation::{Deprecations, plan_deprecations};
 use flavor_edits::FlavorEdits;
 use promotion::Promotion;
-use selection::{check_profile, find_listed, is_unreleased_line, select_template};
+use selection::{
+    check_profile, find_listed, find_template_profile, is_unreleased_line, read_profile,
+    select_template,
+};
 
 #[derive(Clone, Copy, Debug)]
 pub struct AddRequest<'r> {
@@ -236,7 +242,9 @@ pub(crate) fn add_version<T>(
     };
     let (item, like) = select_template(&snapshot, inputs, request, &is_promotable)?;
     let Some(version) = find_listed(item, entry) else {
-        let copy = NewVersion { item, request: AddRequest { like, ..request }, options, settings };
+        let request = AddRequest { like, ..request };
+        let template = find_template_profile(item, request, &snapshot)?;
+        let copy = NewVersion { item, template, request, options, settings };
         return copy_version(copy, inputs, &files, &snapshot, report);
     };
     if !options.promotes {
@@ -256,6 +264,8 @@ pub(crate) fn add_version<T>(
 #[derive(Clone, Copy)]
 struct NewVersion<'a, 'r> {
     item: &'a DecodedObject<'a>,
+    /// The profile that defines the copied version: `item`, or its parent.
+    template: &'a DecodedObject<'a>,
     /// Its `like` is not empty.
     request: AddRequest<'r>,
     options: AddOptions<'r>,
@@ -278,35 +288,53 @@ fn copy_version<'a, T>(
     let entry = request.entry;
     let like = request.like;
     let now = settings.now;
-    let (spec, extension) = check_profile(item, snapshot, entry)?;
+    let template = new.template;
+    let is_inherited = !template.is_same_object(item);
+    check_profile(item, snapshot, entry)?;
+    let (spec, extension) = read_profile(template, snapshot, entry)?;
+    if is_inherited && options.deprecate_previous {
+        let reason = format!(
+            "{} cannot deprecate the versions of its parent; remove --deprecate-previous",
+            messages::describe_object(item)
+        );
+        return Err(EditError::Unresolved { reason }.into());
+    }
     let fields = extension.as_ref().map(|extension| &extension.provider.fields);
-    let slots = find_reference_slots(item, fields, entry.image, like);
-    let mut matched = new_references(options, entry.name, item, &slots, snapshot)?;
-    if let Some(stage) = options.previous_stage {
+    let slots = find_reference_slots(template, fields, entry.image, like);
+    let mut matched = new_references(new, &slots, snapshot)?;
+    if let Some(stage) = options.previous_stage.filter(|_| !is_inherited) {
         stage.fill_in(item, &snapshot.input.all(), fields, request, &mut matched);
     }
     let copier_for = |classification: Option<Classification>, deprecate: bool| {
         let request = AddRequest { classification, ..request };
         // A patch of an unreleased minor does not replace the released versions.
         let supersedes = classification.is_some() || !is_unreleased_line(spec, entry, now);
-        let deprecations = if deprecate && supersedes {
+        let deprecations = if deprecate && supersedes && !is_inherited {
             plan_deprecations(spec, entry, options.expiration, now)
         } else {
             Deprecations::default()
         };
-        VersionCopier::new(item, spec, extension.as_ref(), request, deprecations, now)
+        VersionCopier::new(template, spec, extension.as_ref(), request, deprecations, now)
             .with_flavors(&matched.flavors)
             .without_mappings(&matched.omitted)
     };
     let deprecate = options.deprecate_previous;
     let copier = copier_for(request.classification, deprecate);
     let uneditable = || EditError::Uneditable { profile: messages::describe_object(item) };
-    let text = copier.edit_text(&matched.values).ok_or_else(uneditable)?;
+    let edit_text = |copier: &VersionCopier<'_>, references: &HashMap<FieldPath, String>| {
+        let text = copier.edit_text(references)?;
+        if is_inherited {
+            inherited::move_to_child(template, &text, item, entry)
+        } else {
+            Some(text)
+        }
+    };
+    let text = edit_text(&copier, &matched.values).ok_or_else(uneditable)?;
     // For validation, the copied references stand in for those that are left blank.
     let mut known_references = matched.values;
     known_references.retain(|_, value| !value.is_empty());
     let apply = |copier: &VersionCopier<'_>| {
-        let text = copier.edit_text(&known_references)?;
+        let text = edit_text(copier, &known_references)?;
         Some(EditedFiles::new(sources, [(item.file, text.as_str())]))
     };
     let mut edited = apply(&copier).ok_or_else(uneditable)?;
@@ -324,20 +352,25 @@ fn copy_version<'a, T>(
         find_added(&new_manifests.input.items, item, entry).ok_or_else(uneditable)?;
     let blanks = match options.artifacts {
         Some(_) => Vec::new(),
-        None => list_blank_references(new_item, fields, (entry.image, entry.name), (item, like)),
+        None => {
+            list_blank_references(new_item, fields, (entry.image, entry.name), (template, like))
+        }
     };
     let are_reported = blanks.is_empty() || {
         let blank = EditedFiles::new(sources, [(item.file, text.as_str())]);
         introduced_errors(&errors, blank.new_errors(files, settings)).len() >= blanks.len()
     };
-    let completed_text = copier.edit_text(&known_references).ok_or_else(uneditable)?;
+    let completed_text = edit_text(&copier, &known_references).ok_or_else(uneditable)?;
     let flavors = describe_flavors(new, &matched.flavors, &edited, files).ok_or_else(uneditable)?;
     let related = RelatedChanges {
         action: VersionAction::Add,
         stays_in_preview: request.classification.is_none()
             && copier.classification == Classification::Preview,
         filled_references: known_references.len() + matched.flavors.count_references(),
-        source_landscape: options.previous_stage.map(|stage| stage.name.to_owned()),
+        source_landscape: options
+            .previous_stage
+            .filter(|_| !is_inherited)
+            .map(|stage| stage.name.to_owned()),
         flavor_changes: flavors.changes,
         losses: flavors.losses,
         unbootable: flavors.unbootable,
@@ -392,9 +425,7 @@ fn describe_flavors(
 
 /// Returns the value for each image reference, from the table or else blank, and remarks on the table.
 fn new_references<'a>(
-    options: AddOptions<'_>,
-    version: &str,
-    item: &'a DecodedObject<'a>,
+    NewVersion { item, template, request, options, .. }: NewVersion<'a, '_>,
     slots: &[ImageReferenceField<'_>],
     snapshot: &Snapshot<'a>,
 ) -> Result<MatchedArtifacts, AddError> {
@@ -402,7 +433,7 @@ fn new_references<'a>(
         let blanks = slots.iter().map(|slot| (slot.path.clone(), String::new()));
         return Ok(MatchedArtifacts {
             values: blanks.collect(),
-            flavors: FlavorEdits::new(item, slots),
+            flavors: FlavorEdits::new(template, slots),
             ..MatchedArtifacts::default()
         });
     };
@@ -412,8 +443,8 @@ fn new_references<'a>(
     let provider = extension.map_or("", |extension| extension.provider.name);
     let matched = match_artifacts(ArtifactRequest {
         table,
-        version,
-        item,
+        version: request.entry.name,
+        item: template,
         slots,
         effective: profile,
         provider,

@@ -12,6 +12,7 @@ use crate::base::model::cloudprofile::{CloudProfile, ExpirableVersion};
 use crate::base::model::lifecycle::Classification;
 use crate::base::model::time::Time;
 use crate::base::model::version::Version;
+use crate::gardener::merge::says_more_than_a_date;
 use crate::gardener::provider::part::Webhook;
 use crate::linter::lint::describe_uncertainty;
 use crate::ops::editing::{EditError, find_version, require_editable};
@@ -64,6 +65,11 @@ pub(super) fn select_template<'a>(
             {
                 return Ok((item, *listed.version));
             }
+            if let [item] = profiles[..]
+                && let Some(like) = find_inherited_version(item, request, snapshot)
+            {
+                return Ok((item, like));
+            }
             if let Some(unreadable) = profiles.iter().find(|item| may_list(item, template)) {
                 return Err(EditError::undecodable(unreadable));
             }
@@ -85,6 +91,46 @@ pub(super) fn select_template<'a>(
             let reason = messages::ask_to_select_profile(entry, &items, inputs.sources);
             Err(EditError::Unresolved { reason })
         }
+    }
+}
+
+/// Returns the image version to copy from the parent of a NamespacedCloudProfile.
+fn find_inherited_version<'a>(
+    item: &'a DecodedObject<'a>,
+    request: AddRequest<'_>,
+    snapshot: &Snapshot<'a>,
+) -> Option<&'a str> {
+    let parent = snapshot.locate_profile(item).ok()?.parent?;
+    template_version(parent.body.profile()?, request)
+        .filter(|_| request.entry.what == EntryKind::ImageVersion)
+}
+
+/// Returns the profile that defines the version to copy. A child that only overrides its date does not.
+pub(super) fn find_template_profile<'a>(
+    item: &'a DecodedObject<'a>,
+    request: AddRequest<'_>,
+    snapshot: &Snapshot<'a>,
+) -> Result<&'a DecodedObject<'a>, EditError> {
+    let entry = request.entry;
+    let images = item.body.profile().into_iter().flat_map(|spec| spec.machine_images.iter());
+    let mut versions =
+        images.filter(|image| *image.name == entry.image).flat_map(|image| image.versions.iter());
+    let is_own = versions.any(|own| *own.version() == request.like && says_more_than_a_date(own));
+    let parent = snapshot.locate_profile(item).ok().and_then(|objects| objects.parent);
+    let parent = parent.filter(|parent| {
+        !is_own
+            && entry.what == EntryKind::ImageVersion
+            && find_listed(parent, request.template()).is_some()
+    });
+    match parent {
+        Some(parent) if find_listed(parent, entry).is_some() => Err(EditError::Unresolved {
+            reason: format!(
+                "{} already inherits {} from its parent",
+                messages::describe_object(item),
+                entry_title(entry)
+            ),
+        }),
+        _ => Ok(parent.unwrap_or(item)),
     }
 }
 
@@ -132,22 +178,31 @@ pub(super) fn is_unreleased_line(spec: &CloudProfile<'_>, entry: EntryKey<'_>, n
     is_unreleased(Some(new.minor)) || (entry.what == EntryKind::ImageVersion && is_unreleased(None))
 }
 
-/// Checks that the version can be added, and returns the profile's spec and provider configuration.
+/// Checks that the profile can be edited, and that the version can be added.
 pub(super) fn check_profile<'a>(
     item: &'a DecodedObject<'a>,
     snapshot: &Snapshot<'a>,
     entry: EntryKey<'_>,
-) -> Result<(&'a CloudProfile<'a>, Option<ProfileExtension<'a>>), EditError> {
+) -> Result<(), EditError> {
     require_editable(item, snapshot)?;
-    let spec = item.body.profile().ok_or_else(|| EditError::undecodable(item))?;
-    let profile = messages::describe_object(item);
-    let title = entry_title(entry);
     if matches!(item.body, ObjectSpec::NamespacedCloudProfile(_))
         && let Err(uncertainty) = snapshot.parent_of(item)
     {
         let reason = describe_uncertainty(&uncertainty, snapshot.sources);
         return Err(EditError::Unresolved { reason });
     }
+    read_profile(item, snapshot, entry).map(|_| ())
+}
+
+/// Returns a profile's spec and provider configuration, which must not have the new version yet.
+pub(super) fn read_profile<'a>(
+    item: &'a DecodedObject<'a>,
+    snapshot: &Snapshot<'a>,
+    entry: EntryKey<'_>,
+) -> Result<(&'a CloudProfile<'a>, Option<ProfileExtension<'a>>), EditError> {
+    let spec = item.body.profile().ok_or_else(|| EditError::undecodable(item))?;
+    let profile = messages::describe_object(item);
+    let title = entry_title(entry);
     let extension = snapshot.parents().provided(item, snapshot.sources);
     if let Some(extension) = &extension {
         if extension.undecodable(Webhook::Validator).is_some() {

@@ -15,7 +15,9 @@ use crate::base::source::Sources;
 use crate::compare::plan::{Comparison, DryRunResult, drop_follow_up_errors, fold_shared_mistakes};
 use crate::compare::verdict::{Assessment, Category, ExitPolicy, LandscapePolicy, LikelyMistake};
 use crate::linter::lint::Condition;
+use crate::linter::rules::provider::already_in_parent;
 use crate::linter::rules::schema::unknown_field;
+use crate::linter::rules::{self, RuleRole};
 
 /// The result of linting a revision, compared with its base.
 #[derive(Debug, Default)]
@@ -122,6 +124,8 @@ impl LintComparison {
         policy: LandscapePolicy<'a>,
     ) -> Assessment<'a> {
         let mut assessment = Assessment::new(comparison, sources, policy, ExitPolicy::Gate);
+        assessment
+            .remove_notes(|note| self.warnings.iter().any(|own| is_same_collision(note, own)));
         assessment.add_harmful_settings(&self.warnings, sources);
         assessment.add_findings(Category::Error, self.errors);
         assessment.add_findings(Category::Warning, self.warnings);
@@ -134,6 +138,16 @@ impl LintComparison {
     }
 }
 
+/// Whether a note that a child replaces an entry of its parent repeats the webhook's `warning`.
+fn is_same_collision(note: &Reported, warning: &Reported) -> bool {
+    let parent_entry = |finding: &Reported| finding.related.first().map(|label| label.place);
+    rules::role(note.rule) == Some(RuleRole::Shadow)
+        && note.severity == Severity::Note
+        && warning.rule == already_in_parent::RULE.name
+        && note.subject == warning.subject
+        && parent_entry(note) == parent_entry(warning)
+}
+
 /// Words a rejection as a warning if only a request that the change does not send would get it.
 fn apply_condition(error: Reported, condition: Option<Condition>) -> Reported {
     let message = match condition {
@@ -141,9 +155,10 @@ fn apply_condition(error: Reported, condition: Option<Condition>) -> Reported {
         // The related locations and the help name the limit.
         Some(Condition::CreateOnly) => Message::new("a new Shoot could no longer use this value")
             .explain("The existing Shoot keeps it, and can still be updated"),
-        Some(Condition::NextApply) => {
-            error.to_message().explain("This takes effect when the object is next applied")
-        }
+        Some(Condition::NextApply) => error.to_message().explain(
+            "The project's own entry stays in effect, but the webhook rejects the object when \
+                 it is next applied",
+        ),
         Some(Condition::Simulated | Condition::ParentKept | Condition::NewShoot) | None => {
             return error;
         }

@@ -210,7 +210,7 @@ pub(super) fn require_defined(
 }
 
 /// The capabilities to define or assign.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(super) struct CapabilityOptions {
     pub capabilities: Vec<CapabilitySpec>,
     pub assignments: Vec<CapabilityAssignment>,

@@ -3,6 +3,7 @@
 
 mod capability_maps;
 mod capability_options;
+mod child_suggestions;
 mod context_children;
 mod differences;
 mod documents;

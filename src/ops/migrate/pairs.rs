@@ -11,6 +11,7 @@ use crate::analysis::resolution::indexed_profile::IndexedProfile;
 use crate::base::grouping::group_by_key;
 use crate::base::revisions::Revisions;
 use crate::base::sort::StableSort as _;
+use crate::gardener::capability::ARCHITECTURE;
 use crate::gardener::flavor_map::comparison::{
     EditTrust, MapComparison, MappedPair, NodeImage, PairEffect, RegionalEffect,
 };
@@ -211,7 +212,11 @@ impl<'t> PairComparer<'_, '_, 't> {
             differences: Vec::new(),
             conflict: None,
         };
-        for (position, regional) in self.comparison.compare_regions(pairs).into_iter().enumerate() {
+        let regions = self.comparison.compare_regions(pairs);
+        for (position, mut regional) in regions.into_iter().enumerate() {
+            if self.restores_networking(machine, succession, &regional) {
+                regional.effect = PairEffect::Repaired;
+            }
             let is_from_member = || self.is_from_member(machine, succession, position, &regional);
             let keeps_release = match regional.effect {
                 // No worker pool can use a version that is merged away.
@@ -247,6 +252,28 @@ impl<'t> PairComparer<'_, '_, 't> {
             result.conflict = Some(conflict);
         }
         result
+    }
+
+    /// A project's legacy machine type claims accelerated networking from the moment that its parent is
+    /// migrated, although its `providerConfig` does not. Taking that claim back is a repair.
+    fn restores_networking(
+        &self,
+        machine: usize,
+        succession: &Succession<'t>,
+        regional: &RegionalEffect<'t>,
+    ) -> bool {
+        let entry = self.comparison.maps.old.matcher.machines()[machine].machine_type;
+        let is_legacy = self.is_child
+            && !entry.name.span.is_elsewhere()
+            && entry.capabilities.iter().all(|capability| *capability.name == ARCHITECTURE);
+        let Revisions { old: Some(before), new: Some(after) } = &regional.images else {
+            return false;
+        };
+        is_legacy
+            && regional.effect == PairEffect::Change
+            && before.is_accelerated
+            && !after.is_accelerated
+            && (succession.is_removed || before.has_same_reference(after))
     }
 
     /// Whether the machine type had its new image in one of the versions that are merged.

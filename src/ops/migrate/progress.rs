@@ -8,17 +8,20 @@ use super::image_options::{ImageAssignment, find_image_assignment};
 use super::remarks::{Remark, list_remarks};
 use super::suggest::{CapabilitySuggestion, is_built_in};
 use super::types::MigrationOptions;
+use super::verification::collect_advice;
 use super::{MigrationInputs, MigrationPlan, MigrationStep, ProfileMigration};
-use crate::analysis::Manifests;
-use crate::analysis::landscape::parse_files;
+use crate::analysis::landscape::{DecodedObject, parse_files};
 use crate::analysis::machine_catalog::coverage::{CoverageRecorder, index_hardware};
 use crate::analysis::messages::{image_version, join_with_and, pluralize, quoted};
-use crate::base::config::Settings;
+use crate::analysis::resolution::parents::as_namespaced;
+use crate::analysis::{Manifests, Snapshot};
+use crate::base::config::{Operation, Settings};
 use crate::base::grouping::group_by_key;
 use crate::base::model::cloudprofile::{Capabilities, CapabilityDefinition, CloudProfile};
 use crate::gardener::capability::{ARCHITECTURE, RESERVED_PREFIX, declared_values};
 use crate::gardener::hardware::{CapabilityMeaning, HardwareIndex, Property};
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
+use crate::linter::lint::LintRequest;
 
 /// Above this number of images, the help shows the option for only some of them.
 const MAX_OPTIONS: usize = 3;
@@ -65,25 +68,6 @@ pub(crate) fn review_progress(
     settings: &Settings,
     coverage: Option<&CoverageRecorder>,
 ) -> Vec<ProfileProgress> {
-    let mut progress = measure_profiles(plan, inputs, options, settings, coverage);
-    progress.resize_with(plan.profiles.len(), ProfileProgress::default);
-    for (profile, progress) in plan.profiles.iter_mut().zip(&mut progress) {
-        if let Some(proof) = &mut profile.proof {
-            progress.advice = proof.advice.len();
-            let open = progress.remarks.iter().filter(|remark| remark.is_open);
-            proof.advice.extend(open.map(Remark::describe_in_full));
-        }
-    }
-    progress
-}
-
-fn measure_profiles(
-    plan: &MigrationPlan,
-    inputs: MigrationInputs<'_>,
-    options: MigrationOptions<'_>,
-    settings: &Settings,
-    coverage: Option<&CoverageRecorder>,
-) -> Vec<ProfileProgress> {
     let mut sources = inputs.sources.clone();
     for (input, text) in inputs.inputs.iter().zip(&plan.texts) {
         sources.replace(input.file, text);
@@ -95,19 +79,68 @@ fn measure_profiles(
     if let Some(coverage) = coverage {
         coverage.record(&snapshot, &settings.choice);
     }
+    let profiles = snapshot.input.items.iter().filter(|item| item.body.profile().is_some());
+    let by_name: HashMap<_, _> = profiles
+        .map(|item| ((item.file, item.document.index, item.key().1, item.key().2), item))
+        .collect();
+    let find_item = |migration: &ProfileMigration| {
+        let file = inputs.inputs[migration.input].file;
+        by_name.get(&(file, migration.document, &*migration.namespace, &*migration.name)).copied()
+    };
+    let items: Vec<_> = plan.profiles.iter().map(find_item).collect();
+    for (profile, item) in plan.profiles.iter_mut().zip(&items) {
+        if let Some((proof, item)) = profile.proof.as_mut().zip(*item) {
+            revise_parent_advice(&mut proof.advice, item, &snapshot, settings);
+        }
+    }
+    let mut progress = measure_profiles(plan, &items, &snapshot, options);
+    progress.resize_with(plan.profiles.len(), ProfileProgress::default);
+    for (profile, progress) in plan.profiles.iter_mut().zip(&mut progress) {
+        if let Some(proof) = &mut profile.proof {
+            progress.advice = proof.advice.len();
+            let open = progress.remarks.iter().filter(|remark| remark.is_open);
+            proof.advice.extend(open.map(Remark::describe_in_full));
+        }
+    }
+    progress
+}
+
+/// A parent is verified before its children are migrated, so its advice does not yet count their entries.
+fn revise_parent_advice<'a>(
+    advice: &mut Vec<String>,
+    item: &'a DecodedObject<'a>,
+    snapshot: &Snapshot<'a>,
+    settings: &Settings,
+) {
+    let is_child = |other: &&'a DecodedObject<'a>| {
+        snapshot.parent_of(other).is_ok_and(|parent| parent.item.is_same_object(item))
+    };
+    if advice.is_empty()
+        || as_namespaced(item).is_some()
+        || !snapshot.objects().iter().any(is_child)
+    {
+        return;
+    }
+    let files = snapshot.input.files().iter().chain(snapshot.context.files()).copied();
+    let (own, others): (Vec<_>, Vec<_>) = files.partition(|file| file.file == item.file);
+    let settings = Settings { operation: Operation::Update, silences: false, ..settings.clone() };
+    let outcome = LintRequest::new(snapshot.sources, &own, &others, &settings).run();
+    *advice = collect_advice(&outcome, item);
+}
+
+/// `items` are the migrated objects of the plan's profiles.
+fn measure_profiles<'a>(
+    plan: &MigrationPlan,
+    items: &[Option<&'a DecodedObject<'a>>],
+    snapshot: &'a Snapshot<'a>,
+    options: MigrationOptions<'_>,
+) -> Vec<ProfileProgress> {
     if options.request.stage == Some(MigrationStep::Vocabulary) || !plan.refused.is_empty() {
         return Vec::new();
     }
-    let profiles = snapshot.input.items.iter().filter(|item| item.body.profile().is_some());
-    let items: HashMap<_, _> = profiles
-        .map(|item| ((item.file, item.document.index, item.key().1, item.key().2), item))
-        .collect();
     let capability_options = options.request.capability_options();
-    let measure = |migration: &ProfileMigration| {
-        let file = inputs.inputs[migration.input].file;
-        let item =
-            *items.get(&(file, migration.document, &*migration.namespace, &*migration.name))?;
-        let (root, hardware) = index_hardware(item, &snapshot)?;
+    let measure = |migration: &ProfileMigration, item: &'a DecodedObject<'a>| {
+        let (root, hardware) = index_hardware(item, snapshot)?;
         let owners = plan.profiles.iter().filter(|other| {
             std::ptr::eq(*other, migration) || Some(other.input) == migration.parent_input
         });
@@ -122,10 +155,13 @@ fn measure_profiles(
             added: added.map(|(name, _)| name.as_str()).collect(),
         };
         let mut progress = profile.measure();
-        progress.remarks.extend(list_remarks(&profile, item, &snapshot));
+        progress.remarks.extend(list_remarks(&profile, item, snapshot));
         Some(progress)
     };
-    plan.profiles.iter().map(|migration| measure(migration).unwrap_or_default()).collect()
+    let profiles = plan.profiles.iter().zip(items);
+    profiles
+        .map(|(migration, item)| item.and_then(|item| measure(migration, item)).unwrap_or_default())
+        .collect()
 }
 
 impl MigratedProfile<'_> {

@@ -1,8 +1,9 @@
 //! Combines the requested capabilities with the selected suggestions for each CloudProfile.
 
-use std::collections::{BTreeMap, BTreeSet, HashSet};
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::capability_options::{CapabilityOptions, CapabilitySpec};
+use super::child_suggestions::select_child_merges;
 use super::documents::SplitDocuments;
 use super::failure::MigrationFailure;
 use super::family::{ChildRequirements, enables_acceleration};
@@ -11,16 +12,26 @@ use super::suggest::{
     suggest_capabilities,
 };
 use super::types::MigrationRequest;
-use crate::analysis::landscape::{Landscape, ObjectSpec};
+use crate::analysis::Snapshot;
+use crate::analysis::landscape::{DecodedObject, Landscape, ObjectSpec};
 use crate::analysis::messages;
 use crate::analysis::resolution::extension::ProfileExtension;
+use crate::analysis::resolution::parents::as_namespaced;
 use crate::analysis::uses::{self, EntryKind, UsageKind};
 use crate::base::config::Settings;
 use crate::base::source::Sources;
 use crate::gardener::provider::azure::NETWORKING;
 
-/// Identifies a CloudProfile by unit index and name.
+/// Identifies a profile by unit index and name.
 pub(super) type MigratedProfileKey = (usize, String);
+
+/// The name of a NamespacedCloudProfile includes its namespace, so that it differs from its parent's.
+pub(super) fn build_profile_key(unit: usize, item: &DecodedObject<'_>) -> MigratedProfileKey {
+    match as_namespaced(item) {
+        Some(_) => (unit, format!("{}/{}", *item.object.meta.namespace, *item.object.meta.name)),
+        None => (unit, (*item.object.meta.name).to_owned()),
+    }
+}
 
 /// The optional capabilities to add to a profile.
 #[derive(Debug)]
@@ -45,7 +56,7 @@ impl SelectedCapabilities {
         self.applied().flat_map(|suggestion| suggestion.united.iter().cloned()).collect()
     }
 
-    fn add(&mut self, suggestions: Vec<CapabilitySuggestion>) {
+    pub(super) fn add(&mut self, suggestions: Vec<CapabilitySuggestion>) {
         let options = &mut self.options;
         for suggestion in &suggestions {
             let name = &suggestion.axis.name;
@@ -59,22 +70,21 @@ impl SelectedCapabilities {
                 options.capabilities.push(suggestion.axis.clone());
             }
         }
-        self.suggestions = suggestions;
+        self.suggestions.extend(suggestions);
     }
 }
 
-/// Selects the capabilities of each CloudProfile. Adds selected networking suggestions to
+/// Selects the capabilities of each profile. Adds selected networking suggestions to
 /// `requirements`.
 pub(super) fn select_capabilities(
     request: MigrationRequest<'_>,
-    [primary, context]: [&Landscape<'_>; 2],
+    snapshot: &Snapshot<'_>,
     units: &SplitDocuments,
     requirements: &mut BTreeMap<MigratedProfileKey, ChildRequirements>,
     settings: &Settings,
 ) -> Result<BTreeMap<MigratedProfileKey, SelectedCapabilities>, MigrationFailure> {
+    let Snapshot { input: primary, context, .. } = *snapshot;
     let mut by_profile = BTreeMap::new();
-    let mut available = BTreeSet::new();
-    let mut defined = HashSet::new();
     for item in primary.all() {
         let ObjectSpec::CloudProfile(profile_spec) = &item.body else {
             continue;
@@ -82,7 +92,7 @@ pub(super) fn select_capabilities(
         let Some(unit) = units.find(item) else {
             continue;
         };
-        let key = (unit, (*item.object.meta.name).to_owned());
+        let key = build_profile_key(unit, item);
         let mut selected = SelectedCapabilities::from_request(request);
         let rules = &settings.provider_rules;
         let extension = ProfileExtension::new(item, *profile_spec.provider_type, rules);
@@ -101,24 +111,25 @@ pub(super) fn select_capabilities(
             });
             for suggestion in &mut suggestions {
                 suggestion.is_taken = request.suggested.includes(&suggestion.axis.name);
-                available.insert(suggestion.axis.name.clone());
                 if suggestion.is_taken && suggestion.axis.name == NETWORKING {
                     requirements.entry(key.clone()).or_default().accelerates = true;
                 }
             }
             selected.add(suggestions);
         }
-        defined.extend(
-            profile_spec
-                .machine_capabilities
-                .iter()
-                .map(|definition| (*definition.name).to_owned()),
-        );
         by_profile.insert(key, selected);
     }
+    select_child_merges(request, snapshot, units, &mut by_profile);
+    let known = list_known_capabilities(request, &by_profile, [primary, context]);
     if let SuggestionSelection::Named(names) = request.suggested {
-        let unknown =
-            names.iter().find(|name| !available.contains(*name) && !defined.contains(*name));
+        let suggestions = by_profile.values().flat_map(|selected| &selected.suggestions);
+        let available: BTreeSet<String> = suggestions.map(|own| own.axis.name.clone()).collect();
+        let profiles = snapshot.objects().iter().filter_map(|item| item.body.profile());
+        let definitions = profiles.flat_map(|profile| profile.machine_capabilities.iter());
+        let defined: BTreeSet<&str> = definitions.map(|definition| *definition.name).collect();
+        let unknown = names
+            .iter()
+            .find(|name| !available.contains(*name) && !defined.contains(name.as_str()));
         if let Some(name) = unknown {
             let hint = if available.is_empty() {
                 "there are none".to_owned()
@@ -131,7 +142,6 @@ pub(super) fn select_capabilities(
             return Err(format!("unknown suggestion {} ({hint})", messages::quoted(name)).into());
         }
     }
-    let known = list_known_capabilities(request, &by_profile, [primary, context]);
     validate_options(request, &known, primary)?;
     Ok(by_profile)
 }
@@ -185,7 +195,7 @@ pub(super) fn record_users<'a>(
     for profile in &uses.profiles {
         let item = profile.item;
         let unit = units.find(item);
-        let key = unit.map(|unit| (unit, (*item.object.meta.name).to_owned()));
+        let key = unit.map(|unit| build_profile_key(unit, item));
         let Some(selected) = key.and_then(|key| by_profile.get_mut(&key)) else {
             continue;
         };

@@ -520,16 +520,16 @@ impl<'a> ProfileMigrator<'a> {
             let declares_architecture =
                 machine.capabilities.iter().any(|capability| *capability.name == ARCHITECTURE);
             // Without it, adding a second architecture later would make Gardener reject the type.
-            let is_new = self.is_legacy || self.parent.is_some() && machine.capabilities.is_empty();
+            let is_new = self.is_legacy
+                || self.parent.is_some_and(|parent| {
+                    parent.origin.is_legacy || machine.capabilities.is_empty()
+                });
             let needs_architecture =
                 !declares_architecture && (is_new || self.architectures.len() > 1);
             if needs_architecture {
                 declared = images::declare_architecture(self.find_architecture(machine));
             }
-            // If the parent was migrated earlier, these machine types already support every
-            // networking mode.
-            let was_legacy = self.parent.map(|parent| parent.origin.is_legacy);
-            let is_first = was_legacy.unwrap_or(self.is_legacy && !shared);
+            let is_first = if self.parent.is_some() { is_new } else { self.is_legacy && !shared };
             if self.networking && is_first {
                 declared.push(images::declare_networking(accelerated(*machine.name)));
             }

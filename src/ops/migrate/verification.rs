@@ -135,7 +135,7 @@ pub(crate) fn exceeds_apply_limit(finding: &Finding) -> bool {
 }
 
 /// Collects the findings about the design of `machineCapabilities`, and about the apply mode.
-fn collect_advice(outcome: &LintOutcome, item: &DecodedObject<'_>) -> Vec<String> {
+pub(super) fn collect_advice(outcome: &LintOutcome, item: &DecodedObject<'_>) -> Vec<String> {
     let is_other_child = |subject: &Subject| {
         subject.kind() == ObjectKind::NamespacedCloudProfile.as_str()
             && *subject != **item.subject()

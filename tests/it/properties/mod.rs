@@ -10,6 +10,7 @@ pub(crate) mod export_order;
 mod flavor_names;
 pub(crate) mod flavors;
 mod forecasts;
+mod inheritance;
 pub(crate) mod legacy_equivalence;
 pub(crate) mod maintenance;
 pub(crate) mod merging;

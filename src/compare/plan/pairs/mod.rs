@@ -4,6 +4,7 @@ pub(super) mod added_profiles;
 pub(super) mod deletions;
 pub(super) mod inherited;
 pub(super) mod objects;
+pub(super) mod projects;
 pub(super) mod recreated;
 pub(super) mod selection;
 pub(super) mod shadows;

@@ -24,6 +24,7 @@ use crate::compare::impact::{
 use crate::compare::plan::fields::field_edits::add_field_edits;
 use crate::compare::plan::pairs::deletions::UndeletedShoot;
 use crate::compare::plan::pairs::inherited::{self, compare_names};
+use crate::compare::plan::pairs::projects::add_project_effects;
 use crate::compare::plan::pairs::selection::FileSelection;
 use crate::compare::plan::pairs::shoots::compare_shoots;
 use crate::compare::plan::pairs::stored_shoots::StoredShoots;
@@ -429,11 +430,12 @@ impl<'a> ComparedRevisions<'a> {
         for family in &inputs.families {
             objects.extend(family.compare(now));
         }
-        let objects = inherited::merge_into_parents(objects, |child| {
+        let mut objects = inherited::merge_into_parents(objects, |child| {
             let parents = self.snapshots.new.parents();
             let resolved = parents.find(child, as_namespaced(child)?, self.sources)?;
             Some(resolved.parent.item.object_id())
         });
+        add_project_effects(&mut objects, &self.snapshots.new);
         let (mut objects, details): (Vec<_>, Vec<_>) = objects.into_iter().unzip();
         if self.keeps_merged_children {
             for family in &inputs.families {

@@ -206,7 +206,9 @@ fn validate_operation<'a>(
     if is_predictable && !item.document.incomplete {
         // The provider webhook revalidates on every update, except during deletion.
         let extension = extension.filter(|extension| !extension.in_deletion);
-        if own.is_unchanged() {
+        // An object that is its own stored form is not sent, but its parent may have changed.
+        let is_sent = old.is_none_or(|old| !std::ptr::eq(old, item));
+        if is_sent && own.is_unchanged() {
             result.admission = validate_unchanged(&own, &spec, extension, parent);
         } else {
             validate_with_parent(&own, &spec, extension, (parent, parents), &mut result);

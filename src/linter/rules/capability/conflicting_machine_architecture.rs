@@ -29,28 +29,39 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         if legacy.is_empty() || legacy == single.value {
             return;
         }
+        let name = messages::quoted(*machine_type.name);
+        let message = Message::new(format!(
+            "machine type architecture ({legacy}) conflicts with the capability architecture ({})",
+            single.value
+        ));
+        let report = |explanation: String| {
+            let message = message.clone().explain(explanation);
+            FindingBuilder::new(field.span, path.field("architecture"), message)
+                .error(ErrorType::Invalid)
+                .value(legacy)
+        };
+        // The API server gives a project's machine type the only architecture of the parent.
+        if single.span == field.span {
+            let definition = view.vocabulary.get(ARCHITECTURE);
+            let explanation = format!(
+                "The parent's `machineCapabilities` lacks `{legacy}`, which machine type {name} needs"
+            );
+            let report = report(explanation)
+                .maybe_also(definition.map(|own| own.name.span), "`architecture` is defined here")
+                .help(format!(
+                    "add `{legacy}` to the values of `architecture` in the parent's \
+                     `spec.machineCapabilities`"
+                ));
+            return reporter.report(report);
+        }
         let edit = replace_name(view.item.text, field.span, legacy, single.value);
         let title = format!("set `architecture` to `{}` as in the capabilities", single.value);
-        let report = FindingBuilder::new(
-            field.span,
-            path.field("architecture"),
-            Message::new(format!(
-                "machine type architecture ({legacy}) conflicts with the capability architecture \
-                 ({})",
-                single.value
-            ))
-            .explain(format!(
-                "Machine type {} can have only one architecture",
-                messages::quoted(*machine_type.name)
-            )),
-        )
-        .error(ErrorType::Invalid)
-        .value(legacy)
-        .also(single.span, "conflicting capability")
-        .help(
-            "remove the legacy `architecture` field, which the API server derives from the \
-             capability, or correct the wrong value",
-        );
+        let report = report(format!("Machine type {name} can have only one architecture"))
+            .also(single.span, "conflicting capability")
+            .help(
+                "remove the legacy `architecture` field, which the API server derives from the \
+                 capability, or correct the wrong value",
+            );
         reporter.report(report.maybe_unsafe_fix(title, edit));
     });
 }

@@ -1,5 +1,6 @@
 use crate::base::model::path::Path;
 use crate::gardener::capability::{ARCHITECTURE, Definition};
+use crate::gardener::provider::azure::NETWORKING;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
 
 use super::named_values::{ExplicitValues, contains_value, report_values};
@@ -20,6 +21,10 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     for (path, definition) in walk::effective_definitions(view) {
         // A single architecture must be defined even if unused.
         if *definition.name == ARCHITECTURE && definition.values.len() <= 1 {
+            continue;
+        }
+        // The extension reads it, also for the entries that omit it.
+        if *definition.name == NETWORKING {
             continue;
         }
         if !explicit.is_listed(*definition.name) {

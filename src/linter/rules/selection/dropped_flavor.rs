@@ -8,6 +8,7 @@ use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages};
 
 use super::classes::{ProfileClasses, classify_version, has_known_architectures, is_readable};
 use super::names;
+use super::projects::{format_with_owners, include_projects};
 
 rule! {
     name: "selection/dropped-flavor",
@@ -19,7 +20,8 @@ rule! {
     check: Effective(check),
 }
 
-fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
+fn check(parent: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
+    let view = &include_projects(parent);
     let Some(matcher) = view.matcher.filter(|matcher| matcher.version_classes() > 1) else {
         return;
     };
@@ -49,7 +51,9 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                     && is_valid(&classes, predecessor)
                     && is_valid(&classes, version)
             });
-            if let Some(report) = predecessor.and_then(|other| report(&classes, other, version)) {
+            if let Some(report) =
+                predecessor.and_then(|other| report(parent, &classes, other, version))
+            {
                 reporter.report(report);
             }
         }
@@ -84,6 +88,7 @@ fn is_implausible<'a>(
 }
 
 fn report<'a>(
+    view: &ProfileView<'_>,
     classes: &ProfileClasses<'a>,
     predecessor: &IndexedImageVersion<'a, 'a>,
     version: &IndexedImageVersion<'a, 'a>,
@@ -93,7 +98,7 @@ fn report<'a>(
     let (first, _) = transitions.first()?;
     let noun = if classes.matcher.vocabulary().is_empty() { "architecture" } else { "flavor" };
     let clauses = transitions.iter().map(|(transition, machine_classes)| {
-        let machines = names::format_machine_types(&classes.machines_of(machine_classes));
+        let machines = format_with_owners(view, &classes.machines_of(machine_classes));
         let from = messages::quoted(transition.from.as_deref().unwrap_or_default());
         match &transition.to {
             None => format!("lacks the {noun} {from}, so {machines} cannot use it"),

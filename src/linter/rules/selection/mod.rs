@@ -17,6 +17,7 @@ mod nearest;
 pub(crate) mod omitted_capability;
 mod preference_of_absent_value;
 mod preference_only_value;
+mod projects;
 mod ties;
 mod unavailable_bastion_machine_type;
 mod unexpected_selection;

@@ -6,6 +6,7 @@ use crate::base::model::cloudprofile::Capabilities;
 use crate::base::model::path::Path;
 use crate::gardener::capability::Definition;
 use crate::linter::rules::selection::classes::is_readable;
+use crate::linter::rules::selection::projects::include_projects;
 use crate::linter::rules::{FindingBuilder, ProfileView, messages};
 
 /// The explicitly listed values, by capability.
@@ -27,7 +28,7 @@ impl<'t> ExplicitValues<'t> {
         if view.vocabulary.is_empty() || !is_readable(view) {
             return None;
         }
-        let profile = view.matcher?.profile();
+        let profile = include_projects(view).matcher?.profile();
         let vocabulary = view.vocabulary;
         let mut explicit = Self {
             machine_types: BTreeMap::new(),
@@ -44,9 +45,11 @@ impl<'t> ExplicitValues<'t> {
         if profile.machine_types.is_empty() || versions.peek().is_none() {
             return None;
         }
-        for flavor in versions.flat_map(|version| version.capability_flavors.iter()) {
-            add_values(&mut explicit.flavors, &flavor.capabilities);
-            for capability in &flavor.capabilities {
+        let own = versions.flat_map(|version| version.capability_flavors.iter());
+        let added = view.matcher?.projects().into_iter().flat_map(|found| &found.entries.flavors);
+        for capabilities in own.map(|flavor| &flavor.capabilities).chain(added) {
+            add_values(&mut explicit.flavors, capabilities);
+            for capability in capabilities {
                 if let Some((first, rest)) = capability.values.split_first()
                     && rest.iter().all(|value| value.value == first.value)
                 {

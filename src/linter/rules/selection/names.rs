@@ -10,7 +10,7 @@ use crate::gardener::matching::{
 use crate::linter::rules::{FindingBuilder, messages, paths};
 
 /// Maximum number of machine types or versions listed.
-const NAMED: usize = 3;
+pub(super) const NAMED: usize = 3;
 
 /// `machine type ...` or `machine types ...`.
 pub(in crate::linter::rules) fn format_machine_types(

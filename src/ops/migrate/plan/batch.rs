@@ -20,7 +20,7 @@ use crate::ops::migrate::family::{
 use crate::ops::migrate::flavor_labels::{LabelSources, label_flavors};
 use crate::ops::migrate::merge_versions::merge_variant_versions;
 use crate::ops::migrate::pairs::PairSummary;
-use crate::ops::migrate::selection::SelectedCapabilities;
+use crate::ops::migrate::selection::{SelectedCapabilities, build_profile_key};
 use crate::ops::migrate::stages::plan_stages;
 use crate::ops::migrate::suggest::VersionMerge;
 use crate::ops::migrate::types::ProfileMigration;
@@ -104,21 +104,10 @@ fn require_applicable(
 }
 
 impl MigrationRun<'_> {
-    /// Returns a profile's additional capabilities. A child uses its parent's.
-    fn selected_capabilities(
-        &self,
-        unit: usize,
-        item: &DecodedObject<'_>,
-        migrated_parent: Option<MigratedParent<'_>>,
-    ) -> &SelectedCapabilities {
-        let (unit, name) = match migrated_parent {
-            None => (Some(unit), *item.object.meta.name),
-            Some(MigratedParent { parent, origin }) => {
-                (origin.input, *parent.item.object.meta.name)
-            }
-        };
-        let selected = unit.and_then(|unit| self.selected.get(&(unit, name.to_owned())));
-        selected.unwrap_or(&self.requested)
+    /// Returns the additional capabilities that a child gets from its parent.
+    fn find_inherited_capabilities(&self, migrated: MigratedParent<'_>) -> &SelectedCapabilities {
+        let key = migrated.origin.input.map(|unit| build_profile_key(unit, migrated.parent.item));
+        key.and_then(|key| self.selected.get(&key)).unwrap_or(&self.requested)
     }
 
     /// Returns all other original documents, which may use a merged version.
@@ -287,11 +276,14 @@ impl MigrationRun<'_> {
         let origin = migrated_parent.map(|parent| parent.origin);
         let around = origin.and_then(|origin| self.parent_revisions(input, origin));
         let Revisions { old: own, new: FileRevision { text: current, .. } } = self.revisions(input);
-        let selected = self.selected_capabilities(input, item, migrated_parent);
-        if migrated_parent.is_none() {
-            require_applicable(selected, item)?;
+        let inherited = migrated_parent.map(|parent| self.find_inherited_capabilities(parent));
+        let chosen = self.selected.get(&build_profile_key(input, item));
+        if let Some(chosen) = chosen {
+            require_applicable(chosen, item)?;
         }
-        let merges = selected.version_merges();
+        let selected = chosen.or(inherited).unwrap_or(&self.requested);
+        let merges = inherited.into_iter().chain(chosen);
+        let merges: Vec<_> = merges.flat_map(SelectedCapabilities::version_merges).collect();
         let users = match migrated_parent {
             None if !merges.is_empty() => self.other_documents(input),
             _ => Vec::new(),
@@ -301,7 +293,7 @@ impl MigrationRun<'_> {
         let role = match migrated_parent {
             Some(parent) => MigrationRole::Child(parent),
             None => {
-                let key = (input, (*item.object.meta.name).to_owned());
+                let key = build_profile_key(input, item);
                 MigrationRole::Parent(self.requirements.get(&key).unwrap_or(&no_requirements))
             }
         };
@@ -317,9 +309,9 @@ impl MigrationRun<'_> {
             let parent = migrated_parent.map(|migrated| &migrated.parent.profile);
             let sources = LabelSources { assignments: self.images, selected, parent, rules };
             let result = label_flavors(result, edited, item, sources)?;
-            match migrated_parent {
-                None => merge_variant_versions(result, selected, edited),
-                Some(_) => Ok(result),
+            match chosen {
+                Some(chosen) => merge_variant_versions(result, chosen, edited),
+                None => Ok(result),
             }
         };
         let mut steps = MigrationSteps::from(MigrationStep::ALL);
@@ -349,10 +341,7 @@ impl MigrationRun<'_> {
             namespace: namespace.to_owned(),
             name: name.to_owned(),
             migrated,
-            suggestions: match migrated_parent {
-                None => selected.suggestions.clone(),
-                Some(_) => Vec::new(),
-            },
+            suggestions: chosen.map(|chosen| chosen.suggestions.clone()).unwrap_or_default(),
             proof: None,
             stage,
         };

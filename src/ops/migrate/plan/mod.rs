@@ -190,7 +190,7 @@ struct MigrationRun<'s> {
     settings: &'s Settings,
     /// The requirements of each CloudProfile's children.
     requirements: BTreeMap<MigratedProfileKey, ChildRequirements>,
-    /// The additional capabilities of each CloudProfile.
+    /// The additional capabilities of each CloudProfile, and of each child with variant versions.
     selected: BTreeMap<MigratedProfileKey, SelectedCapabilities>,
     /// The additional capabilities of all other profiles.
     requested: SelectedCapabilities,
@@ -350,7 +350,7 @@ impl MigrationRun<'_> {
         let request = self.request;
         let settings = self.settings;
         self.selected =
-            select_capabilities(request, landscapes, self.units, &mut self.requirements, settings)?;
+            select_capabilities(request, &snapshot, self.units, &mut self.requirements, settings)?;
         validate_image_assignments(
             self.images,
             &list_known_capabilities(request, &self.selected, landscapes),

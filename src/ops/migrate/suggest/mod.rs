@@ -81,7 +81,7 @@ impl VersionMerge {
 }
 
 impl CapabilitySuggestion {
-    fn new(capability: CapabilitySpec) -> Self {
+    pub(super) fn new(capability: CapabilitySpec) -> Self {
         Self {
             axis: capability,
             machine_types: Vec::new(),
@@ -131,6 +131,13 @@ pub(super) fn suggest_capabilities(context: &SuggestionContext<'_>) -> Vec<Capab
     });
     suggest_boot_properties(context, &mut suggestions);
     suggestions.extend(suggest_networking(context));
+    suggestions
+}
+
+/// Returns the suggestions that merge the variant versions of a profile.
+pub(super) fn suggest_version_merges(context: &SuggestionContext<'_>) -> Vec<CapabilitySuggestion> {
+    let mut suggestions = Vec::new();
+    suffixes::suggest_merges(context, &keywords::collect_keywords(context), &mut suggestions);
     suggestions
 }
 

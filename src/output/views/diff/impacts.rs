@@ -361,7 +361,9 @@ impl<'a> ChangeDescription<'a> {
             .filter(|change| change.causes.contains(&ImpactCause::FirstMigration))
             .count()
         {
-            1 => format!("{conversion}. Compatibility and known provider images are unchanged"),
+            1 if !self.object.details.projects.changes_selection => {
+                format!("{conversion}. Compatibility and known provider images are unchanged")
+            }
             _ => conversion.to_owned(),
         }
     }

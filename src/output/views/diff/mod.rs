@@ -21,6 +21,7 @@ mod matrix;
 mod merge;
 mod messages;
 mod nodes;
+mod projects;
 mod released;
 mod releases;
 mod report;

@@ -6,6 +6,7 @@ use super::ReportEntry;
 use super::context::{ReportContext, object_finding};
 use super::entry::EntrySubject;
 use super::messages::object_title;
+use super::projects::describe_owners;
 use crate::analysis::messages::pluralize;
 use crate::base::finding::Finding;
 use crate::compare::impact::{ReleaseEffect, ReleaseEffectKind, ReleaseImpact, name_machine_types};
@@ -67,6 +68,8 @@ pub(super) fn describe_impact(
         let names = Vec::from_iter(impact.machine_types.iter().copied());
         entry.add_detail("machine types", Some(names.join(", ")));
     }
+    let owners = describe_owners(&object.details.projects, &impact.machine_types, context.expand);
+    entry.add_detail("projects", owners);
     let pools = unite_pools(std::iter::once(impact.pools.as_slice()));
     entry.add_affected(&pools, context.sources, context.expand);
     entry.add_detail("help", finding.help);
@@ -95,6 +98,10 @@ pub(super) fn build_finding(object: ComparedObject<'_>, impact: &ReleaseImpact<'
         ReleaseEffectKind::LostProperty(ref property) => {
             message += &format!(", so {}", property.describe_consequence());
             Some("copy the field from the preceding version, unless you omit it on purpose")
+        }
+        ReleaseEffectKind::EarlierOverrides(_) => {
+            message += ", so Shoots there are forced off it before all others";
+            Some("remove the override, or give it the parent's date")
         }
         ReleaseEffectKind::SharedImage(_) => Some("use the image built for each flavor"),
         ReleaseEffectKind::ReusedImage(_) => Some("use the image built for each version"),

@@ -8,6 +8,7 @@ use super::context::{ReportContext, object_finding};
 use super::entry::EntrySubject;
 use super::impacts::{ChangeDescription, describe_cause};
 use super::messages::{name_list, object_title};
+use super::projects::{describe_overrides, describe_owners};
 use super::siblings::{CombinedChange, MAX_UNGROUPED, SiblingKey, collect_distinct};
 use super::{EntryDetail, EntryMarker, ReportEntry, ReportFinding};
 use crate::analysis::messages::{format_date, group_by_key, pluralize};
@@ -125,6 +126,17 @@ fn describe_risks<'a>(
         entry.add_detail("change", Some(text));
     }
     entry.add_detail("machine types", list_moved_machine_types(object, &effects));
+    let releases = effects.iter().filter_map(|effect| effect.risk.release.as_ref());
+    let reached = releases.flat_map(|release| &release.machine_types).copied().collect();
+    entry.add_detail(
+        "projects",
+        describe_owners(&object.details.projects, &reached, context.expand),
+    );
+    let edits: Vec<_> = risks.iter().filter_map(|risk| risk.edit).collect();
+    entry.add_detail(
+        "overrides",
+        describe_overrides(&object.details.projects, &edits, context.expand),
+    );
     let pools = unite_pools(risks.iter().map(|risk| risk.pools.as_slice()));
     if pools.is_empty() {
         if effects.iter().all(|effect| effect.risk.release.is_none()) {

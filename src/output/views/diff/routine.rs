@@ -7,6 +7,7 @@ use super::context::ReportContext;
 use super::entry::EntrySubject;
 use super::flavors::describe_flavor_effect;
 use super::impacts::ChangeDescription;
+use super::projects::{describe_claims, describe_overrides};
 use super::siblings::{CombinedChange, MAX_UNGROUPED, SiblingKey};
 use super::{EntryMarker, ReportEntry, messages};
 use crate::analysis::messages::group_by_key;
@@ -201,6 +202,9 @@ pub(super) fn describe_changes<'a>(
         };
     }
     entry.add_detail("effect", description.effect());
+    let projects = &object.details.projects;
+    entry.add_detail("projects", describe_claims(projects, change, context.expand));
+    entry.add_detail("overrides", describe_overrides(projects, changes, context.expand));
     if let Some(FlavorEffect::Moved(FlavorMove::Lost(reason))) = &change.flavor {
         entry.add_detail("reason", reason.clone());
     }

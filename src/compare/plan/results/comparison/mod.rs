@@ -16,6 +16,7 @@ use crate::compare::impact::{
     ShootRisk, ShootUpdate,
 };
 use crate::compare::plan::NeighborHazard;
+use crate::compare::plan::ProjectEffects;
 use crate::compare::plan::results::diagnostics::Diagnostics;
 use crate::compare::plan::results::edited_value::FieldEdit;
 use crate::compare::plan::results::merged_profiles::{MergeOnDemand, MergedProfiles};
@@ -54,6 +55,8 @@ pub(crate) struct ObjectDetails<'a> {
     pub releases: Vec<ReleaseImpact<'a>>,
     /// The new revision, for a profile that is in both.
     pub profile: Option<ProfileOutline>,
+    /// Set for an edited CloudProfile.
+    pub projects: ProjectEffects<'a>,
     /// The old revision of the object.
     pub previous: Option<&'a DecodedObject<'a>>,
     /// Set for an added or edited NamespacedCloudProfile. See [`Self::with_profiles`].

@@ -1,0 +1,216 @@
+//! Relates the edit of a CloudProfile to what its NamespacedCloudProfiles define themselves.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::analysis::Snapshot;
+use crate::analysis::landscape::DecodedObject;
+use crate::analysis::resolution::extension::ProfileExtension;
+use crate::analysis::resolution::parents::{ParentProfile, as_namespaced};
+use crate::base::grouping::group_by_key;
+use crate::base::model::cloudprofile::{Capabilities, CloudProfile, ExpirableVersion};
+use crate::base::model::lifecycle::Classification;
+use crate::base::model::time::Time;
+use crate::base::revisions::Revisions;
+use crate::base::sort::StableSort as _;
+use crate::base::source::Place;
+use crate::compare::impact::{
+    Change, ChangeValue, DateOverride, ImpactEntryKind, ImpactKind, ReleaseEffect,
+    ReleaseEffectKind, ReleaseImpact, find_unchanged_selection,
+};
+use crate::compare::plan::pairs::inherited::compare_names;
+use crate::compare::plan::{ChangeState, ChangedObject, ObjectDetails};
+use crate::gardener::capability::{ARCHITECTURE, declared_values};
+use crate::gardener::merge::says_more_than_a_date;
+use crate::gardener::shoot::ImageVersion;
+
+/// What the projects of an edited CloudProfile make of its edit.
+#[derive(Debug, Default)]
+pub(crate) struct ProjectEffects<'a> {
+    /// The machine types of each NamespacedCloudProfile that has some.
+    pub machine_types: Vec<(String, Vec<&'a str>)>,
+    /// The dates that apply instead of the edited ones, earliest first. The image is empty for Kubernetes.
+    pub overrides: BTreeMap<ImageVersion<'a>, Vec<DateOverride>>,
+    pub claims: Vec<ImplicitClaim>,
+    /// Whether a project gets another flavor or image for one of its entries.
+    pub changes_selection: bool,
+}
+
+/// The entries of a NamespacedCloudProfile that omit a capability which is new, or has new values.
+#[derive(Debug)]
+pub(crate) struct ImplicitClaim {
+    pub profile: String,
+    pub capability: String,
+    pub entries: Vec<String>,
+}
+
+/// A NamespacedCloudProfile in the new revision.
+#[derive(Clone, Copy)]
+struct Child<'a> {
+    item: &'a DecodedObject<'a>,
+    spec: &'a CloudProfile<'a>,
+    parent: &'a ParentProfile<'a>,
+}
+
+/// Sets the project effects of each edited CloudProfile.
+pub(super) fn add_project_effects<'a>(
+    objects: &mut [(ChangedObject<'a>, ObjectDetails<'a>)],
+    snapshot: &'a Snapshot<'a>,
+) {
+    let children = snapshot.objects().iter().filter_map(|&item| {
+        let child = as_namespaced(item)?;
+        let parent = snapshot.parents().find(item, child, snapshot.sources)?.parent;
+        Some((parent.item.object_id(), Child { item, spec: &child.spec, parent }))
+    });
+    let moved = objects.iter().filter(|(object, details)| {
+        as_namespaced(object.item).is_some()
+            && find_unchanged_selection(&details.changes, false).is_none()
+    });
+    let moved: BTreeSet<_> = moved.map(|(object, _)| object.item.object_id()).collect();
+    for (id, mut children) in group_by_key(children) {
+        let parent = objects.iter_mut().find(|(object, _)| {
+            object.state == ChangeState::Changed && object.item.object_id() == id
+        });
+        let Some((_, details)) = parent else { continue };
+        children.stable_sort_by(|a, b| compare_names(a.item, b.item));
+        details.projects.machine_types = list_machine_types(&children);
+        details.projects.claims = list_claims(&details.changes, &children, snapshot);
+        add_overrides(details, &children);
+        if children.iter().any(|child| moved.contains(&child.item.object_id())) {
+            details.projects.changes_selection = true;
+            let changes = details.changes.iter_mut();
+            for change in changes.filter(|change| change.kind() == ImpactKind::Vocabulary) {
+                change.flavor = None;
+            }
+        }
+    }
+}
+
+fn list_machine_types<'a>(children: &[Child<'a>]) -> Vec<(String, Vec<&'a str>)> {
+    let owners = children.iter().filter(|child| !child.spec.machine_types.is_empty());
+    let list = |child: &Child<'a>| {
+        let names = child.spec.machine_types.iter().map(|machine| *machine.name);
+        (child.item.object.qualified(), names.collect())
+    };
+    owners.map(list).collect()
+}
+
+fn list_claims<'a>(
+    changes: &[Change<'_>],
+    children: &[Child<'a>],
+    snapshot: &'a Snapshot<'a>,
+) -> Vec<ImplicitClaim> {
+    let widened: BTreeSet<&str> = changes.iter().flat_map(list_widened_capabilities).collect();
+    let mut claims = Vec::new();
+    for child in children.iter().filter(|_| !widened.is_empty()) {
+        let Some(written) = as_namespaced(child.item) else { continue };
+        let extension = snapshot.parents().provided(child.item, snapshot.sources);
+        let spec =
+            ProfileExtension::spec_of_child(extension.as_ref(), written, &child.parent.vocabulary);
+        for capability in &widened {
+            let entries = list_omitting_entries(&spec, capability);
+            if !entries.is_empty() {
+                let profile = child.item.object.qualified();
+                claims.push(ImplicitClaim {
+                    profile,
+                    capability: (*capability).to_owned(),
+                    entries,
+                });
+            }
+        }
+    }
+    claims
+}
+
+/// Returns the capabilities that are new or gain a value. The API server derives the architecture.
+fn list_widened_capabilities<'c>(change: &'c Change<'_>) -> Vec<&'c str> {
+    let definitions = Revisions::new(&change.before, &change.after).map(|value| match value {
+        Some(ChangeValue::Capabilities(definitions)) => &definitions[..],
+        _ => &[],
+    });
+    let widened = definitions.new.iter().filter(|(name, values)| {
+        let known = definitions.old.iter().find(|(known, _)| known == name);
+        name != ARCHITECTURE
+            && values.len() > 1
+            && known.is_none_or(|(_, known)| values.iter().any(|value| !known.contains(value)))
+    });
+    widened.map(|(name, _)| name.as_str()).collect()
+}
+
+fn list_omitting_entries(spec: &CloudProfile<'_>, capability: &str) -> Vec<String> {
+    let omits =
+        |capabilities: &Capabilities<'_>| declared_values(capabilities, capability).is_empty();
+    let machines = spec.machine_types.iter().filter(|machine| omits(&machine.capabilities));
+    let mut entries: Vec<String> = machines.map(|machine| (*machine.name).to_owned()).collect();
+    for image in spec.machine_images.iter() {
+        for version in image.versions.iter().filter(|version| says_more_than_a_date(version)) {
+            let flavors = &version.capability_flavors;
+            if flavors.is_empty() || flavors.iter().any(|flavor| omits(&flavor.capabilities)) {
+                entries.push(format!("{} {}", *image.name, *version.version()));
+            }
+        }
+    }
+    entries
+}
+
+/// Records the overrides of the edited dates, and reports those that the parent's date now passes.
+fn add_overrides<'a>(details: &mut ObjectDetails<'a>, children: &[Child<'a>]) {
+    let edits = details.changes.iter().filter(|change| change.kind() == ImpactKind::Classification);
+    for change in edits {
+        let dates = Revisions::new(&change.before, &change.after).map(find_expiration);
+        let Some(entry) = change.entry.as_ref().filter(|_| dates.is_changed()) else { continue };
+        let image = if entry.list == ImpactEntryKind::ImageVersion { entry.of } else { "" };
+        let mut overrides: Vec<_> =
+            children.iter().filter_map(|child| child.find_override(image, &entry.name)).collect();
+        overrides.stable_sort_by_key(|(_, own, _)| own.date);
+        let Some(&(name, ..)) = overrides.first() else { continue };
+        let is_passed = |own: Time| {
+            dates.new.is_none_or(|new| own < new) && dates.old.is_some_and(|old| old <= own)
+        };
+        let passed: Vec<_> = overrides.iter().filter(|(_, own, _)| is_passed(own.date)).collect();
+        if let Some(((_, _, place), profile)) = passed.first().zip(details.profile.clone()) {
+            let earlier = passed.iter().map(|(_, own, _)| own.clone()).collect();
+            let kind = ReleaseEffectKind::EarlierOverrides(earlier);
+            details.releases.push(ReleaseImpact {
+                effect: ReleaseEffect::new(kind, (image, name)),
+                place: Some(*place),
+                machine_types: BTreeSet::new(),
+                profile,
+                baseline: Some(name),
+                reason: None,
+                pools: Vec::new(),
+            });
+        }
+        let others = overrides.into_iter().map(|(_, own, _)| own);
+        let others = others.filter(|own| Some(own.date) != dates.new);
+        details.projects.overrides.insert((image, name), others.collect());
+    }
+}
+
+/// Returns `None` if the version never expires, and the earliest time if it has expired.
+fn find_expiration(value: &Option<ChangeValue>) -> Option<Time> {
+    let Some(ChangeValue::Lifecycle(lifecycle)) = value else {
+        return None;
+    };
+    let expired = Classification::Expired.as_str();
+    if lifecycle.current == expired {
+        return Some(Time::MIN);
+    }
+    lifecycle.later.iter().find(|(_, stage)| stage == expired).map(|(date, _)| *date)
+}
+
+impl<'a> Child<'a> {
+    /// Returns the version, and the date that this profile gives it with its position.
+    fn find_override(&self, image: &str, version: &str) -> Option<(&'a str, DateOverride, Place)> {
+        let is_named = |entry: &&ExpirableVersion<'_>| *entry.version == version;
+        let entry = if image.is_empty() {
+            self.spec.kubernetes_versions.iter().find(is_named)?
+        } else {
+            let image = self.spec.machine_images.iter().find(|own| *own.name == image)?;
+            image.versions.iter().map(|own| &own.expirable).find(is_named)?
+        };
+        let mut transitions = entry.transitions().into_iter();
+        let (date, _) = transitions.find(|(_, stage)| *stage == Classification::Expired)?;
+        let own = DateOverride { date, profile: self.item.object.qualified() };
+        Some((*entry.version, own, Place { file: self.item.file, span: entry.version.span }))
+    }
+}

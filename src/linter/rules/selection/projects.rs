@@ -1,0 +1,36 @@
+//! Widens the view of a CloudProfile to its projects, for the rules that say that nothing uses an entry.
+
+use crate::gardener::matching::IndexedMachineType;
+use crate::linter::rules::{ProfileView, messages};
+
+use super::names;
+
+/// Returns the view in which the machine types include those of the children in the input.
+pub(super) fn include_projects<'a>(view: &ProfileView<'a>) -> ProfileView<'a> {
+    let projects = view.matcher.and_then(|matcher| matcher.projects());
+    ProfileView { matcher: projects.map(|projects| projects.matcher).or(view.matcher), ..*view }
+}
+
+/// Like [`names::format_machine_types`], with the projects that define some of them.
+pub(super) fn format_with_owners(
+    view: &ProfileView<'_>,
+    machines: &[&IndexedMachineType<'_, '_>],
+) -> String {
+    let names = names::format_machine_types(machines);
+    let Some(projects) = view.matcher.and_then(|matcher| matcher.projects()) else {
+        return names;
+    };
+    let added = machines.iter().map(|machine| machine.machine_type.name);
+    let added = added.filter(|name| name.span.is_elsewhere());
+    let mut owners: Vec<&str> =
+        added.filter_map(|name| Some(projects.entries.owners.get(*name)?.as_str())).collect();
+    let is_complete = owners.len() == machines.len();
+    owners.sort_unstable();
+    owners.dedup();
+    let list = messages::quoted_short_list(owners.iter().copied(), names::NAMED);
+    match (owners.is_empty(), is_complete) {
+        (true, _) => names,
+        (false, true) => format!("{names} of {list}"),
+        (false, false) => format!("{names} (some of {list})"),
+    }
+}

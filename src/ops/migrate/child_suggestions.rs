@@ -1,0 +1,94 @@
+//! Suggests merging the variant versions that a NamespacedCloudProfile defines itself.
+
+use std::collections::BTreeMap;
+
+use super::capability_options::CapabilitySpec;
+use super::documents::SplitDocuments;
+use super::selection::{MigratedProfileKey, SelectedCapabilities, build_profile_key};
+use super::suggest::{
+    CapabilitySuggestion, SuggestionContext, VersionMerge, suggest_version_merges,
+};
+use super::types::MigrationRequest;
+use crate::analysis::Snapshot;
+use crate::analysis::landscape::DecodedObject;
+use crate::analysis::resolution::parents::{ParentProfile, as_namespaced};
+
+/// Adds an entry to `by_profile` for each child with such versions. A parent that is migrated too gets
+/// the capabilities that they need.
+pub(super) fn select_child_merges(
+    request: MigrationRequest<'_>,
+    snapshot: &Snapshot<'_>,
+    units: &SplitDocuments,
+    by_profile: &mut BTreeMap<MigratedProfileKey, SelectedCapabilities>,
+) {
+    let mut children = Vec::new();
+    for item in snapshot.input.all() {
+        let Some((unit, parent)) = units.find(item).zip(snapshot.parent_of(item).ok()) else {
+            continue;
+        };
+        let parent_key = units.find(parent.item).map(|unit| build_profile_key(unit, parent.item));
+        let inherited = parent_key.as_ref().and_then(|key| by_profile.get_mut(key));
+        let definitions = parent.profile.machine_capabilities.iter();
+        let mut known: Vec<_> = definitions.map(CapabilitySpec::from_definition).collect();
+        known.extend_from_slice(request.axes);
+        known.extend(inherited.iter().flat_map(|own| &own.suggestions).map(|own| own.axis.clone()));
+        let suggestions = suggest_own_merges(request, item, parent, &known);
+        if suggestions.is_empty() {
+            continue;
+        }
+        if let Some(inherited) = inherited {
+            let missing = suggestions.iter().filter(|suggestion| {
+                suggestion.is_taken && known.iter().all(|own| own.name != suggestion.axis.name)
+            });
+            let missing = missing.map(|suggestion| CapabilitySuggestion {
+                is_taken: true,
+                ..CapabilitySuggestion::new(suggestion.axis.clone())
+            });
+            inherited.add(missing.collect());
+        }
+        children.push((build_profile_key(unit, item), parent_key, suggestions));
+    }
+    for (key, parent_key, suggestions) in children {
+        let mut selected = SelectedCapabilities::from_request(request);
+        if let Some(inherited) = parent_key.and_then(|key| by_profile.get(&key)) {
+            selected.options = inherited.options.clone();
+        }
+        selected.add(suggestions);
+        by_profile.insert(key, selected);
+    }
+}
+
+fn suggest_own_merges(
+    request: MigrationRequest<'_>,
+    item: &DecodedObject<'_>,
+    parent: &ParentProfile<'_>,
+    capabilities: &[CapabilitySpec],
+) -> Vec<CapabilitySuggestion> {
+    let is_by_flavor =
+        parent.provided.as_ref().is_some_and(|extension| extension.provider.lookup.is_by_flavor());
+    let is_readable = item.document.readable() && item.shape.is_empty();
+    let Some(child) = as_namespaced(item).filter(|_| is_by_flavor && is_readable) else {
+        return Vec::new();
+    };
+    let mut suggestions = suggest_version_merges(&SuggestionContext {
+        item,
+        spec: &child.spec,
+        extension: None,
+        capabilities,
+        assignments: request.given,
+        accelerates: false,
+    });
+    // The parent merges the versions that the child only overrides.
+    let is_inherited = |merge: &VersionMerge| {
+        let images = parent.profile.machine_images.iter().filter(|own| *own.name == merge.image);
+        images.flat_map(|image| image.versions.iter()).any(|entry| {
+            *entry.version() == merge.version || merge.contains(&merge.image, *entry.version())
+        })
+    };
+    for suggestion in &mut suggestions {
+        suggestion.united.retain(|merge| !is_inherited(merge));
+        suggestion.is_taken = request.suggested.includes(&suggestion.axis.name);
+    }
+    suggestions.retain(|suggestion| !suggestion.united.is_empty());
+    suggestions
+}

@@ -1,0 +1,66 @@
+//! Names the projects whose own entries an edit to their parent reaches.
+
+use std::collections::BTreeSet;
+
+use crate::analysis::messages::{format_date, truncate_list};
+use crate::compare::impact::{Change, ImpactEntryKind, ImpactKind};
+use crate::compare::plan::ProjectEffects;
+
+/// A detail names this many projects, or entries of one project, unless the report is expanded.
+const MAX_LISTED: usize = 4;
+
+fn join(parts: Vec<String>, separator: &str, expand: bool) -> Option<String> {
+    let limit = if expand { usize::MAX } else { MAX_LISTED };
+    (!parts.is_empty()).then(|| truncate_list(parts, limit, "and ").join(separator))
+}
+
+/// Returns `m4.large in garden-shop/team` for those of `machine_types` that projects define.
+pub(super) fn describe_owners(
+    projects: &ProjectEffects<'_>,
+    machine_types: &BTreeSet<&str>,
+    expand: bool,
+) -> Option<String> {
+    let parts = projects.machine_types.iter().filter_map(|(profile, names)| {
+        let names = names.iter().filter(|name| machine_types.contains(*name));
+        let names = join(names.map(|name| (*name).to_owned()).collect(), ", ", expand)?;
+        Some(format!("{names} in {profile}"))
+    });
+    join(parts.collect(), "; ", expand)
+}
+
+/// Lists the projects for which the new dates in `changes` do not apply.
+pub(super) fn describe_overrides(
+    projects: &ProjectEffects<'_>,
+    changes: &[&Change<'_>],
+    expand: bool,
+) -> Option<String> {
+    let edits = changes.iter().filter(|change| change.kind() == ImpactKind::Classification);
+    let mut parts = Vec::new();
+    for entry in edits.filter_map(|change| change.entry.as_ref()) {
+        let image = if entry.list == ImpactEntryKind::ImageVersion { entry.of } else { "" };
+        let version = if changes.len() > 1 { format!("{} ", entry.name) } else { String::new() };
+        let overrides = projects.overrides.iter().filter(|(key, _)| **key == (image, &*entry.name));
+        for own in overrides.flat_map(|(_, overrides)| overrides) {
+            parts.push(format!("{version}expires {} in {}", format_date(own.date), own.profile));
+        }
+    }
+    join(parts, "; ", expand)
+}
+
+/// Lists the entries of projects that claim every value of the capabilities that `change` widens.
+pub(super) fn describe_claims(
+    projects: &ProjectEffects<'_>,
+    change: &Change<'_>,
+    expand: bool,
+) -> Option<String> {
+    if !matches!(change.kind(), ImpactKind::Vocabulary | ImpactKind::Format)
+        || change.is_reordering()
+    {
+        return None;
+    }
+    let parts = projects.claims.iter().filter_map(|claim| {
+        let entries = join(claim.entries.clone(), ", ", expand)?;
+        Some(format!("{} claims every value of {} for {entries}", claim.profile, claim.capability))
+    });
+    join(parts.collect(), "; ", expand)
+}
