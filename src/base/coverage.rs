@@ -122,6 +122,8 @@ pub(crate) enum CoverageGap {
     OverruledError,
     UncheckedPromotion,
     UnanalyzedField,
+    /// cpcap has no rules for the extension whose configuration the change adds, or has to match.
+    UnknownExtension,
     OtherLandscape,
     ChangedPolicy,
 }
@@ -161,6 +163,7 @@ impl CoverageGap {
             | Self::NoDryRun
             | Self::OverruledError
             | Self::UncheckedPromotion
+            | Self::UnknownExtension
             | Self::UnanalyzedField => CoverageQuestion::FieldsAnalyzed,
             Self::ShootNotStored | Self::UnknownStoredState => CoverageQuestion::ShootsFound,
             Self::NoShoots | Self::PartialFleet | Self::PendingDeletion | Self::UnusedBinding => {

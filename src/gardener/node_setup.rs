@@ -3,6 +3,7 @@
 use std::fmt;
 
 use crate::base::model::cloudprofile::MachineType;
+use crate::base::model::schema::extensions::openstack;
 
 /// The setting that Azure enables for a pair of machine type and provider image.
 pub(crate) const ACCELERATED_NETWORKING: &str = "accelerated networking";
@@ -57,7 +58,7 @@ impl<'t> BootDisk<'t> {
     /// the size, and ignores the unit.
     pub(crate) fn new(provider: &str, machine_type: &MachineType<'t>) -> Self {
         let storage = machine_type.storage.as_ref().filter(|storage| {
-            provider == "openstack" && !matches!(*storage.storage_type, "" | "default")
+            provider == openstack::NAME && !matches!(*storage.storage_type, "" | "default")
         });
         storage.map_or(Self::Local, |storage| {
             let size = storage.size.as_ref().filter(|_| storage.has_size).map(ToString::to_string);

@@ -7,6 +7,7 @@ use crate::base::machine_catalog::{
     ACCELERATION, BOOT_MODE, GENERATION, HOST_TYPE, MachineCatalog, MachineFacts, PROCESSOR,
     STORAGE, TPM,
 };
+use crate::base::model::schema::extensions::{aws, azure, gcp, openstack};
 use crate::gardener::provider::machine_names::MachineName;
 
 /// The keys of a record that are read, in lowercase.
@@ -36,27 +37,27 @@ pub(super) const FIELDS: [&str; 20] = [
 /// Returns the provider, the name and the facts, if the record is a machine type.
 pub(super) fn read_record(record: &Value) -> Option<(&'static str, &str, MachineFacts)> {
     if let Some(name) = record["instancetype"].as_str() {
-        return Some(("aws", name, read_instance_type(name, record)));
+        return Some((aws::NAME, name, read_instance_type(name, record)));
     }
     let name = record["name"].as_str()?;
     let has_any = |keys: [&str; 2]| keys.iter().any(|key| record[*key].is_number());
     if has_any(["guestcpus", "memorymb"]) {
-        return Some(("gcp", name, read_machine_type(name, record)));
+        return Some((gcp::NAME, name, read_machine_type(name, record)));
     }
     if has_any(["vcpus", "ram"]) {
         let mut facts = read_sizes(&record["vcpus"], &record["ram"]);
         facts.has_root_disk.extend(record["disk"].as_u64().map(|size| size > 0));
-        return Some(("openstack", name, facts));
+        return Some((openstack::NAME, name, facts));
     }
     let is_machine = record["resourcetype"]
         .as_str()
         .is_none_or(|kind| kind.eq_ignore_ascii_case("virtualMachines"));
-    is_machine.then(|| ("azure", name, read_size(name, list_items(&record["capabilities"]))))
+    is_machine.then(|| (azure::NAME, name, read_size(name, list_items(&record["capabilities"]))))
 }
 
 /// Azure omits `DiskControllerTypes` for the sizes that have only SCSI. Older lists never have it.
 pub(super) fn add_implied_facts(catalog: &mut MachineCatalog) {
-    if catalog.provider == Some("azure") && catalog.features.contains(STORAGE.name) {
+    if catalog.provider == Some(azure::NAME) && catalog.features.contains(STORAGE.name) {
         let lacking = catalog.types.values_mut();
         lacking
             .filter(|facts| !facts.features.contains_key(STORAGE.name))
@@ -85,7 +86,7 @@ fn read_sizes(cpus: &Value, memory_mib: &Value) -> MachineFacts {
 
 fn read_machine_type(name: &str, record: &Value) -> MachineFacts {
     let mut facts = read_sizes(&record["guestcpus"], &record["memorymb"]);
-    let name = MachineName::parse("gcp", name);
+    let name = MachineName::parse(gcp::NAME, name);
     let accelerators = list_items(&record["accelerators"]).iter();
     let counts = accelerators.filter_map(|entry| entry["guestAcceleratorCount"].as_u64());
     // A projection in `--format` may have dropped the field.
@@ -108,7 +109,7 @@ fn read_instance_type(name: &str, record: &Value) -> MachineFacts {
         count => Some(count),
     };
     let counts = list_items(&record["gpuinfo"]["Gpus"]).iter().filter_map(count);
-    let is_gpu_series = MachineName::parse("aws", name).gpus().is_some();
+    let is_gpu_series = MachineName::parse(aws::NAME, name).gpus().is_some();
     let mut facts = MachineFacts {
         millicpus: Vec::from_iter(cpus.map(|count| count.saturating_mul(1000))),
         memory_mib: Vec::from_iter(record["memoryinfo"]["SizeInMiB"].as_u64()),
@@ -159,7 +160,7 @@ fn read_size(name: &str, capabilities: &[Value]) -> MachineFacts {
     let Some(cpus) = number("vCPUs", 1000.0).or_else(|| number("vCPUsAvailable", 1000.0)) else {
         return MachineFacts::default();
     };
-    let name = MachineName::parse("azure", name);
+    let name = MachineName::parse(azure::NAME, name);
     // `vCPUsAvailable` has had errors, so either count passes.
     let cpus = limit_to_usable_cpus(name, cpus);
     let mut facts = MachineFacts {

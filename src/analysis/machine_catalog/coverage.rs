@@ -16,9 +16,6 @@ use crate::gardener::hardware::{Authority, HardwareIndex, Size};
 
 const MAX_PROFILES: usize = 3;
 
-/// The rule that does the verification.
-const MISMATCH_RULE: &str = "design/catalog-mismatch";
-
 /// A profile is not verified if one of these fields is partly unreadable.
 pub(crate) const VERIFIED_FIELDS: &[&str] =
     &["spec.type", "spec.parent", "spec.machineCapabilities", "spec.machineTypes"];
@@ -28,9 +25,16 @@ pub(crate) const VERIFIED_FIELDS: &[&str] =
 pub(crate) struct CoverageRecorder(Mutex<CatalogCoverage>);
 
 impl CoverageRecorder {
-    /// Call it once for each landscape.
-    pub(crate) fn record(&self, snapshot: &Snapshot<'_>, selection: &RuleSelection) {
-        self.coverage().add_profiles(snapshot, selection);
+    /// Call it once for each landscape. `rule` is the one that does the verification.
+    pub(crate) fn record(
+        &self,
+        snapshot: &Snapshot<'_>,
+        selection: &RuleSelection,
+        rule: &'static str,
+    ) {
+        let mut coverage = self.coverage();
+        coverage.rule = rule;
+        coverage.add_profiles(snapshot, selection);
     }
 
     pub(crate) fn coverage(&self) -> MutexGuard<'_, CatalogCoverage> {
@@ -59,7 +63,9 @@ pub(crate) struct CatalogCoverage {
     gaps: BTreeMap<String, usize>,
     /// The profiles that no catalog describes.
     uncovered: BTreeSet<String>,
-    /// The profiles for which [`MISMATCH_RULE`] is disabled.
+    /// The rule that does the verification.
+    rule: &'static str,
+    /// The profiles for which it is disabled.
     disabled: BTreeSet<String>,
 }
 
@@ -125,7 +131,7 @@ impl CatalogCoverage {
                 continue;
             };
             self.ignored_facts.add_profile(&index, &own.machine_types);
-            if !selection.shows(MISMATCH_RULE, item.file) {
+            if !selection.shows(self.rule, item.file) {
                 self.disabled.insert(item.object.qualified());
                 continue;
             }
@@ -236,8 +242,9 @@ impl CatalogCoverage {
         }
         if !self.disabled.is_empty() {
             clauses.push(format!(
-                "the machine types of {} were not verified, because {MISMATCH_RULE} is disabled",
-                join_truncated(&self.disabled, MAX_PROFILES, MAX_PROFILES)
+                "the machine types of {} were not verified, because {} is disabled",
+                join_truncated(&self.disabled, MAX_PROFILES, MAX_PROFILES),
+                self.rule
             ));
         }
         if !self.unreadable.is_empty() {

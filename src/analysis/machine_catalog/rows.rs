@@ -9,6 +9,7 @@ use crate::analysis::messages::quoted;
 use crate::base::machine_catalog::{
     CapabilityColumn, ColumnValue, FieldColumn, MachineCatalog, MachineFacts,
 };
+use crate::base::model::schema::extensions::{azure, gcp, openstack};
 use crate::base::spreadsheet::{Row, RowError, Spreadsheet};
 use crate::gardener::provider::machine_names::MachineName;
 
@@ -34,8 +35,8 @@ fn count_known_headings(cells: &[String]) -> usize {
 /// Recognizes a cloud by a heading that only its CLI prints.
 fn find_provider(headings: &[String]) -> Option<&'static str> {
     headings.iter().find_map(|heading| match normalize_heading(heading).as_str() {
-        "ispublic" | "rxtxfactor" => Some("openstack"),
-        "issharedcpu" | "sharedcpu" | "guestacceleratorcount" => Some("gcp"),
+        "ispublic" | "rxtxfactor" => Some(openstack::NAME),
+        "issharedcpu" | "sharedcpu" | "guestacceleratorcount" => Some(gcp::NAME),
         _ => None,
     })
 }
@@ -116,7 +117,7 @@ pub(super) fn read_rows(text: &str, collector: &mut Collector<'_>) -> io::Result
                 .map_err(|expected| fail(line, &format!("{} is not {expected}", quoted(cell))))?;
         }
         // No heading reveals Azure, but its names do.
-        let parsed = MachineName::parse(provider.unwrap_or("azure"), name);
+        let parsed = MachineName::parse(provider.unwrap_or(azure::NAME), name);
         let usable = facts.millicpus.iter().map(|cpus| limit_to_usable_cpus(parsed, *cpus));
         facts.millicpus = available.millicpus.into_iter().chain(usable).collect();
         if !facts.gpus.is_empty() && parsed.has_other_accelerators() {

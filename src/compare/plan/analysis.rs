@@ -32,6 +32,7 @@ use crate::base::finding::Finding;
 use crate::base::progress::Step;
 use crate::base::reported::{Reported, to_released};
 use crate::base::revisions::Revisions;
+use crate::compare::plan::gaps::unknown_extensions::find_unchecked_configs;
 use crate::compare::plan::hazards::add_hazards;
 
 /// Owns what the result of [`analyze_pairs`] borrows.
@@ -141,6 +142,8 @@ pub(super) fn analyze_pairs<'a>(
         for failure in dry_run.list_failures() {
             gaps.unknown.push(Diagnostic::gap(CoverageGap::NoDryRun, failure));
         }
+    } else {
+        gaps.notes.extend(find_unchecked_configs(&objects, &details, compared, &rejected));
     }
     let mut neighbor_hazards =
         examine_provider_lists(&mut objects, &mut details, compared, &rejected, &mut gaps.notes);

@@ -1,6 +1,7 @@
 //! What an assessment saw of a change. Only complete coverage permits a green verdict.
 
 use std::collections::HashSet;
+use std::fmt;
 
 use super::{AssessedItem, Assessment, Category, ItemContent};
 use crate::base::coverage::{CoverageGap, CoverageQuestion};
@@ -26,12 +27,43 @@ pub(crate) struct Coverage {
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct RecordedGap {
     pub kind: CoverageGap,
-    /// The name of the file, object or field.
-    pub subject: String,
+    pub subject: GapSubject,
     /// Whether it fails the command.
     pub fails: bool,
     /// Whether `check.allow-missing` accepts it.
     pub is_allowed: bool,
+}
+
+/// What a gap is about.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub(crate) enum GapSubject {
+    File(String),
+    /// The kind, and the name with its namespace if there is one.
+    Object(String, Option<String>),
+    Field(String),
+    /// The edit to an object that Shoots refer to, by kind and name.
+    Neighbor(String, String),
+    Landscape(String),
+    Version(String),
+}
+
+impl From<&Subject> for GapSubject {
+    fn from(subject: &Subject) -> Self {
+        Self::Object(subject.kind().to_owned(), subject.name.as_ref().map(|_| subject.qualified()))
+    }
+}
+
+impl fmt::Display for GapSubject {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Object(kind, Some(name)) => write!(out, "{kind} {name}"),
+            Self::Object(kind, None) => write!(out, "a {kind}"),
+            Self::Neighbor(kind, name) => write!(out, "the change to {kind} {name}"),
+            Self::File(name) | Self::Field(name) | Self::Landscape(name) | Self::Version(name) => {
+                out.write_str(name)
+            }
+        }
+    }
 }
 
 /// Proof that every coverage question has a positive answer.
@@ -67,7 +99,12 @@ impl Coverage {
                     | Obstacle::ScriptInput { .. },
                 ) => CoverageGap::UntracedEdit,
             };
-            Some(RecordedGap { kind, subject: file.path.clone(), fails: false, is_allowed: false })
+            Some(RecordedGap {
+                kind,
+                subject: GapSubject::File(file.path.clone()),
+                fails: false,
+                is_allowed: false,
+            })
         }));
     }
 
@@ -89,7 +126,7 @@ impl Coverage {
 
 impl Assessment<'_> {
     /// Adds a finding that rules out a green verdict. `subject` names it in the headline.
-    pub(crate) fn add_gap(&mut self, kind: CoverageGap, subject: String, finding: Reported) {
+    pub(crate) fn add_gap(&mut self, kind: CoverageGap, subject: GapSubject, finding: Reported) {
         self.summary.record_gap(kind, subject);
         self.add_findings(Category::Gap, [finding]);
     }
@@ -111,10 +148,10 @@ impl Assessment<'_> {
                 };
                 deployment.exports.iter().any(|export| count(export) > 0)
             })
-            .map(|object| name_subject(object.item.subject()))
+            .map(|object| GapSubject::from(&**object.item.subject()))
             .collect();
         for finding in findings {
-            let subject = name_subject(&finding.subject);
+            let subject = GapSubject::from(&*finding.subject);
             if finding.rule != unknown_field::RULE.name
                 || finding.severity != Severity::Warning
                 || !edited.contains(&subject)
@@ -131,7 +168,7 @@ impl Assessment<'_> {
     pub(crate) fn add_duplicates(&mut self, duplicates: Duplicates) {
         for finding in duplicates.findings {
             // It is the error that fails, so the gap must not count as a second problem.
-            let subject = name_subject(&finding.subject);
+            let subject = GapSubject::from(&*finding.subject);
             self.summary.record_gap(CoverageGap::AmbiguousObject, subject);
             let category = match finding.severity {
                 Severity::Error => Category::Error,
@@ -142,11 +179,11 @@ impl Assessment<'_> {
     }
 }
 
-/// Returns what an item leaves unchecked, and the name of the file, object or field.
+/// Returns what an item leaves unchecked, and what that is about.
 pub(super) fn find_gap(
     item: &AssessedItem<'_>,
     sources: &Sources,
-) -> Option<(CoverageGap, String)> {
+) -> Option<(CoverageGap, GapSubject)> {
     match &item.content {
         ItemContent::Finding(finding) => {
             item.gap.map(|kind| (kind, name_gap(kind, finding, sources)))
@@ -162,14 +199,14 @@ pub(super) fn find_gap(
                 OpenReason::UnnamedVersions { .. } => CoverageGap::UnknownStoredState,
                 OpenReason::Unreadable(_) => CoverageGap::UndeterminedValue,
             };
-            Some((kind, name_subject(&question.subject)))
+            Some((kind, GapSubject::from(&question.subject)))
         }
         ItemContent::Risk(risk) => risk
             .pools
             .is_empty()
-            .then(|| (CoverageGap::NoShoots, name_subject(risk.object.item.subject()))),
+            .then(|| (CoverageGap::NoShoots, GapSubject::from(&**risk.object.item.subject()))),
         ItemContent::Field(_, field) => (item.category == Category::Unanalyzed)
-            .then(|| (CoverageGap::UnanalyzedField, field.path.clone())),
+            .then(|| (CoverageGap::UnanalyzedField, GapSubject::Field(field.path.clone()))),
         ItemContent::Hazard(_)
         | ItemContent::NodeRisk(_)
         | ItemContent::NodeStep(_)
@@ -180,21 +217,18 @@ pub(super) fn find_gap(
     }
 }
 
-fn name_gap(kind: CoverageGap, finding: &Reported, sources: &Sources) -> String {
+fn name_gap(kind: CoverageGap, finding: &Reported, sources: &Sources) -> GapSubject {
     let is_about_file = matches!(
         kind,
         CoverageGap::UnreadFile | CoverageGap::UnreadDocument | CoverageGap::UnrenderedEdit
     );
     if is_about_file || finding.subject.kind.is_none() {
-        return sources.get(finding.place.file).name().to_owned();
+        return GapSubject::File(sources.get(finding.place.file).name().to_owned());
     }
-    name_subject(&finding.subject)
+    GapSubject::from(&*finding.subject)
 }
 
 /// Returns `Shoot garden-shop/web`.
 pub(crate) fn name_subject(subject: &Subject) -> String {
-    match subject.name {
-        Some(_) => format!("{} {}", subject.kind(), subject.qualified()),
-        None => format!("a {}", subject.kind()),
-    }
+    GapSubject::from(subject).to_string()
 }

@@ -20,6 +20,7 @@ mod removals;
 mod risk_index;
 mod risks;
 mod shoot_edits;
+mod statements;
 mod summary;
 mod timeline;
 
@@ -40,9 +41,8 @@ use crate::compare::plan::{
 };
 use crate::linter::rules::{self, Rule};
 
-pub(crate) use crate::compare::plan::SideEffect;
 pub(crate) use causes::{CauseId, RiskEffect};
-pub(crate) use coverage::{CompleteCoverage, Coverage, RecordedGap, name_subject};
+pub(crate) use coverage::{CompleteCoverage, Coverage, GapSubject, RecordedGap, name_subject};
 pub(crate) use edit_keys::{EditKey, is_general_default};
 pub(crate) use failures::{FailureKind, FailureScope, Failures};
 pub(crate) use hazards::{AssessedHazard, HazardTotals};
@@ -53,6 +53,7 @@ pub(crate) use profile_edits::{EditScope, EditedProfiles, ProfileEdit};
 pub(crate) use releases::ReleaseScope;
 pub(crate) use risks::{AssessedRisk, unite_pools};
 pub(crate) use shoot_edits::{EditedNeighbor, EditedShoot, ShootEdit, ShootEdits};
+pub(crate) use statements::Statement;
 pub(crate) use summary::{Summary, Verdict};
 pub(crate) use timeline::{EventKind, EventTime, ShootId, ShootNodes, Timeline, TimelineEvent};
 

@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use serde_json::Value;
 
+use super::GapSubject;
 use super::{Assessment, Category, ItemContent, ShootId};
 use crate::analysis::messages::group_by_key;
 use crate::base::finding::Subject;
@@ -79,7 +80,7 @@ pub(crate) enum ShootEdit {
 pub(crate) struct EditedNeighbor {
     pub subject: Arc<Subject>,
     /// The subject of its coverage gap.
-    pub gap: String,
+    pub gap: GapSubject,
     /// The first changed line.
     pub place: Place,
     /// What the object is to its Shoots.

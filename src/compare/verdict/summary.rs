@@ -3,8 +3,8 @@
 use std::collections::{BTreeMap, HashSet};
 
 use super::{
-    AssessedRisk, Category, CompleteCoverage, Coverage, EditedProfiles, ExitPolicy, HazardTotals,
-    LikelyMistake, RecordedGap, RiskDecision, ShootEdits, Timeline, TimelineEvent,
+    AssessedRisk, Category, CompleteCoverage, Coverage, EditedProfiles, ExitPolicy, GapSubject,
+    HazardTotals, LikelyMistake, RecordedGap, RiskDecision, ShootEdits, Timeline,
 };
 use crate::base::config::risk::RiskKind;
 use crate::base::coverage::CoverageGap;
@@ -23,8 +23,6 @@ pub(crate) enum Verdict {
     Unchecked,
     /// Nothing fails, but something was found, such as an effect on running Shoots.
     Risky,
-    /// Something could not be checked, which the policy allows.
-    Unknown,
     /// Something could not be checked, and that fails the command with "the result is unknown".
     Incomplete,
     /// A risk or a denied kind of change fails the command.
@@ -99,7 +97,7 @@ impl Summary {
     /// Counts a change to `file`, which configures the check and belongs to no landscape.
     pub(crate) fn record_policy_change(&mut self, file: &str) {
         self.record(Category::Policy, false);
-        self.record_gap(CoverageGap::ChangedPolicy, file.to_owned());
+        self.record_gap(CoverageGap::ChangedPolicy, GapSubject::File(file.to_owned()));
     }
 
     /// Records that the command could not run.
@@ -108,7 +106,7 @@ impl Summary {
     }
 
     /// Rules out a green verdict, without failing the command.
-    pub(crate) fn record_gap(&mut self, kind: CoverageGap, subject: String) {
+    pub(crate) fn record_gap(&mut self, kind: CoverageGap, subject: GapSubject) {
         if let Some(coverage) = &mut self.coverage {
             coverage.extend([RecordedGap { kind, subject, fails: false, is_allowed: false }]);
         }
@@ -198,40 +196,20 @@ impl Summary {
             Verdict::Denied
         } else if self.failing(Category::Unknown) > 0 || self.is_unusable {
             Verdict::Incomplete
-        } else if self.count(Category::Unknown) > 0 {
-            Verdict::Unknown
-        } else if self.has_findings() {
-            Verdict::Risky
         } else {
-            let coverage = self.complete_coverage().filter(|_| !self.may_disturb_shoots());
-            coverage.map_or(Verdict::Unchecked, Verdict::Passed)
+            let coverage = self.complete_coverage().filter(|_| self.count(Category::Unknown) == 0);
+            match self.list_statements().first() {
+                Some(statement) if statement.is_finding() => Verdict::Risky,
+                Some(_) => Verdict::Unchecked,
+                None => coverage.map_or(Verdict::Unchecked, Verdict::Passed),
+            }
         }
-    }
-
-    /// Whether something happens to running Shoots, is probably a mistake, stands in the way of the
-    /// deployment, or changes the check itself.
-    pub(crate) fn has_findings(&self) -> bool {
-        self.has_known_risk
-            || self.count(Category::Blocker) > 0
-            || self.gaps().iter().any(|gap| gap.kind.is_finding())
-            || !self.shoots.removed.is_empty()
-            || self.nodes.is_disruptive()
-            || self.timeline.is_disturbing()
-            || !self.hazards.0.is_empty()
-            || self.side_effect.is_some()
-            || !self.mistakes.is_empty()
-            || !self.profiles.moves.is_empty()
-    }
-
-    fn may_disturb_shoots(&self) -> bool {
-        self.nodes.unknown_pools > 0
-            || self.timeline.events().into_iter().any(TimelineEvent::is_disturbing)
     }
 
     pub(crate) fn exit_code(&self) -> u8 {
         match self.verdict() {
             _ if self.is_unusable => 2,
-            Verdict::Passed(_) | Verdict::Unchecked | Verdict::Risky | Verdict::Unknown => 0,
+            Verdict::Passed(_) | Verdict::Unchecked | Verdict::Risky => 0,
             Verdict::Incomplete | Verdict::Denied | Verdict::Rejected => 1,
         }
     }

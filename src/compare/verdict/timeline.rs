@@ -259,11 +259,9 @@ impl Timeline {
     }
 
     /// Whether an event drains nodes, or is an upgrade that the Shoot's owner did not ask for.
-    pub(crate) fn is_disturbing(&self) -> bool {
+    pub(crate) fn has_disturbing_event(&self) -> bool {
         let mut events = self.events().into_iter();
-        !self.releases.0.is_empty()
-            || events
-                .any(|event| event.is_disturbing() && *event.kind != EventKind::MayReplaceNodes)
+        events.any(|event| event.is_disturbing() && *event.kind != EventKind::MayReplaceNodes)
     }
 
     /// Whether maintenance drains nodes or forces an upgrade.

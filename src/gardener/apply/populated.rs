@@ -2,6 +2,7 @@
 
 use crate::base::model::cursor::Cursor;
 use crate::base::model::path::FieldPath;
+use crate::base::model::schema::extensions::{aws, gcp};
 use crate::base::release::{Behavior, GardenerRelease};
 use crate::base::revisions::Revisions;
 use crate::base::source::Span;
@@ -164,14 +165,14 @@ pub(crate) fn assume_stored_values(
         stored.set(MASK.into(), size.into());
         dependencies.push((StoredDependency::NodeMask { max_pods }, span));
     }
-    if matches!(provider, Some("aws" | "gcp")) && has_workers(new) {
+    if matches!(provider, Some(aws::NAME | gcp::NAME)) && has_workers(new) {
         let is_set = |shoot| field_at(shoot, OVERLAY).field("enabled").is_set();
         if has_ipv6(new) && !has_ipv6(old) && !is_set(old) && !is_set(new) {
             let families = field_at(new, "spec.networking.ipFamilies");
             dependencies.push((StoredDependency::Overlay, families.at()));
         }
     }
-    if provider == Some("aws") {
+    if provider == Some(aws::NAME) {
         assume_aws_defaults(stored, Revisions::new(old, new));
     }
     dependencies.extend(find_rotation_step(Revisions::new(old, new)));

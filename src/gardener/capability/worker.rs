@@ -8,6 +8,7 @@ use crate::base::model::cloudprofile::{
     Capabilities, Capability, CapabilityDefinition, CloudProfile, MachineImageVersion,
 };
 use crate::base::model::cursor::Spanned;
+use crate::base::model::schema::extensions::openstack;
 use crate::base::model::shoot::{ProviderConfig, Worker};
 use crate::base::source::Span;
 use crate::gardener::capability::Vocabulary;
@@ -28,8 +29,6 @@ const BOOT_TYPE: &str = "gardener-bootType";
 const UPDATE_TYPE: &str = "gardener-updateType";
 const GPU_SUPPORT: &str = "gardener-gpuSupport";
 const TRUSTED_LAUNCH: &str = "openstack-trustedLaunch";
-/// The provider that supports trusted launch.
-const OPENSTACK: &str = "openstack";
 /// The default flavor value, meaning that the feature is unsupported.
 const NONE: &str = "none";
 
@@ -57,7 +56,7 @@ pub static WORKER_CAPABILITIES: [WorkerCapability; 4] = [
         name: TRUSTED_LAUNCH,
         values: &["enabled"],
         by_default: NONE,
-        provider: Some(OPENSTACK),
+        provider: Some(openstack::NAME),
     },
 ];
 
@@ -183,7 +182,7 @@ impl WorkerRequirements {
             secure_boot: *worker.secure_boot == Some(true),
             in_place: worker.is_in_place(),
             gpu: worker.gpu.map(|kind| Self::gpu(*kind)),
-            trusted_launch: provider_type == OPENSTACK
+            trusted_launch: provider_type == openstack::NAME
                 && worker.provider_config.as_deref().is_some_and(trusted),
         }
     }

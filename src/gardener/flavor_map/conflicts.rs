@@ -4,13 +4,16 @@
 use std::rc::Rc;
 
 use super::FlavorMap;
+use crate::base::model::schema::extensions::openstack;
 use crate::base::model::shoot::{Volume, Worker};
 use crate::base::source::Span;
 use crate::gardener::hardware::{ImageConflict, ImageDescription, ImageFact};
 use crate::gardener::matching::IndexedMachineType;
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
 use crate::gardener::node_setup::BootDisk;
+use crate::gardener::provider;
 use crate::gardener::provider::lookup::Artifact;
+use crate::gardener::provider::lookup::syntax::ReferenceSyntax;
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) enum HardwareConflict {
@@ -78,6 +81,35 @@ impl<'t> FlavorMap<'_, 't> {
         })
     }
 
+    /// Whether a pool could have a conflict in any region. This needs no lookup of a provider image,
+    /// and is the same for all machine types of a class and hardware group.
+    pub(crate) fn may_conflict(
+        &self,
+        machine: &IndexedMachineType<'_, 't>,
+        version: usize,
+    ) -> bool {
+        let Some(limits) = self.boot_index.map(|index| index.limits(machine)) else {
+            return false;
+        };
+        let provider = provider::find(*self.matcher.profile().provider_type);
+        let has_generated_references = provider.is_some_and(|provider| {
+            let mut fields = provider.fields.references.iter().chain(&provider.fields.in_region);
+            fields.all(|field| ReferenceSyntax::new(provider.name, field).is_generated())
+        });
+        let flavors = &self.matcher.versions()[version].flavors;
+        let compatible = (0..flavors.len())
+            .filter(|flavor| self.matcher.layout().compatible(&machine.row, &flavors[*flavor]));
+        let mut candidates = compatible.map(Some).chain(flavors.is_empty().then_some(None));
+        !has_generated_references
+            || limits.lacks_premium_storage
+            || limits.lacks_root_disk
+            || limits.lacks_acceleration
+            || candidates.any(|flavor| {
+                let image = SelectedImage { version, flavor, artifact: None };
+                self.find_image_conflict(machine, image).is_some()
+            })
+    }
+
     /// Returns what a flavor and the name of its version say, without the provider image.
     pub(super) fn list_declared_facts(
         &self,
@@ -128,7 +160,7 @@ impl<'t> FlavorMap<'_, 't> {
         let provider = *self.matcher.profile().provider_type;
         if worker.volume.is_none()
             && limits.lacks_root_disk
-            && provider == "openstack"
+            && provider == openstack::NAME
             && BootDisk::new(provider, machine.machine_type) == BootDisk::Local
         {
             return Some(HardwareConflict::NoRootDisk);

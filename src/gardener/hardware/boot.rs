@@ -6,6 +6,7 @@ use super::images::{ImageFact, ImageIndex};
 use super::properties::{BOOT_PROPERTIES, BootProperty, CapabilityMeaning, Property};
 use super::{Authority, Hardware, HardwareIndex};
 use crate::base::machine_catalog::ACCELERATION;
+use crate::base::model::schema::extensions::azure;
 use crate::gardener::capability::{ARCHITECTURES, declared_values};
 use crate::gardener::matching::{IndexedMachineType, Matcher};
 use crate::gardener::provider::azure::BASIC;
@@ -58,7 +59,7 @@ impl BootIndex {
             let mut hardware = index.look_up(name);
             // A pasted example has no provider type, and only Azure's names can be recognized without one.
             if index.provider.is_empty() {
-                hardware.name = MachineName::parse("azure", name);
+                hardware.name = MachineName::parse(azure::NAME, name);
             }
             let own = hardware.find_boot_limits(machine, &images.meanings);
             if own != limits[0] {

@@ -4,9 +4,9 @@ use super::Size;
 use super::plausibility::MachineSizes;
 use crate::base::machine_catalog::{MachineCatalog, MachineFacts};
 use crate::base::model::cloudprofile::{CloudProfile, MachineType};
+use crate::base::model::schema::extensions::{openstack, stackit};
 use crate::gardener::provider;
 
-const OPENSTACK: &str = "openstack";
 /// A wrong unit or separator changes a number by a factor of about 1,000. Two numbers this far apart
 /// are not two opinions about one size.
 const UNIT_FACTOR: i128 = 100;
@@ -49,12 +49,14 @@ pub(super) fn assess_relevance(
     let is_related = match catalog.provider {
         // STACKIT is built on OpenStack.
         Some(listed)
-            if is_known && listed != cloud && (listed, cloud) != (OPENSTACK, "stackit") =>
+            if is_known
+                && listed != cloud
+                && (listed, cloud) != (openstack::NAME, stackit::NAME) =>
         {
             let is_coincidence = catalog.is_spreadsheet && shared.count() > 0;
             return if is_coincidence { Relevance::Coincidence } else { Relevance::Unrelated };
         }
-        Some(listed) if !catalog.is_spreadsheet && listed != OPENSTACK => {
+        Some(listed) if !catalog.is_spreadsheet && listed != openstack::NAME => {
             let own = &profile.machine_types;
             is_known || 2 * own.iter().filter(is_listed).count() > own.len()
         }

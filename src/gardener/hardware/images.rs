@@ -93,7 +93,9 @@ impl ImageIndex {
 
     /// Returns at most one fact for each property.
     pub(crate) fn list_facts(&self, image: &ImageDescription<'_>) -> Vec<ImageFact> {
-        let rows = BOOT_PROPERTIES.iter().filter_map(|row| self.read_property(row, image));
+        let references = list_words(image.references.iter().copied());
+        let rows =
+            BOOT_PROPERTIES.iter().filter_map(|row| self.read_property(row, image, &references));
         let others = self.meanings.iter().filter(|meaning| !meaning.decides_boot());
         let others = others.filter_map(|meaning| {
             Some(ImageFact {
@@ -105,7 +107,13 @@ impl ImageIndex {
         rows.chain(others).collect()
     }
 
-    fn read_property(&self, row: &BootProperty, image: &ImageDescription<'_>) -> Option<ImageFact> {
+    /// `words` are those of the image's references.
+    fn read_property(
+        &self,
+        row: &BootProperty,
+        image: &ImageDescription<'_>,
+        words: &[String],
+    ) -> Option<ImageFact> {
         let build =
             |values, evidence| ImageFact { property: row.property.clone(), values, evidence };
         let single = |value: &str, evidence| build(vec![value.to_owned()], evidence);
@@ -115,11 +123,11 @@ impl ImageIndex {
         }
         let declared = meaning.and_then(|meaning| image.find_declared(meaning));
         let declared = declared.filter(|values| !row.is_exclusive || values.len() == 1);
-        let references = list_words(image.references.iter().map(|reference| {
-            let last_part = reference.rsplit_once('/').filter(|_| row.is_ambiguous);
-            last_part.map_or(*reference, |(_, name)| name)
-        }));
-        if let Some(named) = row.find_named_value(&references)
+        let last_parts = row.is_ambiguous.then(|| {
+            list_words(image.references.iter().filter_map(|reference| reference.rsplit('/').next()))
+        });
+        let references = last_parts.as_deref().unwrap_or(words);
+        if let Some(named) = row.find_named_value(references)
             && declared
                 .as_ref()
                 .is_none_or(|values| row.is_exclusive || values.iter().all(|own| own != named))

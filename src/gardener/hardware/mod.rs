@@ -268,7 +268,9 @@ impl<'h> Hardware<'h> {
             Some(values) => (Authority::Catalog, values.iter().map(String::as_str).collect()),
             None => {
                 let row = BOOT_PROPERTIES.iter().find(|row| row.feature.name == mapping.feature)?;
-                (Authority::Name, vec![self.read_name(&row.property)?])
+                // Another capability with the values of `architecture` is a misspelling of it.
+                let named = self.read_name(&row.property);
+                (Authority::Name, vec![named.filter(|_| row.property != Property::Architecture)?])
             }
         };
         let mut values = SupportedValues { authority, supported: Vec::new(), lacking: Vec::new() };

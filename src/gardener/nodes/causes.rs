@@ -4,7 +4,7 @@ use serde_json::Value as Json;
 
 use super::change::{CauseKind, NodeCause, NodeEffect, NodeTiming};
 use super::state::{FAULT_DOMAINS, PoolView};
-use super::triggers::{PoolPair, Section, TRIGGERS, Trigger};
+use super::triggers::{PoolPair, Section, Trigger, list_triggers};
 use crate::base::model::cursor::Cursor;
 use crate::base::model::version::Version;
 use crate::base::revisions::Revisions;
@@ -112,7 +112,7 @@ impl<'a> CauseCollector<'_, 'a> {
     pub(crate) fn compare_triggers(&mut self) {
         let pair = self.pair;
         let switches_kubelet = pair.old.has_own_kubelet() != pair.new.has_own_kubelet();
-        for trigger in TRIGGERS.iter().filter(|trigger| (trigger.applies)(&pair)) {
+        for trigger in &list_triggers(pair) {
             let [old, new] = [pair.old, pair.new].map(|pool| {
                 let section = match trigger.section {
                     Section::Cluster => pool.shoot.object.field("spec"),
@@ -129,7 +129,7 @@ impl<'a> CauseCollector<'_, 'a> {
                 continue;
             }
             let values =
-                Revisions::new((trigger.value)(old, &pair.old), (trigger.value)(new, &pair.new));
+                Revisions::new(trigger.reduce(old, &pair.old), trigger.reduce(new, &pair.new));
             self.compare_values(trigger, trigger.path, Revisions::new(old, new), values.as_ref());
         }
     }
@@ -226,11 +226,15 @@ impl<'a> CauseCollector<'_, 'a> {
         }
     }
 
+    fn uses_fault_domains(&self) -> bool {
+        self.pair.rules.is_some_and(|rules| rules.uses_fault_domains)
+    }
+
     /// Handles an Azure Shoot that moves to one subnet per zone. Returns the zone that keeps the
     /// old subnet, if that move is the only reason to replace nodes.
     pub(crate) fn compare_subnets(&mut self) -> Option<&'a str> {
         let PoolPair { old, new, .. } = self.pair;
-        if self.pair.provider != "azure" {
+        if !self.uses_fault_domains() {
             return None;
         }
         let before = old.shoot.spec(NETWORKS);
@@ -257,7 +261,7 @@ impl<'a> CauseCollector<'_, 'a> {
         };
         let mut changes = Vec::new();
         let is_zoned = new.shoot.spec("provider.infrastructureConfig.zoned");
-        if self.pair.provider == "azure" && *is_zoned.boolean() != Some(true) {
+        if self.uses_fault_domains() && *is_zoned.boolean() != Some(true) {
             let region = *new.shoot.spec("region").string();
             let counts = Revisions::new(before, after).map(|profile| profile.fault_domains(region));
             let effect = if counts.iter().all(|(_, count)| count.is_set()) {

@@ -8,11 +8,13 @@ use super::change::{
 };
 use super::operations::RequestedOperations;
 use super::range::NodeRange;
+use super::state::PoolState;
 use super::state::{PoolView, ShootState};
 use super::triggers::PoolPair;
 use crate::base::model::shoot::UpdateStrategy;
 use crate::base::sort::StableSort as _;
 use crate::gardener::apply::field_at;
+use crate::gardener::provider::find_spec;
 
 /// What may differ between two states.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -23,9 +25,10 @@ pub(crate) enum ComparisonScope {
 }
 
 impl NodeAction {
-    fn for_effect(effect: NodeEffect, is_in_place: bool) -> Self {
+    fn for_effect(effect: NodeEffect, pool: &PoolState<'_>) -> Self {
         match effect {
-            NodeEffect::Update if is_in_place => Self::InPlace,
+            NodeEffect::Update if pool.is_in_place() && pool.may_ignore_strategy => Self::Unknown,
+            NodeEffect::Update if pool.is_in_place() => Self::InPlace,
             NodeEffect::Replace | NodeEffect::Update => Self::Roll,
             NodeEffect::Unknown => Self::Unknown,
             NodeEffect::Existence | NodeEffect::RestartKubelet | NodeEffect::Resize => Self::None,
@@ -33,13 +36,13 @@ impl NodeAction {
     }
 
     /// The action for a pool whose image version changes.
-    pub(crate) fn for_image_update(is_in_place: bool) -> Self {
-        Self::for_effect(NodeEffect::Update, is_in_place)
+    pub(crate) fn for_image_update(pool: &PoolState<'_>) -> Self {
+        Self::for_effect(NodeEffect::Update, pool)
     }
 
     /// The action for a pool whose Kubernetes version changes.
-    pub(crate) fn for_kubernetes_update(before: &str, after: &str, is_in_place: bool) -> Self {
-        Self::for_effect(kubernetes_effect(before, after), is_in_place)
+    pub(crate) fn for_kubernetes_update(before: &str, after: &str, pool: &PoolState<'_>) -> Self {
+        Self::for_effect(kubernetes_effect(before, after), pool)
     }
 }
 
@@ -216,7 +219,7 @@ fn update_pool<'a>(
         pair: PoolPair {
             old,
             new,
-            provider: *new.shoot.spec("provider.type").string(),
+            rules: find_spec(*new.shoot.spec("provider.type").string()).map(|spec| &spec.nodes),
             minor: new.state.kubernetes_minor().unwrap_or(u64::MAX),
         },
         timing,
@@ -232,7 +235,7 @@ fn update_pool<'a>(
     }
     let mut causes = collector.causes;
     causes.stable_sort_by_key(|cause| cause.effect);
-    let action = NodeAction::for_effect(causes.first()?.effect, new.state.is_in_place());
+    let action = NodeAction::for_effect(causes.first()?.effect, new.state);
     let affected = old.state.zones.iter().filter(|(zone, _)| Some(*zone) != kept_zone);
     // Only the zones that have old nodes are rolled.
     let surge_shortfall = (action == NodeAction::Roll).then(|| {

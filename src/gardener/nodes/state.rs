@@ -9,6 +9,8 @@ use crate::base::model::shoot::{Shoot, UpdateStrategy, Worker};
 use crate::base::model::version::Version;
 use crate::base::source::{FileId, Place};
 use crate::gardener::apply::field_at;
+use crate::gardener::provider::find_spec;
+use crate::gardener::provider::node_rules::InPlaceSupport;
 
 /// A worker pool after defaulting.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -20,7 +22,10 @@ pub(crate) struct PoolState<'a> {
     pub image_version: &'a str,
     /// The pool's own Kubernetes version, or else that of the control plane.
     pub kubernetes: &'a str,
+    /// The strategy in effect, which is rolling if the provider ignores the written one.
     pub strategy: UpdateStrategy,
+    /// Whether it is unknown if the provider updates nodes in place.
+    pub may_ignore_strategy: bool,
     pub max_surge: RolloutBudget,
     pub max_unavailable: RolloutBudget,
     pub size: NodeRange,
@@ -44,13 +49,17 @@ impl<'a> PoolState<'a> {
             zones.push(("", size));
         }
         let own_version = worker.kubernetes_version();
+        let support = find_spec(*shoot.provider.provider_type)
+            .map_or(InPlaceSupport::Unknown, |spec| spec.nodes.in_place);
+        let strategy = worker.strategy().filter(|_| support != InPlaceSupport::Ignored);
         Self {
             name: *worker.name,
             machine_type: *worker.machine_type,
             image_name: worker.image.map_or("", |image| *image.name),
             image_version: worker.image.and_then(|image| *image.version).unwrap_or(""),
             kubernetes: *own_version.unwrap_or(shoot.kubernetes_version),
-            strategy: worker.strategy().unwrap_or(UpdateStrategy::AutoRolling),
+            strategy: strategy.unwrap_or(UpdateStrategy::AutoRolling),
+            may_ignore_strategy: support == InPlaceSupport::Unknown,
             max_surge: RolloutBudget::read(*worker.max_surge, 1),
             max_unavailable: RolloutBudget::read(*worker.max_unavailable, 0),
             size,

@@ -1,4 +1,4 @@
-//! The table of the Shoot fields whose change reaches the nodes.
+//! The tables of the Shoot fields whose change reaches the nodes. Each provider's module adds its own.
 //!
 //! Versions, sizes, operations and profile fields are compared in `compare`.
 
@@ -8,6 +8,7 @@ use super::change::NodeEffect::{self, Replace, RestartKubelet, Unknown, Update};
 use super::state::PoolView;
 use super::values;
 use crate::base::model::cursor::Cursor;
+use crate::gardener::provider::node_rules::{NodeRules, NodeTrigger, TriggerField};
 use Section::{Cluster, Kubelet, Pool};
 
 /// Where the path of a trigger starts.
@@ -25,19 +26,26 @@ pub(super) enum Section {
 pub(super) struct PoolPair<'s, 'a> {
     pub old: PoolView<'s, 'a>,
     pub new: PoolView<'s, 'a>,
-    pub provider: &'a str,
+    /// `None` if cpcap does not know the provider.
+    pub rules: Option<&'static NodeRules>,
     /// The new Kubernetes minor version. If it changed, the pool is updated in any case.
     pub minor: u64,
 }
 
+#[derive(Clone, Copy)]
 pub(super) struct Trigger {
     pub section: Section,
     /// Empty for the whole section.
     pub path: &'static str,
     pub effect: NodeEffect,
-    pub applies: fn(&PoolPair<'_, '_>) -> bool,
-    /// Reduces the field to what Gardener compares.
-    pub value: fn(Cursor<'_>, &PoolView<'_, '_>) -> Json,
+    applies: fn(&PoolPair<'_, '_>) -> bool,
+    value: TriggerValue,
+}
+
+#[derive(Clone, Copy)]
+enum TriggerValue {
+    Core(fn(Cursor<'_>, &PoolView<'_, '_>) -> Json),
+    Provider(fn(Cursor<'_>) -> Json),
 }
 
 const fn row(
@@ -47,15 +55,14 @@ const fn row(
     applies: fn(&PoolPair<'_, '_>) -> bool,
     value: fn(Cursor<'_>, &PoolView<'_, '_>) -> Json,
 ) -> Trigger {
-    Trigger { section, path, effect, applies, value }
+    Trigger { section, path, effect, applies, value: TriggerValue::Core(value) }
 }
 
 const LOCAL_DNS: &str = "systemComponents.nodeLocalDNS.enabled";
 const INFRASTRUCTURE: &str = "provider.infrastructureConfig";
 
 #[rustfmt::skip]
-pub(super) const TRIGGERS: &[Trigger] = &[
-    // Core Gardener
+const CORE: &[Trigger] = &[
     row(Pool, "machine.type", Replace, is_rolling, values::as_written),
     row(Pool, "volume.size", Replace, is_rolling, values::as_written),
     row(Pool, "volume.type", Replace, is_rolling, values::as_written),
@@ -66,24 +73,19 @@ pub(super) const TRIGGERS: &[Trigger] = &[
     row(Kubelet, "cpuManagerPolicy", Update, always, values::as_written),
     row(Cluster, LOCAL_DNS, Replace, changes_dns_flag, values::as_flag),
     row(Cluster, "kubernetes.kubeProxy", Replace, |pair| changes_dns_flag(pair) && changes_ipvs(pair), values::kube_proxy),
+];
 
-    // Providers
-    row(Pool, "volume.encrypted", Update, |pair| pair.provider == "aws", values::as_written),
-    row(Pool, "dataVolumes", Replace, |pair| rolls_on(pair, "aws"), values::aws_data_volumes),
-    row(Pool, "dataVolumes", Replace, |pair| rolls_on(pair, "azure"), values::azure_data_volumes),
-    row(Pool, "dataVolumes", Replace, |pair| rolls_on(pair, "gcp"), values::gcp_data_volumes),
-    row(Pool, "providerConfig", Replace, |pair| rolls_on(pair, "aws") && !compares_json(pair), values::aws_config),
-    row(Pool, "providerConfig", Replace, |pair| rolls_on(pair, "azure") && !compares_json(pair), values::azure_config),
-    row(Pool, "providerConfig", Replace, |pair| rolls_on(pair, "gcp") && !compares_json(pair), values::gcp_config),
-    row(Pool, "providerConfig", Replace, |pair| is_rolling(pair) && compares_json(pair), values::config_as_json),
-    row(Pool, "providerConfig", Replace, |pair| rolls_on(pair, "openstack"), values::openstack_config),
-    row(Cluster, "provider.infrastructureConfig.identity", Replace, |pair| rolls_on(pair, "azure"), values::azure_identity),
-    row(Pool, "providerConfig", Unknown, has_unknown_provider, values::as_written),
-    row(Pool, "dataVolumes", Unknown, has_unknown_provider, values::without_empty),
-    row(Pool, "volume.encrypted", Unknown, has_unknown_provider, values::as_written),
-    row(Cluster, INFRASTRUCTURE, Unknown, has_unknown_provider, values::as_written),
+#[rustfmt::skip]
+const UNKNOWN_PROVIDER: &[Trigger] = &[
+    row(Pool, "providerConfig", Unknown, always, values::as_written),
+    row(Pool, "dataVolumes", Unknown, always, values::without_empty),
+    row(Pool, "volume.encrypted", Unknown, always, values::as_written),
+    row(Cluster, INFRASTRUCTURE, Unknown, always, values::as_written),
+];
 
-    // Changes that keep the nodes
+/// The changes that keep the nodes.
+#[rustfmt::skip]
+const RESTARTS: &[Trigger] = &[
     row(Kubelet, "", RestartKubelet, always, values::other_kubelet_settings),
     row(Pool, "labels", RestartKubelet, always, values::kubelet_labels),
     row(Pool, "taints", RestartKubelet, always, values::without_empty),
@@ -94,29 +96,54 @@ pub(super) const TRIGGERS: &[Trigger] = &[
     row(Cluster, "kubernetes.kubeControllerManager.nodeMonitorGracePeriod", RestartKubelet, always, values::grace_period),
 ];
 
+/// Returns the triggers that apply to a pool: those of Gardener and of its provider.
+pub(super) fn list_triggers(pair: PoolPair<'_, '_>) -> Vec<Trigger> {
+    let mut triggers = CORE.to_vec();
+    match pair.rules.and_then(|rules| rules.triggers) {
+        Some(own) => {
+            // A version that cannot be read counts as the newest.
+            let minor = pair.minor.min(u64::MAX - 1);
+            let own = own.iter().filter(|trigger| trigger.minors.contains(&minor));
+            triggers.extend(own.map(Trigger::from_provider));
+        }
+        None => triggers.extend_from_slice(UNKNOWN_PROVIDER),
+    }
+    triggers.extend_from_slice(RESTARTS);
+    triggers.retain(|trigger| (trigger.applies)(&pair));
+    triggers
+}
+
+impl Trigger {
+    fn from_provider(trigger: &NodeTrigger) -> Self {
+        let value = TriggerValue::Provider(trigger.value);
+        match trigger.field {
+            TriggerField::Pool(path) => {
+                Self { section: Pool, path, effect: Replace, applies: is_rolling, value }
+            }
+            TriggerField::UpdatablePool(path) => {
+                Self { section: Pool, path, effect: Update, applies: always, value }
+            }
+            TriggerField::Cluster(path) => {
+                Self { section: Cluster, path, effect: Replace, applies: is_rolling, value }
+            }
+        }
+    }
+
+    /// Reduces the field to what Gardener compares.
+    pub(super) fn reduce(&self, field: Cursor<'_>, pool: &PoolView<'_, '_>) -> Json {
+        match self.value {
+            TriggerValue::Core(reduce) => reduce(field, pool),
+            TriggerValue::Provider(reduce) => reduce(field),
+        }
+    }
+}
+
 fn always(_: &PoolPair<'_, '_>) -> bool {
     true
 }
 
 fn is_rolling(pair: &PoolPair<'_, '_>) -> bool {
     !pair.new.state.is_in_place()
-}
-
-fn rolls_on(pair: &PoolPair<'_, '_>, provider: &str) -> bool {
-    pair.provider == provider && is_rolling(pair)
-}
-
-fn has_unknown_provider(pair: &PoolPair<'_, '_>) -> bool {
-    !matches!(pair.provider, "aws" | "azure" | "gcp" | "openstack")
-}
-
-/// Whether the extension compares `providerConfig` as JSON instead of field by field.
-fn compares_json(pair: &PoolPair<'_, '_>) -> bool {
-    match pair.provider {
-        "aws" => pair.minor < 34,
-        "azure" | "gcp" => pair.minor < 35,
-        _ => false,
-    }
 }
 
 fn reserves_for_system(pair: &PoolPair<'_, '_>) -> bool {

@@ -6,8 +6,7 @@ use super::state::PoolView;
 use crate::base::model::cursor::Cursor;
 use crate::base::model::duration::Duration;
 use crate::base::model::quantity::Quantity;
-use crate::base::sort::StableSort as _;
-use crate::gardener::apply::field_at;
+use crate::gardener::provider::node_rules::{prune_empty, to_json};
 
 const RESOURCES: [&str; 4] = ["cpu", "memory", "pid", "ephemeralStorage"];
 const RESERVED_DEFAULTS: [(&str, &str); 3] = [("cpu", "80m"), ("memory", "1Gi"), ("pid", "20k")];
@@ -35,40 +34,6 @@ const KUBELET_LABELS: [&str; 10] = [
     "topology.kubernetes.io/region",
     "topology.kubernetes.io/zone",
 ];
-
-fn to_json(field: Cursor<'_>) -> Json {
-    let node = field.node();
-    node.map_or(Json::Null, |node| field.tree().to_json(node))
-}
-
-/// Removes nulls, empty lists and empty maps from the maps in `value`.
-fn prune_empty(value: Json) -> Json {
-    match value {
-        Json::Object(fields) => {
-            let fields = fields.into_iter().map(|(key, value)| (key, prune_empty(value)));
-            let fields: Map<_, _> = fields.filter(|(_, value)| !value.is_null()).collect();
-            (!fields.is_empty()).then_some(fields).into()
-        }
-        Json::Array(items) if items.is_empty() => Json::Null,
-        Json::Array(items) => items.into_iter().map(prune_empty).collect(),
-        scalar => scalar,
-    }
-}
-
-/// Removes the field at a JSON pointer's `parent`.
-fn remove_field(value: &mut Json, parent: &str, key: &str) {
-    if let Some(Json::Object(fields)) = value.pointer_mut(parent) {
-        fields.remove(key);
-    }
-}
-
-fn entries_mut<'j>(
-    config: &'j mut Json,
-    list: &str,
-) -> impl Iterator<Item = &'j mut Map<String, Json>> + use<'j> {
-    let items = config.get_mut(list).and_then(Json::as_array_mut);
-    items.into_iter().flatten().filter_map(Json::as_object_mut)
-}
 
 pub(super) fn as_written(field: Cursor<'_>, _: &PoolView<'_, '_>) -> Json {
     to_json(field)
@@ -183,112 +148,4 @@ pub(super) fn kubelet_labels(labels: Cursor<'_>, _: &PoolView<'_, '_>) -> Json {
     let labels = labels.map(|key, value| (*key, *value.string())).value;
     let labels = labels.into_iter().filter(|(key, _)| is_set_by_kubelet(key));
     labels.collect()
-}
-
-fn data_volumes(volumes: Cursor<'_>, fields: &[&str], sorts_by_name: bool) -> Json {
-    let mut volumes = volumes.list(|volume| volume).value;
-    if sorts_by_name {
-        volumes.stable_sort_by_key(|volume| *volume.field("name").string());
-    }
-    let select = |volume: Cursor<'_>| -> Json {
-        fields.iter().map(|name| to_json(volume.field(name))).collect()
-    };
-    (!volumes.is_empty()).then(|| volumes.into_iter().map(select).collect::<Json>()).into()
-}
-
-pub(super) fn aws_data_volumes(volumes: Cursor<'_>, _: &PoolView<'_, '_>) -> Json {
-    data_volumes(volumes, &["size", "type", "encrypted"], false)
-}
-
-pub(super) fn azure_data_volumes(volumes: Cursor<'_>, _: &PoolView<'_, '_>) -> Json {
-    data_volumes(volumes, &["size", "type"], true)
-}
-
-pub(super) fn gcp_data_volumes(volumes: Cursor<'_>, _: &PoolView<'_, '_>) -> Json {
-    data_volumes(volumes, &["name", "size", "type"], true)
-}
-
-pub(super) fn azure_identity(identity: Cursor<'_>, _: &PoolView<'_, '_>) -> Json {
-    let fields = ["name", "resourceGroup"].map(|name| (name, to_json(identity.field(name))));
-    prune_empty(fields.into_iter().collect())
-}
-
-/// A worker config as extensions compare it for older Kubernetes versions.
-pub(super) fn config_as_json(config: Cursor<'_>, _: &PoolView<'_, '_>) -> Json {
-    let mut value = to_json(config);
-    remove_field(&mut value, "/nodeTemplate", "virtualCapacity");
-    if value["nodeTemplate"].as_object().is_some_and(Map::is_empty) {
-        remove_field(&mut value, "", "nodeTemplate");
-    }
-    value
-}
-
-/// The values in a worker config. The `sections` count even if they are empty.
-fn config_values(config: Cursor<'_>, sections: &[&str], adjust: fn(&mut Json)) -> Json {
-    let mut value = to_json(config);
-    remove_field(&mut value, "", "apiVersion");
-    remove_field(&mut value, "", "kind");
-    remove_field(&mut value, "/nodeTemplate", "virtualCapacity");
-    let capacity = field_at(config, "nodeTemplate.capacity");
-    if let Some(Json::Object(amounts)) = value.pointer_mut("/nodeTemplate/capacity") {
-        for (name, amount) in amounts {
-            let quantity = capacity.field(name).quantity().value;
-            if let Some(units) = quantity.as_ref().and_then(Quantity::nano_units) {
-                *amount = units.to_string().into();
-            }
-        }
-    }
-    adjust(&mut value);
-    let mut fields = match prune_empty(value) {
-        Json::Object(fields) => fields,
-        _ => Map::new(),
-    };
-    for section in sections.iter().filter(|name| config.field(name).is_set()) {
-        fields.entry(*section).or_insert_with(|| json!({}));
-    }
-    fields.into()
-}
-
-pub(super) fn aws_config(config: Cursor<'_>, _: &PoolView<'_, '_>) -> Json {
-    config_values(config, &[], |value| {
-        for interface in entries_mut(value, "networkInterfaces") {
-            interface.remove("description");
-            interface.entry("type").or_insert("interface".into());
-            interface.entry("deviceIndex").or_insert(0.into());
-        }
-    })
-}
-
-pub(super) fn azure_config(config: Cursor<'_>, _: &PoolView<'_, '_>) -> Json {
-    config_values(config, &["diagnosticsProfile"], |value| {
-        if let Some(Json::Object(profile)) = value.get_mut("diagnosticsProfile") {
-            profile.entry("enabled").or_insert(false.into());
-        }
-    })
-}
-
-pub(super) fn gcp_config(config: Cursor<'_>, _: &PoolView<'_, '_>) -> Json {
-    config_values(config, &["volume", "bootVolume"], |value| {
-        for volume in entries_mut(value, "dataVolumes") {
-            volume.remove("storagePool");
-        }
-    })
-}
-
-pub(super) fn openstack_config(config: Cursor<'_>, _: &PoolView<'_, '_>) -> Json {
-    let groups = config.field("additionalSecurityGroups");
-    let mut groups = groups.list(|group| *group.string()).value;
-    groups.sort_unstable();
-    let labels = config.field("machineLabels").list(|label| label).value;
-    let mut labels: Vec<_> = labels
-        .into_iter()
-        .filter(|label| *label.field("triggerRollingOnUpdate").boolean() == Some(true))
-        .map(|label| ["name", "value"].map(|name| *label.field(name).string()))
-        .collect();
-    labels.sort_unstable();
-    json!({
-        "serverGroup": {"policy": to_json(field_at(config, "serverGroup.policy"))},
-        "additionalSecurityGroups": groups,
-        "machineLabels": labels,
-    })
 }

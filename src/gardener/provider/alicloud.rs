@@ -4,17 +4,22 @@
 use crate::base::model::path::Path;
 use crate::gardener::provider::config::{ArchitectureAt, ProviderFieldNames, ProviderVersion};
 use crate::gardener::provider::fault::WebhookErrors;
+use crate::gardener::provider::lookup::syntax::ReferenceSyntax;
 use crate::gardener::provider::lookup::{
     self, ArtifactLookup, EntrySelection, FlavorCandidate, LookupStrategy,
 };
+use crate::gardener::provider::machine_names::Scheme;
 use crate::gardener::provider::mapping::CoreVersion;
 use crate::gardener::provider::merge::VersionMergeStrategy;
+use crate::gardener::provider::node_rules::NodeRules;
 use crate::gardener::provider::part::OTHER_KIND;
 use crate::gardener::provider::regional::{self, RegionalProvider};
+use crate::gardener::provider::spec::ProviderSpec;
+use crate::gardener::provider::subnets::NetworkLayout;
 use crate::gardener::provider::{Provider, schema, worker_status};
 
 pub(crate) static PROVIDER: Provider = Provider {
-    name: "alicloud",
+    name: schema::alicloud::NAME,
     title: "Alibaba Cloud",
     api_version: "alicloud.provider.extensions.gardener.cloud/v1alpha1",
     config: Some(&schema::alicloud::CLOUD_PROFILE_CONFIG),
@@ -42,6 +47,15 @@ pub(crate) static PROVIDER: Provider = Provider {
         ..ArtifactLookup::plain(LookupStrategy::Flavors)
     },
     ..Provider::BASE
+};
+
+pub(super) static PROVIDER_SPEC: ProviderSpec = ProviderSpec {
+    released: &PROVIDER,
+    reference_syntax: |_| ReferenceSyntax::AlicloudId,
+    naming: Some(Scheme::Alicloud),
+    lists: &[],
+    network: Some(NetworkLayout { zone_workers: &["workers", "worker"], ..NetworkLayout::VPC }),
+    nodes: NodeRules::UNKNOWN,
 };
 
 static REGIONAL: RegionalProvider = RegionalProvider {

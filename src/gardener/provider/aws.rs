@@ -9,14 +9,22 @@ use crate::gardener::merge::DEFAULT_ARCHITECTURE;
 use crate::gardener::provider::config::{ArchitectureAt, ProviderFieldNames, ProviderImages};
 use crate::gardener::provider::fault::WebhookErrors;
 use crate::gardener::provider::lookup::ArtifactLookup;
+use crate::gardener::provider::lookup::syntax::ReferenceSyntax;
+use crate::gardener::provider::machine_names::Scheme;
 use crate::gardener::provider::mapping::{self, CoreVersion};
 use crate::gardener::provider::merge::VersionMergeStrategy;
+use crate::gardener::provider::node_rules::{
+    InPlaceSupport, NodeRules, NodeTrigger, TriggerField, entries_mut, reduce_config,
+    reduce_data_volumes, to_json,
+};
 use crate::gardener::provider::part::OTHER_KIND;
 use crate::gardener::provider::regional::{self, RegionalProvider};
+use crate::gardener::provider::spec::ProviderSpec;
+use crate::gardener::provider::subnets::NetworkLayout;
 use crate::gardener::provider::{Provider, schema, worker_status};
 
 pub(crate) static PROVIDER: Provider = Provider {
-    name: "aws",
+    name: schema::aws::NAME,
     title: "AWS",
     api_version: "aws.provider.extensions.gardener.cloud/v1alpha1",
     config: Some(&schema::aws::CLOUD_PROFILE_CONFIG),
@@ -45,6 +53,30 @@ pub(crate) static PROVIDER: Provider = Provider {
         ..ArtifactLookup::by_flavor(regional::add_candidates)
     },
     ..Provider::BASE
+};
+
+pub(super) static PROVIDER_SPEC: ProviderSpec = ProviderSpec {
+    released: &PROVIDER,
+    reference_syntax: |_| ReferenceSyntax::Ami,
+    naming: Some(Scheme::Aws),
+    lists: &[],
+    network: Some(NetworkLayout {
+        zone_workers: &["workers"],
+        zone_others: &["public", "internal"],
+        ..NetworkLayout::VPC
+    }),
+    nodes: NodeRules {
+        in_place: InPlaceSupport::Supported,
+        triggers: Some(&[
+            NodeTrigger::new(TriggerField::UpdatablePool("volume.encrypted"), to_json),
+            NodeTrigger::new(TriggerField::Pool("dataVolumes"), |volumes| {
+                reduce_data_volumes(volumes, &["size", "type", "encrypted"], false)
+            }),
+            NodeTrigger::for_json_config(34),
+            NodeTrigger::for_config_values(34, reduce_worker_config),
+        ]),
+        uses_fault_domains: false,
+    },
 };
 
 static REGIONAL: RegionalProvider = RegionalProvider {
@@ -102,4 +134,14 @@ fn objects_mut<'j>(
 ) -> impl Iterator<Item = &'j mut Map<String, Json>> {
     let items = parent.get_mut(list).and_then(Json::as_array_mut);
     items.into_iter().flatten().filter_map(Json::as_object_mut)
+}
+
+fn reduce_worker_config(config: Cursor<'_>) -> Json {
+    reduce_config(config, &[], |value| {
+        for interface in entries_mut(value, "networkInterfaces") {
+            interface.remove("description");
+            interface.entry("type").or_insert("interface".into());
+            interface.entry("deviceIndex").or_insert(0.into());
+        }
+    })
 }

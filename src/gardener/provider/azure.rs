@@ -20,17 +20,28 @@ use crate::gardener::provider::config::{
 };
 use crate::gardener::provider::entries::{self, ChildArchitectures, VersionEntries};
 use crate::gardener::provider::fault::{ValueFormat, WebhookErrorKind, WebhookErrors};
+use crate::gardener::provider::lookup::syntax::ReferenceSyntax;
 use crate::gardener::provider::lookup::{self, Artifact, ArtifactLookup, FlavorCandidate};
+use crate::gardener::provider::machine_names::Scheme;
 use crate::gardener::provider::mapping::{self, EmptyImages, ImageMapping, MappedVersion};
 use crate::gardener::provider::merge::VersionMergeStrategy;
+use crate::gardener::provider::node_rules::{
+    InPlaceSupport, NodeRules, NodeTrigger, TriggerField, prune_empty, reduce_config,
+    reduce_data_volumes, to_json,
+};
 use crate::gardener::provider::part::{OTHER_KIND, ProviderConfigSection};
+use crate::gardener::provider::setting_lists::{
+    NAME, REGION, SettingList, SettingQuery, UsedEntry,
+};
 use crate::gardener::provider::settings::{OfRegions, ProviderSettings};
+use crate::gardener::provider::spec::ProviderSpec;
+use crate::gardener::provider::subnets::NetworkLayout;
 use crate::gardener::provider::{
     IMAGES, PROVIDER_CONFIG, Provider, derive, gcp, schema, value_formats, worker_status,
 };
 
 pub static PROVIDER: Provider = Provider {
-    name: "azure",
+    name: schema::azure::NAME,
     title: "Azure",
     api_version: "azure.provider.extensions.gardener.cloud/v1alpha1",
     config: Some(&schema::azure::CLOUD_PROFILE_CONFIG),
@@ -78,6 +89,58 @@ pub static PROVIDER: Provider = Provider {
         ..ArtifactLookup::by_flavor(add_candidates)
     },
     ..Provider::BASE
+};
+
+pub(super) static PROVIDER_SPEC: ProviderSpec = ProviderSpec {
+    released: &PROVIDER,
+    reference_syntax: |field| {
+        if field == "urn" { ReferenceSyntax::AzureUrn } else { ReferenceSyntax::AzureId }
+    },
+    naming: Some(Scheme::Azure),
+    lists: &[
+        SettingList {
+            paths: &["countFaultDomains"],
+            collections: &[("countFaultDomains", REGION)],
+            find_used: |query| {
+                find_domain_count(query, "countFaultDomains", "fault domain count for")
+            },
+        },
+        SettingList {
+            paths: &["countUpdateDomains"],
+            collections: &[("countUpdateDomains", REGION)],
+            find_used: |query| {
+                find_domain_count(query, "countUpdateDomains", "update domain count for")
+            },
+        },
+        SettingList {
+            paths: &["machineTypes"],
+            collections: &[("machineTypes", NAME)],
+            find_used: find_accelerated_networking,
+        },
+    ],
+    network: Some(NetworkLayout {
+        noun: "VNet",
+        network: &["vnet.name", "vnet.resourceGroup"],
+        is_named: true,
+        workers: &["workers"],
+        zone_workers: &["cidr"],
+        ..NetworkLayout::VPC
+    }),
+    nodes: NodeRules {
+        in_place: InPlaceSupport::Supported,
+        triggers: Some(&[
+            NodeTrigger::new(TriggerField::Pool("dataVolumes"), |volumes| {
+                reduce_data_volumes(volumes, &["size", "type"], true)
+            }),
+            NodeTrigger::for_json_config(35),
+            NodeTrigger::for_config_values(35, reduce_worker_config),
+            NodeTrigger::new(
+                TriggerField::Cluster("provider.infrastructureConfig.identity"),
+                reduce_identity,
+            ),
+        ]),
+        uses_fault_domains: true,
+    },
 };
 
 /// The image reference fields, in the controllers' order of precedence.
@@ -371,4 +434,30 @@ fn networking_capability<'t>(
     let span = entry.accelerated_networking.span;
     let values = values.iter().map(|value| Spanned::new(*value, span)).collect();
     Capability { name: Spanned::new(NETWORKING, span), values: Spanned::new(values, span) }
+}
+
+fn reduce_worker_config(config: Cursor<'_>) -> Json {
+    reduce_config(config, &["diagnosticsProfile"], |value| {
+        if let Some(Json::Object(profile)) = value.get_mut("diagnosticsProfile") {
+            profile.entry("enabled").or_insert(false.into());
+        }
+    })
+}
+
+fn reduce_identity(identity: Cursor<'_>) -> Json {
+    let fields = ["name", "resourceGroup"].map(|name| (name, to_json(identity.field(name))));
+    prune_empty(fields.into_iter().collect())
+}
+
+fn find_domain_count(query: SettingQuery<'_>, list: &str, noun: &'static str) -> Vec<UsedEntry> {
+    let zoned = *query.provider_section("infrastructureConfig").field("zoned").boolean();
+    let count = query.find_region(list, "region").filter(|_| zoned != Some(true));
+    Vec::from_iter(count.map(|_| UsedEntry::required(noun, query.region())))
+}
+
+fn find_accelerated_networking(query: SettingQuery<'_>) -> Vec<UsedEntry> {
+    let accelerated = query.list_machine_types("machineTypes").filter(|(_, entry)| {
+        !query.has_capabilities && *entry.field("acceleratedNetworking").boolean() == Some(true)
+    });
+    accelerated.map(|(name, _)| UsedEntry::optional("accelerated networking for", name)).collect()
 }

@@ -7,12 +7,15 @@ use crate::base::model::path::Path;
 use crate::gardener::provider::checks::{ProviderChecks, ValidatingComponent};
 use crate::gardener::provider::config::ProviderFieldNames;
 use crate::gardener::provider::fault::WebhookErrors;
+use crate::gardener::provider::lookup::syntax::ReferenceSyntax;
 use crate::gardener::provider::lookup::{self, ArtifactLookup, LookupStrategy};
 use crate::gardener::provider::mapping::{self, ImageMapping};
+use crate::gardener::provider::node_rules::NodeRules;
+use crate::gardener::provider::spec::ProviderSpec;
 use crate::gardener::provider::{Provider, schema};
 
 pub(crate) static PROVIDER: Provider = Provider {
-    name: "equinixmetal",
+    name: schema::equinixmetal::NAME,
     title: "Equinix Metal",
     api_version: "equinixmetal.provider.extensions.gardener.cloud/v1alpha1",
     config: Some(&schema::equinixmetal::CLOUD_PROFILE_CONFIG),
@@ -29,6 +32,17 @@ pub(crate) static PROVIDER: Provider = Provider {
         Some(Ok(lookup::legacy_format(entry, Vec::new(), None)))
     })),
     ..Provider::BASE
+};
+
+pub(super) static PROVIDER_SPEC: ProviderSpec = ProviderSpec {
+    released: &PROVIDER,
+    reference_syntax: |field| {
+        if field == "ipxeScriptUrl" { ReferenceSyntax::Url } else { ReferenceSyntax::Opaque }
+    },
+    naming: None,
+    lists: &[],
+    network: None,
+    nodes: NodeRules::UNKNOWN,
 };
 
 fn validate<'t>(mapping: &ImageMapping<'_, 't>, errors: &mut WebhookErrors<'t>) {

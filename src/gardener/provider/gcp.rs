@@ -5,6 +5,7 @@
 use serde_json::{Map, Value as Json};
 
 use crate::base::model::cloudprofile::Flavor as CoreFlavor;
+use crate::base::model::cursor::Cursor;
 use crate::base::model::cursor::Spanned;
 use crate::base::model::path::Path;
 use crate::gardener::merge::{DEFAULT_ARCHITECTURE, architecture_only};
@@ -12,14 +13,22 @@ use crate::gardener::provider::child::NamespacedProfileConfig;
 use crate::gardener::provider::config::{ArchitectureAt, ProviderFieldNames, ProviderVersion};
 use crate::gardener::provider::entries::{self, ChildArchitectures, VersionEntries};
 use crate::gardener::provider::fault::{WebhookErrorKind, WebhookErrors};
+use crate::gardener::provider::lookup::syntax::ReferenceSyntax;
 use crate::gardener::provider::lookup::{self, ArtifactLookup, FlavorCandidate};
+use crate::gardener::provider::machine_names::Scheme;
 use crate::gardener::provider::mapping::{self, EmptyImages, ImageMapping, MappedVersion};
 use crate::gardener::provider::merge::VersionMergeStrategy;
+use crate::gardener::provider::node_rules::{
+    InPlaceSupport, NodeRules, NodeTrigger, TriggerField, entries_mut, reduce_config,
+    reduce_data_volumes,
+};
 use crate::gardener::provider::part::OTHER_KIND;
+use crate::gardener::provider::spec::ProviderSpec;
+use crate::gardener::provider::subnets::NetworkLayout;
 use crate::gardener::provider::{IMAGES, Provider, derive, schema, worker_status};
 
 pub(crate) static PROVIDER: Provider = Provider {
-    name: "gcp",
+    name: schema::gcp::NAME,
     title: "GCP",
     api_version: "gcp.provider.extensions.gardener.cloud/v1alpha1",
     config: Some(&schema::gcp::CLOUD_PROFILE_CONFIG),
@@ -38,6 +47,32 @@ pub(crate) static PROVIDER: Provider = Provider {
     derive: Some(derive_flavors),
     lookup: LOOKUP,
     ..Provider::BASE
+};
+
+pub(super) static PROVIDER_SPEC: ProviderSpec = ProviderSpec {
+    released: &PROVIDER,
+    reference_syntax: |_| ReferenceSyntax::GcpImage,
+    naming: Some(Scheme::Gcp),
+    lists: &[],
+    network: Some(NetworkLayout {
+        network: &["vpc.name"],
+        is_named: true,
+        is_global: true,
+        workers: &["workers", "worker"],
+        others: &["internal"],
+        ..NetworkLayout::VPC
+    }),
+    nodes: NodeRules {
+        in_place: InPlaceSupport::Supported,
+        triggers: Some(&[
+            NodeTrigger::new(TriggerField::Pool("dataVolumes"), |volumes| {
+                reduce_data_volumes(volumes, &["name", "size", "type"], true)
+            }),
+            NodeTrigger::for_json_config(35),
+            NodeTrigger::for_config_values(35, reduce_worker_config),
+        ]),
+        uses_fault_domains: false,
+    },
 };
 
 pub(super) const FIELDS: ProviderFieldNames = ProviderFieldNames {
@@ -164,4 +199,12 @@ pub(super) fn default_architecture(version: &ProviderVersion<'_>, map: &mut Map<
     if version.flavors.is_empty() {
         map.entry("architecture").or_insert_with(|| Json::from(DEFAULT_ARCHITECTURE));
     }
+}
+
+fn reduce_worker_config(config: Cursor<'_>) -> Json {
+    reduce_config(config, &["volume", "bootVolume"], |value| {
+        for volume in entries_mut(value, "dataVolumes") {
+            volume.remove("storagePool");
+        }
+    })
 }

@@ -5,10 +5,13 @@
 use crate::gardener::provider::checks::{Decoding, ProviderChecks, ValidatingComponent};
 use crate::gardener::provider::config::{ProviderFieldNames, ProviderVersion};
 use crate::gardener::provider::fault::{WebhookErrorKind, WebhookErrors};
+use crate::gardener::provider::lookup::syntax::ReferenceSyntax;
 use crate::gardener::provider::lookup::{
     self, ArtifactLookup, FlavorCandidate, LookupStrategy, NoArtifact,
 };
 use crate::gardener::provider::mapping::ImageMapping;
+use crate::gardener::provider::node_rules::NodeRules;
+use crate::gardener::provider::spec::ProviderSpec;
 use crate::gardener::provider::{Provider, SPEC};
 
 pub(crate) static PROVIDER: Provider = Provider {
@@ -25,6 +28,15 @@ pub(crate) static PROVIDER: Provider = Provider {
     validate,
     lookup: ArtifactLookup::plain(LookupStrategy::Entries(find_entry)),
     ..Provider::BASE
+};
+
+pub(super) static PROVIDER_SPEC: ProviderSpec = ProviderSpec {
+    released: &PROVIDER,
+    reference_syntax: |_| ReferenceSyntax::Name,
+    naming: None,
+    lists: &[],
+    network: None,
+    nodes: NodeRules::UNKNOWN,
 };
 
 fn validate<'t>(mapping: &ImageMapping<'_, 't>, errors: &mut WebhookErrors<'t>) {

@@ -2,13 +2,40 @@
 //! validation (`docs/gardener/providers/ionos.md`).
 
 use crate::gardener::provider::checks::ProviderChecks;
+use crate::gardener::provider::lookup::syntax::ReferenceSyntax;
+use crate::gardener::provider::node_rules::NodeRules;
+use crate::gardener::provider::setting_lists::{
+    MACHINE_TYPE_OPTIONS, NAME, SettingList, UsedEntry,
+};
+use crate::gardener::provider::spec::ProviderSpec;
 use crate::gardener::provider::{Provider, schema};
 
 pub(crate) static PROVIDER: Provider = Provider {
-    name: "ionos",
+    name: schema::ionos::NAME,
     title: "IONOS",
     api_version: "ionos.provider.extensions.gardener.cloud/v1alpha1",
     config: Some(&schema::ionos::CLOUD_PROFILE_CONFIG),
     checks: ProviderChecks { needs_config: false, ..ProviderChecks::WEBHOOK },
     ..Provider::BASE
+};
+
+pub(super) static PROVIDER_SPEC: ProviderSpec = ProviderSpec {
+    released: &PROVIDER,
+    reference_syntax: |_| ReferenceSyntax::Opaque,
+    naming: None,
+    lists: &[
+        MACHINE_TYPE_OPTIONS,
+        SettingList {
+            paths: &["regions"],
+            collections: &[("regions", NAME)],
+            find_used: |query| {
+                let region = query.find_region("regions", "name");
+                Vec::from_iter(
+                    region.map(|_| UsedEntry::optional("settings for region", query.region())),
+                )
+            },
+        },
+    ],
+    network: None,
+    nodes: NodeRules::UNKNOWN,
 };

@@ -10,6 +10,7 @@ use crate::gardener::provider::child::NamespacedProfileConfig;
 use crate::gardener::provider::config::{ArchitectureAt, ProviderFieldNames, ProviderVersion};
 use crate::gardener::provider::entries::{self, VersionEntries};
 use crate::gardener::provider::fault::{ValueFormat, WebhookErrors};
+use crate::gardener::provider::lookup::syntax::ReferenceSyntax;
 use crate::gardener::provider::lookup::{
     self, ArtifactLookup, FlavorCandidate, LookupStrategy, NoArtifact,
 };
@@ -17,10 +18,15 @@ use crate::gardener::provider::mapping::{
     self, CoreVersion, EmptyImages, ImageMapping, MappedVersion,
 };
 use crate::gardener::provider::merge::VersionMergeStrategy;
+use crate::gardener::provider::node_rules::NodeRules;
+use crate::gardener::provider::setting_lists::{
+    NAME, SettingList, UsedEntry, list_storage_classes,
+};
+use crate::gardener::provider::spec::ProviderSpec;
 use crate::gardener::provider::{CORE_IMAGES, IMAGES, PROVIDER_CONFIG, Provider, schema};
 
 pub(crate) static PROVIDER: Provider = Provider {
-    name: "ironcore",
+    name: schema::ironcore::NAME,
     title: "IronCore",
     api_version: "ironcore.provider.extensions.gardener.cloud/v1alpha1",
     config: Some(&schema::ironcore::CLOUD_PROFILE_CONFIG),
@@ -35,6 +41,24 @@ pub(crate) static PROVIDER: Provider = Provider {
     merge: VersionMergeStrategy::ByVersion,
     lookup: ArtifactLookup::plain(LookupStrategy::Entries(find_entry)),
     ..Provider::BASE
+};
+
+pub(super) static PROVIDER_SPEC: ProviderSpec = ProviderSpec {
+    released: &PROVIDER,
+    reference_syntax: |_| ReferenceSyntax::Opaque,
+    naming: None,
+    lists: &[
+        SettingList {
+            paths: &["storageClasses.additional"],
+            collections: &[("additional", NAME)],
+            find_used: |query| {
+                list_storage_classes(query.config.field("storageClasses").field("additional"))
+            },
+        },
+        REGION_CONFIGS,
+    ],
+    network: None,
+    nodes: NodeRules::UNKNOWN,
 };
 
 fn validate<'t>(mapping: &ImageMapping<'_, 't>, errors: &mut WebhookErrors<'t>) {
@@ -118,3 +142,12 @@ fn find_entry<'a, 't>(
         entries.iter().map(|entry| (entry.at, vec![ARCHITECTURE.to_owned()])).collect();
     (!flavors.is_empty()).then_some(Err(NoArtifact::Incompatible { flavors }))
 }
+
+pub(super) const REGION_CONFIGS: SettingList = SettingList {
+    paths: &["regionConfigs"],
+    collections: &[("regionConfigs", NAME)],
+    find_used: |query| {
+        let region = query.find_region("regionConfigs", "name");
+        Vec::from_iter(region.map(|_| UsedEntry::required("settings for region", query.region())))
+    },
+};

@@ -4,12 +4,17 @@
 
 use crate::base::model::cloudprofile::Flavor as CoreFlavor;
 use crate::gardener::provider::config::{ProviderFieldNames, ProviderVersion};
+use crate::gardener::provider::ironcore;
+use crate::gardener::provider::lookup::syntax::ReferenceSyntax;
 use crate::gardener::provider::merge::VersionMergeStrategy;
+use crate::gardener::provider::node_rules::NodeRules;
 use crate::gardener::provider::part::OTHER_KIND;
+use crate::gardener::provider::setting_lists::{NAME, SettingList};
+use crate::gardener::provider::spec::ProviderSpec;
 use crate::gardener::provider::{Provider, derive, gcp, schema};
 
 pub(crate) static PROVIDER: Provider = Provider {
-    name: "ironcore-metal",
+    name: schema::ironcore_metal::NAME,
     title: "IronCore Metal",
     api_version: "ironcore-metal.provider.extensions.gardener.cloud/v1alpha1",
     config: Some(&schema::ironcore_metal::CLOUD_PROFILE_CONFIG),
@@ -25,6 +30,22 @@ pub(crate) static PROVIDER: Provider = Provider {
     derive: Some(derive_flavors),
     lookup: gcp::LOOKUP,
     ..Provider::BASE
+};
+
+pub(super) static PROVIDER_SPEC: ProviderSpec = ProviderSpec {
+    released: &PROVIDER,
+    reference_syntax: |_| ReferenceSyntax::Opaque,
+    naming: None,
+    lists: &[
+        SettingList {
+            paths: &["machineTypes"],
+            collections: &[("machineTypes", NAME)],
+            find_used: |query| query.find_machine_types("machineTypes", "server labels for"),
+        },
+        ironcore::REGION_CONFIGS,
+    ],
+    network: None,
+    nodes: NodeRules::UNKNOWN,
 };
 
 /// Returns the flavors of all entries, followed by one per legacy architecture. The validating

@@ -6,11 +6,15 @@ use crate::gardener::provider::checks::{Decoding, ProviderChecks};
 use crate::gardener::provider::config::ProviderFieldNames;
 use crate::gardener::provider::fault::WebhookErrors;
 use crate::gardener::provider::legacy_only::KnownVersions;
+use crate::gardener::provider::lookup::syntax::ReferenceSyntax;
 use crate::gardener::provider::mapping::{self, ImageMapping};
+use crate::gardener::provider::node_rules::NodeRules;
+use crate::gardener::provider::setting_lists::{NAME, SettingList};
+use crate::gardener::provider::spec::ProviderSpec;
 use crate::gardener::provider::{Provider, schema};
 
 pub(crate) static PROVIDER: Provider = Provider {
-    name: "kubevirt",
+    name: schema::kubevirt::NAME,
     title: "KubeVirt",
     api_version: "kubevirt.provider.extensions.gardener.cloud/v1alpha1",
     config: Some(&schema::kubevirt::CLOUD_PROFILE_CONFIG),
@@ -22,6 +26,21 @@ pub(crate) static PROVIDER: Provider = Provider {
     },
     validate,
     ..Provider::BASE
+};
+
+pub(super) static PROVIDER_SPEC: ProviderSpec = ProviderSpec {
+    released: &PROVIDER,
+    reference_syntax: |field| {
+        if field == "sourceURL" { ReferenceSyntax::Url } else { ReferenceSyntax::Opaque }
+    },
+    naming: None,
+    lists: &[SettingList {
+        paths: &["machineTypes"],
+        collections: &[("machineTypes", NAME)],
+        find_used: |query| query.find_machine_types("machineTypes", "resource limits for"),
+    }],
+    network: None,
+    nodes: NodeRules::UNKNOWN,
 };
 
 fn validate<'t>(mapping: &ImageMapping<'_, 't>, errors: &mut WebhookErrors<'t>) {

@@ -8,7 +8,7 @@ const SEPARATORS: [char; 3] = ['.', '-', '_'];
 const FIRST_GEN2_ONLY_VERSION: u32 = 6;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Scheme {
+pub(crate) enum Scheme {
     /// `ecs.g8y.large`
     Alicloud,
     /// `m6g.large`
@@ -59,12 +59,11 @@ impl<'t> MachineName<'t> {
     }
 
     fn parse_by_scheme(provider: &str, name: &'t str) -> Option<Self> {
-        let (scheme, end) = match provider {
-            "alicloud" => (Scheme::Alicloud, name.rfind('.')?),
-            "aws" => (Scheme::Aws, name.rfind('.')?),
-            "azure" if name.starts_with("Standard_") => (Scheme::Azure, name.find(is_digit)?),
-            "gcp" => (Scheme::Gcp, name.find('-')?),
-            _ => return None,
+        let scheme = super::find_spec(provider)?.naming?;
+        let end = match scheme {
+            Scheme::Alicloud | Scheme::Aws => name.rfind('.')?,
+            Scheme::Azure => name.find(is_digit).filter(|_| name.starts_with("Standard_"))?,
+            Scheme::Gcp => name.find('-')?,
         };
         let (series, rest) = name.split_at(end);
         if scheme != Scheme::Azure {

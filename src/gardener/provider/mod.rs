@@ -14,11 +14,13 @@ pub mod lookup;
 pub(crate) mod machine_names;
 pub mod mapping;
 pub mod merge;
+pub(crate) mod node_rules;
 pub mod part;
 pub mod pattern;
 pub(crate) mod setting_lists;
 pub mod settings;
 pub mod shoots;
+pub(crate) mod subnets;
 
 mod alicloud;
 mod aws;
@@ -37,6 +39,7 @@ mod local;
 pub(super) mod metal;
 pub(super) mod openstack;
 mod regional;
+mod spec;
 mod stackit;
 mod value_formats;
 mod vsphere;
@@ -62,6 +65,7 @@ use mapping::ImageMapping;
 use merge::VersionMergeStrategy;
 use part::{ProviderConfigSection, Undecodable, Webhook};
 use settings::ProviderSettings;
+use spec::ProviderSpec;
 
 /// Post-processes the JSON of a version.
 pub type FinishVersion = fn(&ProviderVersion<'_>, &mut Map<String, Json>);
@@ -359,28 +363,41 @@ fn require_decodable(
     section.and_then(|section| section.undecodable(webhook)).map_or(Ok(()), Err)
 }
 
-pub static ALL: &[&Provider] = &[
-    &alicloud::PROVIDER,
-    &aws::PROVIDER,
-    &azure::PROVIDER,
-    &equinixmetal::PROVIDER,
-    &gcp::PROVIDER,
-    &hcloud::PROVIDER,
-    &ionos::PROVIDER,
-    &ironcore::PROVIDER,
-    &ironcore_metal::PROVIDER,
-    &kubevirt::PROVIDER,
-    &local::PROVIDER,
-    &metal::PROVIDER,
-    &openstack::PROVIDER,
-    &stackit::PROVIDER,
-    &vsphere::PROVIDER,
+/// Lists the providers by their modules.
+macro_rules! providers {
+    ($($module:ident),* $(,)?) => {
+        pub static ALL: &[&Provider] = &[$(&$module::PROVIDER),*];
+
+        static SPECS: &[&ProviderSpec] = &[$(&$module::PROVIDER_SPEC),*];
+    };
+}
+
+providers![
+    alicloud,
+    aws,
+    azure,
+    equinixmetal,
+    gcp,
+    hcloud,
+    ionos,
+    ironcore,
+    ironcore_metal,
+    kubevirt,
+    local,
+    metal,
+    openstack,
+    stackit,
+    vsphere,
 ];
 
 /// Looks up a provider by name.
 #[must_use]
 pub fn find(name: &str) -> Option<&'static Provider> {
-    ALL.iter().find(|provider| provider.name == name).copied()
+    find_spec(name).map(|spec| spec.released)
+}
+
+pub(crate) fn find_spec(name: &str) -> Option<&'static ProviderSpec> {
+    SPECS.iter().find(|spec| spec.released.name == name).copied()
 }
 
 static SPEC: Path<'static> = Path::new("spec");

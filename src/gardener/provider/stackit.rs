@@ -10,11 +10,14 @@ use crate::gardener::provider::fault::WebhookErrors;
 use crate::gardener::provider::lookup::ArtifactLookup;
 use crate::gardener::provider::mapping::ImageMapping;
 use crate::gardener::provider::merge::VersionMergeStrategy;
+use crate::gardener::provider::node_rules::NodeRules;
 use crate::gardener::provider::part::{OTHER_KIND, ProviderConfigSection};
+use crate::gardener::provider::spec::ProviderSpec;
+use crate::gardener::provider::subnets::NetworkLayout;
 use crate::gardener::provider::{Provider, openstack, schema};
 
 pub(crate) static PROVIDER: Provider = Provider {
-    name: "stackit",
+    name: schema::stackit::NAME,
     title: "STACKIT",
     api_version: "stackit.provider.extensions.gardener.cloud/v1alpha1",
     config: Some(&schema::stackit::CLOUD_PROFILE_CONFIG),
@@ -43,6 +46,25 @@ pub(crate) static PROVIDER: Provider = Provider {
         openstack::add_candidates(entry, canonical_region(region), candidates);
     }),
     ..Provider::BASE
+};
+
+pub(super) static PROVIDER_SPEC: ProviderSpec = ProviderSpec {
+    released: &PROVIDER,
+    reference_syntax: openstack::find_reference_syntax,
+    naming: None,
+    lists: &[
+        openstack::lists::FLOATING_POOLS,
+        openstack::lists::SERVER_GROUP_POLICIES,
+        openstack::lists::KEYSTONE,
+        openstack::lists::STORAGE_CLASSES,
+    ],
+    // A Shoot in an existing network creates no subnet.
+    network: Some(NetworkLayout {
+        network: &[],
+        workers: &["workers", "worker"],
+        ..NetworkLayout::VPC
+    }),
+    nodes: NodeRules::UNKNOWN,
 };
 
 fn validate<'t>(mapping: &ImageMapping<'_, 't>, errors: &mut WebhookErrors<'t>) {

@@ -15,15 +15,21 @@ use crate::gardener::provider::fault::{
     MissingProviderField, ValueFormat, WebhookErrorKind, WebhookErrors,
 };
 use crate::gardener::provider::legacy_only::KnownVersions;
+use crate::gardener::provider::lookup::syntax::ReferenceSyntax;
 use crate::gardener::provider::lookup::{
     self, ArtifactLookup, FlavorCandidate, LookupStrategy, NoArtifact,
 };
 use crate::gardener::provider::mapping::{self, ImageMapping};
+use crate::gardener::provider::node_rules::NodeRules;
+use crate::gardener::provider::setting_lists::{
+    MACHINE_TYPE_OPTIONS, NAME, SettingList, SettingQuery, UsedEntry, find_item,
+};
+use crate::gardener::provider::spec::ProviderSpec;
 use crate::gardener::provider::value_formats::is_name_prefix;
 use crate::gardener::provider::{Provider, schema};
 
 pub(crate) static PROVIDER: Provider = Provider {
-    name: "vsphere",
+    name: schema::vsphere::NAME,
     title: "vSphere",
     api_version: "vsphere.provider.extensions.gardener.cloud/v1alpha1",
     config: Some(&schema::vsphere::CLOUD_PROFILE_CONFIG),
@@ -40,6 +46,22 @@ pub(crate) static PROVIDER: Provider = Provider {
     validate,
     lookup: ArtifactLookup::plain(LookupStrategy::Entries(find_entry)),
     ..Provider::BASE
+};
+
+pub(super) static PROVIDER_SPEC: ProviderSpec = ProviderSpec {
+    released: &PROVIDER,
+    reference_syntax: |_| ReferenceSyntax::Name,
+    naming: None,
+    lists: &[
+        MACHINE_TYPE_OPTIONS,
+        SettingList {
+            paths: &["regions"],
+            collections: &[("regions", NAME), ("zones", NAME)],
+            find_used: find_zones,
+        },
+    ],
+    network: None,
+    nodes: NodeRules::UNKNOWN,
 };
 
 const FIELDS: ProviderFieldNames = ProviderFieldNames {
@@ -219,4 +241,16 @@ fn validate_zone<'t>(
     if !hosts.iter().any(|field| is_set(zone, field)) {
         errors.add_missing(path, zone.at(), MissingProviderField::OneOf(hosts));
     }
+}
+
+fn find_zones(query: SettingQuery<'_>) -> Vec<UsedEntry> {
+    let Some(region) = query.find_region("regions", "name") else {
+        return Vec::new();
+    };
+    let pools = query.pools().into_iter();
+    let zones = pools.flat_map(|pool| pool.field("zones").list(|zone| *zone.string()).value);
+    let zones = zones.filter(|zone| find_item(region.field("zones"), "name", zone).is_some());
+    let mut entries = vec![UsedEntry::required("settings for region", query.region())];
+    entries.extend(zones.map(|zone| UsedEntry::required("settings for zone", zone)));
+    entries
 }

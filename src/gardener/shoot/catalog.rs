@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::OnceLock;
 
+use crate::base::memo::Memo;
 use crate::base::model::cloudprofile::{CloudProfile, ExpirableVersion, Region, VolumeType, Zone};
 use crate::base::model::constraint::Constraint;
 use crate::base::model::object::ObjectKind;
@@ -36,6 +37,8 @@ pub struct ProfileCatalog<'a> {
     /// The Kubernetes versions that are active.
     active: Vec<&'a ExpirableVersion<'a>>,
     boot_index: OnceLock<BootIndex>,
+    /// Whether a pool may be unbootable, by machine type class, hardware group and version.
+    pub(crate) boot_conflicts: Memo<(usize, usize, usize), bool>,
     /// The index of `providerConfig`, if the caller has built one.
     pub(crate) provider_images: Option<&'a Catalog<'a, 'a>>,
 }
@@ -96,6 +99,7 @@ impl<'a> ProfileCatalog<'a> {
             ),
             constraints: constraints.collect(),
             boot_index: OnceLock::new(),
+            boot_conflicts: Memo::new(),
             provider_images: None,
             active: profile
                 .kubernetes_versions

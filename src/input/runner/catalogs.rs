@@ -18,6 +18,7 @@ use crate::host::paths::normalize_path;
 use crate::host::{CliError, CliResult, Io};
 use crate::input::reader::InputReader;
 use crate::input::repository::Confinement;
+use crate::linter::rules::design::catalog_mismatch;
 
 /// A catalog that is yet to be read.
 #[derive(Clone)]
@@ -161,7 +162,7 @@ impl LoadedInputs<'_> {
         let Some(recorder) = self.coverage_recorder() else {
             return Ok(());
         };
-        recorder.record(snapshot, &self.settings.choice);
+        recorder.record(snapshot, &self.settings.choice, catalog_mismatch::RULE.name);
         if !has_effect && self.finish_audit().is_some() {
             io.complain(
                 "warning: --machine-catalog has no effect, because this output says only what \
@@ -247,7 +248,11 @@ impl LoadedInputs<'_> {
         let context = parse(&self.context);
         let manifests = Manifests::new(&input, &context);
         let settings = &self.settings;
-        recorder.record(&manifests.snapshot(sources, &settings.provider_rules), &settings.choice);
+        recorder.record(
+            &manifests.snapshot(sources, &settings.provider_rules),
+            &settings.choice,
+            catalog_mismatch::RULE.name,
+        );
         self.print_catalog_warnings(&self.review_catalogs(), io);
         self.require_fitting_catalogs()
     }

@@ -8,38 +8,7 @@ use crate::analysis::landscape::DecodedObject;
 use crate::base::finding::{Finding, Origin, Severity, Subject};
 use crate::base::reported::{MissingInput, Reported};
 use crate::base::source::FileId;
-
-/// As errors, these are rejections although they belong to no admission stage.
-const UNSTAGED_REJECTIONS: [&str; 3] =
-    ["lifecycle/dropped-on-create", "size/client-side-apply", "size/too-large"];
-/// These always report something that was not checked.
-const GAPS: [&str; 9] = [
-    "change/ambiguous-object",
-    "change/unknown-stored-state",
-    "namespaced/unknown-parent",
-    "provider/uncertain-rejection",
-    "provider/unknown-type",
-    "schema/kustomize-patch",
-    "shoot/unchecked-extension",
-    "shoot/unknown-profile",
-    "yaml/unrendered-template",
-];
-/// These do so as warnings.
-const GAP_WARNINGS: [&str; 4] = [
-    "namespaced/ambiguous-parent",
-    "schema/unknown-field",
-    "schema/unknown-kind",
-    "shoot/ambiguous-profile",
-];
-/// With these warnings, the API server accepts the object only under some condition.
-const CONDITIONS: [&str; 5] = [
-    "change/apply-order",
-    "change/assumed-default",
-    "change/circular-dependency",
-    "change/exported-metadata",
-    "shoot/cannot-be-updated",
-];
-const UPGRADE_BLOCKER: &str = "shoot/upgrade-blocker";
+use crate::linter::rules::{RuleConsequence, RuleSpec, find_spec};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Consequence {
@@ -58,23 +27,27 @@ pub(crate) enum Consequence {
 impl Consequence {
     /// `finding` must still have the severity that its rule gave it.
     fn new(finding: &Finding, missing: Option<&MissingInput>) -> Self {
-        let rule = &finding.rule;
-        if GAPS.contains(rule)
-            || finding.severity == Severity::Warning && GAP_WARNINGS.contains(rule)
+        let declared = find_declared(finding);
+        if find_spec(finding.rule).is_some_and(RuleSpec::is_gap)
+            || finding.severity == Severity::Warning && declared == RuleConsequence::GapIfWarning
         {
             Self::Unchecked(missing.cloned())
         } else if finding.severity != Severity::Error {
             Self::Suspicious
-        } else if finding.stage.is_some() || UNSTAGED_REJECTIONS.contains(rule) {
+        } else if finding.stage.is_some() || declared == RuleConsequence::Rejection {
             Self::Rejected
         } else if finding.origin == Origin::Input {
             Self::InvalidInput
-        } else if *rule == UPGRADE_BLOCKER {
+        } else if declared == RuleConsequence::UpgradeBlocker {
             Self::BlocksUpgrade
         } else {
             Self::Broken
         }
     }
+}
+
+fn find_declared(finding: &Finding) -> RuleConsequence {
+    find_spec(finding.rule).map_or(RuleConsequence::ByStage, |spec| spec.consequence)
 }
 
 /// Identifies a finding, even after a fix or a source map has moved it.
@@ -172,31 +145,6 @@ fn allows_acceptance(finding: &Finding, consequence: &Consequence) -> bool {
     match consequence {
         Consequence::Rejected | Consequence::InvalidInput | Consequence::Unchecked(_) => false,
         Consequence::BlocksUpgrade | Consequence::Broken => true,
-        Consequence::Suspicious => !CONDITIONS.contains(&finding.rule),
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::base::diagnostic::DiagnosticKind;
-    use crate::linter::rules;
-
-    #[test]
-    fn the_listed_rules_exist() {
-        let lists =
-            [&UNSTAGED_REJECTIONS[..], &GAPS, &GAP_WARNINGS, &CONDITIONS, &[UPGRADE_BLOCKER]];
-        for name in lists.concat() {
-            assert!(rules::find(name).is_some(), "{name}");
-        }
-    }
-
-    #[test]
-    fn a_gap_of_check_is_a_gap_of_lint() {
-        for rule in rules::all() {
-            if matches!(rules::find_diagnostic_kind(rule.name), DiagnosticKind::Gap(_)) {
-                assert!(GAPS.contains(&rule.name), "{}", rule.name);
-            }
-        }
+        Consequence::Suspicious => find_declared(finding) != RuleConsequence::Condition,
     }
 }

@@ -7,6 +7,8 @@ use crate::analysis::resolution::effective_profile::IDENTITY_FIELDS;
 use crate::analysis::{Snapshot, Uncertainty};
 use crate::base::finding::{Finding, Origin, Severity};
 use crate::base::reported::Reported;
+use crate::linter::rules::namespaced::unknown_parent;
+use crate::linter::rules::shoot::unknown_profile;
 
 /// Reports the `items` whose profile is, or may be, an unreadable document of the context. Unlike
 /// the input, the context gets no findings that would explain the skipped checks.
@@ -34,7 +36,7 @@ pub(super) fn report_unreadable_context<'a>(
 
 /// Returns the warning that the profile or parent of `item` is not among the readable objects.
 pub(crate) fn report_hidden_profile(item: &DecodedObject<'_>) -> Reported {
-    let rule = if item.is_shoot() { "shoot/unknown-profile" } else { "namespaced/unknown-parent" };
+    let rule = if item.is_shoot() { unknown_profile::RULE.name } else { unknown_parent::RULE.name };
     let message = "the profile that this object refers to is not among the readable objects, so \
                    cpcap did not check the object against it";
     let help = "render or fix the file that has the profile, or pass an export with `--stored`";

@@ -410,6 +410,8 @@ fn lint_object<'a>(
                 old,
                 (parent, run.parents),
                 settings,
+                // A second apply has an equal stored object, which is not the manifest itself.
+                old.is_none_or(|old| !std::ptr::eq(old, item)),
             );
             is_complete = parent.is_some() && validated.stage.is_none();
             if let Some(fleet) = run.fleet {

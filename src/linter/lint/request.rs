@@ -16,6 +16,7 @@ use crate::base::revisions::Revisions;
 use crate::base::source::Sources;
 use crate::linter::lint::outcome::LintRun;
 use crate::linter::neighbors::{NeighborScope, check_neighbors};
+use crate::linter::rules::design::catalog_mismatch;
 
 /// The files to lint, by role.
 #[derive(Clone, Copy)]
@@ -140,7 +141,7 @@ impl<'a> LintRequest<'a> {
         };
         let snapshot = manifests.snapshot(sources, &settings.provider_rules);
         if let Some(coverage) = self.coverage {
-            coverage.record(&snapshot, &settings.choice);
+            coverage.record(&snapshot, &settings.choice, catalog_mismatch::RULE.name);
         }
         let own_projects = LazyCell::new(|| ProjectNames::new(&[snapshot.input, snapshot.context]));
         let projects = self.projects.unwrap_or_else(|| &own_projects);

@@ -10,6 +10,7 @@ use crate::base::reported::Reported;
 use crate::base::source::Sources;
 use crate::linter::lint::{LintRequest, take_upgrade_findings};
 use crate::linter::rules::shoot::cannot_be_updated;
+use crate::linter::rules::shoot::upgrade_blocker;
 
 /// Returns all findings about the stored Shoots among `files`.
 fn lint_stored_shoots(
@@ -49,7 +50,7 @@ pub(crate) fn find_stored_upgrade_blockers(
     let mut findings = lint_stored_shoots(sources, files, settings);
     findings.retain(|finding| {
         finding.rule == cannot_be_updated::RULE.name
-            || has_target && finding.rule == "shoot/upgrade-blocker"
+            || has_target && finding.rule == upgrade_blocker::RULE.name
     });
     findings
 }

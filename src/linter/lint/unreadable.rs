@@ -9,7 +9,7 @@ use crate::base::finding::Origin;
 use crate::base::model::object::ObjectKind;
 use crate::base::model::path::FieldPath;
 use crate::base::reported::Reported;
-use crate::linter::rules::{self, Rule, RuleScope};
+use crate::linter::rules::{self, Evidence, Rule, RuleScope, RuleSpec};
 
 /// The unreadable fields of an object, its parent and its stored revision.
 #[derive(Clone, Copy)]
@@ -24,27 +24,17 @@ pub(super) struct UnreadableParts<'a> {
     pub item: &'a DecodedObject<'a>,
 }
 
-const VERSION_STEP: &str = "shoot/kubernetes-version-step";
-/// Depends only on the reference to the profile.
-const UNKNOWN_PROFILE: &str = "shoot/unknown-profile";
-/// Warns about a field in every Kubernetes version.
-const DEPRECATED_SETTING: &str = "shoot/deprecated-setting";
-/// The rules that report a field which a Kubernetes version forbids, whatever its value.
-const PRESENCE_RULES: [&str; 4] = [
-    "shoot/unavailable-in-version",
-    DEPRECATED_SETTING,
-    "shoot/upgrade-blocker",
-    "shoot/retired-profile-name",
-];
-
 /// Whether a finding holds for every value of its field. Shoot validation skips the checks of these
 /// rules that read an unknown value.
 pub(super) fn is_about_presence(finding: &Reported, item: &DecodedObject<'_>) -> bool {
-    PRESENCE_RULES.contains(&finding.rule)
-        && !item.unread.is_empty()
-        && item.document.readable()
-        && (finding.rule == DEPRECATED_SETTING
-            || !item.unread.hides(&"spec.kubernetes.version".into()))
+    if item.unread.is_empty() || !item.document.readable() {
+        return false;
+    }
+    match rules::find_spec(finding.rule).map(|spec| spec.evidence) {
+        Some(Evidence::Presence) => true,
+        Some(Evidence::PresenceInVersion) => !item.unread.hides(&"spec.kubernetes.version".into()),
+        _ => false,
+    }
 }
 
 impl UnreadableParts<'_> {
@@ -77,18 +67,19 @@ impl UnreadableParts<'_> {
     }
 
     fn is_certain(self, finding: &Reported) -> bool {
-        let Some(rule) = rules::find(finding.rule) else {
+        let Some(&RuleSpec { released: rule, evidence, .. }) = rules::find_spec(finding.rule)
+        else {
             return true;
         };
         if is_about_presence(finding, self.item) {
             return true;
         }
         let path = relative_path(&finding.field, self.item);
-        if finding.rule == UNKNOWN_PROFILE && self.item.document.readable() {
+        if evidence == Evidence::ProfileReference && self.item.document.readable() {
             return unreadable_reference(self.item).is_none();
         }
         // The versions of the control plane are compared without the profile and the pools.
-        if finding.rule == VERSION_STEP && path == "spec.kubernetes.version" {
+        if evidence == Evidence::KubernetesVersions && path == "spec.kubernetes.version" {
             let mut revisions = [Some(self.own), self.stored].into_iter().flatten();
             return !revisions.any(|unread| unread.covers(&path));
         }

@@ -12,7 +12,7 @@ use crate::base::reported::Reported;
 use crate::base::sort::StableSort as _;
 use crate::gardener::apply::field_at;
 use crate::gardener::cidr::Cidr;
-use crate::gardener::shoot::validation::{NetworkLayout, SubnetField};
+use crate::gardener::provider::subnets::{NetworkLayout, SubnetField};
 use crate::linter::rules::FindingBuilder;
 use crate::linter::rules::shoot::unusable_network_range;
 

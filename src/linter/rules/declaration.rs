@@ -1,6 +1,6 @@
 //! The macros with which each rule and each group declares itself.
 
-/// Declares the file's `RULE`. The fields must be in this order.
+/// Declares the file's `RULE`, and everything that other code needs to know about it. The fields must be in this order.
 ///
 /// | Field | Value |
 /// | --- | --- |
@@ -9,8 +9,11 @@
 /// | `since` | The first cpcap version that has the rule |
 /// | `origin` | An [`Origin`](crate::base::finding::Origin): who objects, such as the API server or cpcap |
 /// | `severity` | The default [`Severity`](crate::base::finding::Severity) |
-/// | `verdict` | Required for a warning. A [`DiagnosticKind`](crate::base::diagnostic::DiagnosticKind): what a new warning means for `check`, such as `Mistake(WrongImage)` or `Remark` |
+/// | `verdict` | Required for a warning. A [`DiagnosticKind`](crate::base::diagnostic::DiagnosticKind): what a new warning means for `check`, such as `Mistake(WrongImage)` or `Remark`. `Gap` also tells `lint` that something was not checked |
 /// | `invalidates` | Optional, for an error in a profile. An [`Invalidation`](super::Invalidation): the answers that it leaves unknown, if not those about its `Entry` |
+/// | `consequence` | Optional. A [`RuleConsequence`](super::RuleConsequence): what a finding means for its object in `lint`, if its severity and stage do not say |
+/// | `role` | Optional. A [`RuleRole`](super::RuleRole). A rule that compares with a stored object has `Update` or `Change` |
+/// | `evidence` | Optional. An [`Evidence`](super::Evidence), if a finding holds although values are unreadable |
 /// | `check` | A [`RuleCheck`](super::RuleCheck): the input, and the function that receives it |
 /// | `scope` | Optional. `Part` if the rule is reliable on a truncated object |
 /// | `reads` | Optional. Its [`FieldDependencies`](super::FieldDependencies), if they are not its group's `READS` |
@@ -29,6 +32,9 @@ macro_rules! rule {
         severity: $severity:ident,
         $(verdict: $verdict:expr,)?
         $(invalidates: $invalidates:ident,)?
+        $(consequence: $consequence:ident,)?
+        $(role: $role:ident,)?
+        $(evidence: $evidence:ident,)?
         check: $check:expr,
         $(scope: $scope:ident,)?
         $(reads: $reads:expr,)?
@@ -55,18 +61,20 @@ macro_rules! rule {
             }
         };
 
-        pub(super) const EFFECTS: $crate::linter::rules::RuleEffects = {
+        pub(super) static SPEC: $crate::linter::rules::RuleSpec = {
             #[allow(unused_imports)]
-            use $crate::base::{
-                coverage::CoverageGap::*,
-                diagnostic::{DiagnosticKind::*, MistakeKind::*, SideEffect::*},
+            use $crate::{
+                base::coverage::CoverageGap::*,
+                base::diagnostic::{DiagnosticKind::*, MistakeKind::*, SideEffect::*},
+                linter::rules::{Evidence, Invalidation, RuleConsequence, RuleRole},
             };
-            $crate::linter::rules::RuleEffects {
+            $crate::linter::rules::RuleSpec {
+                released: &RULE,
                 verdict: verdict!($severity $(, $verdict)?),
-                invalidates: first_of!(
-                    $($crate::linter::rules::Invalidation::$invalidates,)?
-                    $crate::linter::rules::Invalidation::Entry
-                ),
+                invalidates: first_of!($(Invalidation::$invalidates,)? Invalidation::Entry),
+                consequence: first_of!($(RuleConsequence::$consequence,)? RuleConsequence::ByStage),
+                role: first_of!($(Some(RuleRole::$role),)? None),
+                evidence: first_of!($(Evidence::$evidence,)? Evidence::Values),
             }
         };
     };
@@ -94,8 +102,7 @@ macro_rules! rules {
         /// The group's rules, in listing order.
         pub static RULES: &[&$crate::linter::rules::Rule] = &[$(&$module::RULE),*];
 
-        /// The effects of each of the `RULES`.
-        pub(super) static EFFECTS: &[$crate::linter::rules::RuleEffects] = &[$($module::EFFECTS),*];
+        pub(super) static SPECS: &[&$crate::linter::rules::RuleSpec] = &[$(&$module::SPEC),*];
     };
 }
 

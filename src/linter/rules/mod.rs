@@ -26,16 +26,16 @@ pub mod yaml;
 
 mod dependencies;
 mod edit;
-mod effects;
 mod in_use;
 mod name;
 mod paths;
 mod report;
 mod secret_values;
+mod spec;
 mod walk;
 
-use std::collections::BTreeSet;
-use std::sync::Arc;
+use std::collections::{BTreeSet, HashMap};
+use std::sync::{Arc, LazyLock};
 
 use crate::analysis::landscape::pairing::AmbiguousGroup;
 use crate::analysis::landscape::rejected_fields::RejectedFields;
@@ -61,13 +61,13 @@ use crate::linter::rules::report::FindingSink;
 use crate::linter::suppress::Suppression;
 
 pub use dependencies::FieldDependencies;
-pub(crate) use effects::{Invalidation, RuleEffects};
 pub use namespaced::admission::AdmissionView;
 pub use namespaced::view::NamespacedView;
 pub use provider::view::ProviderConfigView;
 use report::FindingTarget;
 pub use report::{FindingBuilder, ParentContext, Reporter, WebhookMutation};
 pub use shoot::view::ShootView;
+pub(crate) use spec::{Evidence, Invalidation, RuleConsequence, RuleSpec};
 
 /// A rule's metadata and check.
 #[derive(Debug)]
@@ -89,7 +89,7 @@ pub struct Rule {
     pub check: RuleCheck,
 }
 
-/// How commands other than `lint` treat a rule. Each group lists its rules by role.
+/// How commands other than `lint` treat a rule.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RuleRole {
     /// Applies only to updates, and reports a forbidden change.
@@ -371,27 +371,31 @@ pub struct StoredProfile<'a> {
     pub profile: &'a CloudProfile<'a>,
 }
 
-/// The rules of each group, and their effects.
-static GROUPS: &[(&[&Rule], &[RuleEffects])] = &[
-    (yaml::RULES, yaml::EFFECTS),
-    (schema::RULES, schema::EFFECTS),
-    (metadata::RULES, metadata::EFFECTS),
-    (cloudprofile::RULES, cloudprofile::EFFECTS),
-    (capability::RULES, capability::EFFECTS),
-    (selection::RULES, selection::EFFECTS),
-    (lifecycle::RULES, lifecycle::EFFECTS),
-    (namespaced::RULES, namespaced::EFFECTS),
-    (shoot::RULES, shoot::EFFECTS),
-    (provider::RULES, provider::EFFECTS),
-    (change::RULES, change::EFFECTS),
-    (design::RULES, design::EFFECTS),
-    (size::RULES, size::EFFECTS),
-    (suppression::RULES, suppression::EFFECTS),
+/// The rules of each group.
+static GROUPS: &[&[&RuleSpec]] = &[
+    yaml::SPECS,
+    schema::SPECS,
+    metadata::SPECS,
+    cloudprofile::SPECS,
+    capability::SPECS,
+    selection::SPECS,
+    lifecycle::SPECS,
+    namespaced::SPECS,
+    shoot::SPECS,
+    provider::SPECS,
+    change::SPECS,
+    design::SPECS,
+    size::SPECS,
+    suppression::SPECS,
 ];
+
+fn list_specs() -> impl Iterator<Item = &'static RuleSpec> {
+    GROUPS.iter().copied().flatten().copied()
+}
 
 /// All rules, by group and in the order in which they are listed.
 pub fn all() -> impl Iterator<Item = &'static Rule> {
-    GROUPS.iter().flat_map(|(rules, _)| *rules).copied()
+    list_specs().map(|spec| spec.released)
 }
 
 /// Returns the rules whose check satisfies `wanted`.
@@ -400,57 +404,38 @@ pub fn by_check(wanted: fn(&RuleCheck) -> bool) -> Vec<&'static Rule> {
     all().filter(|rule| wanted(&rule.check)).collect()
 }
 
-/// Rules that have a role, by group.
-fn role_table() -> impl Iterator<Item = &'static (RuleRole, &'static [&'static Rule])> {
-    [
-        lifecycle::ROLES,
-        namespaced::ROLES,
-        provider::ROLES,
-        shoot::ROLES,
-        change::ROLES,
-        schema::ROLES,
-        selection::ROLES,
-        design::ROLES,
-        suppression::ROLES,
-    ]
-    .into_iter()
-    .flatten()
-}
-
 /// Returns the rules with this role.
 pub fn with_role(role: RuleRole) -> impl Iterator<Item = &'static Rule> {
-    role_table()
-        .filter(move |(candidate, _)| *candidate == role)
-        .flat_map(|(_, rules)| rules.iter().copied())
+    list_specs().filter(move |spec| spec.role() == Some(role)).map(|spec| spec.released)
 }
 
 /// Returns the role of the named rule, if it has one.
 #[must_use]
 pub fn role(name: &str) -> Option<RuleRole> {
-    role_table()
-        .find(|(_, rules)| rules.iter().any(|rule| rule.name == name))
-        .map(|(role, _)| *role)
+    find_spec(name)?.role()
 }
 
-fn find_effects(name: &str) -> Option<RuleEffects> {
-    let mut effects = GROUPS.iter().flat_map(|(rules, effects)| rules.iter().zip(*effects));
-    effects.find(|(rule, _)| rule.name == name).map(|(_, effects)| *effects)
+/// Returns what the named rule declares. A finding that a command reports itself has no rule.
+pub(crate) fn find_spec(name: &str) -> Option<&'static RuleSpec> {
+    static BY_NAME: LazyLock<HashMap<&str, &RuleSpec>> =
+        LazyLock::new(|| list_specs().map(|spec| (spec.released.name, spec)).collect());
+    BY_NAME.get(name).copied()
 }
 
 /// Returns the `verdict` that the named rule declares. Any other name is that of a remark.
 pub(crate) fn find_diagnostic_kind(name: &str) -> DiagnosticKind {
-    find_effects(name).map_or(DiagnosticKind::Remark, |effects| effects.verdict)
+    find_spec(name).map_or(DiagnosticKind::Remark, |spec| spec.verdict)
 }
 
 /// Returns what the named rule declares that its error `invalidates`.
 pub(crate) fn find_invalidation(name: &str) -> Invalidation {
-    find_effects(name).map_or(Invalidation::Entry, |effects| effects.invalidates)
+    find_spec(name).map_or(Invalidation::Entry, |spec| spec.invalidates)
 }
 
 /// Looks up a rule by name.
 #[must_use]
 pub fn find(name: &str) -> Option<&'static Rule> {
-    all().find(|rule| rule.name == name)
+    find_spec(name).map(|spec| spec.released)
 }
 
 /// The released name of [`FieldDependencies::paths`].

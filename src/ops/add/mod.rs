@@ -53,8 +53,8 @@ use deprecation::{Deprecations, plan_deprecations};
 use flavor_edits::FlavorEdits;
 use promotion::Promotion;
 use selection::{
-    check_profile, find_listed, find_template_profile, is_unreleased_line, read_profile,
-    select_template,
+    check_profile, find_listed, find_template_profile, has_supported_patch, is_unreleased_line,
+    read_profile, select_template,
 };
 
 #[derive(Clone, Copy, Debug)]
@@ -244,6 +244,14 @@ pub(crate) fn add_version<T>(
     let Some(version) = find_listed(item, entry) else {
         let request = AddRequest { like, ..request };
         let template = find_template_profile(item, request, &snapshot)?;
+        // A minor has only one supported version, and a project cannot deprecate its parent's.
+        let is_taken = !template.is_same_object(item)
+            && template
+                .body
+                .profile()
+                .is_some_and(|parent| has_supported_patch(parent, entry, now));
+        let classification = request.classification.or(is_taken.then_some(Classification::Preview));
+        let request = AddRequest { classification, ..request };
         let copy = NewVersion { item, template, request, options, settings };
         return copy_version(copy, inputs, &files, &snapshot, report);
     };

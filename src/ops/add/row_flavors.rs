@@ -83,7 +83,7 @@ impl FlavorResolver {
             .iter()
             .map(|row| {
                 let stated = self.read_values(row);
-                let found = self.find_copied(&stated, row.get("region").map(str::to_lowercase));
+                let found = self.find_copied(&stated, row.get("region"));
                 (stated, found)
             })
             .collect();
@@ -104,7 +104,7 @@ impl FlavorResolver {
     fn find_copied(
         &self,
         stated: &FlavorKey,
-        region: Option<String>,
+        region: Option<&str>,
     ) -> Result<Option<usize>, RowFlavorError> {
         let mut candidates: Vec<usize> = (0..self.copied.len())
             .filter(|index| list_conflicts(&self.copied[*index].key, stated).is_empty())
@@ -118,6 +118,7 @@ impl FlavorResolver {
         if let Some(best) = self.find_best_match(&candidates, stated) {
             return Ok(Some(best));
         }
+        let region = region.map(str::to_lowercase);
         candidates.retain(|index| self.copied[*index].regions.contains(&region));
         match candidates[..] {
             [] => Ok(Some(first)),

@@ -178,6 +178,15 @@ pub(super) fn is_unreleased_line(spec: &CloudProfile<'_>, entry: EntryKey<'_>, n
     is_unreleased(Some(new.minor)) || (entry.what == EntryKind::ImageVersion && is_unreleased(None))
 }
 
+/// Whether the minor of a new version has a version that is classified as `supported`.
+pub(super) fn has_supported_patch(spec: &CloudProfile<'_>, entry: EntryKey<'_>, now: Time) -> bool {
+    let minor = |name| Version::parse(name).map(|version| (version.major, version.minor));
+    sibling_versions(spec, entry).any(|listed| {
+        listed.classification_at(now) == Classification::Supported
+            && minor(*listed.version) == minor(entry.name)
+    })
+}
+
 /// Checks that the profile can be edited, and that the version can be added.
 pub(super) fn check_profile<'a>(
     item: &'a DecodedObject<'a>,

@@ -9,6 +9,7 @@ use crate::base::model::object::ObjectKind;
 use crate::base::reported::Reported;
 use crate::base::source::Sources;
 use crate::compare::plan::{DRY_RUN_ACCEPTED, DryRunOutcome, DryRunResult, is_refutable};
+use crate::compare::verdict::GapSubject;
 use crate::compare::verdict::{Assessment, Category};
 
 impl DryRunResult {
@@ -34,7 +35,7 @@ impl Assessment<'_> {
     /// Names the changed bindings and ConfigMaps that a dry run misses, because no landscape has them.
     pub(crate) fn add_unsent_files(&mut self, files: &[UnreadFile]) {
         for file in files.iter().filter(|file| file.is_validated_by_gardener()) {
-            self.summary.record_gap(CoverageGap::NoDryRun, file.name.clone());
+            self.summary.record_gap(CoverageGap::NoDryRun, GapSubject::File(file.name.clone()));
         }
     }
 }
@@ -88,8 +89,7 @@ pub(super) fn add_disagreement(
     let mut note = build_note(result, message.to_owned())
         .map(|base| Finding { related: result.overruled.iter().map(describe).collect(), ..base });
     SourceMap::new(sources).relocate(&mut note);
-    let name = format!("{} {}", result.subject.kind(), result.subject.qualified());
-    assessment.summary.record_gap(CoverageGap::OverruledError, name);
+    assessment.summary.record_gap(CoverageGap::OverruledError, GapSubject::from(&*result.subject));
     if result.lacks_forecast {
         note.help = Some(
             "the forecast for this Shoot rests on the same error, so its risks are unknown"

@@ -30,6 +30,7 @@ use crate::base::source::{FileId, Sources};
 use crate::compare::plan::{
     BaseComparison, Comparison, ComparisonStorage, DryRunResult, ServerDryRun, compare_with_base,
 };
+use crate::compare::verdict::GapSubject;
 use crate::compare::verdict::{Assessment, LandscapePolicy};
 
 use decisions::index_decisions;
@@ -97,11 +98,11 @@ impl ChangeFindings {
         }
         for (name, mut finding) in self.unread_files {
             SourceMap::new(sources).relocate(&mut finding);
-            assessment.add_gap(CoverageGap::UnreadFile, name, finding);
+            assessment.add_gap(CoverageGap::UnreadFile, GapSubject::File(name), finding);
         }
         for (field, mut finding) in self.wrapper_edits {
             SourceMap::new(sources).relocate(&mut finding);
-            assessment.add_gap(CoverageGap::UnanalyzedField, field, finding);
+            assessment.add_gap(CoverageGap::UnanalyzedField, GapSubject::Field(field), finding);
         }
         for result in self.dry_run.iter().flatten() {
             dry_run::add_disagreement(&mut assessment, result, sources);

@@ -26,6 +26,7 @@ use crate::base::revisions::Revisions;
 use crate::base::source::Embedding;
 use crate::compare::changed_files::DELETED_IN_USE;
 use crate::compare::plan::NeighborHazard;
+use crate::compare::verdict::GapSubject;
 use crate::compare::verdict::{Assessment, Category, EditedNeighbor};
 
 /// The code of a changed object that could not be checked.
@@ -86,9 +87,7 @@ impl NeighborChange {
             assessment.summary.record_gap(CoverageGap::UnanalyzedField, review.gap.clone());
             assessment.summary.shoots.neighbors.push(review);
         } else if let Some(gap) = self.gap {
-            let subject = &self.finding.subject;
-            let name = format!("{} {}", subject.kind(), subject.qualified());
-            assessment.summary.record_gap(gap, name);
+            assessment.summary.record_gap(gap, GapSubject::from(&*self.finding.subject));
         }
         assessment.add_findings(self.category, [self.finding]);
     }
@@ -445,7 +444,7 @@ fn prepare_review(dependency: &Dependency<'_>, shoots: Vec<String>) -> Option<Ed
     Some(EditedNeighbor {
         hidden_keys,
         subject: objects.new.subject(),
-        gap: format!("the change to {} {}", objects.new.kind, objects.new.qualified()),
+        gap: GapSubject::Neighbor(objects.new.kind.to_string(), objects.new.qualified()),
         // No report may quote a line with a secret value.
         place: if is_secret { objects.new.name_place() } else { objects.new.place(first.span()) },
         role: dependency.role,

@@ -142,23 +142,28 @@ impl LintComparison {
 fn is_same_collision(note: &Reported, warning: &Reported) -> bool {
     let parent_entry = |finding: &Reported| finding.related.first().map(|label| label.place);
     rules::role(note.rule) == Some(RuleRole::Shadow)
-        && note.severity == Severity::Note
         && warning.rule == already_in_parent::RULE.name
         && note.subject == warning.subject
         && parent_entry(note) == parent_entry(warning)
 }
 
 /// Words a rejection as a warning if only a request that the change does not send would get it.
-fn apply_condition(error: Reported, condition: Option<Condition>) -> Reported {
+fn apply_condition(mut error: Reported, condition: Option<Condition>) -> Reported {
     let message = match condition {
         _ if error.severity != Severity::Error => return error,
         // The related locations and the help name the limit.
         Some(Condition::CreateOnly) => Message::new("a new Shoot could no longer use this value")
             .explain("The existing Shoot keeps it, and can still be updated"),
-        Some(Condition::NextApply) => error.to_message().explain(
-            "The project's own entry stays in effect, but the webhook rejects the object when \
-                 it is next applied",
-        ),
+        Some(Condition::NextApply) => {
+            error.help = Some(
+                "remove the project's own entries from `spec` and `providerConfig`, or give the \
+                 parent's entry another name"
+                    .to_owned(),
+            );
+            Message::new(error.message.clone())
+                .summarize("the parent adds an entry that the project already has")
+                .explain("The webhook rejects the object when it is next applied")
+        }
         Some(Condition::Simulated | Condition::ParentKept | Condition::NewShoot) | None => {
             return error;
         }

@@ -36,12 +36,10 @@ pub(super) fn list_node_actions(
         None => !pinned.contains(pool.name),
     });
     let action = |pool: &PoolState<'_>| match version.what {
-        VersionComponent::Image => NodeAction::for_image_update(pool.is_in_place()),
-        VersionComponent::Kubernetes => NodeAction::for_kubernetes_update(
-            version.before.version,
-            after.version,
-            pool.is_in_place(),
-        ),
+        VersionComponent::Image => NodeAction::for_image_update(pool),
+        VersionComponent::Kubernetes => {
+            NodeAction::for_kubernetes_update(version.before.version, after.version, pool)
+        }
     };
     reached.map(|(index, pool)| (index, action(pool))).collect()
 }
@@ -57,7 +55,9 @@ pub(super) fn explain_node_effects(
         for position in 0..window.versions.len() {
             let actions = list_node_actions(window, &window.versions[position], &pools);
             let version = &mut window.versions[position];
-            for action in [NodeAction::Roll, NodeAction::InPlace, NodeAction::None] {
+            for action in
+                [NodeAction::Roll, NodeAction::InPlace, NodeAction::Unknown, NodeAction::None]
+            {
                 let affected = actions.iter().filter(|(_, other)| *other == action);
                 let affected: Vec<_> = affected.map(|(index, _)| &pools[*index]).collect();
                 if !affected.is_empty() {
@@ -73,6 +73,7 @@ fn describe_action(action: NodeAction, pools: &[&PoolState<'_>], names_pools: bo
     let mut text = match action {
         NodeAction::Roll => format!("; replaces {nodes}"),
         NodeAction::InPlace => format!("; updates {nodes} in place"),
+        NodeAction::Unknown => format!("; replaces {nodes}, unless the provider updates in place"),
         _ => "; restarts kubelet".to_owned(),
     };
     if names_pools {

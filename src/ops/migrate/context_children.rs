@@ -1,4 +1,4 @@
-//! Finds the NamespacedCloudProfiles that are not migrated, and get other images from their migrated parent.
+//! Finds the NamespacedCloudProfiles that are not migrated, and that their migrated parent breaks.
 
 use super::differences::ArtifactDifference;
 use super::pairs::{InheritedPairs, compare_pairs};
@@ -7,19 +7,21 @@ use super::verification::FileRevision;
 use crate::analysis::Manifests;
 use crate::analysis::landscape::parse_files;
 use crate::analysis::merged::{MergeSharing, visit_merged};
-use crate::base::config::ProviderRules;
+use crate::base::config::Settings;
 use crate::base::revisions::{Revisions, Side};
 use crate::base::source::Sources;
+use crate::linter::lint::validate_profiles;
 
-/// Returns, for each object of `file` at one of `positions`, whether its images depend on the revision
-/// of `parent`.
+/// Returns, for each object of `file` at one of `positions`, whether the new revision of `parent` gives it
+/// other images, or makes it invalid.
 pub(super) fn find_changed_children(
     file: FileRevision<'_>,
     positions: &[usize],
     parent: Revisions<FileRevision<'_>>,
     merges: &[VersionMerge],
-    rules: &ProviderRules,
+    settings: &Settings,
 ) -> Vec<bool> {
+    let rules = &settings.provider_rules;
     let mut sources = Sources::default();
     let file = file.add_to(&mut sources);
     let parent = parent.map(|revision| revision.add_to(&mut sources));
@@ -38,6 +40,14 @@ pub(super) fn find_changed_children(
         !difference.is_harmless()
             && !merges.any(|merge| merge.contains(&difference.image, &difference.version))
     };
+    let validated = Revisions::from_fn(|side| {
+        let profiles = positions.iter().filter_map(|position| find_profile(side, *position));
+        validate_profiles(&snapshots[side], profiles, settings)
+    });
+    let is_valid = |side: Side, position: usize| {
+        find_profile(side, position)
+            .is_none_or(|item| validated[side].first_error_of(item).is_none())
+    };
     let inherited = InheritedPairs::default();
     visit_merged(
         [&snapshots.old, &snapshots.new],
@@ -50,7 +60,9 @@ pub(super) fn find_changed_children(
                 .and_then(|profiles| compare_pairs(profiles, merges, &inherited));
             let is_changed =
                 comparison.is_some_and(|found| found.differences.iter().any(is_harmful));
-            vec![is_changed; group.len()]
+            let breaks =
+                |position: usize| is_valid(Side::Old, position) && !is_valid(Side::New, position);
+            group.iter().map(|position| is_changed || breaks(**position)).collect()
         },
     )
 }

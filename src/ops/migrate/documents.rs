@@ -211,13 +211,15 @@ pub(super) struct EditedProfile<'e> {
     pub current: &'e str,
 }
 
+/// The new text, and descriptions of what it drops.
+type EditedText = (String, Vec<String>);
+
 impl EditedProfile<'_> {
-    /// Runs one pass, which returns the new text and descriptions of what it drops. Returns `None`,
-    /// and leaves `changes` alone, if it fails.
+    /// Runs one pass. Returns `None`, and leaves `changes` alone, if it fails.
     pub(super) fn edit(
         self,
         changes: &mut MigrationChanges,
-        pass: &dyn Fn(&DecodedObject<'_>) -> Option<(String, Vec<String>)>,
+        pass: &dyn Fn(&DecodedObject<'_>) -> Option<EditedText>,
     ) -> Option<()> {
         let mut sources = Sources::default();
         let text = changes.text.as_deref().unwrap_or(self.current);

@@ -38,6 +38,8 @@ pub(crate) struct PairSummary {
     pub counts: BTreeMap<PairEffect, usize>,
     /// The pairs that are affected or do not boot.
     pub groups: Vec<PairGroup>,
+    /// The machine types and versions that are merged away, and whose successor gives them another image.
+    pub switched: Vec<(String, String)>,
 }
 
 /// The machine types with the same effect in one version.
@@ -66,6 +68,8 @@ struct PairResult {
     with_artifact: usize,
     /// Their machine type is empty.
     differences: Vec<ArtifactDifference>,
+    /// Whether its version is merged away, and it gets the image of another member.
+    is_switched: bool,
     conflict: Option<HardwareConflict>,
 }
 
@@ -185,6 +189,9 @@ impl PairSummary {
     /// The groups from `first_group` on are about the same version.
     fn add(&mut self, pair: &PairResult, name: &str, version: VersionName<'_>, first_group: usize) {
         *self.counts.entry(pair.effect).or_default() += 1;
+        if pair.is_switched {
+            self.switched.push((name.to_owned(), image_version(version.0, version.1)));
+        }
         if pair.effect >= PairEffect::Neutral {
             return;
         }
@@ -210,6 +217,7 @@ impl<'t> PairComparer<'_, '_, 't> {
             effect: PairEffect::Unavailable,
             with_artifact: 0,
             differences: Vec::new(),
+            is_switched: false,
             conflict: None,
         };
         let regions = self.comparison.compare_regions(pairs);
@@ -230,6 +238,7 @@ impl<'t> PairComparer<'_, '_, 't> {
                 PairEffect::Gain if succession.is_removed => PairEffect::Unavailable,
                 effect => effect,
             };
+            result.is_switched |= keeps_release && regional.effect == PairEffect::Change;
             result.effect = result.effect.min(effect);
             result.with_artifact += usize::from(regional.images.old.is_some());
             let is_moot = keeps_release || succession.is_removed && effect > PairEffect::Change;

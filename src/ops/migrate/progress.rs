@@ -22,6 +22,7 @@ use crate::gardener::capability::{ARCHITECTURE, RESERVED_PREFIX, declared_values
 use crate::gardener::hardware::{CapabilityMeaning, HardwareIndex, Property};
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
 use crate::linter::lint::LintRequest;
+use crate::linter::rules::design::catalog_mismatch;
 
 /// Above this number of images, the help shows the option for only some of them.
 const MAX_OPTIONS: usize = 3;
@@ -77,7 +78,7 @@ pub(crate) fn review_progress(
     let manifests = Manifests::new(&files, &context);
     let snapshot = manifests.snapshot(&sources, &settings.provider_rules);
     if let Some(coverage) = coverage {
-        coverage.record(&snapshot, &settings.choice);
+        coverage.record(&snapshot, &settings.choice, catalog_mismatch::RULE.name);
     }
     let profiles = snapshot.input.items.iter().filter(|item| item.body.profile().is_some());
     let by_name: HashMap<_, _> = profiles

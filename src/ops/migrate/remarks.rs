@@ -28,10 +28,7 @@ impl Remark {
     }
 
     /// `describe` gets the number of machine types with its noun.
-    fn for_machine_types(
-        names: Vec<&str>,
-        describe: impl FnOnce(String) -> String,
-    ) -> Option<Self> {
+    fn for_machine_types(names: &[&str], describe: impl FnOnce(String) -> String) -> Option<Self> {
         (!names.is_empty()).then(|| Self {
             names: names.iter().map(|name| (*name).to_owned()).collect(),
             ..Self::note(describe(pluralize(names.len(), "machine type")))
@@ -80,12 +77,12 @@ pub(super) fn list_remarks<'a>(
     {
         let names =
             snapshot.with_merged(located, |merged| list_contradicted(&merged.profile, hardware));
-        let remark = Remark::for_machine_types(names.unwrap_or_default(), |types| {
+        let remark = Remark::for_machine_types(&names.unwrap_or_default(), |types| {
             format!("the catalog contradicts {types}")
         });
         remarks.extend(remark.map(|remark| remark.with_help("run `cpcap lint` with the catalog")));
     }
-    remarks.extend(Remark::for_machine_types(list_unaccelerated(own, hardware), |types| {
+    remarks.extend(Remark::for_machine_types(&list_unaccelerated(own, hardware), |types| {
         format!("accelerated networking stays off, although the catalog allows it, for {types}")
     }));
     let images = hardware.index_images(root, own);
@@ -117,7 +114,7 @@ fn describe_skipped_types(profile: &MigratedProfile<'_>, name: &str) -> Option<R
         })
     };
     let skipped = profile.own.machine_types.iter().filter(is_skipped).map(|machine| *machine.name);
-    let remark = Remark::for_machine_types(skipped.collect(), |types| {
+    let remark = Remark::for_machine_types(&Vec::from_iter(skipped), |types| {
         format!("a glob in --set keeps the existing restriction of {} for {types}", quoted(name))
     })?;
     Some(remark.with_help("to correct it, use the exact name"))

@@ -10,7 +10,7 @@ use crate::base::source::Sources;
 use crate::compare::verdict::{Assessment, Category, Failures, ItemContent};
 use crate::ops::migrate::exceeds_apply_limit;
 use crate::output::Document;
-use crate::output::views::check::CheckOutcome;
+use crate::output::views::diff::CheckOutcome;
 use crate::output::views::diff::summarize_cause;
 use crate::output::views::diff::{ChangeReport, ReportExtent, ReportStatus};
 

@@ -120,24 +120,19 @@ impl Change {
             let text = ran.stdout;
             let output = text.split_whitespace().collect::<Vec<_>>().join(" ");
             let message = |part: &str| output.contains(part);
+            let is_accepted = message("Accepted") || message("No changes");
             match verdict.as_str() {
                 "accepted" => assert!(
-                    (message("would accept this change") || message("No changes"))
+                    (is_accepted || message("Risky"))
                         && !message("Rejected:")
-                        && !message("could not be fully checked"),
+                        && !message("Unknown:"),
                     "{output}"
                 ),
-                "refused" => assert!(
-                    !message("would accept this change")
-                        && (message("would reject this change")
-                            || message("still in use")
-                            || message("blocks all further updates")),
-                    "{output}"
-                ),
+                "refused" => {
+                    assert!(!is_accepted && !message("Risky") && message("Rejected:"), "{output}");
+                }
                 _ => assert!(
-                    !message("would accept this change")
-                        && !message("would reject this change")
-                        && message("could not be fully checked"),
+                    !is_accepted && !message("Rejected:") && message("Could not be checked"),
                     "{output}"
                 ),
             }

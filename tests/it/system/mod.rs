@@ -4,10 +4,11 @@ mod build_size;
 pub(crate) mod ci;
 mod codes;
 mod command_line_page;
+pub(crate) mod declarations;
 #[cfg(unix)]
 pub(crate) mod environment;
 pub(crate) mod generated;
-pub(crate) mod layers;
+mod layers;
 pub(crate) mod links;
 pub(crate) mod supply;
 mod terminal_picture;

@@ -21,6 +21,7 @@ use crate::input::repository::Confinement;
 use crate::input::runner::{CommandSubject, InputRequest, LoadedInputs};
 use crate::input::settings;
 use crate::linter::lint::{describe_uncertainty, validate_profiles};
+use crate::linter::rules::design::catalog_mismatch;
 use crate::ops::maintain::build_calendar;
 use crate::ops::table::{TableFilters, TableKind, TableSubject};
 use crate::output::findings::summary;
@@ -60,7 +61,7 @@ fn write_report(
     io: &mut Io<'_>,
 ) -> CliResult {
     if let Some(coverage) = loaded.coverage_recorder() {
-        coverage.record(snapshot, &loaded.settings.choice);
+        coverage.record(snapshot, &loaded.settings.choice, catalog_mismatch::RULE.name);
     }
     loaded.require_fitting_catalogs()?;
     let sources = &loaded.sources;

@@ -6,5 +6,6 @@ pub(super) mod namespaces;
 pub(super) mod open_questions;
 pub(super) mod placeholders;
 pub(super) mod stored_coverage;
+pub(super) mod unknown_extensions;
 pub(super) mod unreadable_values;
 pub(super) mod unseen_shoots;

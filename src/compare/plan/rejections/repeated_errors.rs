@@ -12,13 +12,12 @@ use crate::base::source::{FileId, Span};
 use crate::compare::impact::ChangeValue;
 use crate::compare::plan::{ChangedObject, ObjectDetails};
 use crate::linter::rules::change::{field_conflict, version_drift};
+use crate::linter::rules::lifecycle::disabled_gate;
+use crate::linter::rules::lifecycle::several_supported;
+use crate::linter::rules::provider::missing_artifact;
+use crate::linter::rules::provider::unmapped_flavor;
+use crate::linter::rules::provider::unmapped_version;
 use crate::linter::rules::{self, RuleRole};
-
-const DISABLED_GATE: &str = "lifecycle/disabled-gate";
-const SEVERAL_SUPPORTED: &str = "lifecycle/several-supported";
-/// The rules that reject an image version for lacking a provider image.
-const MISSING_IMAGE_RULES: [&str; 3] =
-    ["provider/missing-artifact", "provider/unmapped-flavor", "provider/unmapped-version"];
 
 /// Drops identical findings, and the errors of worker pools that only inherit a rejected version.
 pub(crate) fn fold_repeated_errors(findings: &mut Vec<Reported>, manifests: &[&DecodedObject<'_>]) {
@@ -118,8 +117,8 @@ enum MistakeScope {
 impl MistakeKey {
     fn new(error: &Reported) -> Option<Self> {
         let scope = match error.rule {
-            DISABLED_GATE => MistakeScope::Object,
-            SEVERAL_SUPPORTED => MistakeScope::MinorVersion {
+            rule if rule == disabled_gate::RULE.name => MistakeScope::Object,
+            rule if rule == several_supported::RULE.name => MistakeScope::MinorVersion {
                 list: error.field.parent()?,
                 minor: Vec::from_iter(error.value.as_ref()?.split('.').take(2)).join("."),
             },
@@ -162,7 +161,7 @@ pub(crate) fn fold_shared_mistakes(errors: &mut Vec<Reported>, others: &[Reporte
     });
     for error in errors {
         let fields = MistakeKey::new(error).and_then(|key| fields.remove(&key));
-        let named = if error.rule == SEVERAL_SUPPORTED { 2 } else { 1 };
+        let named = if error.rule == several_supported::RULE.name { 2 } else { 1 };
         let count = fields.map_or(0, |fields| fields.len().saturating_sub(named));
         if count > 0 {
             let others = pluralize(count, "more field");
@@ -177,7 +176,9 @@ pub(crate) fn drop_risks_of_rejected_images(
     details: &mut [ObjectDetails<'_>],
     errors: &[Reported],
 ) {
-    let errors = errors.iter().filter(|error| MISSING_IMAGE_RULES.contains(&error.rule));
+    let missing_images =
+        [missing_artifact::RULE.name, unmapped_flavor::RULE.name, unmapped_version::RULE.name];
+    let errors = errors.iter().filter(|error| missing_images.contains(&error.rule));
     let errors: Vec<_> = errors.collect();
     for (object, details) in objects.iter().zip(details) {
         let own = errors.iter().filter(|error| object.item.is_meant_by(error));

@@ -4,6 +4,7 @@ use std::ops::RangeInclusive;
 
 use crate::base::sanitize::escape_line;
 use crate::base::yaml::template;
+use crate::gardener::provider::find_spec;
 
 pub(super) const AMI_PREFIX: &str = "ami-";
 const PATH_SEPARATORS: [char; 2] = ['/', ':'];
@@ -45,17 +46,12 @@ pub(crate) enum ReferenceSyntax {
 
 impl ReferenceSyntax {
     pub(crate) fn new(provider: &str, field: &str) -> Self {
-        match (provider, field) {
-            ("alicloud", _) => Self::AlicloudId,
-            ("aws", _) => Self::Ami,
-            ("azure", "urn") => Self::AzureUrn,
-            ("azure", _) => Self::AzureId,
-            ("gcp", _) => Self::GcpImage,
-            ("openstack" | "stackit", "id") => Self::Uuid,
-            ("openstack" | "stackit" | "hcloud" | "vsphere", _) => Self::Name,
-            (_, "ipxeScriptUrl" | "sourceURL") => Self::Url,
-            _ => Self::Opaque,
-        }
+        find_spec(provider).map_or(Self::Opaque, |spec| (spec.reference_syntax)(field))
+    }
+
+    /// Whether the cloud generates such a reference, so that it says nothing about the image.
+    pub(crate) fn is_generated(self) -> bool {
+        matches!(self, Self::Ami | Self::AlicloudId | Self::Uuid)
     }
 
     /// The forms by which one reference can stand out from the others.

@@ -6,18 +6,27 @@ pub(crate) mod shoots;
 
 use std::collections::{BTreeSet, HashSet};
 
+use self::shoots::Partition;
 use crate::base::model::cursor::{Cursor, Spanned};
 use crate::base::model::path::{FieldPath, Path};
 use crate::base::model::url::GoUrl;
+use crate::base::model::version::Version;
 use crate::gardener::provider::checks::ProviderChecks;
 use crate::gardener::provider::fault::{ValueFormat, WebhookErrorKind, WebhookErrors};
+use crate::gardener::provider::lookup::syntax::ReferenceSyntax;
 use crate::gardener::provider::mapping::ImageMapping;
+use crate::gardener::provider::node_rules::{InPlaceSupport, NodeRules};
+use crate::gardener::provider::setting_lists::{
+    SettingList, SettingQuery, UsedEntry, list_items, to_json,
+};
 use crate::gardener::provider::settings::ProviderSettings;
+use crate::gardener::provider::spec::ProviderSpec;
 use crate::gardener::provider::value_formats;
 use crate::gardener::provider::{PROVIDER_CONFIG, Provider, schema};
+use serde_json::json;
 
 pub(crate) static PROVIDER: Provider = Provider {
-    name: "metal",
+    name: schema::metal::NAME,
     title: "metal-stack",
     api_version: "metal.provider.extensions.gardener.cloud/v1alpha1",
     config: Some(&schema::metal::CLOUD_PROFILE_CONFIG),
@@ -26,6 +35,25 @@ pub(crate) static PROVIDER: Provider = Provider {
     shoots: Some(shoots::validate_shoot),
     settings: ProviderSettings { in_text: locate_control_plane, ..ProviderSettings::NONE },
     ..Provider::BASE
+};
+
+pub(super) static PROVIDER_SPEC: ProviderSpec = ProviderSpec {
+    released: &PROVIDER,
+    reference_syntax: |_| ReferenceSyntax::Opaque,
+    naming: None,
+    lists: &[SettingList {
+        paths: &["metalControlPlanes"],
+        collections: &[
+            ("metalControlPlanes", &[]),
+            ("partitions", &[]),
+            ("firewallTypes", &[]),
+            ("firewallImages", &[]),
+            ("firewallControllerVersions", &["version"]),
+        ],
+        find_used: find_partition,
+    }],
+    network: None,
+    nodes: NodeRules { in_place: InPlaceSupport::Ignored, ..NodeRules::UNKNOWN },
 };
 
 /// Maps an error path to its control plane. The webhook omits `partitions` from its paths, so the
@@ -244,4 +272,27 @@ fn validate_update<'t>(old: Cursor<'t>, new: Cursor<'t>, errors: &mut WebhookErr
             }
         });
     });
+}
+
+/// The webhook decides about the firewall's image, size and pinned controller version.
+fn find_partition(query: SettingQuery<'_>) -> Vec<UsedEntry> {
+    let infrastructure = query.provider_section("infrastructureConfig");
+    let name = *infrastructure.field("partitionID").string();
+    let Some(partition) = Partition::find(query.config, name) else {
+        return Vec::new();
+    };
+    let version = *infrastructure.field("firewall").field("controllerVersion").string();
+    let versions = list_items(partition.control_plane.field("firewallControllerVersions"));
+    let automatic = versions
+        .into_iter()
+        .filter(|entry| *entry.field("classification").string() == "supported")
+        .filter_map(|entry| Version::parse(*entry.field("version").string()))
+        .max()
+        .filter(|_| matches!(version, "" | "auto"));
+    let settings = json!([
+        *partition.control_plane.field("endpoint").string(),
+        to_json(partition.settings.field("networkIsolation")),
+        automatic.map(|version| version.to_string()),
+    ]);
+    vec![UsedEntry::required("partition", name).with_settings(settings)]
 }

@@ -4,6 +4,7 @@
 
 mod constraints;
 pub(super) mod floating_pools;
+pub(super) mod lists;
 mod settings;
 pub(crate) mod shoots;
 
@@ -14,6 +15,7 @@ use std::collections::BTreeMap;
 use crate::base::finding::Severity;
 use crate::base::model::canonical;
 use crate::base::model::cloudprofile::Flavor as CoreFlavor;
+use crate::base::model::cursor::Cursor;
 use crate::base::model::cursor::Spanned;
 use crate::base::model::path::Path;
 use crate::base::model::schema::Type;
@@ -21,13 +23,19 @@ use crate::gardener::merge::{DEFAULT_ARCHITECTURE, architecture_only};
 use crate::gardener::provider::child::NamespacedProfileConfig;
 use crate::gardener::provider::config::{ArchitectureAt, ProviderFieldNames, ProviderVersion};
 use crate::gardener::provider::fault::{WebhookErrorKind, WebhookErrors};
+use crate::gardener::provider::lookup::syntax::ReferenceSyntax;
 use crate::gardener::provider::lookup::{self, ArtifactLookup, FlavorCandidate};
 use crate::gardener::provider::mapping::{self, CoreVersion, ImageMapping};
 use crate::gardener::provider::merge::VersionMergeStrategy;
+use crate::gardener::provider::node_rules::{InPlaceSupport, NodeRules, NodeTrigger, to_json};
 use crate::gardener::provider::part::OTHER_KIND;
 use crate::gardener::provider::regional::{self, RegionalProvider};
 use crate::gardener::provider::settings::{OfRegions, ProviderSettings};
+use crate::gardener::provider::spec::ProviderSpec;
+use crate::gardener::provider::subnets::NetworkLayout;
 use crate::gardener::provider::{PROVIDER_CONFIG, Provider, schema, worker_status};
+use serde_json::Value as Json;
+use serde_json::json;
 use settings::locate_keystone;
 
 pub(crate) use constraints::validate_pools;
@@ -41,7 +49,7 @@ pub(crate) const SETTINGS: ProviderSettings = ProviderSettings {
 };
 
 pub(crate) static PROVIDER: Provider = Provider {
-    name: "openstack",
+    name: schema::openstack::NAME,
     title: "OpenStack",
     api_version: "openstack.provider.extensions.gardener.cloud/v1alpha1",
     config: Some(&schema::openstack::CLOUD_PROFILE_CONFIG),
@@ -72,6 +80,30 @@ pub(crate) static PROVIDER: Provider = Provider {
     },
     lookup: ArtifactLookup::by_flavor(add_candidates),
     ..Provider::BASE
+};
+
+pub(super) static PROVIDER_SPEC: ProviderSpec = ProviderSpec {
+    released: &PROVIDER,
+    reference_syntax: find_reference_syntax,
+    naming: None,
+    lists: &[
+        lists::FLOATING_POOLS,
+        lists::LOAD_BALANCER_PROVIDERS,
+        lists::SERVER_GROUP_POLICIES,
+        lists::KEYSTONE,
+        lists::STORAGE_CLASSES,
+    ],
+    network: Some(NetworkLayout {
+        noun: "network",
+        network: &["id"],
+        workers: &["workers", "worker"],
+        ..NetworkLayout::VPC
+    }),
+    nodes: NodeRules {
+        in_place: InPlaceSupport::Supported,
+        triggers: Some(&[NodeTrigger::for_config_values(0, reduce_worker_config)]),
+        uses_fault_domains: false,
+    },
 };
 
 pub(crate) const FIELDS: ProviderFieldNames = ProviderFieldNames {
@@ -174,4 +206,26 @@ pub(crate) fn add_candidates<'a, 't>(
             candidates.push(lookup::legacy_format(entry, capabilities, mapping));
         }
     }
+}
+
+fn reduce_worker_config(config: Cursor<'_>) -> Json {
+    let groups = config.field("additionalSecurityGroups");
+    let mut groups = groups.list(|group| *group.string()).value;
+    groups.sort_unstable();
+    let labels = config.field("machineLabels").list(|label| label).value;
+    let mut labels: Vec<_> = labels
+        .into_iter()
+        .filter(|label| *label.field("triggerRollingOnUpdate").boolean() == Some(true))
+        .map(|label| ["name", "value"].map(|name| *label.field(name).string()))
+        .collect();
+    labels.sort_unstable();
+    json!({
+        "serverGroup": {"policy": to_json(config.field("serverGroup").field("policy"))},
+        "additionalSecurityGroups": groups,
+        "machineLabels": labels,
+    })
+}
+
+pub(super) fn find_reference_syntax(field: &str) -> ReferenceSyntax {
+    if field == "id" { ReferenceSyntax::Uuid } else { ReferenceSyntax::Name }
 }

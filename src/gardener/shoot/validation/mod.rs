@@ -27,7 +27,6 @@ mod operations;
 mod references;
 mod rotation;
 mod self_hosted;
-mod subnets;
 mod table;
 mod uncertain;
 mod update;
@@ -49,7 +48,6 @@ pub use feature_tables::NEWEST_KUBERNETES_MINOR;
 pub use field::UnknownValues;
 pub(crate) use hazards::{Hazard, HazardKind};
 pub(crate) use operations::MAINTENANCE_OPERATION;
-pub(crate) use subnets::{NetworkLayout, SubnetField};
 pub(crate) use uncertain::UncertainViolation;
 pub use violation::{RelatedField, Remedy, ValidationPhase, Violation, ViolationKind};
 

@@ -156,7 +156,8 @@ impl RejectedValues {
     }
 }
 
-/// See [`validate_child`].
+/// See [`validate_child`]. An object that is not sent is validated although it equals `old`, because its
+/// parent may have changed.
 pub(super) fn validate_in_stages<'a>(
     item: &'a DecodedObject<'a>,
     child: &'a NamespacedCloudProfile<'a>,
@@ -164,15 +165,18 @@ pub(super) fn validate_in_stages<'a>(
     old: Option<&'a DecodedObject<'a>>,
     parents: (Option<ParentMatch<'a, 'a>>, &'a ParentIndex<'a>),
     settings: &'a Settings,
+    is_sent: bool,
 ) -> StagedFindings {
-    let mut result = validate_operation(item, child, extension, old, parents, settings);
+    let mut result = validate_operation(item, child, extension, old, parents, settings, is_sent);
     let unknown = settings.operation == Operation::Update && old.is_none();
     if unknown
         && DroppedVersions::for_namespaced(&child.spec, PreviousState::Nothing, settings.now)
             .has_versions()
     {
         let create = Settings { operation: Operation::Create, ..settings.clone() };
-        result.keep_certain(validate_operation(item, child, extension, None, parents, &create));
+        result.keep_certain(validate_operation(
+            item, child, extension, None, parents, &create, is_sent,
+        ));
     }
     result
 }
@@ -184,6 +188,7 @@ fn validate_operation<'a>(
     old: Option<&'a DecodedObject<'a>>,
     (parent, parents): (Option<ParentMatch<'a, 'a>>, &'a ParentIndex<'a>),
     settings: &'a Settings,
+    is_sent: bool,
 ) -> StagedFindings {
     let stored = old.and_then(|item| Some(StoredNamespaced { item, child: as_namespaced(item)? }));
     let spec = parent.map_or_else(
@@ -206,8 +211,6 @@ fn validate_operation<'a>(
     if is_predictable && !item.document.incomplete {
         // The provider webhook revalidates on every update, except during deletion.
         let extension = extension.filter(|extension| !extension.in_deletion);
-        // An object that is its own stored form is not sent, but its parent may have changed.
-        let is_sent = old.is_none_or(|old| !std::ptr::eq(old, item));
         if is_sent && own.is_unchanged() {
             result.admission = validate_unchanged(&own, &spec, extension, parent);
         } else {

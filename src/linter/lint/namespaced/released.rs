@@ -51,7 +51,7 @@ pub fn validate_child<'a>(
     parents: (Option<ParentMatch<'a, 'a>>, &'a ParentIndex<'a>),
     settings: &'a Settings,
 ) -> ChildFindings {
-    let staged = validate_in_stages(item, child, extension, old, parents, settings);
+    let staged = validate_in_stages(item, child, extension, old, parents, settings, true);
     ChildFindings {
         own: to_released(staged.own),
         admission: to_released(staged.admission),

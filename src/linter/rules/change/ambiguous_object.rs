@@ -8,6 +8,8 @@ rule! {
     since: "0.1.0",
     origin: Change,
     severity: Error,
+    verdict: Gap(AmbiguousObject),
+    role: Update,
     check: Pairing(check),
 }
 

@@ -13,6 +13,8 @@ rule! {
     origin: Change,
     severity: Warning,
     verdict: ApplyOrder,
+    consequence: Condition,
+    role: Change,
     check: Apply,
 }
 

@@ -12,6 +12,8 @@ rule! {
     origin: Change,
     severity: Warning,
     verdict: Advice,
+    consequence: Condition,
+    role: Change,
     check: Apply,
 }
 

@@ -12,6 +12,7 @@ rule! {
     origin: Change,
     severity: Warning,
     verdict: Mistake(WrongValue),
+    role: Change,
     check: Apply,
 }
 

@@ -11,6 +11,8 @@ rule! {
     origin: Change,
     severity: Warning,
     verdict: Mistake(Unusable),
+    consequence: Condition,
+    role: Change,
     check: Apply,
 }
 

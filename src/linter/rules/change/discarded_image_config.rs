@@ -10,6 +10,7 @@ rule! {
     origin: Change,
     severity: Warning,
     verdict: Mistake(NoEffect),
+    role: Change,
     check: Shoot(check),
 }
 

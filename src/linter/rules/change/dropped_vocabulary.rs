@@ -11,6 +11,7 @@ rule! {
     origin: Change,
     severity: Warning,
     verdict: Mistake(WrongImage),
+    role: Change,
     check: ProfileUpdate(check),
 }
 

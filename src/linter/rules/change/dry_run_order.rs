@@ -12,6 +12,7 @@ rule! {
     origin: Admission,
     severity: Error,
     verdict: Advice,
+    role: Change,
     check: Apply,
 }
 

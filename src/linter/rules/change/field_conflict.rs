@@ -16,6 +16,7 @@ rule! {
     origin: Admission,
     severity: Error,
     verdict: Advice,
+    role: Change,
     check: Apply,
 }
 

@@ -9,6 +9,7 @@ rule! {
     since: "0.1.0",
     origin: Change,
     severity: Note,
+    role: Change,
     check: ProfileUpdate(check),
 }
 

@@ -10,6 +10,7 @@ rule! {
     since: "0.1.0",
     origin: Admission,
     severity: Error,
+    role: Change,
     check: Object(check),
     scope: Part,
 }

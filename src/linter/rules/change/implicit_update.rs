@@ -12,6 +12,7 @@ rule! {
     origin: Change,
     severity: Warning,
     verdict: SideEffect(ImplicitUpdate),
+    role: Change,
     check: Apply,
 }
 

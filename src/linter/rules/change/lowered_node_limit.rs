@@ -8,6 +8,7 @@ rule! {
     since: "0.1.0",
     origin: Admission,
     severity: Error,
+    role: Change,
     check: ProfileUpdate(check),
     scope: Part,
 }

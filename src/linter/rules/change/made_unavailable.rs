@@ -17,6 +17,7 @@ rule! {
     since: "0.1.0",
     origin: Admission,
     severity: Error,
+    role: Change,
     check: ProfileUpdate(check),
     scope: Part,
 }

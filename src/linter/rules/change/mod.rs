@@ -32,7 +32,7 @@ pub(crate) mod unverified_machine_type;
 mod users;
 pub(crate) mod version_drift;
 
-use crate::linter::rules::{FieldDependencies, Rule, RuleRole};
+use crate::linter::rules::FieldDependencies;
 
 /// The fields that the group's rules read, unless they declare their own.
 const READS: FieldDependencies = FieldDependencies::Section(&["spec"]);
@@ -68,42 +68,3 @@ rules! {
     assumed_default,
     unknown_stored_state,
 }
-
-/// The group's rules by [`RuleRole`].
-pub(super) static ROLES: &[(RuleRole, &[&Rule])] = &[
-    // `diff` reports these in its own way: removed machine types per worker pool, and unpaired
-    // objects in the verdict.
-    (RuleRole::Update, &[&ambiguous_object::RULE, &machine_type_in_use::RULE]),
-    (
-        RuleRole::Change,
-        &[
-            &immutable_metadata::RULE,
-            &lowered_node_limit::RULE,
-            &made_unavailable::RULE,
-            &removed_in_use::RULE,
-            &pool_version_in_use::RULE,
-            &claimed_image::RULE,
-            &limit_below_nodes::RULE,
-            &resized_machine_type::RULE,
-            &unusual_machine_type::RULE,
-            &unverified_machine_type::RULE,
-            &boot_disk_changed::RULE,
-            &unbootable_pair::RULE,
-            &landscape_mismatch::RULE,
-            &dropped_vocabulary::RULE,
-            &first_migration::RULE,
-            &discarded_image_config::RULE,
-            &apply_order::RULE,
-            &circular_dependency::RULE,
-            &dry_run_order::RULE,
-            &field_conflict::RULE,
-            &version_drift::RULE,
-            &implicit_update::RULE,
-            &rejected_on_reapply::RULE,
-            &exported_metadata::RULE,
-            &repeated_merge_key::RULE,
-            &assumed_default::RULE,
-        ],
-    ),
-    (RuleRole::Unchecked, &[&unknown_stored_state::RULE]),
-];

@@ -10,6 +10,7 @@ rule! {
     origin: Change,
     severity: Warning,
     verdict: Mistake(Unusable),
+    role: Change,
     check: References(check),
 }
 

@@ -9,6 +9,7 @@ rule! {
     origin: Change,
     severity: Warning,
     verdict: SideEffect(RejectedOnReapply),
+    role: Change,
     check: Apply,
 }
 

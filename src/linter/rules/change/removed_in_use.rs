@@ -16,6 +16,7 @@ rule! {
     since: "0.1.0",
     origin: Admission,
     severity: Error,
+    role: Change,
     check: References(check),
     reads: Section(&["spec.machineCapabilities"]),
 }

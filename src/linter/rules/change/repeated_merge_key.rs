@@ -16,6 +16,7 @@ rule! {
     origin: Change,
     severity: Warning,
     verdict: Mistake(NoEffect),
+    role: Change,
     check: Apply,
 }
 

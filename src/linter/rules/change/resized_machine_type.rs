@@ -4,6 +4,7 @@ use crate::base::model::cloudprofile::MachineType;
 use crate::base::model::cursor::Spanned;
 use crate::base::model::path::FieldPath;
 use crate::base::model::quantity::Quantity;
+use crate::base::model::schema::extensions::gcp;
 use crate::base::source::Span;
 use crate::gardener::hardware::{Hardware, Size};
 use crate::gardener::provider::machine_names::find_family;
@@ -17,6 +18,7 @@ rule! {
     origin: Change,
     severity: Warning,
     verdict: Mistake(WrongValue),
+    role: Change,
     check: Apply,
 }
 
@@ -83,7 +85,7 @@ fn restores_family_ratio(machine_type: &UsedMachineType<'_>) -> bool {
     let is_sibling = |other: &str| {
         other != name
             && find_family(provider, other) == Some(family)
-            && (provider != "gcp" || other.split('-').nth(1) == name.split('-').nth(1))
+            && (provider != gcp::NAME || other.split('-').nth(1) == name.split('-').nth(1))
     };
     let siblings = machine_type.previous.iter().filter(|other| is_sibling(*other.name));
     let ratios: Vec<_> = siblings.filter_map(memory_per_cpu).collect();

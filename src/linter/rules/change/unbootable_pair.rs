@@ -20,6 +20,7 @@ rule! {
     origin: Change,
     severity: Warning,
     verdict: Mistake(WrongImage),
+    role: Change,
     check: Apply,
 }
 

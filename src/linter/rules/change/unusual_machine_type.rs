@@ -24,6 +24,7 @@ rule! {
     origin: Change,
     severity: Warning,
     verdict: Mistake(WrongImage),
+    role: Change,
     check: Apply,
 }
 

@@ -7,5 +7,6 @@ rule! {
     origin: Change,
     severity: Warning,
     verdict: Mistake(Unusable),
+    role: Change,
     check: Apply,
 }

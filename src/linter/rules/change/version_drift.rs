@@ -17,6 +17,7 @@ rule! {
     origin: Change,
     severity: Warning,
     verdict: Drift,
+    role: Change,
     check: Apply,
 }
 

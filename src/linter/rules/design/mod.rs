@@ -2,7 +2,7 @@
 
 pub(crate) mod boolean_values;
 mod capability_in_version_suffix;
-mod catalog_mismatch;
+pub(crate) mod catalog_mismatch;
 mod hardware;
 mod heavy_flavors;
 mod image_names_in_other_case;
@@ -15,7 +15,7 @@ mod type_available_nowhere;
 mod unknown_unavailable_type;
 mod version_of_many_parts;
 
-use crate::linter::rules::{FieldDependencies, Rule, RuleRole};
+use crate::linter::rules::FieldDependencies;
 
 /// The fields that the group's rules read, unless they declare their own.
 const READS: FieldDependencies = FieldDependencies::Section(&[
@@ -39,7 +39,3 @@ rules! {
     redundant_all_values,
     heavy_flavors,
 }
-
-/// The group's rules by [`RuleRole`].
-pub(super) static ROLES: &[(RuleRole, &[&Rule])] =
-    &[(RuleRole::Unused, &[&redundant_all_values::RULE])];

@@ -2,6 +2,7 @@ use super::implausible_machine_type::is_checked;
 use crate::analysis::machine_catalog::coverage::VERIFIED_FIELDS;
 use crate::base::model::cloudprofile::MachineType;
 use crate::base::model::path::FieldPath;
+use crate::base::model::schema::extensions::aws;
 use crate::gardener::hardware::HardwareIndex;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages};
 
@@ -39,7 +40,7 @@ pub(crate) fn check_machine_type(
             index.name_catalogs()
         );
         let path = FieldPath::from("spec.machineTypes").index(position).field("name");
-        let help = if index.catalogs.iter().any(|catalog| catalog.provider == Some("aws")) {
+        let help = if index.catalogs.iter().any(|catalog| catalog.provider == Some(aws::NAME)) {
             "check its spelling, or save a newer catalog with `--include-unsupported-in-region`"
         } else {
             "check its spelling, or use a newer catalog of a region that sells it"

@@ -15,6 +15,7 @@ rule! {
     since: "0.1.0",
     origin: Design,
     severity: Note,
+    role: Unused,
     check: CloudProfile(check),
     scope: Part,
 }

@@ -15,6 +15,7 @@ rule! {
     origin: Time,
     severity: Warning,
     verdict: Mistake(WrongUpdate),
+    role: Withdrawal,
     check: CloudProfile(check),
 }
 

@@ -13,6 +13,8 @@ rule! {
     since: "0.1.0",
     origin: Time,
     severity: Note,
+    consequence: Rejection,
+    role: Dropped,
     check: CloudProfile(check),
     scope: Part,
 }

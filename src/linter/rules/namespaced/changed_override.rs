@@ -11,6 +11,7 @@ rule! {
     origin: Admission,
     severity: Error,
     invalidates: InheritedVersion,
+    role: Update,
     check: Admission(check),
 }
 

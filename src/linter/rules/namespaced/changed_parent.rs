@@ -7,6 +7,7 @@ rule! {
     since: "0.1.0",
     origin: Admission,
     severity: Error,
+    role: Update,
     check: Namespaced(check),
     scope: Part,
 }

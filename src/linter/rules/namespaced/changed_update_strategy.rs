@@ -9,6 +9,7 @@ rule! {
     since: "0.1.0",
     origin: Admission,
     severity: Error,
+    role: Update,
     check: Admission(check),
 }
 

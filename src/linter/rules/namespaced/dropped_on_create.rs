@@ -11,6 +11,7 @@ rule! {
     since: "0.1.0",
     origin: Time,
     severity: Note,
+    role: Dropped,
     check: Namespaced(check),
     scope: Part,
 }

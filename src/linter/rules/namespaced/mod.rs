@@ -30,10 +30,10 @@ mod respelt_version;
 mod shadowed_entry;
 mod torn_ca_bundle;
 pub(super) mod unknown_kubernetes_version;
-mod unknown_parent;
+pub(crate) mod unknown_parent;
 pub(super) mod unsupported_parent_kind;
 
-use crate::linter::rules::{FieldDependencies, Rule, RuleRole};
+use crate::linter::rules::FieldDependencies;
 
 /// The fields that the group's rules read, unless they declare their own.
 const READS: FieldDependencies =
@@ -65,18 +65,6 @@ rules! {
     required_verbs,
     in_use,
 }
-
-/// The group's rules by [`RuleRole`].
-pub(super) static ROLES: &[(RuleRole, &[&Rule])] = &[
-    (
-        RuleRole::Update,
-        &[&changed_parent::RULE, &changed_update_strategy::RULE, &changed_override::RULE],
-    ),
-    (RuleRole::Unchecked, &[&unknown_parent::RULE]),
-    (RuleRole::Dropped, &[&dropped_on_create::RULE]),
-    (RuleRole::Shadow, &[&shadowed_entry::RULE]),
-    (RuleRole::Unused, &[&override_without_effect::RULE]),
-];
 
 /// Whether a rule reports a failed parent lookup, which ends a request before validation.
 pub(crate) fn is_parent_lookup(rule: &str) -> bool {

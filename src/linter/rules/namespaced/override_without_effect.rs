@@ -13,6 +13,7 @@ rule! {
     origin: Design,
     severity: Warning,
     verdict: Remark,
+    role: Unused,
     check: Admission(check),
 }
 

@@ -25,6 +25,7 @@ rule! {
     origin: Design,
     severity: Warning,
     verdict: Mistake(WrongValue),
+    role: Shadow,
     check: Admission(check),
 }
 

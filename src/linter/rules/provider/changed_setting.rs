@@ -11,6 +11,7 @@ rule! {
     since: "0.1.0",
     origin: Provider,
     severity: Error,
+    role: Update,
     check: ProviderError,
     scope: Part,
 }

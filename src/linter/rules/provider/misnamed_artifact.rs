@@ -1,5 +1,6 @@
 use std::collections::{HashMap, HashSet};
 
+use crate::base::model::schema::extensions::local;
 use crate::base::model::version::Version;
 use crate::gardener::provider::config::{ImageReference, ProviderVersion};
 use crate::gardener::provider::lookup::references::list_global_references;
@@ -30,7 +31,7 @@ struct NamedVersion<'t> {
 
 fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
     // Gardener's local setup offers one image under several versions, to test updates.
-    if view.provided.provider.name == "local" {
+    if view.provided.provider.name == local::NAME {
         return;
     }
     named_capabilities::report_contradictions(view, reporter);

@@ -21,7 +21,7 @@ mod malformed_pattern;
 mod malformed_setting;
 mod mapping_index;
 pub(crate) mod misnamed_artifact;
-pub(super) mod missing_artifact;
+pub(crate) mod missing_artifact;
 pub(crate) mod missing_config;
 pub(super) mod missing_region;
 mod named_capabilities;
@@ -46,11 +46,11 @@ pub(crate) mod uncertain_rejection;
 mod unchecked_in_child;
 pub(super) mod unknown_architecture;
 pub(super) mod unknown_region;
-mod unknown_type;
+pub(crate) mod unknown_type;
 mod unlisted;
-pub(super) mod unmapped_flavor;
+pub(crate) mod unmapped_flavor;
 pub(super) mod unmapped_image;
-pub(super) mod unmapped_version;
+pub(crate) mod unmapped_version;
 pub(super) mod unregistered_capability;
 mod unserved;
 pub(super) mod unsupported_pool_setting;
@@ -62,13 +62,7 @@ pub mod view;
 mod wrong_kind;
 
 use crate::base::model::path::FieldPath;
-use crate::linter::rules::{FieldDependencies, Rule, RuleRole};
-
-/// The group's rules by [`RuleRole`].
-pub(super) static ROLES: &[(RuleRole, &[&Rule])] = &[
-    (RuleRole::Update, &[&changed_setting::RULE]),
-    (RuleRole::Unused, &[&unused_entry::RULE, &unused_setting::RULE]),
-];
+use crate::linter::rules::FieldDependencies;
 
 /// The fields that the group's rules read, unless they declare their own.
 const READS: FieldDependencies = FieldDependencies::Section(&[

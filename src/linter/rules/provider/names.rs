@@ -2,6 +2,7 @@
 
 use crate::base::model::cloudprofile::Capabilities;
 use crate::base::model::path::{FieldPath, PathStep, element};
+use crate::base::model::schema::extensions::local;
 use crate::gardener::provider::config::{ProviderFlavor, ProviderImage, ProviderVersion};
 use crate::gardener::provider::fault::ImageVersionName;
 use crate::linter::rules::walk::VersionOwner;
@@ -20,7 +21,7 @@ pub(super) fn describe_version(key: ImageVersionName<'_>) -> String {
 pub(super) fn describe_extension(view: &ProviderConfigView<'_>) -> String {
     match view.title() {
         // Unquoted, the name reads as an adjective.
-        "local" => "the `local` extension".to_owned(),
+        local::NAME => format!("the `{}` extension", local::NAME),
         title => format!("the {title} extension"),
     }
 }

@@ -3,6 +3,7 @@ use std::collections::HashSet;
 use crate::base::message::Message;
 use crate::base::model::cursor::Cursor;
 use crate::base::model::path::FieldPath;
+use crate::base::model::schema::extensions::openstack;
 use crate::linter::rules::provider::{region_setting, unknown_region};
 use crate::linter::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
 
@@ -25,7 +26,7 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
     let Some(config) = view.cloud_profile_config() else {
         return;
     };
-    if view.provided.provider.name == "openstack" {
+    if view.provided.provider.name == openstack::NAME {
         check_floating_pools(view, config, reporter);
     }
     for list in view.provided.provider.settings.of_regions {

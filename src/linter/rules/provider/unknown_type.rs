@@ -11,6 +11,7 @@ rule! {
     since: "0.1.0",
     origin: Input,
     severity: Note,
+    verdict: Gap(UnknownExtension),
     check: CloudProfile(check),
     scope: Part,
 }

@@ -13,6 +13,7 @@ rule! {
     since: "0.1.0",
     origin: Design,
     severity: Note,
+    role: Unused,
     check: Provided(check),
 }
 

@@ -9,6 +9,7 @@ rule! {
     since: "0.1.0",
     origin: Input,
     severity: Note,
+    verdict: Gap(UndeterminedValue),
     check: Object(check),
     scope: Part,
 }

@@ -31,7 +31,7 @@ use crate::base::model::shape::{ActualValue, ExpectedType, ShapeKind, ShapeProbl
 use crate::gardener::field_support::DecodedSection;
 use crate::gardener::release_fields::find_field_change;
 use crate::gardener::renamed_fields::find_rename;
-use crate::linter::rules::{FieldDependencies, ObjectView, Rule, RuleRole};
+use crate::linter::rules::{FieldDependencies, ObjectView, Rule};
 
 /// The fields that the group's rules read, unless they declare their own.
 const READS: FieldDependencies = FieldDependencies::Section(&[]);
@@ -58,9 +58,6 @@ rules! {
     null_entry,
     kustomize_patch,
 }
-
-/// The group's rules by [`RuleRole`].
-pub(super) static ROLES: &[(RuleRole, &[&Rule])] = &[(RuleRole::Outdated, &[&retired_group::RULE])];
 
 /// Maps a decoding problem to its rule. Returns `None` for unwrapped flavor capabilities, which
 /// `provider/unwrapped-flavor` reports.

@@ -9,6 +9,7 @@ rule! {
     since: "0.1.0",
     origin: Input,
     severity: Error,
+    role: Outdated,
     check: Other(check),
     scope: Part,
 }

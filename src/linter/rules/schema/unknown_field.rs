@@ -25,6 +25,7 @@ rule! {
     origin: Decode,
     severity: Error,
     verdict: Remark,
+    consequence: GapIfWarning,
     check: Object(check),
     scope: Part,
 }

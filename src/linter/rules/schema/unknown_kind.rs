@@ -13,6 +13,7 @@ rule! {
     origin: Decode,
     severity: Error,
     verdict: Remark,
+    consequence: GapIfWarning,
     check: Other(check),
     scope: Part,
 }

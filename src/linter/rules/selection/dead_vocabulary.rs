@@ -11,6 +11,7 @@ rule! {
     since: "0.1.0",
     origin: Selection,
     severity: Note,
+    role: Unused,
     check: Effective(check),
 }
 

@@ -25,7 +25,7 @@ mod unreachable_flavor;
 mod unreached;
 mod version_without_machine_type;
 
-use crate::linter::rules::{FieldDependencies, Rule, RuleRole};
+use crate::linter::rules::FieldDependencies;
 
 /// The fields that the group's rules read, unless they declare their own.
 const READS: FieldDependencies = FieldDependencies::Section(&[
@@ -51,7 +51,3 @@ rules! {
     bastion_fails,
     unavailable_bastion_machine_type,
 }
-
-/// The group's rules by [`RuleRole`].
-pub(super) static ROLES: &[(RuleRole, &[&Rule])] =
-    &[(RuleRole::Unused, &[&unreachable_flavor::RULE, &dead_vocabulary::RULE])];

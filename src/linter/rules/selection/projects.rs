@@ -1,13 +1,13 @@
 //! Widens the view of a CloudProfile to its projects, for the rules that say that nothing uses an entry.
 
-use crate::gardener::matching::IndexedMachineType;
+use crate::gardener::matching::{IndexedMachineType, Matcher};
 use crate::linter::rules::{ProfileView, messages};
 
 use super::names;
 
 /// Returns the view in which the machine types include those of the children in the input.
 pub(super) fn include_projects<'a>(view: &ProfileView<'a>) -> ProfileView<'a> {
-    let projects = view.matcher.and_then(|matcher| matcher.projects());
+    let projects = view.matcher.and_then(Matcher::projects);
     ProfileView { matcher: projects.map(|projects| projects.matcher).or(view.matcher), ..*view }
 }
 
@@ -17,7 +17,7 @@ pub(super) fn format_with_owners(
     machines: &[&IndexedMachineType<'_, '_>],
 ) -> String {
     let names = names::format_machine_types(machines);
-    let Some(projects) = view.matcher.and_then(|matcher| matcher.projects()) else {
+    let Some(projects) = view.matcher.and_then(Matcher::projects) else {
         return names;
     };
     let added = machines.iter().map(|machine| machine.machine_type.name);

@@ -20,6 +20,7 @@ rule! {
     origin: Selection,
     severity: Warning,
     verdict: Mistake(WrongImage),
+    role: Unused,
     check: Effective(check),
 }
 

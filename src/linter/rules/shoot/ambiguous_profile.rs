@@ -10,6 +10,7 @@ rule! {
     origin: Input,
     severity: Note,
     verdict: Remark,
+    consequence: GapIfWarning,
     check: Shoot(check),
 }
 

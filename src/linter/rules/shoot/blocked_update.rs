@@ -6,6 +6,7 @@ rule! {
     since: "0.1.0",
     origin: Static,
     severity: Error,
+    role: Update,
     check: ShootError,
     scope: Part,
 }

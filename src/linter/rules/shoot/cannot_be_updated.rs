@@ -7,5 +7,6 @@ rule! {
     origin: Admission,
     severity: Warning,
     verdict: Mistake(Unusable),
+    consequence: Condition,
     check: ShootError,
 }

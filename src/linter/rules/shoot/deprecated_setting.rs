@@ -7,6 +7,7 @@ rule! {
     origin: Documented,
     severity: Warning,
     verdict: Remark,
+    evidence: Presence,
     check: ShootError,
     scope: Part,
 }

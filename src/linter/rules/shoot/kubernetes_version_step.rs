@@ -9,6 +9,8 @@ rule! {
     since: "0.1.0",
     origin: Static,
     severity: Error,
+    role: Update,
+    evidence: KubernetesVersions,
     check: ShootError,
     reads: Lookup { spec: &["spec.kubernetes"], pool: &["kubernetes"] },
 }

@@ -10,6 +10,7 @@ rule! {
     since: "0.1.0",
     origin: Static,
     severity: Error,
+    role: Update,
     check: ShootError,
 }
 

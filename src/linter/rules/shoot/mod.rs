@@ -67,7 +67,7 @@ mod too_many_volumes;
 pub(super) mod too_much_reserved;
 pub(super) mod unavailable_in_version;
 mod unbootable_pool;
-mod unchecked_extension;
+pub(crate) mod unchecked_extension;
 pub(super) mod unfit_image_version;
 pub(super) mod unfit_machine_type;
 pub(super) mod unfit_volume_type;
@@ -86,13 +86,13 @@ pub(super) mod unresolvable_kubernetes_version;
 pub(super) mod unsupported_cri;
 pub(super) mod unsupported_value;
 pub(crate) mod unusable_network_range;
-mod upgrade_blocker;
+pub(crate) mod upgrade_blocker;
 pub(super) mod volume_too_small;
 pub(super) mod workerless_setting;
 pub(super) mod workers_come_or_go;
 pub(super) mod zone_without_subnet;
 
-use crate::linter::rules::{FieldDependencies, Rule, RuleRole};
+use crate::linter::rules::FieldDependencies;
 
 /// The fields that the group's rules read, unless they declare their own.
 const READS: FieldDependencies =
@@ -184,19 +184,3 @@ rules! {
     filtered_version_in_use,
     maintained_onto_deprecated,
 }
-
-/// The group's rules by [`RuleRole`].
-pub(super) static ROLES: &[(RuleRole, &[&Rule])] = &[
-    (
-        RuleRole::Update,
-        &[
-            &blocked_update::RULE,
-            &immutable_field::RULE,
-            &workers_come_or_go::RULE,
-            &kubernetes_version_step::RULE,
-            &lowered_image_version::RULE,
-            &forbidden_profile_move::RULE,
-        ],
-    ),
-    (RuleRole::Unchecked, &[&unknown_profile::RULE]),
-];

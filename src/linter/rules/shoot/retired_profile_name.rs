@@ -11,6 +11,7 @@ rule! {
     since: "0.1.0",
     origin: Static,
     severity: Error,
+    evidence: PresenceInVersion,
     check: ShootError,
 }
 

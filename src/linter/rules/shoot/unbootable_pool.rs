@@ -33,13 +33,20 @@ fn check_pool<'a>(
 ) -> Option<FindingBuilder> {
     let catalog = view.catalog_if_defaulted()?;
     let machine = catalog.find_machine(*worker.machine_type)?;
-    // This spares most pools the lookup of their provider image.
-    if *view.boot_index()?.limits(machine) == BootLimits::default() {
+    let boot_index = view.boot_index()?;
+    if *boot_index.limits(machine) == BootLimits::default() {
         return None;
     }
     let image = worker.image?;
     let name = (*image.name, image.version.unwrap_or_default());
     let version = catalog.version(name.0, name.1)?;
+    // This spares most pools the lookup of their provider image.
+    let key = (machine.class, boot_index.group(machine), version);
+    let may_conflict =
+        || view.with_flavor_map(|map| map.may_conflict(machine, version)) == Some(true);
+    if !catalog.boot_conflicts.get_or_compute(key, may_conflict) {
+        return None;
+    }
     let pool = (&view.judged.shoot, worker);
     let answer = view.with_flavor_map(|map| map.answer_for_pool(pool, machine, version))?;
     let Answer::Doubtful(conflict) = &answer else {

@@ -8,6 +8,7 @@ rule! {
     since: "0.1.0",
     origin: Input,
     severity: Note,
+    verdict: Gap(UnknownExtension),
     check: Shoot(check),
 }
 

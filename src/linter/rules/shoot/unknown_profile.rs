@@ -13,6 +13,7 @@ rule! {
     origin: Input,
     severity: Warning,
     verdict: Gap(MissingProfile),
+    evidence: ProfileReference,
     check: Shoot(check),
 }
 

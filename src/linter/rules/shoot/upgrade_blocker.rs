@@ -9,6 +9,8 @@ rule! {
     since: "0.1.0",
     origin: Time,
     severity: Note,
+    consequence: UpgradeBlocker,
+    evidence: PresenceInVersion,
     check: ShootError,
     scope: Part,
 }

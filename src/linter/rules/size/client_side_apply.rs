@@ -13,6 +13,7 @@ rule! {
     origin: Size,
     severity: Note,
     invalidates: Nothing,
+    consequence: Rejection,
     check: Object(check),
 }
 

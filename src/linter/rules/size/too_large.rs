@@ -9,6 +9,7 @@ rule! {
     origin: Size,
     severity: Error,
     invalidates: Nothing,
+    consequence: Rejection,
     check: Object(check),
 }
 

@@ -5,7 +5,7 @@ mod missing_reason;
 mod outdated_baseline;
 mod unused;
 
-use crate::linter::rules::{FieldDependencies, Rule, RuleRole};
+use crate::linter::rules::FieldDependencies;
 
 /// The fields that the group's rules read, unless they declare their own.
 const READS: FieldDependencies = FieldDependencies::Section(&[]);
@@ -16,6 +16,3 @@ rules! {
     missing_reason,
     outdated_baseline,
 }
-
-/// The group's rules by [`RuleRole`].
-pub(super) static ROLES: &[(RuleRole, &[&Rule])] = &[(RuleRole::Unused, &[&unused::RULE])];

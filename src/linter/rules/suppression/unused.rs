@@ -11,6 +11,7 @@ rule! {
     origin: Input,
     severity: Warning,
     verdict: Remark,
+    role: Unused,
     check: Silence(check),
     scope: Part,
 }

@@ -12,7 +12,7 @@ rule! {
     since: "0.1.0",
     origin: Input,
     severity: Error,
-    verdict: Remark,
+    verdict: Gap(Placeholder),
     check: Document(check),
     scope: Part,
 }

@@ -14,6 +14,7 @@ use crate::analysis::landscape::{DecodedObject, InputFile, Landscape, parse_file
 use crate::analysis::source_map::SourceMap;
 use crate::base::coverage::CoverageGap;
 use crate::base::reported::Reported;
+use crate::compare::verdict::GapSubject;
 use crate::compare::verdict::{Assessment, Category, ItemContent, LikelyMistake, SkippedStage};
 use crate::linter::rules::{self, FindingBuilder, Rule};
 use crate::linter::suppress::{SuppressionIndex, anchor_findings};
@@ -74,7 +75,11 @@ impl LandscapeMistakes {
         }
         for (version, mut finding) in self.unchecked {
             map.relocate(&mut finding);
-            assessment.add_gap(CoverageGap::UncheckedPromotion, version, finding);
+            assessment.add_gap(
+                CoverageGap::UncheckedPromotion,
+                GapSubject::Version(version),
+                finding,
+            );
         }
     }
 }

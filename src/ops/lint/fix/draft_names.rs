@@ -5,11 +5,10 @@ use std::collections::BTreeSet;
 use super::{FixJob, FixResult, FixRound, group_by_file};
 use crate::base::finding::Finding;
 use crate::edit::examples::is_draft_field;
-
-const RENAMED_FIELD: &str = "schema/renamed-field";
+use crate::linter::rules::schema::renamed_field;
 
 pub(crate) fn is_draft_name(finding: &Finding) -> bool {
-    finding.rule == RENAMED_FIELD && is_draft_field(finding.field.last_name())
+    finding.rule == renamed_field::RULE.name && is_draft_field(finding.field.last_name())
 }
 
 /// The other fixes must not add an error. These only expose those that decoding has hidden.

@@ -219,7 +219,7 @@ impl MigrationRun<'_> {
         Revisions::new(original, original.with_text(&self.plan.texts[input]))
     }
 
-    /// Fails a CloudProfile's migration if it changes the images of a child that is not migrated.
+    /// Fails a CloudProfile's migration if it breaks a child that is not migrated.
     fn verify_context_children(&mut self) {
         let mut rejected = Vec::new();
         let children = self.context.iter().filter(|_| !self.request.force);
@@ -236,11 +236,11 @@ impl MigrationRun<'_> {
                 &Vec::from_iter(children.iter().map(|child| child.position)),
                 revisions,
                 &self.version_merges(parent),
-                &self.settings.provider_rules,
+                self.settings,
             );
             for (child, _) in children.iter().zip(changed).filter(|(_, is_changed)| *is_changed) {
                 let reason = format!(
-                    "worker pools that use {} ({}) would get different images, because it \
+                    "{} ({}) would get different images or become invalid, because it \
                      remains in the legacy format; migrate both together",
                     child.title,
                     source.name()

@@ -104,9 +104,7 @@ impl CheckReport {
             schema_version: SCHEMA_VERSION,
             exit_code: self.describe_dry_run_failure().map_or(self.summary.exit_code(), |_| 2),
             verdict: match self.summary.verdict() {
-                Verdict::Passed(_) | Verdict::Unchecked | Verdict::Risky | Verdict::Unknown => {
-                    CheckVerdict::Passed
-                }
+                Verdict::Passed(_) | Verdict::Unchecked | Verdict::Risky => CheckVerdict::Passed,
                 Verdict::Incomplete => CheckVerdict::NotKnown,
                 Verdict::Denied | Verdict::Rejected => CheckVerdict::Failed,
             },

@@ -1,21 +1,10 @@
 //! The report of `cpcap check`, which combines the assessments of all landscapes.
 
-mod clause;
 mod dry_run;
-mod failure_line;
 mod files;
-mod finding_clauses;
-mod gap_clauses;
-mod headline;
 mod json;
-mod outcome;
-mod passing_line;
-mod profile_edits;
-mod routine_clauses;
 mod run_notes;
-mod shoot_edits;
 mod summary;
-mod wording;
 
 use crate::analysis::landscape::shoot_counts::ShootCounts;
 use crate::analysis::messages::pluralize;
@@ -26,11 +15,10 @@ use crate::compare::verdict::{Assessment, Failures, Summary};
 use crate::linter::lint::LintOutcome;
 use crate::output::findings::FindingFormat;
 use crate::output::views::diff::{
-    self, ChangeMatrix, DiffReport, LandscapeResult, ReportEntry, ReportFinding,
+    self, ChangeMatrix, CheckOutcome, DiffReport, LandscapeResult, ReportEntry, ReportFinding,
 };
 
 pub(crate) use json::CheckJson;
-pub(crate) use outcome::CheckOutcome;
 
 /// Collects the results of all landscapes.
 #[derive(Default)]

@@ -9,6 +9,7 @@ use crate::base::coverage::CoverageGap;
 use crate::base::finding::{Finding, Origin, Severity};
 use crate::base::source::{FileId, Place, Source, Sources, Span};
 use crate::compare::verdict::Category;
+use crate::compare::verdict::GapSubject;
 use crate::output::views::diff::{ReportEntry, ReportFinding, shorten_path};
 
 impl CheckReport {
@@ -49,7 +50,8 @@ impl CheckReport {
                 ..create_finding("check/other-landscape", place, message)
             };
             self.add_run_finding(Category::Gap, finding, String::new());
-            self.summary.record_gap(CoverageGap::OtherLandscape, name.clone());
+            self.summary
+                .record_gap(CoverageGap::OtherLandscape, GapSubject::Landscape(name.clone()));
         }
     }
 

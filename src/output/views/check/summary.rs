@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
+use super::CheckReport;
 use super::dry_run::describe_dry_run;
-use super::{CheckOutcome, CheckReport};
 use crate::analysis::messages::{capitalize, group_by_key, join_with_and, pluralize};
 use crate::base::config::risk::RiskKind;
 use crate::base::coverage::CoverageGap;
@@ -11,7 +11,7 @@ use crate::compare::changed_files::{ChangedFile, Evidence, Reach};
 use crate::compare::verdict::{Category, EditKey, RecordedGap, Summary, Verdict};
 use crate::linter::rules::shoot::unknown_profile;
 use crate::output::views::diff::{
-    ChangeReport, ReportStatus, TimelineTable, describe_gaps, merge_entries,
+    ChangeReport, CheckOutcome, ReportStatus, TimelineTable, describe_gaps, merge_entries,
 };
 
 const COMMAND: &str = "cpcap check";

@@ -38,9 +38,9 @@ impl CoverageJson {
     pub(crate) fn new(summary: &Summary) -> Self {
         let convert = |gap: &RecordedGap| CoverageGapJson {
             question: gap.kind.question(),
-            subject: gap.subject.clone(),
+            subject: gap.subject.to_string(),
             fails: gap.fails,
-            message: describe_gap(gap.kind, &gap.subject),
+            message: describe_gap(gap.kind, &gap.subject.to_string()),
         };
         Self {
             complete: summary.complete_coverage().is_some(),
@@ -62,7 +62,7 @@ pub(crate) fn describe_gaps(
 /// Words gaps of one kind, first with the name of a single subject. There is at least one.
 pub(crate) fn list_gap_wordings(gaps: &[&RecordedGap]) -> Vec<String> {
     let kind = gaps[0].kind;
-    let name = (gaps.len() == 1).then(|| shorten_path(&gaps[0].subject));
+    let name = (gaps.len() == 1).then(|| shorten_path(&gaps[0].subject.to_string()));
     let subjects = name.into_iter().chain([pluralize(gaps.len(), name_kind(kind))]);
     subjects.map(|subject| describe_gap(kind, &subject)).collect()
 }
@@ -103,6 +103,7 @@ fn name_kind(kind: CoverageGap) -> &'static str {
         | CoverageGap::Placeholder
         | CoverageGap::NoDryRun
         | CoverageGap::OverruledError
+        | CoverageGap::UnknownExtension
         | CoverageGap::UnknownStoredState => "object",
         CoverageGap::ShootNotStored => "Shoot",
         CoverageGap::UnusedBinding => "binding",
@@ -117,6 +118,9 @@ fn name_kind(kind: CoverageGap) -> &'static str {
 
 fn describe_gap(kind: CoverageGap, subject: &str) -> String {
     match kind {
+        CoverageGap::UnknownExtension => {
+            format!("cpcap has no rules for an extension of {subject}")
+        }
         CoverageGap::UnreadFile => format!("{subject} could not be rendered or read"),
         CoverageGap::UnreadDocument => format!("part of {subject} could not be parsed"),
         CoverageGap::AmbiguousObject => format!("there are several definitions of {subject}"),

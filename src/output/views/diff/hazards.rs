@@ -5,27 +5,15 @@ use std::collections::BTreeSet;
 use super::context::ReportContext;
 use super::risks::describe_acceptance;
 use super::{EntryMarker, ReportEntry, ReportFinding};
-use crate::analysis::messages::{join_with_and, pluralize, truncate_list};
+use crate::analysis::messages::{join_with_and, truncate_list};
 use crate::base::finding::{Finding, Origin, Severity};
 use crate::base::message::Message;
 use crate::compare::plan::Harm;
-use crate::compare::verdict::{AssessedHazard, AssessedItem, Summary};
+use crate::compare::verdict::{AssessedHazard, AssessedItem};
 use crate::gardener::shoot::validation::HazardKind;
 
-/// The number of hazards, Shoots or values that the first line names.
+/// The number of Shoots that an entry names.
 const MAX_NAMED: usize = 3;
-
-/// Returns one clause for each hazard, most harmful first.
-pub(super) fn describe_hazards(summary: &Summary) -> Vec<String> {
-    let harms = &summary.hazards.0;
-    let named = harms.iter().take(MAX_NAMED);
-    let mut clauses: Vec<_> =
-        named.map(|(harm, shoots)| describe_harm(harm, shoots, MAX_NAMED, MAX_NAMED)).collect();
-    if harms.len() > MAX_NAMED {
-        clauses.push(pluralize(harms.len() - MAX_NAMED, "more hazard"));
-    }
-    clauses
-}
 
 /// Shoots and values beyond the two limits are counted.
 pub(crate) fn describe_harm(

@@ -12,6 +12,7 @@ mod entry;
 mod failure_causes;
 mod fields;
 mod findings;
+mod first_line;
 mod flavors;
 mod hazards;
 mod impacts;
@@ -40,6 +41,7 @@ pub(crate) use coverage::{CoverageJson, describe_gaps, list_gap_wordings, shorte
 pub(crate) use entry::{EntryDetail, ReportEntry};
 pub(crate) use failure_causes::summarize_cause;
 pub(crate) use findings::{FindingJson, ReportFinding, build_annotations};
+pub(crate) use first_line::CheckOutcome;
 pub(crate) use flavors::describe_flavor_effect;
 pub(crate) use hazards::describe_harm;
 pub(crate) use impacts::{describe_entry, describe_stages};
@@ -57,7 +59,6 @@ pub(crate) use report::{
 };
 pub(crate) use siblings::collect_distinct;
 pub(crate) use status::{EntryMarker, ReportStatus};
-pub(crate) use summary::describe_side_effect;
 pub(crate) use timeline::{
     EventJson, TimelineTable, describe_restarts, describe_updates, list_release_effects,
 };

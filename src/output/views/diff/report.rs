@@ -7,9 +7,9 @@ use super::context::{ReportContext, object_finding};
 use super::entry::EntrySubject;
 use super::matrix::ChangeMatrix;
 use super::{
-    EntryDetail, EntryMarker, ReportEntry, ReportFinding, ReportStatus, TimelineTable,
-    describe_entry, fields, hazards, merge_entries, messages, nodes, releases, risks, routine,
-    stages, summary,
+    CheckOutcome, EntryDetail, EntryMarker, ReportEntry, ReportFinding, ReportStatus,
+    TimelineTable, describe_entry, fields, hazards, merge_entries, messages, nodes, releases,
+    risks, routine, stages, summarize_cause, summary,
 };
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::group_by_key;
@@ -22,7 +22,9 @@ use crate::compare::changed_files::DELETED_IN_USE;
 use crate::compare::plan::{
     ChangeState, ComparedObject, NodeRisk, NodeStep, OpenQuestion, OpenReason, PlannedPool,
 };
-use crate::compare::verdict::{AssessedItem, Assessment, Category, EditKey, ItemContent};
+use crate::compare::verdict::{
+    AssessedItem, Assessment, Category, EditKey, Failures, ItemContent, Verdict,
+};
 use crate::gardener::nodes::NodeAction;
 use crate::linter::rules;
 use crate::output::findings::group_similar;
@@ -71,14 +73,28 @@ impl ChangeReport {
         sources: &Sources,
         expand: bool,
     ) -> Self {
+        let summary = &assessment.summary;
         let entries = list_entries(assessment, sources, expand);
+        let entries = merge_entries(entries, &summary.timeline, &[], expand);
+        let outcome = CheckOutcome {
+            summary,
+            failures: &Failures::new(assessment, sources, summarize_cause),
+            entries: &entries,
+            touches_objects: true,
+            ignores_templates: false,
+            has_described_edit: false,
+            only_landscape: None,
+        };
+        let objects = &assessment.comparison.diff.objects;
+        let skips_checks = summary.verdict() < Verdict::Incomplete
+            && objects.iter().any(|object| object.item.is_shoot());
         Self {
             command: "cpcap diff",
             status: assessment.summary.verdict().into(),
-            headline: summary::format_headline(assessment),
+            headline: outcome.describe_diff(assessment),
             landscapes: Vec::new(),
             timeline: TimelineTable::new(&assessment.summary.timeline, &[]),
-            entries: merge_entries(entries, &assessment.summary.timeline, &[], expand),
+            entries,
             summary: summary::format_totals(assessment),
             coverage: assessment
                 .comparison
@@ -86,6 +102,9 @@ impl ChangeReport {
                 .iter()
                 .filter(|coverage| !assessment.items.is_empty() || !coverage.exports.is_empty())
                 .map(|coverage| format!("Considered {coverage}"))
+                .chain(
+                    skips_checks.then(|| "Checks that need cluster access were skipped".to_owned()),
+                )
                 .collect(),
             plan: String::new(),
             hint: String::new(),

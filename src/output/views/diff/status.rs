@@ -42,7 +42,7 @@ impl From<Verdict> for ReportStatus {
         match verdict {
             Verdict::Passed(_) => Self::Passed,
             Verdict::Risky => Self::Risky,
-            Verdict::Unchecked | Verdict::Unknown => Self::Unknown,
+            Verdict::Unchecked => Self::Unknown,
             Verdict::Incomplete => Self::Incomplete,
             Verdict::Denied | Verdict::Rejected => Self::Failed,
         }

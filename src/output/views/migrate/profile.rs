@@ -99,6 +99,7 @@ fn describe_progress(progress: &CapabilityProgress) -> Option<String> {
 /// Counts the pairs by their effect, and lists the differences that fail the verification.
 fn add_pairs(proof: &MigrationVerification, details: ProfileDetails<'_>, lines: &mut Vec<String>) {
     let counts = &details.pairs.counts;
+    let switched = &details.pairs.switched;
     let describe_row = |(effect, count): (&PairEffect, &usize)| {
         let example = details.pairs.list_groups(*effect).next().filter(|_| effect.is_repair());
         let example = example.map(|group| {
@@ -113,7 +114,8 @@ fn add_pairs(proof: &MigrationVerification, details: ProfileDetails<'_>, lines: 
             "images: compared {} of machine type, image version and region; {}",
             pluralize(proof.compared, "combination"),
             match proof.differences.len() {
-                0 => "all unchanged".to_owned(),
+                0 if switched.is_empty() => "all unchanged".to_owned(),
+                0 => "unchanged in the versions that stay".to_owned(),
                 count => format!("{count} changed"),
             }
         ));
@@ -121,6 +123,13 @@ fn add_pairs(proof: &MigrationVerification, details: ProfileDetails<'_>, lines: 
         lines.push("pairs of machine type and image version:".to_owned());
         let width = rows.iter().map(|(count, _)| count.to_string().len()).max().unwrap_or_default();
         lines.extend(rows.iter().map(|(count, effect)| format!("  {count:width$} {effect}")));
+    }
+    if let Some((machine_type, version)) = switched.first() {
+        lines.push(format!(
+            "merged versions: the preferred flavor is another image for {}, such as {machine_type} \
+             with {version}",
+            pluralize(switched.len(), "pair")
+        ));
     }
     let is_listed = |difference: &&ArtifactDifference| details.expand || !difference.is_harmless();
     let mut listed: Vec<_> = proof.differences.iter().filter(is_listed).collect();

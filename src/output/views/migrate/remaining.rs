@@ -80,7 +80,8 @@ fn suggest_next_step(
     let Some(row) = row.filter(|row| !is_defined && row.variant.is_some()) else {
         return match property {
             Some(Property::Architecture) => {
-                "correct the architectures with `cpcap lint --fix --unsafe-fixes`, or the provider images"
+                "correct the machine types that `cpcap lint` reports with the same catalog, and list \
+                 their architecture in `machineCapabilities`"
             }
             _ => "correct the values with --set or --set-image; `cpcap table` shows all such pairs",
         }

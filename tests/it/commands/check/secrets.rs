@@ -109,7 +109,7 @@ fn damage(text: &str, rng: &mut Rng) -> String {
             _ => format!("{line}: x"),
         };
         let damaged = lines.join("\n") + "\n";
-        if !cpcap::yaml::read(&damaged).iter().all(|document| document.readable()) {
+        if !cpcap::yaml::read(&damaged).iter().all(cpcap::yaml::Document::readable) {
             return damaged;
         }
     }

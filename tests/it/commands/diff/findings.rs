@@ -47,7 +47,7 @@ fn a_shoot_with_a_missing_profile_is_not_reported_as_accepted() {
             output.contains("`--with FILE`") && output.contains("Could not be checked"),
             "{output}"
         );
-        assert!(!output.contains("would accept this change") && !output.contains('✅'), "{output}");
+        assert!(!output.contains("Accepted") && !output.contains('✅'), "{output}");
     }
     let findings = json(SHOOT, &new, &[]);
     assert_eq!(
@@ -67,7 +67,7 @@ fn a_shoot_with_a_missing_profile_is_not_reported_as_accepted() {
         &["-f", "markdown"],
     );
     assert!(
-        fine.stdout.starts_with("### ✅") && fine.stdout.contains("would accept this change"),
+        fine.stdout.starts_with("### ✅") && fine.stdout.contains("Accepted"),
         "{}",
         fine.stdout
     );
@@ -99,7 +99,7 @@ fn unreadable_documents_are_reported_and_not_compared() {
                 ran.stdout
             );
             assert!(
-                !ran.stdout.contains("would accept this change") && !ran.stdout.contains('✅'),
+                !ran.stdout.contains("Accepted") && !ran.stdout.contains('✅'),
                 "{}",
                 ran.stdout
             );
@@ -166,8 +166,7 @@ fn deleting_a_profile_in_use_lists_the_blocking_objects() {
             "{output}"
         );
         assert!(
-            output.contains("deletes 1 profile still in use")
-                && !output.contains("would accept this change"),
+            output.contains("deletes 1 profile still in use") && !output.contains("Accepted"),
             "{output}"
         );
     };
@@ -248,16 +247,18 @@ fn denied_impacts_are_listed_in_the_heading() {
         "{}",
         markdown.stdout
     );
-    assert!(diff(PROFILE, &new, &[], &denied).stdout.starts_with(
-        "✗ Denied: the API server would accept this change, but it matches --deny-impact flavor\n"
-    ));
+    assert!(
+        diff(PROFILE, &new, &[], &denied)
+            .stdout
+            .starts_with("✗ Denied: the change matches --deny-impact flavor\n")
+    );
     let findings =
         report(&diff(PROFILE, &new, &[], &[&denied[..], &["-f", "json"]].concat()).stdout);
     assert_eq!((&findings["denied"], &findings["exitCode"]), (&json!(["flavor"]), &json!(1)));
     let other = diff(PROFILE, &new, &[], &["--deny-impact", "incompatible", "-f", "markdown"]);
     assert!(
         other.exit.code() == 0
-            && other.stdout.starts_with("### ⚠️ cpcap diff\n\n**Accepted: ")
+            && other.stdout.starts_with("### ⚠️ cpcap diff\n\n**Risky: ")
             && !other.stdout.contains("Denied"),
         "{}",
         other.stdout

@@ -351,11 +351,7 @@ fn truncated_markdown_keeps_errors_and_counts_omissions() {
     assert_eq!(findings.matches("<details>").count(), findings.matches("</details>").count());
     // The verdict comes first, then the errors, which are not collapsed.
     let lines: Vec<&str> = findings.lines().filter(|line| !line.is_empty()).collect();
-    assert!(
-        lines[0].starts_with("### ❌")
-            && lines[1].starts_with("**Rejected: the API server would reject this change"),
-        "{findings}"
-    );
+    assert!(lines[0].starts_with("### ❌") && lines[1].starts_with("**Rejected: "), "{findings}");
     assert!(
         lines[2] == "#### Errors" && lines[4].starts_with("- ❌ spec.machineImages"),
         "{findings}"

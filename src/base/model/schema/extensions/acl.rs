@@ -1,5 +1,7 @@
 //! The configuration types of the acl extension.
 
+pub(crate) const NAME: &str = "acl";
+
 api_types! {
     EXTENSION_SPEC = "addon.ExtensionSpec" {
         /// Who may reach the Shoot's API server.

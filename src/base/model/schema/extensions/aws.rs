@@ -1,5 +1,7 @@
 //! The configuration types of the aws extension.
 
+pub(crate) const NAME: &str = "aws";
+
 api_types! {
     CAPACITY_RESERVATION = "v1alpha1.CapacityReservation" {
         "capacityReservationPreference": String, Unset, &["open", "none", "capacity-reservations-only"];

@@ -1,5 +1,7 @@
 //! The configuration types of the azure extension.
 
+pub(crate) const NAME: &str = "azure";
+
 api_types! {
     CAPACITY_RESERVATION = "v1alpha1.CapacityReservation" {
         "capacityReservationGroupID": String, Unset;

@@ -1,5 +1,7 @@
 //! The configuration types of the calico extension.
 
+pub(crate) const NAME: &str = "calico";
+
 api_types! {
     NETWORK_CONFIG = "v1alpha1.NetworkConfig" {
         "kind": String, Empty;

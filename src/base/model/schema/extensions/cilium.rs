@@ -1,5 +1,7 @@
 //! The configuration types of the cilium extension.
 
+pub(crate) const NAME: &str = "cilium";
+
 api_types! {
     NETWORK_CONFIG = "v1alpha1.NetworkConfig" {
         "kind": String, Empty;

@@ -1,5 +1,7 @@
 //! The configuration types of the gcp extension.
 
+pub(crate) const NAME: &str = "gcp";
+
 api_types! {
     BOOT_VOLUME = "v1alpha1.BootVolume" {
         "provisionedIops": Int64, Unset;

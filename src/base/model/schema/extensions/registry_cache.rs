@@ -1,5 +1,7 @@
 //! The configuration types of the registry-cache extension.
 
+pub(crate) const NAME: &str = "registry-cache";
+
 api_types! {
     REGISTRY_CONFIG = "addon.RegistryConfig" {
         "kind": String, Empty;

@@ -1,5 +1,7 @@
 //! The configuration types of the registry-mirror extension.
 
+pub(crate) const NAME: &str = "registry-mirror";
+
 api_types! {
     MIRROR_CONFIG = "addon.MirrorConfig" {
         "kind": String, Empty;

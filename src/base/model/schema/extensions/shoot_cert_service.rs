@@ -1,5 +1,7 @@
 //! The configuration types of the shoot-cert-service extension.
 
+pub(crate) const NAME: &str = "shoot-cert-service";
+
 api_types! {
     CERT_CONFIG = "addon.CertConfig" {
         "kind": String, Empty;

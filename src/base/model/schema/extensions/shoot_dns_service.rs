@@ -16,6 +16,8 @@ pub(crate) const PROVIDER_TYPES: &[&str] = &[
     "rfc2136",
 ];
 
+pub(crate) const NAME: &str = "shoot-dns-service";
+
 api_types! {
     DNS_CONFIG = "addon.DNSConfig" {
         "kind": String, Empty;

@@ -1,5 +1,7 @@
 //! The configuration types of the shoot-networking-filter extension.
 
+pub(crate) const NAME: &str = "shoot-networking-filter";
+
 api_types! {
     CONFIGURATION = "addon.Configuration" {
         "kind": String, Empty;

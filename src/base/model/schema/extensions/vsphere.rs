@@ -1,5 +1,7 @@
 //! The configuration types of the vsphere extension.
 
+pub(crate) const NAME: &str = "vsphere";
+
 api_types! {
     CLOUD_PROFILE_CONFIG = "v1alpha1.CloudProfileConfig" {
         "kind": String, Empty;

@@ -2,6 +2,7 @@
 
 use crate::base::model::cloudprofile::MachineType;
 use crate::base::model::quantity::Quantity;
+use crate::base::model::schema::extensions::aws;
 use crate::gardener::shoot::validation::context::ValidationContext;
 use crate::gardener::shoot::validation::field::ShootField;
 use crate::gardener::shoot::validation::kubelet::{DEFAULT_IMAGE_GC_HIGH, DEFAULT_IMAGE_GC_LOW};
@@ -227,7 +228,7 @@ pub(super) fn check_image_gc(context: &ValidationContext<'_, '_>) {
 }
 
 pub(super) fn check_volume_throughput(context: &ValidationContext<'_, '_>) {
-    if context.request.provider != Some("aws")
+    if context.request.provider != Some(aws::NAME)
         || context.new.defaulted.workers.iter().all(|worker| worker.provider_config.is_none())
     {
         return;

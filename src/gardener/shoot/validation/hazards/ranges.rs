@@ -3,11 +3,11 @@
 use std::collections::HashMap;
 
 use crate::gardener::cidr::Cidr;
+use crate::gardener::provider::subnets::NetworkLayout;
 use crate::gardener::shoot::admission::minimum_node_count;
 use crate::gardener::shoot::validation::admission::RESERVED_RANGES;
 use crate::gardener::shoot::validation::cidr::CidrField;
 use crate::gardener::shoot::validation::context::ValidationContext;
-use crate::gardener::shoot::validation::subnets::NetworkLayout;
 use crate::gardener::shoot::validation::violation::ViolationKind::Network;
 
 /// The capacity of a /29, the smallest subnet that the cloud providers offer.

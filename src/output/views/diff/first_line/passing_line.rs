@@ -1,21 +1,19 @@
 //! The first line of a check that passes: its most important clause, and a count of the others.
 
 use super::CheckOutcome;
-use super::clause::{Clause, ClauseKind, Clauses, Topic};
-use super::finding_clauses::add_findings;
-use super::gap_clauses::add_gaps;
+use super::clause::{Clause, ClauseKind, Topic};
+use super::finding_clauses::list_clauses;
 use super::routine_clauses::{add_routine_edits, describe_routine_edits};
 use crate::analysis::messages::pluralize;
+use crate::base::coverage::CoverageGap;
 use crate::base::diagnostic::DiagnosticKind;
 use crate::compare::verdict::{Category, EditKey};
 use crate::linter::rules::find_diagnostic_kind;
-use crate::output::views::diff::{ReportEntry, ReportStatus};
+use crate::output::views::diff::{ReportEntry, ReportStatus, describe_gaps};
 
 /// Continues `Passed`.
 pub(super) fn describe_pass(outcome: CheckOutcome<'_>) -> String {
-    let mut clauses = Clauses::default();
-    add_findings(outcome, &mut clauses);
-    add_gaps(outcome, &mut clauses);
+    let mut clauses = list_clauses(outcome);
     if outcome.status() == ReportStatus::Passed {
         add_routine_edits(outcome, &mut clauses);
     }
@@ -23,6 +21,18 @@ pub(super) fn describe_pass(outcome: CheckOutcome<'_>) -> String {
         return String::new();
     };
     first.wordings.select(first.topic.link(), &count_others(outcome, first, others), outcome.room())
+}
+
+/// Continues `Unknown` with the most important thing that was not checked.
+pub(super) fn describe_gap(outcome: CheckOutcome<'_>) -> String {
+    let gaps = describe_gaps(outcome.summary, |gap| gap.kind != CoverageGap::UnanalyzedField);
+    let Some((first, others)) = gaps.split_first() else {
+        return ": part of the input could not be read".to_owned();
+    };
+    match others.len() {
+        0 => format!(": {first}"),
+        count => format!(": {first} ({} not checked)", pluralize(count, "more thing")),
+    }
 }
 
 /// Returns the endings of the line, the most informative first.

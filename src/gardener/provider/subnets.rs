@@ -4,7 +4,6 @@ use crate::base::model::cursor::Cursor;
 
 /// Field names below `infrastructureConfig.networks`.
 pub(crate) struct NetworkLayout {
-    provider: &'static str,
     /// The provider's term for a network.
     pub noun: &'static str,
     /// The paths that together identify an existing network.
@@ -14,66 +13,12 @@ pub(crate) struct NetworkLayout {
     /// Whether the subnets of all regions share one address space.
     pub is_global: bool,
     /// The subnet of all nodes, by its current and its legacy name.
-    pub(super) workers: &'static [&'static str],
-    others: &'static [&'static str],
+    pub workers: &'static [&'static str],
+    pub(super) others: &'static [&'static str],
     /// The same for each entry of `zones`.
-    pub(super) zone_workers: &'static [&'static str],
-    zone_others: &'static [&'static str],
+    pub zone_workers: &'static [&'static str],
+    pub(super) zone_others: &'static [&'static str],
 }
-
-const DEFAULTS: NetworkLayout = NetworkLayout {
-    provider: "",
-    noun: "VPC",
-    network: &["vpc.id"],
-    is_named: false,
-    is_global: false,
-    workers: &[],
-    others: &[],
-    zone_workers: &[],
-    zone_others: &[],
-};
-
-static LAYOUTS: [NetworkLayout; 6] = [
-    NetworkLayout { provider: "alicloud", zone_workers: &["workers", "worker"], ..DEFAULTS },
-    NetworkLayout {
-        provider: "aws",
-        zone_workers: &["workers"],
-        zone_others: &["public", "internal"],
-        ..DEFAULTS
-    },
-    NetworkLayout {
-        provider: "azure",
-        noun: "VNet",
-        network: &["vnet.name", "vnet.resourceGroup"],
-        is_named: true,
-        workers: &["workers"],
-        zone_workers: &["cidr"],
-        ..DEFAULTS
-    },
-    NetworkLayout {
-        provider: "gcp",
-        network: &["vpc.name"],
-        is_named: true,
-        is_global: true,
-        workers: &["workers", "worker"],
-        others: &["internal"],
-        ..DEFAULTS
-    },
-    NetworkLayout {
-        provider: "openstack",
-        noun: "network",
-        network: &["id"],
-        workers: &["workers", "worker"],
-        ..DEFAULTS
-    },
-    // A STACKIT Shoot in an existing network creates no subnet.
-    NetworkLayout {
-        provider: "stackit",
-        network: &[],
-        workers: &["workers", "worker"],
-        ..DEFAULTS
-    },
-];
 
 /// A field that holds the range of a subnet.
 #[derive(Clone, Copy)]
@@ -85,8 +30,20 @@ pub(crate) struct SubnetField<'a> {
 }
 
 impl NetworkLayout {
+    /// A network that is identified by `vpc.id`, without any subnets.
+    pub(super) const VPC: Self = Self {
+        noun: "VPC",
+        network: &["vpc.id"],
+        is_named: false,
+        is_global: false,
+        workers: &[],
+        others: &[],
+        zone_workers: &[],
+        zone_others: &[],
+    };
+
     pub(crate) fn find(provider: &str) -> Option<&'static Self> {
-        LAYOUTS.iter().find(|layout| layout.provider == provider)
+        super::find_spec(provider)?.network.as_ref()
     }
 
     /// Lists the subnets that the extension creates.

@@ -1,7 +1,7 @@
-//! What the first line of `cpcap check` is made from.
+//! What the first line of `check` or `diff` is made from.
 
 use super::wording::Room;
-use crate::compare::verdict::{Failures, Summary, Verdict};
+use crate::compare::verdict::{Failures, Summary};
 use crate::output::views::diff::{ReportEntry, ReportStatus};
 
 /// The result of a check in one or more landscapes.
@@ -23,16 +23,10 @@ pub(crate) struct CheckOutcome<'a> {
 
 impl CheckOutcome<'_> {
     pub(crate) fn status(self) -> ReportStatus {
-        match self.summary.verdict() {
-            Verdict::Passed(_) => ReportStatus::Passed,
-            Verdict::Risky | Verdict::Unchecked | Verdict::Unknown => {
-                if self.summary.has_findings() {
-                    ReportStatus::Risky
-                } else {
-                    ReportStatus::Unknown
-                }
-            }
-            Verdict::Incomplete | Verdict::Denied | Verdict::Rejected => ReportStatus::Failed,
+        match ReportStatus::from(self.summary.verdict()) {
+            // `check` has no other word for a failure.
+            ReportStatus::Incomplete => ReportStatus::Failed,
+            status => status,
         }
     }
 

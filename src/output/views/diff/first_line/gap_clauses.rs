@@ -9,16 +9,20 @@ use super::routine_clauses::{describe_profile_edits, describe_shoot_edits};
 use super::shoot_edits::{describe_neighbors, describe_reviews};
 use super::wording::Wordings;
 use crate::base::coverage::CoverageGap;
-use crate::compare::verdict::{RecordedGap, ShootEdit, Summary};
+use crate::base::model::object::ObjectKind;
+use crate::compare::verdict::{GapSubject, RecordedGap, ShootEdit, Statement, Summary};
 use crate::output::views::diff::list_gap_wordings;
 
 /// Adds one clause for each kind of gap, and for each edit to review.
-pub(super) fn add_gaps(outcome: CheckOutcome<'_>, clauses: &mut Clauses) {
+pub(super) fn add_gaps(outcome: CheckOutcome<'_>, statement: Statement, clauses: &mut Clauses) {
     let summary = outcome.summary;
     let shoots = &summary.shoots;
-    clauses.add(Topic::Review, describe_neighbors(&shoots.neighbors));
-    clauses.add(Topic::Review, describe_reviews(&shoots.for_review, &shoots.draining));
-    let gaps = select_gaps(summary);
+    if !statement.is_finding() {
+        clauses.add(Topic::Review, describe_neighbors(&shoots.neighbors));
+        clauses.add(Topic::Review, describe_reviews(&shoots.for_review, &shoots.draining));
+    }
+    let mut gaps = select_gaps(summary);
+    gaps.retain(|gap| gap.kind.is_finding() == statement.is_finding());
     for gaps in gaps.chunk_by(|first, second| first.kind == second.kind) {
         let edit = name_unchecked_edit(outcome, gaps);
         let names_edit = edit.is_some();
@@ -45,10 +49,10 @@ fn select_topic(kind: CoverageGap) -> Topic {
 /// Leaves out the gaps that another clause states.
 fn select_gaps(summary: &Summary) -> Vec<&RecordedGap> {
     let mut reviewed: HashSet<_> =
-        summary.shoots.neighbors.iter().map(|neighbor| &neighbor.gap).collect();
+        summary.shoots.neighbors.iter().map(|neighbor| neighbor.gap.clone()).collect();
     for edit in summary.shoots.for_review.iter().flat_map(|shoot| &shoot.edits) {
         if let ShootEdit::Field { path, .. } = edit {
-            reviewed.insert(path);
+            reviewed.insert(GapSubject::Field(path.clone()));
         }
     }
     let unused = summary.gaps().iter().filter(|gap| gap.kind == CoverageGap::NoShoots);
@@ -66,9 +70,12 @@ fn name_unchecked_edit(outcome: CheckOutcome<'_>, gaps: &[&RecordedGap]) -> Opti
     let summary = outcome.summary;
     let profile_edit = || describe_profile_edits(outcome).into_iter().next();
     let shoot_edit = || {
-        let subjects: HashSet<&str> = gaps.iter().map(|gap| gap.subject.as_str()).collect();
+        let subjects: HashSet<_> = gaps.iter().map(|gap| &gap.subject).collect();
         let mut shoots = summary.shoots.routine.clone();
-        shoots.retain(|shoot| subjects.contains(format!("Shoot {}", shoot.id.name).as_str()));
+        shoots.retain(|shoot| {
+            let kind = ObjectKind::Shoot.as_str().to_owned();
+            subjects.contains(&GapSubject::Object(kind, Some(shoot.id.name.clone())))
+        });
         describe_shoot_edits(summary, &shoots).into_iter().next()
     };
     let (gap, edit) = match gaps[0].kind {

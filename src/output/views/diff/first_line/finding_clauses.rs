@@ -1,0 +1,155 @@
+//! The clauses of the first line for each statement about a change that does not fail.
+
+use super::CheckOutcome;
+use super::clause::{ClauseKind, Clauses, Topic};
+use super::failure_line::describe_consequence;
+use super::gap_clauses::add_gaps;
+use super::profile_edits::{describe_moves, list_type_wordings};
+use super::shoot_edits::describe_draining;
+use super::wording::Wordings;
+use crate::analysis::messages::{join_with_and, pluralize};
+use crate::compare::impact::ReleaseEffect;
+use crate::compare::plan::{NodeTotals, SideEffect};
+use crate::compare::verdict::{FailureKind, LikelyMistake, ReleaseScope, Statement, Summary};
+use crate::output::views::diff::{
+    describe_harm, describe_node_counts, describe_release, describe_totals, describe_updates,
+    list_release_effects, list_shoot_names,
+};
+
+/// A longer summary quotes a long value, and is left to its entry.
+const MAX_MISTAKE_CHARS: usize = 170;
+
+/// Words each statement about the change.
+pub(super) fn list_clauses(outcome: CheckOutcome<'_>) -> Clauses {
+    let summary = outcome.summary;
+    let statements = summary.list_statements();
+    let mut clauses = Clauses::default();
+    for statement in &statements {
+        add_statement(outcome, *statement, &mut clauses);
+    }
+    let first = clauses.split_first().map(|(first, _)| first.topic.kind());
+    if statements.first().is_some_and(|own| own.is_finding()) && first != Some(ClauseKind::Finding)
+    {
+        clauses.add(Topic::Effect, ["the change affects running Shoots".to_owned()]);
+    }
+    clauses
+}
+
+fn add_statement(outcome: CheckOutcome<'_>, statement: Statement, clauses: &mut Clauses) {
+    let summary = outcome.summary;
+    match statement {
+        Statement::Hazards => {
+            for (harm, shoots) in &summary.hazards.0 {
+                let wordings = [3, 1].map(|limit| describe_harm(harm, shoots, limit, limit));
+                clauses.add(Topic::Hazard, [wordings.to_vec()]);
+            }
+        }
+        Statement::RemovedShoots => {
+            let removed = &summary.shoots.removed;
+            let names = [list_shoot_names(removed), pluralize(removed.len(), "Shoot")];
+            let wordings = names.map(|names| format!("the change removes {names}"));
+            clauses.add(Topic::RemovedShoot, [wordings.to_vec()]);
+        }
+        Statement::Blocker => {
+            clauses.add(Topic::Blocker, ["an existing error blocks the deployment".to_owned()]);
+        }
+        Statement::Risks => add_risks(outcome, clauses),
+        Statement::Moves => clauses.add(Topic::Move, describe_moves(summary)),
+        Statement::Mistakes => {
+            clauses.add(Topic::Mistake, select_mistake(summary).map(describe_mistake));
+        }
+        Statement::Releases => {
+            let releases = list_release_effects(&summary.timeline);
+            clauses
+                .add(Topic::Release, releases.map(|(effect, scope)| word_release(effect, scope)));
+        }
+        Statement::Deployment | Statement::Gaps => add_gaps(outcome, statement, clauses),
+        Statement::Nodes => {
+            let effects = describe_totals(&summary.nodes).into_iter();
+            clauses.add(Topic::Effect, effects.map(|effect| format!("the change {effect}")));
+            add_node_counts(summary, statement, clauses);
+        }
+        Statement::UnknownNodes => add_node_counts(summary, statement, clauses),
+        Statement::Events if summary.timeline.has_disturbing_update() => {
+            clauses.add(Topic::Maintenance, describe_updates(&summary.timeline));
+        }
+        // The other events are stated with their causes.
+        Statement::Events => {}
+        Statement::SideEffect => {
+            let effect = summary.side_effect.map(describe_side_effect);
+            clauses.add(Topic::Drift, effect.map(|effect| format!("the change {effect}")));
+        }
+    }
+}
+
+fn add_risks(outcome: CheckOutcome<'_>, clauses: &mut Clauses) {
+    if let Some((kind, scope)) = outcome.failures.most_important_accepted() {
+        // Such a risk passes by default, so it does not count as accepted.
+        let is_advisory = matches!(kind, FailureKind::Risk(risk) if risk.is_advisory());
+        let topic = if is_advisory { Topic::Hazard } else { Topic::AcceptedRisk };
+        clauses.add(topic, [describe_consequence(kind, scope, outcome.entries)]);
+    }
+    if let count @ 1.. = outcome.summary.shoots_at_risk {
+        let shoots = pluralize(count, "Shoot");
+        clauses.add(Topic::Effect, [format!("the change puts {shoots} at risk")]);
+    }
+}
+
+/// Continues `the change …`.
+fn describe_side_effect(effect: SideEffect) -> &'static str {
+    match effect {
+        SideEffect::ImplicitUpdate => "updates a Shoot outside its maintenance window",
+        SideEffect::RejectedOnReapply => "would be rejected if you applied it again",
+        SideEffect::VersionDrift => "would overwrite the version that a Shoot is running",
+        SideEffect::LikelyDrift => "includes a Shoot manifest that is probably out of date",
+    }
+}
+
+fn select_mistake(summary: &Summary) -> Option<&LikelyMistake> {
+    // Naming the machine types that get another flavor says more than a warning that follows from it.
+    let names_selection = !summary.profiles.moves.is_empty()
+        || summary.timeline.releases.0.keys().any(ReleaseEffect::changes_selection);
+    let mistakes = summary.mistakes.iter();
+    let mistakes = mistakes.filter(|mistake| !(names_selection && mistake.follows_from_selection));
+    mistakes.min_by_key(|mistake| mistake.kind)
+}
+
+fn describe_mistake(mistake: &LikelyMistake) -> Wordings {
+    let summary = &mistake.summary;
+    let located = mistake.object.iter().map(|object| format!("in {object}, {summary}"));
+    let wordings = Wordings::from(Vec::from_iter(located)).or(summary.clone());
+    if summary.chars().count() <= MAX_MISTAKE_CHARS {
+        return wordings;
+    }
+    wordings.with_fallbacks(vec!["the change has a likely mistake".to_owned()])
+}
+
+fn word_release(effect: &ReleaseEffect, scope: &ReleaseScope) -> Wordings {
+    let mut wordings = Wordings::from(describe_release(effect, scope));
+    let shoots = pluralize(scope.shoots.len(), "Shoot");
+    if !scope.shoots.is_empty() && !effect.lacks_flavor() {
+        let names: Vec<_> = scope.shoots.keys().map(|(_, name)| name.clone()).collect();
+        return wordings
+            .or(effect.describe(&list_shoot_names(&names)))
+            .or(effect.describe(&shoots));
+    }
+    let types = list_type_wordings(&scope.machine_types);
+    for types in types.iter().filter(|_| !scope.shoots.is_empty()) {
+        wordings = wordings.or(format!("{}, which leaves {shoots} behind", effect.describe(types)));
+    }
+    types.iter().fold(wordings, |wordings, types| wordings.or(effect.describe(types)))
+}
+
+/// Whether nodes are drained at all may be unknown, and is then left to the reviewer.
+fn add_node_counts(summary: &Summary, statement: Statement, clauses: &mut Clauses) {
+    let shoots = &summary.shoots;
+    let select_topic = |topic| if statement.is_finding() { topic } else { Topic::Review };
+    let is_stated = |nodes: &NodeTotals| nodes.drains() == statement.is_finding();
+    let counts = describe_node_counts(&shoots.other_nodes);
+    if !counts.is_empty() && is_stated(&shoots.other_nodes) {
+        let clause = format!("the change {}", join_with_and(&counts));
+        clauses.add(select_topic(Topic::Effect), [clause]);
+    }
+    let draining = describe_draining(&shoots.draining).filter(|(nodes, _)| is_stated(nodes));
+    clauses.add(select_topic(Topic::Draining), draining.map(|(_, wordings)| wordings));
+}
