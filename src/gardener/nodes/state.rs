@@ -49,8 +49,9 @@ impl<'a> PoolState<'a> {
             zones.push(("", size));
         }
         let own_version = worker.kubernetes_version();
+        // A provider that cpcap does not know is taken to follow Gardener's contract for extensions.
         let support = find_spec(*shoot.provider.provider_type)
-            .map_or(InPlaceSupport::Unknown, |spec| spec.nodes.in_place);
+            .map_or(InPlaceSupport::Supported, |spec| spec.nodes.in_place);
         let strategy = worker.strategy().filter(|_| support != InPlaceSupport::Ignored);
         Self {
             name: *worker.name,

@@ -63,11 +63,12 @@ macro_rules! rule {
 
         pub(super) static SPEC: $crate::linter::rules::RuleSpec = {
             #[allow(unused_imports)]
-            use $crate::{
-                base::coverage::CoverageGap::*,
-                base::diagnostic::{DiagnosticKind::*, MistakeKind::*, SideEffect::*},
-                linter::rules::{Evidence, Invalidation, RuleConsequence, RuleRole},
+            use $crate::base::{
+                coverage::CoverageGap::*,
+                diagnostic::{DiagnosticKind::*, MistakeKind::*, SideEffect::*},
             };
+            #[allow(unused_imports)]
+            use $crate::linter::rules::{Evidence, Invalidation, RuleConsequence, RuleRole};
             $crate::linter::rules::RuleSpec {
                 released: &RULE,
                 verdict: verdict!($severity $(, $verdict)?),

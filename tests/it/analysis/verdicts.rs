@@ -361,7 +361,7 @@ fn unchecked_shoot_fields_are_listed() {
         assert_eq!(named, fields, "{report:#}");
         for output in reports(&change, &[]) {
             assert!(
-                output.contains("accept this change")
+                (output.contains("Accepted") || output.contains("Risky"))
                     && output.contains("Checks that need cluster access were skipped"),
                 "{output}"
             );
@@ -679,7 +679,7 @@ fn blocking_all_shoot_updates_fails_the_run() {
         assert_eq!(rejects, [rejection], "{name}: {report:#}");
         for output in reports(&change, &args) {
             assert_eq!(
-                output.contains("blocks all further updates of 1 Shoot"),
+                output.contains("Rejected: garden-shop/web can no longer be updated"),
                 every.is_some(),
                 "{name}: {output}"
             );

@@ -297,7 +297,7 @@ fn an_unknown_verdict_keeps_its_symbol() {
     for more in [&[][..], &["--deny-unchecked"]] {
         let ran = dir.run(&[&args[..], more].concat());
         let verdict = text(&verdict.captures(&ran.stdout).unwrap()[1]);
-        assert!(verdict.contains("could not be fully checked"), "{verdict}");
+        assert!(verdict.contains("Unknown: the profile of"), "{verdict}");
         assert!(verdict.starts_with("? "), "{more:?}: {verdict}");
     }
 }

@@ -139,7 +139,7 @@ Values for --deny-impact:
 
 Verdicts:
   Accepted  The API server would accept the change
-  Risky     Nothing is rejected, but something was found, such as a risk to a Shoot
+  Risky     The change would be accepted, but something was found, such as a risk
   Unknown   The change could not be fully checked
   Rejected  The change is invalid, deletes a profile in use, or blocks updates to a Shoot
   Denied    The change matches --deny-impact

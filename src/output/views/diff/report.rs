@@ -85,13 +85,14 @@ impl ChangeReport {
             has_described_edit: false,
             only_landscape: None,
         };
+        let (status, headline) = outcome.describe_diff(assessment);
         let objects = &assessment.comparison.diff.objects;
         let skips_checks = summary.verdict() < Verdict::Incomplete
             && objects.iter().any(|object| object.item.is_shoot());
         Self {
             command: "cpcap diff",
-            status: assessment.summary.verdict().into(),
-            headline: outcome.describe_diff(assessment),
+            status,
+            headline,
             landscapes: Vec::new(),
             timeline: TimelineTable::new(&assessment.summary.timeline, &[]),
             entries,

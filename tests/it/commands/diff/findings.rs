@@ -131,7 +131,7 @@ fn readable_objects_beside_unreadable_ones_are_compared() {
     assert!(
         dir.run(&["diff", "old.yaml", "new.yaml"])
             .stdout
-            .split_once("because part of new.yaml could not be parsed")
+            .split_once("Unknown: part of new.yaml could not be parsed")
             .is_some_and(|(_, rest)| rest.contains("1 object changed"))
     );
     // An object with an unreadable name may match any unpaired object. Paired objects are still
@@ -166,7 +166,7 @@ fn deleting_a_profile_in_use_lists_the_blocking_objects() {
             "{output}"
         );
         assert!(
-            output.contains("deletes 1 profile still in use") && !output.contains("Accepted"),
+            output.contains("is still the profile of") && !output.contains("Accepted"),
             "{output}"
         );
     };

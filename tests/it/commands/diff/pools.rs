@@ -376,7 +376,7 @@ fn a_missing_provider_image_is_reported_with_reason_and_location() {
     // The Shoot cannot be updated any more.
     let ran = diff(&profiles.0, &profiles.1, &[("shoot.yaml", &with)], &[]);
     assert_eq!(i32::from(ran.exit.code()), 1, "{findings}");
-    assert!(findings.contains("blocks all further updates of 1 Shoot"), "{findings}");
+    assert!(findings.contains("garden-shop/web can no longer be updated"), "{findings}");
     // Without Shoots, the change passes.
     let unused = diff(&profiles.0, &profiles.1, &[], &[]);
     assert_eq!(i32::from(unused.exit.code()), 0, "{}", unused.stdout);

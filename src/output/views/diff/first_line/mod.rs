@@ -27,26 +27,28 @@ impl CheckOutcome<'_> {
         }
     }
 
-    /// Returns the first line of `diff`, which begins with the answer of the API server.
-    pub(super) fn describe_diff(self, assessment: &Assessment<'_>) -> String {
+    /// Returns the mark and the first line of `diff`. They begin with the answer of the API server, so
+    /// a gap that leaves it unknown precedes the findings.
+    pub(super) fn describe_diff(self, assessment: &Assessment<'_>) -> (ReportStatus, String) {
         let summary = self.summary;
-        let is_unknown = summary.count(Category::Unknown) > 0;
-        let label = match summary.verdict() {
-            Verdict::Rejected => return format!("Rejected{}", describe_failure(self)),
+        let order = if summary.needs_order { " if applied in the order below" } else { "" };
+        let line = match summary.verdict() {
+            Verdict::Rejected => format!("Rejected{}", describe_failure(self)),
             Verdict::Denied => {
-                let denied = assessment.denied.join(",");
-                return format!("Denied: the change matches --deny-impact {denied}");
+                format!("Denied: the change matches --deny-impact {}", assessment.denied.join(","))
+            }
+            Verdict::Incomplete => format!("Unknown{}", describe_gap(self)),
+            _ if summary.count(Category::Unknown) > 0 => {
+                return (ReportStatus::Unknown, format!("Unknown{}", describe_gap(self)));
             }
             Verdict::Passed(_) if assessment.comparison.diff.objects.is_empty() => {
-                return "No changes".to_owned();
+                "No changes".to_owned()
             }
-            Verdict::Risky => "Risky",
-            Verdict::Passed(_) | Verdict::Unchecked if !is_unknown => "Accepted",
-            Verdict::Passed(_) | Verdict::Unchecked | Verdict::Incomplete => {
-                return format!("Unknown{}", describe_gap(self));
+            Verdict::Risky => format!("Risky{order}{}", describe_pass(self)),
+            Verdict::Passed(_) | Verdict::Unchecked => {
+                format!("Accepted{order}{}", describe_pass(self))
             }
         };
-        let order = if summary.needs_order { " if applied in the order below" } else { "" };
-        format!("{label}{order}{}", describe_pass(self))
+        (summary.verdict().into(), line)
     }
 }
