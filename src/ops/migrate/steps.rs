@@ -524,8 +524,11 @@ impl<'a> ProfileMigrator<'a> {
                 || self.parent.is_some_and(|parent| {
                     parent.origin.is_legacy || machine.capabilities.is_empty()
                 });
+            // After the stage `vocabulary`, a profile is no longer legacy.
+            let is_continued = machine.capabilities.is_empty()
+                && (!self.includes_step(MigrationStep::Provider) || !explicit.is_empty());
             let needs_architecture =
-                !declares_architecture && (is_new || self.architectures.len() > 1);
+                !declares_architecture && (is_new || is_continued || self.architectures.len() > 1);
             if needs_architecture {
                 declared = images::declare_architecture(self.find_architecture(machine));
             }

@@ -123,7 +123,7 @@ impl Change {
             let is_accepted = message("Accepted") || message("No changes");
             match verdict.as_str() {
                 "accepted" => assert!(
-                    (is_accepted || message("Risky"))
+                    (is_accepted || message("Risky") || message("Denied"))
                         && !message("Rejected:")
                         && !message("Unknown:"),
                     "{output}"

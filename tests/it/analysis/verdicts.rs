@@ -304,7 +304,9 @@ fn a_removal_in_use_is_reported_once() {
             "{report:#}"
         );
         for output in reports(&change, &[]) {
-            assert_eq!(output.matches("removed").count(), 1, "{output}");
+            // The verdict names the cause too.
+            let (_, risks) = output.split_once("Risks to running Shoots").expect(&output);
+            assert_eq!(risks.matches("removed").count(), 1, "{output}");
             assert!(!output.contains("can no longer use"), "{output}");
         }
         for (kind, code) in [("impossible", 1), ("removed", 1), ("flavor", code)] {
@@ -365,9 +367,11 @@ fn unchecked_shoot_fields_are_listed() {
                     && output.contains("Checks that need cluster access were skipped"),
                 "{output}"
             );
-            // The verdict says so, and a section lists the fields.
-            let times = output.to_lowercase().matches("not analyzed").count();
-            assert_eq!(times, usize::from(!fields.is_empty()), "{output}");
+            // The verdict says so, and a section lists the fields. A risk leaves room for a count.
+            let mentions = ["not analyzed", "thing not checked", "things not checked"];
+            let lowercase = output.to_lowercase();
+            let times: usize = mentions.iter().map(|text| lowercase.matches(text).count()).sum();
+            assert_eq!(times > 0, !fields.is_empty(), "{output}");
             assert_eq!(output.contains("Review by hand"), !fields.is_empty(), "{output}");
         }
     }

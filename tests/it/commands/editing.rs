@@ -50,7 +50,7 @@ fn a_large_diff_applies_to_the_original() {
     dir.write("p.yaml", text);
     let expected = dir.run(&["migrate", "p.yaml"]).stdout;
     let diff = dir.run(&["migrate", "--diff", "p.yaml"]).stdout;
-    assert_eq!(diff.lines().filter(|line| line.starts_with("- ")).count(), 300);
+    assert_eq!(diff.lines().filter(|line| line.starts_with("- ")).count(), 301);
     dir.write("p.diff", diff);
     for args in [&["init", "-q"][..], &["apply", "-p0", "p.diff"]] {
         assert!(

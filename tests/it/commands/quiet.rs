@@ -81,7 +81,7 @@ fn quiet_keeps_the_exit_code_and_never_prints_more() {
     }
     let dir = || Dir::with(&[]);
     let [usual, quiet] = [&["init"][..], &["init", "-q"]].map(|args| dir().run(args));
-    assert_eq!(usual.stdout, "wrote .cpcap.yaml\n");
+    assert!(usual.stdout.starts_with("wrote .cpcap.yaml\n\nReview the proposed settings:\n"));
     assert_eq!((quiet.exit, quiet.stdout.as_str()), (usual.exit, ""));
     shorter.insert("init");
     let profile = root().join("testdata/examples/valid.yaml");

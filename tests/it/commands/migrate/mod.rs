@@ -442,7 +442,7 @@ fn children_are_migrated_with_their_parents() {
             let dir = Dir::with(&[("a/parent.yaml", &*parent), ("b/child.yaml", &*child)]);
             let before = errors_of(&dir, &["."]);
             assert_eq!(before["summary"]["errors"], 0, "{before}\n{parent}---\n{child}");
-            let mut args = vec!["migrate", "--now", NOW, "--write", "."];
+            let mut args = vec!["migrate", "--now", NOW, "--expand", "--write", "."];
             args.extend((round % 2 == 1).then_some("--drop-legacy"));
             let ran = dir.run(&args);
             assert_eq!(code(&ran), 0, "{}\n{parent}---\n{child}", ran.stderr);
@@ -451,7 +451,7 @@ fn children_are_migrated_with_their_parents() {
             let both = |parent: &str, child: &str| artifacts(&format!("{parent}---\n{child}"));
             let was = both(&parent, &child);
             let is = both(&new_parent, &new_child);
-            let fixes = ran.stderr.contains("the extension dropped the legacy entry");
+            let fixes = unwrap_lines(&ran.stderr).contains("the extension dropped the legacy");
             for (key, before) in &was {
                 // Merging legacy lists keeps only one entry per version.
                 let fixed = before.is_none() && key[0] == "child" && fixes;
@@ -481,12 +481,7 @@ fn children_are_migrated_with_their_parents() {
             later.extend((round % 2 == 1).then_some("--drop-legacy"));
             let ran = dir.run(&later);
             assert_eq!(code(&ran), 0, "{}", ran.stderr);
-            assert_eq!(both(&new_parent, &child), both(&new_parent, &ran.stdout));
-            // On Azure, a migrated parent gives the child's machine types all networking values,
-            // which they keep.
-            if provider != "azure" {
-                assert_eq!(ran.stdout, new_child);
-            }
+            assert_eq!(ran.stdout, new_child);
         }
     }
     assert!(found > 150, "{found}");
