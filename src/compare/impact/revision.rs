@@ -122,11 +122,11 @@ impl<'a> ProfileRevision<'a> {
         }
         let explain =
             |class| matcher.explain_incompatibility(matcher.representative(class), version);
-        let reasons: BTreeSet<_> = classes.into_iter().map(explain).collect();
+        let mut reasons = classes.into_iter().map(explain);
         // A missing architecture needs no explanation.
-        let reason =
-            reasons.first().filter(|reason| !matches!(reason, Incompatibility::Architecture(_)));
-        reason.filter(|_| reasons.len() == 1).map(describe_incompatibility)
+        let first =
+            reasons.next().filter(|reason| !matches!(reason, Incompatibility::Architecture(_)))?;
+        reasons.all(|reason| reason == first).then(|| describe_incompatibility(&first))
     }
 
     /// If a webhook derives flavors from `providerConfig`, locates the first flavor that `other`

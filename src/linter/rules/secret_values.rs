@@ -40,7 +40,11 @@ pub(super) fn hide_secret_value(finding: &mut Reported, tree: &Tree<'_>, summary
     finding.set_message(
         Message::new(clause).explain("The value is not shown, because it may be a secret"),
     );
-    finding.help = None;
+    // The rule's own help may quote the value.
+    if finding.help.is_some() {
+        finding.help =
+            Some(format!("run `cpcap explain {}` to see what is expected", finding.rule));
+    }
     finding.related.clear();
     if let Some(fix) = &mut finding.fix {
         "correct the value".clone_into(&mut fix.title);

@@ -1,9 +1,9 @@
 //! Finds the NamespacedCloudProfiles that are not migrated, and that their migrated parent breaks.
 
 use super::differences::ArtifactDifference;
+use super::documents::FileRevision;
 use super::pairs::{InheritedPairs, compare_pairs};
 use super::suggest::VersionMerge;
-use super::verification::FileRevision;
 use crate::analysis::Manifests;
 use crate::analysis::landscape::parse_files;
 use crate::analysis::merged::{MergeSharing, visit_merged};

@@ -5,10 +5,32 @@ use std::ops::Range;
 
 use super::MigrationChanges;
 use super::list_items::split_list;
-use super::verification::FileRevision;
 use crate::analysis::landscape::{DecodedObject, InputFile, Landscape, parse_files};
 use crate::base::source::{FileId, Source, Sources};
 use crate::base::yaml::{self, YamlDocument};
+
+/// A revision of a file.
+#[derive(Clone, Copy, Debug)]
+pub struct FileRevision<'a> {
+    /// The original, which provides the name and path.
+    pub like: &'a Source,
+    pub text: &'a str,
+}
+
+impl<'a> FileRevision<'a> {
+    pub(super) fn original(source: &'a Source) -> Self {
+        Self { like: source, text: source.text() }
+    }
+
+    pub(super) fn with_text(self, text: &'a str) -> Self {
+        Self { text, ..self }
+    }
+
+    pub(super) fn add_to(self, sources: &mut Sources) -> InputFile {
+        let file = sources.add(self.like.with_text(self.text));
+        InputFile { file, fault: None }
+    }
+}
 
 /// The input files.
 #[derive(Clone, Copy, Debug)]

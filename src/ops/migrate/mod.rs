@@ -3,7 +3,6 @@
 
 mod capability_maps;
 mod capability_options;
-mod child_suggestions;
 mod context_children;
 mod differences;
 mod documents;
@@ -19,7 +18,6 @@ mod pairs;
 mod plan;
 mod pools;
 mod progress;
-mod remarks;
 mod selection;
 mod stages;
 mod steps;
@@ -31,21 +29,20 @@ use std::collections::BTreeSet;
 
 pub use capability_options::{CapabilityAssignment, CapabilitySpec};
 pub use differences::{ArtifactDifference, DifferenceCause};
-pub use documents::MigrationInputs;
+pub use documents::{FileRevision, MigrationInputs};
 pub use failure::MigrationFailure;
 pub(crate) use image_options::ImageAssignment;
 pub(crate) use pairs::{PairGroup, PairSummary};
 pub use plan::plan_migration;
 pub(crate) use plan::plan_with_details;
 pub use pools::{PoolChange, PoolImageResult, PoolVerification};
-pub(crate) use progress::{CapabilityProgress, ProfileProgress, review_progress};
-pub(crate) use remarks::Remark;
+pub(crate) use progress::{CapabilityProgress, ProfileProgress, Remark, review_progress};
 pub use stages::MigrationStage;
 pub use suggest::{CapabilitySuggestion, SuggestionSelection, VersionMerge};
 pub(crate) use types::{DetailedPlan, MigrationOptions};
 pub use types::{MigrationPlan, MigrationRequest, ProfileMigration};
 pub(crate) use verification::exceeds_apply_limit;
-pub use verification::{FileRevision, MigrationVerification, VerificationRequest, prove};
+pub use verification::{MigrationVerification, VerificationRequest, prove};
 
 use crate::analysis::landscape::{DecodedObject, ObjectSpec};
 use crate::analysis::messages;

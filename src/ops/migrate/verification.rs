@@ -1,7 +1,7 @@
 //! Verifies that a migrated profile selects the same images, and that the API server accepts it.
 
 use super::differences::ArtifactDifference;
-use super::documents::index_objects;
+use super::documents::{FileRevision, index_objects};
 use super::failure::describe_error;
 use super::pairs::{InheritedPairs, PairComparison, PairSummary, compare_pairs};
 use super::suggest::VersionMerge;
@@ -16,7 +16,7 @@ use crate::base::finding::{Finding, Origin, Severity, Subject};
 use crate::base::model::object::ObjectKind;
 use crate::base::progress::Step;
 use crate::base::revisions::{Revisions, Side};
-use crate::base::source::{Source, Sources};
+use crate::base::source::Sources;
 use crate::linter::lint::LintOutcome;
 use crate::linter::rules::size::client_side_apply;
 
@@ -50,29 +50,6 @@ impl MigrationVerification {
     #[must_use]
     pub fn holds_as_update(&self) -> bool {
         self.update.is_empty() && self.differences.iter().all(ArtifactDifference::is_harmless)
-    }
-}
-
-/// A revision of a file.
-#[derive(Clone, Copy, Debug)]
-pub struct FileRevision<'a> {
-    /// The original, which provides the name and path.
-    pub like: &'a Source,
-    pub text: &'a str,
-}
-
-impl<'a> FileRevision<'a> {
-    pub(super) fn original(source: &'a Source) -> Self {
-        Self { like: source, text: source.text() }
-    }
-
-    pub(super) fn with_text(self, text: &'a str) -> Self {
-        Self { text, ..self }
-    }
-
-    pub(super) fn add_to(self, sources: &mut Sources) -> InputFile {
-        let file = sources.add(self.like.with_text(self.text));
-        InputFile { file, fault: None }
     }
 }
 

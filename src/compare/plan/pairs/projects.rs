@@ -1,6 +1,6 @@
 //! Relates the edit of a CloudProfile to what its NamespacedCloudProfiles define themselves.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, BTreeSet, HashSet};
 
 use crate::analysis::Snapshot;
 use crate::analysis::landscape::DecodedObject;
@@ -65,7 +65,7 @@ pub(super) fn add_project_effects<'a>(
         as_namespaced(object.item).is_some()
             && find_unchanged_selection(&details.changes, false).is_none()
     });
-    let moved: BTreeSet<_> = moved.map(|(object, _)| object.item.object_id()).collect();
+    let moved: HashSet<_> = moved.map(|(object, _)| object.item.object_id()).collect();
     for (id, mut children) in group_by_key(children) {
         let parent = objects.iter_mut().find(|(object, _)| {
             object.state == ChangeState::Changed && object.item.object_id() == id

@@ -12,7 +12,7 @@ use crate::base::model::object::ObjectKind;
 use crate::base::revisions::Revisions;
 use crate::base::source::Sources;
 use crate::linter::lint::{LintOutcome, lint_with_context};
-use crate::ops::migrate::documents::{EditedProfile, index_objects};
+use crate::ops::migrate::documents::{EditedProfile, FileRevision, index_objects};
 use crate::ops::migrate::failure::{MigrationFailure, describe_error};
 use crate::ops::migrate::family::{
     ChildRequirements, MigratedParent, MigrationRole, OriginalParent,
@@ -25,7 +25,7 @@ use crate::ops::migrate::stages::plan_stages;
 use crate::ops::migrate::suggest::VersionMerge;
 use crate::ops::migrate::types::ProfileMigration;
 use crate::ops::migrate::verification::{
-    FileRevision, VerificationRequest, VerifiedMigration, verify_migrations,
+    VerificationRequest, VerifiedMigration, verify_migrations,
 };
 use crate::ops::migrate::{MigrationStep, MigrationSteps, migrate_profile};
 

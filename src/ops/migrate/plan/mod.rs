@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet, HashMap};
 
 use super::MigrationErrorMessage;
 use super::context_children::find_changed_children;
-use super::documents::{MigrationInputs, SplitDocuments};
+use super::documents::{FileRevision, MigrationInputs, SplitDocuments};
 use super::failure::MigrationFailure;
 use super::family::{ChildRequirements, OriginalParent};
 use super::image_options::{ImageAssignment, validate_image_assignments};
@@ -21,7 +21,6 @@ use super::suggest::VersionMerge;
 use super::types::{
     DetailedPlan, MigrationOptions, MigrationPlan, MigrationRequest, ProfileMigration,
 };
-use super::verification::FileRevision;
 use crate::analysis::Manifests;
 use crate::analysis::landscape::{DecodedObject, parse_files};
 use crate::analysis::messages;

@@ -3,11 +3,12 @@
 use super::coverage::shorten_path;
 use super::impacts::{ChangeDescription, describe_cause};
 use super::messages::object_name;
-use super::report::is_about_repository;
 use super::siblings::{CombinedChange, collect_distinct};
 use super::{hazards, nodes};
 use crate::analysis::messages::{describe_ambiguous_pairing, join_truncated};
 use crate::base::config::risk::RiskKind;
+use crate::base::coverage::UNRENDERED;
+use crate::base::finding::Finding;
 use crate::base::reported::Reported;
 use crate::base::source::Sources;
 use crate::compare::changed_files::DELETED_IN_USE;
@@ -16,6 +17,7 @@ use crate::compare::plan::{ComparedObject, OpenQuestion, OpenReason};
 use crate::compare::verdict::{
     AssessedItem, AssessedRisk, Category, ItemContent, RiskEffect, name_subject,
 };
+use crate::linter::rules;
 
 /// Returns an empty text for the items that cannot fail a check.
 pub(crate) fn summarize_cause<'a>(
@@ -134,4 +136,11 @@ fn describe_edit<'a>(object: ComparedObject<'a>, edit: &Change<'a>) -> String {
         }
         _ => text,
     }
+}
+
+/// Whether a finding concerns a whole file or the repository. It then has no position and no
+/// landscape, and its message names its subject.
+pub(super) fn is_about_repository(finding: &Finding) -> bool {
+    finding.rule == UNRENDERED.name
+        || finding.subject.kind.is_none() && rules::find(finding.rule).is_none()
 }

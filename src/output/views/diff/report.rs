@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use super::context::{ReportContext, object_finding};
 use super::entry::EntrySubject;
+use super::failure_causes::is_about_repository;
 use super::matrix::ChangeMatrix;
 use super::{
     CheckOutcome, EntryDetail, EntryMarker, ReportEntry, ReportFinding, ReportStatus,
@@ -13,7 +14,7 @@ use super::{
 };
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::group_by_key;
-use crate::base::coverage::{UNRENDERED, UNRENDERED_EDIT};
+use crate::base::coverage::UNRENDERED_EDIT;
 use crate::base::finding::{Finding, Origin, Severity};
 use crate::base::model::object::ObjectKind;
 use crate::base::sort::StableSort as _;
@@ -26,7 +27,6 @@ use crate::compare::verdict::{
     AssessedItem, Assessment, Category, EditKey, Failures, ItemContent, Verdict,
 };
 use crate::gardener::nodes::NodeAction;
-use crate::linter::rules;
 use crate::output::findings::group_similar;
 
 /// The report on a change. It owns its text, so callers can extend it or combine several.
@@ -189,13 +189,6 @@ pub(crate) fn list_review_findings(assessment: &Assessment<'_>) -> Vec<ReportFin
         _ => None,
     });
     reviews.collect()
-}
-
-/// Whether a finding concerns a whole file or the repository. It then has no position and no
-/// landscape, and its message names its subject.
-pub(super) fn is_about_repository(finding: &Finding) -> bool {
-    finding.rule == UNRENDERED.name
-        || finding.subject.kind.is_none() && rules::find(finding.rule).is_none()
 }
 
 impl<'a> ReportContext<'a> {

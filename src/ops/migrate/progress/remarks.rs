@@ -1,6 +1,6 @@
 //! Finds what the operator should know about the options and the catalog of a migration.
 
-use super::progress::MigratedProfile;
+use super::MigratedProfile;
 use crate::analysis::Snapshot;
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::{pluralize, quoted};

@@ -1,9 +1,11 @@
 //! Combines the requested capabilities with the selected suggestions for each CloudProfile.
 
+mod children;
+
 use std::collections::{BTreeMap, BTreeSet};
 
+use self::children::select_child_merges;
 use super::capability_options::{CapabilityOptions, CapabilitySpec};
-use super::child_suggestions::select_child_merges;
 use super::documents::SplitDocuments;
 use super::failure::MigrationFailure;
 use super::family::{ChildRequirements, enables_acceleration};

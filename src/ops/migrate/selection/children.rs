@@ -2,16 +2,16 @@
 
 use std::collections::BTreeMap;
 
-use super::capability_options::CapabilitySpec;
-use super::documents::SplitDocuments;
-use super::selection::{MigratedProfileKey, SelectedCapabilities, build_profile_key};
-use super::suggest::{
-    CapabilitySuggestion, SuggestionContext, VersionMerge, suggest_version_merges,
-};
-use super::types::MigrationRequest;
+use super::{MigratedProfileKey, SelectedCapabilities, build_profile_key};
 use crate::analysis::Snapshot;
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::resolution::parents::{ParentProfile, as_namespaced};
+use crate::ops::migrate::capability_options::CapabilitySpec;
+use crate::ops::migrate::documents::SplitDocuments;
+use crate::ops::migrate::suggest::{
+    CapabilitySuggestion, SuggestionContext, VersionMerge, suggest_version_merges,
+};
+use crate::ops::migrate::types::MigrationRequest;
 
 /// Adds an entry to `by_profile` for each child with such versions. A parent that is migrated too gets
 /// the capabilities that they need.

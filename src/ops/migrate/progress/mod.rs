@@ -1,11 +1,14 @@
 //! Finds out how far the migrated profiles have come: which machine types and flavors state each
 //! capability, and which are left to do.
 
+mod remarks;
+
 use std::collections::{BTreeMap, HashMap};
 
+pub(crate) use self::remarks::Remark;
+use self::remarks::list_remarks;
 use super::capability_options::CapabilityOptions;
 use super::image_options::{ImageAssignment, find_image_assignment};
-use super::remarks::{Remark, list_remarks};
 use super::suggest::{CapabilitySuggestion, is_built_in};
 use super::types::MigrationOptions;
 use super::verification::collect_advice;
