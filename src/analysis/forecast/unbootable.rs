@@ -25,11 +25,20 @@ impl<'a> Forecaster<'_, 'a> {
         if boot_index.group(machine) == 0 {
             return None;
         }
-        let catalog = self.artifacts.get_or_init(|| self.profile.decoded_catalog()).as_ref();
-        let map = FlavorMap::new(matcher, self.profile.evidence(catalog, boot_index), vec![region]);
+        let version = self.catalog.version(image, version)?;
+        let build_map = || {
+            let catalog = self.artifacts.get_or_init(|| self.profile.decoded_catalog()).as_ref();
+            FlavorMap::new(matcher, self.profile.evidence(catalog, boot_index), vec![region])
+        };
+        // This spares most updates the lookup of their provider image.
+        let key = (machine.class, boot_index.group(machine), version);
+        let may_conflict = || build_map().may_conflict(machine, version);
+        if !self.catalog.boot_conflicts.get_or_compute(key, may_conflict) {
+            return None;
+        }
         let placement =
             PoolPlacement { region, architecture: pool.architecture, requirements: pool.demand };
-        match map.answer_for_placement(placement, machine, self.catalog.version(image, version)?) {
+        match build_map().answer_for_placement(placement, machine, version) {
             Answer::Doubtful(conflict) if !conflict.is_misnamed_image() => Some(conflict),
             _ => None,
         }
