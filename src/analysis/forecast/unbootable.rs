@@ -30,10 +30,8 @@ impl<'a> Forecaster<'_, 'a> {
             let catalog = self.artifacts.get_or_init(|| self.profile.decoded_catalog()).as_ref();
             FlavorMap::new(matcher, self.profile.evidence(catalog, boot_index), vec![region])
         };
-        // This spares most updates the lookup of their provider image.
-        let key = (machine.class, boot_index.group(machine), version);
         let may_conflict = || build_map().may_conflict(machine, version);
-        if !self.catalog.boot_conflicts.get_or_compute(key, may_conflict) {
+        if !self.catalog.may_be_unbootable(boot_index, machine, version, &may_conflict) {
             return None;
         }
         let placement =

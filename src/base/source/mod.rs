@@ -123,6 +123,8 @@ pub struct LineColumn {
 #[derive(Clone, Debug, Default)]
 pub struct Source {
     name: String,
+    /// The length of the revision prefix in `name`, such as `main:`.
+    revision_length: usize,
     path: Option<String>,
     root: Option<String>,
     text: Arc<String>,
@@ -327,6 +329,7 @@ impl Source {
     pub fn with_text(&self, text: impl Into<String>) -> Self {
         Self {
             name: self.name.clone(),
+            revision_length: self.revision_length,
             path: self.path.clone(),
             root: self.root.clone(),
             text: Arc::new(text.into()),
@@ -375,6 +378,16 @@ impl Source {
     #[must_use]
     pub fn name(&self) -> &str {
         &self.name
+    }
+
+    /// Prefixes the display name with a revision.
+    pub(crate) fn in_revision(self, label: Option<&str>) -> Self {
+        let Some(label) = label else { return self };
+        Self { name: format!("{label}:{}", self.name), revision_length: label.len() + 1, ..self }
+    }
+
+    pub(crate) fn name_without_revision(&self) -> &str {
+        &self.name[self.revision_length..]
     }
 
     /// The file path, independent of revision and display name.

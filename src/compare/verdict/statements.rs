@@ -8,7 +8,7 @@ use super::{Category, Summary, TimelineEvent};
 pub(crate) enum Statement {
     Hazards,
     RemovedShoots,
-    /// An existing error stands in the way of the deployment.
+    /// An existing error blocks the deployment.
     Blocker,
     /// A risk, accepted or not, is known to exist.
     Risks,

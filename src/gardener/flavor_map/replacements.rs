@@ -19,6 +19,13 @@ pub(crate) struct Replacement {
     pub is_other_variant: bool,
 }
 
+/// A dropped feature weighs more than an added one.
+#[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
+struct FeatureDifferences {
+    dropped: usize,
+    added: usize,
+}
+
 impl<'t> FlavorMap<'_, 't> {
     /// Sorts versions of an image by how well they replace the `requested` version or prefix. Those of
     /// the same variant come first.
@@ -38,19 +45,21 @@ impl<'t> FlavorMap<'_, 't> {
             let has = |feature: &String| machine.and_then(|own| self.has_feature(own, feature));
             let dropped = keywords.list_missing_features(name, &values, requested);
             let added = keywords.list_missing_features(requested, &[], name);
-            [
-                dropped.iter().filter(|feature| has(feature) != Some(false)).count(),
-                added.iter().filter(|feature| has(feature) != Some(true)).count(),
-            ]
+            FeatureDifferences {
+                dropped: dropped.iter().filter(|feature| has(feature) != Some(false)).count(),
+                added: added.iter().filter(|feature| has(feature) != Some(true)).count(),
+            }
         };
         let mut ranked: Vec<_> =
             versions.into_iter().map(|version| (count_differences(version), version)).collect();
         ranked.stable_sort_by_key(|(differences, _)| *differences);
-        let convert = |(differences, version): ([usize; 2], usize)| Replacement {
-            version,
-            is_other_variant: differences != [0, 0],
-        };
-        ranked.into_iter().map(convert).collect()
+        ranked
+            .into_iter()
+            .map(|(differences, version)| Replacement {
+                version,
+                is_other_variant: differences != FeatureDifferences::default(),
+            })
+            .collect()
     }
 
     /// Returns the values that the preferred flavor of a machine type states.

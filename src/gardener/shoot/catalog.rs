@@ -38,7 +38,7 @@ pub struct ProfileCatalog<'a> {
     active: Vec<&'a ExpirableVersion<'a>>,
     boot_index: OnceLock<BootIndex>,
     /// Whether a pool may be unbootable, by machine type class, hardware group and version.
-    pub(crate) boot_conflicts: Memo<(usize, usize, usize), bool>,
+    boot_conflicts: Memo<(usize, usize, usize), bool>,
     /// The index of `providerConfig`, if the caller has built one.
     pub(crate) provider_images: Option<&'a Catalog<'a, 'a>>,
 }
@@ -112,6 +112,19 @@ impl<'a> ProfileCatalog<'a> {
     #[must_use]
     pub fn profile(&self) -> &'a CloudProfile<'a> {
         self.matcher.profile()
+    }
+
+    /// Whether a pool may be unbootable. `compute` runs once for all equivalent machine types, which
+    /// spares most pools the lookup of their provider image.
+    pub(crate) fn may_be_unbootable(
+        &self,
+        boot_index: &BootIndex,
+        machine: &IndexedMachineType<'_, '_>,
+        version: usize,
+        compute: &dyn Fn() -> bool,
+    ) -> bool {
+        let key = (machine.class, boot_index.group(machine), version);
+        self.boot_conflicts.get_or_compute(key, compute)
     }
 
     /// Returns the index of a machine type.

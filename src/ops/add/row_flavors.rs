@@ -155,8 +155,10 @@ impl FlavorResolver {
             return Ok(RowFlavor { key: self.copied[index].key.clone(), origin: copied });
         }
         if let Some((capability, value)) = find_undefined(&stated, &self.defined) {
-            let (capability, value) = (capability.to_owned(), value.to_owned());
-            return Err(RowFlavorError::UndefinedValue { capability, value });
+            return Err(RowFlavorError::UndefinedValue {
+                capability: capability.to_owned(),
+                value: value.to_owned(),
+            });
         }
         let origin = copied.or_else(|| {
             let replaced = find_replaced(&stated, unlisted.iter().copied(), &self.defined)?;

@@ -174,13 +174,12 @@ fn find_defects(
     policy: &dyn UnitPolicy,
 ) -> Vec<String> {
     let outlines: Vec<_> = manifests.iter().map(|input| loader.outline(*input)).collect();
-    let label = loader.base.and_then(|base| base.label.as_deref());
     let mut documents = Vec::new();
     let mut definitions = HashMap::new();
     for (manifest, outline) in manifests.iter().zip(&outlines) {
         let source = loader.sources.get(manifest.file);
         // A defect has to read alike in both revisions.
-        let name = label.and_then(|label| source.name().strip_prefix(label)?.strip_prefix(':'));
+        let name = source.name_without_revision();
         for document in outline.iter() {
             let text = document.span.map_or("", |span| source.slice(span));
             // The rules report these problems of Gardener objects, with a position.
@@ -191,7 +190,7 @@ fn find_defects(
                 None => document.object.is_null() && contains_gardener_objects(source.text()),
             };
             if !is_reported {
-                documents.push((name.unwrap_or(source.name()), document));
+                documents.push((name, document));
             }
         }
     }

@@ -40,11 +40,9 @@ fn check_pool<'a>(
     let image = worker.image?;
     let name = (*image.name, image.version.unwrap_or_default());
     let version = catalog.version(name.0, name.1)?;
-    // This spares most pools the lookup of their provider image.
-    let key = (machine.class, boot_index.group(machine), version);
     let may_conflict =
         || view.with_flavor_map(|map| map.may_conflict(machine, version)) == Some(true);
-    if !catalog.boot_conflicts.get_or_compute(key, may_conflict) {
+    if !catalog.may_be_unbootable(boot_index, machine, version, &may_conflict) {
         return None;
     }
     let pool = (&view.judged.shoot, worker);

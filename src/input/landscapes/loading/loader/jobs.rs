@@ -140,7 +140,7 @@ impl ManifestLoader<'_> {
         let name_suffix = if is_helm { &suffix } else { "" };
         // Clusters share a build, but each traces its values to its own deployer objects.
         let path_suffix = if is_helm || !job.definitions.is_empty() { &suffix } else { "" };
-        let target = self.display_name_in(revision, &job.target);
+        let target = self.display_name_in(revision.tree, &job.target);
         let mut manifests = Vec::new();
         for mut text in split_documents(&output) {
             if let Some(namespace) = &job.namespace {
@@ -149,8 +149,10 @@ impl ManifestLoader<'_> {
             let object = object_label(&text);
             let name = format!("{path_suffix}#{}", object.replace('/', "_"));
             let path = join_path(&job.target, &name).unwrap_or_default();
-            let mut source =
-                self.empty_source(format!("{target}{name_suffix}#{object}"), &path).with_text(text);
+            let mut source = self
+                .empty_source(format!("{target}{name_suffix}#{object}"), &path)
+                .in_revision(revision.label())
+                .with_text(text);
             source.is_confidential = job.has_secret_values;
             // Several units can substitute their own variables into one build.
             let has_variables = !is_helm && source.text().contains("${");

@@ -53,7 +53,12 @@ pub(crate) struct Revision<'a> {
     pub is_head: bool,
 }
 
-impl Revision<'_> {
+impl<'a> Revision<'a> {
+    /// The prefix of displayed file names. The head has none.
+    fn label(self) -> Option<&'a str> {
+        self.tree.label.as_deref().filter(|_| !self.is_head)
+    }
+
     pub(crate) fn side(self) -> Side {
         if self.is_head { Side::New } else { Side::Old }
     }
@@ -153,15 +158,11 @@ impl<'a> ManifestLoader<'a> {
     }
 
     pub(crate) fn display_name(&self, path: &str) -> String {
-        self.display_name_in(self.head_revision(), path)
+        self.display_name_in(self.head, path)
     }
 
-    fn display_name_in(&self, Revision { tree, is_head }: Revision<'_>, path: &str) -> String {
-        let name = inputs::format_path(&relative_path(self.display_root, &tree.root.join(path)));
-        match tree.label.as_ref().filter(|_| !is_head) {
-            Some(label) => format!("{label}:{name}"),
-            None => name,
-        }
+    fn display_name_in(&self, tree: &FileTree, path: &str) -> String {
+        inputs::format_path(&relative_path(self.display_root, &tree.root.join(path)))
     }
 
     /// Returns an empty source. Both revisions use the same root, so that their files pair up.
@@ -188,7 +189,10 @@ impl<'a> ManifestLoader<'a> {
         if let Some(cached) = self.cache.files.get(&key) {
             return cached.clone();
         }
-        let source = self.empty_source(self.display_name_in(revision, path), path).found(!is_named);
+        let source = self
+            .empty_source(self.display_name_in(revision.tree, path), path)
+            .in_revision(revision.label())
+            .found(!is_named);
         let input = revision
             .tree
             .read(path)
@@ -215,8 +219,10 @@ impl<'a> ManifestLoader<'a> {
             return self.read(self.head_revision(), path, false);
         }
         tree.read(path)?;
-        let name = self.display_name_in(Revision { tree, is_head: false }, path);
-        let source = self.empty_source(name, path).with_text(tree.read_lossy(path));
+        let source = self
+            .empty_source(self.display_name_in(tree, path), path)
+            .in_revision(tree.label.as_deref())
+            .with_text(tree.read_lossy(path));
         Ok(self.add_generated(source.rendered(Arc::new([]))))
     }
 
