@@ -2,8 +2,9 @@
 //!
 //! In a `console` block, each line that starts with `$ ` is a command. Its standard output, its
 //! standard error and, unless it is zero, its exit code follow. The commands are `cpcap` (with
-//! optional `NAME=value` prefixes and `< FILE`), `cat FILE`, `cp FROM TO`, `rm FILE`, `cd DIR` and
-//! `git`. A block opened with a file name, such as `yaml profile.yaml`, creates that file.
+//! optional `NAME=value` prefixes and `< FILE`), `cat FILE`, `cp FROM TO`, `rm FILE`, `cd DIR`,
+//! `mkdir`, `sed` and `git`.
+//! A block opened with a file name, such as `yaml profile.yaml`, creates that file.
 //! `replace FILE OLD NEW` replaces every occurrence of a text, in which `\n` is a line break.
 //! `generate-profile FILE` writes a profile of real size, and `bad-example RULE` writes the files of
 //! the bad example on a rule's page.
@@ -13,6 +14,7 @@
 use std::fmt::Write as _;
 use std::fs;
 use std::path::{Path, PathBuf};
+use std::process::Command;
 
 use crate::full_size::generate_profile;
 use crate::rule_pages::write_bad_example;
@@ -107,6 +109,10 @@ fn execute(command: &str, cwd: &mut PathBuf) -> String {
         ["bad-example", rule] => write_bad_example(rule, cwd),
         ["generate-profile", file] => fs::write(cwd.join(file), generate_profile()).expect(command),
         ["rm", file] => fs::remove_file(cwd.join(file)).expect(command),
+        [program @ ("mkdir" | "sed"), args @ ..] => {
+            let status = Command::new(program).args(args).current_dir(cwd.as_path()).status();
+            assert!(status.expect(command).success(), "{command}");
+        }
         ["cd", path] => *cwd = cwd.join(path).canonicalize().expect(command),
         _ => panic!("unsupported command in a transcript: {command}"),
     }

@@ -53,36 +53,18 @@ fn the_job_checks_a_merge_request_and_writes_the_report() {
 }
 
 #[test]
-fn the_job_builds_once_without_a_release() {
-    let (dir, env) = pull_request();
-    mock_installers(&dir);
-    for _ in 0..2 {
-        let output = run_sections(&dir, &env, &["before_script", "script"]);
-        assert_eq!(output.status.code(), Some(1), "{}", text(&output));
-    }
-    assert_eq!(
-        fs::read_to_string(dir.path().join("built")).unwrap(),
-        format!(
-            "install --locked --profile quick --root {}/.cpcap-cache --git https://git.example/cpcap \
-             --rev v1.3.0 cpcap\n",
-            dir.path().display()
-        )
-    );
-}
-
-#[test]
 #[cfg(target_os = "linux")]
 fn the_job_installs_a_release_only_if_its_checksum_matches() {
     let (dir, env) = pull_request();
     mock_installers(&dir);
     publish_release(&dir, std::env::consts::ARCH);
     let output = run_sections(&dir, &env, &["before_script", "script"]);
-    assert!(text(&output).ends_with(": OK\nreleased\n"), "{}", text(&output));
+    assert!(output.stdout.ends_with(b": OK\nreleased\n"), "{}", text(&output));
 
-    let tamper = "rm -r .cpcap-cache; echo >> release/*.tar.gz";
+    let tamper = "rm -r .git/tmp.*; echo >> release/*.tar.gz";
     assert!(run(&dir, tamper, &env).status.success());
     assert!(!run_sections(&dir, &env, &["before_script"]).status.success());
-    assert!(!dir.path().join(".cpcap-cache/bin/cpcap").exists());
+    assert!(!run(&dir, "ls .git/tmp.*/bin/cpcap", &env).status.success());
     assert!(!dir.path().join("built").exists());
 }
 
@@ -103,11 +85,12 @@ fn the_job_builds_if_the_host_answers_with_a_sign_in_page() {
 fn the_job_neither_posts_nor_runs_committed_files() {
     let (dir, env) = pull_request();
     dir.write("note.md", "from the merge request");
-    dir.write(".cpcap-cache/bin/cpcap", "#!/bin/sh\n");
-    let commit =
-        "chmod +x .cpcap-cache/bin/cpcap; git add note.md .cpcap-cache; git commit -qm more";
+    mock_installers(&dir);
+    dir.write("own/bin/cpcap", "#!/bin/sh\n");
+    let commit = "chmod +x own/bin/cpcap; tar -czf saved.tgz -C own bin
+        git add note.md saved.tgz; git commit -qm more";
     assert!(run(&dir, commit, &env).status.success());
-    let output = run_sections(&dir, &env, &["before_script", "script"]);
-    assert_eq!(text(&output), ".cpcap-cache must not be committed\n");
+    assert!(run_sections(&dir, &env, &["before_script"]).status.success());
+    assert!(dir.path().join("built").exists());
     assert!(!dir.path().join("note.md").exists());
 }

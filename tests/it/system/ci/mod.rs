@@ -2,6 +2,7 @@
 
 pub(crate) mod action;
 mod comments;
+mod first_gate;
 mod gitlab;
 mod outcomes;
 mod runner;

@@ -61,7 +61,7 @@ impl Runner<'_> {
         is_passed
     }
 
-    fn is_enabled(&self, item: &Value, is_passed: bool) -> bool {
+    pub(super) fn is_enabled(&self, item: &Value, is_passed: bool) -> bool {
         let condition = item["if"].as_str().unwrap_or_default().trim_matches(['$', '{', '}', ' ']);
         let holds = |term: &str| match term.split(' ').collect::<Vec<_>>()[..] {
             ["" | "always()" | "!cancelled()"] => true,
@@ -77,7 +77,7 @@ impl Runner<'_> {
         self.context.get(name).map_or("", String::as_str)
     }
 
-    fn expand_all(&self, map: &Value) -> BTreeMap<String, String> {
+    pub(super) fn expand_all(&self, map: &Value) -> BTreeMap<String, String> {
         let expand = |value: &Value| {
             let text = value.as_str().map_or_else(|| value.to_string(), str::to_owned);
             match text.strip_prefix("${{ ").and_then(|rest| rest.split_once(" }}")) {
@@ -92,7 +92,7 @@ impl Runner<'_> {
             .collect()
     }
 
-    fn run_step(&mut self, step: &Value) -> bool {
+    pub(super) fn run_step(&mut self, step: &Value) -> bool {
         let action = yaml(&file("action.yml"));
         let mut own = self.expand_all(&step["env"]);
         let mut script = step["run"].as_str().unwrap_or_default();
