@@ -50,6 +50,10 @@ pub(super) fn scan_lines(text: &str, range: Range<usize>) -> Vec<ScannedLine> {
             enclosing.truncate(depth);
         }
         let mut context = enclosing.last().map(|(_, context)| *context).unwrap_or_default();
+        if let Some(previous) = lines[..index].last().filter(|_| line.starts_item) {
+            let item = text[previous.range.clone()].trim_start().strip_prefix("- ");
+            context = context.enter_item(item.unwrap_or_default());
+        }
         if let Some(key) = line.key {
             let name = find_name(&lines, index);
             context = context.enter(key, MapIdentity { is_secret, name, is_dns_config: false });

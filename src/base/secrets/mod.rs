@@ -34,7 +34,6 @@ pub(crate) enum Secrecy {
 }
 
 /// What the enclosing keys and objects say about a value. The default is the root of a document.
-/// The items of a list have the context of the list.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) struct ValueContext {
     scope: Scope,
@@ -107,6 +106,16 @@ impl ValueContext {
             _ => Scope::Ordinary,
         };
         Self { scope, key: role }
+    }
+
+    /// Returns the context of an item in a list that has this context. `previous` is the text of the
+    /// item before it, which may be a flag such as `--password`.
+    fn enter_item(self, previous: &str) -> Self {
+        if text::is_credential_flag(previous) {
+            Self { scope: self.scope.max(Scope::Credential), ..self }
+        } else {
+            self
+        }
     }
 
     /// Like [`Self::enter`], for a field of a map that has two revisions. The stricter one counts.

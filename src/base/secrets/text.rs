@@ -20,9 +20,23 @@ pub(super) fn contains_credential(text: &str) -> bool {
     };
     text.contains(PRIVATE_KEY_BOUNDARY)
         || text.contains("Bearer ")
+        || passes_credential_flag(text)
         || list_assignments(text).any(Assignment::is_credential)
         || list_assignments(text).any(names_variable) && has_key(text, "value")
         || declares_secret_kind(text) && has_key(text, "data")
+}
+
+/// Whether the argument after this one is a credential.
+pub(super) fn is_credential_flag(argument: &str) -> bool {
+    argument.trim_matches(QUOTES).strip_prefix("--").is_some_and(|name| {
+        name.chars().all(|c| c.is_alphanumeric() || "_.-".contains(c)) && names_credential(name)
+    })
+}
+
+/// Whether a command line, or a list in flow style, has such a flag and its value.
+fn passes_credential_flag(text: &str) -> bool {
+    let mut words = text.split([' ', '\n', ',', '[']).filter(|word| !word.is_empty());
+    words.any(is_credential_flag) && words.next().is_some()
 }
 
 /// Whether a comment is a commented-out credential. Prose such as `# the token: see the wiki` is not.

@@ -35,12 +35,20 @@ impl<'t> LocatedValue<'t> {
                 }
                 NodeKind::Sequence(items) => {
                     let index = items.partition_point(|item| starts_before(*item));
-                    Self { node: *items.get(index.saturating_sub(1))?, ..value }
+                    value.enter_item(items, index.saturating_sub(1))?
                 }
                 NodeKind::Scalar { .. } | NodeKind::Alias(_) => break,
             };
         }
         Some(value)
+    }
+
+    fn enter_item(self, items: &[NodeId], index: usize) -> Option<Self> {
+        let context = match items.get(..index)?.last().map(|node| self.tree.value(*node)) {
+            Some(NodeValue::String(previous)) => self.context.enter_item(previous),
+            _ => self.context,
+        };
+        Some(Self { node: *items.get(index)?, context, ..self })
     }
 
     fn identify(self) -> MapIdentity<'t> {
@@ -77,7 +85,9 @@ impl<'t> LocatedValue<'t> {
                     }));
                 }
                 NodeKind::Sequence(items) => {
-                    pending.extend(items.iter().map(|node| Self { node: *node, ..value }));
+                    pending.extend(
+                        (0..items.len()).filter_map(|index| value.enter_item(items, index)),
+                    );
                 }
                 NodeKind::Alias(Some(node)) => {
                     if followed_aliases.insert((node, value.context)) {

@@ -18,7 +18,15 @@ fn redact(context: ValueContext, value: &Value) -> Value {
     match value {
         Value::String(text) if !is_public(text) => HIDDEN.into(),
         Value::Number(number) if !is_public(&number.to_string()) => HIDDEN.into(),
-        Value::Array(items) => items.iter().map(|item| redact(context, item)).collect(),
+        Value::Array(items) => {
+            let previous =
+                [""].into_iter().chain(items.iter().map(|item| item.as_str().unwrap_or_default()));
+            items
+                .iter()
+                .zip(previous)
+                .map(|(item, previous)| redact(context.enter_item(previous), item))
+                .collect()
+        }
         Value::Object(fields) => {
             let map = MapIdentity::read(|key| value[key].as_str());
             let redact_field =
