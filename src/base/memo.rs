@@ -16,25 +16,30 @@ pub(crate) struct Memo<K, V>(Mutex<MemoState<K, V>>);
 #[derive(Debug)]
 struct MemoState<K, V> {
     entries: BTreeMap<K, V>,
-    hits: usize,
+    /// The initial capacity, plus one for each hit.
+    capacity: usize,
     misses: usize,
 }
 
 impl<K: Ord, V: Clone> Memo<K, V> {
     pub(crate) fn new() -> Self {
-        Self(Mutex::new(MemoState { entries: BTreeMap::new(), hits: 0, misses: 0 }))
+        Self::with_capacity(INITIAL_CAPACITY)
+    }
+
+    /// Stores this many entries before the first hit, which suits small results.
+    pub(crate) fn with_capacity(capacity: usize) -> Self {
+        Self(Mutex::new(MemoState { entries: BTreeMap::new(), capacity, misses: 0 }))
     }
 
     pub(crate) fn get_or_compute(&self, key: K, compute: impl FnOnce() -> V) -> V {
         let lock = || self.0.lock().unwrap_or_else(PoisonError::into_inner);
         let mut state = lock();
         if let Some(value) = state.entries.get(&key).cloned() {
-            state.hits += 1;
+            state.capacity += 1;
             return value;
         }
         state.misses += 1;
-        let has_space =
-            state.entries.len() < INITIAL_CAPACITY + state.hits + state.misses / MISSES_PER_ENTRY;
+        let has_space = state.entries.len() < state.capacity + state.misses / MISSES_PER_ENTRY;
         // Threads may duplicate work, but do not block each other.
         drop(state);
         let value = compute();

@@ -99,7 +99,7 @@ impl<'a> ProfileCatalog<'a> {
             ),
             constraints: constraints.collect(),
             boot_index: OnceLock::new(),
-            boot_conflicts: Memo::new(),
+            boot_conflicts: Memo::with_capacity(versions.len() * matcher.machines().len()),
             provider_images: None,
             active: profile
                 .kubernetes_versions
