@@ -1,8 +1,9 @@
-//! Delays termination until a file is written, or a private directory is removed.
+//! Delays termination until a file is written, a private directory is removed, or the status line is erased.
 
-use std::fs;
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
-use std::sync::{Arc, OnceLock};
+use std::sync::{Arc, Mutex, OnceLock, PoisonError};
+use std::time::Duration;
+use std::{fs, thread};
 
 use signal_hook::{consts, flag, low_level};
 
@@ -35,9 +36,9 @@ fn can_defer(signal: i32, ignored_signals: Option<u64>) -> bool {
     }
 }
 
-/// Defers termination signals while a file is being written.
+/// Defers termination signals while there is a [`SignalDeferral`].
 struct DeferredSignals {
-    /// Whether no write is in progress.
+    /// Whether there is none.
     idle: Arc<AtomicBool>,
     /// The deferred signal, or zero.
     waiting: Arc<AtomicUsize>,
@@ -63,26 +64,62 @@ impl DeferredSignals {
 }
 
 static SIGNALS: OnceLock<DeferredSignals> = OnceLock::new();
+static DEFERRALS: Mutex<usize> = Mutex::new(0);
 
-/// Whether a termination signal is waiting for [`with_signals_deferred`] to end.
+/// Whether a termination signal is waiting for a [`SignalDeferral`] to end.
 pub(crate) fn has_deferred_signal() -> bool {
     let signals = SIGNALS.get();
     signals.is_some_and(|signals| signals.waiting.load(Ordering::SeqCst) != 0)
 }
 
+/// A termination signal takes effect when the last of these is dropped.
+pub(super) struct SignalDeferral(&'static DeferredSignals);
+
+impl SignalDeferral {
+    pub(super) fn new() -> Self {
+        let signals = SIGNALS.get_or_init(DeferredSignals::new);
+        let mut count = DEFERRALS.lock().unwrap_or_else(PoisonError::into_inner);
+        *count += 1;
+        signals.idle.store(false, Ordering::SeqCst);
+        Self(signals)
+    }
+}
+
+impl Drop for SignalDeferral {
+    fn drop(&mut self) {
+        let mut count = DEFERRALS.lock().unwrap_or_else(PoisonError::into_inner);
+        *count -= 1;
+        if *count > 0 {
+            return;
+        }
+        self.0.idle.store(true, Ordering::SeqCst);
+        if let Ok(signal @ 1..) = i32::try_from(self.0.waiting.load(Ordering::SeqCst)) {
+            drop(low_level::emulate_default_handler(signal));
+            self.0.waiting.store(0, Ordering::SeqCst);
+        }
+    }
+}
+
 /// Runs `work`, and only then acts on a termination signal. Calls can be nested.
 pub(crate) fn with_signals_deferred<T>(work: impl FnOnce() -> T) -> T {
-    let signals = SIGNALS.get_or_init(DeferredSignals::new);
-    if !signals.idle.swap(false, Ordering::SeqCst) {
+    static IS_WORKING: AtomicBool = AtomicBool::new(false);
+    if IS_WORKING.swap(true, Ordering::SeqCst) {
         return work();
     }
+    wait_if_terminating();
+    let deferral = SignalDeferral::new();
     let result = work();
-    signals.idle.store(true, Ordering::SeqCst);
-    let waiting = signals.waiting.swap(0, Ordering::SeqCst);
-    if let Some(signal) = i32::try_from(waiting).ok().filter(|signal| *signal > 0) {
-        drop(low_level::emulate_default_handler(signal));
-    }
+    drop(deferral);
+    wait_if_terminating();
+    IS_WORKING.store(false, Ordering::SeqCst);
     result
+}
+
+/// The command must not continue while the status line's thread acts on a signal.
+fn wait_if_terminating() {
+    while has_deferred_signal() {
+        thread::sleep(Duration::from_millis(10));
+    }
 }
 
 #[cfg(test)]

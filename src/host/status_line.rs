@@ -11,6 +11,7 @@ use std::time::{Duration, Instant};
 use terminal_size::{Width, terminal_size_of};
 use unicode_width::UnicodeWidthChar as _;
 
+use super::signals::{SignalDeferral, has_deferred_signal};
 use crate::base::progress;
 use crate::base::sanitize::escape_line;
 
@@ -30,11 +31,12 @@ struct StatusLine {
     active: bool,
     /// Set while reading stdin, and while a line on stderr is incomplete.
     paused: bool,
-    visible: bool,
+    /// Set while the line is visible, so that Ctrl-C does not leave it on the terminal.
+    visible: Option<SignalDeferral>,
 }
 
 impl StatusLine {
-    const HIDDEN: Self = Self { active: false, paused: false, visible: false };
+    const HIDDEN: Self = Self { active: false, paused: false, visible: None };
 
     /// A line that wraps could not be removed, so it is cut off before the last of `columns`.
     fn draw(&mut self, text: &str, columns: usize, terminal: &mut dyn Write) {
@@ -47,12 +49,14 @@ impl StatusLine {
             width += character.width().unwrap_or_default();
             width < columns
         }));
-        self.visible = terminal.write_all(line.as_bytes()).is_ok();
+        self.visible.get_or_insert_with(SignalDeferral::new);
+        drop(terminal.write_all(line.as_bytes()));
     }
 
     fn clear(&mut self, terminal: &mut dyn Write) {
-        if std::mem::take(&mut self.visible) {
+        if let Some(deferral) = self.visible.take() {
             drop(terminal.write_all(CLEAR_LINE.as_bytes()));
+            drop(deferral);
         }
     }
 }
@@ -71,7 +75,8 @@ pub(crate) fn start_status_line(command: String, env: &dyn Fn(&str) -> Option<St
         thread::sleep(INITIAL_DELAY);
         loop {
             let mut line = lock_status_line();
-            if !line.active {
+            if !line.active || has_deferred_signal() {
+                line.clear(&mut io::stderr());
                 return;
             }
             if let Some(step) = progress::describe_step() {

@@ -177,3 +177,15 @@ fn a_slow_command_shows_a_status_line_on_a_terminal_and_clears_it() {
     let expected = dir.run(&["table", "-f", "csv", "a.yaml"]).stdout;
     assert_eq!(output.replace('\r', ""), expected.replace('\r', "").replace("a.yaml", "slow"));
 }
+
+/// SIGTERM takes the same path as Ctrl-C, whose signal is ignored if the tests run in the background.
+#[test]
+fn a_termination_signal_clears_the_status_line() {
+    let dir = Dir::new();
+    let script = "mkfifo slow; : > log
+        (for _ in $(seq 600); do grep -q 'reading files' log && break; sleep 0.1; done; kill $(cat pid)) &
+        CI= TERM=xterm script -qec 'echo $$ > pid; exec \"$CPCAP\" table slow' /dev/null >> log
+        echo \"code $?\" >> log; cat log";
+    let terminal = super::capture_output(&mut shell(dir.path(), script)).stdout;
+    assert!(terminal.ends_with("s\r\x1b[Kcode 143\n"), "{terminal:?}");
+}
