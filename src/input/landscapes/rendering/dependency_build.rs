@@ -58,6 +58,8 @@ pub(crate) struct DependencyBuild {
     pub(super) lock: String,
     /// The chart's own definition, if it lists nothing but `entries`.
     pub(super) own_files: Option<Definition>,
+    /// Whether a dependency without a version is packaged, although Helm would refuse it.
+    pub(super) allows_missing_versions: bool,
     /// Whether the chart's `.helmignore` matches the archives. The renderer does not get it then.
     pub ignores_archives: bool,
     /// The names of the tracked archives that the build replaces with another version.
@@ -97,7 +99,14 @@ impl BuiltDependencies {
         for build in builds {
             let sources = build.take_sources(&mut built.files)?;
             let mut hasher = DefaultHasher::new();
-            (&build.chart, &build.own_files, &build.entries, &sources).hash(&mut hasher);
+            (
+                &build.chart,
+                &build.own_files,
+                &build.entries,
+                build.allows_missing_versions,
+                &sources,
+            )
+                .hash(&mut hasher);
             let key = hasher.finish();
             let cached = cache.borrow().get(&key).cloned();
             let output = cached.map_or_else(|| build.run(&sources, options), Ok)?;
@@ -138,6 +147,7 @@ impl DependencyBuild {
             entries: vec![entry],
             lock: String::new(),
             own_files: None,
+            allows_missing_versions: true,
             ignores_archives: false,
             outdated_archives: Vec::new(),
             undeclared_archives: Vec::new(),
@@ -185,7 +195,7 @@ impl DependencyBuild {
             Some(Err(error)) => return Err(error),
             None => None,
         };
-        match build(&define_chart(&self.entries)) {
+        match build(&define_chart(&self.entries, self.allows_missing_versions)) {
             Ok(archives) => Ok(BuildOutput::Built { archives, rejection }),
             Err(error) if error.is_defect() => self.find_cause(build).ok_or(error),
             Err(error) => Err(error),
@@ -197,7 +207,9 @@ impl DependencyBuild {
         &self,
         build: impl Fn(&Definition) -> Result<Files, RenderError>,
     ) -> Option<BuildOutput> {
-        let find_error = |entry: &BuildEntry| build(&define_chart(slice::from_ref(entry))).err();
+        let find_error = |entry: &BuildEntry| {
+            build(&define_chart(slice::from_ref(entry), self.allows_missing_versions)).err()
+        };
         let entry = self.entries.iter().find(|entry| find_error(entry).is_some())?;
         let Dependency { name, version: range, .. } = &entry.declared;
         match find_error(&BuildEntry { version: range.clone(), ..entry.clone() }) {
@@ -253,10 +265,14 @@ impl DependencyBuild {
 }
 
 /// Returns the definition of a chart that has no other dependencies than `entries`.
-fn define_chart(entries: &[BuildEntry]) -> Definition {
+fn define_chart(entries: &[BuildEntry], allows_missing_versions: bool) -> Definition {
     let describe = |(index, entry): (usize, &BuildEntry)| {
         let Dependency { name, repository, .. } = &entry.declared;
-        let version = if entry.version.is_empty() { ANY_VERSION } else { &entry.version };
+        let version = if allows_missing_versions && entry.version.is_empty() {
+            ANY_VERSION
+        } else {
+            &entry.version
+        };
         // A chart can be listed twice only under different names.
         let alias = format!("dependency-{index}");
         json!({"name": name, "version": version, "repository": repository, "alias": alias})

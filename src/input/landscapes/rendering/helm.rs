@@ -90,6 +90,7 @@ impl ChartFiles {
             entries: Vec::new(),
             lock: requirements.lock.clone(),
             own_files: None,
+            allows_missing_versions: true,
             ignores_archives: rules.ignores("charts/a.tgz"),
             outdated_archives: Vec::new(),
             undeclared_archives: Vec::new(),

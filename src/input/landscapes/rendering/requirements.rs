@@ -34,6 +34,16 @@ impl Dependency {
         self.repository.starts_with(LOCAL_SCHEME)
     }
 
+    /// Whether `charts/NAME` is a directory in `charts/`.
+    pub(super) fn has_plain_name(&self) -> bool {
+        !self.name.contains(['/', '\\', ':']) && !self.name.starts_with('.')
+    }
+
+    /// Whether Helm reads it from the repository. Without a `repository`, it looks in `charts/`.
+    fn is_in_repository(&self, chart: &str) -> bool {
+        self.repository.is_empty() && self.has_plain_name() || self.locate(chart).is_some()
+    }
+
     /// Returns the directory of a `file://` dependency of `chart`, if it is in the repository.
     pub(super) fn locate(&self, chart: &str) -> Option<String> {
         let path = self.repository.strip_prefix(LOCAL_SCHEME)?;
@@ -106,7 +116,7 @@ impl Requirements {
             }
             let dependencies = read_dependencies(tree, &path);
             if !is_unambiguous(tree, &path)
-                || dependencies.iter().any(|entry| entry.locate(&self.chart).is_none())
+                || dependencies.iter().any(|entry| !entry.is_in_repository(&self.chart))
             {
                 return None;
             }

@@ -2,8 +2,10 @@
 
 use super::dependency_build::{BuildEntry, DependencyBuild, Files};
 use super::render_input::RenderInput;
-use super::requirements::{CHART_FILE, Dependency, Requirements, verify_archive_name};
-use crate::input::repository::{FileTree, join_path};
+use super::requirements::{
+    CHART_FILE, Dependency, Requirements, read_metadata, verify_archive_name,
+};
+use crate::input::repository::{FileTree, join_path, split_path};
 
 /// Returns a build of all local dependencies of `chart`, if one of them is unpacked. Each consists
 /// only of its `Chart.yaml`.
@@ -15,10 +17,8 @@ pub(super) fn plan_verification(tree: &FileTree, chart: &str) -> Option<(Depende
     let mut files = Files::new();
     let mut has_unpacked = false;
     for dependency in &requirements.wanted {
-        let Dependency { name, version: range, repository } = dependency;
-        let is_file_name = !name.contains(['/', '\\', ':']) && !name.starts_with('.');
-        let unpacked =
-            join_path(&charts, name).filter(|path| is_file_name && tree.has_files_in(path));
+        let Dependency { version: range, repository, .. } = dependency;
+        let unpacked = find_unpacked(tree, &charts, dependency);
         // Helm looks for a dependency without a repository in `charts/`.
         let source =
             if repository.is_empty() { unpacked.clone() } else { dependency.locate(chart) };
@@ -40,9 +40,25 @@ pub(super) fn plan_verification(tree: &FileTree, chart: &str) -> Option<(Depende
         entries,
         lock: requirements.lock.clone(),
         own_files: lists_all.then(|| requirements.read_local_files(tree)).flatten(),
+        allows_missing_versions: false,
         ignores_archives: false,
         outdated_archives: Vec::new(),
         undeclared_archives: Vec::new(),
     };
     has_unpacked.then_some((build, files))
+}
+
+/// A render finds a subchart by the name in its `Chart.yaml`, whatever its directory is called.
+fn find_unpacked(tree: &FileTree, charts: &str, dependency: &Dependency) -> Option<String> {
+    let expected = join_path(charts, &dependency.name).filter(|_| dependency.has_plain_name())?;
+    if tree.has_files_in(&expected) {
+        return Some(expected);
+    }
+    tree.files_in(charts).into_iter().find_map(|file| {
+        let (directory, name) = split_path(file);
+        let is_match = name == CHART_FILE
+            && split_path(directory).0 == charts
+            && read_metadata(tree, file)["name"] == dependency.name;
+        is_match.then(|| directory.to_owned())
+    })
 }

@@ -490,6 +490,28 @@ fn an_unpacked_dependency_has_to_meet_the_pin_and_the_lock() {
 
 #[test]
 #[ignore = "requires helm"]
+fn an_unpacked_dependency_gets_a_tick_only_if_helm_builds_it() {
+    for (version, directory, is_locked, is_built) in [
+        ("version: 1.x, ", "shoot", false, true),
+        ("version: 1.x, ", "shoot", true, false),
+        ("version: 1.x, ", "renamed", false, false),
+        ("", "shoot", false, false),
+    ] {
+        let dir = repository_with_subchart("1.0.0", "");
+        assert!(!is_locked || build(&dir));
+        commit(&dir);
+        replace_in(&dir, "app/Chart.yaml", "version: '1.0.0', ", version);
+        replace_in(&dir, "app/values.yaml", "2", "3");
+        let charts = dir.path().join("app/charts");
+        std::fs::rename(charts.join("shoot"), charts.join(directory)).unwrap();
+        let report = report_with(&dir, &[]);
+        assert_eq!(build(&dir), is_built, "{version} {directory}");
+        assert!(report.starts_with(if is_built { RESIZED } else { "!" }), "{report}");
+    }
+}
+
+#[test]
+#[ignore = "requires helm"]
 fn a_deployer_that_builds_nothing_accepts_any_subchart() {
     let release = "apiVersion: helm.toolkit.fluxcd.io/v2\nkind: HelmRelease\n\
                    metadata: {name: web, namespace: flux-system}\n\
