@@ -17,6 +17,7 @@ pub mod resolution;
 pub(crate) mod reused_bindings;
 mod snapshot;
 pub(crate) mod source_map;
+pub(crate) mod template_outline;
 mod uncertainty;
 pub mod uses;
 

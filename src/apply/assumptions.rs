@@ -17,7 +17,7 @@ use crate::gardener::apply::{
     is_exported,
 };
 use crate::linter::rules::change::{
-    assumed_default, populated_field, removed_in_use, unknown_stored_state,
+    assumed_default, populated_field, removed_in_use, scheduled_shoot, unknown_stored_state,
 };
 
 /// Completes the stored Shoots that only an old manifest describes, so that no update is rejected
@@ -76,7 +76,7 @@ pub(super) fn assume_stored_shoots<'a>(
                     ),
                 }
             }
-            populated_field::report_failure_tolerance(old, new, &mut new_findings);
+            scheduled_shoot::report(Revisions::new(old, new), &mut new_findings);
             if stored.overlay.as_deref() != Some(&overlay) {
                 stored.overlay = Some(Arc::new(overlay));
             }

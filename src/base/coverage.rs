@@ -27,6 +27,14 @@ pub(crate) const UNRENDERED: GapCode = GapCode::remark("input/not-rendered");
 /// The code of a finding about edited lines that reach no rendered object.
 pub(crate) const UNRENDERED_EDIT: GapCode =
     GapCode::new("input/unrendered-edit", CoverageGap::UnrenderedEdit);
+/// The same for a file whose other edits do, or may, change an object.
+pub(crate) const PARTLY_RENDERED_EDIT: GapCode =
+    GapCode::new(UNRENDERED_EDIT.name, CoverageGap::PartlyRenderedEdit);
+/// The code of a note about commits that only the target branch has.
+pub(crate) const TARGET_MOVED: GapCode = GapCode::remark("check/target-moved");
+/// The same if those commits and the change both edit a Gardener object.
+pub(crate) const TARGET_CHANGED: GapCode =
+    GapCode::new(TARGET_MOVED.name, CoverageGap::ChangedTarget);
 /// The code of a finding about a changed file that a template may read, which cpcap cannot evaluate.
 pub(crate) const UNTRACED_EDIT: GapCode =
     GapCode::new("input/untraced-edit", CoverageGap::UntracedEdit);
@@ -68,6 +76,9 @@ pub(crate) const UNCHANGED_PLACEHOLDER: &str = "check/unchanged-placeholder";
 pub(crate) const NO_DRY_RUN: &str = "check/no-dry-run";
 /// The code of a finding about an edit or a removal that the deployer does not carry out.
 pub(crate) const NOT_APPLIED: GapCode = GapCode::new("check/not-applied", CoverageGap::NotApplied);
+/// The same for a removal that takes away only some fields of a value.
+pub(crate) const PARTLY_REMOVED: GapCode =
+    GapCode::new(NOT_APPLIED.name, CoverageGap::PartlyRemoved);
 /// The code of a finding about objects whose unit is renamed, removed, left or resumed.
 pub(crate) const UNIT_CHANGED: GapCode =
     GapCode::new("check/unit-changed", CoverageGap::ChangedUnit);
@@ -94,6 +105,7 @@ pub(crate) enum CoverageQuestion {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum CoverageGap {
     UnrenderedEdit,
+    PartlyRenderedEdit,
     UnreadFile,
     UnreadDocument,
     DisplacedSubmodule,
@@ -105,6 +117,7 @@ pub(crate) enum CoverageGap {
     ReleaseState,
     UntracedEdit,
     NotApplied,
+    PartlyRemoved,
     ChangedUnit,
     MissingProfile,
     UndeterminedValue,
@@ -124,6 +137,8 @@ pub(crate) enum CoverageGap {
     UnanalyzedField,
     /// cpcap has no rules for the extension whose configuration the change adds, or has to match.
     UnknownExtension,
+    /// The target branch has changed a Gardener object since the merge base.
+    ChangedTarget,
     OtherLandscape,
     ChangedPolicy,
 }
@@ -136,6 +151,7 @@ impl CoverageGap {
             Self::HelmHook
                 | Self::DependencyBuild
                 | Self::NotApplied
+                | Self::PartlyRemoved
                 | Self::ChangedUnit
                 | Self::PendingDeletion
                 | Self::ChangedPolicy
@@ -145,6 +161,7 @@ impl CoverageGap {
     pub(crate) fn question(self) -> CoverageQuestion {
         match self {
             Self::NotApplied
+            | Self::PartlyRemoved
             | Self::ChangedUnit
             | Self::UnreadFile
             | Self::DisplacedSubmodule
@@ -156,6 +173,7 @@ impl CoverageGap {
             | Self::ReleaseState
             | Self::UnreadDocument
             | Self::UnrenderedEdit
+            | Self::PartlyRenderedEdit
             | Self::UntracedEdit => CoverageQuestion::EditsRendered,
             Self::MissingProfile
             | Self::UndeterminedValue
@@ -169,7 +187,9 @@ impl CoverageGap {
             Self::NoShoots | Self::PartialFleet | Self::PendingDeletion | Self::UnusedBinding => {
                 CoverageQuestion::FleetRead
             }
-            Self::AmbiguousObject | Self::ChangedPolicy => CoverageQuestion::InputsTrusted,
+            Self::AmbiguousObject | Self::ChangedTarget | Self::ChangedPolicy => {
+                CoverageQuestion::InputsTrusted
+            }
         }
     }
 }

@@ -28,7 +28,8 @@ impl StepState {
         match self.count {
             Count::Of(started, total) if total > 1 => format!("{name} ({started} of {total})"),
             Count::Objects(count) => format!("{name} ({count} objects)"),
-            Count::Unknown | Count::Of(..) => name.clone(),
+            Count::Renders(count @ 1..) => format!("{name} (render {count})"),
+            Count::Unknown | Count::Of(..) | Count::Renders(_) => name.clone(),
         }
     }
 }
@@ -40,6 +41,8 @@ pub(crate) enum Count {
     Of(usize, usize),
     /// The total is not known.
     Objects(usize),
+    /// How often [`count_render`] was called. The step hides those inside it, which only repeat.
+    Renders(usize),
 }
 
 fn lock_steps() -> MutexGuard<'static, Vec<StepState>> {
@@ -53,7 +56,8 @@ pub(crate) fn start_recording() {
 /// Describes the innermost step, as in `rendering live (3 of 8)`, after its landscape.
 pub(crate) fn describe_step() -> Option<String> {
     let steps = lock_steps();
-    let step = steps.iter().rfind(|state| !state.is_landscape)?.describe();
+    let repeating = steps.iter().find(|state| matches!(state.count, Count::Renders(_)));
+    let step = repeating.or_else(|| steps.iter().rfind(|state| !state.is_landscape))?.describe();
     Some(match steps.iter().rfind(|state| state.is_landscape) {
         Some(landscape) => format!("{}: {step}", landscape.describe()),
         None => step,
@@ -118,6 +122,15 @@ impl Drop for Step {
     }
 }
 
+/// Records that a renderer starts.
+pub(crate) fn count_render() {
+    for state in lock_steps().iter_mut() {
+        if let Count::Renders(count) = &mut state.count {
+            *count += 1;
+        }
+    }
+}
+
 /// Counts parallel tasks for the innermost step.
 pub(super) fn count_tasks(count: Count) {
     if IS_RECORDING.get()
@@ -136,7 +149,7 @@ pub(super) fn without_steps(task: &mut dyn FnMut()) {
 
 #[cfg(test)]
 mod tests {
-    use super::{Count, Step, describe_step, start_recording};
+    use super::{Count, Step, count_render, describe_step, start_recording};
     use crate::base::threads::map_batches;
 
     #[test]
@@ -160,6 +173,11 @@ mod tests {
         let landscape = Step::enter_landscape(Some("dev"), 0, 2);
         assert_eq!(describe_step().unwrap(), "dev (1 of 2): parsing (7 objects)");
         drop(landscape);
+        inner.set_count(Count::Renders(0));
+        let repeated = Step::start("rendering dev");
+        count_render();
+        assert_eq!(describe_step().unwrap(), "parsing (render 1)");
+        drop(repeated);
         drop(inner);
         assert_eq!(describe_step().unwrap(), "rendering live (3 of 8)");
         drop(outer);

@@ -9,6 +9,7 @@
 mod comments;
 mod copies;
 pub(crate) mod examples;
+mod fields;
 mod fill;
 mod fragment;
 mod insert;
@@ -27,6 +28,7 @@ pub(crate) mod verify;
 
 pub(crate) use comments::find_dropped_comments;
 pub(crate) use copies::ItemCopy;
+pub(crate) use fields::{find_owner, remove_field};
 pub use fill::fill;
 pub(crate) use fragment::{Fragment, FragmentEntry, FragmentItem, block_list};
 pub(crate) use insert::{insert_entry_after, prepend_entries, set_value};

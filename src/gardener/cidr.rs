@@ -3,6 +3,11 @@
 use std::fmt;
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr};
 
+/// The range that most Seeds give to a Shoot without `networking.pods`.
+pub(crate) const USUAL_POD_RANGE: &str = "100.96.0.0/11";
+/// The same for `networking.services`.
+pub(crate) const USUAL_SERVICE_RANGE: &str = "100.64.0.0/13";
+
 /// An address range. IPv4 ranges are stored as IPv4-mapped addresses.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Cidr {

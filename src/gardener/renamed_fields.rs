@@ -24,7 +24,9 @@ pub(crate) enum FieldMigration {
     Under(&'static str, &'static str),
     /// The date became the start of a stage of the lifecycle.
     Stage(&'static str),
-    /// The field was removed; `false` had no effect.
+    /// The value has to be written in another way; `false` had no effect.
+    Replaced,
+    /// The field has no successor in the manifest; `false` had no effect.
     Removed,
 }
 
@@ -69,7 +71,7 @@ static RENAMES: &[RenamedField] = &[
         status: "became `capabilityFlavors`, a list with one entry for each image of the version",
         help: "write `capabilityFlavors: [{architecture: [amd64]}, …]`; only machine types have \
             `capabilities`",
-        change: FieldMigration::Removed,
+        change: FieldMigration::Replaced,
     },
     RenamedField {
         owners: MAPPED_VERSION,
@@ -77,7 +79,7 @@ static RENAMES: &[RenamedField] = &[
         status: "belongs in `capabilityFlavors`, a list with one entry per provider image",
         help: "write `capabilityFlavors: [{capabilities: {architecture: [amd64]}, …}]`, with an \
              image reference in each entry",
-        change: FieldMigration::Removed,
+        change: FieldMigration::Replaced,
     },
     RenamedField {
         owners: &["v1alpha1.CloudProfileConfig"],
@@ -170,14 +172,14 @@ static RENAMES: &[RenamedField] = &[
         status: "was replaced by `structuredAuthentication`",
         help: "put the issuer, client ID and claims in an AuthenticationConfiguration in a \
              ConfigMap, and reference it in `structuredAuthentication.configMapName`",
-        change: FieldMigration::Removed,
+        change: FieldMigration::Replaced,
     },
     RenamedField {
         owners: &["v1beta1.KubeletConfig"],
         old: "systemReserved",
         status: "no longer exists: put all reservations into `kubeReserved`",
         help: "add the amounts to `kubeReserved`, which has the same fields",
-        change: FieldMigration::Removed,
+        change: FieldMigration::Replaced,
     },
     RenamedField {
         owners: &["v1beta1.ServiceAccountConfig"],

@@ -16,6 +16,7 @@ use serde::Serialize;
 
 use crate::base::model::cloudprofile::MachineImage;
 use crate::base::model::lifecycle::Classification;
+use crate::base::model::path::FieldPath;
 use crate::base::model::time::Time;
 use crate::base::model::version::Version;
 use crate::base::source::Place;
@@ -40,6 +41,9 @@ pub(crate) struct ProfileError {
     pub field: String,
     /// A human-readable description.
     pub message: String,
+    /// The field path without its indexes.
+    #[serde(skip)]
+    pub pattern: FieldPath,
     #[serde(skip)]
     pub place: Place,
     /// Whether a value is lost before the API server validates the object.

@@ -8,6 +8,7 @@
 mod causing_line;
 mod changed_lines;
 mod dropped;
+mod empty_data;
 mod files;
 mod index;
 mod origins;
@@ -80,7 +81,9 @@ impl<'s> SourceMap<'s> {
             cause.place = self.trace(cause.place).unwrap_or(cause.place);
         }
         let template = || self.search(place, place.file, |search, _| search.template);
-        if let Some(help) = quoting::explain_quotes(finding, origin, template, self.sources) {
+        if let Some(help) = quoting::explain_quotes(finding, origin, template, self.sources)
+            .or_else(|| empty_data::explain_empty_data(finding, origin, template, self.sources))
+        {
             finding.help = Some(help);
         }
         finding.fix.take_if(|_| inputs.is_some());

@@ -56,6 +56,8 @@ pub enum Behavior {
     NoInternalSecretCredentials,
     ClientFeatureGates,
     PreservedMachinesWarning,
+    AddableSeedSelector,
+    MutableExposureClass,
 }
 
 /// The newest release whose responses were recorded.
@@ -109,6 +111,8 @@ pub const CHANGES: &[ReleaseChange] = &[
         "The image of a pool with in-place updates cannot be downgraded.")),
     row(136, Introduces(Kubernetes135Restrictions,
         "Kubernetes 1.35 forbids `addons` and three other deprecated fields.")),
+    row(136, Introduces(AddableSeedSelector,
+        "`seedSelector` may be added to a scheduled Shoot.")),
     row(136, AddsField(SHOOT, "spec.kubernetes.kubeAPIServer.encryptionConfig.provider")),
     row(136, AddsField(SHOOT, "spec.provider.workers[].controlPlane.exposure")),
     row(136, AddsField(SHOOT, "status.credentials.encryptionAtRest.provider")),
@@ -134,6 +138,8 @@ pub const CHANGES: &[ReleaseChange] = &[
         "Exceeding the parent's limit no longer requires the verb `raise-spec-limits`.")),
     row(139, Introduces(DnsSecretNameRestriction,
         "Kubernetes 1.35 forbids `dns.providers[].secretName`.")),
+    row(139, Introduces(MutableExposureClass,
+        "`exposureClassName` may change.")),
     row(139, RemovesField(SHOOT, "status.encryptedResources", None)),
     row(141, SupportsKubernetes(31, 35)),
     row(141, AddsField(SHOOT, "spec.kubernetes.clusterAutoscaler.emitPerNodeGroupMetrics")),

@@ -89,6 +89,14 @@ impl Assessment<'_> {
     /// is not known to run may never do.
     pub(super) fn add_rejections(&mut self, sources: &Sources) {
         let mut errors = self.comparison.rejections.clone();
+        // The manifest no longer has the value that the usual help would edit.
+        for note in self.comparison.diagnostics.list_notes(CoverageGap::PartlyRemoved) {
+            for error in &mut errors {
+                if error.subject == note.subject && error.field.below(&note.field).is_some() {
+                    error.help.clone_from(&note.help);
+                }
+            }
+        }
         let is_update_error = |error: &Reported| {
             rules::role(error.rule) == Some(RuleRole::Update)
                 && error.rule != blocked_update::RULE.name

@@ -220,7 +220,10 @@ pub(super) fn find_gap(
 fn name_gap(kind: CoverageGap, finding: &Reported, sources: &Sources) -> GapSubject {
     let is_about_file = matches!(
         kind,
-        CoverageGap::UnreadFile | CoverageGap::UnreadDocument | CoverageGap::UnrenderedEdit
+        CoverageGap::UnreadFile
+            | CoverageGap::UnreadDocument
+            | CoverageGap::UnrenderedEdit
+            | CoverageGap::PartlyRenderedEdit
     );
     if is_about_file || finding.subject.kind.is_none() {
         return GapSubject::File(sources.get(finding.place.file).name().to_owned());

@@ -135,7 +135,11 @@ pub(crate) struct AssessedItem<'a> {
 impl AssessedItem<'_> {
     /// The section of the report that lists it.
     pub(crate) fn section(&self) -> Category {
-        if self.gap == Some(CoverageGap::NotApplied) { Category::NotApplied } else { self.category }
+        if matches!(self.gap, Some(CoverageGap::NotApplied | CoverageGap::PartlyRemoved)) {
+            Category::NotApplied
+        } else {
+            self.category
+        }
     }
 
     /// Whether it only says that something was not checked.

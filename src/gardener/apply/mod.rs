@@ -21,6 +21,6 @@ pub(crate) use populated::{
     POPULATED_FIELDS, PopulatedField, Populator, StoredDependency, assume_stored_values, field_at,
     is_exported,
 };
-pub(crate) use shared_fields::find_shared_removals;
+pub(crate) use shared_fields::{SharedRemoval, find_shared_removals};
 pub(crate) use size::{defaults_size, managed_fields_size};
 pub(crate) use versions::{ShootVersions, VersionField, has_unresolved_versions};

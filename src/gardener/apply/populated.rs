@@ -8,6 +8,7 @@ use crate::base::revisions::Revisions;
 use crate::base::source::Span;
 use crate::base::yaml::NodeValue;
 use crate::gardener::apply::overlay::FieldOverlay;
+use crate::gardener::cidr::{USUAL_POD_RANGE, USUAL_SERVICE_RANGE};
 
 const MASK: &str = "spec.kubernetes.kubeControllerManager.nodeCIDRMaskSize";
 const OVERLAY: &str = "spec.networking.providerConfig.overlay";
@@ -37,11 +38,11 @@ pub(crate) static POPULATED_FIELDS: [PopulatedField; 5] = [
     PopulatedField { path: "spec.seedName", populator: Populator::Scheduler },
     PopulatedField {
         path: "spec.networking.pods",
-        populator: Populator::SeedRange("100.96.0.0/11"),
+        populator: Populator::SeedRange(USUAL_POD_RANGE),
     },
     PopulatedField {
         path: "spec.networking.services",
-        populator: Populator::SeedRange("100.64.0.0/13"),
+        populator: Populator::SeedRange(USUAL_SERVICE_RANGE),
     },
     PopulatedField { path: "spec.dns.domain", populator: Populator::DefaultDomain },
     PopulatedField { path: MASK, populator: Populator::NodeMask },

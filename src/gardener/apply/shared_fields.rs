@@ -16,7 +16,10 @@ pub(crate) struct SharedRemoval<'t> {
     pub path: FieldPath,
     /// The path, with names in place of indexes.
     pub label: String,
-    pub value: Cursor<'t>,
+    /// What remains of it.
+    pub value: Json,
+    /// The labels of the fields in it that only the applier owns. The apply removes those.
+    pub lost: Vec<String>,
     pub manager: &'t str,
 }
 
@@ -37,16 +40,74 @@ pub(crate) fn find_shared_removals<'t>(
     let managers = list_managers(stored).into_iter();
     let owners =
         managers.map(|entry| (entry.field("manager").string().value, entry.field("fieldsV1")));
+    let (appliers, owners) = owners.partition(|(manager, _)| is_taken_over(manager));
     let root = OwnedValue {
         path: FieldPath::default(),
         label: String::new(),
         old: manifests.old,
         stored: Some(stored),
         new: Some(manifests.new),
-        owners: owners.filter(|(manager, _)| !is_taken_over(manager)).collect(),
+        ownership: Ownership { appliers, others: owners },
     };
     root.field("spec").collect(&mut removals);
     removals
+}
+
+/// The managers of one value, each with the part of its `fieldsV1` for that value.
+struct Ownership<'t> {
+    /// The applier, and the managers that it takes over.
+    appliers: Vec<(&'t str, Cursor<'t>)>,
+    others: Vec<(&'t str, Cursor<'t>)>,
+}
+
+impl<'t> Ownership<'t> {
+    fn descend(&self, step: &str) -> Self {
+        let select = |managers: &[(&'t str, Cursor<'t>)]| {
+            let managers = managers.iter().map(|(manager, fields)| (*manager, fields.field(step)));
+            managers.filter(|(_, fields)| fields.is_set()).collect()
+        };
+        Self { appliers: select(&self.appliers), others: select(&self.others) }
+    }
+
+    fn field(&self, name: &str) -> Self {
+        self.descend(&format!("f:{name}"))
+    }
+
+    fn entry(&self, key: &str, name: &str) -> Self {
+        self.descend(&format!("k:{{\"{key}\":{}}}", Json::from(name)))
+    }
+
+    /// Removes what only the applier owns from the `value` of the field `name`, and adds its labels to
+    /// `lost`. Returns whether anything remains.
+    fn prune(&self, name: &str, label: &str, value: &mut Json, lost: &mut Vec<String>) -> bool {
+        if self.appliers.is_empty() {
+            return true;
+        }
+        if self.others.is_empty() {
+            lost.push(label.to_owned());
+            return false;
+        }
+        match (value, merge_key(name)) {
+            (Json::Object(fields), _) if !fields.is_empty() && !is_opaque(name) => {
+                fields.retain(|name, value| {
+                    self.field(name).prune(name, &join_label(label, name), value, lost)
+                });
+                !fields.is_empty()
+            }
+            (Json::Array(entries), Some(key)) => {
+                entries.retain_mut(|entry| {
+                    let name = entry[key].as_str().unwrap_or_default().to_owned();
+                    self.entry(key, &name).prune("", &format!("{label}[{name}]"), entry, lost)
+                });
+                true
+            }
+            _ => true,
+        }
+    }
+}
+
+fn join_label(parent: &str, name: &str) -> String {
+    if parent.is_empty() { name.to_owned() } else { format!("{parent}.{name}") }
 }
 
 /// One value of the old manifest.
@@ -56,28 +117,18 @@ struct OwnedValue<'t> {
     old: Cursor<'t>,
     stored: Option<Cursor<'t>>,
     new: Option<Cursor<'t>>,
-    /// The other managers, each with the part of its `fieldsV1` for this value.
-    owners: Vec<(&'t str, Cursor<'t>)>,
+    ownership: Ownership<'t>,
 }
 
 impl<'t> OwnedValue<'t> {
-    fn find_owners(&self, step: &str) -> Vec<(&'t str, Cursor<'t>)> {
-        let owners = self.owners.iter().map(|(manager, fields)| (*manager, fields.field(step)));
-        owners.filter(|(_, fields)| fields.is_set()).collect()
-    }
-
     fn field(&self, name: &str) -> Self {
         Self {
             path: self.path.clone().field(name),
-            label: if self.label.is_empty() {
-                name.to_owned()
-            } else {
-                format!("{}.{name}", self.label)
-            },
+            label: join_label(&self.label, name),
             old: self.old.field(name),
             stored: self.stored.map(|stored| stored.field(name)).filter(|stored| stored.is_set()),
             new: self.new.map(|new| new.field(name)).filter(|new| new.is_set()),
-            owners: self.find_owners(&format!("f:{name}")),
+            ownership: self.ownership.field(name),
         }
     }
 
@@ -95,16 +146,26 @@ impl<'t> OwnedValue<'t> {
         // These fields are removed from a manifest in order to leave them to Gardener.
         let is_handed_over =
             name == "version" || POPULATED_FIELDS.iter().any(|field| field.path == self.label);
-        if self.owners.is_empty() || is_handed_over {
+        if self.ownership.others.is_empty() || is_handed_over {
             return;
         }
         let Some(new) = self.new else {
             let owns_value = |(_, fields): &&(&str, Cursor<'_>)| {
                 fields.field(".").is_set() || fields.map(|_, _| ()).is_empty()
             };
-            if let Some(&(manager, _)) = self.owners.iter().find(owns_value) {
+            if let Some(&(manager, _)) = self.ownership.others.iter().find(owns_value) {
                 let value = self.stored.filter(|_| !self.is_unchanged()).unwrap_or(self.old);
-                out.push(SharedRemoval { path: self.path, label: self.label, value, manager });
+                let mut value = value.node().map_or(Json::Null, |node| value.tree().to_json(node));
+                let mut lost = Vec::new();
+                if self.ownership.prune(name, "", &mut value, &mut lost) {
+                    out.push(SharedRemoval {
+                        path: self.path,
+                        label: self.label,
+                        value,
+                        lost,
+                        manager,
+                    });
+                }
             }
             return;
         };
@@ -136,7 +197,7 @@ impl<'t> OwnedValue<'t> {
                 old,
                 stored: stored.as_ref().and_then(|entries| Some(entries.get(*name)?.1)),
                 new: found.map(|(_, entry)| *entry),
-                owners: self.find_owners(&format!("k:{{\"{key}\":{}}}", Json::from(*name))),
+                ownership: self.ownership.entry(key, *name),
             };
             entry.collect(out);
             length += usize::from(found.is_none() && out.len() > count);

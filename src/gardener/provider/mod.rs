@@ -36,7 +36,7 @@ mod ironcore_metal;
 mod kubevirt;
 mod legacy_only;
 mod local;
-pub(super) mod metal;
+pub(crate) mod metal;
 pub(super) mod openstack;
 mod regional;
 mod spec;

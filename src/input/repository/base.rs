@@ -6,8 +6,13 @@ use crate::input::repository::git::{Commit, GitError, Repository};
 /// The commit at which `HEAD` diverged from the branch that it will be merged into.
 pub(crate) struct BaseRevision {
     pub commit: Commit,
-    /// The name of the target branch and the number of its commits that `HEAD` lacks, if any.
-    pub newer_commits: Option<(String, usize)>,
+    pub newer_commits: Option<NewerCommits>,
+}
+
+/// The commits of the target branch that `HEAD` lacks.
+pub(crate) struct NewerCommits {
+    pub tip: Commit,
+    pub count: usize,
 }
 
 /// Uses `base`, the target of the pull request, or the default branch.
@@ -16,6 +21,7 @@ pub(crate) fn find_base(
     base: Option<&str>,
     io: &Io<'_>,
 ) -> Result<BaseRevision, GitError> {
+    let head = repository.resolve("HEAD")?;
     let variable = |names: &[&str]| {
         names.iter().find_map(|name| (io.env)(name).filter(|value| !value.is_empty()))
     };
@@ -35,7 +41,6 @@ pub(crate) fn find_base(
         (None, None, Some(branch)) => repository.branch(branch)?,
         (None, None, None) => repository.default_branch()?,
     };
-    let head = repository.resolve("HEAD")?;
     let merge_base = repository.merge_base(&target, &head)?;
     // GitLab's variable names the merge base itself, so only the branch shows newer commits.
     let branch = branch.and_then(|branch| repository.branch(&branch).ok());
@@ -51,7 +56,7 @@ pub(crate) fn find_base(
         if merge_base.id == target.id && target.label != target.id { target } else { merge_base };
     Ok(BaseRevision {
         commit: Commit { name, ..commit },
-        newer_commits: (count > 0).then_some((tip.label, count)),
+        newer_commits: (count > 0).then_some(NewerCommits { tip, count }),
     })
 }
 

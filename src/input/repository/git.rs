@@ -24,6 +24,9 @@ impl fmt::Display for GitError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::NotARepository => f.write_str("the working directory is not in a git repository"),
+            Self::UnknownRevision(name) if name == "HEAD" => f.write_str(
+                "this branch has no commit to compare with; run `git commit` first, or validate the files with `cpcap lint`",
+            ),
             Self::UnknownRevision(name) => {
                 write!(f, "unknown revision `{name}`; in CI, fetch it first")
             }

@@ -11,7 +11,7 @@ mod origin;
 mod tracked;
 mod tree;
 
-pub(crate) use base::find_base;
+pub(crate) use base::{NewerCommits, find_base};
 pub(crate) use confinement::Confinement;
 pub(crate) use git::{Commit, Repository, ref_names};
 pub(crate) use origin::{Origin, normalize_url};

@@ -240,6 +240,7 @@ fn convert_findings<'a>(
             line: position.line,
             column: position.column,
             field: finding.field.to_string(),
+            pattern: finding.field.pattern(),
             message: finding.message.clone(),
             place: finding.place,
             is_structural: is_structural(finding),

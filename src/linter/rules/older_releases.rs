@@ -224,8 +224,9 @@ fn check_legacy_field(
                 "`{}` is forbidden in Kubernetes 1.{minor} and later",
                 field.path.last_name()
             );
-            let report =
-                FindingBuilder::new(tree.span(field.key), field.path, message).help("remove it");
+            let report = FindingBuilder::new(tree.span(field.key), field.path, message)
+                .help("remove it")
+                .removable();
             unavailable_in_version::RULE.object_reporter(view.item, findings).report(report);
         }
     }

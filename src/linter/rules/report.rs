@@ -10,6 +10,7 @@ use crate::base::message::Message;
 use crate::base::model::path::{FieldPath, element};
 use crate::base::reported::{MissingInput, Reported};
 use crate::base::source::{FileId, Place, Span};
+use crate::edit::remove_field;
 use crate::linter::rules::Rule;
 use crate::linter::rules::{lookalike, secret_values};
 
@@ -29,6 +30,7 @@ pub struct FindingBuilder {
     intended_field: Option<FieldPath>,
     needs: Vec<FieldPath>,
     follows: bool,
+    is_removable: bool,
     missing_input: Option<MissingInput>,
 }
 
@@ -52,6 +54,7 @@ impl FindingBuilder {
             intended_field: None,
             needs: Vec::new(),
             follows: false,
+            is_removable: false,
             missing_input: None,
         }
     }
@@ -192,6 +195,12 @@ impl FindingBuilder {
             Some(edit) => self.unsafe_fix(title, vec![edit]),
             None => self,
         }
+    }
+
+    /// Adds an unsafe fix that removes the reported field, if the manifest has it at that path.
+    #[must_use]
+    pub(crate) fn removable(self) -> Self {
+        Self { is_removable: true, ..self }
     }
 
     fn fix(mut self, title: impl Into<String>, safe: bool, edits: Vec<Edit>) -> Self {
@@ -397,6 +406,15 @@ impl<'a> Reporter<'a> {
     }
 
     pub fn report(&mut self, mut report: FindingBuilder) {
+        if let FindingTarget::Object(item) = self.target
+            && report.is_removable
+        {
+            let title = format!("remove `{}`", report.field.last_name());
+            // The API server's path can have other indexes than the manifest.
+            let edit = remove_field(&report.field, item)
+                .filter(|edit| edit.span.range().contains(&report.span.range().start));
+            report = report.maybe_unsafe_fix(title, edit);
+        }
         let written_path = self.find_written_path(&report);
         let inherited = self.relocate_to_child(&mut report);
         let relation = self.parent.and_then(|context| Some((context.how?, context.parent)));

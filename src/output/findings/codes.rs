@@ -111,7 +111,7 @@ pub(crate) const CODES: &[CodeDescription] = &[
     row(
         "check/target-moved",
         "The target branch has newer commits.",
-        "They were not checked together with this change. Merge or rebase to include them.",
+        "They were not checked together with this change, which gives `?` if both edit a Gardener object. Merge or rebase to include them.",
     ),
     row(
         "check/unchanged-placeholder",

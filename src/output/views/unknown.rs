@@ -1,31 +1,51 @@
 //! Describes the answers that depend on an invalid entry of a profile.
 
+use std::collections::HashSet;
+
 use crate::analysis::messages::{join_with_and, pluralize, truncate_list};
 use crate::analysis::profile_errors::{AnswerKind, ProfileError, UnknownAnswer};
 use crate::base::grouping::group_by_key;
 use crate::output::{Color, Document, StyledText, TextStyle};
 
 const MAX_SUBJECTS: usize = 4;
-const MAX_ERRORS: usize = 8;
+const MAX_CAUSES: usize = 8;
 
 pub(crate) fn describe_error(error: &ProfileError) -> String {
     format!("{}:{}:{}: {}", error.file, error.line, error.column, error.message)
 }
 
-/// Returns one sentence for each error.
+/// Returns one sentence for each cause, which is a rule and a field.
 pub(crate) fn describe_unknown(answers: &[UnknownAnswer]) -> Vec<String> {
-    let groups = group_by_key(answers.iter().map(|answer| (answer.error.place, answer)));
-    let describe = |(_, answers): &(_, Vec<&UnknownAnswer>)| {
-        let subjects = group_by_key(answers.iter().map(|answer| (describe_subject(answer), ())));
-        let subjects = truncate_list(subjects.iter().map(|(subject, _)| subject), MAX_SUBJECTS, "");
-        format!("no answer for {}: {}", join_with_and(&subjects), describe_error(&answers[0].error))
-    };
-    let mut sentences: Vec<String> = groups.iter().take(MAX_ERRORS).map(describe).collect();
-    if groups.len() > MAX_ERRORS {
-        let errors = pluralize(groups.len() - MAX_ERRORS, "more error");
+    let causes = group_by_key(
+        answers.iter().map(|answer| ((answer.error.rule, &answer.error.pattern), answer)),
+    );
+    let (listed, omitted) = causes.split_at(causes.len().min(MAX_CAUSES));
+    let mut sentences: Vec<String> =
+        listed.iter().map(|(_, answers)| describe_cause(answers)).collect();
+    if !omitted.is_empty() {
+        let count = omitted.iter().map(|(_, answers)| count_errors(answers)).sum();
+        let errors = pluralize(count, "more error");
         sentences.push(format!("other answers depend on {errors}; --format json lists them all"));
     }
     sentences
+}
+
+fn describe_cause(answers: &[&UnknownAnswer]) -> String {
+    let subjects = group_by_key(answers.iter().map(|answer| (describe_subject(answer), ())));
+    let subjects = truncate_list(subjects.iter().map(|(subject, _)| subject), MAX_SUBJECTS, "");
+    let sentence = format!(
+        "no answer for {}: {}",
+        join_with_and(&subjects),
+        describe_error(&answers[0].error)
+    );
+    match count_errors(answers) - 1 {
+        0 => sentence,
+        others => format!("{sentence} ({others} more like this)"),
+    }
+}
+
+fn count_errors(answers: &[&UnknownAnswer]) -> usize {
+    answers.iter().map(|answer| answer.error.place).collect::<HashSet<_>>().len()
 }
 
 pub(crate) fn write_unknown(answers: &[UnknownAnswer], out: &mut Document) {

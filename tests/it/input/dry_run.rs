@@ -15,7 +15,7 @@ use crate::common::{Dir, Ran, formats, git, golden, root};
 const CHECK: [&str; 4] = ["check", "--base=main", "--live", "--server-dry-run"];
 const API_VERSION: &str = "core.gardener.cloud/v1beta1";
 
-fn profile(machine_types: &[&str]) -> Value {
+pub(super) fn profile(machine_types: &[&str]) -> Value {
     let describe = |name: &&str| json!({"name": name, "cpu": "2", "gpu": "0", "memory": "8Gi"});
     json!({
         "apiVersion": API_VERSION,
@@ -31,7 +31,7 @@ fn profile(machine_types: &[&str]) -> Value {
     })
 }
 
-fn shoot(name: &str) -> Value {
+pub(super) fn shoot(name: &str) -> Value {
     let machine = json!({"type": "small", "image": {"name": "os", "version": "2.0.0"}});
     json!({
         "apiVersion": API_VERSION,
@@ -61,7 +61,7 @@ fn binding(name: &str) -> Value {
     })
 }
 
-fn edit(mut object: Value, pointer: &str, value: impl Into<Value>) -> Value {
+pub(super) fn edit(mut object: Value, pointer: &str, value: impl Into<Value>) -> Value {
     let (parent, key) = pointer.rsplit_once('/').unwrap();
     object.pointer_mut(parent).unwrap()[key] = value.into();
     object

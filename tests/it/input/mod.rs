@@ -11,4 +11,5 @@ pub(crate) mod hostile;
 mod live;
 pub(crate) mod markers;
 pub(crate) mod robustness;
+mod shared_pools;
 pub(crate) mod truncated;

@@ -112,11 +112,18 @@ impl LoadedChange {
         revisions.context = workspace.take_context(&mut revisions.context_paths, &cwd)?;
         let outputs = destinations.iter().flat_map(|output| &output.file);
         workspace.ignore_files(args.settings.context.with.iter().chain(outputs), &cwd);
-        workspace.note_newer_commits(revision.newer_commits);
         revisions.landscapes = workspace.load_rendered(&[String::new()])?;
         let allows_templates =
             reader.config().is_some_and(|config| config.file.policy.allow_missing.templates);
         let mut review = workspace.review_change(&mut revisions.landscapes, allows_templates);
+        if let Some(commits) = &revision.newer_commits {
+            workspace.note_newer_commits(
+                &repository,
+                commits,
+                &mut revisions.landscapes,
+                &revisions.context,
+            );
+        }
         // Loading has paired the renamed landscapes, whose exports are compared too.
         let exports = ExportComparison::new(&old, &new, plan, &workspace, &cwd);
         let export_change = exports.compare();

@@ -91,10 +91,16 @@ fn format_file(inputs: &str, policy: &str) -> String {
 /// Returns the `check` section.
 fn format_policy(proposal: &Proposal) -> String {
     let mut lines = Vec::new();
-    let mut allowed = Vec::from_iter(proposal.missing);
-    if proposal.missing.is_some() {
+    let mut allowed = Vec::from_iter(proposal.missing.map(|missing| missing.setting));
+    let explanation = proposal.missing.map(|missing| {
+        format!(
+            "# This repository has no {}. A change that depends on them passes with `?`.",
+            missing.names
+        )
+    });
+    if let Some(explanation) = &explanation {
         lines.extend([
-            "# This repository lacks Shoots or profiles. The check passes without them, and says so.",
+            explanation.as_str(),
             "# For a complete check, remove this exception and run it with --live or --stored FILE.",
         ]);
     }

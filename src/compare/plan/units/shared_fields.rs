@@ -1,13 +1,14 @@
-//! Undoes the removals that have no effect, because another field manager keeps the field.
+//! Undoes a removal as far as another field manager keeps the field.
 
 use super::{MAX_LISTED, ObjectForms, ObjectIndex, UnitEffects};
 use crate::analysis::landscape::DecodedObject;
-use crate::analysis::messages::{join_truncated, quoted};
-use crate::base::coverage::NOT_APPLIED;
+use crate::analysis::messages::{join_truncated, quoted, quoted_short_list};
+use crate::base::coverage::{NOT_APPLIED, PARTLY_REMOVED};
+use crate::base::reported::Reported;
 use crate::base::revisions::Revisions;
 use crate::base::source::Sources;
 use crate::compare::plan::gaps::stored_coverage::report_gap;
-use crate::gardener::apply::{FieldOverlay, find_shared_removals};
+use crate::gardener::apply::{FieldOverlay, SharedRemoval, find_shared_removals};
 
 impl<'a> UnitEffects<'a> {
     pub(super) fn keep_shared_fields(
@@ -32,23 +33,48 @@ impl<'a> UnitEffects<'a> {
             }
             let mut overlay = FieldOverlay::default();
             for removal in &removals {
-                if let Some(node) = removal.value.node() {
-                    overlay.set(removal.path.clone(), removal.value.tree().to_json(node));
-                }
+                overlay.set(removal.path.clone(), removal.value.clone());
             }
             let reduced = self.reduced.get(&key).and_then(|own| Some((own, own.tree.root()?)));
             let (document, root) = reduced.unwrap_or((new.document, new.object.node));
             self.reduced.insert(key, overlay.apply_to(document, new.text, root));
-            for group in removals.chunk_by(|first, second| first.manager == second.manager) {
-                let fields = group.iter().map(|removal| quoted(&removal.label));
-                let message = format!(
-                    "the field manager {} also owns {}, so the removal has no effect",
-                    quoted(group[0].manager),
-                    join_truncated(fields, MAX_LISTED, MAX_LISTED)
-                );
-                let help = "after the merge, repeat the removal with `kubectl edit`. Its effect was not checked";
-                self.add_notes(NOT_APPLIED, [report_gap(NOT_APPLIED.name, new, message, help)]);
-            }
+            let (ignored, partial): (Vec<_>, Vec<_>) =
+                removals.into_iter().partition(|removal| removal.lost.is_empty());
+            let groups = ignored.chunk_by(|first, second| first.manager == second.manager);
+            self.add_notes(NOT_APPLIED, groups.map(|group| report_ignored(new, group)));
+            self.add_notes(
+                PARTLY_REMOVED,
+                partial.iter().map(|removal| report_partial(new, removal)),
+            );
         }
     }
+}
+
+/// The removals have the same manager.
+fn report_ignored(object: &DecodedObject<'_>, removals: &[SharedRemoval<'_>]) -> Reported {
+    let fields = removals.iter().map(|removal| quoted(&removal.label));
+    let message = format!(
+        "the field manager {} also owns {}, so the removal has no effect",
+        quoted(removals[0].manager),
+        join_truncated(fields, MAX_LISTED, MAX_LISTED)
+    );
+    let help =
+        "after the merge, repeat the removal with `kubectl edit`. Its effect was not checked";
+    report_gap(NOT_APPLIED.name, object, message, help)
+}
+
+fn report_partial(object: &DecodedObject<'_>, removal: &SharedRemoval<'_>) -> Reported {
+    let message = format!(
+        "the field manager {} also owns {}, so the apply removes only {} from it",
+        quoted(removal.manager),
+        quoted(&removal.label),
+        quoted_short_list(removal.lost.iter().map(String::as_str), MAX_LISTED)
+    );
+    let help = format!(
+        "remove {} with `kubectl edit` before this change is applied",
+        quoted(&removal.label)
+    );
+    let mut note = report_gap(PARTLY_REMOVED.name, object, message, &help);
+    note.field = removal.path.clone();
+    note
 }

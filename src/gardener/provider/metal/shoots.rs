@@ -162,6 +162,11 @@ fn compare_firewall<'t>(
     }
 }
 
+/// Whether an error says that the profile has no firewall controller version for `auto` to select.
+pub(crate) fn lacks_automatic_version(field: &str, value: &str) -> bool {
+    field == "controllerVersion" && value == "auto"
+}
+
 /// Checks that each pool's image is in the profile, and that no pool has a volume or zones. It is
 /// unknown which images the extension sees for a NamespacedCloudProfile.
 pub(crate) fn check_pools<'t>(

@@ -144,7 +144,8 @@ fn validate_credentials(provider: &DnsProvider<'_>, shoot: &ShootSections<'_>) {
     if secret.is_set() && secret.text() != expected && !shoot.version.at_least(35) {
         secret
             .forbidden(Conflict, "must refer to the same Secret as `credentialsRef`")
-            .help("remove `secretName`");
+            .help("remove `secretName`")
+            .removable();
     }
 }
 

@@ -588,6 +588,11 @@ impl ViolationHandle<'_> {
         self.update(|violation| violation.error_type = Some(error_type))
     }
 
+    /// Offers to remove the field.
+    pub(crate) fn removable(self) -> Self {
+        self.remedy(Some(Remedy::Remove))
+    }
+
     pub(crate) fn remedy(self, remedy: Option<Remedy>) -> Self {
         self.update(|violation| violation.remedy = remedy)
     }

@@ -9,6 +9,7 @@ use super::networking::{validate_mask_size_update, validate_networking_update};
 use super::operations::{ETCD_KEY, OPERATION, SERVICE_ACCOUNT_KEY};
 use super::self_hosted::validate_self_hosted_update;
 use super::violation::ViolationKind::{BlockedUpdate, Immutable};
+use crate::base::release::Behavior;
 
 const AVAILABILITY: &str = "controlPlane.highAvailability";
 const FAILURE_TOLERANCE: &str = "controlPlane.highAvailability.failureTolerance.type";
@@ -37,6 +38,9 @@ pub(super) fn validate_update(
     for check in [validate_bindings, validate_control_plane_zones] {
         context.collector.isolate(|| check(new, old));
     }
+    for check in [validate_exposure_class, validate_added_seed_selector] {
+        context.collector.isolate(|| check(context, old));
+    }
     context.run(&[validate_dns_update, validate_mask_size_update]);
     if new.is_workerless() == old.is_workerless() {
         context.run(&[validate_networking_update, validate_self_hosted_update]);
@@ -48,6 +52,31 @@ pub(super) fn validate_update(
         }
     }
     false
+}
+
+fn validate_exposure_class(context: &ValidationContext<'_, '_>, old: &ShootSections<'_>) {
+    let behavior = Behavior::MutableExposureClass;
+    let class = context.new.spec.get("exposureClassName");
+    let previous = old.spec.get("exposureClassName");
+    if !context.has_behavior(behavior) && class.differs(previous) {
+        class.immutable(previous).help(format!("changing it {}", behavior.requirement()));
+    }
+}
+
+/// Only an export can show that a Shoot is not scheduled yet.
+fn validate_added_seed_selector(context: &ValidationContext<'_, '_>, old: &ShootSections<'_>) {
+    let behavior = Behavior::AddableSeedSelector;
+    let selector = context.new.spec.get("seedSelector");
+    if !context.has_behavior(behavior)
+        && selector.is_set()
+        && !old.spec.has("seedSelector")
+        && (context.is_scheduled() || context.status.is_none())
+    {
+        selector
+            .flag(Immutable, "cannot be added once the Shoot is scheduled")
+            .at_key(selector)
+            .help(format!("adding it {}", behavior.requirement()));
+    }
 }
 
 fn validate_bindings(new: &ShootSections<'_>, old: &ShootSections<'_>) {

@@ -2,6 +2,7 @@
 
 pub(super) mod edited_inputs;
 pub(super) mod gaps;
+pub(super) mod moved_target;
 pub(super) mod other_landscapes;
 pub(super) mod probe;
 pub(super) mod reach;

@@ -33,17 +33,8 @@ pub(crate) fn list_changed_landscapes(
     if old.landscapes.is_empty() {
         old = new;
     }
-    // What this loader reads must not count as checked.
-    let mut loader = ManifestLoader {
-        head: original.head,
-        base: original.base,
-        sources: &mut Sources::default(),
-        display_root: original.display_root,
-        exclude: original.exclude,
-        ignored: original.ignored.clone(),
-        options: original.options.clone(),
-        cache: original.cache.for_probes(),
-    };
+    let mut sources = Sources::default();
+    let mut loader = original.fork(original.head, &mut sources, original.cache.for_probes());
     let all = old.landscapes.iter().chain(new.landscapes);
     let names: BTreeSet<&String> = all.map(|landscape| &landscape.name).collect();
     let is_changed = |name: &&String| {

@@ -230,16 +230,8 @@ impl<'p, 'a> Prober<'p, 'a> {
 
     fn load(&mut self, head: &FileTree, landscape: Option<&LandscapeConfig>) -> UnitContents {
         self.cache.probe = Some(std::mem::take(&mut self.monitor));
-        let mut loader = ManifestLoader {
-            head,
-            base: self.original.base,
-            sources: &mut self.sources,
-            display_root: self.original.display_root,
-            exclude: self.original.exclude,
-            ignored: self.original.ignored.clone(),
-            options: self.original.options.clone(),
-            cache: std::mem::take(&mut self.cache),
-        };
+        let mut loader =
+            self.original.fork(head, &mut self.sources, std::mem::take(&mut self.cache));
         let mut contents = UnitContents::default();
         let mut manifests: Vec<InputFile> = Vec::new();
         if let Some(landscape) = landscape {

@@ -58,8 +58,8 @@ const UNNAMED: &str = "/";
 pub(crate) struct Proposal {
     /// The `landscapes` section as YAML, or the `stored` setting if nothing has to be rendered.
     pub inputs: String,
-    /// The value for `check.allow-missing`, if only profiles or only Shoots were found.
-    pub missing: Option<&'static str>,
+    /// Set if only profiles or only Shoots were found.
+    pub missing: Option<MissingKinds>,
     /// The templates and scripts with Gardener objects that cpcap cannot evaluate.
     pub templates: Vec<String>,
     /// The patterns for `check.create-only`, as YAML.
@@ -234,14 +234,24 @@ fn describe_undeployed(files: &[&String]) -> Option<String> {
     })
 }
 
-/// Returns the value for `check.allow-missing`.
-fn name_missing_kinds(has: &dyn Fn(ObjectKind) -> bool) -> Option<&'static str> {
-    match (has(ObjectKind::CloudProfile), has(ObjectKind::Shoot)) {
-        (false, true) => Some("profiles"),
-        (true, false) => Some("shoots"),
-        (false, false) if has(ObjectKind::NamespacedCloudProfile) => Some("profiles, shoots"),
-        _ => None,
-    }
+/// The kinds that a repository needs for a complete check, but does not have.
+#[derive(Clone, Copy)]
+pub(crate) struct MissingKinds {
+    /// The value for `check.allow-missing`.
+    pub setting: &'static str,
+    pub names: &'static str,
+}
+
+fn name_missing_kinds(has: &dyn Fn(ObjectKind) -> bool) -> Option<MissingKinds> {
+    let (setting, names) = match (has(ObjectKind::CloudProfile), has(ObjectKind::Shoot)) {
+        (false, true) => ("profiles", "CloudProfiles"),
+        (true, false) => ("shoots", "Shoots"),
+        (false, false) if has(ObjectKind::NamespacedCloudProfile) => {
+            ("profiles, shoots", "CloudProfiles or Shoots")
+        }
+        _ => return None,
+    };
+    Some(MissingKinds { setting, names })
 }
 
 /// Plain manifests are one landscape, unless they repeat an object.

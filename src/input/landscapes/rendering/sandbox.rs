@@ -4,6 +4,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
+use crate::base::progress::count_render;
 use crate::host::process::{ProcessError, ProcessLimits, capture_output};
 use crate::host::{disk, signals};
 use crate::input::landscapes::error::RenderError;
@@ -32,6 +33,7 @@ impl Sandbox<'_> {
         action: impl FnOnce(&Sandbox<'_>) -> Result<T, RenderError>,
     ) -> Result<T, RenderError> {
         // The copies may hold secrets, so a termination signal has to wait until they are removed.
+        count_render();
         signals::with_signals_deferred(|| {
             let directory = disk::create_private_directory().map_err(RenderError::Export)?;
             let temporary = directory.path();

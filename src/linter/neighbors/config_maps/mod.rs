@@ -13,7 +13,7 @@ use crate::base::model::cursor::Cursor;
 use crate::base::model::path::FieldPath;
 use crate::base::reported::Reported;
 use crate::base::source::Span;
-use crate::base::yaml::{self, ProblemKind};
+use crate::base::yaml::{self, NodeValue, ProblemKind};
 use crate::linter::rules::FindingBuilder;
 use crate::linter::rules::shoot::invalid_config_map::RULE;
 
@@ -186,6 +186,12 @@ impl<'a> UsedConfigMap<'a> {
             root.object(|root| root)
         });
         let mut problems = Vec::new();
+        let is_empty = document
+            .and_then(|document| Some((&document.tree, document.tree.root()?)))
+            .is_none_or(|(tree, root)| match tree.value(root) {
+                NodeValue::Mapping => tree.entries(root).next().is_none(),
+                value => value == NodeValue::Null,
+            });
         match (syntax, root) {
             // A placeholder may stand for any text.
             (Some(_), _) | (_, None) if has_placeholder(data, text) => {}
@@ -196,6 +202,10 @@ impl<'a> UsedConfigMap<'a> {
                 };
                 let message = format!("the {role} is not valid YAML{reason}");
                 problems.push(ConfigProblem::error(problem.span, message));
+            }
+            (None, _) if is_empty => {
+                let span = Span::new(text.len() - text.trim_start().len(), text.trim_end().len());
+                problems.push(ConfigProblem::error(span, format!("the {role} is empty")));
             }
             (None, None) => {
                 let message = format!("the {role} must be a YAML mapping");

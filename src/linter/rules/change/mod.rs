@@ -25,6 +25,7 @@ pub(crate) mod rejected_on_reapply;
 pub(crate) mod removed_in_use;
 pub(crate) mod repeated_merge_key;
 pub(crate) mod resized_machine_type;
+pub(crate) mod scheduled_shoot;
 pub(crate) mod unbootable_pair;
 pub(crate) mod unknown_stored_state;
 pub(crate) mod unusual_machine_type;

@@ -3,9 +3,8 @@
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::quoted;
 use crate::base::finding::ErrorType;
-use crate::base::model::cursor::Cursor;
 use crate::base::reported::Reported;
-use crate::gardener::apply::{PopulatedField, Populator, field_at};
+use crate::gardener::apply::{PopulatedField, Populator};
 use crate::linter::rules::FindingBuilder;
 use crate::linter::rules::shoot::immutable_field::RULE;
 
@@ -54,24 +53,4 @@ pub(crate) fn report_replacement(
              with `--stored FILE`",
         );
     RULE.object_reporter(shoot, out).report(report);
-}
-
-/// Reports a changed failure tolerance. The validator does so only if it sees a `seedName`.
-pub(crate) fn report_failure_tolerance(
-    old: &DecodedObject<'_>,
-    new: &DecodedObject<'_>,
-    out: &mut Vec<Reported>,
-) {
-    const FIELD: &str = "spec.controlPlane.highAvailability.failureTolerance.type";
-    let [before, after] = [old, new].map(|shoot| field_at(shoot.cursor(), FIELD).string());
-    let has_seed = |shoot: Cursor<'_>| field_at(shoot, "spec.seedName").is_set();
-    if !before.is_empty() && *before != *after && !has_seed(old.cursor()) && !has_seed(new.cursor())
-    {
-        let message = format!(
-            "the failure tolerance of a running Shoot is immutable (was {})",
-            quoted(*before)
-        );
-        let report = FindingBuilder::new(after.span, FIELD, message).error(ErrorType::Invalid);
-        RULE.object_reporter(new, out).report(report);
-    }
 }

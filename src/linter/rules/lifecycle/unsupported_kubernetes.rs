@@ -69,14 +69,18 @@ fn report_unsupported(
 ) -> Option<FindingBuilder> {
     let minor = parse_minor(*version)?;
     let supported = release.kubernetes_minors()?;
-    // The assumed release stands for several, so name the newest one.
-    let release = match release {
-        _ if supported.contains(&minor) => return None,
-        GardenerRelease::ASSUMED => GardenerRelease::NEWEST,
-        selected => selected,
-    };
-    let (oldest, newest) = release.kubernetes_minors()?.into_inner();
-    let message = if !release.is_newer_than_known() {
+    if supported.contains(&minor) {
+        return None;
+    }
+    let (oldest, newest) = supported.into_inner();
+    // The assumed release stands for several.
+    let message = if release == GardenerRelease::ASSUMED {
+        format!(
+            "Gardener {} cannot run Kubernetes 1.{minor}: recent releases support 1.{oldest} to \
+             1.{newest}",
+            GardenerRelease::NEWEST
+        )
+    } else if !release.is_newer_than_known() {
         format!(
             "Gardener {release} cannot run Kubernetes 1.{minor}: that release supports 1.{oldest} \
              to 1.{newest}"

@@ -28,7 +28,8 @@ fn check(view: &NamespacedView<'_>, reporter: &mut Reporter<'_>) {
             )
             .error(ErrorType::Forbidden)
             .value(classification)
-            .help("remove `classification`; the entry needs only `version` and `expirationDate`"),
+            .help("remove `classification`; the entry needs only `version` and `expirationDate`")
+            .removable(),
         );
     });
 }

@@ -8,6 +8,7 @@ use std::collections::HashSet;
 
 use crate::base::message::Message;
 use crate::base::source::Span;
+use crate::gardener::provider::metal::shoots::lacks_automatic_version;
 use crate::gardener::shoot::ShootError;
 use crate::linter::rules::{FindingBuilder, ShootView, messages};
 
@@ -34,6 +35,19 @@ pub(in crate::linter::rules) fn report_value(
     in_region: bool,
     span: Span,
 ) -> FindingBuilder {
+    if lacks_automatic_version(error.path.last_name(), error.value) {
+        let problem = format!(
+            "{} has no `supported` {noun} for `auto`, the default, to select",
+            view.profile_name()
+        );
+        let mut help =
+            "classify a version in `firewallControllerVersions` of the profile as `supported`"
+                .to_owned();
+        if !allowed.is_empty() {
+            help += &format!(", or set `controllerVersion`: {}", describe_allowed(allowed));
+        }
+        return view.label_in_profile(report(error, &problem).help(help), span, ALLOWED_LABEL);
+    }
     let pool_suffix = if error.worker.is_some() {
         format!(" of {}", view.describe_pool(error))
     } else {

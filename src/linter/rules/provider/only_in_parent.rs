@@ -39,5 +39,7 @@ pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
         names::quote_parent(context.view)
     ))
     .append(": a NamespacedCloudProfile must not override the parent's settings");
-    Some(context.report(message).help(help))
+    let report = context.report(message).help(help);
+    let is_one_field = matches!(context.error.what, WebhookErrorKind::OnlyInParent { .. });
+    Some(if is_one_field { report.removable() } else { report })
 }

@@ -93,10 +93,15 @@ fn add_migration_fix(
             report.maybe_unsafe_fix(format!("move it to `{parent}.{name}`"), edit)
         }
         // A removed field set to `false` had no effect.
-        FieldMigration::Removed if tree.value(problem.node) == NodeValue::Bool(false) => {
-            let edit = remove_entry(tree, text, map, key);
-            report.maybe_safe_fix("remove the field", edit)
+        FieldMigration::Removed | FieldMigration::Replaced
+            if tree.value(problem.node) == NodeValue::Bool(false) =>
+        {
+            match remove_entry(tree, text, map, key) {
+                Some(edit) => report.safe_fix("remove the field", vec![edit]),
+                None => report.removable(),
+            }
         }
+        FieldMigration::Removed => report.removable(),
         _ => report,
     }
 }

@@ -58,7 +58,10 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
                 )
             };
             reporter.report(
-                FindingBuilder::new(problem.span, &problem.field, message).value(name).help(help),
+                FindingBuilder::new(problem.span, &problem.field, message)
+                    .value(name)
+                    .help(help)
+                    .removable(),
             );
             continue;
         }

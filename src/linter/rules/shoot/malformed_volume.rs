@@ -34,5 +34,8 @@ pub(crate) fn report_unknown_name(view: &ErrorView<'_>, names: &[&str]) -> Findi
     };
     let message = format!("{} has no data volume {}", view.describe_pool(), view.quoted_value());
     let report = view.report(message).help(help);
+    if names.is_empty() {
+        return report.removable();
+    }
     view.suggest_closest(report, names.iter().copied())
 }

@@ -32,6 +32,7 @@ pub(crate) fn report(view: &ErrorView<'_>) -> FindingBuilder {
         .also(view.written.kubernetes_version.span, "the Kubernetes version");
     match convert_to_reference(view) {
         Some(edits) => report.safe_fix("convert to `cloudProfile`", edits),
+        None if view.written.cloud_profile.is_some() => report.removable(),
         None => report,
     }
 }

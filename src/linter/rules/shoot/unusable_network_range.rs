@@ -5,7 +5,7 @@
 
 rule! {
     name: "shoot/unusable-network-range",
-    summary: "A network range is too small, is reserved, or is used by another Shoot in the same VPC.",
+    summary: "A network range is too small, is reserved, or overlaps a default or another Shoot's range.",
     since: "0.1.0",
     origin: Documented,
     severity: Warning,

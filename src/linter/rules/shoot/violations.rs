@@ -11,11 +11,9 @@ use super::{
 use crate::analysis::landscape::DecodedObject;
 use crate::base::finding::{Edit, ErrorType, Origin, Severity, Stage};
 use crate::base::model::cursor::Spanned;
-use crate::base::model::path::FieldPath;
 use crate::base::reported::Reported;
 use crate::base::source::Place;
-use crate::base::yaml::NodeId;
-use crate::edit::{remove_entry, rename_key, scalar_to_reference};
+use crate::edit::{find_owner, remove_field, rename_key, scalar_to_reference};
 use crate::gardener::shoot::validation::{Remedy, ValidationPhase, Violation, ViolationKind};
 use crate::linter::rules::{FindingBuilder, Rule, edit};
 
@@ -155,28 +153,4 @@ fn edit_field(violation: &Violation, item: &DecodedObject<'_>) -> Option<(String
     }
     edits.push(scalar_to_reference(tree, text, map, entry.value, fields)?);
     Some((format!("replace `{name}` with `{key}`"), edits))
-}
-
-/// Finds the map that holds a field. Declines aliases, whose other uses an edit would change too.
-fn find_owner(path: &FieldPath, item: &DecodedObject<'_>) -> Option<NodeId> {
-    let tree = &item.document.tree;
-    path.parent()?.steps().iter().try_fold(item.object.node, |node, step| {
-        step.node(tree, node).filter(|child| tree.target(*child) == *child)
-    })
-}
-
-/// Removes a field together with the sections that would become empty.
-fn remove_field(path: &FieldPath, item: &DecodedObject<'_>) -> Option<Edit> {
-    let tree = &item.document.tree;
-    let map = find_owner(path, item)?;
-    if tree.entries(map).nth(1).is_some() {
-        return remove_entry(tree, item.text, map, tree.get(map, path.last_name())?.key);
-    }
-    // A pool without `kubelet` would inherit the cluster-wide settings.
-    let is_pool_kubelet = |section: &FieldPath| {
-        section.last_name() == "kubelet" && section.after(["spec", "provider"]).is_some()
-    };
-    let section =
-        path.parent().filter(|section| !section.is_element() && !is_pool_kubelet(section))?;
-    remove_field(&section, item)
 }

@@ -87,6 +87,7 @@ fn name_kind(kind: CoverageGap) -> &'static str {
         CoverageGap::UnreadFile
         | CoverageGap::UnreadDocument
         | CoverageGap::UnrenderedEdit
+        | CoverageGap::PartlyRenderedEdit
         | CoverageGap::UntracedEdit
         | CoverageGap::HelmHook
         | CoverageGap::DependencyBuild
@@ -94,9 +95,10 @@ fn name_kind(kind: CoverageGap) -> &'static str {
         | CoverageGap::SkippedSchema
         | CoverageGap::ReleaseState
         | CoverageGap::ChangedPolicy => "file",
-        CoverageGap::DisplacedSubmodule => "path",
+        CoverageGap::DisplacedSubmodule | CoverageGap::ChangedTarget => "path",
         CoverageGap::AmbiguousObject
         | CoverageGap::NotApplied
+        | CoverageGap::PartlyRemoved
         | CoverageGap::ChangedUnit
         | CoverageGap::MissingProfile
         | CoverageGap::UndeterminedValue
@@ -127,6 +129,10 @@ fn describe_gap(kind: CoverageGap, subject: &str) -> String {
         CoverageGap::UnrenderedEdit => {
             format!("an edit to {subject} does not change the rendered output")
         }
+        CoverageGap::PartlyRenderedEdit => format!("part of the edit to {subject} was not checked"),
+        CoverageGap::ChangedTarget => {
+            "the target branch has newer changes, and the merge was not checked".to_owned()
+        }
         CoverageGap::UntracedEdit => {
             format!("the edit to {subject} may change what is deployed")
         }
@@ -145,6 +151,7 @@ fn describe_gap(kind: CoverageGap, subject: &str) -> String {
             format!("the output of {subject} depends on the cluster or the installed release")
         }
         CoverageGap::NotApplied => format!("a change to {subject} is not applied"),
+        CoverageGap::PartlyRemoved => format!("a removal from {subject} is applied only in part"),
         CoverageGap::ChangedUnit => format!("the deployer may delete or update {subject}"),
         CoverageGap::MissingProfile => format!("the profile of {subject} is not in the input"),
         CoverageGap::UndeterminedValue => {

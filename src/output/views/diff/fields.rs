@@ -59,13 +59,16 @@ pub(super) fn list_entries(context: ReportContext<'_>) -> Vec<ReportEntry> {
                 diff = diff_values(first.context, &first.values, context.expand);
                 path
             };
-            let entry = ReportEntry {
+            let mut entry = ReportEntry {
                 diff,
                 location: context.location(Some(first.place)),
                 edits: fields.iter().copied().map(EditKey::for_field).collect(),
                 subject: EntrySubject::if_unique(object),
                 ..ReportEntry::new(category, object_title(&object, context.sources), text)
             };
+            if category == Category::Unanalyzed && object.is_shoot() {
+                entry.add_detail("not checked", first.find_prerequisite().map(str::to_owned));
+            }
             // A reviewer has to see every value whose effect is unknown.
             let field = key.ok().filter(|_| category == Category::Routine && !object.is_shoot());
             ((place, field.map(|(list, suffix, _)| (list, suffix)).ok_or(index)), entry)

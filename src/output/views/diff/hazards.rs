@@ -53,7 +53,7 @@ pub(crate) fn describe_harm(
             format!("maintenance uninstalls nginx-ingress from {shoots}")
         }
         Harm::Setting(HazardKind::UnusableRange) => {
-            format!("a network range of {shoots} is unusable")
+            format!("a network range of {shoots} may be unusable")
         }
         Harm::Setting(HazardKind::SkippedRotation) => {
             format!("the etcd encryption key of {shoots} is never rotated")

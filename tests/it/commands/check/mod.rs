@@ -23,6 +23,7 @@ mod layouts;
 mod missing_profile;
 mod mixed_repository;
 mod moved_secrets;
+mod moved_target;
 mod moved_values;
 mod mutation;
 mod other_tools;

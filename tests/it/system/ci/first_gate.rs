@@ -147,6 +147,7 @@ fn getting_started_can_be_typed_and_its_gate_fails() {
         }
     }
     assert!(has_gate);
+    shell(&mut runner, "cpcap check --base main");
 }
 
 #[test]

@@ -16,6 +16,8 @@ const MAX_WITHHELD_PERCENT: f64 = 20.0;
 pub(super) enum Condition {
     /// The field is new, or is a list that keeps all its entries.
     Extended,
+    /// The field is removed, or is a list that gains no entry.
+    Reduced,
     /// The field is still set, and is no empty list.
     Kept,
     /// The new value is this default.
@@ -45,6 +47,7 @@ impl Condition {
         let parse_number = |text: &str| text.parse::<f64>().ok();
         match self {
             Self::Extended => is_extended(values),
+            Self::Reduced => is_extended(Revisions::new(values.new, values.old)),
             Self::Kept => new.is_some_and(|text| text != "[]"),
             Self::Becomes(default) => new.is_none_or(|text| text == default),
             Self::NotDisabled => new == Some("true") || old != Some("true"),

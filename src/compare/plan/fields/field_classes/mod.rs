@@ -52,7 +52,17 @@ pub(crate) fn is_routine(edit: &FieldEdit) -> bool {
     }
     let path = remove_subscripts(&edit.path);
     edit.is_reordering() && table::UNORDERED_LISTS.contains(&path.as_str())
+        || table::REDUCIBLE_LISTS.contains(&path.as_str()) && Condition::Reduced.is_met(values)
         || are_routine(&path, values)
+}
+
+impl FieldEdit {
+    /// Returns what a reviewer has to verify before Gardener accepts this edit to a Shoot.
+    pub(crate) fn find_prerequisite(&self) -> Option<&'static str> {
+        self.values.new.as_ref()?;
+        let row = table::PREREQUISITES.iter().find(|(section, _)| self.path.starts_with(section));
+        row.map(|(_, prerequisite)| *prerequisite)
+    }
 }
 
 fn is_routine_extension_edit(name: &str, field: &str, values: Values<'_>) -> bool {

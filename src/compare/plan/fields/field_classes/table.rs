@@ -38,6 +38,20 @@ pub(super) const UNORDERED_LISTS: [&str; 4] = [
     "spec.resources",
 ];
 
+/// The lists in which only a new or edited entry needs review.
+pub(super) const REDUCIBLE_LISTS: [&str; 1] = ["spec.tolerations"];
+
+/// The fields whose new value Gardener compares with another object, and what that has to allow.
+pub(super) const PREREQUISITES: &[(&str, &str)] = &[
+    ("spec.accessRestrictions", "the Shoot's Seed must support it"),
+    (
+        "spec.controlPlane.highAvailability",
+        "for the type `zone`, the Shoot's Seed needs three zones",
+    ),
+    ("spec.seedSelector", "it must match the Shoot's current Seed"),
+    ("spec.tolerations", "the Project or the API server's settings must allow it"),
+];
+
 /// The extensions that add a service, and restrict nothing, when they are enabled.
 pub(super) const ADDITIVE_EXTENSIONS: [&str; 5] = [
     "registry-cache",
@@ -63,11 +77,10 @@ const SPEC: &[Row] = &[
         "maintenance.autoRotation.credentials.sshKeypair.rotationPeriod",
         "maintenance.timeWindow.begin", "maintenance.timeWindow.end",
         "systemComponents.coreDNS.autoscaling.mode",
-        "systemComponents.nodeLocalDNS.forceTCPToClusterDNS", "tolerations.key",
-        "tolerations.value",
+        "systemComponents.nodeLocalDNS.forceTCPToClusterDNS",
     ]),
     (HarmlessIf(Extended), &[
-        "accessRestrictions.name", "accessRestrictions.options", "resources.name",
+        "accessRestrictions.options", "resources.name",
         "resources.resourceRef.apiVersion", "resources.resourceRef.kind",
         "resources.resourceRef.name",
     ]),
@@ -85,6 +98,8 @@ const SPEC: &[Row] = &[
         "seedSelector", "systemComponents.coreDNS.rewriting",
         "systemComponents.nodeLocalDNS.forceTCPToUpstreamDNS",
     ]),
+    // These have `PREREQUISITES`.
+    (Review, &["accessRestrictions.name", "tolerations"]),
     // `harmless_edits` decides on these together with the operations.
     (Review, &["hibernation.enabled", "maintenance.confineSpecUpdateRollout"]),
 ];

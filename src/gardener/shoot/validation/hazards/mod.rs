@@ -47,6 +47,7 @@ const CHECKS: &[(HazardKind, ShootCheck)] = &[
     (DisabledAddon, addons::check_nginx_ingress),
     (UnusableRange, ranges::check_node_capacity),
     (UnusableRange, ranges::check_reserved_ranges),
+    (UnusableRange, ranges::check_default_ranges),
     (SkippedRotation, rotation::check_etcd_key_rotation),
 ];
 

@@ -265,6 +265,7 @@ fn flag_throughput<'a>(
         throughput
             .flag(Conflict, predicate)
             .related(volume_type, "the volume type")
-            .help("remove it, or use `gp3`");
+            .help("remove it, or use `gp3`")
+            .removable();
     }
 }

@@ -1,8 +1,9 @@
 //! Network ranges that cannot hold the nodes, or that no Seed accepts.
 
 use std::collections::HashMap;
+use std::sync::LazyLock;
 
-use crate::gardener::cidr::Cidr;
+use crate::gardener::cidr::{Cidr, USUAL_POD_RANGE, USUAL_SERVICE_RANGE};
 use crate::gardener::provider::subnets::NetworkLayout;
 use crate::gardener::shoot::admission::minimum_node_count;
 use crate::gardener::shoot::validation::admission::RESERVED_RANGES;
@@ -109,6 +110,45 @@ pub(super) fn check_reserved_ranges(context: &ValidationContext<'_, '_>) {
             context.collector.isolate(|| {
                 let violation = range.field.flag(Network, predicate);
                 violation.help("choose another range before you create the Shoot");
+            });
+        }
+    }
+}
+
+/// The Seed fills an omitted range. A range that a running Shoot already has fits that Seed.
+pub(super) fn check_default_ranges(context: &ValidationContext<'_, '_>) {
+    static DEFAULTS: LazyLock<Vec<(&str, Cidr)>> = LazyLock::new(|| {
+        [("networking.pods", USUAL_POD_RANGE), ("networking.services", USUAL_SERVICE_RANGE)]
+            .into_iter()
+            .filter_map(|(path, range)| Some((path, Cidr::parse(range)?)))
+            .collect()
+    });
+    let shoot = &context.new;
+    if context.request.is_stored || shoot.is_workerless() {
+        return;
+    }
+    for (name, range) in
+        [("nodes", &context.nodes), ("pods", &context.pods), ("services", &context.services)]
+    {
+        for &(omitted, default) in DEFAULTS.iter() {
+            context.collector.isolate(|| {
+                if range.cidr.is_some_and(|cidr| cidr.overlaps(default))
+                    && range.field.is_set()
+                    && !context.effective(omitted).is_set()
+                    && shoot.control_plane_pool().is_none()
+                    && context
+                        .old
+                        .as_ref()
+                        .is_none_or(|old| range.field.differs(old.networking.get(name)))
+                {
+                    let predicate = format!(
+                        "overlaps {default}, the usual default of `{omitted}`, so a Seed with that \
+                         default does not accept this Shoot"
+                    );
+                    range.field.flag(Network, predicate).help(format!(
+                        "choose another range, or set `{omitted}` before you create the Shoot"
+                    ));
+                }
             });
         }
     }

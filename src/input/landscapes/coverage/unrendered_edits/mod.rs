@@ -5,6 +5,7 @@
 //! template languages is needed.
 
 mod edit;
+mod guards;
 mod keys;
 mod notes;
 mod templates;
@@ -42,6 +43,13 @@ struct ClassifiedEdits<'i> {
     confirmed: Vec<Edit<'i>>,
 }
 
+impl ClassifiedEdits<'_> {
+    fn may_change_objects(&self, input: usize) -> bool {
+        let lists = [&self.effective, &self.required, &self.confirmed, &self.undetermined];
+        lists.into_iter().flatten().any(|edit| edit.input == input)
+    }
+}
+
 struct EditAnalysis<'p, 'a> {
     loader: &'p ManifestLoader<'a>,
     inventory: &'p SourceInventory,
@@ -72,7 +80,10 @@ pub(crate) fn note_unrendered_edits(
         foreign_variables: OnceCell::new(),
     };
     let edits = analysis.run(&list_edits(&inputs));
-    notes::add_notes(loader, &inputs, &edits);
+    // This is only for the help, so it gets the renders that are left.
+    let guards: Vec<_> =
+        (0..inputs.len()).map(|input| analysis.find_guards(input, &edits.ineffective)).collect();
+    notes::add_notes(loader, &inputs, &edits, &guards);
 }
 
 fn list_edits(inputs: &[EditedInput]) -> Vec<Edit<'_>> {

@@ -4,8 +4,9 @@ use std::ops::Range;
 
 use super::ClassifiedEdits;
 use super::edit::Edit;
-use crate::analysis::messages::{join_truncated, quoted};
-use crate::base::coverage::UNRENDERED_EDIT;
+use super::guards::Guard;
+use crate::analysis::messages::{join_truncated, join_with_and, quoted, quoted_unique_list};
+use crate::base::coverage::{PARTLY_RENDERED_EDIT, UNRENDERED_EDIT};
 use crate::base::sort::StableSort as _;
 use crate::input::landscapes::coverage::edited_inputs::{EditedInput, InputChange};
 use crate::input::landscapes::files::data_tree::DataNode;
@@ -15,23 +16,25 @@ use crate::input::landscapes::loading::loader::ManifestLoader;
 use crate::input::landscapes::loading::probe_monitor::MAX_RENDERS;
 use crate::input::landscapes::scanning::release_state::find_written_expression;
 
+/// `guards` has a list for each input.
 pub(super) fn add_notes(
     loader: &mut ManifestLoader<'_>,
     inputs: &[EditedInput],
     edits: &ClassifiedEdits<'_>,
+    guards: &[Vec<Guard>],
 ) {
     for (index, input) in inputs.iter().enumerate() {
         let mut name = loader.display_name(&input.path);
         if let Some(member) = &input.member {
             name = format!("{member} in {name}");
         }
+        let code =
+            if edits.may_change_objects(index) { PARTLY_RENDERED_EDIT } else { UNRENDERED_EDIT };
         let place = |line| if input.member.is_some() { 1 } else { line };
         if let Some((line, subject)) = describe_edits(&edits.ineffective, index, &name) {
             let message = format!("{subject} changes no rendered object, and was not checked");
-            let help = match input.change {
-                InputChange::Template(_) => {
-                    "if these lines are in a branch, add a source with values that take it"
-                }
+            let help: &str = match input.change {
+                InputChange::Template(_) => &describe_guards(&guards[index]),
                 InputChange::Data(_) => {
                     "look for a misspelled or overridden key, a patch that matches nothing, or \
                      an unused variable"
@@ -44,15 +47,31 @@ pub(super) fn add_notes(
                 ),
                 None => help.to_owned(),
             };
-            loader.add_note_at(&input.path, place(line), UNRENDERED_EDIT, message, &help);
+            loader.add_note_at(&input.path, place(line), code, message, &help);
         }
         if let Some((line, subject)) = describe_edits(&edits.undetermined, index, &name) {
             let message = format!("it was not determined whether {subject} changes an object");
             let help =
                 format!("cpcap renders at most {MAX_RENDERS} times to find out; split the change");
-            loader.add_note_at(&input.path, place(line), UNRENDERED_EDIT, message, &help);
+            loader.add_note_at(&input.path, place(line), code, message, &help);
         }
     }
+}
+
+fn describe_guards(guards: &[Guard]) -> String {
+    if guards.is_empty() {
+        return "if these lines are in a branch, add a source with values that take it".to_owned();
+    }
+    let describe = |Guard { line, values }: &Guard| match &values[..] {
+        [] => format!("the condition in line {line}"),
+        _ => format!("{} in line {line}", quoted_unique_list(values.iter().map(String::as_str))),
+    };
+    let conditions: Vec<String> = guards.iter().map(describe).collect();
+    let branches = if guards.len() == 1 { "branch" } else { "branches" };
+    format!(
+        "add a source with values that take the {branches} guarded by {}",
+        join_with_and(&conditions)
+    )
 }
 
 /// Looks for `lookup` and the like in the chart that reads `path`.

@@ -78,6 +78,28 @@ pub(crate) struct ManifestLoader<'a> {
 }
 
 impl<'a> ManifestLoader<'a> {
+    /// Returns a loader with the same base and options. What it reads does not count as checked.
+    pub(crate) fn fork<'f>(
+        &self,
+        head: &'f FileTree,
+        sources: &'f mut Sources,
+        cache: LoaderCache,
+    ) -> ManifestLoader<'f>
+    where
+        'a: 'f,
+    {
+        ManifestLoader {
+            head,
+            base: self.base,
+            sources,
+            display_root: self.display_root,
+            exclude: self.exclude,
+            ignored: self.ignored.clone(),
+            options: self.options.clone(),
+            cache,
+        }
+    }
+
     pub(crate) fn head_revision(&self) -> Revision<'a> {
         Revision { tree: self.head, is_head: true }
     }

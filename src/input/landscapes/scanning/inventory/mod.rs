@@ -28,7 +28,7 @@ use crate::input::landscapes::scanning::values_files::ValuesFile;
 use crate::input::repository::{FileTree, is_manifest_name, is_within, list_parents, split_path};
 
 pub(crate) use scan::Scanner;
-pub(crate) use suppliers::{FollowedReferences, Suppliers, list_referenced_names};
+pub(crate) use suppliers::{FollowedReferences, ReferencedNames, Suppliers, list_referenced_names};
 use survey::{DeployerCharts, Producers, UnrenderedSource};
 
 /// The extensions of files in which another tool replaces text to get a manifest.

@@ -37,8 +37,11 @@ pub(super) fn add_gaps(outcome: CheckOutcome<'_>, statement: Statement, clauses:
 fn select_topic(kind: CoverageGap) -> Topic {
     match kind {
         CoverageGap::ChangedPolicy => Topic::Policy,
+        // What the lost fields do to the nodes matters more.
+        CoverageGap::PartlyRemoved => Topic::Drift,
         _ if kind.is_finding() => Topic::Deployment,
         CoverageGap::UnrenderedEdit
+        | CoverageGap::PartlyRenderedEdit
         | CoverageGap::UnreadFile
         | CoverageGap::UnreadDocument
         | CoverageGap::UntracedEdit => Topic::UnseenEdit,

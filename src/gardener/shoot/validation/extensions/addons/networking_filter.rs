@@ -82,7 +82,8 @@ fn validate(context: &ValidationContext<'_, '_>, extension: &'static Extension) 
 fn forbid_operator_setting(field: ShootField<'_>) {
     field
         .invalid(Disallowed, "must not be set in a Shoot")
-        .help("remove it; only the operator of the extension can set it");
+        .help("remove it; only the operator of the extension can set it")
+        .removable();
 }
 
 fn validate_list_length(filters: ShootField<'_>) {

@@ -156,7 +156,7 @@ fn validate_volumes(context: &ValidationContext<'_, '_>, _: &ProviderConfigs<'_>
         shared::require_root_volume(root);
         shared::validate_data_volumes(data, 64);
         for encrypted in data.items().chain([root]).filter_map(|volume| volume.find("encrypted")) {
-            encrypted.unsupported("is not supported on Azure").help("remove it");
+            encrypted.unsupported("is not supported on Azure").help("remove it").removable();
         }
     }
 }

@@ -1,15 +1,16 @@
 //! Decides what to load from one or two revisions, based on the flags and the configuration file.
 
+mod target_branch;
+
 use std::collections::{BTreeSet, HashSet};
 use std::path::{Path, PathBuf};
 
 use crate::analysis::landscape::InputFile;
-use crate::analysis::messages::pluralize;
 use crate::base::config::file::{
     Configuration, HelmRelease, LandscapeConfig, ManifestSource, NAME,
 };
 use crate::base::coverage::GapCode;
-use crate::base::progress::Step;
+use crate::base::progress::{Count, Step};
 use crate::base::revisions::Revisions;
 use crate::base::source::{GapEffect, InputGap, Source, Sources};
 use crate::compare::changed_files::{ChangeReview, PolicyChange};
@@ -55,7 +56,6 @@ use crate::input::settings;
 use crate::ops::check::UnreadContent;
 
 const EMPTY_LANDSCAPE: GapCode = GapCode::remark("input/empty-landscape");
-const TARGET_MOVED: GapCode = GapCode::remark("check/target-moved");
 
 /// Lists the git work tree that contains `directory`, or else `directory` itself.
 pub(crate) fn open_work_tree(directory: &Path, max_file_size: u64) -> CliResult<FileTree> {
@@ -220,7 +220,8 @@ impl<'a> Workspace<'a> {
         landscapes: &mut Vec<LandscapeManifests>,
         allows_templates: bool,
     ) -> ChangeReview {
-        let _step = Step::start("tracing the changed files");
+        let step = Step::start("tracing the changed files");
+        step.set_count(Count::Renders(0));
         note_unrendered_edits(&mut self.loader, self.landscapes, &self.config_directory);
         note_unlisted_patches(&mut self.loader);
         note_undeployed_edits(&mut self.loader);
@@ -559,18 +560,6 @@ impl<'a> Workspace<'a> {
     fn list_base_values_files(&self) -> HashSet<String> {
         let releases = list_releases(self.base_landscapes(), self.base_config_directory());
         releases.flat_map(|release| release.values).collect()
-    }
-
-    /// Notes that the target branch has moved. Call it before the landscapes are loaded.
-    pub(crate) fn note_newer_commits(&mut self, newer_commits: Option<(String, usize)>) {
-        if let Some((branch, count)) = newer_commits {
-            let message = format!(
-                "{branch} has moved: this branch is {} behind, so the result of the merge was not checked",
-                pluralize(count, "commit")
-            );
-            let help = format!("rebase on {branch} or merge it, and run the check again");
-            self.loader.add_note("", TARGET_MOVED, message, &help);
-        }
     }
 
     /// Keeps untracked inputs and outputs that the command line names out of the landscapes.

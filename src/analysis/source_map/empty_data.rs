@@ -1,0 +1,87 @@
+//! Names the Helm value behind a ConfigMap entry that renders empty.
+
+use std::ops::Range;
+
+use crate::analysis::messages::quoted_unique_list;
+use crate::analysis::neighbors::object::CONFIG_MAP;
+use crate::analysis::template_outline::TemplateOutline;
+use crate::base::finding::Finding;
+use crate::base::source::{FileId, Place, Source, Sources};
+use crate::base::yaml;
+
+/// Returns the help for a finding about such an entry. `origin` is the source of the rendered value.
+pub(super) fn explain_empty_data(
+    finding: &Finding,
+    origin: Option<Place>,
+    find_template: impl FnOnce() -> Option<FileId>,
+    sources: &Sources,
+) -> Option<String> {
+    finding.field.after(["data"]).filter(|_| finding.subject.kind() == CONFIG_MAP)?;
+    let file = find_template()?;
+    let key = finding.field.last_name();
+    if !is_empty(sources.get(finding.place.file).text(), key) {
+        return None;
+    }
+    let template = sources.get(file);
+    let origin =
+        origin.filter(|origin| origin.file == file).map(|origin| origin.span.range().start);
+    let mut entries = find_entries(template, key);
+    if entries.is_empty() {
+        entries = find_entries(template, "data");
+    }
+    if entries.len() > 1 {
+        entries.retain(|entry| origin.is_some_and(|offset| entry.contains(&offset)));
+    }
+    let entry = entries.first()?;
+    let outline = TemplateOutline::read(template.text());
+    let actions = outline.actions.iter().filter(|action| entry.contains(&action.offset));
+    let paths = actions.flat_map(|action| &action.values).map(String::as_str);
+    let values: Vec<&str> = paths.filter(|path| path.starts_with(".Values.")).collect();
+    if values.is_empty() {
+        return None;
+    }
+    Some(format!(
+        "the template renders it from {}; add a values file with the configuration to this source",
+        quoted_unique_list(values)
+    ))
+}
+
+/// Whether a rendered ConfigMap has no data, or no content in its entry `key`.
+fn is_empty(config_map: &str, key: &str) -> bool {
+    yaml::read(config_map).iter().any(|document| {
+        let Some(root) = document.tree.root() else { return false };
+        let data = &document.tree.to_json(root)["data"];
+        match data.get(key) {
+            Some(entry) => {
+                entry.is_null()
+                    || entry.as_str().is_some_and(|text| matches!(text.trim(), "" | "{}" | "null"))
+            }
+            None => data.as_object().is_none_or(serde_json::Map::is_empty),
+        }
+    })
+}
+
+/// Returns the extent of each entry with this key. An action belongs to it at any indentation.
+fn find_entries(template: &Source, key: &str) -> Vec<Range<usize>> {
+    let mut entries: Vec<Range<usize>> = Vec::new();
+    let mut key_indentation = None;
+    for line in 0..template.line_starts().len() {
+        let span = template.line_span(line);
+        let code = template.slice(span).trim_start();
+        let indentation = span.len() - code.len();
+        let is_continued = key_indentation
+            .is_some_and(|outer| indentation > outer || code.is_empty() || code.starts_with("{{"));
+        if let Some(entry) = entries.last_mut().filter(|_| is_continued) {
+            entry.end = span.range().end;
+        } else if code
+            .split_once(':')
+            .is_some_and(|(name, _)| name.trim_matches(['"', '\'']) == key)
+        {
+            entries.push(span.range());
+            key_indentation = Some(indentation);
+        } else {
+            key_indentation = None;
+        }
+    }
+    entries
+}
