@@ -20,6 +20,8 @@ fn hides_the_values_of_credential_keys() {
         "env: [{value: hunter2, name: API_TOKEN}]",
         "args: [--token=hunter2]",
         "args: [--token, hunter2]",
+        "data:\n  first: hunter2\nkind: [Secret\ntype: Opaque\n",
+        "data:\n  first: hunter2\nkind: *Secret\n",
         "command: login --password hunter2",
         "broken: ]\nargs:\n- '--db-password'\n- hunter2\n",
         "headers: {Authorization: hunter2}",

@@ -48,10 +48,11 @@ pub(super) fn is_credential_comment(comment: &str) -> bool {
     })
 }
 
-/// Whether a text has `kind: Secret`, in YAML or JSON.
+/// Whether a text has `kind: Secret`, in YAML or JSON. The punctuation may be damaged.
 pub(super) fn declares_secret_kind(text: &str) -> bool {
     text.match_indices("Secret").any(|(index, word)| {
-        let before = text[..index].trim_end_matches(|c| QUOTES.contains(&c) || " \t:".contains(c));
+        let before = text[..index]
+            .trim_end_matches(|c: char| c.is_ascii_punctuation() || matches!(c, ' ' | '\t'));
         before.ends_with("kind") && !text[index + word.len()..].starts_with(char::is_alphanumeric)
     })
 }
