@@ -427,7 +427,8 @@ fn resolve_is_idempotent() {
 #[test]
 fn migrate_is_idempotent() {
     let migrated = AtomicUsize::new(0);
-    check_in_parallel(&seeds(1_000, 60), |seed| {
+    // Most generated profiles are invalid, and `migrate` refuses those.
+    check_in_parallel(&seeds(2_500, 60), |seed| {
         let objects = objects(*seed);
         let dir = Dir::with(&[("x.yaml", &objects[0].to_string())]);
         let first = dir.run(&["migrate", "x.yaml"]);
