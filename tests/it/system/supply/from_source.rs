@@ -1,4 +1,4 @@
-//! Installs the last commit with Cargo. To save time, it uses a debug build instead of `quick`.
+//! Installs the last commit with Cargo. To save time, it uses a debug build instead of `release`.
 
 use std::process::Command;
 
