@@ -1,6 +1,6 @@
 //! Lets the rules for a CloudProfile see what its NamespacedCloudProfiles add to it.
 
-use std::collections::BTreeMap;
+use std::collections::HashMap;
 
 use super::Matcher;
 use crate::base::model::cloudprofile::{Capabilities, MachineType};
@@ -11,7 +11,7 @@ pub(crate) struct ProjectEntries<'t> {
     /// In the parent's format, with spans that are marked as belonging to another file.
     pub machine_types: Vec<MachineType<'t>>,
     /// The first NamespacedCloudProfile that defines each machine type.
-    pub owners: BTreeMap<&'t str, String>,
+    pub owners: HashMap<&'t str, String>,
     pub flavors: Vec<Capabilities<'t>>,
 }
 

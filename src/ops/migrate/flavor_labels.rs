@@ -1,7 +1,7 @@
 //! Gives each flavor the capability values that its image is known to have. A flavor that omits a
 //! capability claims every value, so Gardener can reject a pair only if both sides state it.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeSet, HashMap};
 
 use super::documents::EditedProfile;
 use super::image_options::{ImageAssignment, find_image_assignment};
@@ -92,7 +92,7 @@ fn write_labels(
     let part = extension.as_ref().and_then(|extension| extension.part.as_ref());
     let mut editor = ObjectEditor::new(item)?;
     // The labels of the flavors in `providerConfig`, which have the references.
-    let mut decided = BTreeMap::new();
+    let mut decided = HashMap::new();
     for ((i, j), image, entry) in part.iter().flat_map(|part| part.config.entries()) {
         let flavors = entry.flavors.iter().map(|flavor| {
             let global = flavor.references.iter().map(|reference| *reference.value);

@@ -1,6 +1,6 @@
 //! Relates the edit of a CloudProfile to what its NamespacedCloudProfiles define themselves.
 
-use std::collections::{BTreeMap, BTreeSet, HashSet};
+use std::collections::{BTreeSet, HashMap, HashSet};
 
 use crate::analysis::Snapshot;
 use crate::analysis::landscape::DecodedObject;
@@ -29,7 +29,7 @@ pub(crate) struct ProjectEffects<'a> {
     /// The machine types of each NamespacedCloudProfile that has some.
     pub machine_types: Vec<(String, Vec<&'a str>)>,
     /// The dates that apply instead of the edited ones, earliest first. The image is empty for Kubernetes.
-    pub overrides: BTreeMap<ImageVersion<'a>, Vec<DateOverride>>,
+    pub overrides: HashMap<ImageVersion<'a>, Vec<DateOverride>>,
     pub claims: Vec<ImplicitClaim>,
     /// Whether a project gets another flavor or image for one of its entries.
     pub changes_selection: bool,
