@@ -18,6 +18,8 @@ pub(crate) struct Reported {
     summary: Option<String>,
     /// Set if the finding says only that checks were skipped for lack of this.
     pub missing_input: Option<MissingInput>,
+    /// The names of the entries that have the problem, if the rule groups them.
+    pub members: Vec<String>,
 }
 
 /// What cpcap needs to run the checks that it skipped.
@@ -90,7 +92,7 @@ impl Reported {
 
 impl From<Finding> for Reported {
     fn from(finding: Finding) -> Self {
-        Self { finding, summary: None, missing_input: None }
+        Self { finding, summary: None, missing_input: None, members: Vec::new() }
     }
 }
 

@@ -38,7 +38,7 @@ fn list_identities(finding: &Reported, state: ManifestState) -> [Option<Identity
 }
 
 /// Returns, for each of the `findings` of one object, the position of the same finding in `base`.
-/// No position is returned twice.
+/// A position is returned twice only if its members are now split among several findings.
 pub(crate) fn find_in_base(
     findings: &[&Reported],
     base: &[&Reported],
@@ -67,5 +67,20 @@ pub(crate) fn find_in_base(
             }
         }
     }
+    for (finding, found) in findings.iter().zip(&mut positions) {
+        *found = found.or_else(|| find_members(finding, base));
+    }
     positions
+}
+
+/// A finding is located at its first member, so it moves if the change repairs that one. It is not
+/// new as long as the base reports all its members.
+fn find_members(finding: &Reported, base: &[&Reported]) -> Option<usize> {
+    let first = finding.members.first()?;
+    let mut positions: HashMap<&str, usize> = HashMap::new();
+    for (position, old) in base.iter().enumerate().filter(|(_, old)| old.rule == finding.rule) {
+        positions.extend(old.members.iter().map(|name| (name.as_str(), position)));
+    }
+    let has_all = finding.members.iter().all(|name| positions.contains_key(name.as_str()));
+    positions.get(first.as_str()).copied().filter(|_| has_all)
 }

@@ -32,6 +32,7 @@ pub struct FindingBuilder {
     follows: bool,
     is_removable: bool,
     missing_input: Option<MissingInput>,
+    members: Vec<String>,
 }
 
 impl FindingBuilder {
@@ -56,6 +57,7 @@ impl FindingBuilder {
             follows: false,
             is_removable: false,
             missing_input: None,
+            members: Vec::new(),
         }
     }
 
@@ -195,6 +197,12 @@ impl FindingBuilder {
             Some(edit) => self.unsafe_fix(title, vec![edit]),
             None => self,
         }
+    }
+
+    /// Names the entries that have the problem, if one finding stands for all of them.
+    #[must_use]
+    pub(crate) fn members<'n>(self, names: impl Iterator<Item = &'n str>) -> Self {
+        Self { members: names.map(str::to_owned).collect(), ..self }
     }
 
     /// Adds an unsafe fix that removes the reported field, if the manifest has it at that path.
@@ -489,6 +497,7 @@ impl<'a> Reporter<'a> {
             secret_values::hide_secret_value(&mut finding, &item.document.tree, self.rule.summary);
         }
         finding.missing_input = report.missing_input;
+        finding.members = report.members;
         match &mut self.findings {
             FindingSink::Reported(findings) => findings.push(finding),
             FindingSink::Released(findings) => findings.push(finding.into_finding()),

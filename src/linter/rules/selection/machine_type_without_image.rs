@@ -1,11 +1,10 @@
-use std::collections::BTreeMap;
-
+use crate::base::grouping::group_by_key;
 use crate::gardener::matching::IndexedMachineType;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter};
 
 use super::classes::{MachineClass, ProfileClasses};
 use super::names;
-use super::nearest::{self, ClosestMismatch, MismatchKey};
+use super::nearest::{self, ClosestMismatch};
 
 rule! {
     name: "selection/machine-type-without-image",
@@ -22,7 +21,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     else {
         return;
     };
-    let mut groups: BTreeMap<MismatchKey<'_>, (ClosestMismatch<'_>, Vec<usize>)> = BTreeMap::new();
+    let mut mismatches = Vec::new();
     for machine in classes
         .machines()
         .iter()
@@ -37,15 +36,12 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             std::iter::once(machine.first),
             &nearest::list_flavors(versions),
         ) {
-            groups
-                .entry(nearest.cause())
-                .or_insert_with(|| (nearest, Vec::new()))
-                .1
-                .push(machine.id);
+            mismatches.push((nearest.cause(), (nearest, machine.id)));
         }
     }
-    for (nearest, machine_classes) in groups.into_values() {
-        reporter.report(report(&classes, &nearest, &classes.machines_of(&machine_classes)));
+    for (_, group) in group_by_key(mismatches) {
+        let machine_classes: Vec<usize> = group.iter().map(|(_, id)| *id).collect();
+        reporter.report(report(&classes, &group[0].0, &classes.machines_of(&machine_classes)));
     }
 }
 
@@ -77,6 +73,7 @@ fn report(
     let summary =
         format!("no image version is compatible with {}", names::format_machine_types(machines));
     let mut report = names::report_machine_type(machine, classes.matcher.machines(), message)
+        .members(machines.iter().map(|machine| *machine.machine_type.name))
         .summary(summary)
         .help(
             "add a compatible flavor to an image, correct the machine type's capabilities, or set \

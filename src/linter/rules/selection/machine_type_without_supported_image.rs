@@ -110,7 +110,7 @@ fn report(
         names::format_versions(&[best]),
         messages::quoted(state),
     );
-    names::report_machine_type(machine, classes.matcher.machines(), message).help(
+    names::report_machine_type(machine, classes.matcher.machines(), message).members(machines.iter().map(|machine| *machine.machine_type.name)).help(
         "add a supported image version with a compatible flavor, or retire each affected machine \
          type with `usable: false`",
     )
