@@ -35,6 +35,12 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         BTreeMap::new();
     for class in classes.versions().iter().filter(|class| !has_compatible_machine(&classes, class))
     {
+        // Inherited versions are reported on the parent, which also sees the other projects.
+        let own: Vec<_> = class
+            .members()
+            .filter(|version| !names::flavor_span(version, 0).is_elsewhere())
+            .collect();
+        let Some(&first) = own.first() else { continue };
         let is_valid = (0..class.first.flavors.len())
             .any(|flavor| classes.is_valid_flavor(class.first, flavor));
         let may_be_compatible = |flavor| {
@@ -48,7 +54,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         let nearest = ClosestMismatch::find(
             &classes,
             machines,
-            &nearest::list_flavors(std::iter::once(class.first)),
+            &nearest::list_flavors(std::iter::once(first)),
         );
         if let Some(nearest) = nearest.filter(|_| is_valid) {
             let compatible =
@@ -63,7 +69,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 .entry((unusable, nearest.cause()))
                 .or_insert_with(|| (nearest, Vec::new()))
                 .1
-                .extend(class.members());
+                .extend(own);
         }
     }
     for ((unusable, _), (nearest, mut versions)) in groups {
