@@ -31,3 +31,4 @@ pub(crate) use rendering::rendered::name_manifest;
 pub(crate) use rendering::requirements::CHART_FILE;
 pub(crate) use selection::select_landscapes;
 pub(crate) use workspace::Workspace;
+pub(crate) use workspace::target_branch::MovedTarget;

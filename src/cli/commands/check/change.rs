@@ -15,7 +15,7 @@ use crate::compare::changed_files::{ChangeReview, ChangedFile, Reach};
 use crate::host::paths::matches_patterns;
 use crate::host::{CliResult, Io};
 use crate::input::exports::ExportRequest;
-use crate::input::landscapes::Workspace;
+use crate::input::landscapes::{MovedTarget, Workspace};
 use crate::input::prerendered::{RenderedPaths, load_rendered_outputs, parse_rendered_paths};
 use crate::input::reader::InputReader;
 use crate::input::repository::{FileTree, Repository, find_base};
@@ -117,12 +117,14 @@ impl LoadedChange {
             reader.config().is_some_and(|config| config.file.policy.allow_missing.templates);
         let mut review = workspace.review_change(&mut revisions.landscapes, allows_templates);
         if let Some(commits) = &revision.newer_commits {
-            workspace.note_newer_commits(
-                &repository,
+            let target = MovedTarget {
+                repository: &repository,
                 commits,
-                &mut revisions.landscapes,
-                &revisions.context,
-            );
+                context_paths: reader.configured_context_paths(&cwd),
+                cwd: &cwd,
+                allows_templates,
+            };
+            workspace.note_newer_commits(&target, &mut revisions.landscapes, &revisions.context);
         }
         // Loading has paired the renamed landscapes, whose exports are compared too.
         let exports = ExportComparison::new(&old, &new, plan, &workspace, &cwd);

@@ -1,6 +1,6 @@
 //! Decides what to load from one or two revisions, based on the flags and the configuration file.
 
-mod target_branch;
+pub(crate) mod target_branch;
 
 use std::collections::{BTreeSet, HashSet};
 use std::path::{Path, PathBuf};
@@ -13,7 +13,7 @@ use crate::base::coverage::GapCode;
 use crate::base::progress::{Count, Step};
 use crate::base::revisions::Revisions;
 use crate::base::source::{GapEffect, InputGap, Source, Sources};
-use crate::compare::changed_files::{ChangeReview, PolicyChange};
+use crate::compare::changed_files::{ChangeReview, ChangedFile, PolicyChange};
 use crate::host::paths::normalize_path;
 use crate::host::{CliError, CliResult, Io};
 use crate::input::flags::InputArgs;
@@ -260,14 +260,9 @@ impl<'a> Workspace<'a> {
                     .filter(|change| seen.insert(change.clone())),
             );
         }
-        let scope = CheckScope {
-            directory: if self.landscapes.is_empty() { "" } else { &self.config_directory },
-            selected: selected.filter(|_| self.landscapes.len() > 1),
-            allows_templates,
-        };
         // What the base could not load for a removed landscape is no gap of this change.
         self.loader.take_gaps();
-        let files = trace_changed_paths(&mut self.loader, landscapes, scope);
+        let files = self.trace_changed_files(landscapes, allows_templates);
         landscapes[0].gaps.append(&mut self.loader.take_gaps());
         for gap in landscapes.iter_mut().flat_map(|landscape| &mut landscape.gaps) {
             if gap.is_template && gap.effect == GapEffect::Blocking && !allows_templates {
@@ -291,6 +286,20 @@ impl<'a> Workspace<'a> {
             ));
         }
         ChangeReview { files, policy_changes, unchecked_landscapes }
+    }
+
+    fn trace_changed_files(
+        &mut self,
+        landscapes: &[LandscapeManifests],
+        allows_templates: bool,
+    ) -> Vec<ChangedFile> {
+        let selected = self.args.landscapes.landscape.as_deref();
+        let scope = CheckScope {
+            directory: if self.landscapes.is_empty() { "" } else { &self.config_directory },
+            selected: selected.filter(|_| self.landscapes.len() > 1),
+            allows_templates,
+        };
+        trace_changed_paths(&mut self.loader, landscapes, scope)
     }
 
     fn load_removed(

@@ -69,6 +69,10 @@ fn the_target_is_rendered() {
         // The change may begin to read a value that has no effect on the target.
         replace_in(&dir, "app/templates/shoot.yaml", "minimum: 1", "minimum: 2");
         assert_report(&dir, &[], GAP, "");
+        // That holds even if neither edit has an effect on its own.
+        git(&dir, &["checkout", "-q", "."]);
+        replace_in(&dir, "app/templates/shoot.yaml", ".maximum", ".unused | default 2");
+        assert_report(&dir, &[], "?", "may change a Gardener object");
     }
 }
 
@@ -92,6 +96,47 @@ fn a_dropped_exclusion_is_a_gap() {
         let dir = plain_repository(&[(".cpcap.yaml", "exclude: [old]"), ("old/shoot.yaml", "")]);
         advance_target(&dir, ".cpcap.yaml", settings);
         remove_unused_version(&dir);
+        assert_report(&dir, &[], start, "main has moved");
+    }
+}
+
+fn label_shoot(dir: &Dir) {
+    replace_in(dir, "shoot.yaml", "name: web", "name: web\n  labels: {team: shop}");
+}
+
+#[test]
+fn a_selected_landscape_depends_on_its_context_but_not_on_other_landscapes() {
+    let settings = "with: [profile.yaml]\nlandscapes:\n\
+                    - {name: a, sources: [path: shoot.yaml]}\n\
+                    - {name: b, sources: [path: api.yaml]}\n";
+    let profile = fixture("profile.yaml");
+    let other = fixture("shoot.yaml").replace("name: web", "name: api");
+    for (file, text, start, part) in [
+        ("profile.yaml", profile.replace("1.31.7", "1.31.8"), GAP, "changes CloudProfile"),
+        ("profile.yaml", format!("# A comment.\n{profile}"), "✓", "main has moved:"),
+        ("api.yaml", other.replace("maximum: 2", "maximum: 3"), "✓", "main has moved:"),
+        (".cpcap.yaml", settings.replace("with: [", "with: [api.yaml, "), GAP, "may change"),
+    ] {
+        let dir = plain_repository(&[(".cpcap.yaml", settings), ("api.yaml", &other)]);
+        advance_target(&dir, file, &text);
+        label_shoot(&dir);
+        assert_report(&dir, &["--landscape", "a"], start, part);
+    }
+}
+
+#[test]
+fn a_possible_input_of_an_unread_template_is_a_gap() {
+    let template =
+        fixture("shoot.yaml").replace("name: web", "name: api").replace("1.32.9", "{{ version }}");
+    for (file, text, start) in [
+        ("vars.yaml", "version: 1.31.7\n", GAP),
+        ("vars.yaml", "# A comment.\nversion: 1.32.9\n", "✓"),
+        ("app.yaml", "{apiVersion: v1, kind: Pod, metadata: {name: a}}", "✓"),
+    ] {
+        let dir =
+            plain_repository(&[("api.yaml.j2", &template), ("vars.yaml", "version: 1.32.9\n")]);
+        advance_target(&dir, file, text);
+        label_shoot(&dir);
         assert_report(&dir, &[], start, "main has moved");
     }
 }
