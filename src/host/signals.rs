@@ -38,7 +38,7 @@ fn can_defer(signal: i32, ignored_signals: Option<u64>) -> bool {
 
 /// Defers termination signals while there is a [`SignalDeferral`].
 struct DeferredSignals {
-    /// Whether there is none.
+    /// Whether no [`SignalDeferral`] exists.
     idle: Arc<AtomicBool>,
     /// The deferred signal, or zero.
     waiting: Arc<AtomicUsize>,

@@ -116,7 +116,8 @@ fn run_action(runner: &mut Runner<'_>, scope: &str) -> bool {
 fn getting_started_can_be_typed_and_its_gate_fails() {
     let page = file("docs/getting-started.md");
     assert!(!page.contains("<!--"), "a reader cannot see comments");
-    let (checkout, temp) = (Dir::new(), Dir::new());
+    let checkout = Dir::new();
+    let temp = Dir::new();
     let mut runner = new_runner(&checkout, &temp);
     shell(&mut runner, "ln -s \"$TEST_BINARY\" ~/bin/cpcap");
     let mut has_gate = false;
@@ -156,7 +157,8 @@ fn the_github_gate_builds_once_per_version() {
     // YAML 1.1 reads `on` as a boolean.
     let workflow = yaml(&text.replace("\non:", "\nevents:"));
     let branch = workflow["events"]["push"]["branches"][0].as_str().unwrap();
-    let (checkout, temp) = (pull_request().0, Dir::new());
+    let checkout = pull_request().0;
+    let temp = Dir::new();
     let mut runner = new_runner(&checkout, &temp);
     // The push saves its build although the lint fails.
     for scope in [branch, "pull-1", "pull-2", branch] {
@@ -181,7 +183,8 @@ fn the_gitlab_pipelines_build_once_per_version() {
         assert!(pipeline[check]["cache"].is_null(), "merge requests can write to a shared cache");
         assert!(pipeline["workflow"]["rules"].to_string().contains("merge_request_event"));
         assert!(pipeline[build]["rules"].to_string().contains("== $CI_DEFAULT_BRANCH"));
-        let (checkout, temp) = (pull_request().0, Dir::new());
+        let checkout = pull_request().0;
+        let temp = Dir::new();
         let mut runner = new_runner(&checkout, &temp);
         let variables = runner.expand_all(&pipeline[build]["variables"]);
         let artifact = pipeline[build]["artifacts"]["paths"][0].as_str().unwrap();
