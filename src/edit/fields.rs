@@ -1,6 +1,6 @@
-//! Finds and removes a field of an object by its path.
+//! Finds and removes a field or a list item of an object by its path.
 
-use super::remove_entry;
+use super::remove::{remove_entry, remove_item_at};
 use crate::analysis::landscape::DecodedObject;
 use crate::base::finding::Edit;
 use crate::base::model::path::FieldPath;
@@ -28,4 +28,17 @@ pub(crate) fn remove_field(path: &FieldPath, item: &DecodedObject<'_>) -> Option
     let section =
         path.parent().filter(|section| !section.is_element() && !is_pool_kubelet(section))?;
     remove_field(&section, item)
+}
+
+/// Removes the innermost list item on `path`, or the list if it has no other item.
+pub(crate) fn remove_enclosing_item(path: &FieldPath, item: &DecodedObject<'_>) -> Option<Edit> {
+    let Some(index) = path.steps().last()?.position() else {
+        return remove_enclosing_item(&path.parent()?, item);
+    };
+    let tree = &item.document.tree;
+    let items = tree.items(find_owner(path, item)?);
+    if items.len() == 1 {
+        return remove_field(&path.parent()?, item);
+    }
+    remove_item_at(item, items, index)
 }

@@ -146,6 +146,16 @@ pub(crate) fn remove_duplicate_item(
     if !is_inside || !earlier.any(|earlier| is_same(tree, *earlier, entry)) {
         return None;
     }
+    remove_item_at(item, items, index)
+}
+
+/// Like [`remove_list_item`], given the nodes of a list in `item`.
+pub(super) fn remove_item_at(
+    item: &DecodedObject<'_>,
+    items: &[NodeId],
+    index: usize,
+) -> Option<Edit> {
+    let tree = &item.document.tree;
     // Only the neighbours matter.
     let from = index.saturating_sub(1);
     let spans: Vec<Span> = items.get(from..)?.iter().take(3).map(|item| tree.span(*item)).collect();

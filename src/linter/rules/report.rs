@@ -10,7 +10,7 @@ use crate::base::message::Message;
 use crate::base::model::path::{FieldPath, element};
 use crate::base::reported::{MissingInput, Reported};
 use crate::base::source::{FileId, Place, Span};
-use crate::edit::remove_field;
+use crate::edit::{remove_enclosing_item, remove_field};
 use crate::linter::rules::Rule;
 use crate::linter::rules::{lookalike, secret_values};
 
@@ -30,7 +30,7 @@ pub struct FindingBuilder {
     intended_field: Option<FieldPath>,
     needs: Vec<FieldPath>,
     follows: bool,
-    is_removable: bool,
+    removal: Option<Removal>,
     missing_input: Option<MissingInput>,
     members: Vec<String>,
 }
@@ -55,7 +55,7 @@ impl FindingBuilder {
             intended_field: None,
             needs: Vec::new(),
             follows: false,
-            is_removable: false,
+            removal: None,
             missing_input: None,
             members: Vec::new(),
         }
@@ -208,13 +208,26 @@ impl FindingBuilder {
     /// Adds an unsafe fix that removes the reported field, if the manifest has it at that path.
     #[must_use]
     pub(crate) fn removable(self) -> Self {
-        Self { is_removable: true, ..self }
+        Self { removal: Some(Removal::Field), ..self }
+    }
+
+    /// Like [`Self::removable`], for the list item that contains the reported field.
+    #[must_use]
+    pub(crate) fn removable_item(self) -> Self {
+        Self { removal: Some(Removal::Item), ..self }
     }
 
     fn fix(mut self, title: impl Into<String>, safe: bool, edits: Vec<Edit>) -> Self {
         self.fix = Some(Fix { title: title.into(), safe, edits });
         self
     }
+}
+
+/// What the fix of a finding removes.
+#[derive(Clone, Copy, Debug)]
+enum Removal {
+    Field,
+    Item,
 }
 
 /// What the findings of a rule are about.
@@ -415,12 +428,19 @@ impl<'a> Reporter<'a> {
 
     pub fn report(&mut self, mut report: FindingBuilder) {
         if let FindingTarget::Object(item) = self.target
-            && report.is_removable
+            && let Some(removal) = report.removal
         {
-            let title = format!("remove `{}`", report.field.last_name());
+            let field = &report.field;
+            let (title, edit) = match removal {
+                Removal::Field => {
+                    (format!("remove `{}`", field.last_name()), remove_field(field, item))
+                }
+                Removal::Item => {
+                    ("remove the entry".to_owned(), remove_enclosing_item(field, item))
+                }
+            };
             // The API server's path can have other indexes than the manifest.
-            let edit = remove_field(&report.field, item)
-                .filter(|edit| edit.span.range().contains(&report.span.range().start));
+            let edit = edit.filter(|edit| edit.span.range().contains(&report.span.range().start));
             report = report.maybe_unsafe_fix(title, edit);
         }
         let written_path = self.find_written_path(&report);

@@ -48,5 +48,7 @@ pub(crate) fn report_reserved_taint(view: &ErrorView<'_>) -> FindingBuilder {
         "Gardener sets the taint {} itself while a node is not ready yet",
         view.quoted_value()
     );
-    view.report(message).help("remove it; to keep pods away from the pool, choose another key")
+    view.report(message)
+        .help("remove it; to keep pods away from the pool, choose another key")
+        .removable_item()
 }

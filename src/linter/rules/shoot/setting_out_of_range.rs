@@ -4,6 +4,7 @@
 //! - [`crate::gardener::shoot::statics::settings::validate_machine_controller`]
 //! - each use of [`crate::gardener::shoot::validation::violation::ViolationKind::OutOfRange`]
 
+use crate::edit::remove_field;
 use crate::gardener::shoot::AllowedRange;
 use crate::linter::rules::FindingBuilder;
 use crate::linter::rules::shoot::view::ErrorView;
@@ -20,8 +21,16 @@ rule! {
 pub(crate) fn report_needs_in_place(view: &ErrorView<'_>, name: &str) -> FindingBuilder {
     let message =
         format!("`{name}` requires in-place updates, which {} does not use", view.describe_pool());
+    // The API server's path has another name for this section than the manifest.
+    let pool = view.error.path.parent().and_then(|section| section.parent());
+    let edit = pool
+        .and_then(|pool| {
+            remove_field(&pool.field("machineControllerManager").field(name), view.item)
+        })
+        .filter(|edit| edit.span.range().contains(&view.error.span.range().start));
     view.report(message)
         .help("remove it, or set `updateStrategy` to `AutoInPlaceUpdate` or `ManualInPlaceUpdate`")
+        .maybe_unsafe_fix(format!("remove `{name}`"), edit)
 }
 
 pub(crate) fn report(view: &ErrorView<'_>, name: &str, range: AllowedRange) -> FindingBuilder {

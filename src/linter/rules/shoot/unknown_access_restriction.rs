@@ -28,7 +28,11 @@ pub(crate) fn report(view: &ErrorView<'_>, names: &[&str]) -> FindingBuilder {
         format!("{near}the region offers {}", messages::quoted_list(names.iter().copied()))
     };
     let report = view.report(message).help(help);
-    let report = view.suggest_closest(report, names.iter().copied().filter(|near| !has(near)));
+    let report = if names.is_empty() {
+        report.removable_item()
+    } else {
+        view.suggest_closest(report, names.iter().copied().filter(|near| !has(near)))
+    };
     let span = view
         .catalog()
         .and_then(|catalog| catalog.region(*view.written.region))

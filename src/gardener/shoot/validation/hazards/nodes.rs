@@ -190,10 +190,13 @@ fn flag_protected_sysctls(sysctls: ShootField<'_>) {
                     "is {number}, but the kubelet requires {required}, so it fails on each new \
                      node and at its next restart"
                 );
-                value.flag(Conflict, predicate).help(
-                    "remove it, or set `protectKernelDefaults: false` in the kubelet settings \
+                value
+                    .flag(Conflict, predicate)
+                    .help(
+                        "remove it, or set `protectKernelDefaults: false` in the kubelet settings \
                      that the pool uses",
-                );
+                    )
+                    .removable();
             }
         });
     }
