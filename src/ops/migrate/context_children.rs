@@ -1,26 +1,26 @@
 //! Finds the NamespacedCloudProfiles that are not migrated, and that their migrated parent breaks.
 
-use super::differences::ArtifactDifference;
 use super::documents::FileRevision;
-use super::pairs::{InheritedPairs, compare_pairs};
+use super::pairs::{InheritedPairs, PairComparison, compare_pairs};
 use super::suggest::VersionMerge;
 use crate::analysis::Manifests;
 use crate::analysis::landscape::parse_files;
 use crate::analysis::merged::{MergeSharing, visit_merged};
+use crate::analysis::messages::image_version;
 use crate::base::config::Settings;
 use crate::base::revisions::{Revisions, Side};
 use crate::base::source::Sources;
+use crate::gardener::flavor_map::comparison::PairEffect;
 use crate::linter::lint::validate_profiles;
 
-/// Returns, for each object of `file` at one of `positions`, whether the new revision of `parent` gives it
-/// other images, or makes it invalid.
+/// Returns, for each object of `file` at one of `positions`, how the new revision of `parent` harms it.
 pub(super) fn find_changed_children(
     file: FileRevision<'_>,
     positions: &[usize],
     parent: Revisions<FileRevision<'_>>,
     merges: &[VersionMerge],
     settings: &Settings,
-) -> Vec<bool> {
+) -> Vec<Option<String>> {
     let rules = &settings.provider_rules;
     let mut sources = Sources::default();
     let file = file.add_to(&mut sources);
@@ -33,12 +33,6 @@ pub(super) fn find_changed_children(
     let find_profile = |side, position: usize| {
         let item = *objects[side].get(position)?;
         Some(snapshots[side].locate_profile(item).ok()?.item)
-    };
-    let is_harmful = |difference: &ArtifactDifference| {
-        // Removing a version that the child overrides is already reported as a rejection.
-        let mut merges = merges.iter();
-        !difference.is_harmless()
-            && !merges.any(|merge| merge.contains(&difference.image, &difference.version))
     };
     let validated = Revisions::from_fn(|side| {
         let profiles = positions.iter().filter_map(|position| find_profile(side, *position));
@@ -58,11 +52,26 @@ pub(super) fn find_changed_children(
             let comparison = Revisions::new(old, new)
                 .transpose()
                 .and_then(|profiles| compare_pairs(profiles, merges, &inherited));
-            let is_changed =
-                comparison.is_some_and(|found| found.differences.iter().any(is_harmful));
+            let harm = comparison.as_ref().and_then(describe_harm);
             let breaks =
                 |position: usize| is_valid(Side::Old, position) && !is_valid(Side::New, position);
-            group.iter().map(|position| is_changed || breaks(**position)).collect()
+            let describe = |position: usize| {
+                breaks(position)
+                    .then(|| "it would become invalid".to_owned())
+                    .or_else(|| harm.clone())
+            };
+            group.iter().map(|position| describe(**position)).collect()
         },
     )
+}
+
+/// Describes the first loss or, without any, the first other pair that changes.
+fn describe_harm(comparison: &PairComparison) -> Option<String> {
+    if let Some(loss) = comparison.summary.list_groups(PairEffect::Loss).next() {
+        return Some(format!("{} would no longer run {}", loss.machine_types[0], loss.version));
+    }
+    let difference = comparison.differences.iter().find(|difference| !difference.is_harmless())?;
+    let subject = if difference.cause.is_networking() { "networking" } else { "image" };
+    let version = image_version(&difference.image, &difference.version);
+    Some(format!("the {subject} of {} with {version} would change", difference.machine_type))
 }

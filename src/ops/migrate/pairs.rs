@@ -40,6 +40,8 @@ pub(crate) struct PairSummary {
     pub groups: Vec<PairGroup>,
     /// The machine types and versions that are merged away, and whose successor gives them another image.
     pub switched: Vec<(String, String)>,
+    /// The usable machine types that had only images which do not boot, and now have none.
+    pub without_image: Vec<String>,
 }
 
 /// The machine types with the same effect in one version.
@@ -122,6 +124,7 @@ pub(super) fn compare_pairs<'t>(
     let has_own_regions =
         profiles.old.profile.regions.iter().any(|region| !region.name.span.is_elsewhere());
     let mut result = PairComparison::default();
+    let mut effects = vec![Vec::new(); groups.len()];
     for succession in &successions {
         let version = &indexed.old.matcher.versions()[succession.indices.old];
         let is_inherited = version.version.version().span.is_elsewhere();
@@ -130,7 +133,7 @@ pub(super) fn compare_pairs<'t>(
             && own_images.as_ref().is_some_and(|own| !own.contains(&succession.name));
         let first_group = result.summary.groups.len();
         let mut differences = Vec::new();
-        for ((_, _, is_accelerated), members) in &groups {
+        for (((_, _, is_accelerated), members), effects) in groups.iter().zip(&mut effects) {
             let compare = || comparer.compare(members[0], succession);
             let first = name(members[0]);
             let pair = if is_shared && first.span.is_elsewhere() {
@@ -138,6 +141,7 @@ pub(super) fn compare_pairs<'t>(
             } else {
                 Arc::new(compare())
             };
+            effects.push(pair.effect);
             result.compared += regions.len() * members.len();
             result.with_artifact += pair.with_artifact * members.len();
             for difference in &pair.differences {
@@ -155,7 +159,21 @@ pub(super) fn compare_pairs<'t>(
         differences.stable_sort_by_key(|(member, _)| *member);
         result.differences.extend(differences.into_iter().map(|(_, difference)| difference));
     }
+    let rejected = groups.iter().zip(&effects).filter(|(_, effects)| rejects_every_image(effects));
+    result.summary.without_image = rejected
+        .flat_map(|((_, members), _)| members)
+        .filter(|member| machines.new[**member].is_usable() && !name(**member).span.is_elsewhere())
+        .map(|member| (*name(*member)).to_owned())
+        .collect();
     Some(result)
+}
+
+/// `effects` are those of one machine type with each version.
+fn rejects_every_image(effects: &[PairEffect]) -> bool {
+    effects.contains(&PairEffect::Rejected)
+        && effects
+            .iter()
+            .all(|effect| matches!(effect, PairEffect::Rejected | PairEffect::Unavailable))
 }
 
 impl InheritedPairs {

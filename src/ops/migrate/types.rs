@@ -47,6 +47,8 @@ pub(crate) struct DetailedPlan {
     pub plan: MigrationPlan,
     /// Parallel to the profiles of the plan.
     pub pairs: Vec<PairSummary>,
+    /// How a forced migration harms the NamespacedCloudProfiles that are not migrated.
+    pub harmed_children: Vec<String>,
 }
 
 /// The result for all input files.

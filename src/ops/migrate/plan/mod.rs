@@ -116,7 +116,10 @@ pub(crate) fn plan_with_details(
     }
     run.revert_failed_files();
     run.migrate_children(&known);
-    run.verify_context_children();
+    let mut harmed_children = run.find_harmed_children();
+    if !request.force {
+        run.plan.refused.append(&mut harmed_children);
+    }
     run.revert_failed_files();
     let mut plan = run.plan;
     let find_pairs =
@@ -132,7 +135,8 @@ pub(crate) fn plan_with_details(
         *input = units.input(*input);
     }
     plan.pools = verify_pools(texts, &plan.texts, settings);
-    Ok(DetailedPlan { plan, pairs })
+    let harmed_children = harmed_children.into_iter().map(|(_, harm)| harm.why).collect();
+    Ok(DetailedPlan { plan, pairs, harmed_children })
 }
 
 /// The unit and the title of a profile.
@@ -218,12 +222,13 @@ impl MigrationRun<'_> {
         Revisions::new(original, original.with_text(&self.plan.texts[input]))
     }
 
-    /// Fails a CloudProfile's migration if it breaks a child that is not migrated.
-    fn verify_context_children(&mut self) {
-        let mut rejected = Vec::new();
-        let children = self.context.iter().filter(|_| !self.request.force);
-        let children =
-            children.filter_map(|child| Some(((child.origin.input?, child.file), child)));
+    /// Describes the children that are not migrated and that their parent breaks, with its document.
+    fn find_harmed_children(&self) -> Vec<(usize, MigrationFailure)> {
+        let mut harmed = Vec::new();
+        let children = self
+            .context
+            .iter()
+            .filter_map(|child| Some(((child.origin.input?, child.file), child)));
         for ((parent, file), children) in messages::group_by_key(children) {
             let revisions = self.revisions(parent);
             if revisions.old.text == revisions.new.text {
@@ -237,17 +242,17 @@ impl MigrationRun<'_> {
                 &self.version_merges(parent),
                 self.settings,
             );
-            for (child, _) in children.iter().zip(changed).filter(|(_, is_changed)| *is_changed) {
+            for (child, harm) in children.iter().zip(changed) {
+                let Some(harm) = harm else { continue };
                 let reason = format!(
-                    "{} ({}) would get different images or become invalid, because it \
-                     remains in the legacy format; migrate both together",
+                    "{} ({}) is not migrated, so {harm}; migrate it together with its parent",
                     child.title,
                     source.name()
                 );
-                rejected.push((parent, reason.into()));
+                harmed.push((parent, reason.into()));
             }
         }
-        self.plan.refused.append(&mut rejected);
+        harmed
     }
 
     /// Reverts the files in which a migration failed, and those with their children.

@@ -69,6 +69,21 @@ pub(super) fn describe_unfinished(
     group_by_key(groups).into_iter().map(describe).collect()
 }
 
+/// These pairs count as repaired, but `lint` now warns about their machine types.
+pub(super) fn describe_types_without_image(pairs: &PairSummary) -> Option<Remark> {
+    let names = &pairs.without_image;
+    (!names.is_empty()).then(|| Remark {
+        is_open: false,
+        summary: format!(
+            "Gardener now rejects every image, because none boots, for {}",
+            pluralize(names.len(), "machine type")
+        ),
+        details: String::new(),
+        names: names.clone(),
+        help: Some("add an image that boots, or set `usable: false`".to_owned()),
+    })
+}
+
 fn suggest_next_step(
     property: Option<&Property>,
     migration: &ProfileMigration,

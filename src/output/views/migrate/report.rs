@@ -1,7 +1,10 @@
 //! The text report of `cpcap migrate`: one verdict, then the details.
 
 use super::profile::{ProfileDetails, describe_difference, describe_profile};
-use super::remaining::{describe_losses, describe_remark, describe_unfinished, summarize_losses};
+use super::remaining::{
+    describe_losses, describe_remark, describe_types_without_image, describe_unfinished,
+    summarize_losses,
+};
 use super::{pool_lines, unjudged_line};
 use crate::analysis::messages::pluralize;
 use crate::gardener::flavor_map::comparison::PairEffect;
@@ -42,7 +45,7 @@ pub(crate) struct ReportOptions {
 impl MigrationReport {
     /// `progress` is parallel to the profiles, and `file` returns the name of an input.
     pub(crate) fn new<'a>(
-        DetailedPlan { plan, pairs }: &DetailedPlan,
+        DetailedPlan { plan, pairs, harmed_children }: &DetailedPlan,
         progress: &[ProfileProgress],
         file: impl Fn(usize) -> &'a str,
         ReportOptions { is_input_complete, quiet, expand }: ReportOptions,
@@ -66,8 +69,15 @@ impl MigrationReport {
         }
         let mut remaining = Vec::new();
         let mut open = Vec::new();
+        if !harmed_children.is_empty() {
+            let count = pluralize(harmed_children.len(), "NamespacedCloudProfile");
+            open.push(format!("{count} must be migrated too"));
+            let lines = harmed_children.iter().map(|harm| format!("! {harm}"));
+            remaining.push(("Left to do in projects".to_owned(), lines.collect()));
+        }
         for (profile, own) in profiles {
-            let unfinished = describe_unfinished(profile, own);
+            let mut unfinished = describe_unfinished(profile, own);
+            unfinished.extend(describe_types_without_image(own.pairs));
             let (todo, notes): (Vec<_>, Vec<_>) =
                 unfinished.iter().chain(&own.progress.remarks).partition(|remark| remark.is_open);
             let mut lines =
