@@ -502,7 +502,7 @@ fn children_keep_their_images_at_every_stage() {
         let was = both(&parent, &child);
         let dir = Dir::with(&[("a/parent.yaml", &*parent), ("b/child.yaml", &*child)]);
         let alone = dir.run(&["migrate", "--now", NOW, "a", "--with", "b"]);
-        held_back += usize::from(unwrap_lines(&alone.stderr).contains("migrate both together"));
+        held_back += usize::from(unwrap_lines(&alone.stderr).contains("together with its parent"));
         for stage in ["vocabulary", "machine-types", "images", "provider", "finish"] {
             let ran = dir.run(&["migrate", "--now", NOW, "--write", "--stage", stage, "."]);
             assert_eq!(code(&ran), 0, "{stage}: {}\n{parent}---\n{child}", ran.stderr);
