@@ -3,14 +3,17 @@
 //! Myers' algorithm is quadratic when most lines change, as in a migration. Large inputs are
 //! therefore split at lines that occur once on each side, and only the pieces are diffed.
 
-use std::collections::HashMap;
+use std::collections::{HashMap, HashSet};
 
-use similar::{Algorithm, ChangeTag, capture_diff_slices};
+use similar::{Algorithm, ChangeTag, DiffTag, capture_diff_slices};
 
 /// The largest piece that is diffed directly, in lines of both sides.
 const MAX_PIECE: usize = 1000;
 /// After this many splits, pieces are halved instead. The diff stays correct but may be longer.
 const MAX_DEPTH: usize = 4;
+/// With more lines that only one side has, a piece is diffed without them. Below that, they are
+/// cheap, and help to place the edges of a hunk.
+const MAX_UNSHARED: usize = 100;
 
 pub(crate) type DiffLine<'a> = (ChangeTag, &'a str);
 
@@ -24,11 +27,7 @@ pub(crate) fn diff_lines<'a>(old: &[&'a str], new: &[&'a str]) -> Vec<DiffLine<'
 fn diff_piece<'a>(old: &[&'a str], new: &[&'a str], depth: usize, lines: &mut Vec<DiffLine<'a>>) {
     let unchanged = |line: &&'a str| (ChangeTag::Equal, *line);
     if old != new && old.len() + new.len() <= MAX_PIECE {
-        for operation in capture_diff_slices(Algorithm::Patience, old, new) {
-            lines.extend(
-                operation.iter_changes(old, new).map(|change| (change.tag(), change.value())),
-            );
-        }
+        diff_directly(old, new, lines);
         return;
     }
     let prefix = old.iter().zip(new).take_while(|(old, new)| old == new).count();
@@ -51,6 +50,38 @@ fn diff_piece<'a>(old: &[&'a str], new: &[&'a str], depth: usize, lines: &mut Ve
         }
     }
     lines.extend(tail.iter().map(unchanged));
+}
+
+fn diff_directly<'a>(old: &[&'a str], new: &[&'a str], lines: &mut Vec<DiffLine<'a>>) {
+    let (old_indices, old_shared) = list_shared_lines(old, new);
+    let (new_indices, new_shared) = list_shared_lines(new, old);
+    let unshared = old.len() + new.len() - old_shared.len() - new_shared.len();
+    if unshared <= MAX_UNSHARED {
+        for operation in capture_diff_slices(Algorithm::Patience, old, new) {
+            lines.extend(
+                operation.iter_changes(old, new).map(|change| (change.tag(), change.value())),
+            );
+        }
+        return;
+    }
+    let matches = capture_diff_slices(Algorithm::Patience, &old_shared, &new_shared)
+        .into_iter()
+        .filter(|operation| operation.tag() == DiffTag::Equal)
+        .flat_map(|operation| operation.old_range().zip(operation.new_range()))
+        .map(|(old, new)| (old_indices[old], new_indices[new]));
+    let mut start = (0, 0);
+    for end in matches.chain([(old.len(), new.len())]) {
+        lines.extend(old[start.0..end.0].iter().map(|line| (ChangeTag::Delete, *line)));
+        lines.extend(new[start.1..end.1].iter().map(|line| (ChangeTag::Insert, *line)));
+        lines.extend(old.get(end.0).map(|line| (ChangeTag::Equal, *line)));
+        start = (end.0 + 1, end.1 + 1);
+    }
+}
+
+/// Returns the lines of `own` that `other` has too, and their indices.
+fn list_shared_lines<'a>(own: &[&'a str], other: &[&str]) -> (Vec<usize>, Vec<&'a str>) {
+    let other: HashSet<&str> = other.iter().copied().collect();
+    own.iter().copied().enumerate().filter(|(_, line)| other.contains(line)).unzip()
 }
 
 /// Returns the indices of the longest common subsequence of lines that are unique on both sides.
@@ -81,4 +112,29 @@ fn common_unique_lines(old: &[&str], new: &[&str]) -> Vec<(usize, usize)> {
         std::iter::successors(tails.last().copied(), |pair| previous[pair.0]).collect();
     sequence.reverse();
     sequence
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_rewrite_keeps_the_common_lines_and_both_sides() {
+        for count in [10, 200, 2000] {
+            let write = |side: &str, repeats: usize| {
+                let entry =
+                    |n| format!("{}entry {n}\n}}\n", format!("{side} {n}\n").repeat(repeats));
+                (0..count / 2).map(entry).collect::<Vec<_>>().concat() + side
+            };
+            let (old, new) = (write("old", 1), write("new", 2));
+            let (old, new) = (Vec::from_iter(old.lines()), Vec::from_iter(new.lines()));
+            let diff = diff_lines(&old, &new);
+            let without = |tag| -> Vec<_> {
+                diff.iter().filter(|line| line.0 != tag).map(|line| line.1).collect()
+            };
+            assert_eq!(without(ChangeTag::Insert), old);
+            assert_eq!(without(ChangeTag::Delete), new);
+            assert_eq!(diff.len() - without(ChangeTag::Equal).len(), count);
+        }
+    }
 }
