@@ -42,6 +42,8 @@ pub(crate) struct PairSummary {
     pub switched: Vec<(String, String)>,
     /// The usable machine types that had only images which do not boot, and now have none.
     pub without_image: Vec<String>,
+    /// The machine types of a project that got accelerated networking only from the migrated parent.
+    pub restored_networking: Vec<String>,
 }
 
 /// The machine types with the same effect in one version.
@@ -72,6 +74,7 @@ struct PairResult {
     differences: Vec<ArtifactDifference>,
     /// Whether its version is merged away, and it gets the image of another member.
     is_switched: bool,
+    restores_networking: bool,
     conflict: Option<HardwareConflict>,
 }
 
@@ -210,6 +213,9 @@ impl PairSummary {
         if pair.is_switched {
             self.switched.push((name.to_owned(), image_version(version.0, version.1)));
         }
+        if pair.restores_networking && !self.restored_networking.iter().any(|own| own == name) {
+            self.restored_networking.push(name.to_owned());
+        }
         if pair.effect >= PairEffect::Neutral {
             return;
         }
@@ -236,15 +242,15 @@ impl<'t> PairComparer<'_, '_, 't> {
             with_artifact: 0,
             differences: Vec::new(),
             is_switched: false,
+            restores_networking: false,
             conflict: None,
         };
         let regions = self.comparison.compare_regions(pairs);
-        for (position, mut regional) in regions.into_iter().enumerate() {
-            if self.restores_networking(machine, succession, &regional) {
-                regional.effect = PairEffect::Repaired;
-            }
+        for (position, regional) in regions.into_iter().enumerate() {
+            let restores_networking = self.restores_networking(machine, succession, &regional);
             let is_from_member = || self.is_from_member(machine, succession, position, &regional);
             let keeps_release = match regional.effect {
+                _ if restores_networking => true,
                 // No worker pool can use a version that is merged away.
                 PairEffect::Change => succession.is_removed && is_from_member(),
                 // The pools of a variant that stays are verified by themselves.
@@ -256,7 +262,14 @@ impl<'t> PairComparer<'_, '_, 't> {
                 PairEffect::Gain if succession.is_removed => PairEffect::Unavailable,
                 effect => effect,
             };
-            result.is_switched |= keeps_release && regional.effect == PairEffect::Change;
+            let keeps_image = restores_networking
+                && matches!(
+                    &regional.images,
+                    Revisions { old: Some(old), new: Some(new) } if old.has_same_reference(new)
+                );
+            result.is_switched |=
+                keeps_release && regional.effect == PairEffect::Change && !keeps_image;
+            result.restores_networking |= restores_networking;
             result.effect = result.effect.min(effect);
             result.with_artifact += usize::from(regional.images.old.is_some());
             let is_moot = keeps_release || succession.is_removed && effect > PairEffect::Change;
@@ -282,7 +295,7 @@ impl<'t> PairComparer<'_, '_, 't> {
     }
 
     /// A project's legacy machine type claims accelerated networking from the moment that its parent is
-    /// migrated, although its `providerConfig` does not. Taking that claim back is a repair.
+    /// migrated, although its `providerConfig` does not. Taking that claim back passes.
     fn restores_networking(
         &self,
         machine: usize,

@@ -1,7 +1,7 @@
 //! Describes what a migration does to one profile.
 
 use super::{MAX_LISTED, describe_omitted, suggestions};
-use crate::analysis::messages::pluralize;
+use crate::analysis::messages::{pluralize, quoted_short_list};
 use crate::base::sort::StableSort as _;
 use crate::gardener::flavor_map::comparison::PairEffect;
 use crate::ops::migrate::{
@@ -129,6 +129,14 @@ fn add_pairs(proof: &MigrationVerification, details: ProfileDetails<'_>, lines: 
             "merged versions: the preferred flavor is another image for {}, such as {machine_type} \
              with {version}",
             pluralize(switched.len(), "pair")
+        ));
+    }
+    let restored = &details.pairs.restored_networking;
+    if !restored.is_empty() {
+        let shown = if details.expand { restored.len() } else { MAX_LISTED };
+        lines.push(format!(
+            "accelerated networking: off again for {}, as before the parent was migrated",
+            quoted_short_list(restored.iter().map(String::as_str), shown)
         ));
     }
     let is_listed = |difference: &&ArtifactDifference| details.expand || !difference.is_harmless();
