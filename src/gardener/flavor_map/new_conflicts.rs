@@ -1,7 +1,7 @@
 //! Finds the conflicts with an image that a change to a profile brings about.
 //!
 //! A legacy profile has such pairs by design, so a routine release must not count. A wrong
-//! architecture or capability is visible in the machine type itself, and needs no comparison.
+//! architecture is visible in the machine type itself, and needs no comparison.
 
 use std::collections::HashMap;
 
@@ -9,18 +9,37 @@ use super::comparison::{EditTrust, MapComparison, MappedPair, PairEffect};
 use super::{Answer, FlavorMap, HardwareConflict};
 use crate::base::model::time::Time;
 use crate::base::revisions::Revisions;
-use crate::gardener::hardware::{ImageEvidence, Property};
+use crate::gardener::hardware::{ImageConflict, ImageEvidence, Property};
 use crate::gardener::matching::{
-    DefaultImageVersion, ImageRequest, IndexedMachineType, default_image,
+    DefaultImageVersion, ImageRequest, IndexedImageVersion, IndexedMachineType, default_image,
 };
 
-/// A machine type that no longer boots a version, or whose default version does not boot.
+/// A version that some machine types no longer boot, or their default version that does not boot.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) struct NewConflict {
-    /// Indices into the lists of the new matcher.
-    pub machine: usize,
-    pub version: usize,
-    pub is_new_machine_type: bool,
+    pub image: String,
+    pub version: String,
+    pub cause: ConflictCause,
+    /// Whether the flavor states what the image needs, so that the machine type claims too much.
+    pub is_declared: bool,
     pub conflict: HardwareConflict,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub(crate) enum ConflictCause {
+    NewMachineType,
+    /// The version booted before, or replaces a default version that did.
+    ChangedImage,
+    /// The versions of the image that booted are removed or expired.
+    NoVersionLeft,
+}
+
+/// A conflict of an inherited version with a machine type of a NamespacedCloudProfile.
+#[derive(Debug)]
+pub(crate) struct ProjectConflict {
+    pub profile: String,
+    pub machine_type: String,
+    pub found: NewConflict,
 }
 
 /// A machine type in one revision of the profile.
@@ -32,12 +51,23 @@ struct MappedMachine<'s, 'm, 't> {
     index: usize,
 }
 
-/// Both maps must have the same regions.
+/// A machine type in both revisions.
+struct ComparedMachine<'s, 'm, 't> {
+    before: Option<MappedMachine<'s, 'm, 't>>,
+    after: MappedMachine<'s, 'm, 't>,
+    /// For each version of the new revision, its index in the old one.
+    old_versions: &'s [Option<usize>],
+    now: Time,
+}
+
+/// Returns each conflict with the name of its machine type. Both maps must have the same regions.
+/// `is_edited` selects the images to compare.
 pub(crate) fn list_new_conflicts<'m, 't>(
     old: Option<&FlavorMap<'m, 't>>,
     new: &FlavorMap<'m, 't>,
+    is_edited: &dyn Fn(&str) -> bool,
     now: Time,
-) -> Vec<NewConflict> {
+) -> Vec<(NewConflict, &'t str)> {
     let mut previous = HashMap::new();
     if let Some(map) = old {
         let machines = map.matcher.machines().iter().enumerate();
@@ -54,74 +84,125 @@ pub(crate) fn list_new_conflicts<'m, 't>(
             .map(|old| (old.machine.class, old.map.hardware_group(old.machine)));
         (new.hardware_group(&machines[index]), before)
     });
+    let old_versions = pair_versions(old, new);
     let mut found = Vec::new();
     for class in classes {
         let before = find_previous(class.indices[0]);
         let after = MappedMachine { map: new, machine: class.first, index: class.indices[0] };
-        for version in 0..new.matcher.versions().len() {
-            if let Some(conflict) = after.find_new_conflict(before, version, now) {
-                found.extend(class.indices.iter().map(|machine| NewConflict {
-                    machine: *machine,
-                    version,
-                    is_new_machine_type: before.is_none(),
-                    conflict: conflict.clone(),
-                }));
+        let compared = ComparedMachine { before, after, old_versions: &old_versions, now };
+        for (version, entry) in new.matcher.versions().iter().enumerate() {
+            if is_edited(*entry.image.name)
+                && let Some(conflict) = compared.find_new_conflict(version)
+            {
+                let names = class.indices.iter().map(|index| *machines[*index].machine_type.name);
+                found.extend(names.map(|name| (conflict.clone(), name)));
             }
         }
     }
     found
 }
 
-impl<'m, 't> MappedMachine<'_, 'm, 't> {
-    fn find_new_conflict(
-        self,
-        before: Option<MappedMachine<'_, 'm, 't>>,
-        version: usize,
-        now: Time,
-    ) -> Option<HardwareConflict> {
-        let Self { map, machine, index } = self;
-        let conflict = self.find_conflict(version)?;
-        let HardwareConflict::Image(found) = &conflict else {
-            return None;
-        };
-        let entry = &map.matcher.versions()[version];
-        // If the flavor states what the image needs, the machine type claims too much.
-        let flavor = map.find_flavor(machine, version);
-        let is_declared = map.list_declared_facts(version, flavor).iter().any(|fact| {
-            fact.evidence == ImageEvidence::Flavor
-                && fact.property == found.image.property
-                && fact.values == found.image.values
-        });
-        if is_declared
-            || found.image.property == Property::Architecture
-            || !map.matcher.current(version, now).is_active()
+fn pair_versions<'t>(
+    old: Option<&FlavorMap<'_, 't>>,
+    new: &FlavorMap<'_, 't>,
+) -> Vec<Option<usize>> {
+    let name = |entry: &IndexedImageVersion<'_, 't>| (*entry.image.name, *entry.version.version());
+    let old = old.into_iter().flat_map(|map| map.matcher.versions());
+    let positions: HashMap<_, usize> = old.map(name).zip(0..).collect();
+    new.matcher.versions().iter().map(|entry| positions.get(&name(entry)).copied()).collect()
+}
+
+impl ComparedMachine<'_, '_, '_> {
+    fn find_new_conflict(&self, version: usize) -> Option<NewConflict> {
+        let conflict =
+            self.after.find_conflict(version).or_else(|| self.find_hidden_conflict(version))?;
+        let matcher = self.after.map.matcher;
+        let needs = &conflict.image;
+        if needs.property == Property::Architecture
+            || !matcher.current(version, self.now).is_active()
         {
             return None;
         }
-        let image = *entry.image.name;
-        let is_default = self.find_default(image, now) == Some(version);
-        let Some(before) = before else {
-            return is_default.then_some(conflict);
-        };
-        let same = before.map.matcher.versions().iter().position(|old| {
-            *old.image.name == image && *old.version.version() == *entry.version.version()
-        });
-        let comparison =
-            MapComparison { maps: Revisions::new(before.map, map), trust: EditTrust::None };
-        let stops_booting = same.is_some_and(|same| {
-            let old = MappedPair { machine: before.index, version: same };
-            let new = MappedPair { machine: index, version };
-            comparison.compare(Revisions::new(old, new)) == PairEffect::Loss
-        });
-        let old_default = before.find_default(image, now);
-        let replaces_default =
-            is_default && old_default != same && old_default.is_some_and(|old| before.runs(old));
-        (stops_booting || replaces_default).then_some(conflict)
+        let entry = &matcher.versions()[version];
+        Some(NewConflict {
+            cause: self.find_cause(*entry.image.name, version)?,
+            image: (*entry.image.name).to_owned(),
+            version: (*entry.version.version()).to_owned(),
+            is_declared: self
+                .after
+                .find_declared_values(version, &needs.property)
+                .is_some_and(|values| values == needs.values),
+            conflict: HardwareConflict::Image(conflict),
+        })
     }
 
-    fn find_conflict(self, version: usize) -> Option<HardwareConflict> {
+    /// Only `1.0.0-gen2` may show that `1.0.0` is generation 1. If the change removes that variant,
+    /// the same image still does not boot.
+    fn find_hidden_conflict(&self, version: usize) -> Option<Box<ImageConflict>> {
+        let conflict = self.before?.find_conflict(self.old_versions[version]?)?;
+        let is_hidden = matches!(conflict.image.evidence, ImageEvidence::Variant(_))
+            && self.compare(version) == Some(PairEffect::Neutral)
+            && self.after.find_declared_values(version, &conflict.image.property).is_none();
+        is_hidden.then_some(conflict)
+    }
+
+    /// Returns `None` if the change is not to blame for the conflict with `version`.
+    fn find_cause(&self, image: &str, version: usize) -> Option<ConflictCause> {
+        let is_default = self.after.find_default(image, self.now) == Some(version);
+        let Some(before) = self.before else {
+            return is_default.then_some(ConflictCause::NewMachineType);
+        };
+        let replaces_default = is_default
+            && before
+                .find_default(image, self.now)
+                .is_some_and(|old| Some(old) != self.old_versions[version] && before.runs(old));
+        if replaces_default || self.compare(version) == Some(PairEffect::Loss) {
+            return Some(ConflictCause::ChangedImage);
+        }
+        let loses_image = is_default
+            && before.list_running_versions(image, self.now).next().is_some()
+            && self
+                .after
+                .list_running_versions(image, self.now)
+                .all(|other| self.find_hidden_conflict(other).is_some());
+        loses_image.then_some(ConflictCause::NoVersionLeft)
+    }
+
+    /// Returns `None` if the machine type or the version is new.
+    fn compare(&self, version: usize) -> Option<PairEffect> {
+        let before = self.before?;
+        let old = MappedPair { machine: before.index, version: self.old_versions[version]? };
+        let new = MappedPair { machine: self.after.index, version };
+        let maps = Revisions::new(before.map, self.after.map);
+        Some(MapComparison { maps, trust: EditTrust::None }.compare(Revisions::new(old, new)))
+    }
+}
+
+impl MappedMachine<'_, '_, '_> {
+    /// Leaves out the versions that a pool cannot use at `now`.
+    fn list_running_versions(self, image: &str, now: Time) -> impl Iterator<Item = usize> {
+        let matcher = self.map.matcher;
+        (0..matcher.versions().len()).filter(move |version| {
+            *matcher.versions()[*version].image.name == image
+                && matcher.current(*version, now).is_active()
+                && self.runs(*version)
+        })
+    }
+
+    /// Returns what the selected flavor states about a property.
+    fn find_declared_values(self, version: usize, property: &Property) -> Option<Vec<String>> {
+        let flavor = self.map.find_flavor(self.machine, version);
+        let facts = self.map.list_declared_facts(version, flavor);
+        let mut declared = facts.iter().filter(|fact| fact.evidence == ImageEvidence::Flavor);
+        declared.find(|fact| fact.property == *property).map(|fact| fact.values.clone())
+    }
+
+    fn find_conflict(self, version: usize) -> Option<Box<ImageConflict>> {
+        if !self.map.may_conflict(self.machine, version) {
+            return None;
+        }
         match self.map.answer_if_compatible(self.machine, version)? {
-            Answer::Doubtful(conflict) => Some(conflict),
+            Answer::Doubtful(HardwareConflict::Image(conflict)) => Some(conflict),
             _ => None,
         }
     }

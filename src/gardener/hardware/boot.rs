@@ -50,11 +50,21 @@ pub(crate) struct BootIndex {
 
 impl BootIndex {
     pub(crate) fn new(matcher: &Matcher<'_, '_>, index: &HardwareIndex<'_>) -> Self {
+        Self::for_machine_types(matcher, index, |_| true)
+    }
+
+    /// Nothing is known about the hardware of the machine types that are not selected.
+    pub(crate) fn for_machine_types(
+        matcher: &Matcher<'_, '_>,
+        index: &HardwareIndex<'_>,
+        is_selected: fn(&IndexedMachineType<'_, '_>) -> bool,
+    ) -> Self {
         let images = index.index_images(matcher.profile(), matcher.profile());
         let mut limits = vec![BootLimits::default()];
         let mut positions = HashMap::new();
         let mut groups = HashMap::new();
-        for machine in matcher.machines().iter().filter(|machine| machine.nth == 1) {
+        let machines = matcher.machines().iter();
+        for machine in machines.filter(|machine| machine.nth == 1 && is_selected(machine)) {
             let name = *machine.machine_type.name;
             let mut hardware = index.look_up(name);
             // A pasted example has no provider type, and only Azure's names can be recognized without one.

@@ -428,7 +428,7 @@ impl<'a> ComparedRevisions<'a> {
         }
         objects.extend(self.compare_children(&inputs.children));
         for family in &inputs.families {
-            objects.extend(family.compare(now));
+            family.compare(&mut objects, now);
         }
         let mut objects = inherited::merge_into_parents(objects, |child| {
             let parents = self.snapshots.new.parents();

@@ -20,6 +20,12 @@ use crate::compare::impact::{
 use crate::compare::plan::fields::field_edits::add_field_edits;
 use crate::compare::plan::pairs::siblings::SiblingResults;
 use crate::compare::plan::{ChangeState, ChangedObject, ObjectDetails};
+use crate::gardener::flavor_map::new_conflicts::{
+    NewConflict, ProjectConflict, list_new_conflicts,
+};
+use crate::gardener::flavor_map::{FlavorMap, list_regions};
+use crate::gardener::hardware::BootIndex;
+use crate::gardener::matching::IndexedMachineType;
 
 /// Fewer equal children than this are not worth a thread.
 const CHILDREN_PER_TASK: usize = 8;
@@ -34,10 +40,19 @@ pub(super) struct UnchangedChild<'a> {
 
 /// The unchanged children of one parent.
 pub(super) struct Family<'a> {
+    /// Its new revision.
+    parent: &'a DecodedObject<'a>,
     snapshots: &'a Revisions<Snapshot<'a>>,
     /// Each with the edits that reach it.
     children: Vec<(UnchangedChild<'a>, ProfileEdits<'a>)>,
     siblings: SiblingResults<'a>,
+}
+
+#[derive(Default)]
+struct ChildResult<'a> {
+    /// `None` if the change does not affect the child.
+    object: Option<(ChangedObject<'a>, ObjectDetails<'a>)>,
+    conflicts: Vec<ProjectConflict>,
 }
 
 /// Leaves out a child whose parent is missing in a revision.
@@ -55,15 +70,26 @@ pub(super) fn group_by_parent<'a>(
         Some((parents.map(|parent| parent.item.object_id()), (parents, (child, edits))))
     });
     let build = |(_, group): (_, Vec<(_, _)>)| {
-        let (parents, children): (Vec<_>, _) = group.into_iter().unzip();
-        Family { snapshots, children, siblings: SiblingResults::new(parents[0]) }
+        let (parents, children): (Vec<Revisions<&ParentProfile<'a>>>, _) =
+            group.into_iter().unzip();
+        Family {
+            parent: parents[0].new.item,
+            snapshots,
+            children,
+            siblings: SiblingResults::new(parents[0]),
+        }
     };
     group_by_key(keyed).into_iter().map(build).collect()
 }
 
 impl<'a> Family<'a> {
-    /// Returns the children that the change affects, without their [`ChangedObject::profiles`].
-    pub(super) fn compare(&'a self, now: Time) -> Vec<(ChangedObject<'a>, ObjectDetails<'a>)> {
+    /// Adds the children that the change affects to `objects`, without their
+    /// [`ChangedObject::profiles`]. Their new conflicts go to the parent's entry.
+    pub(super) fn compare(
+        &'a self,
+        objects: &mut Vec<(ChangedObject<'a>, ObjectDetails<'a>)>,
+        now: Time,
+    ) {
         let compared = visit_merged(
             [&self.snapshots.old, &self.snapshots.new],
             &self.children,
@@ -71,10 +97,18 @@ impl<'a> Family<'a> {
             MergeSharing::EqualChildren,
             |[old, new], group| match Revisions::new(old, new).transpose() {
                 Some(profiles) => self.compare_equal(group, profiles, now),
-                None => group.iter().map(|_| None).collect(),
+                None => group.iter().map(|_| ChildResult::default()).collect(),
             },
         );
-        compared.into_iter().flatten().collect()
+        let parent = objects
+            .iter()
+            .position(|(object, _)| object.item.object_id() == self.parent.object_id());
+        for child in compared {
+            objects.extend(child.object);
+            if let Some(parent) = parent {
+                objects[parent].1.projects.conflicts.extend(child.conflicts);
+            }
+        }
     }
 
     /// `profiles` are those of the first child in `group`.
@@ -83,7 +117,7 @@ impl<'a> Family<'a> {
         group: &[&'a (UnchangedChild<'a>, ProfileEdits<'a>)],
         profiles: Revisions<&EffectiveProfile<'a>>,
         now: Time,
-    ) -> Vec<Option<(ChangedObject<'a>, ObjectDetails<'a>)>> {
+    ) -> Vec<ChildResult<'a>> {
         let (first, edits) = group[0];
         let siblings = &self.siblings;
         let merge = || merge_profiles(first.items, self.snapshots);
@@ -99,6 +133,7 @@ impl<'a> Family<'a> {
             images: images.map(|images| &images.results),
             provider: siblings.find_provider_results(profiles),
         };
+        let conflicts = list_own_conflicts(Revisions::new(&old, &new), edits, now);
         threads::map_each(group, CHILDREN_PER_TASK, |(child, _)| {
             let item = child.items.new;
             let mut impact = profile_changes(&old, &new, edits, &child.users, shared, now);
@@ -108,7 +143,15 @@ impl<'a> Family<'a> {
             let mut details = ObjectDetails::from(impact.detach(&self.snapshots.new.text));
             add_field_edits(&mut details, first.items, Some(profiles.new));
             let object = ChangedObject::new(item, ChangeState::Same, child.has_namesake);
-            details.has_impact().then_some((object, details))
+            let conflicts = conflicts.iter().map(|(found, machine_type)| ProjectConflict {
+                profile: item.object.qualified(),
+                machine_type: (*machine_type).to_owned(),
+                found: found.clone(),
+            });
+            ChildResult {
+                object: details.has_impact().then_some((object, details)),
+                conflicts: conflicts.collect(),
+            }
         })
     }
 
@@ -127,6 +170,30 @@ impl<'a> Family<'a> {
             }
         }
     }
+}
+
+/// Returns the new conflicts of the machine types that a child defines itself.
+fn list_own_conflicts<'r>(
+    revisions: Revisions<&ProfileRevision<'r>>,
+    edits: &ProfileEdits<'_>,
+    now: Time,
+) -> Vec<(NewConflict, &'r str)> {
+    fn is_own(machine: &IndexedMachineType<'_, '_>) -> bool {
+        !machine.machine_type.name.span.is_elsewhere()
+    }
+    if !edits.may_change_images() || !revisions.new.matcher.machines().iter().any(is_own) {
+        return Vec::new();
+    }
+    let indexes = revisions.map(|revision| {
+        let hardware = revision.usable.item.hardware(&revision.usable.profile);
+        BootIndex::for_machine_types(revision.matcher, &hardware, is_own)
+    });
+    let regions = list_regions(revisions.new.matcher);
+    let maps = revisions.zip(indexes.as_ref()).map(|(revision, index)| {
+        let evidence = revision.usable.evidence(revision.catalog.as_ref(), index);
+        FlavorMap::new(revision.matcher, evidence, regions.clone())
+    });
+    list_new_conflicts(Some(&maps.old), &maps.new, &|image| edits.may_change_updates(image), now)
 }
 
 /// Returns `None` for a Shoot, or if a parent is missing.

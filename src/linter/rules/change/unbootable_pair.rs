@@ -1,6 +1,8 @@
+use std::collections::BTreeSet;
+
 use crate::analysis::messages::answers::{describe_answer, describe_limit};
 use crate::analysis::messages::machine_types::MachineTypeList;
-use crate::analysis::messages::{group_by_key, pluralize};
+use crate::analysis::messages::{group_by_key, pluralize, quoted_list, quoted_short_list};
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::analysis::resolution::indexed_profile::IndexedProfile;
 use crate::base::message::Message;
@@ -8,9 +10,10 @@ use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::path::FieldPath;
 use crate::base::model::time::Time;
 use crate::base::source::Span;
-use crate::gardener::flavor_map::new_conflicts::list_new_conflicts;
+use crate::gardener::flavor_map::new_conflicts::{
+    ConflictCause, NewConflict, ProjectConflict, list_new_conflicts,
+};
 use crate::gardener::flavor_map::{Answer, list_regions};
-use crate::gardener::matching::IndexedImageVersion;
 use crate::linter::rules::FindingBuilder;
 
 rule! {
@@ -24,7 +27,10 @@ rule! {
     check: Apply,
 }
 
-/// `written` is the manifest of `new`. What it inherits is reported for its parent.
+/// A message names about this many NamespacedCloudProfiles.
+const NAMED_PROJECTS: usize = 3;
+
+/// `written` is the manifest of `new`. A pair that it inherits whole is reported for its parent.
 pub(crate) fn check<'a>(
     old: Option<&'a EffectiveProfile<'a>>,
     new: &'a EffectiveProfile<'a>,
@@ -36,44 +42,74 @@ pub(crate) fn check<'a>(
     let regions = list_regions(&new.matcher);
     let map = new.build_map(regions.clone());
     let old = old.as_ref().map(|old| old.build_map(regions));
-    let conflicts = list_new_conflicts(old.as_ref(), &map, now);
-    let matcher = map.matcher;
-    let keyed = conflicts.into_iter().map(|found| {
-        let name = *matcher.machines()[found.machine].machine_type.name;
-        ((found.version, found.is_new_machine_type, found.conflict), name)
-    });
+    let conflicts = list_new_conflicts(old.as_ref(), &map, &|_| true, now);
     let mut reports = Vec::new();
-    for ((version, is_new_machine_type, conflict), mut names) in group_by_key(keyed) {
-        let version = &matcher.versions()[version];
-        if is_new_machine_type {
+    // `lint` reports a machine type of an edited profile that claims too much.
+    let conflicts = conflicts.into_iter().filter(|(found, _)| !found.is_declared);
+    for (found, mut names) in group_by_key(conflicts) {
+        let mut place = locate_version(written, &found);
+        if place.is_none() || found.cause == ConflictCause::NewMachineType {
             names.retain(|name| locate_machine_type(written, name).is_some());
+            place = names.first().and_then(|name| locate_machine_type(written, name));
         }
-        let place = match names.first() {
-            Some(name) if is_new_machine_type => locate_machine_type(written, name),
-            Some(_) => locate_version(written, version),
-            None => None,
-        };
-        let Some((span, path)) = place else { continue };
-        let image = format!("{} {}", *version.image.name, *version.version.version());
-        let summary = match names[..] {
-            [only] => {
-                format!("{image} does not boot on {only}, which {}", describe_limit(&conflict))
-            }
-            _ => format!("{image} does not boot on {}", pluralize(names.len(), "machine type")),
-        };
-        let message = Message::new(format!(
-            "on {}, {}{image} {}",
-            MachineTypeList::new(matcher.profile(), names).describe(),
-            if is_new_machine_type { "the default version " } else { "" },
-            describe_answer(&Answer::Doubtful(conflict))
-        ));
-        reports.push(
-            FindingBuilder::new(span, path, message.summarize(summary)).value(image).help(
-                "check the provider image; `cpcap migrate` labels its flavor, so that Gardener rejects such pools",
-            ),
-        );
+        let subject = MachineTypeList::new(map.matcher.profile(), names.clone()).describe();
+        reports.extend(place.map(|place| build_report(place, &found, &names, &subject)));
     }
     reports
+}
+
+/// Reports what the edit of `parent` does to the machine types of its unchanged children.
+pub(crate) fn check_projects(
+    parent: &CloudProfile<'_>,
+    conflicts: &[ProjectConflict],
+) -> Vec<FindingBuilder> {
+    let groups = group_by_key(conflicts.iter().map(|own| (&own.found, own)));
+    let report = |(found, group): (&NewConflict, Vec<&ProjectConflict>)| {
+        let names: BTreeSet<&str> = group.iter().map(|own| own.machine_type.as_str()).collect();
+        let names = Vec::from_iter(names);
+        let profiles: BTreeSet<&str> = group.iter().map(|own| own.profile.as_str()).collect();
+        let subject = format!(
+            "{} in {}",
+            quoted_list(names.iter().copied()),
+            quoted_short_list(profiles, NAMED_PROJECTS)
+        );
+        Some(build_report(locate_version(parent, found)?, found, &names, &subject))
+    };
+    groups.into_iter().filter_map(report).collect()
+}
+
+/// `subject` describes the machine types with these `names`.
+fn build_report(
+    (span, path): (Span, FieldPath),
+    found: &NewConflict,
+    names: &[&str],
+    subject: &str,
+) -> FindingBuilder {
+    let image = format!("{} {}", found.image, found.version);
+    let affected = match names {
+        [only] => format!("{only}, which {}", describe_limit(&found.conflict)),
+        _ => pluralize(names.len(), "machine type"),
+    };
+    let (summary, lead) = match found.cause {
+        ConflictCause::NewMachineType => {
+            (format!("{image} does not boot on {affected}"), "the default version ")
+        }
+        ConflictCause::ChangedImage => (format!("{image} does not boot on {affected}"), ""),
+        ConflictCause::NoVersionLeft => (
+            format!("no remaining version of {} boots on {affected}", found.image),
+            "the last version that booted is gone, and ",
+        ),
+    };
+    let help = if found.is_declared {
+        "state the capability on the machine type; `cpcap migrate` does that for a project"
+    } else if found.cause == ConflictCause::NoVersionLeft {
+        "keep a version that boots, or retire the machine type"
+    } else {
+        "check the provider image; `cpcap migrate` labels its flavor, so that Gardener rejects such pools"
+    };
+    let answer = describe_answer(&Answer::Doubtful(found.conflict.clone()));
+    let message = Message::new(format!("on {subject}, {lead}{image} {answer}"));
+    FindingBuilder::new(span, path, message.summarize(summary)).value(image).help(help)
 }
 
 fn locate_machine_type(written: &CloudProfile<'_>, name: &str) -> Option<(Span, FieldPath)> {
@@ -84,14 +120,11 @@ fn locate_machine_type(written: &CloudProfile<'_>, name: &str) -> Option<(Span, 
     ))
 }
 
-fn locate_version(
-    written: &CloudProfile<'_>,
-    version: &IndexedImageVersion<'_, '_>,
-) -> Option<(Span, FieldPath)> {
+fn locate_version(written: &CloudProfile<'_>, found: &NewConflict) -> Option<(Span, FieldPath)> {
     let images = &written.machine_images;
-    let image = images.iter().position(|entry| *entry.name == *version.image.name)?;
+    let image = images.iter().position(|entry| *entry.name == found.image)?;
     let versions = &images[image].versions;
-    let index = versions.iter().position(|entry| *entry.version() == *version.version.version())?;
+    let index = versions.iter().position(|entry| *entry.version() == found.version)?;
     let path = FieldPath::from("spec.machineImages").index(image).field("versions").index(index);
     Some((versions[index].version().span, path))
 }

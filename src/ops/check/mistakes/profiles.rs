@@ -105,9 +105,11 @@ pub(super) fn find_unbootable_pairs(comparison: &Comparison<'_>, now: Time) -> V
             object.state != ChangeState::Same
                 && !(own.machine_types.is_empty() && own.machine_images.is_empty())
         })?;
-        let reports = object.details.with_profiles(&object, |profiles| {
+        let mut reports = object.details.with_profiles(&object, |profiles| {
             Some(unbootable_pair::check(profiles.old, profiles.new?, written, now))
         })?;
+        reports
+            .extend(unbootable_pair::check_projects(written, &object.details.projects.conflicts));
         let warn = |report| build_warning(&unbootable_pair::RULE, object.item, report);
         Some(reports.into_iter().filter_map(warn).collect::<Vec<_>>())
     };
