@@ -3,7 +3,7 @@
 
 mod remarks;
 
-use std::collections::{BTreeMap, HashMap};
+use std::collections::{BTreeMap, HashMap, HashSet};
 
 pub(crate) use self::remarks::Remark;
 use self::remarks::list_remarks;
@@ -13,7 +13,7 @@ use super::suggest::{CapabilitySuggestion, is_built_in};
 use super::types::MigrationOptions;
 use super::verification::collect_advice;
 use super::{MigrationInputs, MigrationPlan, MigrationStep, ProfileMigration};
-use crate::analysis::landscape::{DecodedObject, parse_files};
+use crate::analysis::landscape::{DecodedObject, Landscape, parse_files};
 use crate::analysis::machine_catalog::coverage::{CoverageRecorder, index_hardware};
 use crate::analysis::messages::{image_version, join_with_and, pluralize, quoted};
 use crate::analysis::resolution::parents::as_namespaced;
@@ -61,6 +61,8 @@ pub(super) struct MigratedProfile<'p> {
     pub suggestions: &'p [CapabilitySuggestion],
     /// The capabilities that this migration defines.
     pub added: Vec<&'p str>,
+    /// A NamespacedCloudProfile before the migration.
+    pub original: Option<&'p CloudProfile<'p>>,
 }
 
 /// Returns the progress of each profile of a plan, and adds what is left to its advice. Also records the
@@ -97,7 +99,16 @@ pub(crate) fn review_progress(
             revise_parent_advice(&mut proof.advice, item, &snapshot, settings);
         }
     }
-    let mut progress = measure_profiles(plan, &items, &snapshot, options);
+    let child_files: HashSet<_> = items
+        .iter()
+        .flatten()
+        .filter(|item| as_namespaced(item).is_some())
+        .map(|item| item.file)
+        .collect();
+    let child_inputs = inputs.inputs.iter().filter(|input| child_files.contains(&input.file));
+    let originals = parse_files(inputs.sources, &Vec::from_iter(child_inputs.copied()));
+    let mut progress =
+        measure_profiles(plan, &items, &Landscape::new(&originals), &snapshot, options);
     progress.resize_with(plan.profiles.len(), ProfileProgress::default);
     for (profile, progress) in plan.profiles.iter_mut().zip(&mut progress) {
         if let Some(proof) = &mut profile.proof {
@@ -132,10 +143,11 @@ fn revise_parent_advice<'a>(
     *advice = collect_advice(&outcome, item);
 }
 
-/// `items` are the migrated objects of the plan's profiles.
+/// `items` are the migrated objects of the plan's profiles. `originals` has the children as they were.
 fn measure_profiles<'a>(
     plan: &MigrationPlan,
     items: &[Option<&'a DecodedObject<'a>>],
+    originals: &Landscape<'_>,
     snapshot: &'a Snapshot<'a>,
     options: MigrationOptions<'_>,
 ) -> Vec<ProfileProgress> {
@@ -143,6 +155,11 @@ fn measure_profiles<'a>(
         return Vec::new();
     }
     let capability_options = options.request.capability_options();
+    let originals: HashMap<_, _> = originals
+        .items
+        .iter()
+        .filter_map(|item| Some(((item.file, item.key()), &as_namespaced(item)?.spec)))
+        .collect();
     let measure = |migration: &ProfileMigration, item: &'a DecodedObject<'a>| {
         let (root, hardware) = index_hardware(item, snapshot)?;
         let owners = plan.profiles.iter().filter(|other| {
@@ -157,6 +174,7 @@ fn measure_profiles<'a>(
             images: options.images,
             suggestions: &migration.suggestions,
             added: added.map(|(name, _)| name.as_str()).collect(),
+            original: originals.get(&(item.file, item.key())).copied(),
         };
         let mut progress = profile.measure();
         progress.remarks.extend(list_remarks(&profile, item, snapshot));
@@ -276,9 +294,12 @@ impl MigratedProfile<'_> {
             {
                 return false;
             }
+            // The migration writes all values for a machine type of which nothing is known.
+            let mut originals = self.original.iter().flat_map(|spec| spec.machine_types.iter());
+            let written = originals.find(|own| *own.name == *machine.name).unwrap_or(machine);
             let is_stated = restricts(&machine.capabilities, definition)
                 || !self.added.contains(&name)
-                    && !declared_values(&machine.capabilities, name).is_empty()
+                    && !declared_values(&written.capabilities, name).is_empty()
                 || self.options.find_explicit(name, *machine.name).is_some();
             !is_stated && self.hardware.look_up(*machine.name).capability(name).is_none()
         });
