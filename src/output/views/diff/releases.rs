@@ -85,7 +85,7 @@ pub(super) fn build_finding(object: ComparedObject<'_>, impact: &ReleaseImpact<'
             Some("add the flavor before you release the version, unless support ends on purpose")
         }
         ReleaseEffectKind::NoFlavor => {
-            message += ", so those pools stay on an older version";
+            message += ", so those pools are not updated to it";
             Some("add the flavor, or move the pools to another machine type")
         }
         ReleaseEffectKind::UnmappedFlavor(_) => {
