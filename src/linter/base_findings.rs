@@ -2,9 +2,11 @@
 
 use std::collections::HashMap;
 
+use crate::base::diagnostic::{DiagnosticKind, MistakeKind};
 use crate::base::model::object::list_item_path;
 use crate::base::model::path::FieldPath;
 use crate::base::reported::Reported;
+use crate::linter::rules::find_diagnostic_kind;
 
 /// What is known about the manifest of an object in the two revisions.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -68,9 +70,17 @@ pub(crate) fn find_in_base(
         }
     }
     for (finding, found) in findings.iter().zip(&mut positions) {
-        *found = found.or_else(|| find_members(finding, base));
+        if found.is_none() || is_about_unusable_members(finding) {
+            *found = find_members(finding, base);
+        }
     }
     positions
+}
+
+/// Each entry that becomes unusable is news, even if the base has the finding for other entries.
+fn is_about_unusable_members(finding: &Reported) -> bool {
+    !finding.members.is_empty()
+        && find_diagnostic_kind(finding.rule) == DiagnosticKind::Mistake(MistakeKind::Unusable)
 }
 
 /// A finding is located at its first member, so it moves if the change repairs that one. It is not
