@@ -115,6 +115,7 @@ impl EditCommand {
             deny: settings::failing_severity(&flags, config),
             policy: landscape_policy(loaded),
             may_need_server_side: self.may_need_server_side,
+            finds_mistakes: edits.migration.is_none(),
         };
         let mut storage = ReviewStorage::default();
         let (assessment, obstacle) = edited.review(request, &mut storage);

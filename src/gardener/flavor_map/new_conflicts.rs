@@ -3,7 +3,7 @@
 //! A legacy profile has such pairs by design, so a routine release must not count. A wrong
 //! architecture is visible in the machine type itself, and needs no comparison.
 
-use std::collections::HashMap;
+use std::collections::{HashMap, HashSet};
 
 use super::comparison::{EditTrust, MapComparison, MappedPair, PairEffect};
 use super::{Answer, FlavorMap, HardwareConflict};
@@ -34,11 +34,11 @@ pub(crate) enum ConflictCause {
     NoVersionLeft,
 }
 
-/// A conflict of an inherited version with a machine type of a NamespacedCloudProfile.
+/// A conflict in a NamespacedCloudProfile that the edit of its parent causes.
 #[derive(Debug)]
 pub(crate) struct ProjectConflict {
     pub profile: String,
-    pub machine_type: String,
+    pub machine_types: Vec<String>,
     pub found: NewConflict,
 }
 
@@ -57,15 +57,17 @@ struct ComparedMachine<'s, 'm, 't> {
     after: MappedMachine<'s, 'm, 't>,
     /// For each version of the new revision, its index in the old one.
     old_versions: &'s [Option<usize>],
+    /// Its default version of each image in the new revision.
+    defaults: &'s [usize],
     now: Time,
 }
 
 /// Returns each conflict with the name of its machine type. Both maps must have the same regions.
-/// `is_edited` selects the images to compare.
+/// `is_edited` selects the versions to compare besides the default ones.
 pub(crate) fn list_new_conflicts<'m, 't>(
     old: Option<&FlavorMap<'m, 't>>,
     new: &FlavorMap<'m, 't>,
-    is_edited: &dyn Fn(&str) -> bool,
+    is_edited: &dyn Fn((&str, &str)) -> bool,
     now: Time,
 ) -> Vec<(NewConflict, &'t str)> {
     let mut previous = HashMap::new();
@@ -89,9 +91,19 @@ pub(crate) fn list_new_conflicts<'m, 't>(
     for class in classes {
         let before = find_previous(class.indices[0]);
         let after = MappedMachine { map: new, machine: class.first, index: class.indices[0] };
-        let compared = ComparedMachine { before, after, old_versions: &old_versions, now };
+        let images = new.matcher.profile().machine_images.iter();
+        let defaults: Vec<_> =
+            images.filter_map(|image| after.find_default(*image.name, now)).collect();
+        let compared = ComparedMachine {
+            before,
+            after,
+            old_versions: &old_versions,
+            defaults: &defaults,
+            now,
+        };
         for (version, entry) in new.matcher.versions().iter().enumerate() {
-            if is_edited(*entry.image.name)
+            if (defaults.contains(&version)
+                || is_edited((*entry.image.name, *entry.version.version())))
                 && let Some(conflict) = compared.find_new_conflict(version)
             {
                 let names = class.indices.iter().map(|index| *machines[*index].machine_type.name);
@@ -100,6 +112,19 @@ pub(crate) fn list_new_conflicts<'m, 't>(
         }
     }
     found
+}
+
+/// Whether some machine type cannot boot some version, even an expired one.
+pub(crate) fn has_any_conflict(map: &FlavorMap<'_, '_>) -> bool {
+    let machines = map.matcher.machines();
+    let group = |index: usize| map.hardware_group(&machines[index]);
+    let mut seen = HashSet::new();
+    let mut distinct = (0..machines.len())
+        .filter(|index| group(*index) != 0 && seen.insert((machines[*index].class, group(*index))));
+    distinct.any(|index| {
+        let machine = MappedMachine { map, machine: &machines[index], index };
+        (0..map.matcher.versions().len()).any(|version| machine.find_conflict(version).is_some())
+    })
 }
 
 fn pair_versions<'t>(
@@ -148,7 +173,7 @@ impl ComparedMachine<'_, '_, '_> {
 
     /// Returns `None` if the change is not to blame for the conflict with `version`.
     fn find_cause(&self, image: &str, version: usize) -> Option<ConflictCause> {
-        let is_default = self.after.find_default(image, self.now) == Some(version);
+        let is_default = self.defaults.contains(&version);
         let Some(before) = self.before else {
             return is_default.then_some(ConflictCause::NewMachineType);
         };

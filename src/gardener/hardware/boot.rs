@@ -50,14 +50,14 @@ pub(crate) struct BootIndex {
 
 impl BootIndex {
     pub(crate) fn new(matcher: &Matcher<'_, '_>, index: &HardwareIndex<'_>) -> Self {
-        Self::for_machine_types(matcher, index, |_| true)
+        Self::for_machine_types(matcher, index, &|_| true)
     }
 
     /// Nothing is known about the hardware of the machine types that are not selected.
     pub(crate) fn for_machine_types(
         matcher: &Matcher<'_, '_>,
         index: &HardwareIndex<'_>,
-        is_selected: fn(&IndexedMachineType<'_, '_>) -> bool,
+        is_selected: &dyn Fn(&IndexedMachineType<'_, '_>) -> bool,
     ) -> Self {
         let images = index.index_images(matcher.profile(), matcher.profile());
         let mut limits = vec![BootLimits::default()];

@@ -4,13 +4,16 @@ use std::collections::HashSet;
 
 use super::CheckRequest;
 use super::base_findings::mark_existing;
+use super::decisions::index_decisions;
 use super::files::ChangeFiles;
 use crate::analysis::landscape::{ParsedFile, parse_files};
 use crate::analysis::neighbors::Neighbors;
 use crate::analysis::resolution::projects::ProjectNames;
 use crate::base::config::Settings;
-use crate::base::finding::Severity;
+use crate::base::finding::{Origin, Severity};
+use crate::base::model::object::ObjectKind;
 use crate::base::reported::Reported;
+use crate::compare::plan::Comparison;
 use crate::linter::lint::stored::{add_stored_findings, find_stored_release_findings};
 use crate::linter::lint::{
     Condition, DecisionLookup, LintOutcome, LintRequest, LintRun, SkippedDocument,
@@ -35,8 +38,14 @@ pub(super) fn lint_change(
     request: CheckRequest<'_>,
     files: &ChangeFiles<'_>,
     neighbors: &Neighbors<'_>,
-    decisions: DecisionLookup<'_>,
+    comparison: &Comparison<'_>,
 ) -> LintedChange {
+    let decisions: DecisionLookup<'_> = &index_decisions(comparison, request.sources);
+    let edits_parent = comparison
+        .diff
+        .objects
+        .iter()
+        .any(|object| object.item.object.kind == ObjectKind::CloudProfile);
     let context = select_context(request, files);
     let projects = ProjectNames::from_files(files.new.iter().chain(&files.context).copied());
     let lint = LintRequest {
@@ -49,11 +58,13 @@ pub(super) fn lint_change(
     let LintRun { mut findings, outcome: LintOutcome { summary, skipped, .. }, .. } = run;
     let upgrade = take_release_findings(request, decisions, &mut findings);
     let total = findings.len();
-    findings.retain(|finding| {
-        finding.severity >= request.deny || !files.unchanged.contains(&finding.place.file)
-    });
     let changed: Vec<_> =
         files.new.iter().copied().filter(|file| !files.unchanged.contains(&file.file)).collect();
+    findings.retain(|finding| {
+        finding.severity >= request.deny
+            || !files.unchanged.contains(&finding.place.file)
+            || edits_parent && depends_on_parent_images(finding)
+    });
     let base = lint_base(request, files, &findings);
     let marks = mark_existing(&findings, &base, &changed, files.unchanged, request.sources);
     LintedChange {
@@ -71,6 +82,14 @@ pub(super) fn lint_change(
             })
             .collect(),
     }
+}
+
+/// Whether the edit of a CloudProfile can cause this warning about flavors in one of its children.
+fn depends_on_parent_images(finding: &Reported) -> bool {
+    finding.subject.kind() == ObjectKind::NamespacedCloudProfile.as_str()
+        && finding.severity == Severity::Warning
+        && (finding.origin == Origin::Selection
+            || finding.field.below(&"spec.machineTypes".into()).is_some())
 }
 
 /// Lint rules consult the users of a profile only to tell what a Gardener upgrade breaks.

@@ -33,7 +33,6 @@ use crate::compare::plan::{
 use crate::compare::verdict::GapSubject;
 use crate::compare::verdict::{Assessment, LandscapePolicy};
 
-use decisions::index_decisions;
 use linting::lint_change;
 pub(crate) use new_findings::LintComparison;
 pub(crate) use unread_neighbors::{UnreadContent, UnreadFile};
@@ -142,7 +141,7 @@ pub(crate) fn check_change<'a>(
     let files = index.arrange(compared.into_iter().chain(&restored));
     let current = [&files.new[..], &files.context].concat();
     let neighbors = Neighbors::new(sources, &current, Some(&files.list_base()));
-    let linted = lint_change(request, &files, &neighbors, &index_decisions(&comparison, sources));
+    let linted = lint_change(request, &files, &neighbors, &comparison);
     let answers = dry_run.as_deref_mut().unwrap_or_default();
     let mut lint = LintComparison::new(request, linted, &comparison, existing, answers);
     lint.add_broken_documents(&files, sources);

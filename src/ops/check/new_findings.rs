@@ -24,7 +24,7 @@ use crate::linter::rules::{self, RuleRole};
 pub(crate) struct LintComparison {
     /// New findings that fail the check.
     pub errors: Vec<Reported>,
-    /// New findings of a lower severity in changed files.
+    /// New findings of a lower severity in changed files, or in the children of changed profiles.
     pub warnings: Vec<Reported>,
     /// The mistakes among the new warnings, including those that the comparison reports.
     pub mistakes: Vec<LikelyMistake>,

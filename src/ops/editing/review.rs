@@ -13,6 +13,7 @@ use crate::compare::impact::AffectedPool;
 use crate::compare::plan::{ChangeState, Comparison};
 use crate::compare::verdict::{Assessment, Category, ItemContent, LandscapePolicy};
 use crate::linter::rules::size::client_side_apply;
+use crate::ops::check::mistakes::LandscapeMistakes;
 use crate::ops::check::{CheckRequest, CheckStorage, check_change};
 
 /// The landscape before an edit, and the settings that `check` would use for it.
@@ -26,6 +27,8 @@ pub(crate) struct ReviewRequest<'a> {
     pub policy: LandscapePolicy<'a>,
     /// Whether the edit may outgrow client-side apply. Server-side apply still accepts it.
     pub may_need_server_side: bool,
+    /// Whether to add the warnings that only the base reveals. A migration lists its pairs itself.
+    pub finds_mistakes: bool,
 }
 
 /// Why an edit is not written by default.
@@ -80,7 +83,10 @@ impl EditedFiles {
         };
         let (comparison, lint) = check_change(check, &mut storage.check);
         let comparison = storage.comparison.insert(comparison);
-        let assessment = lint.assess(comparison, sources, request.policy);
+        let mut assessment = lint.assess(comparison, sources, request.policy);
+        if request.finds_mistakes {
+            LandscapeMistakes::default().add_to(&mut assessment, check);
+        }
         let is_obstacle = |error: &Finding| {
             !request.may_need_server_side || error.rule != client_side_apply::RULE.name
         };

@@ -60,13 +60,14 @@ impl Parent {
     fn edit(&self, rng: &mut Rng) -> Self {
         let mut edited = self.clone();
         let index = rng.usize(..self.versions.len());
-        match rng.u8(..8) {
+        match rng.u8(..10) {
             0..4 => edited.versions.push(Version {
                 number: 3,
                 classification: if rng.bool() { "preview" } else { "supported" },
                 flavors: choose_flavors(rng),
             }),
             4 | 5 => edited.versions[index].flavors = choose_flavors(rng),
+            8 | 9 => drop(edited.versions.remove(index)),
             6 => edited.boot_modes.reverse(),
             _ => edited.has_disk_capability = true,
         }
@@ -133,8 +134,16 @@ fn check_edit(revisions: [&Parent; 2], machine_types: &[Value], kept: usize) -> 
     let (own, moved) = machine_types.split_at(kept);
     let children: String =
         moved.iter().enumerate().map(|(index, entry)| write_child(entry, index)).collect();
-    let [old, new] = revisions.map(|parent| parent.write(own) + &children);
-    let dir = Dir::with(&[("old/garden.yaml", &old), ("new/garden.yaml", &new)]);
+    let [old, new] = revisions.map(|parent| parent.write(own));
+    let dir = Dir::with(&[
+        (".cpcap.yaml", "check: {allow-missing: [shoots]}\n"),
+        ("old/parent.yaml", &old),
+        ("new/parent.yaml", &new),
+    ]);
+    if !moved.is_empty() {
+        dir.write("old/children.yaml", &children);
+        dir.write("new/children.yaml", &children);
+    }
     dir.run(&["check", "--rendered", "old", "new", "--expand"]).stdout
 }
 

@@ -1,6 +1,7 @@
 //! Compares the old and the new revision of each object.
 
 pub(super) mod added_profiles;
+mod child_losses;
 pub(super) mod deletions;
 pub(super) mod inherited;
 pub(super) mod objects;

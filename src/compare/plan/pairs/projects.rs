@@ -34,6 +34,8 @@ pub(crate) struct ProjectEffects<'a> {
     pub claims: Vec<ImplicitClaim>,
     /// Those of the unchanged NamespacedCloudProfiles. An edited one reports its own.
     pub conflicts: Vec<ProjectConflict>,
+    /// The machine types of unchanged NamespacedCloudProfiles that lose their last compatible version.
+    pub without_image: Vec<(&'a DecodedObject<'a>, String)>,
     /// Whether a project gets another flavor or image for one of its entries.
     pub changes_selection: bool,
 }

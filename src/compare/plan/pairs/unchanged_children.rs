@@ -18,14 +18,9 @@ use crate::compare::impact::{
     ObjectImpact, ProfileRevision, ReferencingShoot, SharedResults, SpecResults, profile_changes,
 };
 use crate::compare::plan::fields::field_edits::add_field_edits;
+use crate::compare::plan::pairs::child_losses::{ChildLosses, ParentConflicts};
 use crate::compare::plan::pairs::siblings::SiblingResults;
 use crate::compare::plan::{ChangeState, ChangedObject, ObjectDetails};
-use crate::gardener::flavor_map::new_conflicts::{
-    NewConflict, ProjectConflict, list_new_conflicts,
-};
-use crate::gardener::flavor_map::{FlavorMap, list_regions};
-use crate::gardener::hardware::BootIndex;
-use crate::gardener::matching::IndexedMachineType;
 
 /// Fewer equal children than this are not worth a thread.
 const CHILDREN_PER_TASK: usize = 8;
@@ -52,7 +47,7 @@ pub(super) struct Family<'a> {
 struct ChildResult<'a> {
     /// `None` if the change does not affect the child.
     object: Option<(ChangedObject<'a>, ObjectDetails<'a>)>,
-    conflicts: Vec<ProjectConflict>,
+    losses: ChildLosses,
 }
 
 /// Leaves out a child whose parent is missing in a revision.
@@ -84,29 +79,30 @@ pub(super) fn group_by_parent<'a>(
 
 impl<'a> Family<'a> {
     /// Adds the children that the change affects to `objects`, without their
-    /// [`ChangedObject::profiles`]. Their new conflicts go to the parent's entry.
+    /// [`ChangedObject::profiles`]. Their losses go to the parent's entry.
     pub(super) fn compare(
         &'a self,
         objects: &mut Vec<(ChangedObject<'a>, ObjectDetails<'a>)>,
         now: Time,
     ) {
+        let parent = objects
+            .iter()
+            .position(|(object, _)| object.item.object_id() == self.parent.object_id());
+        let conflicts = ParentConflicts::new(parent.and_then(|parent| objects[parent].0.profiles));
         let compared = visit_merged(
             [&self.snapshots.old, &self.snapshots.new],
             &self.children,
             |(child, _)| [Some(child.items.old), Some(child.items.new)],
             MergeSharing::EqualChildren,
             |[old, new], group| match Revisions::new(old, new).transpose() {
-                Some(profiles) => self.compare_equal(group, profiles, now),
+                Some(profiles) => self.compare_equal(group, profiles, &conflicts, now),
                 None => group.iter().map(|_| ChildResult::default()).collect(),
             },
         );
-        let parent = objects
-            .iter()
-            .position(|(object, _)| object.item.object_id() == self.parent.object_id());
-        for child in compared {
-            objects.extend(child.object);
+        for ((child, _), result) in self.children.iter().zip(compared) {
+            objects.extend(result.object);
             if let Some(parent) = parent {
-                objects[parent].1.projects.conflicts.extend(child.conflicts);
+                result.losses.add_to(&mut objects[parent].1.projects, child.items.new);
             }
         }
     }
@@ -116,6 +112,7 @@ impl<'a> Family<'a> {
         &'a self,
         group: &[&'a (UnchangedChild<'a>, ProfileEdits<'a>)],
         profiles: Revisions<&EffectiveProfile<'a>>,
+        conflicts: &ParentConflicts<'_>,
         now: Time,
     ) -> Vec<ChildResult<'a>> {
         let (first, edits) = group[0];
@@ -133,7 +130,7 @@ impl<'a> Family<'a> {
             images: images.map(|images| &images.results),
             provider: siblings.find_provider_results(profiles),
         };
-        let conflicts = list_own_conflicts(Revisions::new(&old, &new), edits, now);
+        let losses = ChildLosses::find(Revisions::new(&old, &new), edits, conflicts, now);
         threads::map_each(group, CHILDREN_PER_TASK, |(child, _)| {
             let item = child.items.new;
             let mut impact = profile_changes(&old, &new, edits, &child.users, shared, now);
@@ -143,14 +140,9 @@ impl<'a> Family<'a> {
             let mut details = ObjectDetails::from(impact.detach(&self.snapshots.new.text));
             add_field_edits(&mut details, first.items, Some(profiles.new));
             let object = ChangedObject::new(item, ChangeState::Same, child.has_namesake);
-            let conflicts = conflicts.iter().map(|(found, machine_type)| ProjectConflict {
-                profile: item.object.qualified(),
-                machine_type: (*machine_type).to_owned(),
-                found: found.clone(),
-            });
             ChildResult {
                 object: details.has_impact().then_some((object, details)),
-                conflicts: conflicts.collect(),
+                losses: losses.clone(),
             }
         })
     }
@@ -170,30 +162,6 @@ impl<'a> Family<'a> {
             }
         }
     }
-}
-
-/// Returns the new conflicts of the machine types that a child defines itself.
-fn list_own_conflicts<'r>(
-    revisions: Revisions<&ProfileRevision<'r>>,
-    edits: &ProfileEdits<'_>,
-    now: Time,
-) -> Vec<(NewConflict, &'r str)> {
-    fn is_own(machine: &IndexedMachineType<'_, '_>) -> bool {
-        !machine.machine_type.name.span.is_elsewhere()
-    }
-    if !edits.may_change_images() || !revisions.new.matcher.machines().iter().any(is_own) {
-        return Vec::new();
-    }
-    let indexes = revisions.map(|revision| {
-        let hardware = revision.usable.item.hardware(&revision.usable.profile);
-        BootIndex::for_machine_types(revision.matcher, &hardware, is_own)
-    });
-    let regions = list_regions(revisions.new.matcher);
-    let maps = revisions.zip(indexes.as_ref()).map(|(revision, index)| {
-        let evidence = revision.usable.evidence(revision.catalog.as_ref(), index);
-        FlavorMap::new(revision.matcher, evidence, regions.clone())
-    });
-    list_new_conflicts(Some(&maps.old), &maps.new, &|image| edits.may_change_updates(image), now)
 }
 
 /// Returns `None` for a Shoot, or if a parent is missing.

@@ -1,4 +1,4 @@
-use std::collections::BTreeSet;
+use std::collections::{BTreeSet, HashSet};
 
 use crate::analysis::messages::answers::{describe_answer, describe_limit};
 use crate::analysis::messages::machine_types::MachineTypeList;
@@ -30,24 +30,34 @@ rule! {
 /// A message names about this many NamespacedCloudProfiles.
 const NAMED_PROJECTS: usize = 3;
 
-/// `written` is the manifest of `new`. A pair that it inherits whole is reported for its parent.
+/// `written` is the manifest of `new`. `projects` are the conflicts of its unchanged children.
 pub(crate) fn check<'a>(
     old: Option<&'a EffectiveProfile<'a>>,
     new: &'a EffectiveProfile<'a>,
     written: &CloudProfile<'_>,
+    projects: &[ProjectConflict],
     now: Time,
 ) -> Vec<FindingBuilder> {
+    let parents = old.and_then(|old| old.parent).zip(new.parent);
+    let has_same_parent =
+        parents.is_some_and(|(old, new)| old.is_same_object(new) || old.is_equivalent(new));
+    let images = (new.item.name_at().span, FieldPath::from("spec.machineImages"));
     let new = IndexedProfile::new(new);
     let old = old.map(IndexedProfile::new);
     let regions = list_regions(&new.matcher);
     let map = new.build_map(regions.clone());
     let old = old.as_ref().map(|old| old.build_map(regions));
     let conflicts = list_new_conflicts(old.as_ref(), &map, &|_| true, now);
+    let in_projects = check_projects(written, &images, projects, &conflicts);
     let mut reports = Vec::new();
     // `lint` reports a machine type of an edited profile that claims too much.
     let conflicts = conflicts.into_iter().filter(|(found, _)| !found.is_declared);
     for (found, mut names) in group_by_key(conflicts) {
         let mut place = locate_version(written, &found);
+        if has_same_parent {
+            place = place.or_else(|| Some(images.clone()));
+        }
+        // An edited parent reports its machine types itself.
         if place.is_none() || found.cause == ConflictCause::NewMachineType {
             names.retain(|name| locate_machine_type(written, name).is_some());
             place = names.first().and_then(|name| locate_machine_type(written, name));
@@ -55,27 +65,41 @@ pub(crate) fn check<'a>(
         let subject = MachineTypeList::new(map.matcher.profile(), names.clone()).describe();
         reports.extend(place.map(|place| build_report(place, &found, &names, &subject)));
     }
+    reports.extend(in_projects);
     reports
 }
 
-/// Reports what the edit of `parent` does to the machine types of its unchanged children.
-pub(crate) fn check_projects(
+/// Reports the conflicts of `projects` that are not among those of their `parent`. `images` is the
+/// location for a version that the parent does not have.
+fn check_projects(
     parent: &CloudProfile<'_>,
-    conflicts: &[ProjectConflict],
+    images: &(Span, FieldPath),
+    projects: &[ProjectConflict],
+    in_parent: &[(NewConflict, &str)],
 ) -> Vec<FindingBuilder> {
-    let groups = group_by_key(conflicts.iter().map(|own| (&own.found, own)));
-    let report = |(found, group): (&NewConflict, Vec<&ProjectConflict>)| {
-        let names: BTreeSet<&str> = group.iter().map(|own| own.machine_type.as_str()).collect();
+    let known: HashSet<_> =
+        in_parent.iter().map(|(found, name)| (&*found.image, &*found.version, *name)).collect();
+    let pairs = projects.iter().flat_map(|own| {
+        own.machine_types
+            .iter()
+            .map(move |name| (&own.found, (name.as_str(), own.profile.as_str())))
+    });
+    let groups =
+        group_by_key(pairs.filter(|(found, (name, _))| {
+            !known.contains(&(&*found.image, &*found.version, *name))
+        }));
+    let report = |(found, group): (&NewConflict, Vec<(&str, &str)>)| {
+        let (names, profiles): (BTreeSet<&str>, BTreeSet<&str>) = group.into_iter().unzip();
         let names = Vec::from_iter(names);
-        let profiles: BTreeSet<&str> = group.iter().map(|own| own.profile.as_str()).collect();
         let subject = format!(
             "{} in {}",
             quoted_list(names.iter().copied()),
             quoted_short_list(profiles, NAMED_PROJECTS)
         );
-        Some(build_report(locate_version(parent, found)?, found, &names, &subject))
+        let place = locate_version(parent, found).unwrap_or_else(|| images.clone());
+        build_report(place, found, &names, &subject)
     };
-    groups.into_iter().filter_map(report).collect()
+    groups.into_iter().map(report).collect()
 }
 
 /// `subject` describes the machine types with these `names`.
@@ -112,7 +136,10 @@ fn build_report(
     FindingBuilder::new(span, path, message.summarize(summary)).value(image).help(help)
 }
 
-fn locate_machine_type(written: &CloudProfile<'_>, name: &str) -> Option<(Span, FieldPath)> {
+pub(crate) fn locate_machine_type(
+    written: &CloudProfile<'_>,
+    name: &str,
+) -> Option<(Span, FieldPath)> {
     let index = written.machine_types.iter().position(|entry| *entry.name == name)?;
     Some((
         written.machine_types[index].name.span,

@@ -1,4 +1,7 @@
+use crate::analysis::messages::quoted;
 use crate::base::grouping::group_by_key;
+use crate::base::model::path::FieldPath;
+use crate::base::source::Span;
 use crate::gardener::matching::IndexedMachineType;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter};
 
@@ -93,4 +96,14 @@ fn report(
         report = classes.label_definition(report, clash.capability);
     }
     report
+}
+
+/// Reports a project's machine type from which an edit of the parent takes the last version.
+pub(crate) fn report_loss(span: Span, path: FieldPath, name: &str) -> FindingBuilder {
+    let summary = format!("no image version is compatible with machine type {}", quoted(name));
+    let message =
+        format!("after the edit of the parent, {summary}, so no new worker pool can use it");
+    FindingBuilder::new(span, path, message).summary(summary).help(
+        "keep a version with a compatible flavor, or ask the project to retire the machine type",
+    )
 }

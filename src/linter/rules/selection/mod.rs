@@ -9,7 +9,7 @@ mod default_image_fails;
 mod documented_tie_break_differs;
 pub(crate) mod dropped_flavor;
 mod indistinguishable_flavors;
-mod machine_type_without_image;
+pub(crate) mod machine_type_without_image;
 mod machine_type_without_supported_image;
 mod named_values;
 pub(super) mod names;

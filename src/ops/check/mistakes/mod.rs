@@ -49,6 +49,8 @@ impl LandscapeMistakes {
         warnings.extend(profiles::find_changed_boot_disks(assessment.comparison));
         warnings
             .extend(profiles::find_unbootable_pairs(assessment.comparison, request.settings.now));
+        warnings
+            .extend(profiles::find_project_types_without_image(assessment.comparison, request.new));
         warnings.extend(self.warnings);
         warnings.extend(profiles::find_empty_regions(assessment, &mut mistakes));
         // `lint` does not run the rules about updates.

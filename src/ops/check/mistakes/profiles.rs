@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 
 use super::build_warning;
-use crate::analysis::landscape::DecodedObject;
+use crate::analysis::landscape::{DecodedObject, InputFile};
 use crate::analysis::messages::{quoted, quoted_short_list};
 use crate::base::diagnostic::MistakeKind;
 use crate::base::finding::{Finding, Severity};
@@ -28,6 +28,7 @@ use crate::linter::rules::change::{
 };
 use crate::linter::rules::design::{implausible_machine_type, not_in_catalog};
 use crate::linter::rules::provider::no_artifact;
+use crate::linter::rules::selection::machine_type_without_image;
 
 /// A message names about this many Shoots.
 const NAMED_SHOOTS: usize = 3;
@@ -101,19 +102,39 @@ pub(super) fn find_changed_boot_disks(comparison: &Comparison<'_>) -> Vec<Report
 
 pub(super) fn find_unbootable_pairs(comparison: &Comparison<'_>, now: Time) -> Vec<Reported> {
     let review = |object: ComparedObject<'_>| {
-        let written = object.item.body.profile().filter(|own| {
-            object.state != ChangeState::Same
-                && !(own.machine_types.is_empty() && own.machine_images.is_empty())
+        let written = object.item.body.profile().filter(|_| object.state != ChangeState::Same)?;
+        let previous = object.details.previous.and_then(|item| item.body.profile());
+        if previous
+            .into_iter()
+            .chain([written])
+            .all(|own| own.machine_types.is_empty() && own.machine_images.is_empty())
+        {
+            return None;
+        }
+        let projects = &object.details.projects.conflicts;
+        let reports = object.details.with_profiles(&object, |profiles| {
+            Some(unbootable_pair::check(profiles.old, profiles.new?, written, projects, now))
         })?;
-        let mut reports = object.details.with_profiles(&object, |profiles| {
-            Some(unbootable_pair::check(profiles.old, profiles.new?, written, now))
-        })?;
-        reports
-            .extend(unbootable_pair::check_projects(written, &object.details.projects.conflicts));
         let warn = |report| build_warning(&unbootable_pair::RULE, object.item, report);
         Some(reports.into_iter().filter_map(warn).collect::<Vec<_>>())
     };
     comparison.objects().filter_map(review).flatten().collect()
+}
+
+/// Covers the NamespacedCloudProfiles that are not among the `linted` files, such as those of an export.
+pub(super) fn find_project_types_without_image(
+    comparison: &Comparison<'_>,
+    linted: &[InputFile],
+) -> Vec<Reported> {
+    let linted: HashSet<_> = linted.iter().map(|input| input.file).collect();
+    let lost = comparison.details.iter().flat_map(|details| &details.projects.without_image);
+    let warnings =
+        lost.filter(|(child, _)| !linted.contains(&child.file)).filter_map(|(child, name)| {
+            let (span, path) = unbootable_pair::locate_machine_type(child.body.profile()?, name)?;
+            let report = machine_type_without_image::report_loss(span, path, name);
+            build_warning(&machine_type_without_image::RULE, child, report)
+        });
+    warnings.collect()
 }
 
 pub(super) fn find_unusual_machine_types(comparison: &Comparison<'_>, now: Time) -> Vec<Reported> {
