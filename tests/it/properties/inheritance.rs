@@ -74,6 +74,14 @@ impl Parent {
         edited
     }
 
+    fn has_image_for(&self, machine_type: &Value) -> bool {
+        let has = |capability: &str, value: &str| {
+            machine_type["capabilities"][capability].as_array().unwrap().contains(&json!(value))
+        };
+        let mut flavors = self.versions.iter().flat_map(|version| &version.flavors);
+        flavors.any(|flavor| has("architecture", flavor.0) && has("bootMode", flavor.1))
+    }
+
     fn write(&self, machine_types: &[Value]) -> String {
         let mut capabilities = vec![
             json!({"name": "architecture", "values": ARCHITECTURES}),
@@ -147,6 +155,12 @@ fn check_edit(revisions: [&Parent; 2], machine_types: &[Value], kept: usize) -> 
     dir.run(&["check", "--rendered", "old", "new", "--expand"]).stdout
 }
 
+/// Advice can name a machine type that is not affected, such as another one for the bastion.
+fn remove_advice(report: &str) -> String {
+    let unwrapped = report.replace("\n          ", " ");
+    unwrapped.lines().filter(|line| !line.trim_start().starts_with("help:")).collect()
+}
+
 #[test]
 fn moving_machine_types_into_children_keeps_the_verdict() {
     let mut marks = BTreeSet::new();
@@ -160,7 +174,11 @@ fn moving_machine_types_into_children_keeps_the_verdict() {
         let context = format!("seed {seed}\n{together}\n{moved}");
         let mark = together.chars().next().unwrap();
         assert_eq!(moved.chars().next(), Some(mark), "{context}");
-        for name in MACHINE_TYPES.iter().filter(|name| together.contains(*name)) {
+        // A warning also lists the types that never had an image, which the edit does not affect.
+        let served =
+            machine_types.iter().filter(|own| old.has_image_for(own) || new.has_image_for(own));
+        let names = served.map(|own| own["name"].as_str().unwrap());
+        for name in names.filter(|name| remove_advice(&together).contains(name)) {
             assert!(moved.contains(name), "{name} is not named, {context}");
         }
         marks.insert(mark);
