@@ -2,34 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
-/// A property of hardware that the clouds' lists describe.
-#[derive(Debug)]
-pub(crate) struct Feature {
-    pub name: &'static str,
-    /// Each value, followed by its other spellings in lowercase.
-    pub values: &'static [&'static [&'static str]],
-}
-
-pub(crate) const PROCESSOR: Feature = Feature {
-    name: "architecture",
-    values: &[&["amd64", "x86_64", "x64", "x86_64_mac"], &["arm64", "aarch64", "arm64_mac"]],
-};
-pub(crate) const GENERATION: Feature =
-    Feature { name: "generation", values: &[&["gen2", "v2"], &["gen1", "v1"]] };
-pub(crate) const ACCELERATION: Feature =
-    Feature { name: "azure-networking", values: &[&["accelerated"], &["basic", "standard"]] };
-pub(crate) const BOOT_MODE: Feature =
-    Feature { name: "bootMode", values: &[&["uefi", "efi"], &["legacy-bios", "bios", "legacy"]] };
-pub(crate) const HOST_TYPE: Feature = Feature {
-    name: "hostType",
-    values: &[&["virtual", "virtualized", "vm"], &["metal", "baremetal", "bare-metal"]],
-};
-pub(crate) const STORAGE: Feature =
-    Feature { name: "storageAccess", values: &[&["nvme"], &["scsi"]] };
-pub(crate) const TPM: Feature = Feature { name: "tpm", values: &[&["tpm"], &["no-tpm"]] };
-
-pub(crate) const FEATURES: [&Feature; 7] =
-    [&PROCESSOR, &GENERATION, &ACCELERATION, &BOOT_MODE, &HOST_TYPE, &STORAGE, &TPM];
+use super::hardware_words::Feature;
 
 /// The catalogs of a run.
 #[derive(Debug, Default, PartialEq, Eq)]
@@ -105,19 +78,6 @@ pub(crate) struct CapabilityMapping {
     pub feature: String,
     /// Each value of the capability with the value of the feature that it stands for.
     pub values: Vec<(String, String)>,
-}
-
-impl Feature {
-    /// Returns the usual spelling of one of its values.
-    pub(crate) fn normalize(&self, value: &str) -> Option<&'static str> {
-        let is_spelling =
-            |spellings: &&&[&str]| spellings.iter().any(|own| own.eq_ignore_ascii_case(value));
-        self.values.iter().find(is_spelling).map(|spellings| spellings[0])
-    }
-
-    pub(crate) fn list_values(&self) -> Vec<&'static str> {
-        self.values.iter().map(|spellings| spellings[0]).collect()
-    }
 }
 
 impl MachineFacts {

@@ -4,6 +4,7 @@
 //! region, so its result can differ from the flavor that the profile prefers. This module answers for
 //! one worker pool, and `flavor_map` for all machine types and regions.
 
+use crate::base::model::schema::extensions::azure;
 use crate::base::model::shoot::{Shoot, Worker};
 use crate::gardener::capability::{CapabilityRow, SelectionOutcome, WorkerRequirements};
 use crate::gardener::matching::{IndexedImageVersion, IndexedMachineType, Matcher};
@@ -24,6 +25,8 @@ pub(crate) struct PoolPlacement<'r, 't> {
     pub region: &'r str,
     pub architecture: &'t str,
     pub requirements: WorkerRequirements,
+    /// Whether the pool is known to set Azure's `diskControllerType`.
+    pub sets_disk_controller: bool,
 }
 
 /// The image of a worker pool.
@@ -67,6 +70,15 @@ impl<'t> PoolPlacement<'t, 't> {
             region: *shoot.region,
             architecture: worker.architecture.unwrap_or_default(),
             requirements: WorkerRequirements::of(worker, *shoot.provider.provider_type),
+            sets_disk_controller: *shoot.provider.provider_type == azure::NAME
+                && worker.provider_config.as_ref().is_some_and(|config| {
+                    config
+                        .whole
+                        .field("volume")
+                        .field("diskControllerType")
+                        .optional_string()
+                        .is_some()
+                }),
         }
     }
 }
@@ -119,6 +131,7 @@ impl<'t> ImageSelector<'_, 't> {
             region,
             architecture: machine.architecture.unwrap_or(DEFAULT_ARCHITECTURE),
             requirements: self.matcher.demand().unwrap_or_default(),
+            sets_disk_controller: false,
         };
         self.select(machine, version, pool)
     }

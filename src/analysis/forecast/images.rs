@@ -92,7 +92,12 @@ impl<'a> Forecaster<'_, 'a> {
         let image = match machine.zip(self.catalog.version(version.0, version.1)) {
             Some((machine, index)) => {
                 let selector = ImageSelector { matcher: self.catalog.matcher, catalog };
-                let placement = PoolPlacement { region, architecture, requirements: pool.demand };
+                let placement = PoolPlacement {
+                    region,
+                    architecture,
+                    requirements: pool.demand,
+                    sets_disk_controller: false,
+                };
                 selector.select(machine, self.catalog.version_at(index), placement)
             }
             // `providerConfig` may still map a version that the profile no longer lists.

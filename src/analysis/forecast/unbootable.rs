@@ -34,8 +34,12 @@ impl<'a> Forecaster<'_, 'a> {
         if !self.catalog.may_be_unbootable(boot_index, machine, version, &may_conflict) {
             return None;
         }
-        let placement =
-            PoolPlacement { region, architecture: pool.architecture, requirements: pool.demand };
+        let placement = PoolPlacement {
+            region,
+            architecture: pool.architecture,
+            requirements: pool.demand,
+            sets_disk_controller: false,
+        };
         match build_map().answer_for_placement(placement, machine, version) {
             Answer::Doubtful(conflict) if !conflict.is_misnamed_image() => Some(conflict),
             _ => None,

@@ -3,10 +3,10 @@
 use serde_json::Value;
 
 use super::{parse_flag, round_number};
-use crate::base::machine_catalog::{
-    ACCELERATION, BOOT_MODE, GENERATION, HOST_TYPE, MachineCatalog, MachineFacts, PROCESSOR,
-    STORAGE, TPM,
+use crate::base::hardware_words::{
+    ACCELERATION, BOOT_MODE, GENERATION, HOST_TYPE, PROCESSOR, STORAGE, TPM,
 };
+use crate::base::machine_catalog::{MachineCatalog, MachineFacts};
 use crate::base::model::schema::extensions::{aws, azure, gcp, openstack};
 use crate::gardener::provider::machine_names::MachineName;
 

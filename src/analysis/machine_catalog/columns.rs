@@ -1,7 +1,8 @@
 //! Interprets the headings and the cells of a catalog in CSV.
 
 use super::{parse_flag, round_number};
-use crate::base::machine_catalog::{ACCELERATION, FEATURES, MachineFacts, PROCESSOR};
+use crate::base::hardware_words::{ACCELERATION, FEATURES, PROCESSOR};
+use crate::base::machine_catalog::MachineFacts;
 use crate::base::spreadsheet::numbers::Measurement;
 use crate::gardener::hardware::Size;
 use crate::gardener::provider::azure::ACCELERATED;

@@ -5,7 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::analysis::messages::{closest_match, pluralize, quoted, suggest_alternatives};
 use crate::base::config::file::{ConfigProblem, ConfiguredMapping};
-use crate::base::machine_catalog::{CapabilityColumn, FEATURES, MachineCatalog};
+use crate::base::hardware_words::FEATURES;
+use crate::base::machine_catalog::{CapabilityColumn, MachineCatalog};
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::gardener::hardware::{
     HardwareIndex, ListedValue, Size, has_mostly_unknown_cells, read_listed_value,

@@ -5,7 +5,7 @@ use super::flavors::describe_incompatibility;
 use super::{join_with_and, pluralize};
 use crate::gardener::capability::worker::Requirement;
 use crate::gardener::flavor_map::{Answer, HardwareConflict, Mismatch, MissingImage, Tie};
-use crate::gardener::hardware::{Authority, ImageConflict, ImageEvidence, Property};
+use crate::gardener::hardware::{Authority, ImageConflict, ImageEvidence, ImageFact, Property};
 use crate::gardener::matching::Incompatibility;
 
 /// Follows the name of a replacement whose suffix names other hardware than the requested version.
@@ -60,6 +60,9 @@ pub(crate) fn describe_limit(conflict: &HardwareConflict) -> String {
         HardwareConflict::PremiumDisk { .. } => "takes no premium disk".to_owned(),
         HardwareConflict::AcceleratedNetworking => "has no accelerated networking".to_owned(),
         HardwareConflict::NoRootDisk => "has no root disk".to_owned(),
+        HardwareConflict::DiskControllerSetting(_) => {
+            "needs generation 2 for `diskControllerType`".to_owned()
+        }
     }
 }
 
@@ -73,6 +76,12 @@ pub(crate) fn describe_conflict(conflict: &HardwareConflict) -> String {
         }
         HardwareConflict::AcceleratedNetworking => {
             (Some(Authority::Catalog), "but the profile turns it on".to_owned())
+        }
+        HardwareConflict::DiskControllerSetting(fact) => {
+            return format!(
+                "the pool's `diskControllerType` needs generation 2, {}",
+                describe_image_fact(fact)
+            );
         }
         HardwareConflict::NoRootDisk => {
             (Some(Authority::Catalog), "and the pool has no `volume`".to_owned())
@@ -102,10 +111,17 @@ pub(crate) fn describe_values(property: &Property, values: &[String]) -> String 
 /// Returns the image's side of a conflict.
 fn describe_image(conflict: &ImageConflict) -> String {
     let fact = &conflict.image;
-    let values = describe_values(&fact.property, &fact.values);
     if fact.property == Property::Architecture && !conflict.is_misnamed_image() {
-        return format!("but the profile declares it as {values}");
+        return format!(
+            "but the profile declares it as {}",
+            describe_values(&fact.property, &fact.values)
+        );
     }
+    describe_image_fact(fact)
+}
+
+fn describe_image_fact(fact: &ImageFact) -> String {
+    let values = describe_values(&fact.property, &fact.values);
     let evidence = match fact.evidence {
         ImageEvidence::Selection => String::new(),
         ImageEvidence::Reference => " according to its reference".to_owned(),

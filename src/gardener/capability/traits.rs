@@ -2,42 +2,11 @@
 
 use std::collections::BTreeSet;
 
-/// Feature keywords commonly used in version suffixes.
-const TRAITS: [&str; 33] = [
-    "gen1",
-    "gen2",
-    "g1",
-    "g2",
-    "metal",
-    "baremetal",
-    "virtual",
-    "vm",
-    "kvm",
-    "xen",
-    "hvm",
-    "amd64",
-    "x86",
-    "x64",
-    "arm",
-    "arm64",
-    "aarch64",
-    "uefi",
-    "efi",
-    "bios",
-    "legacy",
-    "secureboot",
-    "trusted",
-    "tpm",
-    "nvme",
-    "scsi",
-    "gpu",
-    "nvidia",
-    "cuda",
-    "sev",
-    "tdx",
-    "fips",
-    "accelerated",
-];
+use crate::base::hardware_words::{
+    BOOT_MODE, Feature, GENERATION, HOST_TYPE, IN_PLACE, IN_PLACE_SUFFIXES, PROCESSOR, SECURE_BOOT,
+    STORAGE, is_variant_suffix, split_words,
+};
+
 /// Pre-release labels. These are never features, even if they are defined as capability values.
 const STAGES: [&str; 10] =
     ["alpha", "beta", "rc", "pre", "preview", "dev", "test", "stable", "supported", "deprecated"];
@@ -80,70 +49,84 @@ pub static FAMILIAR: [WellKnownCapability; 6] = [
         name: super::ARCHITECTURE,
         values: &super::ARCHITECTURES,
         plain: "amd64",
-        words: &[
-            ("amd64", "amd64"),
-            ("x86", "amd64"),
-            ("x64", "amd64"),
-            ("arm", "arm64"),
-            ("arm64", "arm64"),
-            ("aarch64", "arm64"),
-        ],
+        words: &pair_suffixes::<6>(&PROCESSOR, &super::ARCHITECTURES),
         of_machine_types: &[],
     },
     WellKnownCapability {
         name: "generation",
         values: &["gen2", "gen1"],
         plain: "gen1",
-        words: &[("gen1", "gen1"), ("g1", "gen1"), ("gen2", "gen2"), ("g2", "gen2")],
+        words: &pair_suffixes::<4>(&GENERATION, &["gen2", "gen1"]),
         of_machine_types: &["gen1", "gen2"],
     },
     WellKnownCapability {
         name: "machineHostType",
         values: &["virtual", "metal"],
         plain: "virtual",
-        words: &[
-            ("virtual", "virtual"),
-            ("vm", "virtual"),
-            ("metal", "metal"),
-            ("baremetal", "metal"),
-        ],
+        words: &pair_suffixes::<4>(&HOST_TYPE, &["virtual", "metal"]),
         of_machine_types: &["metal", "baremetal"],
     },
     WellKnownCapability {
         name: "bootMode",
         values: &["secureboot", "standard"],
         plain: "standard",
-        words: &[("secureboot", "secureboot"), ("trusted", "secureboot")],
+        words: &pair_suffixes::<2>(&SECURE_BOOT, &["secureboot", "standard"]),
         of_machine_types: &["secureboot"],
     },
     WellKnownCapability {
         name: "firmware",
         values: &["uefi", "bios"],
         plain: "bios",
-        words: &[("uefi", "uefi"), ("efi", "uefi"), ("bios", "bios"), ("legacy", "bios")],
+        words: &pair_suffixes::<4>(&BOOT_MODE, &["uefi", "bios"]),
         of_machine_types: &["uefi", "bios"],
     },
     WellKnownCapability {
         name: "storageAccess",
         values: &["NVMe", "SCSI"],
         plain: "SCSI",
-        words: &[("nvme", "NVMe"), ("scsi", "SCSI")],
+        words: &pair_suffixes::<2>(&STORAGE, &["NVMe", "SCSI"]),
         of_machine_types: &["nvme", "scsi"],
     },
 ];
 
+/// Pairs each of the `N` suffixes of a feature with its value. `values` spells the feature's values.
+const fn pair_suffixes<const N: usize>(
+    feature: &Feature,
+    values: &[&'static str],
+) -> [(&'static str, &'static str); N] {
+    let mut pairs = [("", ""); N];
+    let mut count = 0;
+    let mut index = 0;
+    while index < values.len() {
+        let keywords = feature.values[index].keywords;
+        let suffixes = feature.values[index].suffixes;
+        let mut position = 0;
+        while position < keywords.len() + suffixes.len() {
+            let word = if position < keywords.len() {
+                keywords[position]
+            } else {
+                suffixes[position - keywords.len()]
+            };
+            pairs[count] = (word, values[index]);
+            count += 1;
+            position += 1;
+        }
+        index += 1;
+    }
+    assert!(count == N);
+    pairs
+}
+
 /// Splits a name or pre-release suffix into lowercase words.
 pub fn words(text: &str) -> impl Iterator<Item = String> {
-    text.split(|c: char| !c.is_ascii_alphanumeric())
-        .filter(|word| !word.is_empty())
-        .map(str::to_ascii_lowercase)
+    split_words(text).map(str::to_ascii_lowercase)
 }
 
 /// Whether a word in a pre-release suffix indicates a feature. `values` contains the defined
 /// capability values in lowercase.
 #[must_use]
 pub fn is_trait(word: &str, values: &BTreeSet<String>) -> bool {
-    !STAGES.contains(&word) && (TRAITS.contains(&word) || values.contains(word))
+    !STAGES.contains(&word) && (is_variant_suffix(word) || values.contains(word))
 }
 
 /// The hardware features that a pre-release suffix denotes. Synonyms are equal, and a keyword for
@@ -156,6 +139,7 @@ pub(crate) fn list_features(suffix: &str, values: &BTreeSet<String>) -> BTreeSet
         });
         match known {
             Some((value, plain)) => (value != plain).then(|| value.to_owned()),
+            None if IN_PLACE_SUFFIXES.contains(&word.as_str()) => Some(IN_PLACE.to_owned()),
             None => Some(word),
         }
     };

@@ -124,7 +124,9 @@ impl<'t> FlavorMap<'_, 't> {
         failure.unwrap_or_else(|| {
             let artifact = image.artifact.as_ref().and_then(|found| found.as_ref().ok());
             let selected = SelectedImage { version, flavor: image.flavor.parts().0, artifact };
-            self.find_image_conflict(machine, selected).map_or(Answer::Runs, Answer::Doubtful)
+            self.find_image_conflict(machine, selected)
+                .or_else(|| self.find_controller_conflict(pool, selected))
+                .map_or(Answer::Runs, Answer::Doubtful)
         })
     }
 

@@ -3,6 +3,7 @@
 
 use super::conflicts::SelectedImage;
 use super::{Answer, FlavorMap, MapCell};
+use crate::base::model::time::Time;
 use crate::base::revisions::Revisions;
 use crate::gardener::matching::IndexedMachineType;
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
@@ -169,11 +170,26 @@ impl<'t> MapComparison<'_, '_, 't> {
                     artifact: Some(&artifact),
                 };
                 map.find_image_conflict(machine, image).is_some()
+                    || map.boot_index.is_some_and(|index| {
+                        // What the operator states also counts if the name of the image says otherwise.
+                        let stated = index.images.list_stated_facts(&artifact.capabilities);
+                        index.find_conflict(machine, &stated).is_some()
+                    })
             })
     }
 }
 
 impl<'t> FlavorMap<'_, 't> {
+    /// Whether Gardener creates a machine from some version at `now`, whether or not it boots.
+    pub(crate) fn admits_any_image(&self, machine: &IndexedMachineType<'_, 't>, now: Time) -> bool {
+        (0..self.matcher.versions().len()).any(|version| {
+            self.matcher.current(version, now).is_active()
+                && self
+                    .answer_if_compatible(machine, version)
+                    .is_some_and(|own| own.creates_machine())
+        })
+    }
+
     fn find_viability(&self, pair: MappedPair) -> Viability {
         match self.answer_if_compatible(&self.matcher.machines()[pair.machine], pair.version) {
             Some(Answer::Doubtful(_)) => Viability::DoesNotBoot,

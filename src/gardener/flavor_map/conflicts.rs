@@ -4,10 +4,12 @@
 use std::rc::Rc;
 
 use super::FlavorMap;
+use crate::base::hardware_words::GEN1;
 use crate::base::model::schema::extensions::openstack;
 use crate::base::model::shoot::{Volume, Worker};
 use crate::base::source::Span;
-use crate::gardener::hardware::{ImageConflict, ImageDescription, ImageFact};
+use crate::gardener::hardware::{ImageConflict, ImageDescription, ImageFact, Property};
+use crate::gardener::image_selection::PoolPlacement;
 use crate::gardener::matching::IndexedMachineType;
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
 use crate::gardener::node_setup::BootDisk;
@@ -27,6 +29,8 @@ pub(crate) enum HardwareConflict {
     AcceleratedNetworking,
     /// The catalog says that the machine type has no disk, and nothing gives it a volume.
     NoRootDisk,
+    /// The pool sets Azure's `diskControllerType`, and the image is generation 1.
+    DiskControllerSetting(Box<ImageFact>),
 }
 
 /// What a machine type gets from a version.
@@ -149,6 +153,22 @@ impl<'t> FlavorMap<'_, 't> {
         let artifact = artifact.map(|found| (found.at, found.names().next().map(|(_, name)| name)));
         let key = ImageKey { version, flavor, artifact, architecture };
         Some(Rc::clone(self.image_facts.borrow_mut().entry(key).or_insert_with(read)))
+    }
+
+    /// Azure creates no machine with `diskControllerType`, whatever its value, from a generation 1 image.
+    pub(super) fn find_controller_conflict(
+        &self,
+        pool: PoolPlacement<'_, 't>,
+        image: SelectedImage<'_, 't>,
+    ) -> Option<HardwareConflict> {
+        if !pool.sets_disk_controller {
+            return None;
+        }
+        let facts = self.list_image_facts(image, pool.architecture)?;
+        let fact = facts
+            .iter()
+            .find(|fact| fact.property == Property::Generation && fact.values == [GEN1])?;
+        Some(HardwareConflict::DiskControllerSetting(Box::new(fact.clone())))
     }
 
     pub(super) fn find_disk_conflict(

@@ -3,6 +3,7 @@
 use std::cmp::Reverse;
 
 use super::FlavorMap;
+use crate::base::hardware_words::IN_PLACE;
 use crate::base::model::lifecycle::Classification;
 use crate::base::model::time::Time;
 use crate::base::model::version::Version;
@@ -20,10 +21,12 @@ pub(crate) struct Replacement {
 }
 
 /// A dropped feature weighs more than an added one.
-#[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 struct FeatureDifferences {
     dropped: usize,
     added: usize,
+    /// Whether only one of the versions is a build for in-place updates.
+    in_place: bool,
 }
 
 impl<'t> FlavorMap<'_, 't> {
@@ -43,9 +46,11 @@ impl<'t> FlavorMap<'_, 't> {
             let values = machine.map_or_else(Vec::new, |own| self.list_flavor_values(own, version));
             // What the machine type is known to need outranks what was requested.
             let has = |feature: &String| machine.and_then(|own| self.has_feature(own, feature));
-            let dropped = keywords.list_missing_features(name, &values, requested);
-            let added = keywords.list_missing_features(requested, &[], name);
+            let mut dropped = keywords.list_missing_features(name, &values, requested);
+            let mut added = keywords.list_missing_features(requested, &[], name);
+            let in_place = dropped.remove(IN_PLACE) || added.remove(IN_PLACE);
             FeatureDifferences {
+                in_place,
                 dropped: dropped.iter().filter(|feature| has(feature) != Some(false)).count(),
                 added: added.iter().filter(|feature| has(feature) != Some(true)).count(),
             }
@@ -57,7 +62,7 @@ impl<'t> FlavorMap<'_, 't> {
             .into_iter()
             .map(|(differences, version)| Replacement {
                 version,
-                is_other_variant: differences != FeatureDifferences::default(),
+                is_other_variant: differences.dropped + differences.added > 0,
             })
             .collect()
     }
@@ -79,7 +84,7 @@ impl<'t> FlavorMap<'_, 't> {
     fn has_feature(&self, machine: &IndexedMachineType<'_, 't>, feature: &str) -> Option<bool> {
         let facts = &self.boot_index?.limits(machine).facts;
         BOOT_PROPERTIES.iter().find_map(|row| {
-            let value = row.read_keyword(&feature.to_ascii_lowercase())?;
+            let value = row.feature.read_keyword(feature)?;
             let fact = facts.iter().find(|fact| fact.property == row.property)?;
             Some(fact.supported.iter().any(|own| own == value))
         })

@@ -5,7 +5,7 @@ use std::collections::HashMap;
 use super::images::{ImageFact, ImageIndex};
 use super::properties::{BOOT_PROPERTIES, BootProperty, CapabilityMeaning, Property};
 use super::{Authority, Hardware, HardwareIndex};
-use crate::base::machine_catalog::ACCELERATION;
+use crate::base::hardware_words::ACCELERATION;
 use crate::base::model::schema::extensions::azure;
 use crate::gardener::capability::{ARCHITECTURES, declared_values};
 use crate::gardener::matching::{IndexedMachineType, Matcher};

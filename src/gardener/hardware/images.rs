@@ -1,16 +1,19 @@
 //! What an image needs from the hardware, according to its flavor, its reference and its name.
+//!
+//! A name says what an image has, not what it lacks. So it restricts only a property of which an image
+//! has exactly one value.
 
-use std::collections::HashSet;
+use std::collections::HashMap;
 
-use super::mapping::recognize;
 use super::properties::{BOOT_PROPERTIES, BootProperty, CapabilityMeaning, Property};
+use crate::base::hardware_words::split_words;
 use crate::base::machine_catalog::CapabilityMapping;
 use crate::base::model::cloudprofile::{Capabilities, CloudProfile, MachineImageVersion};
 use crate::base::model::cursor::Spanned;
-use crate::gardener::capability::{ARCHITECTURE, declared_values, traits};
+use crate::gardener::capability::{ARCHITECTURE, declared_values};
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
 
-/// What shows a property of an image, in order of authority.
+/// What shows a property of an image.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) enum ImageEvidence {
     Reference,
@@ -19,7 +22,7 @@ pub(crate) enum ImageEvidence {
     Arm,
     /// The name of the image or version.
     Name,
-    /// The profile has the same version with this keyword in its name.
+    /// The profile has the same version with this value in its name.
     Variant(&'static str),
     /// Gardener selects the image by the architecture that the machine type declares.
     Selection,
@@ -48,8 +51,10 @@ pub(crate) struct ImageDescription<'d> {
 #[derive(Debug)]
 pub(crate) struct ImageIndex {
     pub meanings: Vec<CapabilityMeaning>,
-    /// For each suffixed amd64 version, the other words of its image and version.
-    variants: HashSet<(Property, Vec<String>)>,
+    provider: String,
+    /// The generation in the name of each amd64 version, by the other words of its image and version.
+    /// `None` if there are variants for both generations.
+    variants: HashMap<Vec<String>, Option<&'static str>>,
 }
 
 impl ImageIndex {
@@ -66,25 +71,27 @@ impl ImageIndex {
             .map(|definition| {
                 let name = *definition.name;
                 let values: Vec<_> = definition.values.iter().map(|value| value.value).collect();
-                CapabilityMeaning::new(name, &values, recognize(name, &values, configured, &[]))
+                CapabilityMeaning::new(name, &values, configured)
             })
             .collect();
-        let mut variants = HashSet::new();
+        let mut variants = HashMap::new();
+        let provider = *root.provider_type;
+        let row = BOOT_PROPERTIES.iter().find(|row| row.property == Property::Generation);
+        let read_generation = |word: &str| row?.read_keyword(provider, word);
         let images = own.machine_images.iter();
         let versions =
             images.flat_map(|image| image.versions.iter().map(move |version| (image, version)));
-        for (image, version) in versions.filter(|(_, version)| has_amd64(version)) {
+        for (image, version) in versions {
             let words = list_words([*image.name, *version.version()]);
-            for row in &BOOT_PROPERTIES {
-                let Some(variant) = row.variant else { continue };
-                let is_keyword = |word: &String| row.read_keyword(word) == Some(variant.suffixed);
-                if words.iter().any(is_keyword) {
-                    let others = words.iter().filter(|word| !is_keyword(word));
-                    variants.insert((row.property.clone(), others.cloned().collect()));
-                }
+            if let Some(value) = words.iter().find_map(|word| read_generation(word))
+                && has_amd64(version)
+            {
+                let others = words.iter().filter(|word| read_generation(word).is_none());
+                let key = others.map(|word| word.to_ascii_lowercase()).collect();
+                variants.entry(key).or_insert(Some(value)).take_if(|known| *known != value);
             }
         }
-        Self { meanings, variants }
+        Self { meanings, provider: provider.to_owned(), variants }
     }
 
     pub(crate) fn find_meaning(&self, property: &Property) -> Option<&CapabilityMeaning> {
@@ -97,88 +104,81 @@ impl ImageIndex {
         let rows =
             BOOT_PROPERTIES.iter().filter_map(|row| self.read_property(row, image, &references));
         let others = self.meanings.iter().filter(|meaning| !meaning.decides_boot());
-        let others = others.filter_map(|meaning| {
-            Some(ImageFact {
-                property: meaning.property.clone(),
-                values: image.find_declared(meaning)?,
-                evidence: ImageEvidence::Flavor,
-            })
-        });
-        rows.chain(others).collect()
+        rows.chain(others.filter_map(|meaning| read_declared(&image.capabilities, meaning)))
+            .collect()
     }
 
-    /// `words` are those of the image's references.
+    /// Returns only what the capabilities of a flavor state.
+    pub(crate) fn list_stated_facts(&self, capabilities: &Capabilities<'_>) -> Vec<ImageFact> {
+        self.meanings.iter().filter_map(|meaning| read_declared(&[capabilities], meaning)).collect()
+    }
+
+    /// `references` has the words of the image's references.
     fn read_property(
         &self,
         row: &BootProperty,
         image: &ImageDescription<'_>,
-        words: &[String],
+        references: &[&str],
     ) -> Option<ImageFact> {
-        let build =
-            |values, evidence| ImageFact { property: row.property.clone(), values, evidence };
-        let single = |value: &str, evidence| build(vec![value.to_owned()], evidence);
-        let meaning = self.find_meaning(&row.property);
-        if row.is_ambiguous && meaning.is_none() {
-            return None;
-        }
-        let declared = meaning.and_then(|meaning| image.find_declared(meaning));
-        let declared = declared.filter(|values| !row.is_exclusive || values.len() == 1);
-        let last_parts = row.is_ambiguous.then(|| {
-            list_words(image.references.iter().filter_map(|reference| reference.rsplit('/').next()))
-        });
-        let references = last_parts.as_deref().unwrap_or(words);
-        if let Some(named) = row.find_named_value(references)
-            && declared
-                .as_ref()
-                .is_none_or(|values| row.is_exclusive || values.iter().all(|own| own != named))
-        {
-            return Some(single(named, ImageEvidence::Reference));
+        let build = |value: &str, evidence| ImageFact {
+            property: row.property.clone(),
+            values: vec![value.to_owned()],
+            evidence,
+        };
+        // A reference counts even if the flavor says otherwise, because that reveals swapped images.
+        if let Some(named) = self.find_named_value(row, references) {
+            return Some(build(named, ImageEvidence::Reference));
         }
         if row.property == Property::Architecture {
-            return Some(single(image.architecture?, ImageEvidence::Selection));
+            return Some(build(image.architecture?, ImageEvidence::Selection));
         }
-        if let Some(values) = declared {
-            return Some(build(values, ImageEvidence::Flavor));
+        let declared = self
+            .find_meaning(&row.property)
+            .and_then(|meaning| read_declared(&image.capabilities, meaning))
+            .filter(|fact| !row.is_exclusive || fact.values.len() == 1);
+        if declared.is_some() {
+            return declared;
         }
-        let is_amd64 = image.architecture? == DEFAULT_ARCHITECTURE;
-        if let Some(value) = row.of_arm.filter(|_| !is_amd64) {
-            return Some(single(value, ImageEvidence::Arm));
+        if image.architecture? != DEFAULT_ARCHITECTURE {
+            return Some(build(row.of_arm?, ImageEvidence::Arm));
+        }
+        if !row.is_exclusive {
+            return None;
         }
         let names = list_words([image.image, image.version]);
-        if let Some(named) = row.find_named_value(&names) {
-            return Some(single(named, ImageEvidence::Name));
+        if let Some(named) = self.find_named_value(row, &names) {
+            return Some(build(named, ImageEvidence::Name));
         }
-        // `g2` is too common to be evidence, but casts doubt. So does a reference with several values.
-        let is_doubtful = |word: &String| word == "g2" || row.read_keyword(word).is_some();
-        let variant = row.variant.filter(|_| is_amd64 && !references.iter().any(is_doubtful))?;
-        let has_variant = self.variants.contains(&(row.property.clone(), names));
-        has_variant.then(|| single(variant.plain, ImageEvidence::Variant(variant.suffixed)))
-    }
-}
-
-impl ImageDescription<'_> {
-    /// Returns the values that the flavor declares, unless the meaning of one is unknown.
-    fn find_declared(&self, meaning: &CapabilityMeaning) -> Option<Vec<String>> {
-        let mut lists =
-            self.capabilities.iter().map(|map| declared_values(map, &meaning.capability));
-        let values = lists.find(|values| !values.is_empty())?;
-        values.iter().map(|value| meaning.translate(value.value)).collect()
-    }
-}
-
-impl BootProperty {
-    pub(crate) fn read_keyword(&self, word: &str) -> Option<&'static str> {
-        self.keywords.iter().find(|(keyword, _)| *keyword == word).map(|(_, value)| *value)
+        let key: Vec<_> = names.iter().map(|word| word.to_ascii_lowercase()).collect();
+        let variant = (*self.variants.get(&key)?)?;
+        // `g2` is too common to be evidence, but casts doubt. So does a reference with both values.
+        if references.iter().any(|word| row.feature.read_suffix(word) == Some(variant)) {
+            return None;
+        }
+        let other = row.feature.values.iter().find(|value| value.name != variant)?;
+        Some(build(other.name, ImageEvidence::Variant(variant)))
     }
 
-    /// Returns the only value that `words` name. An image that is `uefi-preferred` boots either way.
-    fn find_named_value(&self, words: &[String]) -> Option<&'static str> {
-        let is_optional =
-            |pair: &[String]| pair[1] == "preferred" && self.read_keyword(&pair[0]).is_some();
-        let mut values = words.iter().filter_map(|word| self.read_keyword(word));
+    /// Returns the value of an exclusive property, if `words` name exactly one.
+    fn find_named_value(&self, row: &BootProperty, words: &[&str]) -> Option<&'static str> {
+        if !row.is_exclusive {
+            return None;
+        }
+        let mut values = words.iter().filter_map(|word| row.read_keyword(&self.provider, word));
         let first = values.next()?;
-        (values.all(|other| other == first) && !words.windows(2).any(is_optional)).then_some(first)
+        values.all(|other| other == first).then_some(first)
     }
+}
+
+/// Returns what the first map with the capability declares, unless the meaning of a value is unknown.
+fn read_declared(maps: &[&Capabilities<'_>], meaning: &CapabilityMeaning) -> Option<ImageFact> {
+    let mut lists = maps.iter().map(|map| declared_values(map, &meaning.capability));
+    let values = lists.find(|values| !values.is_empty())?;
+    Some(ImageFact {
+        property: meaning.property.clone(),
+        values: values.iter().map(|value| meaning.translate(value.value)).collect::<Option<_>>()?,
+        evidence: ImageEvidence::Flavor,
+    })
 }
 
 fn has_amd64(version: &MachineImageVersion<'_>) -> bool {
@@ -193,6 +193,6 @@ fn has_amd64(version: &MachineImageVersion<'_>) -> bool {
     }
 }
 
-fn list_words<'n>(names: impl IntoIterator<Item = &'n str>) -> Vec<String> {
-    names.into_iter().flat_map(traits::words).collect()
+fn list_words<'n>(names: impl IntoIterator<Item = &'n str>) -> Vec<&'n str> {
+    names.into_iter().flat_map(split_words).collect()
 }

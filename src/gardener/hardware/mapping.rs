@@ -2,9 +2,8 @@
 
 use std::collections::HashSet;
 
-use crate::base::machine_catalog::{
-    CapabilityMapping, FEATURES, Feature, GENERATION, MachineCatalog,
-};
+use crate::base::hardware_words::{FEATURES, Feature, GENERATION};
+use crate::base::machine_catalog::{CapabilityMapping, MachineCatalog};
 use crate::base::model::spelling::near_miss;
 
 pub(super) fn recognize(

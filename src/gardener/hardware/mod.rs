@@ -15,8 +15,9 @@ mod size_verdicts;
 mod sizes;
 
 use self::evidence::{Relevance, assess_relevance};
+use crate::base::hardware_words::{FEATURES, PROCESSOR};
 use crate::base::machine_catalog::{
-    CapabilityMapping, FEATURES, MachineCatalog, MachineCatalogs, MachineFacts, PROCESSOR,
+    CapabilityMapping, MachineCatalog, MachineCatalogs, MachineFacts,
 };
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::gardener::provider::machine_names::MachineName;

@@ -1,9 +1,11 @@
-//! The properties on which a machine type and an image must agree, and the words that show them.
+//! The properties on which a machine type and an image must agree.
 
-use crate::base::machine_catalog::{
-    BOOT_MODE, CapabilityMapping, Feature, GENERATION, HOST_TYPE, PROCESSOR, STORAGE,
+use super::mapping::recognize;
+use crate::base::hardware_words::{
+    AZURE_GENERATION_KEYWORDS, BOOT_MODE, Feature, GENERATION, HOST_TYPE, PROCESSOR, STORAGE,
 };
-use crate::gardener::provider::lookup::architectures::ARCHITECTURE_KEYWORDS;
+use crate::base::machine_catalog::CapabilityMapping;
+use crate::base::model::schema::extensions::azure;
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) enum Property {
@@ -12,8 +14,7 @@ pub(crate) enum Property {
     BootMode,
     DiskController,
     HostType,
-    /// Any other capability. Only a catalog and a flavor can state it, because an image that is
-    /// named after a value, such as `nvidia`, often runs without it.
+    /// Any other capability. Only a catalog and a flavor can state it.
     Other(String),
 }
 
@@ -21,86 +22,82 @@ pub(crate) enum Property {
 pub(crate) struct BootProperty {
     pub property: Property,
     pub feature: &'static Feature,
-    /// Each word in the name or reference of an image, with the value that it implies.
-    pub keywords: &'static [(&'static str, &'static str)],
-    /// Whether an image always has exactly one value.
+    /// Whether an image always has exactly one value. Only then does a name that mentions one value
+    /// rule out the other: an image that is named after NVMe may also boot with SCSI.
     pub is_exclusive: bool,
-    /// Whether the keywords have other uses, so that they count only if the profile defines the
-    /// capability, and only in the last part of a reference.
-    pub is_ambiguous: bool,
+    /// Whether `migrate` advises a capability for it. The architecture is always defined, and on most
+    /// clouds one image serves both host types.
+    pub is_advised: bool,
     /// The value of every Arm image.
     pub of_arm: Option<&'static str>,
-    pub variant: Option<VariantValues>,
-}
-
-/// If `2.1.0-gen2` has the `suffixed` value, then `2.1.0` has the `plain` one.
-#[derive(Clone, Copy)]
-pub(crate) struct VariantValues {
-    pub suffixed: &'static str,
-    pub plain: &'static str,
 }
 
 pub(crate) static BOOT_PROPERTIES: [BootProperty; 5] = [
     BootProperty {
         property: Property::Architecture,
         feature: &PROCESSOR,
-        keywords: ARCHITECTURE_KEYWORDS,
         is_exclusive: true,
-        is_ambiguous: false,
         of_arm: None,
-        variant: None,
+        is_advised: false,
     },
     BootProperty {
         property: Property::Generation,
         feature: &GENERATION,
-        keywords: &[("gen1", "gen1"), ("gen2", "gen2")],
         is_exclusive: true,
-        is_ambiguous: false,
         of_arm: Some("gen2"),
-        variant: Some(VariantValues { suffixed: "gen2", plain: "gen1" }),
+        is_advised: true,
     },
     BootProperty {
         property: Property::BootMode,
         feature: &BOOT_MODE,
-        keywords: &[("uefi", "uefi"), ("efi", "uefi"), ("bios", "legacy-bios")],
         is_exclusive: false,
-        is_ambiguous: false,
         of_arm: Some("uefi"),
-        variant: Some(VariantValues { suffixed: "uefi", plain: "legacy-bios" }),
+        is_advised: true,
     },
     BootProperty {
         property: Property::DiskController,
         feature: &STORAGE,
-        keywords: &[("nvme", "nvme"), ("scsi", "scsi")],
         is_exclusive: false,
-        is_ambiguous: false,
         of_arm: None,
-        variant: Some(VariantValues { suffixed: "nvme", plain: "scsi" }),
+        is_advised: true,
     },
     BootProperty {
         property: Property::HostType,
         feature: &HOST_TYPE,
-        keywords: &[("metal", "metal"), ("baremetal", "metal")],
         is_exclusive: false,
-        is_ambiguous: true,
         of_arm: None,
-        variant: None,
+        is_advised: false,
     },
 ];
 
 impl BootProperty {
-    /// Returns the values of a new capability. That of unsuffixed versions is preferred, so that
-    /// defining it changes no image that boots.
-    pub(crate) fn list_preferred_values(&self) -> Vec<&'static str> {
-        match self.variant {
-            Some(variant) => vec![variant.plain, variant.suffixed],
-            None => self.feature.list_values(),
+    /// Returns the value that a word in the name of one of a provider's images means.
+    pub(crate) fn read_keyword(&self, provider: &str, word: &str) -> Option<&'static str> {
+        self.feature.read_keyword(word).or_else(|| {
+            let mut synonyms = self.list_synonyms(provider).iter();
+            synonyms.find(|(own, _)| own.eq_ignore_ascii_case(word)).map(|(_, value)| *value)
+        })
+    }
+
+    /// Returns the keywords that only this provider has, each with its value.
+    pub(crate) fn list_synonyms(&self, provider: &str) -> &'static [(&'static str, &'static str)] {
+        if matches!(self.property, Property::Generation) && provider == azure::NAME {
+            &AZURE_GENERATION_KEYWORDS
+        } else {
+            &[]
         }
     }
 
-    /// Returns the argument of `--capability` that defines it.
+    /// Returns the property that has all of these values.
+    pub(crate) fn for_values(values: &[String]) -> Option<&'static Self> {
+        BOOT_PROPERTIES
+            .iter()
+            .find(|row| values.iter().all(|value| row.feature.normalize(value).is_some()))
+    }
+
+    /// Returns the argument of `--capability` that defines it, with the newer value first.
     pub(crate) fn format_option(&self) -> String {
-        format!("{}={}", self.feature.name, self.list_preferred_values().join(","))
+        format!("{}={}", self.feature.name, self.feature.list_values().join(","))
     }
 }
 
@@ -114,8 +111,9 @@ pub(crate) struct CapabilityMeaning {
 }
 
 impl CapabilityMeaning {
-    /// `mapping` is the feature that the names or the settings indicate, if any.
-    pub(super) fn new(name: &str, values: &[&str], mapping: Option<CapabilityMapping>) -> Self {
+    /// `configured` says what capabilities mean if their names and values do not.
+    pub(crate) fn new(name: &str, values: &[&str], configured: &[CapabilityMapping]) -> Self {
+        let mapping = recognize(name, values, configured, &[]);
         let find_row = |mapping: CapabilityMapping| {
             let row = BOOT_PROPERTIES.iter().find(|row| row.feature.name == mapping.feature)?;
             let normalize = |(own, meaning): (String, String)| {
@@ -139,7 +137,7 @@ impl CapabilityMeaning {
     }
 
     /// Translates a value of the capability.
-    pub(super) fn translate(&self, own: &str) -> Option<String> {
+    pub(crate) fn translate(&self, own: &str) -> Option<String> {
         self.values.iter().find(|(value, _)| value == own).map(|(_, meaning)| meaning.clone())
     }
 

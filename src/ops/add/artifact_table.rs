@@ -2,6 +2,7 @@
 
 use std::fmt;
 
+use crate::base::hardware_words::PROCESSOR;
 use crate::base::source::Source;
 use crate::base::spreadsheet::{Row, RowError, Spreadsheet};
 use crate::base::yaml::{self, NodeId, NodeKind, NodeValue, ProblemKind, Tree};
@@ -11,8 +12,6 @@ use crate::gardener::provider;
 /// These limits bound the memory that a list needs. A release has a few thousand rows at most.
 const MAX_MEBIBYTES: usize = 8;
 const MAX_ROWS: usize = 100_000;
-/// The names that image builders use for Gardener's architectures.
-const ARCHITECTURE_ALIASES: [(&str, &str); 2] = [("x86_64", "amd64"), ("aarch64", "arm64")];
 
 /// The image references of a new version.
 #[derive(Debug)]
@@ -132,11 +131,7 @@ impl ArtifactTable {
         for (_, value) in
             cells.iter_mut().filter(|(name, _)| name.eq_ignore_ascii_case(ARCHITECTURE))
         {
-            for (alias, name) in ARCHITECTURE_ALIASES {
-                if value.to_ascii_lowercase().contains(alias) {
-                    *value = value.to_ascii_lowercase().replace(alias, name);
-                }
-            }
+            *value = normalize_architectures(value);
         }
         if !cells.is_empty() {
             self.rows.push(ArtifactRow { line, cells });
@@ -260,4 +255,14 @@ fn yaml_cells(tree: &Tree<'_>, row: NodeId) -> Option<Vec<(String, String)>> {
         });
     }
     Some(cells)
+}
+
+/// Replaces each of the clouds' spellings in a cell, such as `x86_64`, by Gardener's.
+fn normalize_architectures(cell: &str) -> String {
+    let is_separator = |c: char| !c.is_ascii_alphanumeric() && !matches!(c, '_' | '-');
+    let normalize = |part: &str| {
+        let word = part.trim_end_matches(is_separator);
+        format!("{}{}", PROCESSOR.normalize(word).unwrap_or(word), &part[word.len()..])
+    };
+    cell.split_inclusive(is_separator).map(normalize).collect()
 }

@@ -7,7 +7,7 @@ use super::MigrationFailure;
 use crate::analysis::messages::{closest_match, did_you_mean, quoted, quoted_list};
 use crate::base::model::cloudprofile::CapabilityDefinition;
 use crate::base::model::name::{NameFault, unprefixed_fault};
-use crate::gardener::capability::{ARCHITECTURE, RESERVED_PREFIX};
+use crate::gardener::capability::{ARCHITECTURE, ARCHITECTURES, RESERVED_PREFIX};
 use crate::gardener::matching::NamePattern;
 
 /// A capability with its values, the preferred one first.
@@ -79,6 +79,7 @@ pub(super) enum OptionError {
     ImageAssignmentSyntax,
     DefinesArchitecture,
     AssignsArchitecture,
+    UnknownArchitecture(String),
     /// Holds the name without the prefix.
     ReservedPrefix(String),
     InvalidName(String, NameFault),
@@ -100,7 +101,7 @@ impl fmt::Display for OptionError {
                  value",
             ),
             Self::ImageAssignmentSyntax => f.write_str(
-                "expected NAME=VALUE:IMAGE or NAME=VALUE:IMAGE:VERSION, where IMAGE and VERSION \
+                "expected NAME=VALUE:IMAGE[:VERSION[:ARCHITECTURE]], where IMAGE and VERSION \
                  are globs",
             ),
             Self::DefinesArchitecture => write!(
@@ -111,6 +112,12 @@ impl fmt::Display for OptionError {
             Self::AssignsArchitecture => {
                 write!(f, "`{ARCHITECTURE}` cannot be set: it is taken from the profile")
             }
+            Self::UnknownArchitecture(name) => write!(
+                f,
+                "unknown architecture {} (available: {})",
+                quoted(name),
+                quoted_list(ARCHITECTURES)
+            ),
             Self::ReservedPrefix(name) => write!(
                 f,
                 "the prefix `{RESERVED_PREFIX}` is reserved for Gardener; use a name such as \
@@ -216,6 +223,8 @@ pub(super) struct CapabilityOptions {
     pub assignments: Vec<CapabilityAssignment>,
     /// The number of `assignments` that are from `--set`. The others are suggestions.
     pub explicit: usize,
+    /// Whether machine types also get the values that the catalog or their name gives.
+    pub infers_values: bool,
 }
 
 impl CapabilityOptions {
@@ -331,7 +340,11 @@ impl CapabilityOptions {
     }
 
     /// Returns the first assignment of a capability that matches a machine type.
-    fn find_assignment(&self, name: &str, machine_type: &str) -> Option<&CapabilityAssignment> {
+    pub(super) fn find_assignment(
+        &self,
+        name: &str,
+        machine_type: &str,
+    ) -> Option<&CapabilityAssignment> {
         self.assignments.iter().find(|assignment| {
             assignment.axis == name && assignment.machine_types.matches(machine_type)
         })

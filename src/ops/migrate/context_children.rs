@@ -1,7 +1,8 @@
 //! Finds the NamespacedCloudProfiles that are not migrated, and that their migrated parent breaks.
 
 use super::documents::FileRevision;
-use super::pairs::{InheritedPairs, PairComparison, compare_pairs};
+use super::image_options::ImageAssignment;
+use super::pairs::{InheritedPairs, PairComparison, PairContext, compare_pairs};
 use super::suggest::VersionMerge;
 use crate::analysis::Manifests;
 use crate::analysis::landscape::parse_files;
@@ -19,6 +20,7 @@ pub(super) fn find_changed_children(
     positions: &[usize],
     parent: Revisions<FileRevision<'_>>,
     merges: &[VersionMerge],
+    images: &[ImageAssignment],
     settings: &Settings,
 ) -> Vec<Option<String>> {
     let rules = &settings.provider_rules;
@@ -43,6 +45,7 @@ pub(super) fn find_changed_children(
             .is_none_or(|item| validated[side].first_error_of(item).is_none())
     };
     let inherited = InheritedPairs::default();
+    let context = PairContext { merges, images, inherited: &inherited, now: settings.now };
     visit_merged(
         [&snapshots.old, &snapshots.new],
         positions,
@@ -51,7 +54,7 @@ pub(super) fn find_changed_children(
         |[old, new], group| {
             let comparison = Revisions::new(old, new)
                 .transpose()
-                .and_then(|profiles| compare_pairs(profiles, merges, &inherited));
+                .and_then(|profiles| compare_pairs(profiles, context));
             let harm = comparison.as_ref().and_then(describe_harm);
             let breaks =
                 |position: usize| is_valid(Side::Old, position) && !is_valid(Side::New, position);

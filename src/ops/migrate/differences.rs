@@ -15,9 +15,10 @@ pub struct ArtifactDifference {
 }
 
 impl ArtifactDifference {
-    /// Whether the combination is repaired, or only gains an image as a result of the migration's purpose.
+    /// Whether the combination is repaired, or only gains an image from a merge or a corrected capability.
     pub(crate) fn is_harmless(&self) -> bool {
-        self.cause == DifferenceCause::Catalog || self.cause.is_wanted() && self.before.is_none()
+        let may_gain = self.cause.is_wanted() || self.cause == DifferenceCause::Fit;
+        self.cause == DifferenceCause::Catalog || may_gain && self.before.is_none()
     }
 }
 

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use crate::analysis::landscape::DecodedObject;
 use crate::analysis::resolution::extension::ProfileExtension;
 use crate::analysis::resolution::parents::ParentProfile;
 use crate::base::model::cloudprofile::CloudProfile;
@@ -66,6 +67,27 @@ pub(super) struct OriginalParent {
     /// The index of its document among the inputs. `None` if it is in the context.
     pub input: Option<usize>,
     pub is_legacy: bool,
+}
+
+/// Whether `item` is a child with a machine type or an own image version in the legacy format.
+pub(super) fn has_unmigrated_entries(
+    item: &DecodedObject<'_>,
+    parent: Option<MigratedParent<'_>>,
+) -> bool {
+    let Some((child, migrated)) = item.body.profile().zip(parent) else {
+        return false;
+    };
+    child.machine_types.iter().any(|machine| machine.capabilities.is_empty())
+        || child.machine_images.iter().any(|image| {
+            let mut bare =
+                image.versions.iter().filter(|entry| entry.capability_flavors.is_empty());
+            bare.any(|entry| !has_version(&migrated.parent.profile, *image.name, *entry.version()))
+        })
+}
+
+fn has_version(profile: &CloudProfile<'_>, image: &str, version: &str) -> bool {
+    let images = profile.machine_images.iter().filter(|own| *own.name == image);
+    images.flat_map(|image| image.versions.iter()).any(|entry| *entry.version() == version)
 }
 
 /// The architectures of machine types and image versions.

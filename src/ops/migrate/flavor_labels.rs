@@ -1,50 +1,23 @@
 //! Gives each flavor the capability values that its image is known to have. A flavor that omits a
 //! capability claims every value, so Gardener can reject a pair only if both sides state it.
 
-use std::collections::{BTreeSet, HashMap};
+use std::collections::HashMap;
+use std::ops::Range;
 
 use super::documents::EditedProfile;
-use super::image_options::{ImageAssignment, find_image_assignment};
+use super::flavor_values::{FlavorLabeler, LabelSources, WrittenFlavor};
 use super::images::{DeclaredCapabilities, capability_entries, keep_entries};
 use super::merge_versions::ImageSection;
-use super::selection::SelectedCapabilities;
 use super::steps::describe_lost_comments;
 use super::suggest::is_built_in;
 use super::{MigrationChanges, MigrationFailure};
 use crate::analysis::landscape::DecodedObject;
-use crate::analysis::messages::describe_object;
+use crate::analysis::messages::{describe_object, image_version, quoted};
 use crate::analysis::resolution::extension::ProfileExtension;
-use crate::base::config::ProviderRules;
-use crate::base::model::cloudprofile::{Capabilities, CloudProfile};
 use crate::base::model::path::FieldPath;
 use crate::base::yaml::NodeId;
 use crate::edit::{Fragment, FragmentEntry, FragmentItem, ObjectEditor, SourceLayout};
-use crate::gardener::capability::{ARCHITECTURE, Vocabulary, declared_values};
-use crate::gardener::hardware::{
-    CapabilityMeaning, ImageDescription, ImageEvidence, ImageFact, ImageIndex,
-};
-
-/// What decides the labels, besides the profile itself.
-#[derive(Clone, Copy)]
-pub(super) struct LabelSources<'s> {
-    pub assignments: &'s [ImageAssignment],
-    pub selected: &'s SelectedCapabilities,
-    /// The migrated parent of a NamespacedCloudProfile.
-    pub parent: Option<&'s CloudProfile<'s>>,
-    pub rules: &'s ProviderRules,
-}
-
-/// A flavor in either section of the profile.
-struct WrittenFlavor<'f> {
-    capabilities: &'f Capabilities<'f>,
-    references: Vec<&'f str>,
-}
-
-struct FlavorLabeler<'l> {
-    sources: LabelSources<'l>,
-    vocabulary: Vocabulary<'l>,
-    index: ImageIndex,
-}
+use crate::gardener::capability::declared_values;
 
 /// `original` is the profile before the migration.
 pub(super) fn label_flavors(
@@ -82,156 +55,109 @@ fn write_labels(
 ) -> Option<(String, Vec<String>)> {
     let own = item.body.profile()?;
     let root = sources.parent.unwrap_or(own);
-    let catalogs = item.source.machine_catalogs.as_deref();
-    let labeler = FlavorLabeler {
-        sources,
-        vocabulary: Vocabulary::new(&root.machine_capabilities),
-        index: ImageIndex::new(root, own, catalogs.map_or(&[], |catalogs| &catalogs.mappings)),
-    };
+    let labeler = FlavorLabeler::new(item, root, own, sources);
     let extension = ProfileExtension::new(item, *root.provider_type, sources.rules);
     let part = extension.as_ref().and_then(|extension| extension.part.as_ref());
-    let mut editor = ObjectEditor::new(item)?;
-    // The labels of the flavors in `providerConfig`, which have the references.
-    let mut decided = HashMap::new();
+    let mut provided = SectionFlavors::new(ImageSection::Provider);
     for ((i, j), image, entry) in part.iter().flat_map(|part| part.config.entries()) {
         let flavors = entry.flavors.iter().map(|flavor| {
             let global = flavor.references.iter().map(|reference| *reference.value);
             let regional = flavor.regions.iter().map(|region| *region.reference);
             WrittenFlavor {
-                capabilities: &flavor.capabilities,
                 references: global.chain(regional).collect(),
+                ..labeler.read_flavor(*image.name, *entry.version, &flavor.capabilities)
             }
         });
-        let flavors: Vec<_> = flavors.collect();
-        let labels = labeler.decide(*image.name, *entry.version, &flavors);
-        let path = ImageSection::Provider.path().index(i).field("versions").index(j);
-        set_labels(&mut editor, item, &path, ImageSection::Provider, &labels)?;
-        for (flavor, labels) in flavors.iter().zip(labels) {
-            let key =
-                (*image.name, *entry.version, labeler.list_effective_values(flavor.capabilities));
-            decided.entry(key).or_insert(labels);
-        }
+        provided.add_version(i, j, flavors.collect());
     }
+    let mut core = SectionFlavors::new(ImageSection::Core);
     for (i, image) in own.machine_images.iter().enumerate() {
         for (j, version) in image.versions.iter().enumerate() {
             let flavors = version.capability_flavors.iter();
-            let flavors: Vec<_> = flavors
-                .map(|flavor| WrittenFlavor {
-                    capabilities: &flavor.capabilities,
-                    references: Vec::new(),
-                })
-                .collect();
-            let mut labels = labeler.decide(*image.name, *version.version(), &flavors);
-            for (flavor, labels) in flavors.iter().zip(&mut labels) {
-                let key = (
-                    *image.name,
-                    *version.version(),
-                    labeler.list_effective_values(flavor.capabilities),
-                );
-                if let Some(same) = decided.get(&key) {
-                    labels.clone_from(same);
-                }
-            }
-            let path = ImageSection::Core.path().index(i).field("versions").index(j);
-            set_labels(&mut editor, item, &path, ImageSection::Core, &labels)?;
+            let flavors = flavors.map(|flavor| {
+                labeler.read_flavor(*image.name, *version.version(), &flavor.capabilities)
+            });
+            core.add_version(i, j, flavors.collect());
         }
     }
+    // The flavors in `providerConfig` have the references, so they decide for both sections.
+    let provided_labels = labeler.decide(&provided.flavors);
+    let mut decided = HashMap::new();
+    for (flavor, labels) in provided.flavors.iter().zip(&provided_labels) {
+        decided.entry(labeler.identify(flavor, None)).or_insert(labels);
+    }
+    let mut core_labels = labeler.decide(&core.flavors);
+    for (flavor, labels) in core.flavors.iter().zip(&mut core_labels) {
+        if let Some(same) = decided.get(&labeler.identify(flavor, None)) {
+            labels.clone_from(same);
+        }
+    }
+    let mut editor = ObjectEditor::new(item)?;
+    provided.write(&mut editor, item, &provided_labels)?;
+    core.write(&mut editor, item, &core_labels)?;
     if editor.edits.is_empty() {
         return Some((item.text.to_owned(), Vec::new()));
     }
     let text = editor.finish()?;
-    let lost = describe_lost_comments(item.text, &text);
+    let mut lost = describe_replaced_values(&core.flavors, &core_labels);
+    lost.extend(describe_lost_comments(item.text, &text));
     Some((text, lost))
 }
 
-impl<'l> FlavorLabeler<'l> {
-    /// Returns the values to write in each flavor of a version.
-    fn decide(
+/// The flavors of all versions in one section.
+struct SectionFlavors<'f> {
+    section: ImageSection,
+    flavors: Vec<WrittenFlavor<'f>>,
+    /// The path of each version, with the indices of its flavors.
+    versions: Vec<(FieldPath, Range<usize>)>,
+}
+
+impl<'f> SectionFlavors<'f> {
+    fn new(section: ImageSection) -> Self {
+        Self { section, flavors: Vec::new(), versions: Vec::new() }
+    }
+
+    fn add_version(&mut self, image: usize, version: usize, flavors: Vec<WrittenFlavor<'f>>) {
+        let start = self.flavors.len();
+        self.flavors.extend(flavors);
+        let path = self.section.path().index(image).field("versions").index(version);
+        self.versions.push((path, start..self.flavors.len()));
+    }
+
+    /// `labels` is parallel to the flavors.
+    fn write(
         &self,
-        image: &str,
-        version: &str,
-        flavors: &[WrittenFlavor<'l>],
-    ) -> Vec<DeclaredCapabilities> {
-        let read = |flavor: &WrittenFlavor<'l>| {
-            let architectures = self.vocabulary.defaulted(flavor.capabilities, ARCHITECTURE);
-            let architecture =
-                architectures.filter(|values| values.len() == 1).map(|values| values[0].value);
-            let references = flavor.references.clone();
-            let description = ImageDescription {
-                image,
-                version,
-                architecture,
-                references,
-                capabilities: Vec::new(),
-            };
-            self.index.list_facts(&description)
-        };
-        let facts: Vec<Vec<ImageFact>> = flavors.iter().map(read).collect();
-        let mut labels = vec![DeclaredCapabilities::new(); flavors.len()];
-        for meaning in &self.index.meanings {
-            let name = meaning.capability.as_str();
-            let assignment = find_image_assignment(self.sources.assignments, name, image, version);
-            let find_fact =
-                |index: usize| facts[index].iter().find(|fact| fact.property == meaning.property);
-            let is_arm = |index: &usize| {
-                find_fact(*index).is_some_and(|fact| fact.evidence == ImageEvidence::Arm)
-            };
-            let mut others = (0..flavors.len()).filter(|index| !is_arm(index));
-            // An exact name corrects a flavor, if it is clear which one is meant.
-            let corrected = others.next().filter(|_| others.next().is_none());
-            let corrected = corrected.filter(|_| assignment.is_some_and(ImageAssignment::is_exact));
-            for (index, flavor) in flavors.iter().enumerate() {
-                let current = declared_values(flavor.capabilities, name);
-                let stated = assignment.map(|assignment| assignment.values.clone());
-                let values = if corrected == Some(index) {
-                    stated
-                } else if current.is_empty() {
-                    let merged = self.find_merged_value(name, image, version);
-                    select_values(meaning, find_fact(index), stated, merged)
-                } else {
-                    None
-                };
-                let is_new = |values: &Vec<String>| {
-                    let current: BTreeSet<&str> = current.iter().map(|value| value.value).collect();
-                    !values.is_empty() && current != values.iter().map(String::as_str).collect()
-                };
-                labels[index].extend(values.filter(is_new).map(|values| (name.to_owned(), values)));
-            }
-        }
-        labels
-    }
-
-    /// Returns the value that the suffix of a version stands for in a selected suggestion.
-    fn find_merged_value(&self, capability: &str, image: &str, version: &str) -> Option<String> {
-        let suggestion = self.sources.selected.applied().find(|own| own.axis.name == capability)?;
-        let merges = suggestion.united.iter().filter(|merge| merge.image == image);
-        let (_, value) =
-            merges.flat_map(|merge| &merge.members).find(|(name, _)| name == version)?;
-        Some(value.clone()).filter(|_| !is_built_in(capability))
-    }
-
-    /// Returns what identifies a flavor in both sections.
-    fn list_effective_values(&self, capabilities: &Capabilities<'l>) -> Vec<BTreeSet<String>> {
-        let values = self.vocabulary.definitions().iter().map(|definition| {
-            let values = self.vocabulary.defaulted(capabilities, *definition.name);
-            values.unwrap_or_default().iter().map(|value| value.value.to_owned()).collect()
-        });
-        values.collect()
+        editor: &mut ObjectEditor<'_>,
+        item: &DecodedObject<'_>,
+        labels: &[DeclaredCapabilities],
+    ) -> Option<()> {
+        self.versions.iter().try_for_each(|(path, range)| {
+            set_labels(editor, item, path, self.section, &labels[range.clone()])
+        })
     }
 }
 
-/// What the image itself shows comes first, then `--set-image`, and then what its siblings suggest.
-fn select_values(
-    meaning: &CapabilityMeaning,
-    fact: Option<&ImageFact>,
-    stated: Option<Vec<String>>,
-    merged: Option<String>,
-) -> Option<Vec<String>> {
-    let known = fact.map(|fact| meaning.list_values(&fact.values));
-    if fact.is_some_and(|fact| !matches!(fact.evidence, ImageEvidence::Variant(_))) {
-        return known;
+/// Describes the values that flavors declared, and that `--set-image` removes.
+fn describe_replaced_values(
+    flavors: &[WrittenFlavor<'_>],
+    labels: &[DeclaredCapabilities],
+) -> Vec<String> {
+    let mut replaced = Vec::new();
+    for (flavor, labels) in flavors.iter().zip(labels) {
+        let version = image_version(flavor.build.image, flavor.build.version);
+        for (name, values) in labels {
+            let declared = declared_values(flavor.capabilities, name).iter().map(|own| own.value);
+            for value in declared.filter(|own| values.iter().all(|value| value != own)) {
+                replaced.push(format!(
+                    "the value {} of {} in {version}, because --set-image replaces it",
+                    quoted(value),
+                    quoted(name)
+                ));
+            }
+        }
     }
-    stated.or(merged.map(|value| vec![value])).or(known)
+    replaced.dedup();
+    replaced
 }
 
 /// Rewrites the flavors of the version at `path`, if any of them gets a label.

@@ -4,8 +4,11 @@ use super::MigrationFailure;
 use super::capability_options::{CapabilitySpec, OptionError, parse_values, require_defined};
 use crate::analysis::landscape::Landscape;
 use crate::analysis::messages::quoted;
-use crate::gardener::capability::ARCHITECTURE;
+use crate::base::hardware_words::PROCESSOR;
+use crate::base::model::cloudprofile::MachineImageVersion;
+use crate::gardener::capability::{ARCHITECTURE, declared_values};
 use crate::gardener::matching::NamePattern;
+use crate::gardener::merge::DEFAULT_ARCHITECTURE;
 
 /// Assigns capability values to the flavors of image versions.
 #[derive(Clone, Debug)]
@@ -15,10 +18,21 @@ pub(crate) struct ImageAssignment {
     image: NamePattern,
     /// `None` for all versions.
     version: Option<NamePattern>,
+    /// `None` for all architectures.
+    pub architecture: Option<&'static str>,
+}
+
+/// What a pattern selects.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub(super) struct ImageBuild<'b> {
+    pub image: &'b str,
+    pub version: &'b str,
+    /// `None` unless there is exactly one.
+    pub architecture: Option<&'b str>,
 }
 
 impl ImageAssignment {
-    /// Reads `NAME=VALUE,VALUE:IMAGE[:VERSION]`.
+    /// Reads `NAME=VALUE,VALUE:IMAGE[:VERSION[:ARCHITECTURE]]`.
     pub(crate) fn parse(text: &str) -> Result<Self, String> {
         Self::parse_parts(text).map_err(|error| error.to_string())
     }
@@ -26,7 +40,7 @@ impl ImageAssignment {
     fn parse_parts(text: &str) -> Result<Self, OptionError> {
         let (name, rest) = text.split_once('=').ok_or(OptionError::ImageAssignmentSyntax)?;
         let parts: Vec<&str> = rest.split(':').collect();
-        if name.is_empty() || !matches!(parts.len(), 2 | 3) || parts[1..].contains(&"") {
+        if name.is_empty() || !matches!(parts.len(), 2..=4) || parts[1..].contains(&"") {
             return Err(OptionError::ImageAssignmentSyntax);
         }
         if name == ARCHITECTURE {
@@ -34,17 +48,24 @@ impl ImageAssignment {
         }
         let parse =
             |pattern: &str| NamePattern::parse(pattern).map_err(OptionError::InvalidPattern);
+        let parse_architecture = |text: &str| {
+            PROCESSOR
+                .normalize(text)
+                .ok_or_else(|| OptionError::UnknownArchitecture(text.to_owned()))
+        };
         Ok(Self {
             capability: name.to_owned(),
             values: parse_values(parts[0])?,
             image: parse(parts[1])?,
             version: parts.get(2).copied().map(parse).transpose()?,
+            architecture: parts.get(3).copied().map(parse_architecture).transpose()?,
         })
     }
 
-    pub(super) fn matches(&self, image: &str, version: &str) -> bool {
-        self.image.matches(image)
-            && self.version.as_ref().is_none_or(|pattern| pattern.matches(version))
+    pub(super) fn matches(&self, build: ImageBuild<'_>) -> bool {
+        self.image.matches(build.image)
+            && self.version.as_ref().is_none_or(|pattern| pattern.matches(build.version))
+            && self.architecture.is_none_or(|own| build.architecture == Some(own))
     }
 
     /// Whether it names one version.
@@ -53,19 +74,19 @@ impl ImageAssignment {
     }
 
     pub(super) fn describe_pattern(&self) -> String {
-        let version = self.version.as_ref().map(|pattern| format!(":{}", pattern.text()));
-        quoted(&format!("{}{}", self.image.text(), version.unwrap_or_default()))
+        let version = self.version.as_ref().map(NamePattern::text);
+        let parts = [Some(self.image.text()), version, self.architecture];
+        quoted(&Vec::from_iter(parts.into_iter().flatten()).join(":"))
     }
 }
 
-/// Returns the first assignment of a capability that matches a version.
+/// Returns the first assignment of a capability that matches a build.
 pub(super) fn find_image_assignment<'a>(
     assignments: &'a [ImageAssignment],
     capability: &str,
-    image: &str,
-    version: &str,
+    build: ImageBuild<'_>,
 ) -> Option<&'a ImageAssignment> {
-    assignments.iter().find(|own| own.capability == capability && own.matches(image, version))
+    assignments.iter().find(|own| own.capability == capability && own.matches(build))
 }
 
 /// Checks that each assignment refers to a `known` capability, and applies to a version in the input.
@@ -78,10 +99,10 @@ pub(super) fn validate_image_assignments(
         require_defined("--set-image", &assignment.capability, &assignment.values, known)?;
         let profiles = input.items.iter().filter_map(|item| item.body.profile());
         let images = profiles.flat_map(|profile| profile.machine_images.iter());
-        let versions = images
-            .flat_map(|image| image.versions.iter().map(|entry| (*image.name, *entry.version())));
-        let matching: Vec<_> =
-            versions.filter(|(image, version)| assignment.matches(image, version)).collect();
+        let builds = images.flat_map(|image| {
+            image.versions.iter().flat_map(|entry| list_builds(*image.name, entry))
+        });
+        let matching: Vec<_> = builds.filter(|build| assignment.matches(*build)).collect();
         let pattern = assignment.describe_pattern();
         if matching.is_empty() {
             return Err(format!(
@@ -89,8 +110,8 @@ pub(super) fn validate_image_assignments(
             )
             .into());
         }
-        let takes_effect = |(image, version): &(&str, &str)| {
-            find_image_assignment(assignments, &assignment.capability, image, version)
+        let takes_effect = |build: &ImageBuild<'_>| {
+            find_image_assignment(assignments, &assignment.capability, *build)
                 .is_some_and(|first| first.values == assignment.values)
         };
         if !matching.iter().any(takes_effect) {
@@ -103,4 +124,20 @@ pub(super) fn validate_image_assignments(
         }
     }
     Ok(())
+}
+
+/// Lists the architectures of a version in either format.
+fn list_builds<'b>(image: &'b str, entry: &MachineImageVersion<'b>) -> Vec<ImageBuild<'b>> {
+    let flavors = entry.capability_flavors.iter();
+    let declared = flavors.flat_map(|flavor| declared_values(&flavor.capabilities, ARCHITECTURE));
+    let mut architectures: Vec<_> =
+        declared.chain(entry.architectures.iter()).map(|value| value.value).collect();
+    if architectures.is_empty() {
+        architectures.push(DEFAULT_ARCHITECTURE);
+    }
+    let version = *entry.version();
+    architectures
+        .into_iter()
+        .map(|own| ImageBuild { image, version, architecture: Some(own) })
+        .collect()
 }

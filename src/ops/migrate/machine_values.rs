@@ -40,6 +40,15 @@ impl ValueSources<'_> {
         }
     }
 
+    /// Whether nothing gives the values of a machine type. The capability is then left out, which means
+    /// the same to Gardener as every value, so that the next run asks again.
+    pub(super) fn is_unknown(&self, capability: &CapabilitySpec, machine_type: &str) -> bool {
+        // For a capability that describes no known hardware, `--set` states that other types are unrestricted.
+        self.hardware.find_mapping(&capability.name).is_some()
+            && self.options.find_assignment(&capability.name, machine_type).is_none()
+            && self.list_supported(capability, machine_type).is_none()
+    }
+
     /// Returns the values that the catalog or the name does not rule out, if either says anything.
     pub(super) fn list_supported(
         &self,

@@ -4,12 +4,14 @@ use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 use std::sync::{Arc, Mutex, PoisonError};
 
 use super::differences::{ArtifactDifference, DifferenceCause};
+use super::image_options::{ImageAssignment, ImageBuild};
 use super::suggest::VersionMerge;
 use crate::analysis::messages::image_version;
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::analysis::resolution::indexed_profile::IndexedProfile;
 use crate::base::grouping::group_by_key;
-use crate::base::revisions::Revisions;
+use crate::base::model::time::Time;
+use crate::base::revisions::{Revisions, Side};
 use crate::base::sort::StableSort as _;
 use crate::gardener::capability::ARCHITECTURE;
 use crate::gardener::flavor_map::comparison::{
@@ -40,7 +42,7 @@ pub(crate) struct PairSummary {
     pub groups: Vec<PairGroup>,
     /// The machine types and versions that are merged away, and whose successor gives them another image.
     pub switched: Vec<(String, String)>,
-    /// The usable machine types that had only images which do not boot, and now have none.
+    /// The usable machine types for which Gardener admitted some image, and now admits none.
     pub without_image: Vec<String>,
     /// The machine types of a project that got accelerated networking only from the migrated parent.
     pub restored_networking: Vec<String>,
@@ -83,7 +85,17 @@ struct PairResult {
 #[derive(Default)]
 pub(super) struct InheritedPairs(Mutex<HashMap<(String, bool, String), Arc<PairResult>>>);
 
+/// What the comparison needs besides the two revisions.
+#[derive(Clone, Copy)]
+pub(super) struct PairContext<'c> {
+    pub merges: &'c [VersionMerge],
+    pub images: &'c [ImageAssignment],
+    pub inherited: &'c InheritedPairs,
+    pub now: Time,
+}
+
 struct PairComparer<'c, 'm, 't> {
+    images: &'c [ImageAssignment],
     comparison: MapComparison<'c, 'm, 't>,
     successions: &'c [Succession<'t>],
     is_child: bool,
@@ -92,9 +104,9 @@ struct PairComparer<'c, 'm, 't> {
 /// Returns `None` if a side lacks image references, a version or a machine type.
 pub(super) fn compare_pairs<'t>(
     profiles: Revisions<&'t EffectiveProfile<'t>>,
-    merges: &[VersionMerge],
-    inherited: &InheritedPairs,
+    context: PairContext<'_>,
 ) -> Option<PairComparison> {
+    let PairContext { merges, images, inherited, now } = context;
     let mut indexed = profiles.map(IndexedProfile::new);
     for side in [&mut indexed.old, &mut indexed.new] {
         // With `--force`, a profile is migrated even if parts of it are unreadable.
@@ -110,6 +122,7 @@ pub(super) fn compare_pairs<'t>(
     let maps = indexed.as_ref().map(|side| side.build_map(regions.iter().copied().collect()));
     let successions = list_successions(indexed.as_ref().map(|side| &side.matcher), merges)?;
     let comparer = PairComparer {
+        images,
         comparison: MapComparison { maps: maps.as_ref(), trust: EditTrust::Capabilities },
         successions: &successions,
         is_child: profiles.old.parent.is_some(),
@@ -127,7 +140,6 @@ pub(super) fn compare_pairs<'t>(
     let has_own_regions =
         profiles.old.profile.regions.iter().any(|region| !region.name.span.is_elsewhere());
     let mut result = PairComparison::default();
-    let mut effects = vec![Vec::new(); groups.len()];
     for succession in &successions {
         let version = &indexed.old.matcher.versions()[succession.indices.old];
         let is_inherited = version.version.version().span.is_elsewhere();
@@ -136,7 +148,7 @@ pub(super) fn compare_pairs<'t>(
             && own_images.as_ref().is_some_and(|own| !own.contains(&succession.name));
         let first_group = result.summary.groups.len();
         let mut differences = Vec::new();
-        for (((_, _, is_accelerated), members), effects) in groups.iter().zip(&mut effects) {
+        for ((_, _, is_accelerated), members) in &groups {
             let compare = || comparer.compare(members[0], succession);
             let first = name(members[0]);
             let pair = if is_shared && first.span.is_elsewhere() {
@@ -144,7 +156,6 @@ pub(super) fn compare_pairs<'t>(
             } else {
                 Arc::new(compare())
             };
-            effects.push(pair.effect);
             result.compared += regions.len() * members.len();
             result.with_artifact += pair.with_artifact * members.len();
             for difference in &pair.differences {
@@ -162,21 +173,16 @@ pub(super) fn compare_pairs<'t>(
         differences.stable_sort_by_key(|(member, _)| *member);
         result.differences.extend(differences.into_iter().map(|(_, difference)| difference));
     }
-    let rejected = groups.iter().zip(&effects).filter(|(_, effects)| rejects_every_image(effects));
-    result.summary.without_image = rejected
-        .flat_map(|((_, members), _)| members)
-        .filter(|member| machines.new[**member].is_usable() && !name(**member).span.is_elsewhere())
-        .map(|member| (*name(*member)).to_owned())
-        .collect();
+    for (_, members) in &groups {
+        let has_image = |side: Side| maps[side].admits_any_image(&machines[side][members[0]], now);
+        let own = members.iter().filter(|member| {
+            machines.new[**member].is_usable() && !name(**member).span.is_elsewhere()
+        });
+        if own.clone().next().is_some() && !has_image(Side::New) && has_image(Side::Old) {
+            result.summary.without_image.extend(own.map(|member| (*name(*member)).to_owned()));
+        }
+    }
     Some(result)
-}
-
-/// `effects` are those of one machine type with each version.
-fn rejects_every_image(effects: &[PairEffect]) -> bool {
-    effects.contains(&PairEffect::Rejected)
-        && effects
-            .iter()
-            .all(|effect| matches!(effect, PairEffect::Rejected | PairEffect::Unavailable))
 }
 
 impl InheritedPairs {
@@ -246,7 +252,12 @@ impl<'t> PairComparer<'_, '_, 't> {
             conflict: None,
         };
         let regions = self.comparison.compare_regions(pairs);
-        for (position, regional) in regions.into_iter().enumerate() {
+        for (position, mut regional) in regions.into_iter().enumerate() {
+            if regional.effect == PairEffect::Rejected
+                && self.loses_release_to_suffix(pairs, succession, position)
+            {
+                regional.effect = PairEffect::Loss;
+            }
             let restores_networking = self.restores_networking(machine, succession, &regional);
             let is_from_member = || self.is_from_member(machine, succession, position, &regional);
             let keeps_release = match regional.effect {
@@ -292,6 +303,30 @@ impl<'t> PairComparer<'_, '_, 't> {
             result.conflict = Some(conflict);
         }
         result
+    }
+
+    /// Whether a machine type has no image of a merged release in a region, and only the labels that the
+    /// merge wrote say that its former image did not boot.
+    fn loses_release_to_suffix(
+        &self,
+        pairs: Revisions<MappedPair>,
+        succession: &Succession<'t>,
+        region: usize,
+    ) -> bool {
+        let Some(merged) = succession.merged_into else {
+            return false;
+        };
+        let map = self.comparison.maps.new;
+        let machine = &map.matcher.machines()[pairs.new.machine];
+        let (image, version) = succession.name;
+        let build = ImageBuild { image, version, architecture: machine.architecture };
+        let remaining = map.list_node_images(MappedPair { version: merged, ..pairs.new });
+        if remaining[region].is_some() || self.images.iter().any(|own| own.matches(build)) {
+            return false;
+        }
+        let untrusted = MapComparison { trust: EditTrust::None, ..self.comparison };
+        let regional = &untrusted.compare_regions(pairs)[region];
+        regional.effect == PairEffect::Loss && map.is_offered(machine.class, regional.region)
     }
 
     /// A project's legacy machine type claims accelerated networking from the moment that its parent is

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, HashMap, HashSet};
 
 use super::documents::MigrationInputs;
+use super::suggest::CapabilitySuggestion;
 use crate::analysis::Manifests;
 use crate::analysis::landscape::forms::ShootForm;
 use crate::analysis::landscape::{DecodedObject, InputFile, ParsedFile, parse_files};
@@ -12,7 +13,9 @@ use crate::analysis::resolution::effective_profile::SHOOT_RELEVANT_FIELDS;
 use crate::analysis::resolution::prepared::PreparedProfile;
 use crate::base::config::{Preview, Settings};
 use crate::base::model::shoot::{Shoot, Worker};
+use crate::base::revisions::Revisions;
 use crate::base::source::{FileId, Sources};
+use crate::gardener::capability::declared_values;
 use crate::gardener::matching::count_occurrence;
 use crate::ops::maintain::find_pool_artifact;
 
@@ -89,15 +92,32 @@ impl PoolChange {
     }
 }
 
-/// The name and image of each pool of a Shoot. `None` if the Shoot or its profile is unreadable.
-type ResolvedPools = Option<Vec<(String, PoolImageResult)>>;
+/// A pool that gets another image once it changes from a suffixed version to the merged version.
+#[derive(Clone, Debug)]
+pub(crate) struct VariantSwitch {
+    /// The pool and its Shoot, formatted for messages.
+    pub pool: String,
+    pub capability: String,
+    /// The values of the capability in the two images.
+    pub values: Revisions<String>,
+}
+
+struct ResolvedPool {
+    name: String,
+    image: PoolImageResult,
+    switch: Option<VariantSwitch>,
+}
+
+/// `None` if the Shoot or its profile is unreadable.
+type ResolvedPools = Option<Vec<ResolvedPool>>;
 
 /// Compares the pools of all Shoots. `after` holds the migrated input files.
 pub(super) fn verify_pools(
     texts: MigrationInputs<'_>,
     after: &[String],
+    applied: &[&CapabilitySuggestion],
     settings: &Settings,
-) -> Option<PoolVerification> {
+) -> Option<(PoolVerification, Vec<VariantSwitch>)> {
     let own = |input: &InputFile| texts.sources.get(input.file).text();
     if texts.inputs.iter().zip(after).all(|(input, text)| own(input) == text) {
         return None;
@@ -122,14 +142,22 @@ pub(super) fn verify_pools(
         })
         .collect();
     let new = parse_files(&sources, &inputs);
+    let mut switches = Vec::new();
     let mut migrated = HashMap::new();
-    resolve_shoots(new.iter().chain(&context), &sources, settings, |item, position, pools| {
-        let original = files.get(&item.file).unwrap_or(&item.file);
-        migrated.insert((*original, position), pools);
-    });
+    resolve_shoots(
+        new.iter().chain(&context),
+        &sources,
+        applied,
+        settings,
+        |item, position, pools| {
+            switches.extend(pools.iter().flatten().filter_map(|pool| pool.switch.clone()));
+            let original = files.get(&item.file).unwrap_or(&item.file);
+            migrated.insert((*original, position), pools);
+        },
+    );
     let mut pools =
         PoolVerification { shoots: 0, pools: 0, changes: Vec::new(), unjudged: Vec::new() };
-    resolve_shoots(old_files(), texts.sources, settings, |item, position, old_pools| {
+    resolve_shoots(old_files(), texts.sources, &[], settings, |item, position, old_pools| {
         let Some(new_pools) = migrated.get(&(item.file, position)) else {
             return;
         };
@@ -140,24 +168,25 @@ pub(super) fn verify_pools(
         pools.pools += old_pools.len();
         let meta = &item.object.meta;
         let changed =
-            old_pools.iter().zip(new_pools).filter(|((_, old), (_, new))| !old.is_same(new));
-        pools.changes.extend(changed.map(|((pool, before), (_, after))| PoolChange {
+            old_pools.iter().zip(new_pools).filter(|(old, new)| !old.image.is_same(&new.image));
+        pools.changes.extend(changed.map(|(old, new)| PoolChange {
             file: texts.sources.get(item.file).name().to_owned(),
             document: item.document.index,
             namespace: (*meta.namespace).to_owned(),
             shoot: (*meta.name).to_owned(),
-            pool: pool.clone(),
-            before: before.clone(),
-            after: after.clone(),
+            pool: old.name.clone(),
+            before: old.image.clone(),
+            after: new.image.clone(),
         }));
     });
-    (pools.shoots + pools.unjudged.len() > 0).then_some(pools)
+    (pools.shoots + pools.unjudged.len() > 0).then_some((pools, switches))
 }
 
 /// Visits each Shoot whose profile is in `files`, with its object index in its file and its pools.
 fn resolve_shoots<'f>(
     files: impl Iterator<Item = &'f ParsedFile<'f>>,
     sources: &Sources,
+    applied: &[&CapabilitySuggestion],
     settings: &Settings,
     mut visit: impl FnMut(&DecodedObject<'_>, usize, ResolvedPools),
 ) {
@@ -186,7 +215,7 @@ fn resolve_shoots<'f>(
                 .zip(matcher.as_ref())
                 .map(|(profile, matcher)| PreparedProfile::new(profile, matcher, settings.now));
             let resolve = |item: &DecodedObject<'_>| {
-                Some(resolve_shoot(item, &item.shoot()?, prepared.as_ref()?))
+                Some(resolve_shoot(item, &item.shoot()?, prepared.as_ref()?, applied))
             };
             group.iter().map(|(item, _)| resolve(item)).collect()
         },
@@ -200,7 +229,8 @@ fn resolve_shoot<'v>(
     item: &DecodedObject<'v>,
     shoot: &Shoot<'v>,
     profile: &PreparedProfile<'v>,
-) -> Vec<(String, PoolImageResult)> {
+    applied: &[&CapabilitySuggestion],
+) -> Vec<ResolvedPool> {
     let in_deletion = item.object.meta.is_deleted();
     let admitted = profile.admit(shoot, false, in_deletion);
     let rejected: HashSet<usize> = admitted
@@ -211,11 +241,51 @@ fn resolve_shoot<'v>(
     let stored = &admitted.shoot;
     let pools = stored.workers.iter().enumerate();
     pools
-        .map(|(index, worker)| {
-            let result = resolve_pool(stored, worker, profile, rejected.contains(&index));
-            ((*worker.name).to_owned(), result)
+        .map(|(index, worker)| ResolvedPool {
+            name: (*worker.name).to_owned(),
+            image: resolve_pool(stored, worker, profile, rejected.contains(&index)),
+            switch: applied
+                .iter()
+                .find_map(|suggestion| find_switch(item, stored, worker, profile, suggestion)),
         })
         .collect()
+}
+
+fn find_switch<'v>(
+    item: &DecodedObject<'v>,
+    shoot: &Shoot<'v>,
+    worker: &Worker<'v>,
+    profile: &PreparedProfile<'v>,
+    suggestion: &CapabilitySuggestion,
+) -> Option<VariantSwitch> {
+    let image = *worker.image?.name;
+    let version = (*worker.image?.version)?;
+    let merge = suggestion
+        .united
+        .iter()
+        .find(|merge| merge.version != version && merge.contains(image, version))?;
+    let images = profile.usable.profile.machine_images.iter().filter(|own| *own.name == image);
+    let mut listed = images.flat_map(|own| own.versions.iter()).map(|entry| *entry.version());
+    let versions = Revisions::new(version, listed.find(|own| *own == merge.version)?);
+    let artifacts = versions
+        .map(|version| find_pool_artifact(profile, shoot, worker, (image, version))?.ok())
+        .transpose()?;
+    if artifacts.old.names().eq(artifacts.new.names()) {
+        return None;
+    }
+    let values = artifacts.map(|artifact| {
+        let values = declared_values(&artifact.capabilities, &suggestion.axis.name);
+        Vec::from_iter(values.iter().map(|value| value.value)).join(",")
+    });
+    values.is_changed().then(|| VariantSwitch {
+        pool: format!(
+            "worker pool {} of {}",
+            messages::quoted(*worker.name),
+            messages::describe_object(item)
+        ),
+        capability: suggestion.axis.name.clone(),
+        values,
+    })
 }
 
 fn resolve_pool<'v>(

@@ -107,8 +107,9 @@ impl<'a> ProfileMigrator<'a> {
             hardware.add_capability(&capability.name, capability.values.iter().map(String::as_str));
         }
         for definition in definitions.iter().filter(|definition| *definition.name != ARCHITECTURE) {
-            if (hardware.lists_capability(*definition.name)
-                || contradicts_name(profile_spec, &hardware, *definition.name))
+            if options.infers_values
+                && (hardware.lists_capability(*definition.name)
+                    || contradicts_name(profile_spec, &hardware, *definition.name))
                 && capability_specs.iter().all(|known| known.name != *definition.name)
             {
                 capability_specs.push(CapabilitySpec::from_definition(definition));
@@ -510,6 +511,11 @@ impl<'a> ProfileMigrator<'a> {
                 let current = declared_values(&machine.capabilities, &capability_spec.name).len();
                 self.values.decide(capability_spec, machine).len() < capability_spec.values.len()
                     || (1..capability_spec.values.len()).contains(&current)
+                    || self
+                        .values
+                        .options
+                        .find_explicit(&capability_spec.name, *machine.name)
+                        .is_some()
             })
         };
         let explicit: Vec<&CapabilitySpec> =
@@ -537,6 +543,9 @@ impl<'a> ProfileMigrator<'a> {
                 declared.push(images::declare_networking(accelerated(*machine.name)));
             }
             for capability_spec in &explicit {
+                if self.values.is_unknown(capability_spec, *machine.name) {
+                    continue;
+                }
                 let name = &capability_spec.name;
                 let current = declared_values(&machine.capabilities, name);
                 let values = self.values.decide(capability_spec, machine);

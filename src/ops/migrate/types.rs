@@ -3,7 +3,7 @@
 use super::capability_options::{CapabilityAssignment, CapabilityOptions, CapabilitySpec};
 use super::image_options::ImageAssignment;
 use super::pairs::PairSummary;
-use super::pools::PoolVerification;
+use super::pools::{PoolVerification, VariantSwitch};
 use super::stages::MigrationStage;
 use super::suggest::{CapabilitySuggestion, SuggestionSelection};
 use super::{MigrationChanges, MigrationFailure, MigrationStep, MigrationVerification};
@@ -30,6 +30,20 @@ pub(crate) struct MigrationOptions<'r> {
     pub request: MigrationRequest<'r>,
     /// The capability values to assign to flavors.
     pub images: &'r [ImageAssignment],
+    /// Whether the command line names a catalog.
+    pub has_catalog_option: bool,
+}
+
+impl MigrationOptions<'_> {
+    /// Whether `--drop-legacy` is the only option that asks for an edit.
+    pub(super) fn only_drops_legacy(self) -> bool {
+        self.request.drop_legacy
+            && self.request.axes.is_empty()
+            && self.request.given.is_empty()
+            && self.request.suggested == SuggestionSelection::Nothing
+            && self.images.is_empty()
+            && !self.has_catalog_option
+    }
 }
 
 impl MigrationRequest<'_> {
@@ -38,6 +52,7 @@ impl MigrationRequest<'_> {
             capabilities: self.axes.to_vec(),
             assignments: self.given.to_vec(),
             explicit: self.given.len(),
+            infers_values: true,
         }
     }
 }
@@ -49,6 +64,7 @@ pub(crate) struct DetailedPlan {
     pub pairs: Vec<PairSummary>,
     /// How a forced migration harms the NamespacedCloudProfiles that are not migrated.
     pub harmed_children: Vec<String>,
+    pub variant_switches: Vec<VariantSwitch>,
 }
 
 /// The result for all input files.

@@ -3,7 +3,8 @@
 use super::differences::ArtifactDifference;
 use super::documents::{FileRevision, index_objects};
 use super::failure::describe_error;
-use super::pairs::{InheritedPairs, PairComparison, PairSummary, compare_pairs};
+use super::image_options::ImageAssignment;
+use super::pairs::{InheritedPairs, PairComparison, PairContext, PairSummary, compare_pairs};
 use super::suggest::VersionMerge;
 use crate::analysis::Manifests;
 use crate::analysis::landscape::{DecodedObject, InputFile, parse_files};
@@ -138,7 +139,7 @@ pub fn prove(
     verification: &VerificationRequest<'_>,
     settings: &Settings,
 ) -> Option<MigrationVerification> {
-    verify_migrations(&[*verification], ApplyMode::default(), settings)
+    verify_migrations(&[*verification], &[], ApplyMode::default(), settings)
         .pop()
         .flatten()
         .map(|verified| verified.proof)
@@ -148,6 +149,7 @@ pub fn prove(
 /// The requests must have the same `around` and `users`, and profiles with different names.
 pub(super) fn verify_migrations(
     requests: &[VerificationRequest<'_>],
+    images: &[ImageAssignment],
     apply_mode: ApplyMode,
     settings: &Settings,
 ) -> Vec<Option<VerifiedMigration>> {
@@ -183,8 +185,12 @@ pub(super) fn verify_migrations(
         };
         let PairComparison { compared, with_artifact, differences, summary } = compare_pairs(
             Revisions::new(old_profile, new_profile),
-            requests[index].united,
-            &inherited,
+            PairContext {
+                merges: requests[index].united,
+                images,
+                inherited: &inherited,
+                now: settings.now,
+            },
         )?;
         let proof = MigrationVerification {
             compared,

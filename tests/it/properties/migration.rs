@@ -1,5 +1,5 @@
 //! Generates hardware and images with known properties, and migrates their legacy profile. Gardener
-//! then admits exactly the pairs that boot, and no machine type loses a release.
+//! then admits exactly the pairs that boot, and no machine type loses a release, whatever the names say.
 
 use fastrand::Rng;
 use serde_json::{Value, json};
@@ -11,24 +11,56 @@ use crate::common::recorded::count_seeds;
 struct Cloud {
     provider: &'static str,
     capability: &'static str,
-    /// The value of unsuffixed versions, and that of suffixed ones and of Arm images.
+    /// The value of unsuffixed versions, and that of suffixed ones.
     values: [&'static str; 2],
     /// The same as words in a reference.
     keywords: [&'static str; 2],
+    /// Whether an image has exactly one value.
+    is_exclusive: bool,
+    /// The index of the only value that every Arm image and machine type has, if there is one.
+    of_arm: Option<usize>,
 }
 
-const CLOUDS: [Cloud; 2] = [
+const CLOUDS: [Cloud; 5] = [
     Cloud {
         provider: "azure",
         capability: "generation",
         values: ["gen1", "gen2"],
         keywords: ["gen1", "gen2"],
+        is_exclusive: true,
+        of_arm: Some(1),
     },
     Cloud {
         provider: "aws",
         capability: "bootMode",
         values: ["legacy-bios", "uefi"],
         keywords: ["bios", "uefi"],
+        is_exclusive: false,
+        of_arm: Some(1),
+    },
+    Cloud {
+        provider: "azure",
+        capability: "generation",
+        values: ["gen2", "gen1"],
+        keywords: ["gen2", "bios"],
+        is_exclusive: true,
+        of_arm: Some(0),
+    },
+    Cloud {
+        provider: "azure",
+        capability: "storageAccess",
+        values: ["scsi", "nvme"],
+        keywords: ["scsi", "nvme"],
+        is_exclusive: false,
+        of_arm: None,
+    },
+    Cloud {
+        provider: "aws",
+        capability: "hostType",
+        values: ["virtual", "metal"],
+        keywords: ["vm", "metal"],
+        is_exclusive: false,
+        of_arm: None,
     },
 ];
 
@@ -44,17 +76,20 @@ struct Image {
     /// Its version in the legacy profile.
     version: String,
     architecture: &'static str,
-    value: usize,
+    /// Indices into the values of the cloud.
+    values: Vec<usize>,
     reference: String,
     /// Whether only the operator knows its value.
     is_opaque: bool,
+    /// Whether its name mentions a value that it lacks.
+    is_misnamed: bool,
 }
 
 impl Machine {
-    fn generate(rng: &mut Rng, index: usize) -> Self {
+    fn generate(rng: &mut Rng, cloud: &Cloud, index: usize) -> Self {
         let (architecture, boots) = match if index < 2 { index } else { rng.usize(..4) } {
             0 => ("amd64", vec![0, 1]),
-            1 => ("arm64", vec![1]),
+            1 => ("arm64", vec![cloud.of_arm.unwrap_or_else(|| rng.usize(..2))]),
             2 => ("amd64", vec![0]),
             _ => ("amd64", vec![1]),
         };
@@ -62,7 +97,8 @@ impl Machine {
     }
 
     fn can_boot(&self, image: &Image) -> bool {
-        self.architecture == image.architecture && self.boots.contains(&image.value)
+        self.architecture == image.architecture
+            && image.values.iter().any(|value| self.boots.contains(value))
     }
 }
 
@@ -73,20 +109,29 @@ fn generate_release(rng: &mut Rng, cloud: &Cloud, number: usize) -> Vec<Image> {
     let has_variant = values.len() == 2;
     let is_named = cloud.provider == "azure" && rng.bool();
     let mut builds: Vec<_> = values.iter().map(|value| ("amd64", *value)).collect();
-    builds.extend(rng.bool().then_some(("arm64", 1)));
+    builds.extend(rng.bool().then_some(("arm64", cloud.of_arm.unwrap_or(1))));
     let build = |(position, (architecture, value)): (usize, (&'static str, usize))| {
-        let is_suffixed = has_variant && value == 1 && (architecture == "amd64" || rng.bool());
-        let name = if is_named { cloud.keywords[value] } else { "server" };
+        let is_amd64 = architecture == "amd64";
+        let is_suffixed = has_variant && if is_amd64 { value == 1 } else { rng.bool() };
+        let is_fixed = !is_amd64 && cloud.of_arm.is_some();
+        // Such an image is named after only one of its values.
+        let has_both = !cloud.is_exclusive && !is_fixed && rng.bool();
+        let is_misnamed = is_named && !has_variant && !is_fixed && !has_both && rng.u8(..4) == 0;
+        let name =
+            if is_named { cloud.keywords[value ^ usize::from(is_misnamed)] } else { "server" };
+        let is_evident =
+            is_fixed || is_amd64 && has_variant || cloud.is_exclusive && is_named && !is_misnamed;
         Image {
             release: release.clone(),
             version: if is_suffixed { suffixed.clone() } else { release.clone() },
             architecture,
-            value,
+            values: if has_both { vec![0, 1] } else { vec![value] },
             reference: match cloud.provider {
                 "azure" => format!("example:linux{position}:{name}:{release}"),
                 _ => format!("ami-{number:09}{position:08}"),
             },
-            is_opaque: architecture == "amd64" && !is_named && !has_variant,
+            is_opaque: !is_evident,
+            is_misnamed,
         }
     };
     builds.into_iter().enumerate().map(build).collect()
@@ -177,7 +222,7 @@ fn gardener_admits_exactly_the_pairs_that_boot() {
         let mut rng = Rng::with_seed(seed);
         let cloud = &CLOUDS[seed as usize % CLOUDS.len()];
         let machines: Vec<_> =
-            (0..rng.usize(3..7)).map(|index| Machine::generate(&mut rng, index)).collect();
+            (0..rng.usize(3..7)).map(|index| Machine::generate(&mut rng, cloud, index)).collect();
         let releases = 1..rng.usize(2..5);
         let images: Vec<_> =
             releases.flat_map(|number| generate_release(&mut rng, cloud, number)).collect();
@@ -190,16 +235,39 @@ fn gardener_admits_exactly_the_pairs_that_boot() {
             format!("--capability={}={}", cloud.capability, cloud.values.join(",")),
             "--suggested".to_owned(),
         ];
-        options.extend(images.iter().filter(|image| image.is_opaque).map(|image| {
-            let value = cloud.values[image.value];
-            format!("--set-image={}={value}:linux:{}", cloud.capability, image.version)
-        }));
+        // Only the operator can correct a generation that a name gets wrong.
+        let is_misleading = |image: &&Image| cloud.is_exclusive && image.is_misnamed;
+        let state = |image: &Image| {
+            let values =
+                Vec::from_iter(image.values.iter().map(|value| cloud.values[*value])).join(",");
+            format!(
+                "--set-image={}={values}:linux:{}:{}",
+                cloud.capability, image.release, image.architecture
+            )
+        };
+        options.extend(images.iter().filter(is_misleading).map(state));
+        let mut first = vec!["migrate", "profile.yaml", "--machine-catalog=types.csv", "--write"];
+        first.extend(options.iter().map(String::as_str));
+        let ran = dir.run(&first);
+        let context = format!("seed {seed}: {first:?}\n{legacy}\n{}", ran.stderr);
+        assert_eq!(ran.exit.code(), 0, "{context}");
+        for machine in &machines {
+            for image in images.iter().filter(|image| machine.can_boot(image)) {
+                let selected = select_image(&dir, &machine.name, &image.release);
+                assert!(selected.is_some(), "{} loses {}, {context}", machine.name, image.release);
+            }
+        }
+        options.extend(images.iter().filter(|image| image.is_opaque).map(state));
         let mut args = vec!["migrate", "profile.yaml", "--machine-catalog=types.csv", "--write"];
         args.extend(options.iter().map(String::as_str));
         let ran = dir.run(&args);
         let context = format!("seed {seed}: {args:?}\n{legacy}\n{}", ran.stderr);
         assert_eq!(ran.exit.code(), 0, "{context}");
-        assert!(!ran.stderr.contains("Left to do"), "{context}");
+        assert!(!ran.stderr.contains("is unknown"), "{context}");
+        let has_misnamed = images.iter().any(|image| image.is_misnamed);
+        let has_unserved =
+            machines.iter().any(|machine| !images.iter().any(|image| machine.can_boot(image)));
+        assert!(has_misnamed || has_unserved || !ran.stderr.contains("Left to do"), "{context}");
         for (machine, image) in
             machines.iter().flat_map(|machine| images.iter().map(move |image| (machine, image)))
         {
@@ -215,7 +283,7 @@ fn gardener_admits_exactly_the_pairs_that_boot() {
         }
         assert_eq!(
             count_warnings(&dir, &["provider/", "design/catalog", "design/name"]),
-            0,
+            if has_misnamed { count_warnings(&dir, &["provider/misnamed-artifact"]) } else { 0 },
             "{context}"
         );
         let migrated = std::fs::read_to_string(dir.path().join("profile.yaml")).unwrap();

@@ -1,7 +1,8 @@
 //! The `catalog-capabilities` setting: what a capability's values are called in a machine catalog.
 
 use crate::base::config::file::read::ConfigParser;
-use crate::base::machine_catalog::{CapabilityMapping, FEATURES, PROCESSOR};
+use crate::base::hardware_words::{FEATURES, PROCESSOR};
+use crate::base::machine_catalog::CapabilityMapping;
 use crate::base::source::Span;
 use crate::base::yaml::NodeId;
 

@@ -15,8 +15,9 @@ use crate::ops::migrate::{CapabilityAssignment, CapabilitySpec, ImageAssignment,
 /// adds flavors to the image versions and `providerConfig`. The rest of each file is preserved. The
 /// legacy fields are kept unless you pass `--drop-legacy` or `--stage finish`.
 ///
-/// Machine types and flavors get the values that a catalog, a name or a reference gives. The report
-/// on stderr ends with those that remain unknown, and with the option that states them.
+/// Machine types and flavors get the values that you or a catalog state. The name of an image gives
+/// only its architecture and Azure's generation. The report on stderr ends with the values that remain
+/// unknown, and with the option that states them.
 ///
 /// The result is verified: every pair of machine type and image version that ran must keep its image,
 /// as must every worker pool, and the profile must be valid both as an update and as a new object.
@@ -45,16 +46,15 @@ pub(in crate::cli) struct MigrateArgs {
     pub capability: Vec<CapabilitySpec>,
     /// Assign a capability value to machine types.
     ///
-    /// GLOB selects machine types by name. Other machine types stay unrestricted: they support
-    /// every value of the capability. Can be repeated; the first matching pattern applies. Only an
+    /// GLOB selects machine types by name. Other machine types stay unrestricted: Gardener admits
+    /// every value for them. Can be repeated; the first matching pattern applies. Only an
     /// exact name replaces values that are already restricted.
     #[arg(long, value_name = "NAME=VALUE:GLOB", value_parser = CapabilityAssignment::parse, help_heading = "Migration")]
     pub set: Vec<CapabilityAssignment>,
     /// Assign a capability value to image flavors.
     ///
-    /// GLOB is `IMAGE` or `IMAGE:VERSION`. It applies to the flavors whose reference and name do not
-    /// give the value. Can be repeated; the first matching pattern applies. Only an exact image and
-    /// version replace a value that is known.
+    /// GLOB is `IMAGE`, `IMAGE:VERSION` or `IMAGE:VERSION:ARCHITECTURE`. The values replace those that
+    /// the flavors have. Can be repeated; the first matching pattern applies.
     #[arg(long, value_name = "NAME=VALUE:GLOB", value_parser = ImageAssignment::parse, help_heading = "Migration")]
     pub set_image: Vec<ImageAssignment>,
     /// Fill in capabilities from the cloud's list.

@@ -67,7 +67,11 @@ fn migrate_landscape(
         stage: args.stage.map(MigrationStep::from),
         force: args.force,
     };
-    let options = MigrationOptions { request, images: &args.set_image };
+    let options = MigrationOptions {
+        request,
+        images: &args.set_image,
+        has_catalog_option: !args.machine_catalog.is_empty(),
+    };
     let mut detailed =
         plan_with_details(migration_inputs, options, settings).map_err(CliError::operation)?;
     let coverage = loaded.coverage_recorder();

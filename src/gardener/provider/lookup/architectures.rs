@@ -1,18 +1,10 @@
 //! The architecture that a provider image is used or named for. An image boots on only one.
 
+use crate::base::hardware_words::{PROCESSOR, split_words};
 use crate::base::model::cursor::Spanned;
-use crate::gardener::capability::{Vocabulary, traits};
+use crate::gardener::capability::Vocabulary;
 use crate::gardener::provider::config::{ProviderFieldNames, ProviderVersion};
 use crate::gardener::provider::lookup::references::list_references;
-
-/// Each word in the name of an image, with the architecture that it implies.
-pub(crate) const ARCHITECTURE_KEYWORDS: &[(&str, &str)] = &[
-    ("amd64", "amd64"),
-    ("x86", "amd64"),
-    ("x64", "amd64"),
-    ("arm64", "arm64"),
-    ("aarch64", "arm64"),
-];
 
 /// An image reference that `providerConfig` maps to a single architecture.
 #[derive(Clone, Copy, Debug)]
@@ -43,9 +35,7 @@ pub(crate) fn list_uses<'t>(
 
 /// Returns the architecture in a reference such as `gardenlinux-arm64-1877`, if it names only one.
 pub(crate) fn find_named_architecture(reference: &str) -> Option<&'static str> {
-    let mut architectures = traits::words(reference).filter_map(|word| {
-        ARCHITECTURE_KEYWORDS.iter().find(|(keyword, _)| *keyword == word).map(|(_, value)| *value)
-    });
+    let mut architectures = split_words(reference).filter_map(|word| PROCESSOR.read_keyword(word));
     let first = architectures.next()?;
     architectures.all(|other| other == first).then_some(first)
 }

@@ -1,19 +1,8 @@
 //! Architecture helpers shared by several rules.
 
+use crate::base::hardware_words::PROCESSOR;
 use crate::gardener::capability::{ARCHITECTURE, ARCHITECTURES, Vocabulary};
 use crate::linter::rules::messages;
-
-/// Common aliases of the supported architectures.
-const ALIASES: [(&str, &str); 8] = [
-    ("x86_64", "amd64"),
-    ("x86-64", "amd64"),
-    ("x86", "amd64"),
-    ("x64", "amd64"),
-    ("intel", "amd64"),
-    ("aarch64", "arm64"),
-    ("armv8", "arm64"),
-    ("arm", "arm64"),
-];
 
 /// Whether Gardener knows the architecture.
 pub(super) fn is_known(architecture: &str) -> bool {
@@ -22,9 +11,10 @@ pub(super) fn is_known(architecture: &str) -> bool {
 
 /// The architecture that was most likely meant.
 pub(in crate::linter::rules) fn suggest_architecture(text: &str) -> Option<&'static str> {
-    let lower = text.to_lowercase();
-    let alias = ALIASES.iter().find(|(alias, _)| *alias == lower).map(|(_, name)| *name);
-    alias.or_else(|| messages::closest_match(text, ARCHITECTURES))
+    PROCESSOR
+        .suggest_value(text)
+        .filter(|value| *value != text)
+        .or_else(|| messages::closest_match(text, ARCHITECTURES))
 }
 
 /// The values allowed in an image version's legacy `architectures` field.

@@ -2,7 +2,10 @@
 
 use std::collections::{HashMap, HashSet};
 
+use crate::base::hardware_words::split_words;
+use crate::base::model::cloudprofile::Capability;
 use crate::gardener::capability::{ARCHITECTURE, declared_values, traits};
+use crate::gardener::hardware::{CapabilityMeaning, Property};
 use crate::gardener::provider::azure::NETWORKING;
 use crate::gardener::provider::config::ProviderVersion;
 use crate::gardener::provider::lookup::references::list_global_references;
@@ -11,15 +14,22 @@ use crate::linter::rules::{FindingBuilder, ProviderConfigView, Reporter, message
 
 pub(super) fn report_contradictions(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
     let mut common_words = HashMap::new();
+    let mut meanings = HashMap::new();
     for (position, image, entry) in view.entries() {
         for flavor in entry.flavors.iter() {
             for reference in &flavor.references {
                 let name = reference.value;
                 let contradiction = flavor.capabilities.iter().find_map(|capability| {
                     let named = list_named_values(view, *capability.name, *name, entry);
-                    if named.is_empty()
-                        || capability.values.iter().any(|value| named.contains(&value.value))
-                    {
+                    if named.is_empty() {
+                        let meaning = meanings
+                            .entry(*capability.name)
+                            .or_insert_with(|| find_meaning(view, *capability.name));
+                        let keyword =
+                            find_contrary_keyword(view, meaning.as_ref()?, capability, *name)?;
+                        return Some((capability, keyword));
+                    }
+                    if capability.values.iter().any(|value| named.contains(&value.value)) {
                         return None;
                     }
                     let common = common_words
@@ -69,8 +79,13 @@ pub(super) fn report_omissions(view: &ProviderConfigView<'_>, reporter: &mut Rep
         view.vocabulary.definitions().iter().filter(|definition| definition.values.len() > 1)
     {
         let capability = *definition.name;
-        // An image for accelerated networking also works without it.
-        if [ARCHITECTURE, NETWORKING].contains(&capability) {
+        // An image for accelerated networking, UEFI or NVMe commonly also works without it.
+        let is_additive = |meaning: CapabilityMeaning| {
+            matches!(meaning.property, Property::BootMode | Property::DiskController)
+        };
+        if [ARCHITECTURE, NETWORKING].contains(&capability)
+            || find_meaning(view, capability).is_some_and(is_additive)
+        {
             continue;
         }
         let by_architecture = flavors().map(|found| {
@@ -125,6 +140,29 @@ pub(super) fn report_omissions(view: &ProviderConfigView<'_>, reporter: &mut Rep
             }
         }
     }
+}
+
+fn find_meaning(view: &ProviderConfigView<'_>, capability: &str) -> Option<CapabilityMeaning> {
+    let definition = view.vocabulary.get(capability)?;
+    let values: Vec<_> = definition.values.iter().map(|value| value.value).collect();
+    let catalogs = view.item.source.machine_catalogs.as_deref();
+    Some(CapabilityMeaning::new(capability, &values, catalogs.map_or(&[], |own| &own.mappings)))
+}
+
+/// Returns the word in `name` for a generation that the flavor lacks, however the profile spells it.
+fn find_contrary_keyword<'n>(
+    view: &ProviderConfigView<'_>,
+    meaning: &CapabilityMeaning,
+    capability: &Capability<'_>,
+    name: &'n str,
+) -> Option<&'n str> {
+    let row = meaning.find_row().filter(|row| row.property == Property::Generation)?;
+    let declared = capability.values.iter().map(|value| meaning.translate(value.value));
+    let declared: Vec<String> = declared.collect::<Option<_>>()?;
+    let read = |word: &str| row.read_keyword(view.provided.provider.name, word);
+    let agrees =
+        split_words(name).filter_map(read).any(|value| declared.iter().any(|own| own == value));
+    split_words(name).find(|word| read(word).is_some()).filter(|_| !agrees)
 }
 
 /// Returns the defined values of a capability that occur in `name` as whole words.

@@ -4,6 +4,7 @@ use crate::base::model::path::FieldPath;
 use crate::base::model::shoot::Worker;
 use crate::gardener::flavor_map::{Answer, HardwareConflict};
 use crate::gardener::hardware::{BootLimits, Property};
+use crate::gardener::image_selection::PoolPlacement;
 use crate::linter::rules::shoot::images;
 use crate::linter::rules::{FindingBuilder, Reporter, ShootView, messages};
 
@@ -34,7 +35,9 @@ fn check_pool<'a>(
     let catalog = view.catalog_if_defaulted()?;
     let machine = catalog.find_machine(*worker.machine_type)?;
     let boot_index = view.boot_index()?;
-    if *boot_index.limits(machine) == BootLimits::default() {
+    let sets_controller =
+        PoolPlacement::for_worker(&view.judged.shoot, worker).sets_disk_controller;
+    if !sets_controller && *boot_index.limits(machine) == BootLimits::default() {
         return None;
     }
     let image = worker.image?;
@@ -42,7 +45,7 @@ fn check_pool<'a>(
     let version = catalog.version(name.0, name.1)?;
     let may_conflict =
         || view.with_flavor_map(|map| map.may_conflict(machine, version)) == Some(true);
-    if !catalog.may_be_unbootable(boot_index, machine, version, &may_conflict) {
+    if !sets_controller && !catalog.may_be_unbootable(boot_index, machine, version, &may_conflict) {
         return None;
     }
     let pool = (&view.judged.shoot, worker);
@@ -96,6 +99,12 @@ fn suggest_remedy<'a>(
         }
         HardwareConflict::AcceleratedNetworking => {
             "turn off accelerated networking for the machine type in the profile".to_owned()
+        }
+        HardwareConflict::DiskControllerSetting(_) => {
+            images::describe_nearest_running(view, worker).unwrap_or_else(|| {
+                "remove `diskControllerType`, or have the profile select a generation 2 image"
+                    .to_owned()
+            })
         }
         HardwareConflict::NoRootDisk => {
             "add a `volume`, or choose a machine type with a disk".to_owned()

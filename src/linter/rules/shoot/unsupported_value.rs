@@ -4,6 +4,7 @@
 //! - [`crate::gardener::shoot::validation::extensions::calico::validate_resource_names`]
 //! - the callers of [`crate::gardener::shoot::validation::field::ShootField::unsupported`]
 
+use crate::base::hardware_words::PROCESSOR;
 use crate::gardener::shoot::EnumeratedField;
 use crate::linter::rules::shoot::view::ErrorView;
 use crate::linter::rules::{FindingBuilder, messages};
@@ -30,11 +31,9 @@ pub(crate) fn report(
         EnumeratedField::Cri => "a container runtime interface",
     };
     let message = format!("{} is not {field} that worker pools support", view.quoted_value());
-    let intended = match view.value() {
-        "x86_64" | "x86-64" | "x64" => Some("amd64"),
-        "aarch64" | "arm" => Some("arm64"),
-        other => messages::closest_match(other, supported.iter().copied()),
-    };
+    let intended = PROCESSOR
+        .suggest_value(view.value())
+        .or_else(|| messages::closest_match(view.value(), supported.iter().copied()));
     let intended = intended.filter(|intended| supported.contains(intended));
     let near = messages::did_you_mean(intended);
     let values = messages::quoted_list(supported.iter().copied());

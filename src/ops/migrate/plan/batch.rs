@@ -12,12 +12,14 @@ use crate::base::model::object::ObjectKind;
 use crate::base::revisions::Revisions;
 use crate::base::source::Sources;
 use crate::linter::lint::{LintOutcome, lint_with_context};
+use crate::ops::migrate::capability_options::CapabilityOptions;
 use crate::ops::migrate::documents::{EditedProfile, FileRevision, index_objects};
 use crate::ops::migrate::failure::{MigrationFailure, describe_error};
 use crate::ops::migrate::family::{
-    ChildRequirements, MigratedParent, MigrationRole, OriginalParent,
+    ChildRequirements, MigratedParent, MigrationRole, OriginalParent, has_unmigrated_entries,
 };
-use crate::ops::migrate::flavor_labels::{LabelSources, label_flavors};
+use crate::ops::migrate::flavor_labels::label_flavors;
+use crate::ops::migrate::flavor_values::LabelSources;
 use crate::ops::migrate::merge_versions::merge_variant_versions;
 use crate::ops::migrate::pairs::PairSummary;
 use crate::ops::migrate::selection::{SelectedCapabilities, build_profile_key};
@@ -188,7 +190,12 @@ impl MigrationRun<'_> {
     }
 
     fn verify(&self, requests: &[VerificationRequest<'_>]) -> Vec<Option<VerifiedMigration>> {
-        verify_migrations(requests, self.documents.sources.profile_apply_mode(), self.settings)
+        verify_migrations(
+            requests,
+            self.images,
+            self.documents.sources.profile_apply_mode(),
+            self.settings,
+        )
     }
 
     fn verify_drafts(
@@ -297,11 +304,17 @@ impl MigrationRun<'_> {
                 MigrationRole::Parent(self.requirements.get(&key).unwrap_or(&no_requirements))
             }
         };
+        // A legacy child gets the same values as if it had been migrated with its parent.
+        let infers_values =
+            !self.only_drops_legacy || has_unmigrated_entries(item, migrated_parent);
+        let options = CapabilityOptions { infers_values, ..selected.options.clone() };
         let migrate = |steps: &MigrationSteps| {
             let rules = &self.settings.provider_rules;
-            let result = migrate_profile(item, role, rules, (steps, &selected.options))?;
+            let result = migrate_profile(item, role, rules, (steps, &options))?;
             // Both lists of flavors have to stay equal.
-            if !steps.contains(&MigrationStep::Images) || !steps.contains(&MigrationStep::Provider)
+            if !infers_values
+                || !steps.contains(&MigrationStep::Images)
+                || !steps.contains(&MigrationStep::Provider)
             {
                 return Ok(result);
             }

@@ -69,7 +69,7 @@ pub fn plan_migration(
     request: MigrationRequest<'_>,
     settings: &Settings,
 ) -> Result<MigrationPlan, MigrationErrorMessage> {
-    let options = MigrationOptions { request, images: &[] };
+    let options = MigrationOptions { request, ..MigrationOptions::default() };
     let DetailedPlan { mut plan, .. } = plan_with_details(texts, options, settings)?;
     review_progress(&mut plan, texts, options, settings, None);
     Ok(plan)
@@ -92,6 +92,7 @@ pub(crate) fn plan_with_details(
         units: &units,
         request,
         images: options.images,
+        only_drops_legacy: options.only_drops_legacy(),
         pairs: HashMap::new(),
         settings,
         requirements: BTreeMap::new(),
@@ -134,9 +135,14 @@ pub(crate) fn plan_with_details(
     for (input, _) in &mut plan.refused {
         *input = units.input(*input);
     }
-    plan.pools = verify_pools(texts, &plan.texts, settings);
+    let suggestions: Vec<_> =
+        run.selected.values().flat_map(SelectedCapabilities::applied).collect();
+    let (pools, variant_switches) =
+        verify_pools(texts, &plan.texts, &suggestions, settings).unzip();
+    plan.pools = pools;
+    let variant_switches = variant_switches.unwrap_or_default();
     let harmed_children = harmed_children.into_iter().map(|(_, harm)| harm.why).collect();
-    Ok(DetailedPlan { plan, pairs, harmed_children })
+    Ok(DetailedPlan { plan, pairs, harmed_children, variant_switches })
 }
 
 /// The unit and the title of a profile.
@@ -190,6 +196,7 @@ struct MigrationRun<'s> {
     units: &'s SplitDocuments,
     request: MigrationRequest<'s>,
     images: &'s [ImageAssignment],
+    only_drops_legacy: bool,
     settings: &'s Settings,
     /// The requirements of each CloudProfile's children.
     requirements: BTreeMap<MigratedProfileKey, ChildRequirements>,
@@ -240,6 +247,7 @@ impl MigrationRun<'_> {
                 &Vec::from_iter(children.iter().map(|child| child.position)),
                 revisions,
                 &self.version_merges(parent),
+                self.images,
                 self.settings,
             );
             for (child, harm) in children.iter().zip(changed) {

@@ -3,17 +3,17 @@
 
 mod remarks;
 
-use std::collections::{BTreeMap, HashMap, HashSet};
+use std::collections::{BTreeMap, HashMap};
 
 pub(crate) use self::remarks::Remark;
 use self::remarks::list_remarks;
 use super::capability_options::CapabilityOptions;
-use super::image_options::{ImageAssignment, find_image_assignment};
+use super::image_options::{ImageAssignment, ImageBuild, find_image_assignment};
 use super::suggest::{CapabilitySuggestion, is_built_in};
 use super::types::MigrationOptions;
 use super::verification::collect_advice;
 use super::{MigrationInputs, MigrationPlan, MigrationStep, ProfileMigration};
-use crate::analysis::landscape::{DecodedObject, Landscape, parse_files};
+use crate::analysis::landscape::{DecodedObject, parse_files};
 use crate::analysis::machine_catalog::coverage::{CoverageRecorder, index_hardware};
 use crate::analysis::messages::{image_version, join_with_and, pluralize, quoted};
 use crate::analysis::resolution::parents::as_namespaced;
@@ -59,10 +59,6 @@ pub(super) struct MigratedProfile<'p> {
     pub options: &'p CapabilityOptions,
     pub images: &'p [ImageAssignment],
     pub suggestions: &'p [CapabilitySuggestion],
-    /// The capabilities that this migration defines.
-    pub added: Vec<&'p str>,
-    /// A NamespacedCloudProfile before the migration.
-    pub original: Option<&'p CloudProfile<'p>>,
 }
 
 /// Returns the progress of each profile of a plan, and adds what is left to its advice. Also records the
@@ -99,16 +95,7 @@ pub(crate) fn review_progress(
             revise_parent_advice(&mut proof.advice, item, &snapshot, settings);
         }
     }
-    let child_files: HashSet<_> = items
-        .iter()
-        .flatten()
-        .filter(|item| as_namespaced(item).is_some())
-        .map(|item| item.file)
-        .collect();
-    let child_inputs = inputs.inputs.iter().filter(|input| child_files.contains(&input.file));
-    let originals = parse_files(inputs.sources, &Vec::from_iter(child_inputs.copied()));
-    let mut progress =
-        measure_profiles(plan, &items, &Landscape::new(&originals), &snapshot, options);
+    let mut progress = measure_profiles(plan, &items, &snapshot, options);
     progress.resize_with(plan.profiles.len(), ProfileProgress::default);
     for (profile, progress) in plan.profiles.iter_mut().zip(&mut progress) {
         if let Some(proof) = &mut profile.proof {
@@ -143,11 +130,10 @@ fn revise_parent_advice<'a>(
     *advice = collect_advice(&outcome, item);
 }
 
-/// `items` are the migrated objects of the plan's profiles. `originals` has the children as they were.
+/// `items` are the migrated objects of the plan's profiles.
 fn measure_profiles<'a>(
     plan: &MigrationPlan,
     items: &[Option<&'a DecodedObject<'a>>],
-    originals: &Landscape<'_>,
     snapshot: &'a Snapshot<'a>,
     options: MigrationOptions<'_>,
 ) -> Vec<ProfileProgress> {
@@ -155,17 +141,8 @@ fn measure_profiles<'a>(
         return Vec::new();
     }
     let capability_options = options.request.capability_options();
-    let originals: HashMap<_, _> = originals
-        .items
-        .iter()
-        .filter_map(|item| Some(((item.file, item.key()), &as_namespaced(item)?.spec)))
-        .collect();
     let measure = |migration: &ProfileMigration, item: &'a DecodedObject<'a>| {
         let (root, hardware) = index_hardware(item, snapshot)?;
-        let owners = plan.profiles.iter().filter(|other| {
-            std::ptr::eq(*other, migration) || Some(other.input) == migration.parent_input
-        });
-        let added = owners.flat_map(|owner| &owner.migrated.vocabulary);
         let profile = MigratedProfile {
             own: item.body.profile()?,
             root,
@@ -173,8 +150,6 @@ fn measure_profiles<'a>(
             options: &capability_options,
             images: options.images,
             suggestions: &migration.suggestions,
-            added: added.map(|(name, _)| name.as_str()).collect(),
-            original: originals.get(&(item.file, item.key())).copied(),
         };
         let mut progress = profile.measure();
         progress.remarks.extend(list_remarks(&profile, item, snapshot));
@@ -240,7 +215,8 @@ impl MigratedProfile<'_> {
         let name = *definition.name;
         let unlabeled = list_flavors(self.own)
             .filter(|flavor| declared_values(flavor.capabilities, name).is_empty());
-        let mut versions: Vec<_> = unlabeled.map(|flavor| (flavor.image, flavor.version)).collect();
+        let mut versions: Vec<_> =
+            unlabeled.map(|flavor| (flavor.build.image, flavor.build.version)).collect();
         versions.dedup();
         let restricts_types = self.restricts_machine_types(definition);
         let restricts_flavors = self.restricts_flavors(definition);
@@ -248,16 +224,11 @@ impl MigratedProfile<'_> {
         if versions.is_empty() || !restricts_types && !restricts_flavors {
             return None;
         }
+        let patterns = list_unlabeled_patterns(self.own, meaning);
         let options =
-            group_by_key(versions.iter().copied()).into_iter().map(|(image, versions)| {
-                match versions[..] {
-                    [only] => format!("--set-image '{name}=VALUE:{image}:{only}'"),
-                    _ => format!("--set-image '{name}=VALUE:{image}:*'"),
-                }
-            });
+            patterns.iter().map(|pattern| format!("--set-image '{name}=VALUE:{pattern}'"));
         Some(Remark {
-            is_open: restricts_types
-                && row.is_some_and(|row| !row.is_ambiguous || restricts_flavors),
+            is_open: restricts_types && row.is_some_and(|row| row.is_advised || restricts_flavors),
             details: ", so Gardener admits every machine type there".to_owned(),
             summary: format!(
                 "{} of {} is unknown",
@@ -282,8 +253,7 @@ impl MigratedProfile<'_> {
         let name = *definition.name;
         let is_listed = self.hardware.lists_capability(name);
         let is_open = meaning.decides_boot() && self.restricts_flavors(definition);
-        // Without a catalog, `--set` states that the other machine types are unrestricted.
-        if !is_listed && (!is_open || self.options.assigns(name)) {
+        if !is_listed && !is_open {
             return None;
         }
         let is_implied_by_arm = meaning.find_row().is_some_and(|row| row.of_arm.is_some());
@@ -294,13 +264,7 @@ impl MigratedProfile<'_> {
             {
                 return false;
             }
-            // The migration writes all values for a machine type of which nothing is known.
-            let mut originals = self.original.iter().flat_map(|spec| spec.machine_types.iter());
-            let written = originals.find(|own| *own.name == *machine.name).unwrap_or(machine);
-            let is_stated = restricts(&machine.capabilities, definition)
-                || !self.added.contains(&name)
-                    && !declared_values(&written.capabilities, name).is_empty()
-                || self.options.find_explicit(name, *machine.name).is_some();
+            let is_stated = !declared_values(&machine.capabilities, name).is_empty();
             !is_stated && self.hardware.look_up(*machine.name).capability(name).is_none()
         });
         let names: Vec<String> = unknown.map(|machine| (*machine.name).to_owned()).collect();
@@ -325,22 +289,24 @@ impl MigratedProfile<'_> {
     /// Describes the versions that match `--set-image`, but of which no flavor has its values.
     fn describe_skipped_versions(&self, name: &str) -> Option<Remark> {
         let mut versions: BTreeMap<String, bool> = BTreeMap::new();
+        let mut exact = Vec::new();
         for flavor in list_flavors(self.own) {
-            if let Some(assignment) =
-                find_image_assignment(self.images, name, flavor.image, flavor.version)
-            {
+            if let Some(assignment) = find_image_assignment(self.images, name, flavor.build) {
                 let declared = declared_values(flavor.capabilities, name);
                 let has_values = declared.len() == assignment.values.len()
                     && declared
                         .iter()
                         .all(|own| assignment.values.iter().any(|value| value == own.value));
-                *versions.entry(image_version(flavor.image, flavor.version)).or_default() |=
-                    has_values;
+                let version = image_version(flavor.build.image, flavor.build.version);
+                if assignment.is_exact() {
+                    exact.push(version.clone());
+                }
+                *versions.entry(version).or_default() |= has_values;
             }
         }
         versions.retain(|_, has_values| !*has_values);
         (!versions.is_empty()).then(|| Remark {
-            is_open: false,
+            is_open: exact.iter().any(|version| versions.contains_key(version)),
             details: String::new(),
             summary: format!(
                 "--set-image skips {} whose {} is known",
@@ -348,14 +314,13 @@ impl MigratedProfile<'_> {
                 quoted(name)
             ),
             names: versions.into_keys().collect(),
-            help: Some("to correct a version with one amd64 flavor, use its exact name".to_owned()),
+            help: Some("name the exact version and architecture, or edit the flavors by hand if only this capability tells them apart".to_owned()),
         })
     }
 }
 
 struct ListedFlavor<'p> {
-    image: &'p str,
-    version: &'p str,
+    build: ImageBuild<'p>,
     capabilities: &'p Capabilities<'p>,
 }
 
@@ -365,12 +330,50 @@ fn list_flavors<'p>(
     profile.machine_images.iter().flat_map(|image| {
         image.versions.iter().flat_map(move |version| {
             version.capability_flavors.iter().map(move |flavor| ListedFlavor {
-                image: *image.name,
-                version: *version.version(),
+                build: ImageBuild {
+                    image: *image.name,
+                    version: *version.version(),
+                    architecture: match declared_values(&flavor.capabilities, ARCHITECTURE) {
+                        [only] => Some(only.value),
+                        _ => None,
+                    },
+                },
                 capabilities: &flavor.capabilities,
             })
         })
     })
+}
+
+/// Returns patterns for `--set-image` that match the flavors without a capability, and change no others.
+fn list_unlabeled_patterns(profile: &CloudProfile<'_>, meaning: &CapabilityMeaning) -> Vec<String> {
+    let skips_arm = meaning.find_row().is_some_and(|row| row.of_arm.is_some());
+    let is_labeled = |flavor: &&ListedFlavor<'_>| {
+        !declared_values(flavor.capabilities, &meaning.capability).is_empty()
+    };
+    let mut patterns = Vec::new();
+    for (image, flavors) in
+        group_by_key(list_flavors(profile).map(|flavor| (flavor.build.image, flavor)))
+    {
+        let (mut labeled, unlabeled): (Vec<_>, Vec<_>) = flavors.iter().partition(is_labeled);
+        labeled.retain(|own| {
+            !skips_arm || own.build.architecture.is_none_or(|name| name == DEFAULT_ARCHITECTURE)
+        });
+        let has_several_versions =
+            unlabeled.iter().any(|own| own.build.version != unlabeled[0].build.version);
+        for flavor in unlabeled {
+            let ImageBuild { version, architecture, .. } = flavor.build;
+            let is_partly_labeled = labeled.iter().any(|own| own.build.version == version);
+            patterns.push(match architecture {
+                Some(architecture) if is_partly_labeled => {
+                    format!("{image}:{version}:{architecture}")
+                }
+                _ if labeled.is_empty() && has_several_versions => format!("{image}:*"),
+                _ => format!("{image}:{version}"),
+            });
+        }
+    }
+    patterns.dedup();
+    patterns
 }
 
 fn restricts(capabilities: &Capabilities<'_>, definition: &CapabilityDefinition<'_>) -> bool {

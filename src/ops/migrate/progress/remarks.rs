@@ -6,7 +6,7 @@ use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::{pluralize, quoted};
 use crate::base::model::cloudprofile::{CloudProfile, MachineType};
 use crate::gardener::capability::{ARCHITECTURE, declared_values};
-use crate::gardener::hardware::{Authority, BOOT_PROPERTIES, HardwareIndex};
+use crate::gardener::hardware::{Authority, BOOT_PROPERTIES, BootProperty, HardwareIndex};
 use crate::gardener::matching::Matcher;
 use crate::gardener::provider::azure::{ACCELERATED, NETWORKING};
 
@@ -89,7 +89,10 @@ pub(super) fn list_remarks<'a>(
     // Every Arm image and every Arm machine type has the same value of these.
     for row in BOOT_PROPERTIES.iter().filter(|row| is_root && row.of_arm.is_some()) {
         let name = row.feature.name;
-        let is_suggested = profile.suggestions.iter().any(|own| own.axis.name == name);
+        let is_suggested = profile.suggestions.iter().any(|own| {
+            BootProperty::for_values(&own.axis.values)
+                .is_some_and(|own| own.property == row.property)
+        });
         if images.find_meaning(&row.property).is_none()
             && !is_suggested
             && hardware.lists_feature(name)

@@ -1,4 +1,4 @@
-//! Suggests merging the variant versions that a NamespacedCloudProfile defines itself.
+//! Selects the suggestions for the versions and machine types that a NamespacedCloudProfile defines itself.
 
 use std::collections::BTreeMap;
 
@@ -9,13 +9,13 @@ use crate::analysis::resolution::parents::{ParentProfile, as_namespaced};
 use crate::ops::migrate::capability_options::CapabilitySpec;
 use crate::ops::migrate::documents::SplitDocuments;
 use crate::ops::migrate::suggest::{
-    CapabilitySuggestion, SuggestionContext, VersionMerge, suggest_version_merges,
+    CapabilitySuggestion, SuggestionContext, VersionMerge, suggest_for_child,
 };
 use crate::ops::migrate::types::MigrationRequest;
 
-/// Adds an entry to `by_profile` for each child with such versions. A parent that is migrated too gets
+/// Adds an entry to `by_profile` for each child that has suggestions. A parent that is migrated too gets
 /// the capabilities that they need.
-pub(super) fn select_child_merges(
+pub(super) fn select_child_suggestions(
     request: MigrationRequest<'_>,
     snapshot: &Snapshot<'_>,
     units: &SplitDocuments,
@@ -32,7 +32,7 @@ pub(super) fn select_child_merges(
         let mut known: Vec<_> = definitions.map(CapabilitySpec::from_definition).collect();
         known.extend_from_slice(request.axes);
         known.extend(inherited.iter().flat_map(|own| &own.suggestions).map(|own| own.axis.clone()));
-        let suggestions = suggest_own_merges(request, item, parent, &known);
+        let suggestions = suggest_own_entries(request, item, parent, &known);
         if suggestions.is_empty() {
             continue;
         }
@@ -58,7 +58,7 @@ pub(super) fn select_child_merges(
     }
 }
 
-fn suggest_own_merges(
+fn suggest_own_entries(
     request: MigrationRequest<'_>,
     item: &DecodedObject<'_>,
     parent: &ParentProfile<'_>,
@@ -70,14 +70,19 @@ fn suggest_own_merges(
     let Some(child) = as_namespaced(item).filter(|_| is_by_flavor && is_readable) else {
         return Vec::new();
     };
-    let mut suggestions = suggest_version_merges(&SuggestionContext {
-        item,
-        spec: &child.spec,
-        extension: None,
-        capabilities,
-        assignments: request.given,
-        accelerates: false,
-    });
+    let mut suggestions = suggest_for_child(
+        &SuggestionContext {
+            item,
+            spec: &child.spec,
+            provider: *parent.profile.provider_type,
+            relatives: &[&parent.profile],
+            extension: None,
+            capabilities,
+            assignments: request.given,
+            accelerates: false,
+        },
+        &parent.profile,
+    );
     // The parent merges the versions that the child only overrides.
     let is_inherited = |merge: &VersionMerge| {
         let images = parent.profile.machine_images.iter().filter(|own| *own.name == merge.image);
@@ -89,6 +94,7 @@ fn suggest_own_merges(
         suggestion.united.retain(|merge| !is_inherited(merge));
         suggestion.is_taken = request.suggested.includes(&suggestion.axis.name);
     }
-    suggestions.retain(|suggestion| !suggestion.united.is_empty());
+    suggestions
+        .retain(|suggestion| !suggestion.united.is_empty() || !suggestion.machine_types.is_empty());
     suggestions
 }

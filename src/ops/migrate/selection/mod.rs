@@ -4,7 +4,7 @@ mod children;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use self::children::select_child_merges;
+use self::children::select_child_suggestions;
 use super::capability_options::{CapabilityOptions, CapabilitySpec};
 use super::documents::SplitDocuments;
 use super::failure::MigrationFailure;
@@ -103,9 +103,15 @@ pub(super) fn select_capabilities(
         if by_flavor && item.document.readable() && item.shape.is_empty() {
             let needed =
                 requirements.get(&key).is_some_and(|requirements| requirements.accelerates);
+            let children = snapshot.objects().iter().filter_map(|other| {
+                let child = as_namespaced(other)?;
+                snapshot.parent_of(other).ok()?.item.is_same_object(item).then_some(&child.spec)
+            });
             let mut suggestions = suggest_capabilities(&SuggestionContext {
                 item,
                 spec: profile_spec,
+                provider: *profile_spec.provider_type,
+                relatives: &Vec::from_iter(children),
                 extension: extension.as_ref(),
                 capabilities: request.axes,
                 assignments: request.given,
@@ -121,7 +127,7 @@ pub(super) fn select_capabilities(
         }
         by_profile.insert(key, selected);
     }
-    select_child_merges(request, snapshot, units, &mut by_profile);
+    select_child_suggestions(request, snapshot, units, &mut by_profile);
     let known = list_known_capabilities(request, &by_profile, [primary, context]);
     if let SuggestionSelection::Named(names) = request.suggested {
         let suggestions = by_profile.values().flat_map(|selected| &selected.suggestions);

@@ -1,11 +1,13 @@
 //! The keywords in version suffixes and machine type names that imply capability values.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 
 use super::{CapabilitySuggestion, SuggestionContext, is_built_in};
 use crate::analysis::messages;
-use crate::base::sort::StableSort as _;
+use crate::base::model::cloudprofile::{CloudProfile, MachineType};
+use crate::gardener::capability::declared_values;
 use crate::gardener::capability::traits::{self, FAMILIAR, WellKnownCapability};
+use crate::gardener::hardware::{BootProperty, Property};
 use crate::ops::migrate::CapabilitySpec;
 
 /// The only well-known capability of which a machine type has exactly one value. Most support
@@ -42,6 +44,11 @@ pub(super) fn collect_keywords(context: &SuggestionContext<'_>) -> Vec<Capabilit
             collected.push(CapabilityKeywords::from_spec(capability, is_assigned));
         }
     }
+    for index in 0..collected.len() {
+        let mut keywords = collected.remove(index);
+        keywords.add_synonyms(context.provider, &collected);
+        collected.insert(index, keywords);
+    }
     for well_known in &FAMILIAR {
         if !contains(&collected, well_known.name) {
             let mut keywords =
@@ -49,6 +56,7 @@ pub(super) fn collect_keywords(context: &SuggestionContext<'_>) -> Vec<Capabilit
             keywords.values.retain(|keyword, _| {
                 collected.iter().all(|other| !other.values.contains_key(keyword))
             });
+            keywords.add_synonyms(context.provider, &collected);
             collected.push(keywords);
         }
     }
@@ -66,9 +74,7 @@ fn to_strings(texts: &[&str]) -> Vec<String> {
 
 impl CapabilityKeywords {
     fn from_well_known(well_known: &WellKnownCapability, is_assigned: bool) -> Self {
-        // If the value of unsuffixed versions is preferred, a merge does not change their images.
-        let mut values = to_strings(well_known.values);
-        values.stable_sort_by_key(|value| value != well_known.plain);
+        let values = to_strings(well_known.values);
         Self {
             capability: CapabilitySpec { name: well_known.name.to_owned(), values },
             default_value: Some(well_known.plain.to_owned()),
@@ -109,11 +115,72 @@ impl CapabilityKeywords {
         keywords
     }
 
+    /// Adds the provider's own keywords, such as `bios` for `gen1`, unless `others` have them.
+    fn add_synonyms(&mut self, provider: &str, others: &[Self]) {
+        let row = BootProperty::for_values(&self.capability.values);
+        for (synonym, keyword) in row.into_iter().flat_map(|row| row.list_synonyms(provider)) {
+            if let Some(value) = self.values.get(*keyword).cloned()
+                && others.iter().all(|other| !other.values.contains_key(*synonym))
+            {
+                self.values.insert((*synonym).to_owned(), value);
+            }
+        }
+    }
+
     /// Returns the value of a name without a keyword: the default, or else the only value left.
     pub(crate) fn remaining_value(&self, is_used: impl Fn(&String) -> bool) -> Option<String> {
         let mut unused = self.capability.values.iter().filter(|value| !is_used(value));
         let only = unused.next().filter(|_| unused.next().is_none());
+        // Publishers mark either build, so `2.1.0` is generation 2 if there is a `2.1.0-gen1`.
+        let row = BootProperty::for_values(&self.capability.values);
+        if only.is_some() && row.is_some_and(|row| row.property != Property::Architecture) {
+            return only.cloned();
+        }
         self.default_value.as_ref().or(only).cloned()
+    }
+
+    /// Returns the values for a child's machine types that lack the capability, provided that the
+    /// names of the parent's machine types imply the values that they have.
+    pub(super) fn suggest_like_parent(
+        &self,
+        context: &SuggestionContext<'_>,
+        parent: &CloudProfile<'_>,
+    ) -> Vec<(String, Vec<String>)> {
+        let capability = &self.capability.name;
+        let is_unlabeled = |machine: &&MachineType<'_>| {
+            declared_values(&machine.capabilities, capability).is_empty()
+        };
+        let own: Vec<&str> = context
+            .spec
+            .machine_types
+            .iter()
+            .filter(is_unlabeled)
+            .map(|machine| *machine.name)
+            .collect();
+        if own.is_empty() || parent.machine_capabilities.iter().all(|own| *own.name != capability) {
+            return Vec::new();
+        }
+        let mut suggestion = CapabilitySuggestion::new(self.capability.clone());
+        self.suggest_machine_types(context, &mut suggestion);
+        let mut groups = suggestion.machine_types;
+        let implied: HashMap<&str, &str> = groups
+            .iter()
+            .flat_map(|(value, names)| names.iter().map(|name| (name.as_str(), value.as_str())))
+            .collect();
+        let follows_names = parent.machine_types.iter().all(|machine| {
+            let declared = declared_values(&machine.capabilities, capability);
+            implied
+                .get(*machine.name)
+                .is_none_or(|value| matches!(declared, [only] if only.value == *value))
+        });
+        if !follows_names || !suggestion.hurdles.is_empty() {
+            return Vec::new();
+        }
+        groups.retain_mut(|(_, names)| {
+            names.retain(|name| own.contains(&name.as_str()));
+            !names.is_empty()
+        });
+        groups
     }
 
     /// Assigns values to the machine types whose names imply them.
@@ -124,7 +191,8 @@ impl CapabilityKeywords {
     ) {
         let mut groups: BTreeMap<String, Vec<String>> = BTreeMap::new();
         let mut others = Vec::new();
-        for machine_type in context.spec.machine_types.iter() {
+        let mut seen = HashSet::new();
+        for machine_type in context.list_machine_types().filter(|own| seen.insert(*own.name)) {
             let name = (*machine_type.name).to_owned();
             let values: BTreeSet<&str> = traits::words(&name)
                 .filter(|word| self.machine_type_keywords.contains(word))

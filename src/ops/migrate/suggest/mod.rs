@@ -2,6 +2,7 @@
 //! provider-specific fields.
 
 mod keywords;
+mod order;
 mod suffixes;
 
 use std::collections::BTreeSet;
@@ -11,7 +12,7 @@ use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::group_by_key;
 use crate::analysis::resolution::extension::ProfileExtension;
 use crate::base::machine_catalog::CapabilityMapping;
-use crate::base::model::cloudprofile::CloudProfile;
+use crate::base::model::cloudprofile::{CloudProfile, MachineType};
 use crate::gardener::capability::{ARCHITECTURE, traits};
 use crate::gardener::hardware::{BOOT_PROPERTIES, BootProperty};
 use crate::gardener::provider::azure::{ACCELERATED, NETWORKING};
@@ -107,12 +108,23 @@ impl CapabilitySuggestion {
 pub(super) struct SuggestionContext<'a> {
     pub item: &'a DecodedObject<'a>,
     pub spec: &'a CloudProfile<'a>,
+    pub provider: &'a str,
+    /// The children of a CloudProfile, or the parent of a child.
+    pub relatives: &'a [&'a CloudProfile<'a>],
     pub extension: Option<&'a ProfileExtension<'a>>,
     /// The capabilities from the command line.
     pub capabilities: &'a [CapabilitySpec],
     pub assignments: &'a [CapabilityAssignment],
     /// Whether the migration adds the networking capability anyway.
     pub accelerates: bool,
+}
+
+impl<'a> SuggestionContext<'a> {
+    /// Lists the machine types of the profile and its relatives.
+    fn list_machine_types(&self) -> impl Iterator<Item = &'a MachineType<'a>> {
+        let profiles = [self.spec].into_iter().chain(self.relatives.iter().copied());
+        profiles.flat_map(|profile| profile.machine_types.iter())
+    }
 }
 
 /// Returns the suggestions for a CloudProfile.
@@ -130,14 +142,26 @@ pub(super) fn suggest_capabilities(context: &SuggestionContext<'_>) -> Vec<Capab
             && suggestion.hurdles.is_empty())
     });
     suggest_boot_properties(context, &mut suggestions);
+    order::keep_selected_images(context, &capabilities, &mut suggestions);
     suggestions.extend(suggest_networking(context));
     suggestions
 }
 
-/// Returns the suggestions that merge the variant versions of a profile.
-pub(super) fn suggest_version_merges(context: &SuggestionContext<'_>) -> Vec<CapabilitySuggestion> {
+/// Returns the suggestions for the own entries of a NamespacedCloudProfile.
+pub(super) fn suggest_for_child(
+    context: &SuggestionContext<'_>,
+    parent: &CloudProfile<'_>,
+) -> Vec<CapabilitySuggestion> {
+    let capabilities = keywords::collect_keywords(context);
     let mut suggestions = Vec::new();
-    suffixes::suggest_merges(context, &keywords::collect_keywords(context), &mut suggestions);
+    suffixes::suggest_merges(context, &capabilities, &mut suggestions);
+    order::keep_selected_images(context, &capabilities, &mut suggestions);
+    for keywords in capabilities.iter().filter(|keywords| !keywords.is_assigned) {
+        let machine_types = keywords.suggest_like_parent(context, parent);
+        if !machine_types.is_empty() {
+            find_or_add(&mut suggestions, &keywords.capability).machine_types = machine_types;
+        }
+    }
     suggestions
 }
 
@@ -165,7 +189,8 @@ fn suggest_boot_properties(
     });
     let words: BTreeSet<String> = names.flat_map(traits::words).collect();
     let is_named = |row: &&BootProperty| {
-        row.variant.is_some() && words.iter().any(|word| row.read_keyword(word).is_some())
+        row.is_advised
+            && words.iter().any(|word| row.read_keyword(context.provider, word).is_some())
     };
     for row in BOOT_PROPERTIES.iter().filter(is_named) {
         let mut hardware = context.item.hardware(context.spec);
@@ -179,12 +204,12 @@ fn suggest_boot_properties(
             context.spec.machine_capabilities.iter().map(|definition| *definition.name).chain(
                 context.capabilities.iter().chain(suggested).map(|known| known.name.as_str()),
             );
-        let mut machine_types = context.spec.machine_types.iter();
+        let mut machine_types = context.list_machine_types();
         if !hardware.mappings.iter().any(is_present)
             && !taken.any(|own| own.eq_ignore_ascii_case(name))
             && machine_types.any(|machine| hardware.look_up(*machine.name).is_restricted(row))
         {
-            let values = row.list_preferred_values().into_iter().map(str::to_owned).collect();
+            let values = row.feature.list_values().into_iter().map(str::to_owned).collect();
             let capability = CapabilitySpec { name: name.to_owned(), values };
             suggestions.push(CapabilitySuggestion::new(capability));
         }

@@ -5,6 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::keywords::CapabilityKeywords;
 use super::{CapabilitySuggestion, LIFECYCLE_FIELDS, SuggestionContext, VersionMerge, find_or_add};
 use crate::analysis::messages::{quoted, quoted_list};
+use crate::base::hardware_words::IN_PLACE_SUFFIXES;
+use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::path::FieldPath;
 use crate::base::model::version::Version;
 use crate::gardener::capability::traits;
@@ -33,6 +35,23 @@ pub(super) fn suggest_merges(
             versions.suggest_merge(&capabilities[capability], base, variants, suggestions);
         }
     }
+}
+
+/// Returns the value of the first version in a profile that has a variant for the capability.
+pub(super) fn find_unsuffixed_value(
+    profile: &CloudProfile<'_>,
+    keywords: &CapabilityKeywords,
+) -> Option<String> {
+    for image in profile.machine_images.iter() {
+        let versions = image.versions.iter().map(|entry| *entry.version());
+        for (keyword, value) in &keywords.values {
+            let mut bases = versions.clone().filter_map(|version| strip_keyword(version, keyword));
+            if bases.any(|base| versions.clone().any(|version| version == base)) {
+                return keywords.remaining_value(|other| other == value);
+            }
+        }
+    }
+    None
 }
 
 /// The versions of one image.
@@ -80,6 +99,7 @@ impl ImageVersions<'_> {
                         continue;
                     }
                     _ if !has_base => continue,
+                    [] if IN_PLACE_SUFFIXES.contains(&keyword.as_str()) => continue,
                     [] => (
                         CapabilitySpec { name: keyword.clone(), values: vec![keyword.clone()] },
                         format!(

@@ -7,7 +7,7 @@ use crate::analysis::messages::{group_by_key, join_truncated, pluralize};
 use crate::gardener::flavor_map::HardwareConflict;
 use crate::gardener::flavor_map::comparison::PairEffect;
 use crate::gardener::hardware::{BOOT_PROPERTIES, Property};
-use crate::ops::migrate::{PairGroup, PairSummary, ProfileMigration, Remark};
+use crate::ops::migrate::{PairGroup, PairSummary, ProfileMigration, Remark, VariantSwitch};
 
 /// Lists every loss, with all of its machine types.
 pub(super) fn describe_losses(pairs: &PairSummary) -> Vec<String> {
@@ -69,19 +69,50 @@ pub(super) fn describe_unfinished(
     group_by_key(groups).into_iter().map(describe).collect()
 }
 
-/// These pairs count as repaired, but `lint` now warns about their machine types.
+/// This needs no facts about hardware, so it also shows when one of those is wrong.
 pub(super) fn describe_types_without_image(pairs: &PairSummary) -> Option<Remark> {
     let names = &pairs.without_image;
     (!names.is_empty()).then(|| Remark {
-        is_open: false,
-        summary: format!(
-            "Gardener now rejects every image, because none boots, for {}",
-            pluralize(names.len(), "machine type")
-        ),
+        is_open: true,
+        summary: format!("Gardener no longer admits any image for {}", pluralize(names.len(), "machine type")),
         details: String::new(),
         names: names.clone(),
-        help: Some("add an image that boots, or set `usable: false`".to_owned()),
+        help: Some(
+            "if an image does boot there, correct its values with --set-image; otherwise add an image, or \
+             set `usable: false`".to_owned(),
+        ),
     })
+}
+
+/// Returns a clause for the machine types of all profiles that lose their last image.
+pub(super) fn summarize_types_without_image(pairs: &[PairSummary]) -> Option<String> {
+    let names: Vec<_> = pairs.iter().flat_map(|pairs| &pairs.without_image).collect();
+    match names[..] {
+        [] => None,
+        [only] => Some(format!("{only} has no image left")),
+        [first, ..] => {
+            Some(format!("{} machine types have no image left, such as {first}", names.len()))
+        }
+    }
+}
+
+/// Describes the pools that get another image if they leave a suffixed version.
+pub(super) fn describe_variant_switches(switches: &[VariantSwitch], expand: bool) -> Vec<String> {
+    let shown = if expand { switches.len() } else { MAX_NAMES };
+    let keyed =
+        switches.iter().map(|own| ((&own.capability, &own.values.old, &own.values.new), own));
+    let mut lines = Vec::new();
+    for ((capability, old, new), group) in group_by_key(keyed) {
+        let pools = join_truncated(group.iter().map(|own| &own.pool), shown, shown);
+        lines.push(format!(
+            "note: leaving the suffixed version would move {pools} from {old} to {new}"
+        ));
+        lines.push(format!(
+            "  help: to avoid that, first put {old} before {new} in the values of `{capability}`; \
+             `cpcap check` then lists the other pools that move to {old}"
+        ));
+    }
+    lines
 }
 
 fn suggest_next_step(
@@ -92,7 +123,7 @@ fn suggest_next_step(
     let is_defined =
         details.progress.capabilities.iter().any(|own| Some(&own.property) == property);
     let row = BOOT_PROPERTIES.iter().find(|row| Some(&row.property) == property);
-    let Some(row) = row.filter(|row| !is_defined && row.variant.is_some()) else {
+    let Some(row) = row.filter(|row| !is_defined && row.is_advised) else {
         return match property {
             Some(Property::Architecture) => {
                 "correct the machine types that `cpcap lint` reports with the same catalog, and list \

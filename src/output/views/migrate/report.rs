@@ -3,7 +3,7 @@
 use super::profile::{ProfileDetails, describe_difference, describe_profile};
 use super::remaining::{
     describe_losses, describe_remark, describe_types_without_image, describe_unfinished,
-    summarize_losses,
+    describe_variant_switches, summarize_losses, summarize_types_without_image,
 };
 use super::{pool_lines, unjudged_line};
 use crate::analysis::messages::pluralize;
@@ -26,6 +26,8 @@ pub(crate) struct MigrationReport {
     /// What the lack of Shoots means for this migration.
     missing_shoots: Option<String>,
     repairs: Option<String>,
+    /// The machine types that lose their last image.
+    without_image: Option<String>,
     /// The errors that `details` lists.
     errors: Vec<String>,
     details: Document,
@@ -45,7 +47,7 @@ pub(crate) struct ReportOptions {
 impl MigrationReport {
     /// `progress` is parallel to the profiles, and `file` returns the name of an input.
     pub(crate) fn new<'a>(
-        DetailedPlan { plan, pairs, harmed_children }: &DetailedPlan,
+        DetailedPlan { plan, pairs, harmed_children, variant_switches }: &DetailedPlan,
         progress: &[ProfileProgress],
         file: impl Fn(usize) -> &'a str,
         ReportOptions { is_input_complete, quiet, expand }: ReportOptions,
@@ -92,18 +94,24 @@ impl MigrationReport {
         }
         let caveat = describe_caveat(plan);
         if let Some(pools) = &plan.pools {
-            let lines = if quiet && pools.holds() {
+            let mut lines = if quiet && pools.holds() {
                 Vec::from_iter(unjudged_line(pools))
             } else {
                 pool_lines(pools)
             };
+            lines.extend(describe_variant_switches(variant_switches, expand));
             write_section("Shoots", lines, &mut details);
         }
         let failure = plan
             .refused
             .first()
             .map(|(input, rejection)| format!("{}: {}", file(*input), rejection.why))
-            .or_else(|| pairs.iter().find_map(summarize_losses))
+            .or_else(|| {
+                pairs
+                    .iter()
+                    .find_map(summarize_losses)
+                    .map(|loss| summarize_types_without_image(pairs).unwrap_or(loss))
+            })
             .or_else(|| plan.profiles.iter().find_map(describe_failure))
             .or_else(|| describe_changed_pools(plan))
             .or_else(|| {
@@ -114,6 +122,7 @@ impl MigrationReport {
             caveat: open.into_iter().next().or_else(|| caveat.clone()),
             missing_shoots: caveat.filter(|_| plan.pools.is_none()),
             repairs: describe_repairs(pairs),
+            without_image: summarize_types_without_image(pairs),
             success: describe_success(plan),
             failure,
             remaining,
@@ -138,6 +147,9 @@ impl MigrationReport {
             }
             (_, Some(review), _) if review.is_unsafe => {
                 (Color::Red, "✗ Failed: the migration causes the problems below".to_owned())
+            }
+            _ if self.without_image.is_some() => {
+                (Color::Yellow, format!("! Passed, but {}", self.without_image.unwrap_or_default()))
             }
             _ if needs_server_side => passed_but("the profile now needs server-side apply"),
             (_, Some(review), _) if review.fails => passed_but(&review.headline),
@@ -189,13 +201,20 @@ fn write_section(title: &str, lines: Vec<String>, out: &mut Document) {
     }
 }
 
+/// A pair is repaired only if it now runs.
 fn describe_repairs(pairs: &[PairSummary]) -> Option<String> {
-    let count =
-        |pairs: &PairSummary| pairs.count(PairEffect::Repaired) + pairs.count(PairEffect::Rejected);
-    match pairs.iter().map(count).sum() {
-        0 => None,
-        1 => Some("1 pair that did not boot is repaired".to_owned()),
-        count => Some(format!("{count} pairs that did not boot are repaired")),
+    let count = |effect| pairs.iter().map(|pairs| pairs.count(effect)).sum::<usize>();
+    let describe = |count: usize, result: &str| {
+        let verb = if count == 1 { "is" } else { "are" };
+        format!("{} that did not boot {verb} {result}", pluralize(count, "pair"))
+    };
+    match (count(PairEffect::Repaired), count(PairEffect::Rejected)) {
+        (0, 0) => None,
+        (repaired, 0) => Some(describe(repaired, "repaired")),
+        (0, rejected) => Some(describe(rejected, "now rejected")),
+        (repaired, rejected) => {
+            Some(format!("{} and {rejected} more rejected", describe(repaired, "repaired")))
+        }
     }
 }
 

@@ -346,7 +346,7 @@ fn ambiguous_suffixes_are_rejected() {
         ),
         (
             "1.0.0-gen1",
-            |_| {},
+            |profile| with_version(profile, "1.0.0-g1"),
             &["--suggested"],
             "would both have the value `gen1` of `generation`: remove or rename",
         ),

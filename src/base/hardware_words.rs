@@ -1,0 +1,168 @@
+//! The words for hardware features: the clouds' spellings of each value, and the keywords in the names
+//! of images and in version suffixes. Catalogs, image lists, rules and `migrate` all read this table.
+
+/// A property of hardware.
+#[derive(Debug)]
+pub(crate) struct Feature {
+    pub name: &'static str,
+    /// The newer or more common value is first.
+    pub values: &'static [FeatureValue],
+}
+
+/// All words are in lowercase.
+#[derive(Debug)]
+pub(crate) struct FeatureValue {
+    pub name: &'static str,
+    /// Its other spellings in a catalog, an image list or a capability.
+    spellings: &'static [&'static str],
+    /// The words that mean it anywhere in the name of an image.
+    pub keywords: &'static [&'static str],
+    /// The words that mean it only in a version suffix, because they have other uses.
+    pub suffixes: &'static [&'static str],
+    /// The words that people write for it by mistake. They only select a hint.
+    mistakes: &'static [&'static str],
+}
+
+pub(crate) const PROCESSOR: Feature = Feature {
+    name: "architecture",
+    values: &[
+        value("amd64")
+            .spellings(&["x86_64", "x86-64", "x64", "x86_64_mac"])
+            .keywords(&["amd64", "x86", "x64"])
+            .mistakes(&["intel"]),
+        value("arm64")
+            .spellings(&["aarch64", "arm64_mac"])
+            .keywords(&["arm64", "aarch64"])
+            .suffixes(&["arm"])
+            .mistakes(&["armv8"]),
+    ],
+};
+pub(crate) const GENERATION: Feature = Feature {
+    name: "generation",
+    values: &[
+        value(GEN2).spellings(&["v2"]).keywords(&["gen2"]).suffixes(&["g2"]),
+        value(GEN1).spellings(&["v1"]).keywords(&["gen1"]).suffixes(&["g1"]),
+    ],
+};
+pub(crate) const ACCELERATION: Feature = Feature {
+    name: "azure-networking",
+    values: &[
+        value("accelerated").suffixes(&["accelerated"]),
+        value("basic").spellings(&["standard"]),
+    ],
+};
+pub(crate) const BOOT_MODE: Feature = Feature {
+    name: "bootMode",
+    values: &[
+        value("uefi").spellings(&["efi"]).keywords(&["uefi", "efi"]),
+        value("legacy-bios")
+            .spellings(&["bios", "legacy"])
+            .keywords(&["bios"])
+            .suffixes(&["legacy"]),
+    ],
+};
+pub(crate) const HOST_TYPE: Feature = Feature {
+    name: "hostType",
+    values: &[
+        value("virtual").spellings(&["virtualized", "vm"]).suffixes(&["virtual", "vm"]),
+        value("metal").spellings(&["baremetal", "bare-metal"]).keywords(&["metal", "baremetal"]),
+    ],
+};
+pub(crate) const STORAGE: Feature = Feature {
+    name: "storageAccess",
+    values: &[value("nvme").keywords(&["nvme"]), value("scsi").keywords(&["scsi"])],
+};
+pub(crate) const TPM: Feature =
+    Feature { name: "tpm", values: &[value("tpm").suffixes(&["tpm"]), value("no-tpm")] };
+pub(crate) const SECURE_BOOT: Feature = Feature {
+    name: "secureBoot",
+    values: &[value("secureboot").suffixes(&["secureboot", "trusted"]), value("standard")],
+};
+
+/// The features that the clouds' lists describe.
+pub(crate) const FEATURES: [&Feature; 7] =
+    [&PROCESSOR, &GENERATION, &ACCELERATION, &BOOT_MODE, &HOST_TYPE, &STORAGE, &TPM];
+
+pub(crate) const GEN1: &str = "gen1";
+pub(crate) const GEN2: &str = "gen2";
+
+/// On Azure, the boot mode and the generation are one property.
+pub(crate) const AZURE_GENERATION_KEYWORDS: [(&str, &str); 2] = [("bios", GEN1), ("uefi", GEN2)];
+
+/// The suffixes that mark a variant, but are no value of a feature above.
+const OTHER_SUFFIXES: [&str; 9] =
+    ["kvm", "xen", "hvm", "gpu", "nvidia", "cuda", "sev", "tdx", "fips"];
+
+/// The suffixes of a build for in-place updates. The pool chooses such a build, not its hardware.
+pub(crate) const IN_PLACE_SUFFIXES: [&str; 2] = [IN_PLACE, "usi"];
+pub(crate) const IN_PLACE: &str = "inplace";
+
+/// Whether a word in a version suffix marks a variant.
+pub(crate) fn is_variant_suffix(word: &str) -> bool {
+    OTHER_SUFFIXES.contains(&word)
+        || IN_PLACE_SUFFIXES.contains(&word)
+        || FEATURES.into_iter().chain([&SECURE_BOOT]).any(|own| own.read_suffix(word).is_some())
+}
+
+/// Splits a name into words, without changing their case.
+pub(crate) fn split_words(text: &str) -> impl Iterator<Item = &str> + Clone {
+    text.split(|c: char| !c.is_ascii_alphanumeric()).filter(|word| !word.is_empty())
+}
+
+impl Feature {
+    /// Returns the usual spelling of one of its values.
+    pub(crate) fn normalize(&self, text: &str) -> Option<&'static str> {
+        self.find(&|value| value.name.eq_ignore_ascii_case(text) || contains(value.spellings, text))
+    }
+
+    /// Returns the value that a word in the name of an image means.
+    pub(crate) fn read_keyword(&self, word: &str) -> Option<&'static str> {
+        self.find(&|value| contains(value.keywords, word))
+    }
+
+    /// Returns the value that a word in a version suffix means.
+    pub(crate) fn read_suffix(&self, word: &str) -> Option<&'static str> {
+        self.find(&|value| contains(value.keywords, word) || contains(value.suffixes, word))
+    }
+
+    /// Returns the value that an invalid one was probably meant to be.
+    pub(crate) fn suggest_value(&self, text: &str) -> Option<&'static str> {
+        self.normalize(text)
+            .or_else(|| self.read_suffix(text))
+            .or_else(|| self.find(&|value| contains(value.mistakes, text)))
+    }
+
+    pub(crate) fn list_values(&self) -> Vec<&'static str> {
+        self.values.iter().map(|value| value.name).collect()
+    }
+
+    fn find(&self, matches: &dyn Fn(&FeatureValue) -> bool) -> Option<&'static str> {
+        self.values.iter().find(|value| matches(value)).map(|value| value.name)
+    }
+}
+
+fn contains(words: &[&str], word: &str) -> bool {
+    words.iter().any(|own| own.eq_ignore_ascii_case(word))
+}
+
+const fn value(name: &'static str) -> FeatureValue {
+    FeatureValue { name, spellings: &[], keywords: &[], suffixes: &[], mistakes: &[] }
+}
+
+impl FeatureValue {
+    const fn spellings(self, spellings: &'static [&'static str]) -> Self {
+        Self { spellings, ..self }
+    }
+
+    const fn keywords(self, keywords: &'static [&'static str]) -> Self {
+        Self { keywords, ..self }
+    }
+
+    const fn suffixes(self, suffixes: &'static [&'static str]) -> Self {
+        Self { suffixes, ..self }
+    }
+
+    const fn mistakes(self, mistakes: &'static [&'static str]) -> Self {
+        Self { mistakes, ..self }
+    }
+}
