@@ -3,6 +3,7 @@
 use std::collections::HashMap;
 use std::fmt;
 use std::io;
+use std::ops::Range;
 
 use miette::{
     Diagnostic, GraphicalReportHandler, GraphicalTheme, LabeledSpan, MietteError,
@@ -13,7 +14,7 @@ use textwrap::{WordSeparator, WordSplitter};
 
 use crate::base::finding::Severity;
 use crate::base::sanitize;
-use crate::base::secrets::SecretSpans;
+use crate::base::secrets::MaskedSource;
 use crate::base::source::{FileId, Place, Source, Sources, Span};
 use crate::output::TerminalOptions;
 use crate::output::runner_commands::escape_runner_commands;
@@ -82,20 +83,7 @@ pub(crate) struct ExcerptRenderer<'a> {
     sources: &'a Sources,
     handler: GraphicalReportHandler,
     width: usize,
-    texts: HashMap<FileId, PrintableText>,
-}
-
-/// A source without unsafe characters and secrets, but with the same byte offsets.
-struct PrintableText {
-    text: String,
-    secrets: SecretSpans,
-}
-
-impl PrintableText {
-    fn new(source: &Source) -> Self {
-        let secrets = SecretSpans::find(source.text(), false);
-        Self { text: secrets.mask(&sanitize::mask_unsafe_characters(source.text())), secrets }
-    }
+    texts: HashMap<FileId, MaskedSource<'a>>,
 }
 
 impl<'a> ExcerptRenderer<'a> {
@@ -120,9 +108,10 @@ impl<'a> ExcerptRenderer<'a> {
     pub(crate) fn draw(&mut self, excerpt: &Excerpt<'_>, out: &mut String) -> io::Result<()> {
         let source = self.sources.get(excerpt.place.file);
         let printable =
-            self.texts.entry(excerpt.place.file).or_insert_with(|| PrintableText::new(source));
+            self.texts.entry(excerpt.place.file).or_insert_with(|| MaskedSource::new(source));
+        printable.mask(find_quoted_range(source, excerpt));
         let concealed = conceal_doubtful_lines(printable, source, excerpt);
-        let text = concealed.as_deref().unwrap_or(&printable.text);
+        let text = concealed.as_deref().unwrap_or(printable.text());
         let window = self.width.max(MIN_WIDTH).saturating_sub(GUTTER);
         let label = |(span, text): &(Span, &str)| {
             let hook = span.start as usize + first_line_span(source, *span).len() / 2;
@@ -171,6 +160,16 @@ impl<'a> ExcerptRenderer<'a> {
         let place = place.trim_matches(['─', '[', ']']);
         Some(format!("{place}\n{lines}"))
     }
+}
+
+/// Returns the bytes from the first to the last line that an excerpt can show.
+fn find_quoted_range(source: &Source, excerpt: &Excerpt<'_>) -> Range<usize> {
+    let primary = source.line_index(excerpt.place.span.start);
+    let others = excerpt.labels.iter().map(|(span, _)| source.line_index(span.start));
+    let first = others.clone().fold(primary, usize::min).saturating_sub(CONTEXT_LINES);
+    let last = others.fold(primary, usize::max) + CONTEXT_LINES;
+    let last = last.min(source.line_starts().len() - 1);
+    source.line_span(first).range().start..source.line_span(last).range().end
 }
 
 /// Clips a span to its first line.
@@ -227,11 +226,11 @@ impl Diagnostic for ExcerptDiagnostic<'_> {
 /// Masks the doubtful lines that an excerpt can show, except for the labelled values and the keys
 /// that start a line. Byte offsets are preserved. Returns `None` if there is no such line.
 fn conceal_doubtful_lines(
-    printable: &PrintableText,
+    printable: &MaskedSource<'_>,
     source: &Source,
     excerpt: &Excerpt<'_>,
 ) -> Option<String> {
-    let text = printable.text.as_str();
+    let text = printable.text();
     let spans = excerpt.labels.iter().map(|(span, _)| *span);
     let spans: Vec<Span> = spans.chain([excerpt.place.span]).collect();
     let shown_lines = spans.iter().flat_map(|span| {
@@ -240,7 +239,7 @@ fn conceal_doubtful_lines(
     });
     let doubtful: Vec<_> = shown_lines
         .map(|line| source.line_span(line).range())
-        .filter(|range| source.is_confidential || printable.secrets.is_doubtful(range.clone()))
+        .filter(|range| source.is_confidential || printable.is_doubtful(range.clone()))
         .collect();
     if doubtful.is_empty() {
         return None;

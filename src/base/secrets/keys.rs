@@ -38,6 +38,9 @@ const CREDENTIAL_WORDS: [&str; 33] = [
 ];
 /// Like [`CREDENTIAL_WORDS`], but the value can also describe a Secret object.
 const SECRET_WORDS: [&str; 3] = ["secret", "secretgenerator", "secrets"];
+const STRING_DATA: &str = "stringdata";
+const AUTHORIZATION: &str = "authorization";
+const WEBHOOK: &str = "webhook";
 /// Endings that say how a credential is written, as in `passwordHash` or `client-key-data`.
 const ENCODING_WORDS: [&str; 8] = ["b", "base", "data", "hash", "json", "pem", "txt", "value"];
 /// Endings of keys that name a Secret without holding it.
@@ -94,15 +97,15 @@ impl KeyRole {
         match key.as_str() {
             "apiversion" | "kind" | "metadata" | "name" | "namespace" => Self::Identity,
             "data" => Self::Data,
-            "stringdata" => Self::StringData,
+            STRING_DATA => Self::StringData,
             "value" => Self::Value,
             key if PUBLIC_SECTIONS.contains(&key) => Self::PublicSection,
             _ if ends_with(&LOOKALIKES) => Self::Other,
             _ if ends_with(&REFERENCE_WORDS) => Self::Reference,
             _ if ends_with(&SECRET_WORDS) => Self::Secret,
             _ if ends_with(&CREDENTIAL_WORDS) => Self::Credential,
-            _ if ends_with(&["authorization"]) => Self::Authorization,
-            key if key.contains("webhook") => Self::Webhook,
+            _ if ends_with(&[AUTHORIZATION]) => Self::Authorization,
+            key if key.contains(WEBHOOK) => Self::Webhook,
             _ => Self::Other,
         }
     }
@@ -111,4 +114,9 @@ impl KeyRole {
 /// Whether the value of a key or variable with this name is secret.
 pub(super) fn names_credential(name: &str) -> bool {
     matches!(KeyRole::classify(name), KeyRole::Credential | KeyRole::Secret | KeyRole::StringData)
+}
+
+/// Lists every word with which a key can make a value secret. A file without any is not searched.
+pub(super) fn list_sensitive_words() -> impl Iterator<Item = &'static str> {
+    CREDENTIAL_WORDS.into_iter().chain(SECRET_WORDS).chain([STRING_DATA, AUTHORIZATION, WEBHOOK])
 }

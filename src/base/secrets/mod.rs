@@ -4,6 +4,8 @@
 mod keys;
 mod lines;
 mod logins;
+mod masked_source;
+mod prefilter;
 mod spans;
 #[cfg(test)]
 mod tests;
@@ -13,6 +15,7 @@ mod values;
 
 use keys::KeyRole;
 pub(crate) use logins::hide_logins;
+pub(crate) use masked_source::MaskedSource;
 pub(crate) use spans::{LineSecrecy, SecretSpans};
 pub(crate) use text::mentions_secrets;
 pub(crate) use trees::LocatedValue;

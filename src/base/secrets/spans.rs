@@ -4,6 +4,7 @@ use std::ops::Range;
 
 use super::lines::{ScannedLine, scan_lines};
 use super::logins::find_logins;
+use super::prefilter::may_hold_secrets;
 use super::trees::LocatedValue;
 use crate::base::sort::StableSort as _;
 use crate::base::yaml::{self, YamlDocument};
@@ -30,6 +31,18 @@ pub(crate) struct SecretSpans {
 impl SecretSpans {
     /// Finds the secrets of a file. If it `is_confidential`, any of its values may feed a Secret.
     pub(crate) fn find(text: &str, is_confidential: bool) -> Self {
+        if is_confidential || may_hold_secrets(text) {
+            Self::search(text, is_confidential)
+        } else {
+            Self::find_only_logins(text)
+        }
+    }
+
+    pub(super) fn find_only_logins(text: &str) -> Self {
+        Self { secret: merge(find_logins(text)), doubtful: Vec::new() }
+    }
+
+    fn search(text: &str, is_confidential: bool) -> Self {
         let mut spans = Self { secret: find_logins(text), doubtful: Vec::new() };
         let mut end = 0;
         for document in &yaml::read(text) {
@@ -106,6 +119,10 @@ impl SecretSpans {
                 }
             }
         }
+    }
+
+    pub(super) fn has_secrets(&self) -> bool {
+        !self.secret.is_empty()
     }
 
     /// Classifies a line, or any other range of bytes.

@@ -1,4 +1,7 @@
-use super::{SecretSpans, hide_logins};
+use super::keys::list_sensitive_words;
+use super::prefilter::may_hold_secrets;
+use super::{MaskedSource, SecretSpans, hide_logins};
+use crate::base::source::Source;
 
 fn mask(text: &str) -> String {
     SecretSpans::find(text, false).mask(text)
@@ -78,4 +81,39 @@ fn hides_only_the_login_of_an_address() {
     ] {
         assert_eq!(hide_logins(text), text);
     }
+}
+
+#[test]
+fn the_prefilter_finds_every_spelling_of_a_key() {
+    for word in list_sensitive_words() {
+        let (first, rest) = word.split_at(1);
+        for key in [word.to_owned(), format!("my{}_2-{rest}Hash", first.to_uppercase())] {
+            assert!(may_hold_secrets(&format!("{key}: x")), "{key}");
+        }
+    }
+    for text in [r#""\x70wd": hunter2"#, "a: Bearer hunter2", "a: BEGIN PRIVATE KEY-----hunter2"] {
+        assert!(!mask(text).contains("hunter2"), "{text}");
+    }
+    assert!(!may_hold_secrets("machineTypes:\n- {name: m5.large, cpu: 2}\n"));
+}
+
+#[test]
+fn a_quoted_line_is_masked_as_in_the_whole_file() {
+    let text = "a: &a one\ntoken: *a\n---\n---\n# pwd: two\n---\ndata:\n  a: three\nkind: Secret\n\
+                ---\nurl: https://a:four@example.org\n---\nb: ]\npassword: five\n---\n";
+    let source = Source::new("a.yaml", text);
+    let expected = mask(text);
+    for index in 0..text.lines().count() {
+        let line = source.line_span(index).range();
+        let mut masked = MaskedSource::new(&source);
+        masked.mask(line.clone());
+        assert_eq!(masked.text()[line.clone()], expected[line]);
+    }
+}
+
+#[test]
+fn an_edited_source_is_searched_again() {
+    let source = Source::new("a.yaml", "a: b");
+    assert!(!source.may_hold_secrets());
+    assert!(source.with_text("token: b").may_hold_secrets());
 }

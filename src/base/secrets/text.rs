@@ -1,8 +1,10 @@
 //! Recognizes credentials within a string, such as a command line or a configuration file.
 
 use super::keys::names_credential;
+use crate::base::short_strings::find_any;
 
 pub(super) const PRIVATE_KEY_BOUNDARY: &str = "PRIVATE KEY-----";
+pub(super) const BEARER_PREFIX: &str = "Bearer ";
 const QUOTES: [char; 3] = ['"', '\'', '\\'];
 
 /// Whether a value cannot be a secret under any key: it is empty, a boolean, or a variable.
@@ -15,11 +17,15 @@ pub(super) fn is_inert(text: &str) -> bool {
 
 /// Whether a text has a private key, a bearer token or a Secret manifest, or assigns a credential.
 pub(super) fn contains_credential(text: &str) -> bool {
+    // Each form has a separator, which most values lack.
+    if find_any(*b" \n,[:=", text.as_bytes()).is_none() {
+        return false;
+    }
     let names_variable = |assignment: Assignment<'_>| {
         assignment.key == "name" && names_credential(assignment.first_word())
     };
     text.contains(PRIVATE_KEY_BOUNDARY)
-        || text.contains("Bearer ")
+        || text.contains(BEARER_PREFIX)
         || passes_credential_flag(text)
         || list_assignments(text).any(Assignment::is_credential)
         || list_assignments(text).any(names_variable) && has_key(text, "value")

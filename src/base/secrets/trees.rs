@@ -58,6 +58,11 @@ impl<'t> LocatedValue<'t> {
         })
     }
 
+    pub(crate) fn is_collection(self) -> bool {
+        let node = self.tree.node(self.tree.target(self.node));
+        matches!(node.kind, NodeKind::Mapping(_) | NodeKind::Sequence(_))
+    }
+
     /// Whether this is a scalar that must be hidden as a whole.
     pub(crate) fn is_secret(self) -> bool {
         let node = self.tree.target(self.node);

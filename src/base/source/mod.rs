@@ -158,6 +158,8 @@ pub struct Source {
     lines: OnceLock<Vec<u32>>,
     /// The character count before each block of bytes, for fast column lookup in very long lines.
     characters: OnceLock<Vec<u32>>,
+    /// Caches [`Source::may_hold_secrets`].
+    pub(super) has_sensitive_words: OnceLock<bool>,
 }
 
 /// Describes a text that holds objects from an export.
@@ -333,6 +335,7 @@ impl Source {
             path: self.path.clone(),
             root: self.root.clone(),
             text: Arc::new(text.into()),
+            has_sensitive_words: OnceLock::new(),
             encoding: self.encoding.clone(),
             searched: self.searched,
             is_escaped: self.is_escaped,

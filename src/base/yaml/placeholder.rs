@@ -53,7 +53,7 @@ pub(crate) fn scan_placeholders(text: &str) -> impl Iterator<Item = Placeholder>
         while let Some(byte) = bytes.get(offset) {
             let start = offset;
             offset += 1;
-            if !byte.is_ascii_uppercase() && !b"{$<@%(_".contains(byte) {
+            if !matches!(byte, b'A'..=b'Z' | b'{' | b'$' | b'<' | b'@' | b'%' | b'(' | b'_') {
                 continue;
             }
             if start >= line_end {

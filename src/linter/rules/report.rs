@@ -514,7 +514,7 @@ impl<'a> Reporter<'a> {
         if let FindingTarget::Object(item) = self.target
             && place.file == item.file
         {
-            secret_values::hide_secret_value(&mut finding, &item.document.tree, self.rule.summary);
+            secret_values::hide_secret_value(&mut finding, item, self.rule.summary);
         }
         finding.missing_input = report.missing_input;
         finding.members = report.members;

@@ -2,10 +2,10 @@
 
 use std::borrow::Cow;
 
+use crate::analysis::landscape::DecodedObject;
 use crate::base::message::Message;
 use crate::base::reported::Reported;
 use crate::base::secrets::{HIDDEN, LocatedValue, hide_logins};
-use crate::base::yaml::Tree;
 
 pub(super) fn hide_finding_logins(finding: &mut Reported) {
     let hide = |text: &mut String| {
@@ -22,16 +22,22 @@ pub(super) fn hide_finding_logins(finding: &mut Reported) {
     finding.related.iter_mut().for_each(|label| hide(&mut label.text));
 }
 
-/// Words a finding about a secret in `tree` without its value. `summary` describes its rule.
-pub(super) fn hide_secret_value(finding: &mut Reported, tree: &Tree<'_>, summary: &str) {
+/// Words a finding about a secret in `item` without its value. `summary` describes its rule.
+pub(super) fn hide_secret_value(finding: &mut Reported, item: &DecodedObject<'_>, summary: &str) {
+    let tree = &item.document.tree;
     let Some(value) = LocatedValue::at(tree, finding.place.span) else {
         return;
     };
-    if finding.value.is_some() && !value.list_secrets().is_empty() {
+    let is_secret = value.is_secret();
+    // A map or list can be most of the file.
+    let contains_secret = || {
+        value.is_collection() && item.source.may_hold_secrets() && !value.list_secrets().is_empty()
+    };
+    if finding.value.is_some() && (is_secret || contains_secret()) {
         finding.value = Some(HIDDEN.to_owned());
     }
     let is_about_key = finding.place.span.end <= tree.span(value.node).start;
-    if is_about_key || !value.is_secret() {
+    if is_about_key || !is_secret {
         return;
     }
     let mut letters = summary.trim_end_matches('.').chars();

@@ -1,0 +1,74 @@
+//! Rules out secrets in one pass over a text, without parsing it. Most profiles have none.
+
+use std::sync::LazyLock;
+
+use super::keys::list_sensitive_words;
+use super::text::{BEARER_PREFIX, PRIVATE_KEY_BOUNDARY};
+use crate::base::source::Source;
+
+/// The low five bits of an ASCII letter identify it, whatever its case.
+const LETTER_BITS: u32 = 5;
+const LETTER_MASK: u8 = (1 << LETTER_BITS) - 1;
+/// Selects the last three letters. No word is shorter.
+const ENDING_MASK: u64 = (1 << (3 * LETTER_BITS)) - 1;
+
+/// The words without which [`super::ValueContext::classify`] finds no secret, as packed letters.
+struct WordTable {
+    /// Whether some word ends with three given letters.
+    endings: Box<[bool]>,
+    words: Vec<u64>,
+}
+
+static WORDS: LazyLock<WordTable> = LazyLock::new(|| {
+    let words: Vec<u64> = list_sensitive_words()
+        .chain([BEARER_PREFIX, PRIVATE_KEY_BOUNDARY])
+        .map(|word| word.bytes().filter(u8::is_ascii_alphabetic).fold(0, push_letter))
+        .collect();
+    let mut endings = vec![false; ENDING_MASK as usize + 1];
+    for word in &words {
+        endings[(word & ENDING_MASK) as usize] = true;
+    }
+    WordTable { endings: endings.into(), words }
+});
+
+/// Appends a letter. Only the last twelve are kept in full.
+#[inline(always)]
+fn push_letter(letters: u64, letter: u8) -> u64 {
+    (letters << LETTER_BITS) | (letter & LETTER_MASK) as u64
+}
+
+fn ends_with(letters: u64, word: u64) -> bool {
+    let length = (word.ilog2() + 1).next_multiple_of(LETTER_BITS).min(u64::BITS);
+    (letters ^ word).trailing_zeros() >= length
+}
+
+/// Returns `false` only if no value or comment in `text` is secret, apart from logins. Like the
+/// classification of keys, this ignores everything but letters.
+pub(super) fn may_hold_secrets(text: &str) -> bool {
+    // An escape or a `!!binary` tag can spell any word.
+    if memchr::memchr2(b'\\', b'!', text.as_bytes()).is_some() {
+        return true;
+    }
+    let endings = &WORDS.endings[..=ENDING_MASK as usize];
+    let mut letters = 0;
+    let mut remaining = text.as_bytes();
+    while let [byte, rest @ ..] = remaining {
+        remaining = rest;
+        if matches!(*byte, b'a'..=b'z' | b'A'..=b'Z') {
+            letters = push_letter(letters, *byte);
+            if endings[(letters & ENDING_MASK) as usize]
+                && WORDS.words.iter().any(|word| ends_with(letters, *word))
+            {
+                return true;
+            }
+        }
+    }
+    false
+}
+
+impl Source {
+    /// Returns `false` only if the file has no secret, apart from logins.
+    pub(crate) fn may_hold_secrets(&self) -> bool {
+        *self.has_sensitive_words.get_or_init(|| may_hold_secrets(self.text()))
+    }
+}
