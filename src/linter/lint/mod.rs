@@ -410,8 +410,11 @@ fn lint_object<'a>(
                 old,
                 (parent, run.parents),
                 settings,
-                // A second apply has an equal stored object, which is not the manifest itself.
-                old.is_none_or(|old| !std::ptr::eq(old, item)),
+                namespaced::ValidationMode {
+                    // A second apply has an equal stored object, which is not the manifest itself.
+                    is_sent: old.is_none_or(|old| !std::ptr::eq(old, item)),
+                    purpose: run.purpose,
+                },
             );
             is_complete = parent.is_some() && validated.stage.is_none();
             if let Some(fleet) = run.fleet {

@@ -147,9 +147,10 @@ pub(super) fn validate_child_config(
     family: &MergeResults<'_>,
     matcher: &Matcher<'_, '_>,
     extension: &ProfileExtension<'_>,
-    parent_context: ParentContext<'_>,
+    purpose: Purpose,
 ) -> Vec<Reported> {
     let parent = family.parent;
+    let parent_context = ParentContext::new(parent.item, own.child.parent.name.span);
     let whole = matcher.profile();
     let parent_core = add_previews(&parent.profile, own.settings);
     let vocabulary = &Vocabulary::new(&parent_core.machine_capabilities);
@@ -177,7 +178,7 @@ pub(super) fn validate_child_config(
         parent: Some(parent),
         settings: own.settings,
     };
-    run_provider_rules(&view, Some(parent_context), Purpose::AllFindings)
+    run_provider_rules(&view, Some(parent_context), purpose)
 }
 
 fn run_provider_rules(

@@ -20,6 +20,7 @@ use crate::base::source::{FileId, Place, Span};
 use crate::gardener::capability::Vocabulary;
 use crate::gardener::matching::Matcher;
 use crate::gardener::merge::{DroppedVersions, PreviousState};
+use crate::linter::lint::decisions::Purpose;
 use crate::linter::rules::namespaced::invalid_overrides::InvalidOverrides;
 use crate::linter::rules::namespaced::overrides;
 use crate::linter::rules::namespaced::view::{MergeResults, StoredNamespaced};
@@ -156,8 +157,15 @@ impl RejectedValues {
     }
 }
 
-/// See [`validate_child`]. An object that is not sent is validated although it equals `old`, because its
-/// parent may have changed.
+#[derive(Clone, Copy)]
+pub(super) struct ValidationMode {
+    /// An object that is not sent is validated although it equals the stored one, because its parent
+    /// may have changed.
+    pub is_sent: bool,
+    pub purpose: Purpose,
+}
+
+/// See [`validate_child`].
 pub(super) fn validate_in_stages<'a>(
     item: &'a DecodedObject<'a>,
     child: &'a NamespacedCloudProfile<'a>,
@@ -165,18 +173,17 @@ pub(super) fn validate_in_stages<'a>(
     old: Option<&'a DecodedObject<'a>>,
     parents: (Option<ParentMatch<'a, 'a>>, &'a ParentIndex<'a>),
     settings: &'a Settings,
-    is_sent: bool,
+    mode: ValidationMode,
 ) -> StagedFindings {
-    let mut result = validate_operation(item, child, extension, old, parents, settings, is_sent);
+    let mut result = validate_operation(item, child, extension, old, parents, settings, mode);
     let unknown = settings.operation == Operation::Update && old.is_none();
     if unknown
         && DroppedVersions::for_namespaced(&child.spec, PreviousState::Nothing, settings.now)
             .has_versions()
     {
         let create = Settings { operation: Operation::Create, ..settings.clone() };
-        result.keep_certain(validate_operation(
-            item, child, extension, None, parents, &create, is_sent,
-        ));
+        result
+            .keep_certain(validate_operation(item, child, extension, None, parents, &create, mode));
     }
     result
 }
@@ -188,7 +195,7 @@ fn validate_operation<'a>(
     old: Option<&'a DecodedObject<'a>>,
     (parent, parents): (Option<ParentMatch<'a, 'a>>, &'a ParentIndex<'a>),
     settings: &'a Settings,
-    is_sent: bool,
+    mode: ValidationMode,
 ) -> StagedFindings {
     let stored = old.and_then(|item| Some(StoredNamespaced { item, child: as_namespaced(item)? }));
     let spec = parent.map_or_else(
@@ -211,10 +218,17 @@ fn validate_operation<'a>(
     if is_predictable && !item.document.incomplete {
         // The provider webhook revalidates on every update, except during deletion.
         let extension = extension.filter(|extension| !extension.in_deletion);
-        if is_sent && own.is_unchanged() {
-            result.admission = validate_unchanged(&own, &spec, extension, parent);
+        if mode.is_sent && own.is_unchanged() {
+            result.admission = validate_unchanged(&own, &spec, extension, parent, mode.purpose);
         } else {
-            validate_with_parent(&own, &spec, extension, (parent, parents), &mut result);
+            validate_with_parent(
+                &own,
+                &spec,
+                extension,
+                (parent, parents),
+                mode.purpose,
+                &mut result,
+            );
         }
     }
     result
@@ -245,6 +259,7 @@ fn validate_with_parent<'a>(
     mutated: &'a CloudProfile<'a>,
     extension: Option<&'a ProfileExtension<'a>>,
     (parent, parents): (Option<ParentMatch<'a, 'a>>, &'a ParentIndex<'a>),
+    purpose: Purpose,
     result: &mut StagedFindings,
 ) {
     let item = own.item;
@@ -266,7 +281,7 @@ fn validate_with_parent<'a>(
             family,
             &matcher,
             extension,
-            parent_context,
+            purpose,
         ));
     }
     let is_rejected = rules::older_releases::check_against_parent(own, family, &mut findings);
@@ -308,7 +323,13 @@ fn validate_with_parent<'a>(
         }
         Some(ChildAdmissionStep::Overrides) => later.append(&mut merged),
         None if adds_images_or_types(&family.new.uniform) => {
-            findings.append(&mut run_effective_rules(own, family, &matcher, parent_context));
+            findings.append(&mut run_effective_rules(
+                own,
+                family,
+                &matcher,
+                parent_context,
+                purpose,
+            ));
         }
         None | Some(ChildAdmissionStep::Parent | ChildAdmissionStep::Merged) => {}
     }
@@ -366,12 +387,12 @@ fn validate_unchanged<'a>(
     mutated: &'a CloudProfile<'a>,
     extension: Option<&'a ProfileExtension<'a>>,
     parent: Option<ParentMatch<'a, 'a>>,
+    purpose: Purpose,
 ) -> Vec<Reported> {
     let view = AdmissionView::new(own, parent);
     let (Some(family), Some(extension)) = (&view.family, extension) else {
         return Vec::new();
     };
-    let parent_context = ParentContext::new(family.parent.item, own.child.parent.name.span);
     provider::validate_child_config(
         own,
         mutated,
@@ -379,7 +400,7 @@ fn validate_unchanged<'a>(
         family,
         &Matcher::new(&add_previews(&family.new.merged.profile, own.settings)),
         extension,
-        parent_context,
+        purpose,
     )
 }
 
@@ -396,6 +417,7 @@ fn run_effective_rules(
     family: &MergeResults<'_>,
     matcher: &Matcher<'_, '_>,
     parent_context: ParentContext<'_>,
+    purpose: Purpose,
 ) -> Vec<Reported> {
     let item = own.item;
     let profile = &family.new.merged.profile;
@@ -412,7 +434,7 @@ fn run_effective_rules(
         settings: own.settings,
     };
     let mut findings = Vec::new();
-    for rule in rules::all() {
+    for rule in rules::all().filter(|rule| purpose.needs(rule)) {
         if let RuleCheck::Effective(check) = rule.check {
             let reporter = rule.object_reporter(item, &mut findings);
             let reporter = reporter.among(Some(parent_context.merged()));

@@ -1,6 +1,6 @@
 //! The library's entry point for validating a NamespacedCloudProfile.
 
-use super::{ChildAdmissionStep, StagedFindings, validate_in_stages};
+use super::{ChildAdmissionStep, StagedFindings, ValidationMode, validate_in_stages};
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::resolution::extension::ProfileExtension;
 use crate::analysis::resolution::parents::{ParentIndex, ParentMatch};
@@ -8,6 +8,7 @@ use crate::base::config::Settings;
 use crate::base::finding::Finding;
 use crate::base::model::namespaced::NamespacedCloudProfile;
 use crate::base::reported::{from_released, to_released};
+use crate::linter::lint::decisions::Purpose;
 
 /// The findings, by stage.
 #[derive(Debug, Default)]
@@ -51,7 +52,8 @@ pub fn validate_child<'a>(
     parents: (Option<ParentMatch<'a, 'a>>, &'a ParentIndex<'a>),
     settings: &'a Settings,
 ) -> ChildFindings {
-    let staged = validate_in_stages(item, child, extension, old, parents, settings, true);
+    let mode = ValidationMode { is_sent: true, purpose: Purpose::AllFindings };
+    let staged = validate_in_stages(item, child, extension, old, parents, settings, mode);
     ChildFindings {
         own: to_released(staged.own),
         admission: to_released(staged.admission),
