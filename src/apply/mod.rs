@@ -45,5 +45,5 @@ pub(crate) use simulation::{ObjectChange, Simulation, simulate_changes};
 pub(crate) use slots::DeploymentPath;
 pub(crate) use snapshot::StoredForms;
 pub use store::{ApplyStatus, Store};
-pub(crate) use update::lint_with_coverage;
+pub(crate) use update::revise_findings;
 pub use update::{lint_applied, rejections_caused_by};

@@ -4,7 +4,6 @@ use std::cell::RefCell;
 use std::collections::{HashMap, HashSet};
 
 use crate::analysis::landscape::{DecodedObject, InputFile, ParsedFile, parse_files};
-use crate::analysis::machine_catalog::coverage::CoverageRecorder;
 use crate::apply::admission::is_rejection;
 use crate::apply::object::object_name;
 use crate::apply::simulation::{ObjectChange, Simulation, simulate_changes};
@@ -16,7 +15,7 @@ use crate::base::finding::{Finding, Severity};
 use crate::base::model::object::ObjectKind;
 use crate::base::reported::Reported;
 use crate::base::source::{FileId, Sources};
-use crate::linter::lint::{self, LintOutcome, LintRequest, LintRun, LintedUpdate};
+use crate::linter::lint::{self, LintOutcome, LintRequest, LintedUpdate};
 use crate::linter::rules::change::version_drift;
 use crate::linter::rules::size::client_side_apply;
 use crate::linter::rules::{self, RuleCheck};
@@ -33,47 +32,30 @@ pub fn lint_applied(
 ) -> LintOutcome {
     let progress = RefCell::new(progress);
     let report = |done, total| progress.borrow_mut()(done, total);
-    lint_files(sources, [input, context, old], settings, None, Some(&report)).into_outcome()
-}
-
-/// Like [`lint_applied`] for `[input, context, old]`, and records what the machine catalogs verify.
-pub(crate) fn lint_with_coverage(
-    sources: &Sources,
-    inputs: [&[InputFile]; 3],
-    settings: &Settings,
-    coverage: Option<&CoverageRecorder>,
-) -> LintRun {
-    lint_files(sources, inputs, settings, coverage, None)
-}
-
-fn lint_files(
-    sources: &Sources,
-    inputs: [&[InputFile]; 3],
-    settings: &Settings,
-    coverage: Option<&CoverageRecorder>,
-    progress: Option<&dyn Fn(usize, usize)>,
-) -> LintRun {
-    let files = inputs.map(|inputs| parse_files(sources, inputs));
+    let files = [input, context, old].map(|inputs| parse_files(sources, inputs));
     let [input, context, old] = files.each_ref().map(Vec::from_iter);
     let request = LintRequest::new(sources, &input, &context, settings).updating(&old);
-    lint_through_store(LintRequest { coverage, progress, ..request })
+    let request = LintRequest { progress: Some(&report), ..request };
+    request.run_with(&|update, findings| revise_findings(request, update, findings)).into_outcome()
 }
 
-fn lint_through_store(request: LintRequest<'_>) -> LintRun {
-    let sources = request.sources;
-    let settings = request.settings;
+/// Replaces the rejections of a lint run with those of applying its input to the stored objects, if
+/// there are any.
+pub(crate) fn revise_findings(
+    request: LintRequest<'_>,
+    update: &LintedUpdate<'_>,
+    findings: &mut Vec<Reported>,
+) {
+    let LintRequest { sources, settings, old, .. } = request;
     let deployment = sources.deployment();
     // The lint pipeline validates an update as a replacement by itself.
     let needs_store = settings.operation == Operation::Update
         && (!deployment.stored_files.is_empty()
-            || !request.old.is_empty() && deployment.apply_mode != ApplyMode::Replace);
-    let revise = |update: &LintedUpdate<'_>, findings: &mut Vec<Reported>| {
-        if needs_store {
-            replace_rejections(simulate_update(update, sources, settings), findings);
-            report_uncompared_shoots(update, sources, findings);
-        }
-    };
-    request.run_with(&revise)
+            || !old.is_empty() && deployment.apply_mode != ApplyMode::Replace);
+    if needs_store {
+        replace_rejections(simulate_update(update, sources, settings), findings);
+        report_uncompared_shoots(update, sources, findings);
+    }
 }
 
 /// Returns the errors that applying `edited` newly causes, in any object.
@@ -92,7 +74,10 @@ pub fn rejections_caused_by(
         files.iter().partition(|file| is_replaced(file.file));
     let errors = |input: &[&ParsedFile<'_>]| {
         let request = LintRequest::new(sources, input, &context, &settings).updating(&old);
-        let mut findings = lint_through_store(request).into_outcome().findings;
+        let mut findings = request
+            .run_with(&|update, findings| revise_findings(request, update, findings))
+            .into_outcome()
+            .findings;
         findings.retain(|finding| finding.severity == Severity::Error);
         findings
     };

@@ -2,7 +2,6 @@
 
 use super::LintJob;
 use crate::analysis::landscape::InputFile;
-use crate::apply::lint_with_coverage;
 use crate::base::config::Settings;
 use crate::base::finding::{Edit, Finding};
 use crate::base::sort::StableSort as _;
@@ -11,6 +10,7 @@ use crate::edit::examples::ExampleEdits;
 use crate::edit::patch::Patch;
 use crate::linter::lint::LintOutcome;
 use crate::linter::rules::schema::{missing_kind, renamed_field};
+use crate::ops::lint::run::lint_with_coverage;
 
 /// Adds the findings of each fragment after the one about its missing header.
 pub(super) fn add_fragment_findings(outcome: &mut LintOutcome, job: &LintJob<'_>) {

@@ -1,10 +1,11 @@
 //! The computation behind `cpcap lint`: validates the manifests of one landscape.
 //!
-//! `apply` merges them into the stored objects, if there are any, and `linter` runs the rules.
+//! `linter` runs the rules. If there are stored objects, `apply` then revises the rejections.
 
 pub mod fix;
 mod fragments;
 mod offered_fixes;
+mod run;
 mod scope;
 mod upgrade;
 
@@ -12,12 +13,12 @@ use std::collections::{BTreeSet, HashSet};
 
 use crate::analysis::landscape::InputFile;
 use crate::analysis::machine_catalog::coverage::CoverageRecorder;
-use crate::apply::lint_with_coverage;
 use crate::base::config::Settings;
 use crate::base::source::{FileId, Sources};
 use crate::linter::lint::{Consequences, LintOutcome};
 
 use fix::FixJob;
+pub(crate) use run::lint_with_coverage;
 pub(crate) use upgrade::UpgradeTarget;
 
 /// The input and options for one landscape.

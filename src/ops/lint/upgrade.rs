@@ -1,7 +1,6 @@
 //! Implements `--target-gardener`, and `--target-kubernetes` for stored Shoots.
 
 use super::LintJob;
-use crate::apply::lint_with_coverage;
 use crate::base::config::Settings;
 use crate::base::reported::{from_released, to_released};
 use crate::base::source::Sources;
@@ -9,6 +8,7 @@ use crate::linter::lint::stored::{
     add_stored_findings, find_stored_release_findings, find_stored_upgrade_blockers,
 };
 use crate::linter::lint::{Consequences, LintOutcome, sort_findings, take_upgrade_findings};
+use crate::ops::lint::run::lint_with_coverage;
 
 /// A landscape after its upgrade to another Gardener release.
 pub(crate) struct UpgradeTarget {

@@ -9,7 +9,6 @@ use crate::analysis::Manifests;
 use crate::analysis::landscape::{DecodedObject, InputFile, parse_files};
 use crate::analysis::merged::{MergeSharing, visit_merged};
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
-use crate::apply::lint_with_coverage;
 use crate::base::config::{Operation, Settings};
 use crate::base::deployment::ApplyMode;
 use crate::base::finding::{Finding, Origin, Severity, Subject};
@@ -19,6 +18,7 @@ use crate::base::revisions::{Revisions, Side};
 use crate::base::source::Sources;
 use crate::linter::lint::LintOutcome;
 use crate::linter::rules::size::client_side_apply;
+use crate::ops::lint::lint_with_coverage;
 
 /// The result of verifying a migration.
 #[derive(Debug)]

@@ -10,13 +10,13 @@ mod selection;
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
 use crate::analysis::landscape::InputFile;
-use crate::apply::lint_with_coverage;
 use crate::base::config::Settings;
 use crate::base::deployment::ApplyMode;
 use crate::base::finding::{Finding, Severity};
 use crate::base::source::{FileId, Sources};
 use crate::base::yaml;
 use crate::linter::lint::LintOutcome;
+use crate::ops::lint::run::lint_with_coverage;
 
 pub use crate::edit::patch::Patch;
 pub use crate::edit::verify::is_kept;
