@@ -16,7 +16,8 @@ use crate::gardener::matching::{Query, ValueOrigins, regions_without_machine_typ
 use crate::gardener::provider::lookup::{MissingArtifact, NoArtifact};
 use crate::linter::lint::describe_uncertainty;
 use crate::ops::match_::{
-    MatchOptions, NameLookup, ProfileMatch, find_unreadable_field, require_known_names,
+    HardwareSplit, MatchOptions, NameLookup, ProfileMatch, find_unreadable_field,
+    require_known_names,
 };
 
 /// The argument of [`ManifestSet::select_image`].
@@ -89,6 +90,7 @@ pub(super) fn select_image(
         regions: &[query.region.to_owned()],
         requirements: None,
         bastion: false,
+        split: HardwareSplit::Nothing,
     };
     let profile = find_profile(&snapshot, query.profile, &options)?;
     let matched = ProfileMatch::new(&profile, &options, &snapshot);

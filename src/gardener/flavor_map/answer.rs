@@ -180,7 +180,7 @@ impl<'t> FlavorMap<'_, 't> {
 
     /// Returns the provider image in the first region that has one.
     fn find_artifact(&self, class: usize, version: usize) -> Option<&Artifact<'t>> {
-        self.cell(class, version)?.images().iter().find_map(|regional| regional.found.as_ref().ok())
+        self.cell(class, version)?.first_image()
     }
 
     fn find_mismatch(
@@ -223,6 +223,9 @@ impl<'t> FlavorMap<'_, 't> {
         let Some(cell) = self.cell(class, version) else {
             return Vec::new();
         };
+        if cell.outcomes().count() == 1 {
+            return cell.outcomes().map(|(_, outcome)| outcome.missing()).collect();
+        }
         let is_offered = |(regions, _): &(&[&str], &RegionalOutcome)| {
             regions.iter().any(|region| self.is_offered(class, region))
         };

@@ -1,47 +1,75 @@
 //! Splits the classes of the map, whose members can differ in their real hardware.
 
-use std::collections::HashMap;
+use std::collections::{HashMap, HashSet};
 
-use super::{Answer, FlavorMap};
+use super::{Answer, FlavorMap, HardwareConflict};
+use crate::gardener::matching::IndexedMachineType;
 
-impl FlavorMap<'_, '_> {
-    /// Numbers the machine types and the versions, so that those of a class that have the same
-    /// conflicts get the same number.
-    pub(crate) fn group_by_conflicts(&self) -> ConflictGroups {
-        let matcher = self.matcher;
-        let versions = 0..matcher.versions().len();
-        let mut distinct = vec![vec![None; versions.len()]];
+impl<'t> FlavorMap<'_, 't> {
+    /// Numbers the machine types at `indices`, so that those of a class that have the same conflicts
+    /// get the same number. A class whose members have equal hardware needs no answers.
+    pub(crate) fn group_machines_by_conflicts(&self, indices: &[usize]) -> Vec<usize> {
+        let machines = indices.iter().map(|index| &self.matcher.machines()[*index]);
+        let mut hardware_counts = vec![0; self.matcher.machine_classes()];
+        for machine in self.list_distinct_hardware(machines.clone().collect()) {
+            hardware_counts[machine.class] += 1;
+        }
+        let mut distinct = Vec::new();
         let mut known = HashMap::new();
-        let machines = matcher.machines().iter().map(|machine| {
+        let numbers = machines.map(|machine| {
+            if hardware_counts[machine.class] == 1 {
+                return 0;
+            }
             *known.entry((machine.class, self.hardware_group(machine))).or_insert_with(|| {
-                let conflicts = versions.clone().map(|version| {
-                    match self.answer_if_compatible(machine, version) {
-                        Some(Answer::Doubtful(conflict)) => Some(conflict),
-                        _ => None,
-                    }
-                });
+                let versions = 0..self.matcher.versions().len();
+                let conflicts = versions.map(|version| self.find_pair_conflict(machine, version));
                 intern(&mut distinct, conflicts.collect())
             })
         });
-        let machines = machines.collect();
-        let mut columns = Vec::new();
-        let versions = versions.map(|version| {
-            intern(
-                &mut columns,
-                distinct.iter().map(|row| row[version].as_ref()).collect::<Vec<_>>(),
-            )
+        numbers.collect()
+    }
+
+    /// Numbers the versions at `indices`, so that those with the same conflicts get the same number.
+    pub(crate) fn group_versions_by_conflicts(&self, indices: &[usize]) -> Vec<usize> {
+        if indices.len() < 2 {
+            return vec![0; indices.len()];
+        }
+        let machines = self.list_distinct_hardware(self.matcher.machines().iter().collect());
+        let mut distinct = Vec::new();
+        let numbers = indices.iter().map(|version| {
+            let conflicts =
+                machines.iter().map(|machine| self.find_pair_conflict(machine, *version));
+            intern(&mut distinct, conflicts.collect())
         });
-        ConflictGroups { machines, versions: versions.collect() }
+        numbers.collect()
+    }
+
+    /// Keeps one machine type for each class and hardware group.
+    fn list_distinct_hardware<'m>(
+        &self,
+        mut machines: Vec<&'m IndexedMachineType<'m, 't>>,
+    ) -> Vec<&'m IndexedMachineType<'m, 't>> {
+        let mut seen = HashSet::new();
+        machines.retain(|machine| seen.insert((machine.class, self.hardware_group(machine))));
+        machines
+    }
+
+    fn find_pair_conflict(
+        &self,
+        machine: &IndexedMachineType<'_, 't>,
+        version: usize,
+    ) -> Option<HardwareConflict> {
+        match self.answer_if_compatible(machine, version)? {
+            Answer::Doubtful(conflict) => Some(conflict),
+            _ => None,
+        }
     }
 }
 
-/// The results of [`FlavorMap::group_by_conflicts`], parallel to the matcher's lists.
-pub(crate) struct ConflictGroups {
-    pub machines: Vec<usize>,
-    pub versions: Vec<usize>,
-}
+/// The conflicts of a machine type with each version, or of a version with each machine type.
+type Conflicts = Vec<Option<HardwareConflict>>;
 
-fn intern<T: PartialEq>(values: &mut Vec<T>, value: T) -> usize {
+fn intern(values: &mut Vec<Conflicts>, value: Conflicts) -> usize {
     values.iter().position(|known| *known == value).unwrap_or_else(|| {
         values.push(value);
         values.len() - 1

@@ -18,6 +18,9 @@ use crate::gardener::provider::lookup::{
 /// The provider image in a region, or the reason why there is none.
 type Lookup<'t> = Result<Artifact<'t>, NoArtifact>;
 
+/// The flavor that the provider extension selects in each class of regions.
+type Selections = SmallVec<[SelectionOutcome; 2]>;
+
 pub(super) struct VersionSlice<'m, 't> {
     matcher: &'m Matcher<'m, 't>,
     catalog: &'m Catalog<'m, 't>,
@@ -35,7 +38,7 @@ pub(super) struct VersionSlice<'m, 't> {
 #[derive(PartialEq, Eq, Hash)]
 enum AnswerKey<'t> {
     /// The preferred flavor, and the selection in each class of regions.
-    Selections(Option<usize>, SmallVec<[SelectionOutcome; 2]>),
+    Selections(Option<usize>, Selections),
     /// The provider has no flavors.
     Architecture(&'t str),
     /// No flavor is compatible in some region, for a reason that depends on the class.
@@ -46,8 +49,12 @@ struct CellContent<'t> {
     id: usize,
     /// A machine class that has this answer.
     class: usize,
+    /// Empty if the provider has no flavors.
+    selections: Selections,
     /// By class of regions.
     outcomes: Vec<RegionalOutcome>,
+    /// The provider image in the first region that has one.
+    first_image: OnceCell<Option<Artifact<'t>>>,
     images: OnceCell<Vec<InRegions<'t, 't>>>,
 }
 
@@ -96,8 +103,17 @@ impl<'m, 't> VersionSlice<'m, 't> {
             let mut shared = self.shared_answers.borrow_mut();
             let id = shared.len();
             let answer = shared.entry(self.build_key(class, row)).or_insert_with(|| {
-                let outcomes = self.list_outcomes(class, row);
-                Rc::new(CellContent { id, class, outcomes, images: OnceCell::new() })
+                let groups = self.candidates.alike().iter();
+                let selections =
+                    groups.map(|group| self.candidates.select_flavor(group, row)).collect();
+                Rc::new(CellContent {
+                    id,
+                    class,
+                    outcomes: self.list_outcomes(class, row, &selections),
+                    selections,
+                    first_image: OnceCell::new(),
+                    images: OnceCell::new(),
+                })
             });
             Rc::clone(answer)
         });
@@ -130,7 +146,12 @@ impl<'m, 't> VersionSlice<'m, 't> {
         }
     }
 
-    fn list_outcomes(&self, class: usize, row: &CapabilityRow<'t>) -> Vec<RegionalOutcome> {
+    fn list_outcomes(
+        &self,
+        class: usize,
+        row: &CapabilityRow<'t>,
+        selections: &Selections,
+    ) -> Vec<RegionalOutcome> {
         if !self.catalog.is_by_flavor() {
             let convert = |lookup: Lookup<'t>| {
                 lookup.map_or_else(RegionalOutcome::Missing, |_| RegionalOutcome::Preferred)
@@ -138,9 +159,9 @@ impl<'m, 't> VersionSlice<'m, 't> {
             return self.look_up(class).into_iter().map(convert).collect();
         }
         let answer = self.matcher.answer_of_classes(class, self.version.class);
-        let find_outcome = |group: &EquivalentRegions<'m, 't, 't>| {
-            let selection = self.candidates.select_flavor(group, row);
-            match self.candidates.resolve_first(group, row, &selection) {
+        let groups = self.candidates.alike().iter().zip(selections);
+        let outcomes = groups.map(|(group, selection)| {
+            match self.candidates.resolve_first(group, row, selection) {
                 Err(reason) => RegionalOutcome::Missing(reason),
                 Ok(candidate) => {
                     let used = candidate.flavor.and(selection.parts().0);
@@ -149,8 +170,18 @@ impl<'m, 't> VersionSlice<'m, 't> {
                         .map_or(RegionalOutcome::Preferred, RegionalOutcome::Fallback)
                 }
             }
-        };
-        self.candidates.alike().iter().map(find_outcome).collect()
+        });
+        outcomes.collect()
+    }
+
+    /// Looks up only the first region that has a provider image, if the provider has flavors.
+    fn find_first_image(&self, content: &CellContent<'t>) -> Option<Artifact<'t>> {
+        if !self.catalog.is_by_flavor() || self.catalog.is_direct() {
+            return self.look_up(content.class).into_iter().find_map(Result::ok);
+        }
+        let index = content.outcomes.iter().position(|outcome| outcome.missing().is_none())?;
+        let flavor = content.selections[index].parts().0?;
+        Some(self.catalog.artifact(self.candidates.alike()[index].first_candidate(flavor)?))
     }
 
     /// Returns one result per region, or a single one if the provider images are global.
@@ -206,6 +237,11 @@ impl<'s, 't> MapCell<'s, '_, 't> {
             lookups = vec![lookups.swap_remove(0); self.slice.regions.len()];
         }
         lookups
+    }
+
+    /// Returns the provider image in the first region that has one.
+    pub(super) fn first_image(self) -> Option<&'s Artifact<'t>> {
+        self.answer.first_image.get_or_init(|| self.slice.find_first_image(self.answer)).as_ref()
     }
 
     /// Returns the distinct provider images and failures, each with its regions.

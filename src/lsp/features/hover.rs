@@ -21,10 +21,10 @@ use crate::gardener::capability::WorkerRequirements;
 use crate::gardener::matching::{Matcher, NamePattern, Query, VersionPattern};
 use crate::linter::lint::describe_uncertainty;
 use crate::lsp::features::blocks::format_error;
-use crate::ops::match_::withhold_answers;
+use crate::ops::match_::{HardwareSplit, MappedResult, MatchQuery, MatchResult, QueryResult};
 use crate::output::markdown::escape_paragraph;
 use crate::output::schemas;
-use crate::output::views::match_::{self as table, MappedView, MatchQuery, MatchView};
+use crate::output::views::match_ as table;
 use crate::output::views::unknown::describe_unknown;
 use crate::output::views::{resolve as resolve_view, uses as uses_view};
 
@@ -197,7 +197,7 @@ fn describe_symbol<'v>(
             }
             ProfileSymbol::ImageVersion(image, version) => {
                 let names = [&[][..], &[image], &[version]];
-                let both = |result: &MappedView<'_>| {
+                let both = |result: &MappedResult<'_>| {
                     let artifacts =
                         table::artifacts(result, HOVER_OPTIONS).as_ref().map(format_code_block);
                     std::iter::once(render_match(result)).chain(artifacts).collect()
@@ -266,7 +266,7 @@ fn describe_users<'u>(
 }
 
 /// Renders the output of `cpcap match`.
-fn render_match(result: &MappedView<'_>) -> String {
+fn render_match(result: &MappedResult<'_>) -> String {
     format_code_block(&table::render_text(result, HOVER_OPTIONS).quiet(true))
 }
 
@@ -285,7 +285,7 @@ fn run_match<'v, T>(
     profile: &EffectiveProfile<'v>,
     [machine_types, images, versions]: [&[&str]; 3],
     pool: Option<PoolQuery<'_>>,
-    render: impl FnOnce(&MappedView<'_>) -> T,
+    render: impl FnOnce(&MappedResult<'_>) -> T,
 ) -> Option<T> {
     let names = |names: &[&str]| {
         names.iter().map(|name| NamePattern::parse(name)).collect::<Result<_, _>>()
@@ -323,10 +323,10 @@ fn run_match<'v, T>(
     let file = analysis.sources.get(profile.item.file).name();
     let boot_index = profile.index_hardware(&matcher);
     let profile = (profile, &written);
-    let mut view = MatchView::new(profile, lookup, resolved, match_query, file);
-    let unknown = withhold_answers(&mut view.answers, &matcher, query.version(), &errors);
-    view.split_by_hardware(&boot_index);
-    Some(render(&MappedView::new(&view, Some(&boot_index)).with_unknown(&unknown, &errors)))
+    let result = QueryResult::new(profile, lookup, resolved, match_query, file);
+    let result =
+        MatchResult::new(result, errors, boot_index, HardwareSplit::MachineTypesAndVersions);
+    Some(render(&result.to_mapped()))
 }
 
 /// Describes a capability and, given a value, the machine types that support it.

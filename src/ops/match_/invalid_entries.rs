@@ -21,7 +21,7 @@ pub(crate) fn find_fatal_error<'e>(
 
 /// Removes the machine types, versions and defaults that depend on an error, and returns them.
 /// `requested` is the version or prefix of the query.
-pub(crate) fn withhold_answers(
+pub(super) fn withhold_answers(
     results: &mut MatchResults<'_, '_, '_>,
     matcher: &Matcher<'_, '_>,
     requested: Option<&str>,

@@ -1,20 +1,34 @@
-//! The computation behind `cpcap match`: looks up machine types, images and regions in profiles.
+//! The computation behind `cpcap match`: looks up machine types, images and regions in a profile, and
+//! answers the query.
 //!
 //! For each pair, `gardener::matching` decides compatibility, `gardener::capability::select` the
 //! preferred flavor, and `gardener::flavor_map` the flavor and provider image in each region.
 
+mod availability;
+mod bastion;
+mod grouping;
 mod invalid_entries;
+mod mapped;
+mod query;
+mod result;
 mod unknown_names;
 mod unreadable;
 
 use crate::analysis::Snapshot;
+use crate::analysis::profile_errors::ProfileErrors;
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::base::model::cloudprofile::CloudProfile;
+use crate::base::model::time::Time;
 use crate::gardener::capability::WorkerRequirements;
 use crate::gardener::matching::{Matcher, Query, ResolvedQuery};
 use crate::gardener::provider::lookup::Catalog;
 
-pub(crate) use invalid_entries::{find_fatal_error, withhold_answers};
+pub(crate) use bastion::ResolvedBastion;
+pub(crate) use grouping::HardwareSplit;
+pub(crate) use invalid_entries::find_fatal_error;
+pub(crate) use mapped::MappedResult;
+pub use query::{ArtifactContext, MatchQuery, QueryResult};
+pub(crate) use result::{MatchResult, MatchVerdict};
 pub(crate) use unknown_names::{MatchError, NameLookup, require_known_names};
 pub(crate) use unreadable::{COMPATIBILITY_FIELDS, find_unreadable_field};
 
@@ -27,6 +41,7 @@ pub(crate) struct MatchOptions<'o> {
     pub requirements: Option<WorkerRequirements>,
     /// Whether to select the machine of a bastion instead of answering `query`.
     pub bastion: bool,
+    pub split: HardwareSplit,
 }
 
 /// The requested entries of one profile, with their compatibility and provider images.
@@ -64,5 +79,16 @@ impl<'p, 't> ProfileMatch<'p, 't> {
         }
         let written = profile.written(snapshot.parents(), snapshot.sources);
         Self { profile, written, matcher, catalog, entries, regions }
+    }
+
+    /// Answers the query with the classifications at `now`. `errors` are those of the profile.
+    pub(crate) fn answer<'m>(
+        &'m self,
+        options: &'m MatchOptions<'_>,
+        errors: ProfileErrors,
+        now: Time,
+    ) -> MatchResult<'m> {
+        let result = QueryResult::from_match(self, options, now);
+        MatchResult::new(result, errors, self.profile.index_hardware(&self.matcher), options.split)
     }
 }

@@ -52,8 +52,9 @@ pub(super) struct CellBuilder<'m, 't> {
 impl<'m, 't> CellBuilder<'m, 't> {
     pub(super) fn new(map: FlavorMap<'m, 't>, style: TableStyle) -> Self {
         let matcher = map.matcher;
-        let conflicts = map.group_by_conflicts().machines;
-        let classes = matcher.classify_machine_types(0..conflicts.len(), |index| conflicts[index]);
+        let indices = Vec::from_iter(0..matcher.machines().len());
+        let conflicts = map.group_machines_by_conflicts(&indices);
+        let classes = matcher.classify_machine_types(indices, |index| conflicts[index]);
         let mut row_keys = HashMap::new();
         for (key, class) in classes.iter().enumerate() {
             let members = class.members().map(|machine| (*machine.machine_type.name, machine.nth));

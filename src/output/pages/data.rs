@@ -10,11 +10,12 @@ use crate::base::sanitize::{escape_line, escape_name};
 use crate::gardener::capability::ARCHITECTURE;
 use crate::gardener::flavor_map::MapCell;
 use crate::gardener::matching::Matcher;
+use crate::ops::match_::MappedResult;
 use crate::ops::table::{ProfileTable, TableColumn, TableKind, TableRow};
 use crate::output::StyledText;
 use crate::output::html::{DocumentInterner, InternedDocuments, ValueInterner};
+use crate::output::views::match_::MatchStatus;
 use crate::output::views::match_::explanations::{artifacts_by_region, list_pairs};
-use crate::output::views::match_::{MappedView, MatchStatus};
 use crate::output::views::table::{Tables, column_names};
 
 /// Above this number of distinct combinations, explanations are omitted so that the page opens
@@ -181,7 +182,7 @@ impl CellExplanations {
     /// determined.
     pub(crate) fn new(
         table: &ProfileTable<'_>,
-        view: &MappedView<'_>,
+        view: &MappedResult<'_>,
         unknown: Option<String>,
     ) -> Self {
         let matcher = view.matcher;
@@ -274,7 +275,7 @@ impl CellExplanations {
     /// Looks up artifacts for one representative of each machine type group.
     fn look_up_artifacts(
         &mut self,
-        view: &MappedView<'_>,
+        view: &MappedResult<'_>,
         examples: &[usize],
         shared: &mut DocumentInterner,
     ) {

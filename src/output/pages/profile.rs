@@ -13,6 +13,7 @@ use crate::base::model::time::Time;
 use crate::base::sanitize::escape_line;
 use crate::base::source::Sources;
 use crate::gardener::matching::{QueriedSide, ResolvedQuery};
+use crate::ops::match_::{HardwareSplit, MatchQuery, MatchResult, QueryResult};
 use crate::ops::table::{
     self, CellValue, ProfileTable, TableFailure, TableFilters, TableKind, TableSubject,
 };
@@ -20,7 +21,6 @@ use crate::output::html::render_prose;
 use crate::output::pages::data::{CellExplanations, PageData, TableLabels, has_explanations};
 use crate::output::pages::{PageSection, matrix, render_page};
 use crate::output::profile_order::Kinship;
-use crate::output::views::match_::{MappedView, MatchQuery, MatchView};
 use crate::output::views::table::{self as tables, TableNotation};
 use crate::output::views::unknown::append_unknown;
 use crate::output::{Document, add_landscape_to_title};
@@ -174,10 +174,12 @@ fn explain_cells<'t>(
     };
     let lookups = (&matcher, catalog.as_ref());
     let file = table.subject.file;
-    let mut view = MatchView::new((profile, written), lookups, entries, match_query, file);
+    let result = QueryResult::new((profile, written), lookups, entries, match_query, file);
     let boot_index = profile.index_hardware(&matcher);
-    view.split_by_hardware(&boot_index);
-    CellExplanations::new(table, &MappedView::new(&view, Some(&boot_index)), unknown)
+    let split = HardwareSplit::MachineTypesAndVersions;
+    // The table itself marks the entries that have errors.
+    let result = MatchResult::new(result, Default::default(), boot_index, split);
+    CellExplanations::new(table, &result.to_mapped(), unknown)
 }
 
 /// Renders one page for one or more profiles.

@@ -10,13 +10,11 @@ use crate::base::model::time::Time;
 use crate::gardener::matching::QueriedKind;
 use crate::linter::lint::ValidatedProfiles;
 use crate::ops::match_::{
-    MatchOptions, NameLookup, ProfileMatch, find_fatal_error, find_unreadable_field,
-    withhold_answers,
+    MatchOptions, MatchResult, MatchVerdict, NameLookup, ProfileMatch, find_fatal_error,
+    find_unreadable_field,
 };
 use crate::output::Document;
-use crate::output::views::match_::{
-    self as view, MappedView, MatchDisplayOptions, MatchView, QuietLines,
-};
+use crate::output::views::match_::{self as view, MatchDisplayOptions, QuietLines};
 
 /// The query for one landscape.
 pub(super) struct MatchRun<'r, 'a> {
@@ -46,7 +44,7 @@ pub(super) struct QueriedProfile<'a> {
 }
 
 pub(super) struct ProfileAnswer {
-    pub is_compatible: bool,
+    pub verdict: MatchVerdict,
     pub unknown: Vec<UnknownAnswer>,
     /// Empty for another format.
     pub text: Document,
@@ -66,7 +64,7 @@ impl<'r, 'a> MatchRun<'r, 'a> {
             profile: profile.objects(),
             unreadable_images: artifacts::unreadable_lookup_field(profile),
             names: NameLookup::new(&matched, &self.options.query),
-            answer: has_names.then(|| self.with_view(&matched, |view| self.render(view))),
+            answer: has_names.then(|| self.render(&self.answer(&matched))),
             replacement: self.suggest_replacement(&matched),
         })
     }
@@ -84,9 +82,10 @@ impl<'r, 'a> MatchRun<'r, 'a> {
             && query.names_one_machine_type()
             && self.validated.errors_of(matched.profile.item).is_empty();
         match (&matched.entries.machines[..], &images[..]) {
-            (&[machine], &[image]) if is_certain => self.with_view(matched, |view| {
-                view::describe_replacement(view, machine, image, &absent.text)
-            }),
+            (&[machine], &[image]) if is_certain => {
+                let result = self.answer(matched);
+                view::describe_replacement(&result.to_mapped(), machine, image, &absent.text)
+            }
             _ => None,
         }
     }
@@ -108,36 +107,24 @@ impl<'r, 'a> MatchRun<'r, 'a> {
         }
     }
 
-    /// Passes the view of a match to `consume`, without the answers that depend on an error.
-    pub(super) fn with_view<T>(
-        &self,
-        matched: &ProfileMatch<'_, 'a>,
-        consume: impl FnOnce(&MappedView<'_>) -> T,
-    ) -> T {
-        let mut view = MatchView::from_match(matched, self.options, self.now);
-        let errors = self.validated.errors_of(matched.profile.item);
-        let unknown = withhold_answers(&mut view.answers, view.matcher, view.version, &errors);
-        let boot_index = matched.profile.index_hardware(&matched.matcher);
-        // JSON says only what Gardener does.
-        if self.args.format == MatchFormat::Human {
-            view.split_by_hardware(&boot_index);
-        }
-        consume(&MappedView::new(&view, Some(&boot_index)).with_unknown(&unknown, &errors))
+    pub(super) fn answer<'m>(&'m self, matched: &'m ProfileMatch<'_, 'a>) -> MatchResult<'m> {
+        matched.answer(self.options, self.validated.errors_of(matched.profile.item), self.now)
     }
 
-    fn render(&self, view: &MappedView<'_>) -> ProfileAnswer {
+    fn render(&self, result: &MatchResult<'_>) -> ProfileAnswer {
+        let mapped = &result.to_mapped();
         let mut answer = ProfileAnswer {
-            is_compatible: view.any_compatible(),
-            unknown: view.unknown.to_vec(),
+            verdict: result.verdict,
+            unknown: result.unknown.clone(),
             text: Document::default(),
             quiet: None,
         };
         match self.args.format {
             MatchFormat::Human if self.args.display.quiet => {
                 let names_machine_type = !self.options.query.names_one_machine_type();
-                answer.quiet = Some(QuietLines::new(view, names_machine_type));
+                answer.quiet = Some(QuietLines::new(mapped, names_machine_type));
             }
-            MatchFormat::Human => answer.text = view::render_text(view, self.display),
+            MatchFormat::Human => answer.text = view::render_text(mapped, self.display),
             // It can be much larger than the profile, so it is written in a second pass.
             MatchFormat::Json => {}
         }

@@ -7,7 +7,7 @@ mod profiles;
 use std::io;
 
 use crate::analysis::landscape::{DecodedObject, Landscape, ObjectSpec};
-use crate::analysis::profile_errors::{AnswerKind, ErrorScope};
+use crate::analysis::profile_errors::ErrorScope;
 use crate::analysis::resolution::effective_profile::ProfileObjects;
 use crate::analysis::{Snapshot, Uncertainty};
 use crate::base::config::Settings;
@@ -19,7 +19,9 @@ use crate::input::input_errors;
 use crate::input::runner::{CommandSubject, InputRequest, LoadedInputs};
 use crate::input::values::TimeArg;
 use crate::linter::lint::ValidatedProfiles;
-use crate::ops::match_::{MatchError, MatchOptions, ProfileMatch, require_known_names};
+use crate::ops::match_::{
+    HardwareSplit, MatchError, MatchOptions, MatchVerdict, ProfileMatch, require_known_names,
+};
 use crate::output::Document;
 use crate::output::views::match_::{self as view, MatchDisplayOptions, ProfileViews};
 use crate::output::views::unknown::describe_error;
@@ -34,6 +36,11 @@ pub(in crate::cli) fn run(args: &MatchArgs, io: &mut Io<'_>) -> CliResult {
         regions: &args.regions,
         requirements: parse_worker_requirements(args)?.filter(|_| !args.bastion),
         bastion: args.bastion,
+        split: match args.format {
+            MatchFormat::Json => HardwareSplit::Nothing,
+            MatchFormat::Human if args.explain => HardwareSplit::MachineTypesAndVersions,
+            MatchFormat::Human => HardwareSplit::MachineTypes,
+        },
     };
     let gates = args.release.into();
     let request = InputRequest {
@@ -103,16 +110,11 @@ fn show_matches(
             return Ok(Exit::Failure);
         }
     }
-    let is_compatible = answers.iter().any(|(_, answer)| answer.is_compatible);
-    let mut unknown = answers.iter().flat_map(|(_, answer)| &answer.unknown);
-    let may_be_compatible = unknown.any(|answer| {
-        !matches!(answer.kind, AnswerKind::DefaultImage | AnswerKind::DefaultVersion)
-    });
-    print_answers(&run, answers, names_profile, io)?;
-    Ok(if may_be_compatible && !is_compatible {
-        Exit::Failure
-    } else {
-        Exit::from_findings(!is_compatible)
+    let verdict = answers.iter().map(|(_, answer)| answer.verdict).max().unwrap_or_default();
+    print_answers(&run, answers, verdict, names_profile, io)?;
+    Ok(match verdict {
+        MatchVerdict::Unknown => Exit::Failure,
+        known => Exit::from_findings(known == MatchVerdict::Incompatible),
     })
 }
 
@@ -177,6 +179,7 @@ fn parse_worker_requirements(args: &MatchArgs) -> CliResult<Option<WorkerRequire
 fn print_answers<'a>(
     run: &MatchRun<'_, 'a>,
     answers: Vec<(ProfileObjects<'a>, ProfileAnswer)>,
+    verdict: MatchVerdict,
     names_profile: bool,
     io: &mut Io<'_>,
 ) -> io::Result<()> {
@@ -202,11 +205,11 @@ fn print_answers<'a>(
                 for (profile, _) in &answers {
                     run.snapshot.with_merged(*profile, |profile| {
                         let matched = ProfileMatch::new(profile, run.options, run.snapshot);
-                        run.with_view(&matched, &mut *write);
+                        write(&run.answer(&matched).to_mapped());
                     });
                 }
             };
-            let is_compatible = answers.iter().any(|(_, answer)| answer.is_compatible);
+            let is_compatible = verdict == MatchVerdict::Compatible;
             let now = TimeArg::or_now(args.clock.now, io.now);
             return view::write_json(views, is_compatible, now, run.display, io.stdout);
         }

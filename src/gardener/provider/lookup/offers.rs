@@ -53,7 +53,7 @@ impl<'a, 't> Catalog<'a, 't> {
     ) -> RegionalArtifacts<'c, 'a, 't, 'r> {
         let mut alike: Vec<EquivalentRegions<'a, 't, 'r>> = Vec::new();
         let mut by_rows: HashMap<RegionKey, usize> = HashMap::new();
-        let mut previous: Option<(RegionKey, usize)> = None;
+        let mut previous = None;
         let mut row_cache = RowCache::new(&self.layout);
         let grouped_regions = if self.is_by_flavor() { regions } else { &[] };
         for (position, region) in grouped_regions.iter().enumerate() {
@@ -62,15 +62,17 @@ impl<'a, 't> Catalog<'a, 't> {
                 None => self.candidates(image, version, region).map_err(NoArtifact::Absent),
             };
             let candidates = flavors.as_deref().unwrap_or_default();
-            let key = candidates.iter().map(|flavor| {
-                let is_empty = flavor.region.is_some_and(|region| region.reference.is_empty());
-                (flavor.number(&mut row_cache), is_empty && self.provider.lookup.needs_name)
-            });
-            let key: RegionKey = (flavors.is_ok(), key.collect());
-            // Most regions are like the previous one, which saves hashing their key.
-            let index = match &previous {
-                Some((known, index)) if *known == key => *index,
-                _ => *by_rows.entry(key.clone()).or_insert_with(|| {
+            // Most regions are like the previous one, which saves computing their key.
+            let is_repeated = |index: &usize| {
+                let known = alike[*index].flavors.last().and_then(|known| known.as_ref().ok());
+                flavors.is_ok() && known.is_some_and(|known| has_same_flavors(known, candidates))
+            };
+            let index = previous.filter(is_repeated).unwrap_or_else(|| {
+                let key = candidates.iter().map(|flavor| {
+                    let lacks_name = has_empty_reference(flavor) && self.provider.lookup.needs_name;
+                    (flavor.number(&mut row_cache), lacks_name)
+                });
+                *by_rows.entry((flavors.is_ok(), key.collect())).or_insert_with(|| {
                     alike.push(EquivalentRegions {
                         regions: Vec::new(),
                         positions: Vec::new(),
@@ -78,9 +80,9 @@ impl<'a, 't> Catalog<'a, 't> {
                         flavors: Vec::new(),
                     });
                     alike.len() - 1
-                }),
-            };
-            previous = Some((key, index));
+                })
+            });
+            previous = Some(index);
             let group = &mut alike[index];
             group.regions.push(region);
             group.positions.push(position);
@@ -115,6 +117,22 @@ impl<'a, 't> Catalog<'a, 't> {
     }
 }
 
+fn has_empty_reference(candidate: &FlavorCandidate<'_, '_>) -> bool {
+    candidate.region.is_some_and(|region| region.reference.is_empty())
+}
+
+/// Whether the candidates of two regions come from the same entries of `capabilityFlavors`.
+fn has_same_flavors<'t>(
+    left: &[FlavorCandidate<'_, 't>],
+    right: &[FlavorCandidate<'_, 't>],
+) -> bool {
+    left.len() == right.len()
+        && left.iter().zip(right).all(|(left, right)| {
+            std::ptr::eq(&*left.capabilities, &*right.capabilities)
+                && has_empty_reference(left) == has_empty_reference(right)
+        })
+}
+
 impl<'r, 't> InRegions<'r, 't> {
     /// Groups the regions that have equal results, in order of first occurrence.
     pub(crate) fn group(
@@ -131,7 +149,12 @@ impl<'r, 't> InRegions<'r, 't> {
     }
 }
 
-impl<'t> EquivalentRegions<'_, 't, '_> {
+impl<'a, 't> EquivalentRegions<'a, 't, '_> {
+    /// Returns the first region's candidate for one of [`Self::rows`].
+    pub(crate) fn first_candidate(&self, row: usize) -> Option<&FlavorCandidate<'a, 't>> {
+        self.flavors.first()?.as_ref().ok()?.get(row)
+    }
+
     /// The flavors that have a provider image in these regions.
     pub(crate) fn rows(&self) -> &[CapabilityRow<'t>] {
         &self.rows

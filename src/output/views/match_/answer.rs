@@ -7,13 +7,14 @@ use crate::base::model::lifecycle::Classification;
 use crate::base::sort::StableSort as _;
 use crate::gardener::flavor_map::{Answer, RegionalResult};
 use crate::gardener::matching::{ImageAnswer, MachineGroup, PairVerdict};
+use crate::ops::match_::MappedResult;
 use crate::output::views::match_::comparison::{self, ComparisonTable};
 use crate::output::views::match_::printer::{MatchStatus, version_name, write_status_line};
 use crate::output::views::match_::versions::{
     self, VersionList, default_index, describe_lifecycle,
 };
 use crate::output::views::match_::{
-    MappedView, MatchDisplayOptions, artifacts, messages, pairs, regions, selection,
+    MatchDisplayOptions, artifacts, messages, pairs, regions, selection,
 };
 use crate::output::{Document, StyledText};
 
@@ -34,7 +35,7 @@ struct VersionAnswer<'v> {
 type RegionalGap<'v> = (Option<&'v str>, Vec<&'v str>);
 
 struct PairAnswer<'p, 'v> {
-    view: &'p MappedView<'v>,
+    view: &'p MappedResult<'v>,
     group: &'p MachineGroup<'v, 'v, 'v>,
     image: &'p ImageAnswer<'v, 'v, 'v>,
     options: MatchDisplayOptions,
@@ -44,7 +45,7 @@ struct PairAnswer<'p, 'v> {
 }
 
 pub(super) fn write<'v>(
-    view: &MappedView<'v>,
+    view: &MappedResult<'v>,
     group: &MachineGroup<'v, 'v, 'v>,
     image: &ImageAnswer<'v, 'v, 'v>,
     options: MatchDisplayOptions,

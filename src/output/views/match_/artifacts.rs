@@ -7,12 +7,13 @@ use crate::base::sort::StableSort as _;
 use crate::gardener::flavor_map::{Answer, MapCell, MissingImage};
 use crate::gardener::image_selection::Fallback;
 use crate::gardener::matching::PairVerdict;
-use crate::gardener::provider::lookup::{Catalog, InRegions, NoArtifact};
+use crate::gardener::provider::lookup::{InRegions, NoArtifact};
 use crate::gardener::provider::part::Undecodable;
+use crate::ops::match_::{ArtifactContext, MappedResult};
+use crate::output::views::match_::MatchDisplayOptions;
 use crate::output::views::match_::printer::{
     MatchStatus, machine_name, version_name, write_status_line,
 };
-use crate::output::views::match_::{MappedView, MatchDisplayOptions};
 use crate::output::views::short_artifact_name;
 use crate::output::{Document, StyledText, TextStyle};
 
@@ -21,20 +22,9 @@ const SHOWN: usize = 3;
 /// The maximum number of artifacts listed per version.
 const SHOWN_ARTIFACTS: usize = 3;
 
-/// The context for artifact lookups.
-#[derive(Clone, Copy, Debug)]
-pub struct ArtifactContext<'m, 'a, 't> {
-    /// Looks artifacts up in `providerConfig`.
-    pub catalog: &'m Catalog<'a, 't>,
-    /// The requested regions, or all regions of the profile.
-    pub regions: &'m [&'m str],
-    /// The error, if `providerConfig` cannot be decoded.
-    pub undecodable: Option<&'m Undecodable>,
-}
-
 /// Looks up the artifacts for a machine type index and a version index.
 pub(super) fn look_up_artifacts<'s, 't>(
-    view: &'s MappedView<'t>,
+    view: &'s MappedResult<'t>,
     machine: usize,
     version: usize,
 ) -> &'s [InRegions<'t, 't>] {
@@ -43,7 +33,7 @@ pub(super) fn look_up_artifacts<'s, 't>(
 
 /// Writes the artifacts of the newest versions of a group.
 pub(super) fn write(
-    view: &MappedView<'_>,
+    view: &MappedResult<'_>,
     machine: usize,
     versions: &[usize],
     options: MatchDisplayOptions,
@@ -78,7 +68,7 @@ const SHOWN_PLACES: usize = 12;
 
 /// Renders the artifacts of the requested versions for an editor hover, grouped by machine type.
 pub(crate) fn render_by_machine_type(
-    view: &MappedView<'_>,
+    view: &MappedResult<'_>,
     options: MatchDisplayOptions,
 ) -> Option<Document> {
     let mut out = Document::default();
@@ -128,7 +118,7 @@ pub(crate) fn render_by_machine_type(
 
 /// Writes the artifacts of a version.
 pub(super) fn write_version<'t>(
-    view: &MappedView<'t>,
+    view: &MappedResult<'t>,
     pair: (usize, usize),
     name: &str,
     results: &[InRegions<'_, 't>],
@@ -156,7 +146,7 @@ pub(super) fn write_version<'t>(
 
 /// Returns the flavor that these regions use instead of the preferred one, if any.
 pub(super) fn find_fallback<'t>(
-    view: &MappedView<'t>,
+    view: &MappedResult<'t>,
     (machine, version): (usize, usize),
     regional: &InRegions<'_, 't>,
 ) -> Option<Fallback> {
@@ -166,7 +156,7 @@ pub(super) fn find_fallback<'t>(
 
 /// Returns whether a requested region lacks the preferred flavor of any of the versions.
 pub(super) fn has_fallback_flavor(
-    view: &MappedView<'_>,
+    view: &MappedResult<'_>,
     machine: usize,
     versions: &[usize],
 ) -> bool {
@@ -176,7 +166,7 @@ pub(super) fn has_fallback_flavor(
 
 /// Describes the result of a lookup for a machine type index and a version index.
 pub(super) fn describe_lookup<'t>(
-    view: &MappedView<'t>,
+    view: &MappedResult<'t>,
     pair: (usize, usize),
     regional: &InRegions<'_, 't>,
 ) -> (MatchStatus, String) {
@@ -241,7 +231,7 @@ fn describe_regions(
 
 /// Returns whether the provider webhook rejects the version in every requested region.
 pub(super) fn is_rejected_by_webhook(
-    view: &MappedView<'_>,
+    view: &MappedResult<'_>,
     machine: usize,
     version: usize,
 ) -> bool {

@@ -10,69 +10,22 @@ use crate::gardener::matching::{
     BastionChoiceReason, BastionSelection, PairVerdict, VersionExclusion, machine_exclusions,
     version_exclusion,
 };
-use crate::gardener::merge::DEFAULT_ARCHITECTURE;
-use crate::gardener::provider::lookup::{InRegions, NoArtifact};
+use crate::ops::match_::{MappedResult, ResolvedBastion};
 use crate::output::Document;
 use crate::output::views::match_::printer::{MatchStatus, version_name, write_status_line};
-use crate::output::views::match_::{MappedView, MatchDisplayOptions, artifacts, regions};
-
-/// A bastion whose machine type and image version are determined.
-pub(super) struct ResolvedBastion<'t> {
-    /// An index into `Matcher::machines`.
-    pub machine: usize,
-    /// An index into `Matcher::versions`.
-    pub index: usize,
-    pub image: &'t str,
-    /// The normalized version that the extension looks up.
-    pub version: String,
-    /// The artifacts by region.
-    pub artifacts: Vec<InRegions<'t, 't>>,
-}
-
-/// Returns `None` if no machine type or version could be selected.
-pub(super) fn resolve_bastion<'t>(
-    view: &MappedView<'t>,
-    bastion: &BastionSelection<'_>,
-) -> Option<ResolvedBastion<'t>> {
-    let machine = bastion.machine?.index;
-    let index = bastion.version?.index;
-    let image = *view.matcher.versions()[index].image.name;
-    let version = bastion.version_text(view.matcher)?;
-    // The normalized version need not be in the profile, so the flavor map cannot answer.
-    let artifacts = view.decoded_artifacts().map_or_else(Vec::new, |lookup| {
-        let machine = &view.matcher.machines()[machine];
-        let architecture = machine.architecture.unwrap_or(DEFAULT_ARCHITECTURE);
-        let machine_type = machine.machine_type;
-        lookup.catalog.by_region(image, &version, machine_type, architecture, lookup.regions)
-    });
-    Some(ResolvedBastion { machine, index, image, version, artifacts })
-}
+use crate::output::views::match_::{MatchDisplayOptions, artifacts};
 
 /// Returns the requested regions in which no zone offers the machine type.
 pub(super) fn unavailable_regions<'t>(
-    view: &MappedView<'t>,
+    view: &MappedResult<'t>,
     bastion: &BastionSelection<'_>,
 ) -> Vec<&'t str> {
-    bastion
-        .machine
-        .map_or_else(Vec::new, |machine| regions::regions_without_type(view, machine.index))
-}
-
-/// Returns whether a bastion can start in any requested region. Unknown artifacts are assumed to
-/// exist.
-pub(super) fn can_start(view: &MappedView<'_>, bastion: &BastionSelection<'_>) -> bool {
-    resolve_bastion(view, bastion).is_some_and(|resolved| {
-        let results = resolved.artifacts.iter().map(|regional| {
-            let may_exist = matches!(regional.found, Ok(_) | Err(NoArtifact::Elsewhere));
-            (regional.regions.as_slice(), may_exist)
-        });
-        regions::can_start(view, resolved.machine, &results.collect::<Vec<_>>())
-    })
+    bastion.machine.map_or_else(Vec::new, |machine| view.regions_without_type(machine.index))
 }
 
 /// Returns whether the configured version is incompatible with the machine type, which Gardener
 /// does not validate.
-pub(super) fn is_incompatible(view: &MappedView<'_>, resolved: &ResolvedBastion<'_>) -> bool {
+pub(super) fn is_incompatible(view: &MappedResult<'_>, resolved: &ResolvedBastion<'_>) -> bool {
     let matcher = view.matcher;
     matcher.verdict(&matcher.machines()[resolved.machine], &matcher.versions()[resolved.index])
         != PairVerdict::Fits
@@ -80,21 +33,21 @@ pub(super) fn is_incompatible(view: &MappedView<'_>, resolved: &ResolvedBastion<
 
 /// Writes the result as text.
 pub(super) fn write(
-    view: &MappedView<'_>,
+    view: &MappedResult<'_>,
     bastion: &BastionSelection<'_>,
     options: MatchDisplayOptions,
     out: &mut Document,
 ) {
     let matcher = view.matcher;
     out.blank();
-    let resolved = resolve_bastion(view, bastion);
+    let resolved = view.resolve_bastion(bastion);
     let without_type = unavailable_regions(view, bastion);
     let fails = |resolved: &ResolvedBastion<'_>| {
         resolved.artifacts.iter().any(|regional| regional.found.is_err())
     };
     let answer = resolved.as_ref().map(|resolved| view.answer(resolved.machine, resolved.index));
     let (status, caveat) = match &resolved {
-        _ if !can_start(view, bastion) && view.regions.is_empty() => {
+        _ if !view.can_start_bastion(bastion) && view.regions.is_empty() => {
             let caveat = if view.in_regions {
                 ", but the profile has none of the requested regions"
             } else {
@@ -102,7 +55,7 @@ pub(super) fn write(
             };
             (MatchStatus::No, caveat)
         }
-        _ if !can_start(view, bastion) => {
+        _ if !view.can_start_bastion(bastion) => {
             (MatchStatus::No, ", but cannot start in any of the given regions")
         }
         _ if matches!(answer, Some(Answer::Doubtful(_))) => {
@@ -180,7 +133,7 @@ fn describe_caveat(answer: &Answer<'_>) -> Option<String> {
 }
 
 /// Explains how the machine type and the image were selected.
-fn write_choices(view: &MappedView<'_>, bastion: &BastionSelection<'_>, out: &mut Document) {
+fn write_choices(view: &MappedResult<'_>, bastion: &BastionSelection<'_>, out: &mut Document) {
     if let Some(choice) = bastion.machine {
         let machine = &view.matcher.machines()[choice.index];
         let name = describe::describe_machine_type(machine);
@@ -203,7 +156,7 @@ fn write_choices(view: &MappedView<'_>, bastion: &BastionSelection<'_>, out: &mu
 }
 
 /// Lists the candidates, with the reason why each was skipped.
-fn write_candidates(view: &MappedView<'_>, bastion: &BastionSelection<'_>, out: &mut Document) {
+fn write_candidates(view: &MappedResult<'_>, bastion: &BastionSelection<'_>, out: &mut Document) {
     let matcher = view.matcher;
     if bastion.machine.is_none_or(|machine| machine.by != BastionChoiceReason::Name) {
         out.blank();
@@ -247,7 +200,7 @@ fn write_candidate(name: &str, exclusion: Option<impl Display>, out: &mut Docume
 
 /// Returns the image index, version index and skip reason of each candidate version.
 pub(super) fn candidate_versions<'t>(
-    view: &MappedView<'t>,
+    view: &MappedResult<'t>,
     bastion: &BastionSelection<'_>,
 ) -> Vec<(usize, usize, Option<VersionExclusion<'t>>)> {
     let matcher = view.matcher;
@@ -268,8 +221,14 @@ pub(super) fn candidate_versions<'t>(
 }
 
 /// Writes `MACHINE-TYPE IMAGE VERSION` for `--quiet`, if a bastion can start.
-pub(super) fn write_quiet(view: &MappedView<'_>, bastion: &BastionSelection<'_>, out: &mut String) {
-    if let Some(resolved) = resolve_bastion(view, bastion).filter(|_| can_start(view, bastion)) {
+pub(super) fn write_quiet(
+    view: &MappedResult<'_>,
+    bastion: &BastionSelection<'_>,
+    out: &mut String,
+) {
+    if let Some(resolved) =
+        view.resolve_bastion(bastion).filter(|_| view.can_start_bastion(bastion))
+    {
         let machine = *view.matcher.machines()[resolved.machine].machine_type.name;
         *out += &format!(
             "{}\n",

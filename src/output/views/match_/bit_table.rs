@@ -3,10 +3,11 @@
 
 use crate::base::sanitize::escape_line;
 use crate::gardener::capability::{Bit, CapabilityRow, FlavorSelection};
+use crate::ops::match_::MappedResult;
 use crate::output::Document;
+use crate::output::views::match_::MatchDisplayOptions;
 use crate::output::views::match_::comparison::list_row_names;
 use crate::output::views::match_::printer::{MatchStatus, write_line};
-use crate::output::views::match_::{MappedView, MatchDisplayOptions};
 use crate::output::wrap::{display_width, pad_to_width};
 
 const INDENT: usize = 4;
@@ -19,7 +20,7 @@ struct BitColumn<'t> {
 
 /// Writes the table for a machine type index and a version index.
 pub(super) fn write(
-    view: &MappedView<'_>,
+    view: &MappedResult<'_>,
     (machine, version): (usize, usize),
     selection: &FlavorSelection<'_>,
     options: MatchDisplayOptions,

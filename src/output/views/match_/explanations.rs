@@ -1,8 +1,9 @@
 //! Explains individual combinations, for `resolve --explain` and the detail panel of HTML tables.
 
 use crate::gardener::matching::{ImageAnswer, MachineGroup, VersionGroup};
+use crate::ops::match_::MappedResult;
 use crate::output::views::match_::printer::MatchStatus;
-use crate::output::views::match_::{MappedView, MatchDisplayOptions, MatchView, artifacts, pairs};
+use crate::output::views::match_::{MatchDisplayOptions, MatchView, artifacts, pairs};
 use crate::output::{Document, StyledText};
 
 /// Disables wrapping and abbreviation.
@@ -41,13 +42,18 @@ impl GroupPair<'_, '_, '_, '_> {
     }
 
     /// Writes the comparison, the tie-break and the provider image, for a terminal of this width.
-    pub(crate) fn write_selection(&self, view: &MappedView<'_>, width: usize, out: &mut Document) {
+    pub(crate) fn write_selection(
+        &self,
+        view: &MappedResult<'_>,
+        width: usize,
+        out: &mut Document,
+    ) {
         let options = MatchDisplayOptions { width, ..UNABRIDGED };
         pairs::write_selection(view, self.group, self.versions, options, out);
     }
 
     /// Explains the compatibility result and the flavor selection.
-    pub(crate) fn explain(&self, view: &MappedView<'_>) -> Document {
+    pub(crate) fn explain(&self, view: &MappedResult<'_>) -> Document {
         let mut out = Document::default();
         if self.group.usable {
             pairs::write_comparison(view, self.group, self.versions, UNABRIDGED, &mut out);
@@ -65,7 +71,7 @@ impl GroupPair<'_, '_, '_, '_> {
 
 /// Describes the artifact lookup for a machine type and a version in each group of regions.
 pub(crate) fn artifacts_by_region<'m>(
-    view: &MappedView<'m>,
+    view: &MappedResult<'m>,
     machine: usize,
     version: usize,
 ) -> Vec<(Vec<&'m str>, MatchStatus, String)> {

@@ -6,9 +6,10 @@ use crate::analysis::messages::{capitalize, group_by_key, pluralize};
 use crate::base::sort::StableSort as _;
 use crate::gardener::flavor_map::Answer;
 use crate::gardener::matching::{ImageAnswer, MachineGroup, PairVerdict};
+use crate::ops::match_::MappedResult;
 use crate::output::views::match_::printer::{MatchStatus, machine_name, write_status_line};
 use crate::output::views::match_::versions::{self, VersionList, default_index};
-use crate::output::views::match_::{MappedView, MatchDisplayOptions, messages, pairs, regions};
+use crate::output::views::match_::{MatchDisplayOptions, messages, pairs, regions};
 use crate::output::{Document, StyledText, TextStyle};
 
 /// A status, and the reason that the flavor map gives for it.
@@ -16,7 +17,7 @@ type ExplainedStatus = (MatchStatus, Option<String>);
 
 /// Lists the compatible images of each machine type.
 pub(super) fn write_images(
-    view: &MappedView<'_>,
+    view: &MappedResult<'_>,
     options: MatchDisplayOptions,
     out: &mut Document,
 ) {
@@ -42,7 +43,7 @@ pub(super) fn write_images(
 
 /// Lists the compatible machine types of each image.
 pub(super) fn write_machine_types(
-    view: &MappedView<'_>,
+    view: &MappedResult<'_>,
     options: MatchDisplayOptions,
     out: &mut Document,
 ) {
@@ -62,12 +63,12 @@ pub(super) fn write_machine_types(
 
 /// Merges the machine type groups with identical output, and returns their members' names.
 fn merge_identical_groups<'v>(
-    view: &MappedView<'v>,
+    view: &MappedResult<'v>,
     images: std::ops::Range<usize>,
     any_image: bool,
 ) -> Vec<(&'v MachineGroup<'v, 'v, 'v>, Vec<String>)> {
     let matcher = view.matcher;
-    let keyed = view.view.answers.machines.iter().map(|group| {
+    let keyed = view.result.answers.machines.iter().map(|group| {
         let shown = |image: &ImageAnswer<'_, '_, '_>| {
             let exclusion = image.fitting.is_empty().then(|| exclusion_reason(view, group, image));
             let flavor = find_default_flavor(view, group, image);
@@ -80,11 +81,8 @@ fn merge_identical_groups<'v>(
         } else {
             None
         };
-        let without_type = if view.in_regions {
-            regions::regions_without_type(view, group.machines[0])
-        } else {
-            Vec::new()
-        };
+        let without_type =
+            if view.in_regions { view.regions_without_type(group.machines[0]) } else { Vec::new() };
         let images: Vec<_> = group.images[images.clone()].iter().map(shown).collect();
         ((group.usable, without_type, default, images), group)
     });
@@ -99,7 +97,7 @@ fn merge_identical_groups<'v>(
 
 /// Returns the name of the flavor that a group gets in its default version.
 fn find_default_flavor<'v>(
-    view: &MappedView<'v>,
+    view: &MappedResult<'v>,
     group: &MachineGroup<'_, '_, '_>,
     image: &ImageAnswer<'_, '_, '_>,
 ) -> Option<&'v str> {
@@ -109,7 +107,7 @@ fn find_default_flavor<'v>(
 
 /// Groups the active, compatible versions by their status and its reason, the best ones first.
 fn group_by_reason(
-    view: &MappedView<'_>,
+    view: &MappedResult<'_>,
     group: &MachineGroup<'_, '_, '_>,
     image: &ImageAnswer<'_, '_, '_>,
 ) -> Vec<(ExplainedStatus, Vec<usize>)> {
@@ -128,7 +126,7 @@ fn group_by_reason(
 }
 
 fn write_entry(
-    view: &MappedView<'_>,
+    view: &MappedResult<'_>,
     group: &MachineGroup<'_, '_, '_>,
     image: &ImageAnswer<'_, '_, '_>,
     name: &str,
@@ -142,7 +140,7 @@ fn write_entry(
 }
 
 fn write_versions(
-    view: &MappedView<'_>,
+    view: &MappedResult<'_>,
     group: &MachineGroup<'_, '_, '_>,
     image: &ImageAnswer<'_, '_, '_>,
     name: &str,
@@ -188,7 +186,7 @@ fn write_versions(
 
 /// Explains why no version of an image can be used.
 fn exclusion_reason(
-    view: &MappedView<'_>,
+    view: &MappedResult<'_>,
     group: &MachineGroup<'_, '_, '_>,
     image: &ImageAnswer<'_, '_, '_>,
 ) -> String {
@@ -231,7 +229,7 @@ fn exclusion_reason(
     }
 }
 
-fn write_hint(view: &MappedView<'_>, flag: &str, out: &mut Document) {
+fn write_hint(view: &MappedResult<'_>, flag: &str, out: &mut Document) {
     if view.answers.machines.iter().any(|group| !group.images.is_empty()) {
         out.remark(|out| {
             out.blank();

@@ -9,12 +9,13 @@ use crate::gardener::flavor_map::versions::NoDefaultVersion;
 use crate::gardener::matching::{
     CapabilityComparison, DefaultFault, DefaultImageVersion, FlavorSide, ImageAnswer, MachineGroup,
 };
+use crate::ops::match_::MappedResult;
+use crate::output::views::match_::artifacts;
 use crate::output::views::match_::printer::{MatchStatus, machine_name, version_name};
-use crate::output::views::match_::{MappedView, artifacts, regions};
 use crate::output::{Document, StyledText, TextStyle};
 
 /// Writes the heading for a profile.
-pub(super) fn write_heading(view: &MappedView<'_>, out: &mut Document) {
+pub(super) fn write_heading(view: &MappedResult<'_>, out: &mut Document) {
     let mut place = format_document(view.file, view.document);
     if !view.prefix.is_root() {
         place += &format!(", {}", view.prefix);
@@ -38,7 +39,7 @@ pub(super) fn write_heading(view: &MappedView<'_>, out: &mut Document) {
 
 /// Returns the machine type names of a group.
 pub(super) fn plain_machine_names<'t>(
-    view: &MappedView<'t>,
+    view: &MappedResult<'t>,
     group: &MachineGroup<'_, '_, '_>,
 ) -> Vec<&'t str> {
     group.machines.iter().map(|index| *view.matcher.machines()[*index].machine_type.name).collect()
@@ -46,7 +47,7 @@ pub(super) fn plain_machine_names<'t>(
 
 /// Returns the machine type names of a group, with duplicates numbered.
 pub(super) fn machine_names(
-    view: &MappedView<'_>,
+    view: &MappedResult<'_>,
     group: &MachineGroup<'_, '_, '_>,
 ) -> Vec<String> {
     group.machines.iter().map(|index| machine_name(view.matcher, *index)).collect()
@@ -65,7 +66,7 @@ pub(super) fn clashing_capabilities<'t>(
 /// Describes how a pool's image or version is defaulted. `image` is the name in the Shoot, if any.
 /// Returns `None` if nothing is defaulted.
 pub(super) fn describe_default(
-    view: &MappedView<'_>,
+    view: &MappedResult<'_>,
     group: &MachineGroup<'_, '_, '_>,
     image: Option<&str>,
     default: &Result<DefaultImageVersion<'_, '_, '_>, DefaultFault>,
@@ -115,7 +116,7 @@ pub(super) fn describe_default(
 
 /// Returns the clause that explains why a version cannot start in any requested region.
 fn describe_start_failure(
-    view: &MappedView<'_>,
+    view: &MappedResult<'_>,
     machine: usize,
     version: usize,
 ) -> (MatchStatus, String) {
@@ -124,7 +125,7 @@ fn describe_start_failure(
     if view.regions.is_empty() {
         let clause = ", but the profile has none of the requested regions";
         (MatchStatus::No, clause.to_owned())
-    } else if regions::regions_without_type(view, machine).len() == view.regions.len() {
+    } else if view.regions_without_type(machine).len() == view.regions.len() {
         let effect = "the API server rejects the Shoot in every zone";
         let clause = format!(", but the machine type is not available in {regions}: {effect}");
         (MatchStatus::No, clause)
@@ -135,7 +136,7 @@ fn describe_start_failure(
     }
 }
 
-fn describe_rejection(view: &MappedView<'_>, problem: &DefaultFault, has_image: bool) -> String {
+fn describe_rejection(view: &MappedResult<'_>, problem: &DefaultFault, has_image: bool) -> String {
     let (image, previews) = match problem {
         DefaultFault::NoImages => return "the profile has no images".to_owned(),
         DefaultFault::NoSuchImage => return "the image is not in the profile".to_owned(),
@@ -167,7 +168,7 @@ fn describe_rejection(view: &MappedView<'_>, problem: &DefaultFault, has_image: 
 
 /// Names the version to use instead of one that does not run, if there is one.
 pub(super) fn describe_nearest(
-    view: &MappedView<'_>,
+    view: &MappedResult<'_>,
     machine: usize,
     version: usize,
 ) -> Option<String> {
@@ -179,7 +180,7 @@ pub(super) fn describe_nearest(
 
 /// Like [`describe_nearest`], for a version that the image does not have.
 pub(crate) fn describe_replacement(
-    view: &MappedView<'_>,
+    view: &MappedResult<'_>,
     machine: usize,
     image: usize,
     requested: &str,
@@ -194,7 +195,7 @@ pub(crate) fn describe_replacement(
 
 /// Like [`describe_nearest`], if none of the requested versions of an image runs.
 pub(super) fn describe_alternative(
-    view: &MappedView<'_>,
+    view: &MappedResult<'_>,
     group: &MachineGroup<'_, '_, '_>,
     image: &ImageAnswer<'_, '_, '_>,
 ) -> Option<String> {

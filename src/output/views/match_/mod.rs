@@ -10,122 +10,36 @@ pub(crate) mod explanations;
 mod flavors;
 mod json;
 mod listing;
-mod mapped;
 mod messages;
 mod pairs;
 mod printer;
-mod query;
 mod regions;
 mod selection;
 mod versions;
 
 use std::collections::HashSet;
 
-use crate::analysis::resolution::effective_profile::ProfileName;
-use crate::base::model::path::FieldPath;
 use crate::base::sanitize::escape_line;
 use crate::base::sort::StableSort as _;
-use crate::gardener::flavor_map::MapCell;
-use crate::gardener::matching::{
-    BastionSelection, MachineGroup, MatchResults, Matcher, QueriedSide, ValueOrigins,
-};
+use crate::gardener::matching::{MachineGroup, QueriedSide};
+use crate::ops::match_::MappedResult;
 use crate::output::Document;
 use crate::output::runner_commands::escape_runner_commands;
 use crate::output::views::machine_types::write_machine_types;
 use crate::output::views::unknown::write_unknown;
 
-pub use artifacts::ArtifactContext;
+pub use crate::ops::match_::{ArtifactContext, MatchQuery, QueryResult as MatchView};
 pub(crate) use artifacts::render_by_machine_type as artifacts;
 pub(crate) use flavors::render_flavor;
 pub use json::{MatchReport, SCHEMA_VERSION, json};
 pub(crate) use json::{ProfileViews, write_json};
 
-pub(crate) use mapped::MappedView;
 pub(crate) use messages::describe_replacement;
 pub(crate) use printer::MatchStatus;
-pub use query::MatchQuery;
 pub(crate) use versions::describe_lifecycle;
 
 /// Above this number of machine type and image combinations, a list replaces the full comparison.
 const MAX_DETAILED_PAIRS: usize = 20;
-
-/// The result of the query for one profile.
-#[derive(Debug)]
-pub struct MatchView<'m, 'a, 't> {
-    pub name: ProfileName<'m>,
-    /// The field path of the displayed spec.
-    pub root: &'m str,
-    /// The file that contains the profile.
-    pub file: &'m str,
-    /// The zero-based index of the YAML document in the file.
-    pub document: usize,
-    /// The profile's path within a List, such as `items[2]`. Empty at the top level.
-    pub prefix: &'m FieldPath,
-    pub matcher: &'m Matcher<'a, 't>,
-    /// Records which values are explicit, defaulted or converted.
-    pub origins: ValueOrigins<'a, 't>,
-    /// The requested version or version prefix.
-    pub version: Option<&'m str>,
-    /// `None` if the provider is not supported.
-    pub artifacts: Option<ArtifactContext<'m, 'a, 't>>,
-    /// The requested regions, or all regions of the profile.
-    pub regions: &'m [&'m str],
-    /// Whether `--region` was given. If so, only versions that can start there count as compatible.
-    pub in_regions: bool,
-    /// Empty with `--bastion`.
-    pub answers: MatchResults<'m, 'a, 't>,
-    /// Set with `--bastion`.
-    pub bastion: Option<BastionSelection<'t>>,
-}
-
-impl<'m, 'a, 't> MatchView<'m, 'a, 't> {
-    /// Returns whether a new worker pool can use any requested combination, or whether the bastion
-    /// can start.
-    #[must_use]
-    pub fn any_compatible(&self) -> bool {
-        MappedView::new(self, None).any_compatible()
-    }
-
-    /// Returns the context for artifact lookups, unless `providerConfig` is unknown or invalid.
-    pub(crate) fn decoded_artifacts(&self) -> Option<ArtifactContext<'m, 'a, 't>> {
-        self.artifacts.filter(|lookup| lookup.undecodable.is_none())
-    }
-
-    /// Returns the number of requested images.
-    fn image_count(&self) -> usize {
-        self.answers.machines.first().map_or(0, |group| group.images.len())
-    }
-
-    /// Returns the name of the image at an index in the profile.
-    fn image_name(&self, image: usize) -> &'t str {
-        *self.matcher.profile().machine_images[image].name
-    }
-}
-
-impl MappedView<'_> {
-    pub(crate) fn any_compatible(&self) -> bool {
-        if let Some(bastion) = &self.bastion {
-            return bastion::can_start(self, bastion);
-        }
-        self.answers.machines.iter().any(|group| self.compatible_versions(group).next().is_some())
-    }
-
-    /// Returns the versions that are compatible with a machine type group, in image order.
-    fn compatible_versions(&self, group: &MachineGroup<'_, '_, '_>) -> impl Iterator<Item = usize> {
-        let compatible = group.images.iter().flat_map(|image| image.fitting.iter().copied());
-        compatible.filter(|version| self.can_start(group.machines[0], *version))
-    }
-
-    /// Returns whether a compatible version can start in a requested region.
-    fn can_start(&self, machine: usize, version: usize) -> bool {
-        if !self.in_regions {
-            return true;
-        }
-        let outcomes = self.cell(machine, version).into_iter().flat_map(MapCell::outcomes);
-        let results = outcomes.map(|(regions, outcome)| (regions, outcome.may_exist()));
-        regions::can_start(self, machine, &results.collect::<Vec<_>>())
-    }
-}
 
 #[derive(Clone, Copy, Debug)]
 pub struct MatchDisplayOptions {
@@ -149,7 +63,7 @@ pub struct QuietColumns {
 
 /// Renders the result for one profile for a terminal.
 #[must_use]
-pub(crate) fn render_text(view: &MappedView<'_>, options: MatchDisplayOptions) -> Document {
+pub(crate) fn render_text(view: &MappedResult<'_>, options: MatchDisplayOptions) -> Document {
     let mut out = Document::default();
     messages::write_heading(view, &mut out);
     if let Some(bastion) = &view.bastion {
@@ -180,7 +94,7 @@ pub(crate) fn render_text(view: &MappedView<'_>, options: MatchDisplayOptions) -
 pub fn quiet(views: &[MatchView<'_, '_, '_>], columns: QuietColumns) -> String {
     let lines = views
         .iter()
-        .map(|view| QuietLines::new(&MappedView::new(view, None), columns.machine_type));
+        .map(|view| QuietLines::new(&MappedResult::new(view, None), columns.machine_type));
     render_quiet(&lines.collect::<Vec<_>>(), columns.profile)
 }
 
@@ -194,7 +108,7 @@ pub(crate) struct QuietLines {
 }
 
 impl QuietLines {
-    pub(crate) fn new(view: &MappedView<'_>, names_machine_type: bool) -> Self {
+    pub(crate) fn new(view: &MappedResult<'_>, names_machine_type: bool) -> Self {
         let mut lines = String::new();
         match (&view.bastion, view.answers.asked) {
             (Some(bastion), _) => bastion::write_quiet(view, bastion, &mut lines),
@@ -230,7 +144,7 @@ pub(crate) fn render_quiet(profiles: &[QuietLines], names_profile: bool) -> Stri
     escape_runner_commands(out)
 }
 
-fn quiet_machine_types(view: &MappedView<'_>, out: &mut String) {
+fn quiet_machine_types(view: &MappedResult<'_>, out: &mut String) {
     let compatible =
         |group: &&MachineGroup<'_, '_, '_>| view.compatible_versions(group).next().is_some();
     let groups = view.answers.machines.iter().filter(compatible);
@@ -242,7 +156,7 @@ fn quiet_machine_types(view: &MappedView<'_>, out: &mut String) {
     }
 }
 
-fn quiet_versions(view: &MappedView<'_>, names_machine_type: bool, out: &mut String) {
+fn quiet_versions(view: &MappedResult<'_>, names_machine_type: bool, out: &mut String) {
     let matcher = view.matcher;
     let mut machines: Vec<_> = view
         .answers

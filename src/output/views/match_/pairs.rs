@@ -8,11 +8,12 @@ use crate::gardener::flavor_map::Answer;
 use crate::gardener::matching::{
     DefaultFault, DefaultImageVersion, ImageAnswer, MachineGroup, PairVerdict, VersionGroup,
 };
+use crate::ops::match_::MappedResult;
 use crate::output::views::match_::comparison::{self, ComparisonTable};
 use crate::output::views::match_::printer::{MatchStatus, version_name, write_status_line};
 use crate::output::views::match_::versions::{self, VersionList, default_index};
 use crate::output::views::match_::{
-    MappedView, MatchDisplayOptions, artifacts, bit_table, messages, regions, selection,
+    MatchDisplayOptions, artifacts, bit_table, messages, regions, selection,
 };
 use crate::output::{Document, StyledText};
 
@@ -20,7 +21,7 @@ pub(super) const UNUSABLE: &str = "not usable (usable: false), so new worker poo
 
 /// Writes the result for one machine type group and one image.
 type PairWriter<'v> = fn(
-    &MappedView<'v>,
+    &MappedResult<'v>,
     &MachineGroup<'v, 'v, 'v>,
     &ImageAnswer<'v, 'v, 'v>,
     MatchDisplayOptions,
@@ -28,7 +29,7 @@ type PairWriter<'v> = fn(
 );
 
 pub(super) fn write<'v>(
-    view: &MappedView<'v>,
+    view: &MappedResult<'v>,
     options: MatchDisplayOptions,
     write_pair: PairWriter<'v>,
     out: &mut Document,
@@ -54,7 +55,7 @@ pub(super) fn write<'v>(
 
 /// Compares the machine type with every flavor of every version.
 pub(super) fn write_pair(
-    view: &MappedView<'_>,
+    view: &MappedResult<'_>,
     group: &MachineGroup<'_, '_, '_>,
     image: &ImageAnswer<'_, '_, '_>,
     options: MatchDisplayOptions,
@@ -96,7 +97,7 @@ pub(super) fn write_pair(
 
 /// Summarizes whether a new worker pool can use any version of an image.
 pub(super) fn image_status(
-    view: &MappedView<'_>,
+    view: &MappedResult<'_>,
     group: &MachineGroup<'_, '_, '_>,
     image: &ImageAnswer<'_, '_, '_>,
 ) -> (MatchStatus, String) {
@@ -119,7 +120,7 @@ pub(super) fn image_status(
 
 /// Summarizes the best answer among the requested versions.
 fn summarize_versions(
-    view: &MappedView<'_>,
+    view: &MappedResult<'_>,
     group: &MachineGroup<'_, '_, '_>,
     image: &ImageAnswer<'_, '_, '_>,
 ) -> (MatchStatus, String) {
@@ -167,7 +168,7 @@ fn summarize_versions(
 
 /// Writes the comparison and the flavor selection, followed by the provider images.
 pub(super) fn write_selection(
-    view: &MappedView<'_>,
+    view: &MappedResult<'_>,
     group: &MachineGroup<'_, '_, '_>,
     versions: &VersionGroup,
     options: MatchDisplayOptions,
@@ -182,7 +183,7 @@ pub(super) fn write_selection(
 /// Writes the capability comparison and the flavor selection for a machine type group and a version
 /// group.
 pub(super) fn write_comparison(
-    view: &MappedView<'_>,
+    view: &MappedResult<'_>,
     group: &MachineGroup<'_, '_, '_>,
     versions: &VersionGroup,
     options: MatchDisplayOptions,
@@ -220,7 +221,7 @@ pub(super) fn write_comparison(
 }
 
 pub(super) fn write_default(
-    view: &MappedView<'_>,
+    view: &MappedResult<'_>,
     group: &MachineGroup<'_, '_, '_>,
     image: Option<&str>,
     default: &Result<DefaultImageVersion<'_, '_, '_>, DefaultFault>,

@@ -6,8 +6,8 @@ use crate::analysis::messages::{join_with_and, pluralize};
 use crate::gardener::capability::{EliminationStep, FlavorSelection, SelectionOutcome};
 use crate::gardener::flavor_map::Answer;
 use crate::gardener::matching::{CapabilityComparison, IndexedImageVersion, Matcher, TieBreak};
+use crate::ops::match_::MappedResult;
 use crate::output::Document;
-use crate::output::views::match_::MappedView;
 use crate::output::views::match_::printer::{MatchStatus, write_status_line};
 
 pub(super) const NO_FLAVORS: &str =
@@ -24,7 +24,7 @@ struct SelectionText<'c, 'v> {
 
 /// Says in one sentence why the selected flavor wins.
 pub(super) fn write_summary<'v>(
-    view: &MappedView<'v>,
+    view: &MappedResult<'v>,
     pair: (usize, usize),
     comparison: &CapabilityComparison<'v>,
     has_fallback: bool,
@@ -60,7 +60,7 @@ pub(super) fn write_summary<'v>(
 
 /// Explains flavor selection step by step.
 pub(super) fn write_steps<'v>(
-    view: &MappedView<'v>,
+    view: &MappedResult<'v>,
     pair: (usize, usize),
     comparison: &CapabilityComparison<'v>,
     has_fallback: bool,
@@ -112,7 +112,7 @@ pub(super) fn write_steps<'v>(
 
 impl<'c, 'v> SelectionText<'c, 'v> {
     fn new(
-        view: &MappedView<'v>,
+        view: &MappedResult<'v>,
         (machine, index): (usize, usize),
         comparison: &'c CapabilityComparison<'v>,
     ) -> Self {

@@ -8,8 +8,9 @@ use crate::base::model::time::Time;
 use crate::base::sanitize::escape_line;
 use crate::base::sort::StableSort as _;
 use crate::gardener::matching::{DefaultFault, DefaultImageVersion, Matcher};
+use crate::ops::match_::MappedResult;
+use crate::output::views::match_::MatchDisplayOptions;
 use crate::output::views::match_::printer::{MatchStatus, version_name};
-use crate::output::views::match_::{MappedView, MatchDisplayOptions};
 use crate::output::wrap::display_width;
 use crate::output::{Document, StyledText};
 
@@ -37,7 +38,7 @@ pub(super) struct VersionList<'l> {
 
 /// Writes one line per version or summary.
 pub(super) fn write(
-    view: &MappedView<'_>,
+    view: &MappedResult<'_>,
     list: &VersionList<'_>,
     options: MatchDisplayOptions,
     indent: usize,

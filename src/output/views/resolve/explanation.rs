@@ -5,8 +5,9 @@ use crate::analysis::merged::{MergeSharing, visit_merged};
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::gardener::capability::WorkerRequirements;
 use crate::gardener::matching::{Matcher, QueriedSide, ResolvedQuery};
+use crate::ops::match_::{MappedResult, MatchQuery, QueryResult};
 use crate::ops::resolve::{ResolvedPool, ResolvedShoot};
-use crate::output::views::match_::{MappedView, MatchQuery, MatchView, explanations};
+use crate::output::views::match_::explanations;
 use crate::output::{Document, StyledText, TextStyle};
 
 /// Explains the flavor and the provider image of each pool, in one document per Shoot.
@@ -76,9 +77,9 @@ fn explain_pools<'a>(
                 };
                 let lookup = (&matcher, catalog.as_ref());
                 let file = shoot.profile_place.file;
-                let view = MatchView::new((profile, &written), lookup, entries, query, file);
+                let view = QueryResult::new((profile, &written), lookup, entries, query, file);
                 let boot_index = profile.index_hardware(&matcher);
-                let mapped = MappedView::new(&view, Some(&boot_index));
+                let mapped = MappedResult::new(&view, Some(&boot_index));
                 for pair in explanations::list_pairs(&view) {
                     pair.write_selection(&mapped, width, out);
                 }

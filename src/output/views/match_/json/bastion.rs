@@ -9,10 +9,11 @@ use crate::gardener::matching::{
     BastionChoice, BastionChoiceReason, BastionSelection, MachineExclusion, NoBastion,
     VersionExclusion, machine_exclusions,
 };
+use crate::ops::match_::MappedResult;
+use crate::output::views::match_::MatchDisplayOptions;
 use crate::output::views::match_::bastion::{
-    can_start, candidate_versions, is_incompatible, resolve_bastion, unavailable_regions,
+    candidate_versions, is_incompatible, unavailable_regions,
 };
-use crate::output::views::match_::{MappedView, MatchDisplayOptions};
 
 /// The selection for a bastion. Fields that could not be determined are omitted.
 #[derive(Debug, Serialize, JsonSchema)]
@@ -106,12 +107,12 @@ struct VersionCandidate<'a> {
 }
 
 pub(super) fn convert_bastion<'v>(
-    view: &MappedView<'v>,
+    view: &MappedResult<'v>,
     bastion: &BastionSelection<'v>,
     options: MatchDisplayOptions,
 ) -> JsonBastion<'v> {
     let matcher = view.matcher;
-    let resolved = resolve_bastion(view, bastion);
+    let resolved = view.resolve_bastion(bastion);
     let machine = bastion.machine.map(|chosen| &matcher.machines()[chosen.index]);
     let machine_choice = |BastionChoice { index, by }: BastionChoice| JsonChosen {
         name: *matcher.machines()[index].machine_type.name,
@@ -126,7 +127,7 @@ pub(super) fn convert_bastion<'v>(
         by,
     };
     JsonBastion {
-        works: can_start(view, bastion),
+        works: view.can_start_bastion(bastion),
         machine_type: bastion.machine.map(machine_choice),
         architecture: machine.and_then(|machine| machine.architecture),
         image: bastion.image.map(image_choice),
@@ -145,7 +146,10 @@ pub(super) fn convert_bastion<'v>(
     }
 }
 
-fn convert_candidates<'v>(view: &MappedView<'v>, bastion: &BastionSelection<'v>) -> Candidates<'v> {
+fn convert_candidates<'v>(
+    view: &MappedResult<'v>,
+    bastion: &BastionSelection<'v>,
+) -> Candidates<'v> {
     let matcher = view.matcher;
     let is_named = bastion.machine.is_some_and(|machine| machine.by == BastionChoiceReason::Name);
     let machines = if is_named { &[][..] } else { matcher.machines() };

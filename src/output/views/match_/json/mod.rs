@@ -18,9 +18,10 @@ use crate::gardener::matching::{
     MachineGroup, PairVerdict, QueriedSide, TieBreak, ValuesOrigin, VersionGroup,
 };
 use crate::gardener::provider::lookup::{InRegions, NoArtifact};
+use crate::ops::match_::MappedResult;
 use crate::ops::table::MachineTypeDetails;
 use crate::output::views::match_::artifacts::{find_fallback, look_up_artifacts};
-use crate::output::views::match_::{MappedView, MatchDisplayOptions, MatchView, messages, regions};
+use crate::output::views::match_::{MatchDisplayOptions, MatchView, messages, regions};
 
 use bastion::JsonBastion;
 
@@ -308,17 +309,17 @@ pub fn json<'v>(
     now: Time,
     options: MatchDisplayOptions,
 ) -> MatchReport<'v> {
-    let views: Vec<_> = profiles.iter().map(|view| MappedView::new(view, None)).collect();
+    let views: Vec<_> = profiles.iter().map(|view| MappedResult::new(view, None)).collect();
     MatchReport {
         schema_version: SCHEMA_VERSION,
         now: now.to_string(),
-        fits: views.iter().any(MappedView::any_compatible),
+        fits: views.iter().any(MappedResult::any_compatible),
         profiles: views.iter().map(|view| convert_profile(view, options)).collect(),
     }
 }
 
 /// Passes the view of each profile in turn.
-pub(crate) type ProfileViews<'p> = &'p dyn Fn(&mut dyn FnMut(&MappedView<'_>));
+pub(crate) type ProfileViews<'p> = &'p dyn Fn(&mut dyn FnMut(&MappedResult<'_>));
 
 /// Writes a [`MatchReport`] while only one profile is in memory.
 pub(crate) fn write_json(
@@ -361,7 +362,7 @@ impl Serialize for StreamedProfiles<'_> {
     }
 }
 
-fn convert_profile<'v>(view: &MappedView<'v>, options: MatchDisplayOptions) -> JsonProfile<'v> {
+fn convert_profile<'v>(view: &MappedResult<'v>, options: MatchDisplayOptions) -> JsonProfile<'v> {
     let vocabulary = view.matcher.vocabulary();
     let definition = |definition: &'v capability::Definition<'_>| Definition {
         name: *definition.name,
@@ -369,7 +370,7 @@ fn convert_profile<'v>(view: &MappedView<'v>, options: MatchDisplayOptions) -> J
     };
     let mut answers = Vec::new();
     let mut defaults = Vec::new();
-    for group in &view.view.answers.machines {
+    for group in &view.result.answers.machines {
         for image in &group.images {
             answers.extend(
                 image
@@ -404,7 +405,7 @@ fn convert_profile<'v>(view: &MappedView<'v>, options: MatchDisplayOptions) -> J
         defaults,
         unknown: view.unknown,
         bastion: view
-            .view
+            .result
             .bastion
             .as_ref()
             .map(|selection| bastion::convert_bastion(view, selection, options)),
@@ -412,7 +413,7 @@ fn convert_profile<'v>(view: &MappedView<'v>, options: MatchDisplayOptions) -> J
 }
 
 fn convert_result<'v>(
-    view: &MappedView<'v>,
+    view: &MappedResult<'v>,
     group: &'v MachineGroup<'_, '_, '_>,
     image: &'v ImageAnswer<'_, '_, '_>,
     versions: &'v VersionGroup,
@@ -441,7 +442,7 @@ fn convert_result<'v>(
         verdict: versions.verdict,
         usable: group.usable,
         unavailable_in: if view.in_regions {
-            regions::regions_without_type(view, machine)
+            view.regions_without_type(machine)
         } else {
             Vec::new()
         },
@@ -454,7 +455,7 @@ fn convert_result<'v>(
     }
 }
 
-fn convert_version<'v>(view: &MappedView<'v>, machine: usize, index: usize) -> JsonVersion<'v> {
+fn convert_version<'v>(view: &MappedResult<'v>, machine: usize, index: usize) -> JsonVersion<'v> {
     let version = &view.matcher.versions()[index];
     let state = view.matcher.current(index, view.answers.now);
     let changes = version.version.expirable.transitions().into_iter();
@@ -509,7 +510,7 @@ fn convert_values<'t>(
 }
 
 fn convert_flavors<'t>(
-    view: &MappedView<'t>,
+    view: &MappedResult<'t>,
     version: usize,
     compared: &CapabilityComparison<'t>,
 ) -> Vec<JsonFlavor<'t>> {
@@ -527,7 +528,7 @@ fn convert_flavors<'t>(
 }
 
 fn convert_selection<'v>(
-    view: &MappedView<'v>,
+    view: &MappedResult<'v>,
     version: usize,
     selection: &FlavorSelection<'v>,
 ) -> JsonSelection<'v> {
@@ -547,7 +548,7 @@ fn convert_selection<'v>(
     }
 }
 
-fn build_bit_rows<'v>(view: &MappedView<'v>, machine: usize, version: usize) -> JsonRows<'v> {
+fn build_bit_rows<'v>(view: &MappedResult<'v>, machine: usize, version: usize) -> JsonRows<'v> {
     let layout = view.matcher.layout();
     let row = |row: &CapabilityRow<'_>| {
         layout.bits().map(|(index, _)| if row.has(index) { '1' } else { '0' }).collect::<String>()
@@ -563,7 +564,7 @@ fn build_bit_rows<'v>(view: &MappedView<'v>, machine: usize, version: usize) -> 
 }
 
 fn convert_default<'v>(
-    view: &MappedView<'v>,
+    view: &MappedResult<'v>,
     group: &'v MachineGroup<'_, '_, '_>,
     image: Option<&'v str>,
     default: &'v Result<DefaultImageVersion<'_, '_, '_>, DefaultFault>,

@@ -2,66 +2,44 @@
 
 use std::ops::Deref;
 
-use super::MatchView;
+use super::query::QueryResult;
 use crate::analysis::profile_errors::{AnswerKind, ProfileErrors, UnknownAnswer};
-use crate::base::grouping::group_by_key;
 use crate::gardener::flavor_map::{Answer, FlavorMap, MapCell, MapEvidence, Replacement};
 use crate::gardener::hardware::BootIndex;
-use crate::gardener::matching::{MachineGroup, VersionGroup};
 
-/// A [`MatchView`] and the provider images in its regions.
-pub(crate) struct MappedView<'v> {
-    pub(super) view: &'v MatchView<'v, 'v, 'v>,
-    pub(super) map: FlavorMap<'v, 'v>,
-    /// The answers that were removed from `view`.
+/// A [`QueryResult`] and the provider images in its regions.
+pub(crate) struct MappedResult<'v> {
+    pub result: &'v QueryResult<'v, 'v, 'v>,
+    pub map: FlavorMap<'v, 'v>,
+    /// The answers that were removed from `result`.
     pub unknown: &'v [UnknownAnswer],
     errors: Option<&'v ProfileErrors>,
 }
 
-impl<'v> Deref for MappedView<'v> {
-    type Target = MatchView<'v, 'v, 'v>;
+impl<'v> Deref for MappedResult<'v> {
+    type Target = QueryResult<'v, 'v, 'v>;
 
     fn deref(&self) -> &Self::Target {
-        self.view
+        self.result
     }
 }
 
-impl MatchView<'_, '_, '_> {
-    /// Splits the groups of machine types and of versions whose members do not all boot alike.
-    pub(crate) fn split_by_hardware(&mut self, boot_index: &BootIndex) {
-        let numbers = MappedView::new(self, Some(boot_index)).map.group_by_conflicts();
-        let split = |indices: &[usize], numbers: &[usize]| {
-            let parts = group_by_key(indices.iter().map(|index| (numbers[*index], *index)));
-            parts.into_iter().map(|(_, indices)| indices)
-        };
-        for mut group in std::mem::take(&mut self.answers.machines) {
-            for image in &mut group.images {
-                for VersionGroup { versions, verdict } in std::mem::take(&mut image.groups) {
-                    let parts = split(&versions, &numbers.versions);
-                    image.groups.extend(parts.map(|versions| VersionGroup { versions, verdict }));
-                }
-            }
-            let parts = split(&group.machines, &numbers.machines);
-            self.answers
-                .machines
-                .extend(parts.map(|machines| MachineGroup { machines, ..group.clone() }));
-        }
-    }
-}
-
-impl<'v> MappedView<'v> {
-    /// The view must have been split by the same hardware, unless it has only one pair.
-    pub(crate) fn new(view: &'v MatchView<'v, 'v, 'v>, boot_index: Option<&'v BootIndex>) -> Self {
-        let context = view.decoded_artifacts();
-        let regions = context.map_or(view.regions, |context| context.regions);
+impl<'v> MappedResult<'v> {
+    /// The result must have been split by the same hardware, unless it has only one pair.
+    pub(crate) fn new(
+        result: &'v QueryResult<'v, 'v, 'v>,
+        boot_index: Option<&'v BootIndex>,
+    ) -> Self {
+        let context = result.decoded_artifacts();
+        let regions = context.map_or(result.regions, |context| context.regions);
         let catalog = context.map(|context| context.catalog);
-        let decode_error = view.artifacts.and_then(|context| context.undecodable);
+        let decode_error = result.artifacts.and_then(|context| context.undecodable);
         let evidence = MapEvidence { catalog, decode_error, boot_index };
-        let map = FlavorMap::new(view.matcher, evidence, regions.to_vec());
-        Self { view, map, unknown: &[], errors: None }
+        let map = FlavorMap::new(result.matcher, evidence, regions.to_vec());
+        Self { result, map, unknown: &[], errors: None }
     }
 
-    pub(crate) fn with_unknown(
+    pub(super) fn with_unknown(
         self,
         unknown: &'v [UnknownAnswer],
         errors: &'v ProfileErrors,
@@ -70,7 +48,7 @@ impl<'v> MappedView<'v> {
     }
 
     /// Whether a new worker pool with a machine type gets working machines from a version.
-    pub(super) fn runs(&self, machine: usize, version: usize) -> bool {
+    pub(crate) fn runs(&self, machine: usize, version: usize) -> bool {
         let entry = &self.matcher.versions()[version];
         let error = |errors: &'v ProfileErrors| {
             errors.for_version(*entry.image.name, *entry.version.version())
@@ -84,7 +62,7 @@ impl<'v> MappedView<'v> {
 
     /// Returns the version of an image that best replaces a version or prefix, which the image need
     /// not have.
-    pub(super) fn find_replacement(
+    pub(crate) fn find_replacement(
         &self,
         machine: usize,
         image: usize,
@@ -97,7 +75,7 @@ impl<'v> MappedView<'v> {
     }
 
     /// Whether a requested version of the image at an index was left out.
-    pub(super) fn has_unknown_version(&self, image: usize) -> bool {
+    pub(crate) fn has_unknown_version(&self, image: usize) -> bool {
         let name = Some(self.image_name(image));
         self.unknown.iter().any(|answer| {
             answer.is_about(AnswerKind::ImageVersion, name)
@@ -106,13 +84,13 @@ impl<'v> MappedView<'v> {
     }
 
     /// Returns the answer for a machine type index and a version index.
-    pub(super) fn answer(&self, machine: usize, version: usize) -> Answer<'v> {
+    pub(crate) fn answer(&self, machine: usize, version: usize) -> Answer<'v> {
         self.map.answer(&self.matcher.machines()[machine], version)
     }
 
     /// Returns the name of the flavor that a machine type gets, if the version has flavors.
-    pub(super) fn name_flavor(&self, machine: usize, version: usize) -> Option<&'v str> {
-        let matcher = self.view.matcher;
+    pub(crate) fn name_flavor(&self, machine: usize, version: usize) -> Option<&'v str> {
+        let matcher = self.result.matcher;
         let flavor = self.map.find_flavor(&matcher.machines()[machine], version)?;
         Some(matcher.flavor_name(&matcher.versions()[version], flavor))
     }

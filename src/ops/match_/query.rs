@@ -1,13 +1,15 @@
 //! Runs a `match` query against a profile, for commands and the language server.
 
-use super::{ArtifactContext, MatchView};
-use crate::analysis::resolution::effective_profile::EffectiveProfile;
+use crate::analysis::resolution::effective_profile::{EffectiveProfile, ProfileName};
 use crate::base::model::cloudprofile::CloudProfile;
+use crate::base::model::path::FieldPath;
 use crate::base::model::time::Time;
 use crate::gardener::matching::{
-    MatchRequest, Matcher, QueriedSide, ResolvedQuery, ValueOrigins, ask, select_bastion,
+    BastionSelection, MatchRequest, MatchResults, Matcher, QueriedSide, ResolvedQuery,
+    ValueOrigins, ask, select_bastion,
 };
 use crate::gardener::provider::lookup::Catalog;
+use crate::gardener::provider::part::Undecodable;
 use crate::ops::match_::{MatchOptions, ProfileMatch};
 
 /// The parameters of a query.
@@ -27,9 +29,49 @@ pub struct MatchQuery<'q> {
     pub now: Time,
 }
 
-impl<'m, 'a, 't> MatchView<'m, 'a, 't> {
-    /// Prepares a result of `ops::match_` for display, with the classifications at `now`.
-    pub(crate) fn from_match(
+/// The context for artifact lookups.
+#[derive(Clone, Copy, Debug)]
+pub struct ArtifactContext<'m, 'a, 't> {
+    /// Looks artifacts up in `providerConfig`.
+    pub catalog: &'m Catalog<'a, 't>,
+    /// The requested regions, or all regions of the profile.
+    pub regions: &'m [&'m str],
+    /// The error, if `providerConfig` cannot be decoded.
+    pub undecodable: Option<&'m Undecodable>,
+}
+
+/// What Gardener does with the requested entries of one profile.
+#[derive(Debug)]
+pub struct QueryResult<'m, 'a, 't> {
+    pub name: ProfileName<'m>,
+    /// The field path of the displayed spec.
+    pub root: &'m str,
+    /// The file that contains the profile.
+    pub file: &'m str,
+    /// The zero-based index of the YAML document in the file.
+    pub document: usize,
+    /// The profile's path within a List, such as `items[2]`. Empty at the top level.
+    pub prefix: &'m FieldPath,
+    pub matcher: &'m Matcher<'a, 't>,
+    /// Records which values are explicit, defaulted or converted.
+    pub origins: ValueOrigins<'a, 't>,
+    /// The requested version or version prefix.
+    pub version: Option<&'m str>,
+    /// `None` if the provider is not supported.
+    pub artifacts: Option<ArtifactContext<'m, 'a, 't>>,
+    /// The requested regions, or all regions of the profile.
+    pub regions: &'m [&'m str],
+    /// Whether `--region` was given. If so, only versions that can start there count as compatible.
+    pub in_regions: bool,
+    /// Empty with `--bastion`.
+    pub answers: MatchResults<'m, 'a, 't>,
+    /// Set with `--bastion`.
+    pub bastion: Option<BastionSelection<'t>>,
+}
+
+impl<'m, 'a, 't> QueryResult<'m, 'a, 't> {
+    /// Runs the query on the entries that were looked up, with the classifications at `now`.
+    pub(super) fn from_match(
         matched: &'m ProfileMatch<'a, 't>,
         options: &'m MatchOptions<'_>,
         now: Time,
@@ -99,5 +141,20 @@ impl<'m, 'a, 't> MatchView<'m, 'a, 't> {
             answers: ask(matcher, origins, &request),
             bastion: query.bastion.then(|| select_bastion(matcher, query.now)),
         }
+    }
+
+    /// Returns the context for artifact lookups, unless `providerConfig` is unknown or invalid.
+    pub(crate) fn decoded_artifacts(&self) -> Option<ArtifactContext<'m, 'a, 't>> {
+        self.artifacts.filter(|lookup| lookup.undecodable.is_none())
+    }
+
+    /// Returns the number of requested images.
+    pub(crate) fn image_count(&self) -> usize {
+        self.answers.machines.first().map_or(0, |group| group.images.len())
+    }
+
+    /// Returns the name of the image at an index in the profile.
+    pub(crate) fn image_name(&self, image: usize) -> &'t str {
+        *self.matcher.profile().machine_images[image].name
     }
 }
