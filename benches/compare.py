@@ -77,9 +77,7 @@ def measure(first: Command, second: Command, runs: int) -> list[Usage]:
 
 
 def commit_and_change(directory: Path, profile: str) -> None:
-    identity = ["-c", "user.name=benchmark", "-c", "user.email=benchmark@example.com"]
-    for arguments in ("init -q -b main", "add .", "commit -q -m base"):
-        subprocess.run(["git", *identity, *arguments.split()], cwd=directory, check=True)
+    inputs.commit_all(directory)
     inputs.add_patch_release(directory / profile)
 
 
@@ -149,12 +147,15 @@ def main() -> int:
     parser.add_argument("--binary", type=Path, help="measure this binary instead of building one")
     parser.add_argument("--against", type=Path, help="also compare with another cpcap binary")
     parser.add_argument("--runs", type=int, default=5, help="runs per command (default: 5)")
+    parser.add_argument("--no-growth", action="store_true", help="skip the measurement of growth")
     options = parser.parse_args()
     if not options.binary:
         subprocess.run(["cargo", "build", "--locked", "--profile=dist", "--target-dir=target"], cwd=ROOT, check=True)
     cpcap = (options.binary or ROOT / "target/dist/cpcap").resolve()
     with tempfile.TemporaryDirectory() as work:
         print_comparisons(cpcap, options.against and options.against.resolve(), Path(work), options.runs)
+        if options.no_growth:
+            return 0
         return int(print_growth(cpcap, Path(work), options.runs))
 
 

@@ -1,6 +1,7 @@
 """Generates AWS profiles and landscapes for the benchmarks."""
 
 import json
+import subprocess
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
@@ -176,3 +177,10 @@ def add_patch_release(path: Path) -> None:
     """Changes a profile in a way that affects the maintenance of all its Shoots."""
     entry = '    - version: "1.33.9"\n'
     path.write_text(path.read_text().replace(entry, entry + entry.replace("1.33.9", "1.33.10")))
+
+
+def commit_all(directory: Path) -> None:
+    """Creates a repository whose branch `main` has the files in the directory."""
+    identity = ["-c", "user.name=benchmark", "-c", "user.email=benchmark@example.com"]
+    for arguments in ("init -q -b main", "add .", "commit -q -m base"):
+        subprocess.run(["git", *identity, *arguments.split()], cwd=directory, check=True)

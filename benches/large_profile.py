@@ -9,7 +9,6 @@ import argparse
 import json
 import random
 import shutil
-import subprocess
 import sys
 import tempfile
 from datetime import date, timedelta
@@ -48,9 +47,9 @@ def manifest(kind: str, metadata: Manifest, spec: Manifest) -> Manifest:
     return {"apiVersion": "core.gardener.cloud/v1beta1", "kind": kind, "metadata": metadata, "spec": spec}
 
 
-def expiring_profile(legacy: bool = False) -> Manifest:
+def expiring_profile(legacy: bool = False, versions: int = VERSIONS, machine_types: int = MACHINE_TYPES) -> Manifest:
     """All versions but the latest Kubernetes expire, so the forecast of a Shoot has dozens of windows."""
-    spec = inputs.profile_spec(VERSIONS, MACHINE_TYPES, legacy)
+    spec = inputs.profile_spec(versions, machine_types, legacy)
     older = [f"1.{minor}.{patch}" for minor in range(34, 29, -1) for patch in range(12, 4, -1)]
     expiring = [{"version": version, "expirationDate": inputs.EXPIRATION} for version in older]
     spec["kubernetes"]["versions"] = [{"version": "1.35.0"}, *expiring]
@@ -145,9 +144,7 @@ def prepare_change(work: Path, projects: int, own_entries: str | None) -> Path:
     write_profile(repository / "profile.json", spec)
     write_profile(repository.parent / "legacy.json", expiring_profile(legacy=True))
     write_fleet(repository.parent, spec, projects, own_entries)
-    identity = ["-c", "user.name=benchmark", "-c", "user.email=benchmark@example.com"]
-    for arguments in ("init -q -b main", "add .", "commit -q -m base"):
-        subprocess.run(["git", *identity, *arguments.split()], cwd=repository, check=True)
+    inputs.commit_all(repository)
     add_image_version(spec)
     write_profile(repository / "profile.json", spec)
     return repository
