@@ -24,6 +24,7 @@ pub(crate) mod reported;
 pub(crate) mod revisions;
 pub(crate) mod sanitize;
 pub(crate) mod secrets;
+pub(crate) mod shell;
 pub(crate) mod short_strings;
 pub(crate) mod sort;
 pub mod source;

@@ -5,6 +5,8 @@ use std::ffi::OsString;
 use clap::error::{ContextKind, ContextValue, ErrorKind};
 use clap::{Arg, Command, Error};
 
+use crate::base::shell::{quote_argument, quote_path_argument};
+
 /// Returns the hints for `error`. If there are any, clap's suggestions are removed from it, because
 /// they compare only spellings.
 pub(super) fn find_hints(error: &mut Error, cli: &Command, args: &[OsString]) -> Vec<String> {
@@ -44,7 +46,9 @@ fn explain_command(word: &str) -> Vec<String> {
             "to forecast the upgrades of Shoots, run: cpcap maintain".to_owned(),
             "to find what blocks one, run: cpcap lint --target-kubernetes VERSION".to_owned(),
         ],
-        path if is_path(path) => vec![format!("to validate a file, run: cpcap lint {path}")],
+        path if is_path(path) => {
+            vec![format!("to validate a file, run: cpcap lint {}", quote_path_argument(path))]
+        }
         _ => Vec::new(),
     }
 }
@@ -86,7 +90,8 @@ fn explain_argument(error: &Error, command: &Command) -> Option<String> {
         word if command.get_name() != "check" || word.starts_with('-') => None,
         path if is_path(path) => explain_input(command, path),
         word => Some(format!(
-            "to compare with a branch, use --base {word}; to validate a directory, run: cpcap lint {word}"
+            "to compare with a branch, use --base {word}; to validate a directory, run: cpcap lint {word}",
+            word = quote_argument(word)
         )),
     }
 }
@@ -94,6 +99,7 @@ fn explain_argument(error: &Error, command: &Command) -> Option<String> {
 /// Says how to pass a file or directory to `command`.
 fn explain_input(command: &Command, path: &str) -> Option<String> {
     let name = command.get_name();
+    let path = quote_path_argument(path);
     if name == "check" {
         return Some(format!(
             "`check` compares the whole repository with --base; to validate files, run: cpcap lint {path}"

@@ -10,6 +10,7 @@ use crate::analysis::resolution::effective_profile::SHOOT_RELEVANT_FIELDS;
 use crate::analysis::{Snapshot, Uncertainty, messages};
 use crate::base::config::Settings;
 use crate::base::model::object::ObjectKind;
+use crate::base::shell::quote_path_argument;
 use crate::base::source::{FileId, Sources};
 use crate::host::Io;
 use crate::input::flags::STDIN;
@@ -27,7 +28,7 @@ pub(crate) fn print_failures(failures: &[UnreadablePath], io: &mut Io<'_>) {
 }
 
 pub(crate) fn lint_hint(file_name: &str) -> String {
-    let argument = if file_name == STDIN { "-" } else { file_name };
+    let argument = quote_path_argument(if file_name == STDIN { "-" } else { file_name });
     format!("run `cpcap lint {argument}` for details")
 }
 

@@ -13,6 +13,7 @@ use ignore::gitignore::Gitignore;
 use crate::analysis::embedded::extract_manifests;
 use crate::analysis::landscape::InputFile;
 use crate::analysis::messages;
+use crate::base::shell::quote_argument;
 use crate::base::source::{Source, Sources};
 use crate::base::yaml;
 use crate::host::Io;
@@ -425,7 +426,8 @@ fn explain_missing_file(display_path: &str) -> String {
         // A single letter is a Windows drive.
         Some((revision, path)) if revision.len() > 1 && has_manifest_extension(Path::new(path)) => {
             format!(
-                "{reason}; to compare a revision, write it to a file first: `git show {display_path} > old.yaml`"
+                "{reason}; to compare a revision, write it to a file first: `git show {} > old.yaml`",
+                quote_argument(display_path)
             )
         }
         _ => reason.to_owned(),

@@ -8,6 +8,7 @@ use std::path::{Path, PathBuf};
 
 use crate::analysis::landscape::{DecodedObject, InputFile, Landscape, ObjectSpec, parse_files};
 use crate::analysis::messages::suggestion::format_suggestion;
+use crate::base::shell::quote_path_argument;
 use crate::base::source::Sources;
 use crate::host::paths::resolve_argument;
 use crate::host::{CliError, CliResult, Io};
@@ -208,7 +209,7 @@ fn find_by_name<'a>(
         message: format!("{} profiles are named `{name}`; select one by path:", matches.len()),
         candidates: matches
             .iter()
-            .map(|item| format!("--profile {}", item.source.name()))
+            .map(|item| format!("--profile {}", quote_path_argument(item.source.name())))
             .collect(),
     })
 }

@@ -7,6 +7,7 @@ use std::path::{Path, PathBuf};
 use crate::analysis::messages;
 use crate::analysis::uses::{EntryKey, EntryKind, entry_title};
 use crate::base::model::time::Time;
+use crate::base::shell::quote_path_argument;
 use crate::cli::edits::{
     EditCommand, PendingEdits, ReportFormat, expiration_date, focus_inputs, landscape_policy,
 };
@@ -274,7 +275,7 @@ fn select_targets(
     }
     if targets.len() > 1 && !args.all_profiles {
         let format_flags = |target: &EditTarget| {
-            let file = loaded.sources.get(target.file).name();
+            let file = quote_path_argument(loaded.sources.get(target.file).name());
             format!("--profile {file} --profile-name {}", target.name)
         };
         return Err(CliError::Ambiguous {
