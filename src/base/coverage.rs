@@ -35,6 +35,11 @@ pub(crate) const TARGET_MOVED: GapCode = GapCode::remark("check/target-moved");
 /// The same if those commits and the change both edit a Gardener object.
 pub(crate) const TARGET_CHANGED: GapCode =
     GapCode::new(TARGET_MOVED.name, CoverageGap::ChangedTarget);
+/// The code of a note about a target branch that was not fetched.
+pub(crate) const TARGET_MISSING: GapCode = GapCode::remark("check/target-missing");
+/// The same if the change edits a Gardener object.
+pub(crate) const TARGET_NEEDED: GapCode =
+    GapCode::new(TARGET_MISSING.name, CoverageGap::MissingTarget);
 /// The code of a finding about a changed file that a template may read, which cpcap cannot evaluate.
 pub(crate) const UNTRACED_EDIT: GapCode =
     GapCode::new("input/untraced-edit", CoverageGap::UntracedEdit);
@@ -139,6 +144,8 @@ pub(crate) enum CoverageGap {
     UnknownExtension,
     /// The target branch has changed a Gardener object since the merge base.
     ChangedTarget,
+    /// The clone lacks the target branch.
+    MissingTarget,
     OtherLandscape,
     ChangedPolicy,
 }
@@ -187,9 +194,10 @@ impl CoverageGap {
             Self::NoShoots | Self::PartialFleet | Self::PendingDeletion | Self::UnusedBinding => {
                 CoverageQuestion::FleetRead
             }
-            Self::AmbiguousObject | Self::ChangedTarget | Self::ChangedPolicy => {
-                CoverageQuestion::InputsTrusted
-            }
+            Self::AmbiguousObject
+            | Self::ChangedTarget
+            | Self::MissingTarget
+            | Self::ChangedPolicy => CoverageQuestion::InputsTrusted,
         }
     }
 }

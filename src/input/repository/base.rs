@@ -7,6 +7,8 @@ use crate::input::repository::git::{Commit, GitError, Repository};
 pub(crate) struct BaseRevision {
     pub commit: Commit,
     pub newer_commits: Option<NewerCommits>,
+    /// The name of the target branch, if the clone lacks it, so that its newer commits are unknown.
+    pub missing_target: Option<String>,
 }
 
 /// The commits of the target branch that `HEAD` lacks.
@@ -25,13 +27,13 @@ pub(crate) fn find_base(
     let variable = |names: &[&str]| {
         names.iter().find_map(|name| (io.env)(name).filter(|value| !value.is_empty()))
     };
-    // The first is only set in GitLab's merged results pipelines, where `HEAD` includes the target.
-    let commit =
-        variable(&["CI_MERGE_REQUEST_TARGET_BRANCH_SHA", "CI_MERGE_REQUEST_DIFF_BASE_SHA"]);
-    let branch =
+    // Only set in GitLab's merged results pipelines, where `HEAD` includes the target.
+    let merged_target = variable(&["CI_MERGE_REQUEST_TARGET_BRANCH_SHA"]);
+    let commit = merged_target.clone().or_else(|| variable(&["CI_MERGE_REQUEST_DIFF_BASE_SHA"]));
+    let branch_name =
         variable(&["GITHUB_BASE_REF", "CI_MERGE_REQUEST_TARGET_BRANCH_NAME", "CI_DEFAULT_BRANCH"])
             .or_else(|| find_queue_target(&variable(&["GITHUB_REF"])?));
-    let target = match (base, &commit, &branch) {
+    let target = match (base, &commit, &branch_name) {
         (Some(revision), ..) => repository
             .resolve_in("refs/heads/", revision)
             .ok()
@@ -43,7 +45,9 @@ pub(crate) fn find_base(
     };
     let merge_base = repository.merge_base(&target, &head)?;
     // GitLab's variable names the merge base itself, so only the branch shows newer commits.
-    let branch = branch.and_then(|branch| repository.branch(&branch).ok());
+    let branch = branch_name.as_ref().and_then(|name| repository.branch(name).ok());
+    let missing_target =
+        branch_name.filter(|_| branch.is_none() && base.is_none() && merged_target.is_none());
     let tip = branch
         .clone()
         .filter(|_| base.is_none() && commit.is_some())
@@ -57,6 +61,7 @@ pub(crate) fn find_base(
     Ok(BaseRevision {
         commit: Commit { name, ..commit },
         newer_commits: (count > 0).then_some(NewerCommits { tip, count }),
+        missing_target,
     })
 }
 

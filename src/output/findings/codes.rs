@@ -109,6 +109,11 @@ pub(crate) const CODES: &[CodeDescription] = &[
         "Run `cpcap explain risks` for how to avoid each risk. To accept an intended one, add it to `check.accept` in .cpcap.yaml.",
     ),
     row(
+        "check/target-missing",
+        "The clone lacks the target branch.",
+        "Its newer commits are unknown, which gives `?` if this change edits a Gardener object. Fetch the branch, or set `GIT_DEPTH` to 0 in GitLab.",
+    ),
+    row(
         "check/target-moved",
         "The target branch has newer commits.",
         "They were not checked together with this change, which gives `?` if both edit a Gardener object. Merge or rebase to include them.",

@@ -126,6 +126,9 @@ impl LoadedChange {
             };
             workspace.note_newer_commits(&target, &mut revisions.landscapes, &revisions.context);
         }
+        if let Some(branch) = &revision.missing_target {
+            workspace.note_missing_target(branch, &mut revisions.landscapes, &revisions.context);
+        }
         // Loading has paired the renamed landscapes, whose exports are compared too.
         let exports = ExportComparison::new(&old, &new, plan, &workspace, &cwd);
         let export_change = exports.compare();

@@ -6,8 +6,10 @@ use std::path::{Path, PathBuf};
 use super::{Workspace, list_releases, parse_config};
 use crate::analysis::landscape::InputFile;
 use crate::base::config::file::Configuration;
+use crate::base::coverage::{TARGET_MISSING, TARGET_NEEDED};
 use crate::base::progress::{Count, Step};
 use crate::base::revisions::Revisions;
+use crate::base::shell::quote_argument;
 use crate::base::source::Sources;
 use crate::compare::changed_files::Reach;
 use crate::input::landscapes::coverage::moved_target::{
@@ -42,6 +44,37 @@ impl Workspace<'_> {
         landscapes[0].gaps.append(&mut self.loader.take_gaps());
     }
 
+    /// Notes that the clone lacks the target branch. That is a gap if its newer commits could matter.
+    pub(crate) fn note_missing_target(
+        &mut self,
+        branch: &str,
+        landscapes: &mut [LandscapeManifests],
+        context: &LandscapeManifests,
+    ) {
+        let loader = &self.loader;
+        let referenced = self.list_references(landscapes);
+        let is_needed = !list_edited_sources(loader, loader).is_empty()
+            || landscapes
+                .iter()
+                .chain([context])
+                .any(|own| find_changed_object(own, &referenced, loader.sources).is_some());
+        let code = if is_needed { TARGET_NEEDED } else { TARGET_MISSING };
+        let message =
+            format!("the clone lacks the target branch {branch}, which may have newer commits");
+        let help = format!(
+            "set `GIT_DEPTH: \"0\"`, or run `git fetch origin {}`",
+            quote_argument(&format!("+{branch}:refs/remotes/origin/{branch}"))
+        );
+        self.loader.add_note("", code, message, &help);
+        landscapes[0].gaps.append(&mut self.loader.take_gaps());
+    }
+
+    fn list_references(&self, landscapes: &[LandscapeManifests]) -> ReferencedNames {
+        let manifests: Vec<InputFile> =
+            landscapes.iter().flat_map(|landscape| &landscape.new).copied().collect();
+        list_referenced_names(&manifests, self.loader.sources)
+    }
+
     fn find_target_change(
         &self,
         target: &MovedTarget<'_>,
@@ -69,9 +102,7 @@ impl Workspace<'_> {
         let mut sources = Sources::default();
         let mut workspace = self.fork(&tip, config.as_ref(), &mut sources);
 
-        let manifests: Vec<InputFile> =
-            landscapes.iter().flat_map(|landscape| &landscape.new).copied().collect();
-        let referenced = list_referenced_names(&manifests, loader.sources);
+        let referenced = self.list_references(landscapes);
         if own.any(|own| find_changed_object(own, &referenced, loader.sources).is_some()) {
             if config.as_ref().is_some_and(|config| self.reads_other_files(config)) {
                 return Some(TargetChange::Unknown);

@@ -95,7 +95,9 @@ fn name_kind(kind: CoverageGap) -> &'static str {
         | CoverageGap::SkippedSchema
         | CoverageGap::ReleaseState
         | CoverageGap::ChangedPolicy => "file",
-        CoverageGap::DisplacedSubmodule | CoverageGap::ChangedTarget => "path",
+        CoverageGap::DisplacedSubmodule
+        | CoverageGap::ChangedTarget
+        | CoverageGap::MissingTarget => "path",
         CoverageGap::AmbiguousObject
         | CoverageGap::NotApplied
         | CoverageGap::PartlyRemoved
@@ -130,6 +132,9 @@ fn describe_gap(kind: CoverageGap, subject: &str) -> String {
             format!("an edit to {subject} does not change the rendered output")
         }
         CoverageGap::PartlyRenderedEdit => format!("part of the edit to {subject} was not checked"),
+        CoverageGap::MissingTarget => {
+            "the target branch was not fetched, and the merge was not checked".to_owned()
+        }
         CoverageGap::ChangedTarget => {
             "the target branch has newer changes, and the merge was not checked".to_owned()
         }

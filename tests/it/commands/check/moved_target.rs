@@ -140,3 +140,23 @@ fn a_possible_input_of_an_unread_template_is_a_gap() {
         assert_report(&dir, &[], start, "main has moved");
     }
 }
+
+#[test]
+fn a_target_that_was_not_fetched_is_a_gap_if_an_object_changes() {
+    let dir = plain_repository(&[]);
+    let assert_check = |branch, merged_target, start: &str, is_noted| {
+        let env = [
+            ("CI_MERGE_REQUEST_DIFF_BASE_SHA", "HEAD"),
+            ("CI_MERGE_REQUEST_TARGET_BRANCH_NAME", branch),
+            ("CI_MERGE_REQUEST_TARGET_BRANCH_SHA", merged_target),
+        ];
+        let report = dir.run_with(&["check"], "", &env).stdout;
+        assert!(report.starts_with(start), "{report}");
+        assert_eq!(report.contains("lacks the target branch"), is_noted, "{report}");
+    };
+    assert_check("live", "", "✓", true);
+    remove_unused_version(&dir);
+    assert_check("live", "", "? Passed, but the target branch was not fetched", true);
+    assert_check("live", "HEAD", "✓", false);
+    assert_check("main", "", "✓", false);
+}
