@@ -42,7 +42,7 @@ fn new_runner<'d>(checkout: &'d Dir, temp: &'d Dir) -> Runner<'d> {
         ("CI_COMMIT_BRANCH", ""),
         ("CI_JOB_TOKEN", "token"),
         ("CPCAP_LIVE", "false"),
-        ("KUBECONFIG", ""),
+        ("GARDEN_KUBECONFIG", ""),
     ];
     let env = BTreeMap::from(env.map(|(name, value)| (name.to_owned(), value.to_owned())));
     temp.write("bin/curl", CURL);
@@ -200,5 +200,34 @@ fn the_gitlab_pipelines_build_once_per_version() {
         runner.env.insert("CPCAP_TAG".into(), "v9.0.0".into());
         assert_gitlab_fails(&mut runner, &pipeline, check, "suported");
         assert_eq!(count_builds(&temp), 2, "{check}");
+    }
+}
+
+#[test]
+fn the_gitlab_workflows_skip_only_the_duplicate_pipeline_of_an_unprotected_branch() {
+    let long = yaml(&example_files(&file("docs/ci.md"))[".gitlab-ci.yml"]);
+    assert_eq!(long["workflow"], short_gitlab_pipeline()["workflow"]);
+    let rules = long["workflow"]["rules"].as_array().unwrap();
+    let temp = Dir::new();
+    let mut runner = new_runner(&temp, &temp);
+    for (variables, should_start) in [
+        ("CI_COMMIT_BRANCH=main", true),
+        ("CI_COMMIT_BRANCH=canary CI_COMMIT_REF_PROTECTED=true", true),
+        ("CI_COMMIT_BRANCH=topic", false),
+        ("CI_COMMIT_BRANCH=topic CI_OPEN_MERGE_REQUESTS=", true),
+        ("CI_COMMIT_BRANCH=topic CI_PIPELINE_SOURCE=schedule", true),
+        ("CI_PIPELINE_SOURCE=merge_request_event", true),
+        ("CI_COMMIT_TAG=v1", true),
+    ] {
+        let defaults =
+            "CI_PIPELINE_SOURCE=push CI_OPEN_MERGE_REQUESTS=1 CI_COMMIT_REF_PROTECTED=false";
+        // These conditions mean the same in Bash.
+        let rule = rules.iter().find(|rule| {
+            rule["if"].as_str().is_none_or(|condition| {
+                let script = format!("{defaults} {variables}; [[ {condition} ]]");
+                runner.run_script(&script, &BTreeMap::new())
+            })
+        });
+        assert_eq!(rule.unwrap()["when"] != "never", should_start, "{variables}");
     }
 }

@@ -24,7 +24,7 @@ fn run_sections(dir: &Dir, env: &[(&'static str, String)], sections: &[&str]) ->
         ("CI_MERGE_REQUEST_PROJECT_ID", "3"),
         ("CI_MERGE_REQUEST_IID", "7"),
         ("CPCAP_TOKEN", "x"),
-        ("KUBECONFIG", ""),
+        ("GARDEN_KUBECONFIG", ""),
         ("TMPDIR", &format!("{project}/.git")),
     ];
     env.extend(variables.map(|(name, value)| (name, value.to_owned())));

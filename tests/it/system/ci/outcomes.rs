@@ -31,6 +31,7 @@ const BROKEN: &str = "edit landscape/kustomization.yaml s/shoot/missing/";
 /// Stands in for each program that would contact a server, and for the user's renderer.
 const STAND_IN: &str = r#"#!/bin/bash
 for word; do case $word in body@* | body=@*) exec cp "${word#*@}" "$RUNNER_TEMP/comment";; esac; done
+[[ ${0##*/} = kubectl && $1 != --kubeconfig && $KUBECONFIG = for-deployments ]] && exit 1
 case "${0##*/} $*" in
   "curl "*/user) echo '{"id": 5}' ;;
   "curl "*notes* | "gh "*) echo '[]' ;;
@@ -76,7 +77,8 @@ fn assert_outcome(recipe: &str, scenario: Scenario, should_pass: bool, reason: &
         ("GITHUB_REPOSITORY", "shop/garden"),
         ("CI_PROJECT_DIR", checkout.path().to_str().unwrap()),
         ("CPCAP_TOKEN", "unused"),
-        ("KUBECONFIG", credentials),
+        ("GARDEN_KUBECONFIG", credentials),
+        ("KUBECONFIG", "for-deployments"),
         ("GITHUB_EVENT_NAME", "pull_request"),
         ("GITHUB_BASE_REF", "main"),
     ]);
