@@ -189,7 +189,9 @@ jobs:
         with:
           name: packages
           path: out
+      # A private repository has attestations only with GitHub Enterprise Cloud.
       - uses: actions/attest-build-provenance@v2
+        if: ${{ !github.event.repository.private }}
         with:
           subject-path: out/*
       - name: Release
@@ -260,7 +262,9 @@ jobs:
           docker logout ghcr.io
           echo "name=$image" >> "$GITHUB_OUTPUT"
           echo "digest=$(jq -r '."containerimage.digest"' image.json)" >> "$GITHUB_OUTPUT"
+      # A private repository has attestations only with GitHub Enterprise Cloud.
       - uses: actions/attest-build-provenance@v2
+        if: ${{ !github.event.repository.private }}
         with:
           subject-name: ${{ steps.image.outputs.name }}
           subject-digest: ${{ steps.image.outputs.digest }}
