@@ -18,6 +18,7 @@ use crate::base::model::cursor::Cursor;
 use crate::base::model::object::ObjectKind;
 use crate::base::model::path::{FieldPath, PathStep};
 use crate::base::reported::Reported;
+use crate::base::secrets::{ManifestValue, ValueContext};
 use crate::base::sort::StableSort as _;
 use crate::base::source::Place;
 use crate::gardener::apply::merge_key;
@@ -193,8 +194,9 @@ fn describe_fix(fields: &[StaleField], mode: ApplyMode) -> String {
         _ => {
             let describe = |field: &StaleField| {
                 let name = name(field);
-                let default = &field.default;
-                let stored = &field.stored;
+                let context = ValueContext::for_path(&field.path);
+                let default = ManifestValue::new(context, field.default.clone());
+                let stored = ManifestValue::new(context, field.stored.clone());
                 format!("`{name}: {default}` to replace {stored}")
             };
             let edits: Vec<_> = fields.iter().map(describe).collect();

@@ -5,8 +5,6 @@ use crate::apply::Decisions;
 use crate::base::coverage::{self, CoverageGap};
 use crate::base::finding::Finding;
 use crate::base::reported::from_released;
-use crate::base::revisions::Revisions;
-use crate::base::secrets::ValueContext;
 use crate::compare::impact::{
     Change, ImpactEntry, ImpactEntryKind, Risk, ShootRisk, find_potential_risk,
 };
@@ -105,14 +103,8 @@ fn rebuild_details<'a>(object: &ChangedObject<'a>, lacks_shoots: bool) -> Object
         Some(label) => Some(rebuild_risk(change, label)),
         None => find_potential_risk(change).filter(|_| lacks_shoots),
     });
-    let unanalyzed = object.not_judged.iter().map(|path| FieldEdit {
-        section: path.clone(),
-        path: path.clone(),
-        place: object.item.name_at(),
-        values: Revisions::default(),
-        context: ValueContext::default(),
-        is_unknown_field: false,
-    });
+    let unanalyzed =
+        object.not_judged.iter().map(|path| FieldEdit::without_values(path, object.item.name_at()));
     ObjectDetails {
         risks: risks.collect(),
         unanalyzed: unanalyzed.collect(),

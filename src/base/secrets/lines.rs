@@ -5,6 +5,13 @@ use std::ops::Range;
 use super::keys::{KeyRole, names_credential};
 use super::text::{PRIVATE_KEY_BOUNDARY, declares_secret_kind, is_credential_comment};
 use super::{MapIdentity, Scope, Secrecy, ValueContext};
+use crate::base::sort::StableSort as _;
+
+const CONFLICT_START: &str = "<<<<<<<";
+const CONFLICT_SIDES: [&str; 3] = [CONFLICT_START, "|||||||", "======="];
+const CONFLICT_END: &str = ">>>>>>>";
+/// The `name` of a `value` is at most this many lines away.
+const NAME_REACH: usize = 16;
 
 pub(super) struct ScannedLine {
     /// The whole line, without its line break.
@@ -29,18 +36,41 @@ impl ScannedLine {
     }
 }
 
-/// Classifies the lines of `text[range]` that are not blank.
+/// Classifies the lines of `text[range]`, except for blank ones and Git's conflict markers.
 pub(super) fn scan_lines(text: &str, range: Range<usize>) -> Vec<ScannedLine> {
+    // Without a tree, it is unknown which map a `kind` belongs to.
+    let is_secret = declares_secret_kind(&text[range.clone()]);
+    let scan_side = |side| classify_lines(text, &read_lines(text, range.clone(), side), is_secret);
+    if !text[range.clone()].contains(CONFLICT_START) {
+        return scan_side(CONFLICT_START);
+    }
+    // Each side of a conflict continues the lines above it. The strictest reading of a line counts.
+    let mut scanned: Vec<_> = CONFLICT_SIDES.into_iter().flat_map(scan_side).collect();
+    scanned.stable_sort_by_key(|line| (line.range.start, !line.has_secret_value));
+    scanned.dedup_by_key(|line| line.range.start);
+    scanned
+}
+
+/// Of each conflict, reads only the lines after the marker `side`.
+fn read_lines<'t>(text: &'t str, range: Range<usize>, side: &str) -> Vec<Line<'t>> {
     let mut lines = Vec::new();
     let mut start = range.start;
-    for line in text[range.clone()].split(['\n', '\r']) {
-        if !line.trim().is_empty() {
+    let mut current_side = None;
+    for line in text[range].split(['\n', '\r']) {
+        let word = line.split(' ').next().unwrap_or_default();
+        if word == CONFLICT_START || current_side.is_some() && CONFLICT_SIDES.contains(&word) {
+            current_side = Some(word);
+        } else if word == CONFLICT_END {
+            current_side = None;
+        } else if !line.trim().is_empty() && current_side.is_none_or(|current| current == side) {
             lines.push(Line::parse(line.trim_end(), start));
         }
         start += line.len() + 1;
     }
-    // Without a tree, it is unknown which map a `kind` belongs to.
-    let is_secret = declares_secret_kind(&text[range]);
+    lines
+}
+
+fn classify_lines(text: &str, lines: &[Line<'_>], is_secret: bool) -> Vec<ScannedLine> {
     let mut enclosing: Vec<(usize, ValueContext)> = Vec::new();
     let mut is_in_private_key = false;
     let mut scanned = Vec::new();
@@ -55,7 +85,7 @@ pub(super) fn scan_lines(text: &str, range: Range<usize>) -> Vec<ScannedLine> {
             context = context.enter_item(item.unwrap_or_default());
         }
         if let Some(key) = line.key {
-            let name = find_name(&lines, index);
+            let name = find_name(lines, index);
             context = context.enter(key, MapIdentity { is_secret, name, is_dns_config: false });
             enclosing.push((line.column, context));
         }
@@ -65,7 +95,7 @@ pub(super) fn scan_lines(text: &str, range: Range<usize>) -> Vec<ScannedLine> {
         let has_secret_value =
             is_in_private_key || has_value && context.classify(value) == Secrecy::Secret;
         if value.contains(PRIVATE_KEY_BOUNDARY) {
-            is_in_private_key = !value.contains("-END ");
+            is_in_private_key = !text[line.range.clone()].contains("-END ");
         }
         let has_rest = !is_header && (has_value || !line.comment.is_empty()) || has_secret_value;
         scanned.push(ScannedLine {
@@ -80,12 +110,27 @@ pub(super) fn scan_lines(text: &str, range: Range<usize>) -> Vec<ScannedLine> {
     scanned
 }
 
-/// Finds the `name` next to a `value`, in the same list item.
+/// Finds the `name` of a credential next to a `value`, in the same list item.
 fn find_name<'t>(lines: &[Line<'t>], index: usize) -> Option<&'t str> {
-    let previous = index.checked_sub(1).filter(|_| !lines[index].starts_item);
-    let next = lines.get(index + 1).filter(|line| !line.starts_item);
-    let mut neighbors = previous.map(|previous| &lines[previous]).into_iter().chain(next);
-    neighbors.find(|line| line.key == Some("name")).map(|line| line.value)
+    let own = &lines[index];
+    if !own.key?.eq_ignore_ascii_case("value") {
+        return None;
+    }
+    // The indentation of an adjacent line may be what is damaged.
+    let is_sibling = |other: usize| {
+        let line = &lines[other];
+        other.abs_diff(index) == 1 || line.column >= own.column || !line.has_indentation()
+    };
+    let above =
+        (0..index).rev().take_while(|other| !lines[other + 1].starts_item && is_sibling(*other));
+    let below = (index + 1..lines.len())
+        .take_while(|other| !lines[*other].starts_item && is_sibling(*other));
+    above
+        .take(NAME_REACH)
+        .chain(below.take(NAME_REACH))
+        .filter(|other| lines[*other].key == Some("name"))
+        .map(|other| lines[other].value)
+        .find(|name| names_credential(name))
 }
 
 struct Line<'t> {
@@ -93,6 +138,7 @@ struct Line<'t> {
     /// The column of the content, after the dash of a list item.
     column: usize,
     starts_item: bool,
+    is_at_margin: bool,
     key: Option<&'t str>,
     value_start: usize,
     value: &'t str,
@@ -113,6 +159,7 @@ impl<'t> Line<'t> {
             range: start..start + text.len(),
             column,
             starts_item: text[..column].contains('-'),
+            is_at_margin: !text.starts_with([' ', '\t']) && !text.starts_with("- "),
             key,
             value_start: start + text.len() - rest.len(),
             value: value.trim_end(),
@@ -120,9 +167,10 @@ impl<'t> Line<'t> {
         }
     }
 
-    /// Comments and template actions can start in any column.
+    /// Comments and template actions can start in any column, and pasted text starts at the margin.
     fn has_indentation(&self) -> bool {
-        self.key.is_some() || !self.value.is_empty() && !self.value.starts_with("{{")
+        self.key.is_some()
+            || !self.is_at_margin && !self.value.is_empty() && !self.value.starts_with("{{")
     }
 }
 

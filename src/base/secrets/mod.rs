@@ -1,10 +1,13 @@
 //! Decides which values are secret. [`ValueContext::classify`] is the only such decision; the
 //! submodules apply it to parsed documents, to text that does not parse, and to JSON values.
 
+mod addresses;
+mod comments;
 mod keys;
 mod lines;
 mod logins;
 mod masked_source;
+mod mentions;
 mod prefilter;
 mod spans;
 #[cfg(test)]
@@ -13,15 +16,17 @@ mod text;
 mod trees;
 mod values;
 
+pub(crate) use comments::strip_comments;
 use keys::KeyRole;
 pub(crate) use logins::hide_logins;
 pub(crate) use masked_source::MaskedSource;
+pub(crate) use mentions::mentions_secrets;
 pub(crate) use spans::{LineSecrecy, SecretSpans};
-pub(crate) use text::mentions_secrets;
 pub(crate) use trees::LocatedValue;
-pub(crate) use values::redact_values;
+pub(crate) use values::{ManifestText, ManifestValue};
 
 use crate::base::model::cursor::Cursor;
+use crate::base::model::path::{FieldPath, PathStep};
 use crate::base::revisions::Revisions;
 
 /// What is printed instead of a secret.
@@ -84,6 +89,19 @@ impl<'t> MapIdentity<'t> {
 }
 
 impl ValueContext {
+    /// Returns the context of a field whose document is not at hand.
+    pub(crate) fn for_path(path: &FieldPath) -> Self {
+        let keys = path.steps().iter().filter_map(PathStep::name);
+        keys.fold(Self::default(), |context, key| context.enter(key, MapIdentity::default()))
+    }
+
+    /// Returns the context of a value in its document.
+    pub(crate) fn locate(value: Cursor<'_>) -> Self {
+        let tree = value.tree();
+        let located = value.node().and_then(|node| LocatedValue::at(tree, tree.span(node)));
+        located.map(|located| located.context).unwrap_or_default()
+    }
+
     /// Returns the context of the value of `key` in a map that has this context.
     fn enter(self, key: &str, map: MapIdentity<'_>) -> Self {
         let role = KeyRole::classify(key);

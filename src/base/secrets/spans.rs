@@ -7,7 +7,7 @@ use super::logins::find_logins;
 use super::prefilter::may_hold_secrets;
 use super::trees::LocatedValue;
 use crate::base::sort::StableSort as _;
-use crate::base::yaml::{self, YamlDocument};
+use crate::base::yaml::{self, ProblemKind, YamlDocument};
 
 /// A syntax error can detach a value from a key that is this many lines away.
 const DAMAGE_REACH: usize = 2;
@@ -45,7 +45,9 @@ impl SecretSpans {
     fn search(text: &str, is_confidential: bool) -> Self {
         let mut spans = Self { secret: find_logins(text), doubtful: Vec::new() };
         let mut end = 0;
-        for document in &yaml::read(text) {
+        let documents = yaml::read(text);
+        spans.add_split_documents(text, &documents);
+        for document in &documents {
             let range = document.span.range();
             if text.get(end..range.start).and(text.get(range.clone())).is_none() {
                 continue;
@@ -65,6 +67,26 @@ impl SecretSpans {
         // The parser can stop before the end of a damaged file.
         spans.add_lines(&scan_lines(text, end..text.len()), is_confidential);
         Self { secret: merge(spans.secret), doubtful: merge(spans.doubtful) }
+    }
+
+    /// A line such as `-----BEGIN` ends a document by accident, and separates a value from its key.
+    fn add_split_documents(&mut self, text: &str, documents: &[YamlDocument<'_>]) {
+        let mut end = 0;
+        for document in documents {
+            for problem in &document.problems {
+                let separator = problem.span.start as usize;
+                if !matches!(problem.kind, ProblemKind::Separator) || separator < end {
+                    continue;
+                }
+                let start = separator.min(document.span.start as usize);
+                let lines = text.get(separator..).unwrap_or_default().split_inclusive('\n');
+                let continued = lines.take_while(|line| line.trim_end() != "---");
+                end = separator + continued.map(str::len).sum::<usize>();
+                if text.get(start..end).is_some() {
+                    self.add_lines(&scan_lines(text, start..end), false);
+                }
+            }
+        }
     }
 
     fn add_scalars(&mut self, text: &str, document: &YamlDocument<'_>) {
@@ -119,6 +141,11 @@ impl SecretSpans {
                 }
             }
         }
+    }
+
+    /// Lists the secrets of the text in which they were found.
+    pub(crate) fn list_secrets<'t>(&self, text: &'t str) -> Vec<&'t str> {
+        self.secret.iter().filter_map(|range| text.get(range.clone())).collect()
     }
 
     pub(super) fn has_secrets(&self) -> bool {

@@ -63,16 +63,9 @@ pub(super) fn declares_secret_kind(text: &str) -> bool {
     })
 }
 
-/// Whether a manifest, template or values file may define or feed a Secret. Such a file can pass a
-/// secret on under any key, so this asks for much less evidence than a single value does.
-pub(crate) fn mentions_secrets(text: &str) -> bool {
-    const WORD_PARTS: [&str; 5] = ["secret", "passw", "token", "credential", "kubeconfig"];
-    let lowercase = text.to_ascii_lowercase();
-    // A Shoot only refers to its credentials.
-    let lowercase =
-        lowercase.replace("secretbindingname", "").replace("credentialsbindingname", "");
-    WORD_PARTS.iter().any(|part| lowercase.contains(part))
-        || list_assignments(text).any(|assignment| names_credential(assignment.key))
+/// Whether a text has the key of a credential, whatever its value.
+pub(super) fn has_credential_key(text: &str) -> bool {
+    list_assignments(text).any(|assignment| names_credential(assignment.key))
 }
 
 /// `key: value` or `key=value`, anywhere in a text.
@@ -104,6 +97,6 @@ fn list_assignments(text: &str) -> impl Iterator<Item = Assignment<'_>> {
     })
 }
 
-fn has_key(text: &str, key: &str) -> bool {
+pub(super) fn has_key(text: &str, key: &str) -> bool {
     list_assignments(text).any(|assignment| assignment.key == key)
 }

@@ -1,6 +1,7 @@
 //! Finds the secrets in a parsed document.
 
 use std::collections::HashSet;
+use std::ops::Range;
 
 use super::{MapIdentity, Secrecy, ValueContext};
 use crate::base::source::Span;
@@ -22,20 +23,23 @@ impl<'t> LocatedValue<'t> {
     /// Finds the value at `span`. The span of a key finds the value of that key.
     pub(crate) fn at(tree: &'t Tree<'t>, span: Span) -> Option<Self> {
         let mut value = Self::root(tree)?;
-        let starts_before = |node: NodeId| tree.span(node).start <= span.start;
         let is_within =
             |outer: Span| outer != span && outer.start <= span.start && span.end <= outer.end;
         while is_within(tree.span(value.node)) {
             value = match tree.node(value.node).kind {
                 NodeKind::Mapping(pairs) => {
-                    let index = pairs.partition_point(|(key, _)| starts_before(*key));
-                    let (key, node) = pairs.get(index.checked_sub(1)?)?;
+                    let index = find_child(pairs, span, |pair| {
+                        tree.span(pair.0).start..tree.span(pair.1).end
+                    })?;
+                    let (key, node) = &pairs[index];
                     let context = value.context.enter(tree.key(*key), value.identify());
                     Self { tree, node: *node, context }
                 }
                 NodeKind::Sequence(items) => {
-                    let index = items.partition_point(|item| starts_before(*item));
-                    value.enter_item(items, index.saturating_sub(1))?
+                    let index = find_child(items, span, |item| {
+                        tree.span(*item).start..tree.span(*item).end
+                    });
+                    value.enter_item(items, index.unwrap_or(0))?
                 }
                 NodeKind::Scalar { .. } | NodeKind::Alias(_) => break,
             };
@@ -105,4 +109,16 @@ impl<'t> LocatedValue<'t> {
         }
         secrets
     }
+}
+
+/// Returns the position of the child in which `span` starts, or else of the one before it.
+fn find_child<T>(children: &[T], span: Span, extent: impl Fn(&T) -> Range<u32>) -> Option<usize> {
+    let contains = |child: &T| extent(child).contains(&span.start);
+    let nearest =
+        children.partition_point(|child| extent(child).start <= span.start).checked_sub(1);
+    // A simulated apply appends the stored fields, whose spans are out of order.
+    nearest
+        .filter(|index| contains(&children[*index]))
+        .or_else(|| children.iter().position(contains))
+        .or(nearest)
 }

@@ -1,38 +1,166 @@
-//! Hides the secrets in the values that a report prints.
+//! The form in which a value reaches a report. It can be compared, but read only without its secrets.
+
+use std::borrow::Cow;
+use std::fmt;
+use std::hash::{DefaultHasher, Hash, Hasher};
 
 use serde_json::Value;
 
-use super::{HIDDEN, MapIdentity, Secrecy, ValueContext};
+use super::addresses::mask_address;
+use super::{HIDDEN, MapIdentity, Secrecy, ValueContext, hide_logins};
 use crate::base::revisions::Revisions;
+use crate::base::yaml;
 
-/// Returns the old and the new value of a field without their secrets.
-pub(crate) fn redact_values(
+/// A value of a manifest or of the settings, with what its path says about it. It displays as
+/// masked JSON. No method may return the original.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub(crate) struct ManifestValue<T = Value> {
+    value: T,
     context: ValueContext,
-    values: &Revisions<Option<Value>>,
-) -> Revisions<Option<Value>> {
-    values.as_ref().map(|value| value.as_ref().map(|value| redact(context, value)))
 }
 
-fn redact(context: ValueContext, value: &Value) -> Value {
-    let is_public = |text: &str| context.classify(text) == Secrecy::Public;
+/// A scalar, which displays without quotes.
+pub(crate) type ManifestText = ManifestValue<String>;
+
+impl<T> ManifestValue<T> {
+    pub(crate) fn new(context: ValueContext, value: T) -> Self {
+        Self { value, context }
+    }
+}
+
+impl ManifestText {
+    pub(crate) fn into_json(self) -> ManifestValue {
+        ManifestValue::new(self.context, Value::String(self.value))
+    }
+}
+
+impl ManifestValue {
+    pub(crate) fn from_document(root: Value) -> Self {
+        Self::new(ValueContext::default(), root)
+    }
+
+    /// Returns the value without its secrets.
+    pub(crate) fn mask(&self) -> Value {
+        mask_json(self.context, &self.value)
+    }
+
+    pub(crate) fn is_public(&self) -> bool {
+        self.mask() == self.value
+    }
+
+    /// Returns null if there is no such field.
+    pub(crate) fn field(&self, key: &str) -> Self {
+        Self::new(self.context.enter(key, identify(&self.value)), self.value[key].clone())
+    }
+
+    /// Returns nothing unless this is a list.
+    pub(crate) fn items(&self) -> Vec<Self> {
+        let items = self.value.as_array().map_or(&[][..], Vec::as_slice);
+        enter_items(self.context, items)
+            .map(|(context, item)| Self::new(context, item.clone()))
+            .collect()
+    }
+
+    /// Returns `None` unless this is a text with a line break.
+    pub(crate) fn count_lines(&self) -> Option<usize> {
+        let text = self.value.as_str().filter(|text| text.contains('\n'))?;
+        Some(text.lines().count())
+    }
+
+    /// Returns a key for grouping equal values.
+    pub(crate) fn fingerprint(&self) -> u64 {
+        let mut hasher = DefaultHasher::new();
+        self.value.to_string().hash(&mut hasher);
+        hasher.finish()
+    }
+
+    /// Replaces each YAML or JSON document in a string by its content, so that it is compared by field.
+    pub(crate) fn parse_embedded(self) -> Self {
+        Self::new(self.context, parse_embedded(self.value))
+    }
+}
+
+impl Revisions<Option<ManifestValue>> {
+    /// Returns the old and the new value without their secrets.
+    pub(crate) fn mask(&self) -> Revisions<Option<Value>> {
+        self.as_ref().map(|value| value.as_ref().map(ManifestValue::mask))
+    }
+}
+
+impl fmt::Display for ManifestValue {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}", self.mask())
+    }
+}
+
+impl fmt::Display for ManifestText {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&mask_text(self.context, &self.value))
+    }
+}
+
+impl<T> fmt::Debug for ManifestValue<T>
+where
+    Self: fmt::Display,
+{
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{self}")
+    }
+}
+
+fn mask_text(context: ValueContext, text: &str) -> Cow<'_, str> {
+    match context.classify(text) {
+        Secrecy::Public => text.into(),
+        Secrecy::Login => hide_logins(text),
+        Secrecy::Secret => mask_address(context, text).map_or(HIDDEN.into(), Cow::Owned),
+    }
+}
+
+fn mask_json(context: ValueContext, value: &Value) -> Value {
     match value {
-        Value::String(text) if !is_public(text) => HIDDEN.into(),
-        Value::Number(number) if !is_public(&number.to_string()) => HIDDEN.into(),
+        Value::String(text) => mask_text(context, text).into(),
+        Value::Number(number) if context.classify(&number.to_string()) != Secrecy::Public => {
+            HIDDEN.into()
+        }
         Value::Array(items) => {
-            let previous =
-                [""].into_iter().chain(items.iter().map(|item| item.as_str().unwrap_or_default()));
-            items
-                .iter()
-                .zip(previous)
-                .map(|(item, previous)| redact(context.enter_item(previous), item))
-                .collect()
+            enter_items(context, items).map(|(context, item)| mask_json(context, item)).collect()
         }
         Value::Object(fields) => {
-            let map = MapIdentity::read(|key| value[key].as_str());
-            let redact_field =
-                |(key, item): (&String, _)| (key.clone(), redact(context.enter(key, map), item));
-            Value::Object(fields.iter().map(redact_field).collect())
+            let map = identify(value);
+            fields
+                .iter()
+                .map(|(key, item)| (key.clone(), mask_json(context.enter(key, map), item)))
+                .collect()
         }
         _ => value.clone(),
+    }
+}
+
+fn identify(map: &Value) -> MapIdentity<'_> {
+    MapIdentity::read(|key| map[key].as_str())
+}
+
+fn enter_items(
+    list: ValueContext,
+    items: &[Value],
+) -> impl Iterator<Item = (ValueContext, &Value)> {
+    let texts = items.iter().map(|item| item.as_str().unwrap_or_default());
+    [""].into_iter().chain(texts).map(move |previous| list.enter_item(previous)).zip(items)
+}
+
+fn parse_embedded(value: Value) -> Value {
+    match value {
+        Value::String(text) if text.contains('\n') || text.starts_with('{') => {
+            let content = match yaml::read(&text).as_slice() {
+                [document] if document.problems.is_empty() => document.to_json(),
+                _ => None,
+            };
+            content.filter(Value::is_object).unwrap_or(Value::String(text))
+        }
+        Value::Array(items) => items.into_iter().map(parse_embedded).collect(),
+        Value::Object(fields) => {
+            fields.into_iter().map(|(key, item)| (key, parse_embedded(item))).collect()
+        }
+        value => value,
     }
 }

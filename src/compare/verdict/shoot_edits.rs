@@ -10,7 +10,7 @@ use super::{Assessment, Category, ItemContent, ShootId};
 use crate::analysis::messages::group_by_key;
 use crate::base::finding::Subject;
 use crate::base::revisions::Revisions;
-use crate::base::secrets::ValueContext;
+use crate::base::secrets::{ManifestText, ManifestValue};
 use crate::base::source::Place;
 use crate::compare::impact::{AffectedPool, Change, ImpactEntryKind, ImpactKind, VersionStep};
 use crate::compare::plan::{
@@ -70,8 +70,7 @@ pub(crate) enum ShootEdit {
     /// Neither value is set if they are not known.
     Field {
         path: String,
-        values: Revisions<Option<Value>>,
-        context: ValueContext,
+        values: Revisions<Option<ManifestValue>>,
     },
 }
 
@@ -204,11 +203,7 @@ fn list_routine_edits(object: ComparedObject<'_>, plan: Option<&ShootPlan<'_>>) 
 
 impl ShootEdit {
     fn from_field(field: &FieldEdit) -> Self {
-        Self::Field {
-            path: field.path.clone(),
-            values: field.values.clone(),
-            context: field.context,
-        }
+        Self::Field { path: field.path.clone(), values: field.report_values() }
     }
 
     fn from_change(change: &Change<'_>) -> Option<Self> {
@@ -220,7 +215,6 @@ impl ShootEdit {
             (_, ImpactEntryKind::AutoUpdate) => Self::Field {
                 path: "spec.maintenance.autoUpdate".to_owned(),
                 values: Revisions::default(),
-                context: ValueContext::default(),
             },
             (ImpactKind::Changed, ImpactEntryKind::KubernetesVersion) => {
                 // A placeholder may stand for the version that the Shoot already runs.
@@ -268,12 +262,11 @@ impl ShootEdit {
                 format!("spec.provider.workers[{name}].{field}")
             };
             let values = match &cause.kind {
-                CauseKind::Value { before, after } => {
-                    Revisions::new(before, after).map(|text| text.clone().map(Value::String))
-                }
+                CauseKind::Value { before, after } => Revisions::new(before, after)
+                    .map(|text| text.clone().map(ManifestText::into_json)),
                 _ => Revisions::default(),
             };
-            Self::Field { path, values, context: ValueContext::default() }
+            Self::Field { path, values }
         })
     }
 }

@@ -8,6 +8,7 @@ use super::triggers::{PoolPair, Section, Trigger, list_triggers};
 use crate::base::model::cursor::Cursor;
 use crate::base::model::version::Version;
 use crate::base::revisions::Revisions;
+use crate::base::secrets::{ManifestText, ValueContext};
 use crate::base::source::Place;
 use crate::gardener::apply::field_at;
 
@@ -103,8 +104,10 @@ impl<'a> CauseCollector<'_, 'a> {
             let kind = CauseKind::Resolved { written, before, after };
             (effect, kind)
         } else {
-            let [before, after] = [before, after].map(|text| Some(text.to_owned()));
-            (effect, CauseKind::Value { before, after })
+            (
+                effect,
+                quote_values(ValueContext::default(), versions.map(|text| Some(text.to_owned()))),
+            )
         };
         self.add(effect, field, written.new, kind);
     }
@@ -130,7 +133,11 @@ impl<'a> CauseCollector<'_, 'a> {
             }
             let values =
                 Revisions::new(trigger.reduce(old, &pair.old), trigger.reduce(new, &pair.new));
-            self.compare_values(trigger, trigger.path, Revisions::new(old, new), values.as_ref());
+            if values.is_changed() {
+                let context = ValueContext::for_path(&trigger.path.into());
+                let fields = Revisions::new(old, new);
+                self.compare_values(trigger, trigger.path, context, fields, values.as_ref());
+            }
         }
     }
 
@@ -139,12 +146,10 @@ impl<'a> CauseCollector<'_, 'a> {
         &mut self,
         trigger: &Trigger,
         path: &str,
+        context: ValueContext,
         fields: Revisions<Cursor<'_>>,
         values: Revisions<&Json>,
     ) {
-        if !values.is_changed() {
-            return;
-        }
         let maps = values.iter().filter_map(|value| value.as_object());
         let mut keys: Vec<&String> = maps.flat_map(|map| map.keys()).collect();
         keys.sort_unstable();
@@ -154,12 +159,13 @@ impl<'a> CauseCollector<'_, 'a> {
         let is_whole =
             values.iter().any(|value| value.is_null()) && keys.iter().any(|key| *key == "kind");
         if keys.is_empty() || is_whole {
-            return self.add_difference(trigger, path, fields, values);
+            return self.add_difference(trigger, path, context, fields, values);
         }
         for key in keys {
             self.compare_values(
                 trigger,
                 format!("{path}.{key}").trim_start_matches('.'),
+                context.enter_field(key, fields),
                 fields.map(|field| field.field(key)),
                 values.map(|value| &value[key]),
             );
@@ -170,6 +176,7 @@ impl<'a> CauseCollector<'_, 'a> {
         &mut self,
         trigger: &Trigger,
         path: &str,
+        context: ValueContext,
         fields: Revisions<Cursor<'_>>,
         values: Revisions<&Json>,
     ) {
@@ -193,7 +200,7 @@ impl<'a> CauseCollector<'_, 'a> {
             let field = format!("spec.kubernetes.kubelet.{path}");
             return self.add(trigger.effect, &field, section, kind);
         }
-        let kind = describe_difference(fields, values);
+        let kind = describe_difference(context, fields, values);
         self.add(trigger.effect, &format!("{prefix}{path}"), fields.new, kind);
     }
 
@@ -217,10 +224,8 @@ impl<'a> CauseCollector<'_, 'a> {
             ("maximum", Revisions::new(before.maximum, after.maximum)),
         ] {
             if counts.is_changed() {
-                let kind = CauseKind::Value {
-                    before: Some(counts.old.to_string()),
-                    after: Some(counts.new.to_string()),
-                };
+                let texts = counts.map(|count| Some(count.to_string()));
+                let kind = quote_values(ValueContext::default(), texts);
                 self.add(NodeEffect::Resize, field, new.worker.field(field), kind);
             }
         }
@@ -285,6 +290,7 @@ impl<'a> CauseCollector<'_, 'a> {
             self.causes.push(NodeCause {
                 effect,
                 kind: describe_difference(
+                    ValueContext::default(),
                     Revisions::new(before, after),
                     Revisions::both(&Json::Null),
                 ),
@@ -298,23 +304,34 @@ impl<'a> CauseCollector<'_, 'a> {
 }
 
 /// Quotes scalars as they are written, or else as they are defaulted.
-fn describe_difference(fields: Revisions<Cursor<'_>>, values: Revisions<&Json>) -> CauseKind {
-    let Revisions { old: before, new: after } =
+fn describe_difference(
+    context: ValueContext,
+    fields: Revisions<Cursor<'_>>,
+    values: Revisions<&Json>,
+) -> CauseKind {
+    let scalars =
         Revisions::from_fn(|side| match (*fields[side].optional_string(), values[side]) {
             (Some(text), _) => Some(text.to_owned()),
             (None, Json::String(text)) => Some(text.clone()),
             (None, value @ (Json::Bool(_) | Json::Number(_))) => Some(value.to_string()),
             (None, _) => None,
         });
-    let mut texts = before.iter().chain(&after).peekable();
-    if texts.peek().is_some()
-        && texts.all(|text| text.len() <= MAX_VALUE_LENGTH && !text.contains('\n'))
+    if scalars.iter().any(Option::is_some)
+        && scalars
+            .iter()
+            .flatten()
+            .all(|text| text.len() <= MAX_VALUE_LENGTH && !text.contains('\n'))
     {
-        return CauseKind::Value { before, after };
+        return quote_values(context, scalars);
     }
     match (fields.old.is_set(), fields.new.is_set()) {
         (false, true) => CauseKind::Added,
         (true, false) => CauseKind::Removed,
         _ => CauseKind::Modified,
     }
+}
+
+fn quote_values(context: ValueContext, texts: Revisions<Option<String>>) -> CauseKind {
+    let values = texts.map(|text| Some(ManifestText::new(context, text?)));
+    CauseKind::Value { before: values.old, after: values.new }
 }

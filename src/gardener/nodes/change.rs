@@ -2,6 +2,7 @@
 
 use super::range::NodeRange;
 use crate::base::revisions::Revisions;
+use crate::base::secrets::ManifestText;
 use crate::base::source::Place;
 
 /// What happens to the existing nodes of a pool. Zones can shrink independently of it.
@@ -47,8 +48,8 @@ pub(crate) enum NodeEffect {
 pub(crate) enum CauseKind {
     /// The values are `None` if they are unset.
     Value {
-        before: Option<String>,
-        after: Option<String>,
+        before: Option<ManifestText>,
+        after: Option<ManifestText>,
     },
     /// A list, a section or a long text was added.
     Added,

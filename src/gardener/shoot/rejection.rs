@@ -4,6 +4,7 @@
 use crate::base::finding::ErrorType;
 use crate::base::model::path::{FieldPath, element};
 use crate::base::model::shoot::{Shoot, Worker};
+use crate::base::secrets::{Secrecy, ValueContext};
 use crate::gardener::provider::lookup::NoArtifact;
 use crate::gardener::provider::shoots::{
     ShootWebhookErrorKind, ShootWebhookErrors, ShootWebhookRequest,
@@ -170,6 +171,7 @@ fn convert_violation<'a>(violation: &Violation) -> Option<Rejection<'a>> {
     let is_warning = matches!(violation.phase, ValidationPhase::Warning | ValidationPhase::Upgrade);
     let path = &violation.manifest_path;
     let message = violation.message.clone();
+    let is_secret = |value| ValueContext::for_path(path).classify(value) == Secrecy::Secret;
     let cause = match violation.kind {
         _ if is_warning => return None,
         ViolationKind::Deprecated => return None,
@@ -178,6 +180,10 @@ fn convert_violation<'a>(violation: &Violation) -> Option<Rejection<'a>> {
             is_scheduled: path.last_name() == MAINTENANCE_OPERATION,
             message,
         },
+        // The message may quote the value.
+        _ if violation.value.as_deref().is_some_and(is_secret) => {
+            RejectionCause::Invalid(path.clone(), None)
+        }
         _ => RejectionCause::Invalid(path.clone(), Some(message)),
     };
     let below_provider = path.after(["spec", "provider"]);

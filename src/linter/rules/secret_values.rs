@@ -5,7 +5,7 @@ use std::borrow::Cow;
 use crate::analysis::landscape::DecodedObject;
 use crate::base::message::Message;
 use crate::base::reported::Reported;
-use crate::base::secrets::{HIDDEN, LocatedValue, hide_logins};
+use crate::base::secrets::{HIDDEN, LocatedValue, Secrecy, ValueContext, hide_logins};
 
 pub(super) fn hide_finding_logins(finding: &mut Reported) {
     let hide = |text: &mut String| {
@@ -25,7 +25,16 @@ pub(super) fn hide_finding_logins(finding: &mut Reported) {
 /// Words a finding about a secret in `item` without its value. `summary` describes its rule.
 pub(super) fn hide_secret_value(finding: &mut Reported, item: &DecodedObject<'_>, summary: &str) {
     let tree = &item.document.tree;
-    let Some(value) = LocatedValue::at(tree, finding.place.span) else {
+    let located = LocatedValue::at(tree, finding.place.span);
+    // A value that an apply keeps from the stored object has a path, but no text.
+    if (located.is_none() || finding.place.span.is_empty())
+        && let Some(text) = &finding.value
+        && ValueContext::for_path(&finding.field).classify(text) == Secrecy::Secret
+    {
+        finding.value = Some(HIDDEN.to_owned());
+        return reword_without_value(finding, summary);
+    }
+    let Some(value) = located else {
         return;
     };
     let is_secret = value.is_secret();
@@ -37,9 +46,12 @@ pub(super) fn hide_secret_value(finding: &mut Reported, item: &DecodedObject<'_>
         finding.value = Some(HIDDEN.to_owned());
     }
     let is_about_key = finding.place.span.end <= tree.span(value.node).start;
-    if is_about_key || !is_secret {
-        return;
+    if is_secret && !is_about_key {
+        reword_without_value(finding, summary);
     }
+}
+
+fn reword_without_value(finding: &mut Reported, summary: &str) {
     let mut letters = summary.trim_end_matches('.').chars();
     let clause: String =
         letters.next().into_iter().flat_map(char::to_lowercase).chain(letters).collect();

@@ -1,10 +1,12 @@
 //! Describes changes to the files that configure the check.
 
+use std::collections::BTreeMap;
 use std::path::Path;
 
-use serde_json::{Map, Value};
+use serde_json::Value;
 
 use crate::base::revisions::Revisions;
+use crate::base::secrets::ManifestValue;
 use crate::base::yaml;
 use crate::compare::changed_files::PolicyChange;
 
@@ -36,66 +38,83 @@ pub(crate) fn list_policy_changes(edits: PolicyEdits<'_>) -> Vec<PolicyChange> {
 }
 
 /// Describes how two revisions of the configuration file differ. Every setting can weaken the check.
-fn describe_config_changes(Revisions { old, new }: Revisions<&str>) -> Vec<String> {
-    let parse = |text| {
-        let documents = yaml::read(text);
-        documents
-            .first()
-            .and_then(|document| Some(document.tree.to_json(document.tree.root()?)))
-            .unwrap_or_default()
-    };
+fn describe_config_changes(texts: Revisions<&str>) -> Vec<String> {
+    let settings = texts.map(|text| {
+        let root = yaml::read(text).first().and_then(yaml::YamlDocument::to_json);
+        ManifestValue::from_document(root.unwrap_or_default())
+    });
     let mut changes = Vec::new();
-    compare_settings("", &parse(old), &parse(new), &mut changes);
+    compare_settings("", &settings, &mut changes);
     changes
 }
 
-fn compare_settings(path: &str, old: &Value, new: &Value, changes: &mut Vec<String>) {
-    match (old, new) {
-        _ if old == new => {}
+fn compare_settings(path: &str, values: &Revisions<ManifestValue>, changes: &mut Vec<String>) {
+    if !values.as_ref().map(ManifestValue::fingerprint).is_changed() {
+        return;
+    }
+    let Revisions { old, new } = values.as_ref().map(ManifestValue::mask);
+    match (&old, &new) {
         (Value::Object(_) | Value::Null, Value::Object(_) | Value::Null) => {
-            let [old_keys, new_keys] =
-                [old, new].map(|value| value.as_object().into_iter().flat_map(Map::keys));
-            for key in old_keys.chain(new_keys.filter(|key| old.get(key).is_none())) {
-                compare_settings(
-                    format!("{path}.{key}").trim_start_matches('.'),
-                    &old[key],
-                    &new[key],
-                    changes,
-                );
+            let added = list_keys(&new).filter(|key| old.get(key).is_none());
+            for key in list_keys(&old).chain(added) {
+                let fields = values.as_ref().map(|value| value.field(key));
+                compare_settings(format!("{path}.{key}").trim_start_matches('.'), &fields, changes);
             }
         }
-        (Value::Array(old), Value::Array(new)) if path == "landscapes" => {
-            let [old, new] = [old, new].map(|landscapes| {
-                let by_name = |landscape: &Value| {
-                    (landscape["name"].to_string().replace('"', ""), landscape.clone())
-                };
-                Value::Object(landscapes.iter().map(by_name).collect())
-            });
-            compare_settings(path, &old, &new, changes);
-        }
-        (Value::Array(old), Value::Array(new)) => {
-            let count = changes.len();
-            for (verb, items, others) in [("removed", old, new), ("added", new, old)] {
-                changes.extend(
-                    items
-                        .iter()
-                        .filter(|item| !others.contains(item))
-                        .map(|item| format!("`{path}`: {verb} {item}")),
-                );
-            }
-            if changes.len() == count {
-                changes.push(format!("`{path}`: reordered"));
+        (Value::Array(_), Value::Array(_)) => {
+            let items = values.as_ref().map(ManifestValue::items);
+            if path == "landscapes" {
+                compare_landscapes(items, changes);
+            } else {
+                compare_items(path, &items, changes);
             }
         }
         // An unquoted 1.140 is a number, which would be printed as 1.14.
         _ if path.ends_with("gardener-version") && (old.is_number() || new.is_number()) => {
-            let [old, new] = [old, new].map(|value| {
-                value.as_f64().map_or_else(|| value.clone(), |number| format!("{number:.3}").into())
+            let versions = Revisions::new(old, new).map(|value| {
+                let text = value.as_f64().map(|number| format!("{number:.3}").into());
+                ManifestValue::from_document(text.unwrap_or(value))
             });
-            compare_settings(path, &old, &new, changes);
+            compare_settings(path, &versions, changes);
         }
         (Value::Null, _) => changes.push(format!("`{path}`: set to {new}")),
         (_, Value::Null) => changes.push(format!("`{path}`: removed (was {old})")),
         _ => changes.push(format!("`{path}`: changed from {old} to {new}")),
+    }
+}
+
+fn list_keys(map: &Value) -> impl Iterator<Item = &String> {
+    map.as_object().into_iter().flat_map(serde_json::Map::keys)
+}
+
+/// Pairs the landscapes by name.
+fn compare_landscapes(landscapes: Revisions<Vec<ManifestValue>>, changes: &mut Vec<String>) {
+    let by_name: Revisions<BTreeMap<String, ManifestValue>> = landscapes.map(|landscapes| {
+        landscapes
+            .into_iter()
+            .map(|landscape| (landscape.field("name").to_string().replace('"', ""), landscape))
+            .collect()
+    });
+    let missing = ManifestValue::from_document(Value::Null);
+    let added = by_name.new.keys().filter(|name| !by_name.old.contains_key(*name));
+    for name in by_name.old.keys().chain(added) {
+        let pair = by_name.as_ref().map(|named| named.get(name).unwrap_or(&missing).clone());
+        compare_settings(&format!("landscapes.{name}"), &pair, changes);
+    }
+}
+
+fn compare_items(path: &str, lists: &Revisions<Vec<ManifestValue>>, changes: &mut Vec<String>) {
+    let Revisions { old, new } = lists;
+    let count = changes.len();
+    for (verb, items, others) in [("removed", old, new), ("added", new, old)] {
+        changes.extend(
+            items
+                .iter()
+                .filter(|item| !others.contains(item))
+                .map(|item| format!("`{path}`: {verb} {item}")),
+        );
+    }
+    if changes.len() == count {
+        changes.push(format!("`{path}`: reordered"));
     }
 }

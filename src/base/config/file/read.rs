@@ -6,9 +6,11 @@ use crate::base::config::file::{
 use crate::base::config::{ProviderRules, validate_gate_release};
 use crate::base::deployment::ApplyMode;
 use crate::base::finding::Severity;
+use crate::base::model::cursor::Cursor;
 use crate::base::model::cursor::Spanned;
 use crate::base::model::spelling::near;
 use crate::base::release::GardenerRelease;
+use crate::base::secrets::{ManifestText, ValueContext};
 use crate::base::source::Span;
 use crate::base::yaml::{NodeId, NodeKind, NodeValue, Tree, YamlDocument};
 
@@ -480,7 +482,9 @@ impl<'t> ConfigParser<'t, '_> {
             NodeValue::Null => "nothing".to_owned(),
             _ => {
                 let text = self.tree.raw(node, self.text).lines().next().unwrap_or_default();
-                format!("`{}`", text.chars().take(60).collect::<String>())
+                let context = ValueContext::locate(Cursor::new(self.tree, self.text, node));
+                let masked = ManifestText::new(context, text.to_owned()).to_string();
+                format!("`{}`", masked.chars().take(60).collect::<String>())
             }
         }
     }

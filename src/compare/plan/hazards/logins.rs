@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use super::{Harm, HarmfulEdit, find_extension};
 use crate::base::model::cursor::Cursor;
 use crate::base::revisions::Revisions;
+use crate::base::secrets::{ManifestText, ValueContext};
 use crate::gardener::apply::field_at;
 
 /// Each section that configures a login, and the field without which it has no effect.
@@ -42,7 +43,10 @@ fn list_logins(shoot: Cursor<'_>) -> BTreeSet<&'static str> {
 
 pub(super) fn find_dropped_issuers(shoots: Revisions<Cursor<'_>>) -> Option<HarmfulEdit> {
     let Revisions { old, new } = shoots.map(list_issuers);
-    let dropped: Vec<_> = old.difference(&new).map(|issuer| (*issuer).to_owned()).collect();
+    let mask = |issuer: &str| {
+        ManifestText::new(ValueContext::for_path(&ISSUER.into()), issuer.to_owned()).to_string()
+    };
+    let dropped: Vec<_> = old.difference(&new).copied().map(mask).collect();
     let previous = *field_at(shoots.old, ISSUER).string();
     let field =
         if previous.is_empty() || new.contains(previous) { ACCEPTED_ISSUERS } else { ISSUER };

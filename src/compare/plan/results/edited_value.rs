@@ -3,7 +3,7 @@
 use serde_json::Value;
 
 use crate::base::revisions::Revisions;
-use crate::base::secrets::{ValueContext, redact_values};
+use crate::base::secrets::{ManifestValue, ValueContext};
 use crate::base::source::Place;
 use crate::compare::impact::ImpactEntryKind;
 
@@ -16,18 +16,29 @@ pub(crate) struct FieldEdit {
     pub path: String,
     /// The value in the new revision, or the key that enclosed a removed one.
     pub place: Place,
-    /// The old and the new value. `None` if it is not set.
-    pub values: Revisions<Option<Value>>,
+    /// The old and the new value. `None` if it is not set. Writers get [`Self::report_values`].
+    pub(in crate::compare) values: Revisions<Option<Value>>,
     /// Decides which parts of the values are secret.
-    pub context: ValueContext,
+    pub(in crate::compare) context: ValueContext,
     /// Whether cpcap does not know the field, so that nothing explains its effect.
     pub is_unknown_field: bool,
 }
 
 impl FieldEdit {
-    /// Returns the old and the new value without secrets.
-    pub(crate) fn printable_values(&self) -> Revisions<Option<Value>> {
-        redact_values(self.context, &self.values)
+    /// Creates an edit whose values are not known.
+    pub(crate) fn without_values(path: &str, place: Place) -> Self {
+        Self {
+            section: path.to_owned(),
+            path: path.to_owned(),
+            place,
+            values: Revisions::default(),
+            context: ValueContext::default(),
+            is_unknown_field: false,
+        }
+    }
+
+    pub(crate) fn report_values(&self) -> Revisions<Option<ManifestValue>> {
+        self.values.clone().map(|value| Some(ManifestValue::new(self.context, value?)))
     }
 
     /// Returns the innermost list, the name of its entry, and the path within that entry.

@@ -18,6 +18,7 @@ use crate::base::model::path::{FieldPath, PathStep};
 use crate::base::model::spelling;
 use crate::base::release::GardenerRelease;
 use crate::base::revisions::Revisions;
+use crate::base::secrets::{ManifestText, ValueContext};
 use crate::base::yaml::{NodeId, NodeValue};
 use crate::gardener::field_support::{FieldClassifier, FieldSupport, UnknownField};
 
@@ -479,7 +480,10 @@ impl<'a> ShootField<'a> {
     /// Reports the field as changed from `old`.
     pub(crate) fn immutable(&self, old: ShootField<'_>) -> ViolationHandle<'a> {
         let predicate = match old.optional_text() {
-            Some(text) => format!("is immutable (was `{text}`)"),
+            Some(text) => {
+                let previous = ManifestText::new(ValueContext::locate(old.cursor), text.to_owned());
+                format!("is immutable (was `{previous}`)")
+            }
             None if old.is_set() => "is immutable".to_owned(),
             None => "is immutable (was not set)".to_owned(),
         };

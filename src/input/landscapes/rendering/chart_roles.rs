@@ -2,12 +2,16 @@
 
 use super::archives::ARCHIVE_EXTENSION;
 use super::requirements::CHART_FILE;
+use crate::input::landscapes::rendering::helmignore::IGNORE_FILE;
+use crate::input::landscapes::rendering::values_schema::SCHEMA_FILE;
 use crate::input::repository::{is_within, split_path};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum ChartRole {
     Template,
-    /// `Chart.yaml` or documentation.
+    /// The schema of the values.
+    Schema,
+    /// `Chart.yaml`, `.helmignore` or documentation.
     Description,
     /// Values, lock and requirements files, and whatever else may hold a secret.
     Data,
@@ -29,7 +33,9 @@ impl ChartRole {
         }
         if name.starts_with("templates/") {
             Self::Template
-        } else if name == CHART_FILE || name.ends_with(".md") {
+        } else if name == SCHEMA_FILE {
+            Self::Schema
+        } else if [CHART_FILE, IGNORE_FILE, "LICENSE"].contains(&name) || name.ends_with(".md") {
             Self::Description
         } else {
             Self::Data

@@ -18,7 +18,6 @@ use crate::input::landscapes::error::RenderError;
 use crate::input::landscapes::files::content::{
     has_gardener_name, parse_documents, refers_to_gardener_kind,
 };
-use crate::input::landscapes::files::hunks::contains_word;
 use crate::input::landscapes::files::mentions::Mentions;
 use crate::input::landscapes::rendering::archives::{
     ARCHIVE_EXTENSION, ChartFile, is_archive, unpack,
@@ -590,9 +589,16 @@ impl RenderJob {
 
     /// Returns whether the job may handle secrets. A packaged chart is assumed to.
     pub(crate) fn may_hold_secrets(&self, tree: &FileTree) -> bool {
+        let is_rendered = |input: &&RenderInput| {
+            self.renderer != Renderer::Helm
+                || matches!(
+                    self.classify(&input.destination),
+                    ChartRole::Data | ChartRole::Template
+                )
+        };
         self.has_secret_values
             || self.generated.values().any(|text| mentions_secrets(text))
-            || self.inputs.iter().any(|input| {
+            || self.inputs.iter().filter(is_rendered).any(|input| {
                 input.path.ends_with(".tgz") || mentions_secrets(&tree.read_lossy(&input.path))
             })
     }
@@ -632,20 +638,19 @@ impl RenderJob {
             }
         }
         for (path, text) in files {
-            let is_public = match self.renderer {
-                Renderer::Helm => self.classify(&path) != ChartRole::Data,
-                Renderer::Kustomize | Renderer::Copy => {
-                    is_manifest_name(&path)
-                        && (has_kind(&text) || path == self.entry_file)
-                        && !mentions_secrets(&text)
+            if self.renderer == Renderer::Helm {
+                match self.classify(&path) {
+                    ChartRole::Data => words.add_file(&text),
+                    ChartRole::Template => words.add_template(&text),
+                    ChartRole::Schema => words.allow_schema(&text),
+                    ChartRole::Description => {}
                 }
-            };
-            if !is_public {
+                continue;
+            }
+            let is_manifest =
+                is_manifest_name(&path) && (has_kind(&text) || path == self.entry_file);
+            if !is_manifest || mentions_secrets(&text) {
                 words.add_file(&text);
-            } else if contains_word(&text, "Secret") {
-                // The template of a Secret can spell out a value.
-                let lines = text.lines().filter(|line| !line.contains("{{"));
-                lines.for_each(|line| words.add_file(line));
             }
         }
         for assignment in self

@@ -1,15 +1,25 @@
 //! Keeps the values of Secrets out of renderer errors and source excerpts.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeSet, HashSet};
 use std::ops::Bound;
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
+use serde_json::Value;
+
+use crate::base::secrets::{SecretSpans, strip_comments};
+use crate::input::landscapes::files::hunks::contains_word;
+use crate::input::repository::split_path;
 
 const MASK: &str = "***";
 /// Shorter words are masked only if they stand alone.
 const MIN_PART_LENGTH: usize = 4;
 const MIN_GENERATED_LENGTH: usize = 6;
+const MIN_SENTENCE_WORDS: usize = 3;
+const MAX_LINE_DIGITS: usize = 5;
+const PUNCTUATION: [char; 3] = ['.', ':', ';'];
+/// No error quotes these parts of a schema, which may have been generated from real values.
+const SCHEMA_ANNOTATIONS: [&str; 5] = ["$comment", "default", "description", "examples", "title"];
 /// The characters that start an alias, anchor, tag or other YAML syntax.
 const INDICATORS: [char; 9] = ['*', '&', '!', '%', '@', '|', '>', '<', '?'];
 const QUOTES: [char; 3] = ['"', '\'', '`'];
@@ -19,60 +29,160 @@ const STRUCTURAL_KEYS: [&str; 8] =
 
 /// The words of files that may hold secrets. Files are not parsed, because they may be invalid.
 #[derive(Default)]
-pub(crate) struct SecretWords(BTreeSet<String>);
+pub(crate) struct SecretWords {
+    /// The words of all values.
+    values: BTreeSet<String>,
+    /// Those that are more than an ordinary word in a sentence.
+    distinctive: HashSet<String>,
+    /// The words of the values that are recognized as secrets.
+    recognized: HashSet<String>,
+    /// File names and the words of schemas.
+    allowed: HashSet<String>,
+}
+
+/// A word of an error message.
+struct MessageWord<'m> {
+    text: &'m str,
+    start: usize,
+    is_quoted: bool,
+    /// Whether a value has this word.
+    is_match: bool,
+}
 
 impl SecretWords {
     pub(crate) fn add_file(&mut self, text: &str) {
-        let text = text.replace("\\n", " ");
-        for line in text.lines().filter(|line| !line.trim().starts_with('#')) {
-            let mut previous = "";
-            let mut has_key = false;
-            for word in line.split(is_delimiter).filter(|word| !word.is_empty()) {
-                let key = std::mem::replace(&mut previous, word).trim_end_matches(':');
-                // Outside braces a line has one key, and any other colon belongs to its value.
-                let is_key = word.ends_with(':') && (!has_key || line.contains('{'));
-                has_key |= is_key;
-                let is_syntax = is_key || matches!(word, "-" | "|" | "|-" | ">");
-                if !is_syntax && !STRUCTURAL_KEYS.contains(&key) {
+        let text = strip_comments(text);
+        for secret in SecretSpans::find(&text, false).list_secrets(&text) {
+            let words = secret.split(|c| is_delimiter(c) || c == '=');
+            self.recognized.extend(words.map(|word| trim_syntax(word).to_owned()));
+        }
+        for line in text.replace("\\n", " ").lines() {
+            let words = list_value_words(line);
+            let is_sentence = words.len() >= MIN_SENTENCE_WORDS && !line.contains(['{', '[']);
+            for word in words {
+                if is_sentence && word.chars().all(|c| c.is_ascii_lowercase()) {
+                    self.values.insert(word.to_owned());
+                } else {
                     self.add_word(word);
-                    if let Some((_, value)) = word.split_once('=') {
-                        self.add_word(value);
-                    }
+                }
+                if let Some((_, value)) = word.split_once('=') {
+                    self.add_word(value);
                 }
             }
+        }
+    }
+
+    /// The template of a Secret can spell out a value.
+    pub(crate) fn add_template(&mut self, text: &str) {
+        let text = strip_comments(text);
+        if contains_word(&text, "Secret") {
+            let literal: Vec<_> = text.lines().filter(|line| !line.contains("{{")).collect();
+            self.add_file(&literal.join("\n"));
         }
     }
 
     /// An error names an alias, anchor or tag without its indicator, and a template may encode a value.
     fn add_word(&mut self, word: &str) {
         let name = word.trim_start_matches(INDICATORS).trim_end_matches(':');
-        self.0.extend([word, name].map(str::to_owned));
-        self.0.insert(STANDARD.encode(word));
+        let forms = [word.to_owned(), name.to_owned(), STANDARD.encode(word)];
+        self.distinctive.extend(forms.clone());
+        self.values.extend(forms);
     }
 
-    /// Exempts a word, such as a file name.
+    /// Exempts a word, such as a file name, unless it is a recognized secret too.
     pub(crate) fn allow(&mut self, word: &str) {
-        self.0.remove(word);
+        self.allowed.insert(trim_syntax(word).to_owned());
+    }
+
+    /// Exempts the property names and the constraints of a JSON Schema.
+    pub(crate) fn allow_schema(&mut self, text: &str) {
+        let mut pending: Vec<Value> = serde_json::from_str(text).into_iter().collect();
+        while let Some(value) = pending.pop() {
+            match value {
+                Value::Object(fields) => {
+                    for (key, field) in fields {
+                        self.allow(&key);
+                        if !SCHEMA_ANNOTATIONS.contains(&key.as_str()) {
+                            pending.push(field);
+                        }
+                    }
+                }
+                Value::Array(items) => pending.extend(items),
+                scalar => scalar.to_string().split(is_delimiter).for_each(|word| self.allow(word)),
+            }
+        }
     }
 
     pub(crate) fn mask(&self, message: &str) -> String {
         // Go quotes a multi-line string with escapes.
         let message = message.replace("\\n", " ");
+        let words = self.match_words(&message);
         let mut masked = String::new();
-        for piece in message.split_inclusive(is_delimiter) {
-            let word = piece.trim_end_matches(is_delimiter);
-            let is_quoted = masked.ends_with(QUOTES) && piece.ends_with(QUOTES);
-            let is_secret = self.is_secret(word)
-                || is_quoted && word.len() >= MIN_PART_LENGTH && self.has_prefix(word)
-                || self.has_generated_part(word);
-            masked += if is_secret { MASK } else { word };
-            masked += &piece[word.len()..];
+        let mut end = 0;
+        let runs = words.chunk_by(|first, second| first.is_match == second.is_match);
+        for run in runs.filter(|run| run[0].is_match) {
+            // The renderer's own sentences share a word or two with any other.
+            let is_value = run.len() >= MIN_SENTENCE_WORDS
+                || run.iter().any(|word| word.is_quoted || !self.is_ordinary(word.text));
+            for word in run.iter().filter(|word| is_value && !self.is_allowed(word.text)) {
+                masked.extend([&message[end..word.start], MASK]);
+                end = word.start + word.text.len();
+            }
         }
-        masked
+        masked + &message[end..]
+    }
+
+    fn match_words<'m>(&self, message: &'m str) -> Vec<MessageWord<'m>> {
+        let mut words: Vec<MessageWord<'m>> = Vec::new();
+        let mut start = 0;
+        for piece in message.split_inclusive(is_delimiter) {
+            let text = piece.trim_end_matches(is_delimiter);
+            if !text.is_empty() {
+                let is_quoted = message[..start].ends_with(QUOTES) && piece.ends_with(QUOTES);
+                let is_value = self.is_secret(text)
+                    || is_quoted && text.len() >= MIN_PART_LENGTH && self.has_prefix(text)
+                    || self.has_generated_part(text);
+                let previous = words.last().map_or("", |word| word.text);
+                let is_exempt =
+                    self.is_position(previous, text) || is_quoted && self.is_allowed(text);
+                let is_match = is_value && !is_exempt;
+                words.push(MessageWord { text, start, is_quoted, is_match });
+            }
+            start += piece.len();
+        }
+        words
+    }
+
+    /// Whether a word is the number in `line 3`, or a place such as `templates/shoot.yaml:3:14`.
+    fn is_position(&self, previous: &str, word: &str) -> bool {
+        let is_number = |text: &str| text.len() <= MAX_LINE_DIGITS && text.parse::<u32>().is_ok();
+        let word = word.trim_end_matches(PUNCTUATION);
+        match word.split_once(':') {
+            Some((path, numbers)) => {
+                path.contains('.')
+                    && self.is_allowed(split_path(path).1)
+                    && numbers.split(':').all(is_number)
+            }
+            None => matches!(previous, "line" | "column") && is_number(word),
+        }
+    }
+
+    fn is_allowed(&self, word: &str) -> bool {
+        let word = trim_syntax(word);
+        !word.is_empty() && self.allowed.contains(word) && !self.recognized.contains(word)
+    }
+
+    /// Whether the values have a word only in sentences, such as descriptions.
+    fn is_ordinary(&self, word: &str) -> bool {
+        let word = word.strip_suffix(PUNCTUATION).unwrap_or(word);
+        self.values.contains(word)
+            && !self.distinctive.contains(word)
+            && !self.recognized.contains(word)
     }
 
     fn has_prefix(&self, prefix: &str) -> bool {
-        let mut following = self.0.range::<str, _>((Bound::Included(prefix), Bound::Unbounded));
+        let mut following =
+            self.values.range::<str, _>((Bound::Included(prefix), Bound::Unbounded));
         following.next().is_some_and(|word| word.starts_with(prefix))
     }
 
@@ -87,24 +197,46 @@ impl SecretWords {
         parts.any(|part| {
             // The letter of an escape sequence, such as `\t`, sticks to the following text.
             let rest = part.get(1..).unwrap_or(part);
-            self.0.iter().any(|secret| secret.contains(rest))
+            self.values.iter().any(|secret| secret.contains(rest))
         })
     }
 
     fn is_secret(&self, word: &str) -> bool {
-        let trimmed = word.trim_end_matches(['.', ':', ';']);
+        let trimmed = word.trim_end_matches(PUNCTUATION);
         // Go's YAML errors show only the start of a long value.
         let is_truncated = || word.ends_with("...") && self.has_prefix(trimmed);
         let mut suffixes =
             trimmed.match_indices(['=', ':']).map(|(index, _)| &trimmed[index + 1..]);
         !trimmed.is_empty()
-            && (self.0.contains(word)
-                || self.0.contains(trimmed)
-                || self.0.contains(trimmed.trim_start_matches(INDICATORS))
+            && (self.values.contains(word)
+                || self.values.contains(trimmed)
+                || self.values.contains(trimmed.trim_start_matches(INDICATORS))
                     && trimmed.contains(char::is_alphanumeric)
                 || is_truncated()
-                || suffixes.any(|part| part.len() >= MIN_PART_LENGTH && self.0.contains(part)))
+                || suffixes.any(|part| part.len() >= MIN_PART_LENGTH && self.values.contains(part)))
     }
+}
+
+fn list_value_words(line: &str) -> Vec<&str> {
+    let mut words = Vec::new();
+    let mut previous = "";
+    let mut has_key = false;
+    for word in line.split(is_delimiter).filter(|word| !word.is_empty()) {
+        let key = std::mem::replace(&mut previous, word).trim_end_matches(':');
+        // Outside braces a line has one key, and any other colon belongs to its value.
+        let is_key = word.ends_with(':') && (!has_key || line.contains('{'));
+        has_key |= is_key;
+        let is_syntax =
+            is_key || matches!(word, "-" | "|" | "|-" | ">" | "true" | "false" | "null");
+        if !is_syntax && !STRUCTURAL_KEYS.contains(&key) {
+            words.push(word);
+        }
+    }
+    words
+}
+
+fn trim_syntax(word: &str) -> &str {
+    word.trim_start_matches(INDICATORS).trim_end_matches(PUNCTUATION)
 }
 
 fn is_delimiter(character: char) -> bool {

@@ -6,7 +6,7 @@ use super::archives::{is_archive, unpack};
 use super::render_input::RenderInput;
 use crate::input::repository::FileTree;
 
-const SCHEMA_FILE: &str = "values.schema.json";
+pub(super) const SCHEMA_FILE: &str = "values.schema.json";
 
 /// Whether Helm may validate the values of a chart.
 pub(super) enum SchemaSupport<'i> {

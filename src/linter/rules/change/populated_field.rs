@@ -4,6 +4,7 @@ use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::quoted;
 use crate::base::finding::ErrorType;
 use crate::base::reported::Reported;
+use crate::base::secrets::{ManifestText, ValueContext};
 use crate::gardener::apply::{PopulatedField, Populator};
 use crate::linter::rules::FindingBuilder;
 use crate::linter::rules::shoot::immutable_field::RULE;
@@ -16,6 +17,8 @@ pub(crate) fn report_removal(
     out: &mut Vec<Reported>,
 ) {
     let name = field.path.rsplit('.').next().unwrap_or_default();
+    let context = ValueContext::for_path(&field.path.into());
+    let stored = &ManifestText::new(context, stored.to_owned()).to_string();
     let at = field.value_in(shoot.cursor()).at();
     let report = if field.populator == Populator::Scheduler {
         let message = format!("`{name}` cannot be removed (was {})", quoted(stored));

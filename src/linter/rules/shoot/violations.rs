@@ -110,11 +110,15 @@ pub(crate) fn report_violation_as(
             report.safe_fix(title, edits)
         };
     }
+    if let Some(value) = &violation.value {
+        report = report.value(value);
+    }
+    if let Some(help) = &violation.help {
+        report = report.help(help);
+    }
     rule.object_reporter(item, findings).report(report);
     if let Some(finding) = findings.last_mut() {
         finding.error_type = violation.error_type;
-        finding.value.clone_from(&violation.value);
-        finding.help.clone_from(&violation.help);
         // If a value has several errors, show the one about the field itself first.
         finding.follows = violation.reported_path != violation.manifest_path;
         finding.afterwards = violation.deferred;

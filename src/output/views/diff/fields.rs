@@ -10,7 +10,7 @@ use super::messages::{MAX_NAMES, object_title};
 use super::value_diff::{ValueDiffLine, diff_values};
 use crate::analysis::messages::{group_by_key, join_truncated, pluralize};
 use crate::base::revisions::Revisions;
-use crate::base::secrets::ValueContext;
+use crate::base::secrets::ManifestValue;
 use crate::compare::plan::FieldEdit;
 use crate::compare::verdict::{Category, EditKey, EditedNeighbor, ItemContent};
 
@@ -34,7 +34,7 @@ pub(super) fn list_entries(context: ReportContext<'_>) -> Vec<ReportEntry> {
             Some((list, _, suffix)) => Ok((
                 list,
                 suffix,
-                field.values.as_ref().map(|value| value.as_ref().map(Value::to_string)),
+                field.report_values().map(|value| value.as_ref().map(ManifestValue::fingerprint)),
             )),
             None => Err(index),
         };
@@ -56,7 +56,7 @@ pub(super) fn list_entries(context: ReportContext<'_>) -> Vec<ReportEntry> {
             {
                 format!("{path}: {} → {} (use --expand)", lengths.old, lengths.new)
             } else {
-                diff = diff_values(first.context, &first.values, context.expand);
+                diff = diff_values(&first.report_values(), context.expand);
                 path
             };
             let mut entry = ReportEntry {
@@ -101,24 +101,20 @@ fn describe_neighbor(context: ReportContext<'_>, neighbor: &EditedNeighbor) -> R
         entry.add_detail("note", Some(note.to_owned()));
         return entry;
     };
-    let values = content.clone().map(Some);
+    let values = content.clone().map(|root| Some(ManifestValue::from_document(root)));
     if !neighbor.hidden_keys.is_empty() {
         let shown = if context.expand { neighbor.hidden_keys.len() } else { MAX_NAMES };
         let keys = join_truncated(&neighbor.hidden_keys, shown, shown + 1);
         entry.add_detail("changed", Some(format!("{keys} (values are not shown)")));
         if content.is_changed() {
-            entry.diff = diff_values(ValueContext::default(), &values, context.expand);
+            entry.diff = diff_values(&values, context.expand);
         }
         // Without its values, the edit cannot be compared with that of another object.
         return entry;
     }
-    let lines = diff_values(ValueContext::default(), &values, true)
-        .iter()
-        .map(ValueDiffLine::line)
-        .map(Some)
-        .collect();
+    let lines = diff_values(&values, true).iter().map(ValueDiffLine::line).map(Some).collect();
     entry.edits.push(EditKey::Field { path: role.to_owned(), values: lines });
-    entry.diff = diff_values(ValueContext::default(), &values, context.expand);
+    entry.diff = diff_values(&values, context.expand);
     entry
 }
 
@@ -138,10 +134,11 @@ fn describe_values(field: &FieldEdit, is_shoot: bool) -> Option<String> {
     if field.is_reordering() {
         return Some(": reordered".to_owned());
     }
-    if field.values.iter().all(Option::is_none) {
+    let values = field.report_values();
+    if values.iter().all(Option::is_none) {
         return Some(String::new());
     }
-    let texts = field.printable_values().map(|value| {
+    let texts = values.mask().map(|value| {
         let text = match value {
             None => "unset".to_owned(),
             Some(Value::Array(_) | Value::Object(_)) if is_shoot => return None,
@@ -156,12 +153,9 @@ fn describe_values(field: &FieldEdit, is_shoot: bool) -> Option<String> {
 
 /// Describes texts of several lines, such as certificates, by their length.
 fn count_lines(field: &FieldEdit) -> Option<Revisions<String>> {
-    let lengths = field.values.as_ref().map(|value| match value {
+    let lengths = field.report_values().map(|value| match value {
         None => Some("unset".to_owned()),
-        Some(Value::String(text)) if text.contains('\n') => {
-            Some(pluralize(text.lines().count(), "line"))
-        }
-        Some(_) => None,
+        Some(value) => Some(pluralize(value.count_lines()?, "line")),
     });
     lengths.transpose()
 }

@@ -450,7 +450,7 @@ fn convert_object<'v>(
         unanalyzed: unanalyzed
             .iter()
             .map(|field| {
-                let Revisions { old: before, new: after } = field.printable_values();
+                let Revisions { old: before, new: after } = field.report_values().mask();
                 UnanalyzedJson {
                     field: field.path.clone(),
                     place: convert_place(field.place, sources),

@@ -6,7 +6,7 @@ use similar::ChangeTag;
 use crate::analysis::messages::pluralize;
 use crate::base::line_diff::{DiffLine, diff_lines};
 use crate::base::revisions::Revisions;
-use crate::base::secrets::{ValueContext, redact_values};
+use crate::base::secrets::ManifestValue;
 use crate::base::yaml;
 
 /// A longer diff is complete only with `--expand`.
@@ -33,15 +33,14 @@ impl ValueDiffLine {
 
 /// Compares the values of a field. Secrets are hidden.
 pub(super) fn diff_values(
-    context: ValueContext,
-    values: &Revisions<Option<Value>>,
+    values: &Revisions<Option<ManifestValue>>,
     expand: bool,
 ) -> Vec<ValueDiffLine> {
-    let values = values.clone().map(|value| value.map(parse_embedded));
+    let values = values.clone().map(|value| value.map(ManifestValue::parse_embedded));
     if !values.is_changed() {
         return vec![ValueDiffLine::remark("# only comments or formatting change")];
     }
-    let texts = redact_values(context, &values).map(|value| match value {
+    let texts = values.mask().map(|value| match value {
         None => String::new(),
         Some(Value::String(text)) => text,
         Some(value) => yaml::write(&value).unwrap_or_else(|_| value.to_string()),
@@ -56,24 +55,6 @@ pub(super) fn diff_values(
         lines.push(ValueDiffLine::remark(format!("# {omitted} (use --expand)")));
     }
     lines
-}
-
-/// Replaces each YAML or JSON document in a string by its content, so that it is compared by field.
-fn parse_embedded(value: Value) -> Value {
-    match value {
-        Value::String(text) if text.contains('\n') || text.starts_with('{') => {
-            let content = match yaml::read(&text).as_slice() {
-                [document] if document.problems.is_empty() => document.to_json(),
-                _ => None,
-            };
-            content.filter(Value::is_object).unwrap_or(Value::String(text))
-        }
-        Value::Array(items) => items.into_iter().map(parse_embedded).collect(),
-        Value::Object(fields) => {
-            fields.into_iter().map(|(key, item)| (key, parse_embedded(item))).collect()
-        }
-        value => value,
-    }
 }
 
 /// Keeps the changed lines, those next to them, and the keys and list items that enclose them.

@@ -35,6 +35,7 @@ mod published_reports;
 mod reference_mutation;
 mod removals;
 mod render_counts;
+mod renderer_errors;
 #[cfg(unix)]
 mod renderers;
 mod respelling;

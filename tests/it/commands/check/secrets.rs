@@ -1,11 +1,12 @@
 //! Plants a marker under secret keys, damages the lines around it, and searches every report for it.
+//! Under harmless keys, the marker must be shown.
 
 use std::fs;
 
 use fastrand::Rng;
 use serde_json::{Value, json};
 
-use super::{fixture, plain_repository};
+use super::{commit, fixture, plain_repository};
 use crate::common::recorded::count_seeds;
 use crate::common::{Dir, formats, git};
 
@@ -116,6 +117,11 @@ fn damage(text: &str, rng: &mut Rng) -> String {
     panic!("cannot damage {text}");
 }
 
+/// Resolves the escapes in every field of JSON and SARIF, so that none can hide the marker.
+fn decode_json(report: String) -> String {
+    serde_json::from_str::<Value>(&report).map_or(report, |json| format!("{json:#}"))
+}
+
 fn assert_no_marker(dir: &Dir, name: &str, text: &str) {
     dir.write(name, text);
     let base = Dir::with(&[(name, &git(dir.path(), &["show", &format!("HEAD:{name}")]))]);
@@ -134,7 +140,7 @@ fn assert_no_marker(dir: &Dir, name: &str, text: &str) {
     add(&["migrate", ".", "--diff"]);
     for command in &commands {
         let ran = dir.run(&command.iter().map(String::as_str).collect::<Vec<_>>());
-        let output = ran.stdout + &ran.stderr;
+        let output = decode_json(ran.stdout) + &ran.stderr;
         assert!(!output.contains(MARKER), "{command:?}\n{text}\n{output}");
     }
     let reports = Dir::new();
@@ -145,7 +151,8 @@ fn assert_no_marker(dir: &Dir, name: &str, text: &str) {
     let flags: Vec<&str> = flags.iter().map(String::as_str).collect();
     let stderr = dir.run(&[&["check", "--expand"], &flags[..]].concat()).stderr;
     for format in formats("check") {
-        let report = fs::read_to_string(reports.path().join(&format)).unwrap() + &stderr;
+        let report =
+            decode_json(fs::read_to_string(reports.path().join(&format)).unwrap()) + &stderr;
         assert!(!report.contains(MARKER), "check as {format}\n{text}\n{report}");
     }
 }
@@ -166,4 +173,131 @@ fn no_report_has_a_planted_secret() {
         assert_no_marker(&dir, name, &new);
         assert_no_marker(&dir, name, &damage(&new, &mut rng));
     }
+}
+
+/// Returns the files that set `key` to `value`, one for each place whose edits have their own writer.
+fn list_placements(key: &str, value: &str) -> Vec<(&'static str, String)> {
+    let shoot = fixture("shoot.yaml").replace("type: aws", "type: example");
+    let entry = json!({key: value});
+    let sources = "sources: [path: profile.yaml, path: shoot.yaml]";
+    vec![
+        ("shoot.yaml", format!("{shoot}      providerConfig: {entry}\n")),
+        ("shoot.yaml", format!("{shoot}      providerConfig: {{{key}: {{current: {value}}}}}\n")),
+        ("shoot.yaml", format!("{shoot}      providerConfig: {{name: {key}, value: {value}}}\n")),
+        ("shoot.yaml", format!("{shoot}      labels: {entry}\n")),
+        ("shoot.yaml", shoot.replace("metadata:\n", &format!("metadata:\n  labels: {entry}\n"))),
+        ("shoot.yaml", shoot.replace("networks:", &format!("{key}: {value}\n      networks:"))),
+        // The name of a landscape says nothing about its settings.
+        (".cpcap.yaml", format!("landscapes: [{{name: token, {sources}, variables: {entry}}}]\n")),
+    ]
+}
+
+/// Calls `verify` after each placement is added, edited and removed.
+fn visit_edits(key: &str, verify: impl Fn(&Dir, &str, &str)) {
+    let first = list_placements(key, &format!("zq{MARKER}1"));
+    let second = list_placements(key, &format!("zq{MARKER}2"));
+    for ((name, added), (_, edited)) in first.into_iter().zip(second) {
+        let dir = Dir::with(&[(".cpcap.yaml", "{}\n")]);
+        // An extension that cpcap knows would reject the key before any node is planned.
+        for file in ["profile.yaml", "shoot.yaml"] {
+            dir.write(file, fixture(file).replace("type: aws", "type: example"));
+        }
+        let original = fs::read_to_string(dir.path().join(name)).unwrap();
+        for text in [added, edited, original] {
+            commit(&dir);
+            dir.write(name, &text);
+            verify(&dir, name, &text);
+        }
+    }
+}
+
+#[test]
+fn no_report_has_a_secret_from_a_pool_a_label_or_the_settings() {
+    visit_edits("DB_PASSWORD", assert_no_marker);
+}
+
+#[test]
+fn reports_show_harmless_values() {
+    for key in ["rack", "secretName", "tokenLifetime"] {
+        visit_edits(key, |dir, _, text| {
+            for format in ["human", "markdown", "html", "json"] {
+                let report = dir.run(&["check", "--expand", "--format", format]).stdout;
+                // JSON does not list the old value of a routine edit.
+                let is_omitted = format == "json" && !text.contains(MARKER);
+                assert!(
+                    (is_omitted || report.contains(MARKER)) && !report.contains("(hidden)"),
+                    "{text}\n{report}"
+                );
+            }
+        });
+    }
+}
+
+#[test]
+fn a_changed_address_keeps_its_host() {
+    let shoot = fixture("shoot.yaml");
+    let dir = plain_repository(&[]);
+    for (setting, expected) in [
+        ("url: ssh://git@git.example/fleet", "ssh://(hidden)@git.example/fleet"),
+        ("url: bot:SECRET@git.example:22", "(hidden)@git.example:22"),
+        ("url: https://ci-token:SECRET@git.example/a", "https://(hidden)@git.example/a"),
+        ("url: https://git.example/a?token=SECRET", "https://git.example/(hidden)"),
+        ("webhook: https://chat.example/SECRET", "https://chat.example/(hidden)"),
+        ("url: https://git.example?token=a@SECRET", "url: (hidden)"),
+        ("password: https://SECRET/a", "password: (hidden)"),
+    ] {
+        let setting = setting.replace("SECRET", MARKER);
+        let extension =
+            format!("  extensions:\n  - type: audit\n    providerConfig:\n      {setting}\n");
+        dir.write("shoot.yaml", format!("{shoot}{extension}"));
+        let report = dir.run(&["check"]).stdout;
+        assert!(report.contains(expected) && !report.contains(MARKER), "{report}");
+    }
+}
+
+#[test]
+fn no_finding_has_a_pasted_secret() {
+    let shoot = fixture("shoot.yaml");
+    let dir = plain_repository(&[]);
+    let key = format!("-----BEGIN PRIVATE KEY-----\nzq{MARKER}\n-----END PRIVATE KEY-----\n");
+    let config = "  extensions:\n  - type: audit\n    providerConfig:\n";
+    let conflict = |line: &str| {
+        format!("<<<<<<< HEAD\n{line}{MARKER}1\n=======\n{line}{MARKER}2\n>>>>>>> topic\n")
+    };
+    for pasted in [
+        format!("  purpose: {}\n", json!(key)),
+        format!("  dns: {{domain: 'https://dns.example/?token={MARKER}'}}\n"),
+        format!("      labels: {{password: 'not valid {MARKER}'}}\n"),
+        format!("{config}      file: |\n{key}"),
+        format!("{config}      privateKey: |\n{}", key.replace("KEY", "KEY BLOCK")),
+        format!("{config}      env:\n      - name: DB_PASSWORD\n{}", conflict("        value: zq")),
+        format!("{config}      password: |\n{}", conflict("        zq")),
+        format!("{config}      args:\n      - --password\n{}", conflict("      - zq")),
+    ] {
+        assert_no_marker(&dir, "shoot.yaml", &format!("{shoot}{pasted}"));
+        let ran = dir.run(&["lint", "--max-findings=0", "--level=note"]);
+        assert!(ran.exit.code() == 1 && !ran.stdout.contains(MARKER), "{}", ran.stdout);
+    }
+}
+
+#[test]
+fn no_message_quotes_a_previous_value_that_has_a_secret() {
+    let shoot = fixture("shoot.yaml");
+    let url = format!("'https://login.example/?token={MARKER}'");
+    let issuer = format!("1.32.9, kubeAPIServer: {{serviceAccountConfig: {{issuer: {url}}}}}");
+    for old in [shoot.replace("1.32.9", &issuer), format!("{shoot}  dns: {{domain: {url}}}\n")] {
+        let dir = plain_repository(&[]);
+        dir.write("shoot.yaml", &old);
+        commit(&dir);
+        assert_no_marker(&dir, "shoot.yaml", &shoot);
+        assert_no_marker(&dir, "shoot.yaml", &old.replace(&url, "login.example"));
+    }
+}
+
+#[test]
+fn an_error_in_the_settings_quotes_no_secret() {
+    let dir = plain_repository(&[(".cpcap.yaml", "{}")]);
+    let settings =
+        format!("landscapes: [{{name: a, sources: [path: .], variables: PASSWORD={MARKER}}}]");
+    assert_no_marker(&dir, ".cpcap.yaml", &settings);
 }

@@ -9,7 +9,7 @@ use super::wording::Wordings;
 use crate::analysis::messages::{group_by_key, join_with_and, pluralize};
 use crate::analysis::neighbors::references::ShootReference;
 use crate::base::revisions::Revisions;
-use crate::base::secrets::{ValueContext, redact_values};
+use crate::base::secrets::ManifestValue;
 use crate::base::sort::StableSort as _;
 use crate::compare::impact::{ImpactEntryKind, VersionStep};
 use crate::compare::plan::{NodeTotals, remove_subscripts};
@@ -227,9 +227,9 @@ fn describe_edit(edit: &ShootEdit, old_sizes: OldSizes, names: FieldNames) -> Pr
         }
         ShootEdit::Operation(name) => Predicate::new("request", format!("the operation {name}")),
         ShootEdit::Wake => Predicate::new("wake", "up"),
-        ShootEdit::Field { path, values, context } => match (names, name_setting(path)) {
+        ShootEdit::Field { path, values } => match (names, name_setting(path)) {
             (FieldNames::Short, Some(setting)) => Predicate::new("change", setting),
-            _ => describe_field(path, values, *context, names),
+            _ => describe_field(path, values, names),
         },
     }
 }
@@ -241,14 +241,13 @@ fn describe_step(verb: &'static str, mut target: String, step: VersionStep) -> P
 
 fn describe_field(
     path: &str,
-    values: &Revisions<Option<Value>>,
-    context: ValueContext,
+    values: &Revisions<Option<ManifestValue>>,
     names: FieldNames,
 ) -> Predicate {
     let field = name_field(path, names);
-    let Revisions { old, new } = redact_values(context, values);
+    let Revisions { old, new } = values.mask();
     if let Some(value) = new.as_ref().and_then(format_short_value)
-        && new == values.new
+        && values.new.as_ref().is_some_and(ManifestValue::is_public)
     {
         return Predicate::new("set", format!("{field} to {value}"));
     }
