@@ -54,7 +54,8 @@ pub(crate) struct FlavorMap<'m, 't> {
     availability: OnceCell<RegionAvailability<'t>>,
     /// The capabilities of each machine class as the provider extension reads them.
     provider_rows: Vec<OnceCell<CapabilityRow<'t>>>,
-    slices: Vec<OnceCell<VersionSlice<'m, 't>>>,
+    /// By version. A map that is built for one worker pool never allocates them.
+    slices: OnceCell<Vec<OnceCell<VersionSlice<'m, 't>>>>,
     image_facts: RefCell<HashMap<ImageKey<'t>, Rc<[ImageFact]>>>,
 }
 
@@ -140,7 +141,7 @@ impl<'m, 't> FlavorMap<'m, 't> {
             regions,
             availability: OnceCell::new(),
             provider_rows: vec![OnceCell::new(); matcher.machine_classes()],
-            slices: matcher.versions().iter().map(|_| OnceCell::new()).collect(),
+            slices: OnceCell::new(),
             image_facts: RefCell::default(),
         }
     }
@@ -153,8 +154,10 @@ impl<'m, 't> FlavorMap<'m, 't> {
     /// version need not be compatible.
     pub(crate) fn cell(&self, class: usize, version: usize) -> Option<MapCell<'_, 'm, 't>> {
         let catalog = self.catalog?;
-        let entry = &self.matcher.versions()[version];
-        let slice = self.slices[version]
+        let versions = self.matcher.versions();
+        let entry = &versions[version];
+        let slices = self.slices.get_or_init(|| versions.iter().map(|_| OnceCell::new()).collect());
+        let slice = slices[version]
             .get_or_init(|| VersionSlice::new(self.matcher, catalog, entry, &self.regions));
         let row = self.provider_rows[class].get_or_init(|| {
             let machine = self.matcher.representative(class);
