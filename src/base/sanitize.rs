@@ -57,13 +57,24 @@ fn non_printable_characters(text: &str) -> impl Iterator<Item = (usize, char)> {
     let is_usual = |byte: u8| matches!(byte, b' '..=b'~' | b'\n');
     let blocks = text.as_bytes().chunks(BLOCK).enumerate();
     blocks
-        .filter(move |(_, block)| {
-            let usual = block.iter().fold(true, |all, byte| all & is_usual(*byte));
-            !usual
+        .filter(|(_, block)| {
+            block.len() < BLOCK || block.as_chunks().0.iter().any(has_unusual_byte)
         })
         .flat_map(move |(offset, block)| (offset * BLOCK..).zip(block))
         .filter(move |(_, byte)| !is_usual(**byte))
         .filter_map(|(offset, _)| Some((offset, text.get(offset..)?.chars().next()?)))
+}
+
+/// Whether one of eight bytes is neither printable ASCII nor a line feed.
+fn has_unusual_byte(bytes: &[u8; 8]) -> bool {
+    const ONES: u64 = u64::from_le_bytes([1; 8]);
+    let word = u64::from_le_bytes(*bytes);
+    // Each sum leaves its result in the top bit of a byte, and never carries into the next byte.
+    let ascii = word & (ONES * 0x7f);
+    let is_delete = ascii + ONES;
+    let is_control = !(ascii + ONES * 0x60);
+    let is_no_line_feed = (ascii ^ (ONES * 0x0a)) + ONES * 0x7f;
+    (word | is_delete | (is_control & is_no_line_feed)) & (ONES << 7) != 0
 }
 
 /// Replaces each unsafe character with a placeholder of the same byte length, so that spans stay
@@ -113,6 +124,17 @@ mod tests {
                 "{shown:?}"
             );
             assert_eq!(shown.matches("\r\n").count(), shown.matches('\r').count(), "{shown:?}");
+        }
+    }
+
+    #[test]
+    fn unusual_bytes_are_found_at_every_position() {
+        for byte in 0..=u8::MAX {
+            for index in 0..8 {
+                let mut bytes = *b"a ~\n~ \nz";
+                bytes[index] = byte;
+                assert_eq!(super::has_unusual_byte(&bytes), !matches!(byte, b' '..=b'~' | b'\n'));
+            }
         }
     }
 }

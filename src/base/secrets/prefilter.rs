@@ -14,8 +14,8 @@ const ENDING_MASK: u64 = (1 << (3 * LETTER_BITS)) - 1;
 
 /// The words without which [`super::ValueContext::classify`] finds no secret, as packed letters.
 struct WordTable {
-    /// Whether some word ends with three given letters.
-    endings: Box<[bool]>,
+    /// For the last three letters of each word, a bit for each letter that can precede them.
+    endings: Box<[u32]>,
     words: Vec<u64>,
 }
 
@@ -24,9 +24,10 @@ static WORDS: LazyLock<WordTable> = LazyLock::new(|| {
         .chain([BEARER_PREFIX, PRIVATE_KEY_BOUNDARY])
         .map(|word| word.bytes().filter(u8::is_ascii_alphabetic).fold(0, push_letter))
         .collect();
-    let mut endings = vec![false; ENDING_MASK as usize + 1];
+    let mut endings = vec![0; ENDING_MASK as usize + 1];
     for word in &words {
-        endings[(word & ENDING_MASK) as usize] = true;
+        let preceding = if *word <= ENDING_MASK { u32::MAX } else { encode_preceding(*word) };
+        endings[(word & ENDING_MASK) as usize] |= preceding;
     }
     WordTable { endings: endings.into(), words }
 });
@@ -35,6 +36,11 @@ static WORDS: LazyLock<WordTable> = LazyLock::new(|| {
 #[inline(always)]
 fn push_letter(letters: u64, letter: u8) -> u64 {
     (letters << LETTER_BITS) | (letter & LETTER_MASK) as u64
+}
+
+/// Returns the bit of the fourth letter from the end.
+fn encode_preceding(letters: u64) -> u32 {
+    1 << ((letters >> (3 * LETTER_BITS)) & u64::from(LETTER_MASK))
 }
 
 fn ends_with(letters: u64, word: u64) -> bool {
@@ -56,7 +62,9 @@ pub(super) fn may_hold_secrets(text: &str) -> bool {
         remaining = rest;
         if matches!(*byte, b'a'..=b'z' | b'A'..=b'Z') {
             letters = push_letter(letters, *byte);
-            if endings[(letters & ENDING_MASK) as usize]
+            let preceding = endings[(letters & ENDING_MASK) as usize];
+            if preceding != 0
+                && preceding & encode_preceding(letters) != 0
                 && WORDS.words.iter().any(|word| ends_with(letters, *word))
             {
                 return true;
