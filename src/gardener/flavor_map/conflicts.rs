@@ -76,8 +76,9 @@ impl<'t> FlavorMap<'_, 't> {
         machine: &IndexedMachineType<'_, 't>,
         image: SelectedImage<'_, 't>,
     ) -> Option<HardwareConflict> {
-        let facts = self.list_image_facts(image, machine.architecture?)?;
         let index = self.boot_index?;
+        let description = self.describe_image(image, machine.architecture?);
+        let facts = index.list_relevant_facts(machine, &description);
         let conflict = index.find_conflict(machine, &facts).map(Box::new);
         conflict.map(HardwareConflict::Image).or_else(|| {
             let artifact = image.artifact.filter(|_| index.limits(machine).lacks_acceleration)?;
@@ -124,6 +125,28 @@ impl<'t> FlavorMap<'_, 't> {
         self.list_image_facts(image, DEFAULT_ARCHITECTURE).unwrap_or_default()
     }
 
+    fn describe_image<'d>(
+        &'d self,
+        image: SelectedImage<'d, 't>,
+        architecture: &'t str,
+    ) -> ImageDescription<'d> {
+        let SelectedImage { version, flavor, artifact } = image;
+        let entry = &self.matcher.versions()[version];
+        let flavor = flavor.and_then(|flavor| entry.version.capability_flavors.get(flavor));
+        let capabilities = flavor.map(|flavor| &flavor.capabilities).into_iter();
+        ImageDescription {
+            image: *entry.image.name,
+            version: *entry.version.version(),
+            architecture: Some(architecture),
+            references: artifact
+                .into_iter()
+                .flat_map(Artifact::names)
+                .map(|(_, name)| name)
+                .collect(),
+            capabilities: capabilities.chain(artifact.map(|found| &found.capabilities)).collect(),
+        }
+    }
+
     fn list_image_facts(
         &self,
         image: SelectedImage<'_, 't>,
@@ -131,25 +154,7 @@ impl<'t> FlavorMap<'_, 't> {
     ) -> Option<Rc<[ImageFact]>> {
         let index = self.boot_index?;
         let SelectedImage { version, flavor, artifact } = image;
-        let read = || {
-            let entry = &self.matcher.versions()[version];
-            let flavor = flavor.and_then(|flavor| entry.version.capability_flavors.get(flavor));
-            let capabilities = flavor.map(|flavor| &flavor.capabilities).into_iter();
-            let description = ImageDescription {
-                image: *entry.image.name,
-                version: *entry.version.version(),
-                architecture: Some(architecture),
-                references: artifact
-                    .into_iter()
-                    .flat_map(Artifact::names)
-                    .map(|(_, name)| name)
-                    .collect(),
-                capabilities: capabilities
-                    .chain(artifact.map(|found| &found.capabilities))
-                    .collect(),
-            };
-            index.images.list_facts(&description).into()
-        };
+        let read = || index.images.list_facts(&self.describe_image(image, architecture)).into();
         let artifact = artifact.map(|found| (found.at, found.names().next().map(|(_, name)| name)));
         let key = ImageKey { version, flavor, artifact, architecture };
         Some(Rc::clone(self.image_facts.borrow_mut().entry(key).or_insert_with(read)))

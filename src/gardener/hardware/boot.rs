@@ -2,7 +2,7 @@
 
 use std::collections::HashMap;
 
-use super::images::{ImageFact, ImageIndex};
+use super::images::{ImageDescription, ImageFact, ImageIndex};
 use super::properties::{BOOT_PROPERTIES, BootProperty, CapabilityMeaning, Property};
 use super::{Authority, Hardware, HardwareIndex};
 use crate::base::hardware_words::ACCELERATION;
@@ -92,6 +92,18 @@ impl BootIndex {
         &self.limits[self.group(machine)]
     }
 
+    /// Reads only those facts of an image that can conflict with a machine type.
+    pub(crate) fn list_relevant_facts(
+        &self,
+        machine: &IndexedMachineType<'_, '_>,
+        image: &ImageDescription<'_>,
+    ) -> Vec<ImageFact> {
+        let facts = &self.limits(machine).facts;
+        self.images.select_facts(image, &|property| {
+            *property == Property::Architecture || facts.iter().any(|own| own.property == *property)
+        })
+    }
+
     /// Returns the first property of which an image has only values that a machine type lacks.
     pub(crate) fn find_conflict(
         &self,
@@ -108,6 +120,12 @@ impl BootIndex {
             // The declared architecture counts only if nothing contradicts it.
             let is_trusted = facts.iter().all(|fact| fact.property != Property::Architecture);
             let declared = machine.architecture.filter(|_| is_trusted)?;
+            let is_declared = |fact: &ImageFact| {
+                fact.property == Property::Architecture && fact.values == [declared]
+            };
+            if image.iter().any(is_declared) {
+                return None;
+            }
             compare(&MachineFact::new(&BOOT_PROPERTIES[0], [declared], None)?)
         })
     }

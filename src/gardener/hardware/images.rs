@@ -100,10 +100,22 @@ impl ImageIndex {
 
     /// Returns at most one fact for each property.
     pub(crate) fn list_facts(&self, image: &ImageDescription<'_>) -> Vec<ImageFact> {
+        self.select_facts(image, &|_| true)
+    }
+
+    /// Like [`Self::list_facts`], but reads only some properties.
+    pub(super) fn select_facts(
+        &self,
+        image: &ImageDescription<'_>,
+        is_selected: &dyn Fn(&Property) -> bool,
+    ) -> Vec<ImageFact> {
         let references = list_words(image.references.iter().copied());
-        let rows =
-            BOOT_PROPERTIES.iter().filter_map(|row| self.read_property(row, image, &references));
-        let others = self.meanings.iter().filter(|meaning| !meaning.decides_boot());
+        let rows = BOOT_PROPERTIES.iter().filter(|row| is_selected(&row.property));
+        let rows = rows.filter_map(|row| self.read_property(row, image, &references));
+        let others = self
+            .meanings
+            .iter()
+            .filter(|meaning| !meaning.decides_boot() && is_selected(&meaning.property));
         rows.chain(others.filter_map(|meaning| read_declared(&image.capabilities, meaning)))
             .collect()
     }
