@@ -259,6 +259,16 @@ impl<'a> EffectiveProfile<'a> {
         let item = self.item;
         match &item.body {
             ObjectSpec::CloudProfile(written) => {
+                // Whatever the controllers decode, the mutating webhook decodes too.
+                if let Some(decoded) = &self.artifacts
+                    && decoded.is_there
+                    && decoded.undecodable.is_none()
+                    && !item.cursor().field("metadata").field("deletionTimestamp").is_set()
+                {
+                    let mut mutated = CloudProfile::clone(written);
+                    decoded.provider.mutate_decoded(&mut mutated, &decoded.config);
+                    return mutated;
+                }
                 let extension = ProfileExtension::new(item, *written.provider_type, &parents.rules);
                 apply_mutation(written, extension.as_ref())
             }

@@ -170,6 +170,19 @@ impl Provider {
         Ok(())
     }
 
+    /// Like [`Self::mutate`], for a `providerConfig` that is known to decode.
+    pub(crate) fn mutate_decoded<'t>(
+        &self,
+        core: &mut CloudProfile<'t>,
+        config: &ProviderImages<'t>,
+    ) {
+        if let Some(derive) = self.derive
+            && !core.machine_capabilities.is_empty()
+        {
+            derive::overwrite_flavors(core, config, derive);
+        }
+    }
+
     /// Runs the validating webhook on a defaulted and canonicalised CloudProfile.
     ///
     /// # Errors

@@ -43,6 +43,7 @@ pub struct ArtifactContext<'m, 'a, 't> {
 /// What Gardener does with the requested entries of one profile.
 #[derive(Debug)]
 pub struct QueryResult<'m, 'a, 't> {
+    /// The name of the profile.
     pub name: ProfileName<'m>,
     /// The field path of the displayed spec.
     pub root: &'m str,
@@ -52,6 +53,7 @@ pub struct QueryResult<'m, 'a, 't> {
     pub document: usize,
     /// The profile's path within a List, such as `items[2]`. Empty at the top level.
     pub prefix: &'m FieldPath,
+    /// The indices in `answers` refer to its lists.
     pub matcher: &'m Matcher<'a, 't>,
     /// Records which values are explicit, defaulted or converted.
     pub origins: ValueOrigins<'a, 't>,

@@ -196,13 +196,16 @@ fn locate_cause(matcher: &Matcher<'_, '_>, bastion: &BastionSelection<'_>) -> (S
     }
 }
 
-fn suggest_remedy<'a>(
+/// Finds a usable machine type that runs the version which a bastion would get on it.
+fn find_working_machine_type<'a>(
     view: &ProfileView<'a>,
     matcher: &'a Matcher<'a, 'a>,
-    bastion: &BastionSelection<'_>,
-) -> String {
-    // The version that the bastion would get on another machine type must run there.
-    let alternative = with_flavor_map(view, matcher, |map| {
+) -> Option<&'a str> {
+    // Building the map decodes `providerConfig`, so do that only if there is a version to ask about.
+    (0..matcher.machine_classes()).find_map(|class| {
+        find_bastion_version(matcher, matcher.representative(class), view.settings.now)
+    })?;
+    with_flavor_map(view, matcher, |map| {
         let classes = matcher.classify_machine_types(0..matcher.machines().len(), |index| {
             let machine = &matcher.machines()[index];
             (machine.is_usable(), map.hardware_group(machine))
@@ -215,8 +218,15 @@ fn suggest_remedy<'a>(
                     .is_some_and(|version| map.answer(machine, version) == Answer::Runs)
             })
             .map(|machine| *machine.machine_type.name)
-    });
-    match alternative {
+    })
+}
+
+fn suggest_remedy<'a>(
+    view: &ProfileView<'a>,
+    matcher: &'a Matcher<'a, 'a>,
+    bastion: &BastionSelection<'_>,
+) -> String {
+    match find_working_machine_type(view, matcher) {
         Some(name) => format!(
             "set `spec.bastion.machineType.name` to a compatible machine type such as {}, or add a \
              compatible supported version",
