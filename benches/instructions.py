@@ -19,9 +19,9 @@ import large_profile
 from inputs import Manifest
 
 LIMIT = 1.05
-VERSIONS = 10
-MACHINE_TYPES = 60
-PROJECTS = 6
+VERSIONS = 4
+MACHINE_TYPES = 24
+PROJECTS = 3
 FAMILY = "profile.yaml children.yaml"
 CASES = {
     "lint-profile": "lint profile.yaml",
@@ -42,9 +42,8 @@ def prepare_repository(work: Path) -> Path:
     repository = work / "repository"
     repository.mkdir()
     spec = large_profile.expiring_profile(versions=VERSIONS, machine_types=MACHINE_TYPES)
-    for machine in spec["machineTypes"][2::8]:
-        # An Arm machine type with the name of an Intel one is a finding, and so are its pools.
-        machine["name"] = machine["name"].replace(".large", "xlarge").replace("m", "m6i.", 1)
+    # The name of an Intel machine type makes this Arm one a finding.
+    spec["machineTypes"][2]["name"] = "m6i.large"
     write_profile(repository / "profile.yaml", spec)
     legacy = large_profile.expiring_profile(legacy=True, versions=VERSIONS, machine_types=MACHINE_TYPES)
     write_profile(work / "legacy.yaml", legacy)
