@@ -79,14 +79,28 @@ impl Dir {
         self.0.path()
     }
 
-    /// Runs a command line in this directory.
+    /// Runs a command line in this directory. Panics if the arguments do not parse.
+    #[track_caller]
     pub fn run(&self, args: &[&str]) -> Ran {
         self.run_with(args, "", &[])
     }
 
     /// Runs a command line with standard input and environment variables.
+    #[track_caller]
     pub fn run_with(&self, args: &[&str], stdin: &str, env: &[(&str, &str)]) -> Ran {
         run_in(self.path(), args, stdin, env)
+    }
+
+    /// Runs a command line whose arguments must not parse.
+    #[track_caller]
+    pub fn run_invalid(&self, args: &[&str]) -> Ran {
+        assert!(find_usage_error(args).is_some(), "{args:?} is a valid command line");
+        self.run_unchecked(args)
+    }
+
+    /// Runs a command line that need not parse. The caller must check the error message.
+    pub fn run_unchecked(&self, args: &[&str]) -> Ran {
+        run_unchecked(self.path(), args, "", &[], None)
     }
 
     /// Runs a command line returned by [`parse_args`].
@@ -101,12 +115,43 @@ pub fn parse_args(args: &[&str]) -> cpcap::cli::Cli {
 }
 
 /// Runs a command line in a directory, with the clock at a fixed time and no terminal.
+#[track_caller]
 pub fn run_in(cwd: &Path, args: &[&str], stdin: &str, env: &[(&str, &str)]) -> Ran {
     run_at(cwd, args, stdin, env, None)
 }
 
 /// Like [`run_in`], with a terminal of the given width.
+#[track_caller]
 pub fn run_at(
+    cwd: &Path,
+    args: &[&str],
+    stdin: &str,
+    env: &[(&str, &str)],
+    width: Option<usize>,
+) -> Ran {
+    let ran = run_unchecked(cwd, args, stdin, env, width);
+    reject_usage_error(args, ran.exit);
+    ran
+}
+
+/// Keeps a test from passing because its command never ran.
+#[track_caller]
+fn reject_usage_error(args: &[&str], exit: cpcap::cli::Exit) {
+    if exit.code() == 2
+        && let Some(error) = find_usage_error(args)
+    {
+        panic!("{args:?} does not parse; use `run_invalid` if that is intended\n{error}");
+    }
+}
+
+fn find_usage_error(args: &[&str]) -> Option<clap::Error> {
+    let parsed: Result<cpcap::cli::Cli, _> = clap::Parser::try_parse_from(with_program_name(args));
+    // The help and the version are errors too.
+    parsed.err().filter(clap::Error::use_stderr)
+}
+
+/// Like [`run_at`], for tests that compare the whole output or generate arbitrary arguments.
+pub fn run_unchecked(
     cwd: &Path,
     args: &[&str],
     stdin: &str,
@@ -154,6 +199,7 @@ fn ran(
 
 /// Runs a command line with the given stdout and time, and an empty stdin. Returns the exit code
 /// and stderr.
+#[track_caller]
 pub fn run_to(
     cwd: &Path,
     args: &[&str],
@@ -175,6 +221,7 @@ pub fn run_to(
             width: None,
         },
     );
+    reject_usage_error(args, exit);
     (exit, String::from_utf8(stderr).unwrap())
 }
 

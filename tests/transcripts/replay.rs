@@ -18,7 +18,7 @@ use std::process::Command;
 
 use crate::full_size::generate_profile;
 use crate::rule_pages::write_bad_example;
-use crate::support::{Dir, compare_golden, files_below, git, root, run_at};
+use crate::support::{Dir, compare_golden, files_below, git, root, run_unchecked};
 
 /// Runs a `case.md` in a copy of its directory.
 pub fn run_case(case: &Path) -> Result<(), String> {
@@ -121,7 +121,8 @@ fn execute(command: &str, cwd: &mut PathBuf) -> String {
 
 fn cpcap(cwd: &Path, args: &[&str], stdin: &str, env: &[(&str, &str)]) -> String {
     let columns = env.iter().find(|(name, _)| *name == "COLUMNS");
-    let ran = run_at(cwd, args, stdin, env, columns.map(|(_, width)| width.parse().unwrap()));
+    let ran =
+        run_unchecked(cwd, args, stdin, env, columns.map(|(_, width)| width.parse().unwrap()));
     match ran.exit.code() {
         0 => ran.stdout + &ran.stderr,
         code => format!("{}{}[exit code {code}]\n", ran.stdout, ran.stderr),

@@ -494,8 +494,9 @@ fn a_missing_separator_makes_every_result_unknown() {
     }
     // Two profiles in one file.
     let two = format!("{PROFILE}...\n{}", PROFILE.replace("name: example", "name: b"));
-    let ran = Dir::with(&[("p.yaml", &two)]).run(&["match", "p.yaml"]);
+    let ran = Dir::with(&[("p.yaml", &two)]).run(&["match", "p.yaml", "-m", "*"]);
     assert_eq!(ran.exit.code(), 2, "{}{}", ran.stdout, ran.stderr);
+    assert!(ran.stderr.contains("missing `---` before this manifest"), "{}", ran.stderr);
     // Trailing content that is not a manifest is harmless.
     for rest in ["# the end", "just: a note", "spec:\n  kind: nested"] {
         let dir = dir(0, &format!("{}...\n{rest}\n", api()));

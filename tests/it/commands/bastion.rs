@@ -332,5 +332,8 @@ fn human_and_json_output_agree() {
     let args =
         ["match", "--bastion", "-p", "bastion.yaml", "-p", "larger.yaml", "--now", NOW, "--quiet"];
     assert_eq!(dir.run(&args).stdout, "example:bastion.yaml m5.large gardenlinux 1877.2.0\n");
-    assert_eq!(code(&dir.run(&["match", "--bastion", "-m", "m5.large", "-p", "bastion.yaml"])), 2);
+    assert_eq!(
+        code(&dir.run_invalid(&["match", "--bastion", "-m", "m5.large", "-p", "bastion.yaml"])),
+        2
+    );
 }

@@ -528,7 +528,7 @@ fn a_date_means_midnight_utc() {
     let dir = Dir::with(&[("valid.yaml", VALID)]);
     let lint = |now: &str| dir.run(&["lint", "valid.yaml", "-f", "json", "--now", now]);
     assert_eq!(lint("2027-01-01").stdout, lint("2027-01-01T00:00:00Z").stdout);
-    let wrong = lint("2027-13-01");
+    let wrong = dir.run_invalid(&["lint", "valid.yaml", "-f", "json", "--now", "2027-13-01"]);
     assert!(wrong.exit.code() == 2 && wrong.stderr.contains("2027-01-31"), "{}", wrong.stderr);
 }
 
@@ -591,7 +591,7 @@ fn nothing_to_check_is_a_failure() {
         "{}",
         ran.stderr
     );
-    let ran = dir.run(&["lint", "--ignore", "unregistered-valu"]);
+    let ran = dir.run_invalid(&["lint", "--ignore", "unregistered-valu"]);
     assert!(ran.stderr.contains("did you mean `capability/unregistered-value`?"), "{}", ran.stderr);
 }
 
@@ -613,7 +613,7 @@ fn now_accepts_dates_timestamps_and_durations() {
         assert_eq!(days(&at(span)) - now, hours, "{span}");
     }
     for wrong in ["d", "9q", "99999999999999999999d", "-1d"] {
-        let ran = dir.run(&["lint", &format!("--now={wrong}"), "profile.yaml"]);
+        let ran = dir.run_invalid(&["lint", &format!("--now={wrong}"), "profile.yaml"]);
         assert_eq!(ran.exit.code(), 2, "{wrong}");
         assert!(ran.stderr.contains("(90d, 2w, 12h)"), "{}", ran.stderr);
     }
@@ -624,7 +624,7 @@ fn now_accepts_dates_timestamps_and_durations() {
         ("yesterday", "'--now <TIME>': expected a date ("),
         ("+90d", "'--now <TIME>': expected a date ("),
     ] {
-        let ran = dir.run(&["lint", &format!("--now={wrong}"), "profile.yaml"]);
+        let ran = dir.run_invalid(&["lint", &format!("--now={wrong}"), "profile.yaml"]);
         assert_eq!(ran.exit.code(), 2, "{wrong}");
         assert!(ran.stderr.contains(message), "{wrong}: {}", ran.stderr);
     }

@@ -24,7 +24,7 @@ fn scripts() {
         assert!(ran.stdout.contains("CPCAP_COMPLETE"), "{shell}: {}", ran.stdout);
         golden(format!("completions/{file}"), &ran.stdout);
     }
-    assert!(dir.run(&["completions", "bsh"]).stderr.contains("bash"));
+    assert!(dir.run_invalid(&["completions", "bsh"]).stderr.contains("bash"));
 }
 
 #[test]

@@ -320,7 +320,7 @@ fn several_formats_in_one_run() {
         (&["-f", "json="], "is missing a file name"),
         (&["-f", "sarf=a"], "sarif"),
     ] {
-        let ran = dir.run(&[&["lint", "profile.yaml"], args].concat());
+        let ran = dir.run_unchecked(&[&["lint", "profile.yaml"], args].concat());
         assert_eq!(ran.exit.code(), 2, "{args:?}");
         assert!(ran.stderr.contains(expected), "{args:?}: {}", ran.stderr);
     }

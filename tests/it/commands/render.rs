@@ -429,7 +429,7 @@ fn exit_codes() {
     assert_eq!(message(&["foreign.yaml"], "the input has no NamespacedCloudProfile"), "");
     assert_eq!(message(&["parent.yaml"], "only 1 CloudProfile"), "");
     assert_eq!(message(&["--provenance", "-f", "json", "child.yaml"], "JSON has no comments"), "");
-    assert_eq!(dir.run(&["render", "--diff", "-f", "json", "child.yaml"]).exit.code(), 2);
+    assert_eq!(dir.run_invalid(&["render", "--diff", "-f", "json", "child.yaml"]).exit.code(), 2);
     let broken_parent = VALID.replace("  regions:\n", "  regions: [\n");
     dir.write("broken-parent.yaml", broken_parent);
     let ran = dir.run(&["render", "--with", "broken-parent.yaml", "child.yaml"]);
@@ -500,7 +500,8 @@ fn verbs() {
     assert_eq!(code(&["child.yaml"]), 0);
     assert_eq!(code(&["child.yaml", "broken.yaml"]), 2);
     assert_eq!(code(&["parent.yaml"]), 2);
-    assert_eq!(code(&["child.yaml", "--user", "a"]), 2, "without --rbac there is nothing to grant");
+    let ran = dir.run_invalid(&["verbs", "child.yaml", "--user", "a"]);
+    assert_eq!(ran.exit.code(), 2, "without --rbac there is nothing to grant");
 }
 
 #[test]
@@ -535,7 +536,8 @@ fn rbac() {
             { "kind": "ServiceAccount", "name": "deployer", "namespace": "garden-project" },
         ])
     );
-    let wrong = here(&["verbs", "--rbac", "--service-account", "deployer", "child.yaml"]);
+    let wrong =
+        Dir::new().run_invalid(&["verbs", "--rbac", "--service-account", "deployer", "child.yaml"]);
     assert_eq!(wrong.exit.code(), 2);
     assert!(wrong.stderr.contains("expected NAMESPACE:NAME"), "{}", wrong.stderr);
     let dir = Dir::with(&[("child.yaml", MINE.split("  machineImages:").next().unwrap())]);

@@ -145,7 +145,9 @@ fn exit_codes_reflect_admission() {
     assert_eq!(code(&[]), 1);
     assert_eq!(code(&["whole.yaml"]), 2, "there is no profile");
     assert_eq!(code(&["profile.yaml"]), 2, "there is no Shoot");
-    assert_eq!(code(&["short.yaml", "-p", "profile.yaml", "--write", "-f", "json"]), 2);
+    let ran =
+        dir.run_invalid(&["resolve", "short.yaml", "-p", "profile.yaml", "--write", "-f", "json"]);
+    assert_eq!(ran.exit.code(), 2);
 }
 
 /// As in `lint`, a Shoot that a provider webhook rejects is not admitted.

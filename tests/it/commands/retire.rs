@@ -479,11 +479,16 @@ fn reports_invalid_requests() {
             &["kubernetes", "1.32.3", "--now", "9999-01-01", "--notice", "400d"],
             "is after the year 9999",
         ),
-        (&["kubernetes", "1.32.3", "--notice", "900000d"], "900000d is more than a thousand years"),
-        (&["kubernetes", "1.32.3", "--notice", "12y"], "unknown time unit `y`"),
     ] {
         let ran = retire(&dir, args);
         assert_eq!(i32::from(ran.exit.code()), 2, "{args:?}");
+        assert!(ran.stderr.contains(output), "{output}: {}", ran.stderr);
+    }
+    for (notice, output) in
+        [("900000d", "900000d is more than a thousand years"), ("12y", "unknown time unit `y`")]
+    {
+        let ran = dir.run_invalid(&["retire", "kubernetes", "1.32.3", "--notice", notice]);
+        assert_eq!(ran.exit.code(), 2, "{notice}");
         assert!(ran.stderr.contains(output), "{output}: {}", ran.stderr);
     }
     let child = dir.run(&["retire", "kubernetes", "1.32.3", "-p", "child.yaml"]);

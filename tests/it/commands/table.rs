@@ -502,7 +502,7 @@ fn the_region_table_requires_a_readable_provider_config() {
         ("gcp.yaml", &gcp),
     ]);
     let rejected = |args: &[&str], wanted: &str| {
-        let ran = dir.run(&[&["table", "--regions"], args].concat());
+        let ran = dir.run_unchecked(&[&["table", "--regions"], args].concat());
         assert_eq!((ran.exit.code(), ran.stdout.as_str()), (2, ""), "{args:?}");
         assert!(ran.stderr.contains(wanted), "{args:?}: {}", ran.stderr);
     };

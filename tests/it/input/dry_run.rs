@@ -214,7 +214,7 @@ fn secrets_and_incomplete_objects_are_not_sent() {
 #[test]
 fn only_the_command_line_turns_it_on() {
     let dir = branch(&[]);
-    assert_eq!(dir.run(&["check", "--server-dry-run"]).exit, Exit::Failure);
+    assert_eq!(dir.run_invalid(&["check", "--server-dry-run"]).exit, Exit::Failure);
     dir.write(".cpcap.yaml", "check: {server-dry-run: true}\n");
     let ran = dir.run(&["check", "--base=main"]);
     assert_eq!(ran.exit, Exit::Failure, "{}", ran.stdout);

@@ -182,7 +182,7 @@ fn the_order_of_files_changes_no_output() {
             &["lint", "-f", "json"][..],
             &["lint"],
             &["table"],
-            &["match", "-f", "json"],
+            &["match", "-m", "*", "-f", "json"],
             &["resolve", "-f", "json"],
             &["maintain", "-f", "json"],
             &["uses", "-f", "json"],
@@ -278,7 +278,7 @@ fn the_order_of_keys_changes_no_answer() {
         let texts = serialize_in_two_orders(*seed);
         let old = lines(&objects(seed + 2));
         for command in [
-            &["match", "x.yaml"][..],
+            &["match", "x.yaml", "-m", "*"][..],
             &["resolve", "x.yaml"],
             &["maintain", "x.yaml"],
             &["uses", "x.yaml"],

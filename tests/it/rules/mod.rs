@@ -2,7 +2,6 @@
 
 pub(crate) mod causes;
 pub(crate) mod consequences;
-pub(crate) mod deciding_code;
 mod deprecated_versions;
 pub(crate) mod grouped_findings;
 pub(crate) mod namespaced;

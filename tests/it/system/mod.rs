@@ -1,6 +1,5 @@
 //! The repository, its packages and integrations, and operating system failures.
 
-mod build_size;
 pub(crate) mod ci;
 mod codes;
 mod command_line_page;

@@ -263,7 +263,8 @@ fn denied_impacts_are_listed_in_the_heading() {
         "{}",
         other.stdout
     );
-    let wrong = diff(PROFILE, &new, &[], &["--deny-impact", "nothing"]);
+    let wrong =
+        Dir::new().run_invalid(&["diff", "old.yaml", "new.yaml", "--deny-impact", "nothing"]);
     assert!(wrong.stderr.contains("(available: impossible, noArtifact"), "{}", wrong.stderr);
 }
 

@@ -234,16 +234,13 @@ fn a_changed_default_is_reported() {
 #[test]
 fn only_denied_impacts_fail_the_run() {
     let new = PROFILE.replace("[uefi, bios]", "[bios, uefi]");
-    for (deny, code) in
-        [("incompatible", 0), ("incompatible,flavor", 1), ("any", 1), ("flavour", 2)]
-    {
+    for (deny, code) in [("incompatible", 0), ("incompatible,flavor", 1), ("any", 1)] {
         assert_eq!(diff(PROFILE, &new, &[], &["--deny-impact", deny]).exit.code(), code, "{deny}");
     }
-    assert!(
-        diff(PROFILE, &new, &[], &["--deny-impact", "flavour"])
-            .stderr
-            .contains("did you mean `flavor`?")
-    );
+    let wrong =
+        Dir::new().run_invalid(&["diff", "old.yaml", "new.yaml", "--deny-impact", "flavour"]);
+    assert_eq!(wrong.exit.code(), 2);
+    assert!(wrong.stderr.contains("did you mean `flavor`?"));
 }
 
 #[test]

@@ -272,8 +272,8 @@ fn a_diff_writes_no_file() {
     );
     assert_eq!(ran.stderr, "cpcap: no files were changed; --fix would fix 1 finding in 1 file\n");
     assert_eq!(std::fs::read_to_string(dir.path().join("a.yaml")).unwrap(), before);
-    assert_eq!(dir.run(&["lint", "--diff", "--format", "json", "a.yaml"]).exit.code(), 2);
-    assert_eq!(dir.run(&["lint", "--unsafe-fixes", "a.yaml"]).exit.code(), 2);
+    assert_eq!(dir.run_invalid(&["lint", "--diff", "--format", "json", "a.yaml"]).exit.code(), 2);
+    assert_eq!(dir.run_invalid(&["lint", "--unsafe-fixes", "a.yaml"]).exit.code(), 2);
 }
 
 #[test]

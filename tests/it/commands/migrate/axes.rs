@@ -147,7 +147,7 @@ fn rejects_invalid_capability_options() {
     ];
     let dir = Dir::with(&[("profile.yaml", good.as_str())]);
     for (args, output) in cases {
-        let ran = dir.run(&[&["migrate", "--write", "profile.yaml"], args].concat());
+        let ran = dir.run_unchecked(&[&["migrate", "--write", "profile.yaml"], args].concat());
         assert_eq!(code(&ran), 2, "{args:?}: {}", ran.stderr);
         assert!(super::unwrap_lines(&ran.stderr).contains(output), "{args:?}: {}", ran.stderr);
         assert_eq!(text_of(&dir, "profile.yaml"), good);
