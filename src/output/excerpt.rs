@@ -107,8 +107,9 @@ impl<'a> ExcerptRenderer<'a> {
     /// Appends a rendered excerpt to `out`.
     pub(crate) fn draw(&mut self, excerpt: &Excerpt<'_>, out: &mut String) -> io::Result<()> {
         let source = self.sources.get(excerpt.place.file);
-        let printable =
-            self.texts.entry(excerpt.place.file).or_insert_with(|| MaskedSource::new(source));
+        let printable = self.texts.entry(excerpt.place.file).or_insert_with(|| {
+            MaskedSource::new(source, sanitize::mask_unsafe_characters(source.text()))
+        });
         printable.mask(find_quoted_range(source, excerpt));
         let concealed = conceal_doubtful_lines(printable, source, excerpt);
         let text = concealed.as_deref().unwrap_or(printable.text());

@@ -6,7 +6,6 @@ use std::ops::Range;
 use memchr::memmem;
 
 use super::SecretSpans;
-use crate::base::sanitize::mask_unsafe_characters;
 use crate::base::source::Source;
 
 /// A source without unsafe characters, but with the same byte offsets.
@@ -24,7 +23,8 @@ struct Section {
 }
 
 impl<'s> MaskedSource<'s> {
-    pub(crate) fn new(source: &'s Source) -> Self {
+    /// `sanitized` must have the byte offsets of the source.
+    pub(crate) fn new(source: &'s Source, sanitized: Cow<'s, str>) -> Self {
         let text = source.text();
         let separators = memmem::find_iter(text.as_bytes(), "\n---\n").map(|offset| offset + 1);
         let mut sections = Vec::new();
@@ -33,7 +33,7 @@ impl<'s> MaskedSource<'s> {
             sections.push(Section { range: start..end, secrets: None });
             start = end;
         }
-        Self { source, text: mask_unsafe_characters(text), sections }
+        Self { source, text: sanitized, sections }
     }
 
     /// Overwrites the secrets in a range of bytes with asterisks.

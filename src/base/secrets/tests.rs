@@ -105,7 +105,7 @@ fn a_quoted_line_is_masked_as_in_the_whole_file() {
     let expected = mask(text);
     for index in 0..text.lines().count() {
         let line = source.line_span(index).range();
-        let mut masked = MaskedSource::new(&source);
+        let mut masked = MaskedSource::new(&source, text.into());
         masked.mask(line.clone());
         assert_eq!(masked.text()[line.clone()], expected[line]);
     }
