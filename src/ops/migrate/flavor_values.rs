@@ -1,7 +1,7 @@
 //! Decides the capability values of each flavor. The sources are, in order of authority: `--set-image`,
 //! the flavor itself, a name that gives the generation, and the suffixes of versions that are merged.
 
-use std::collections::{BTreeSet, HashMap, HashSet};
+use std::collections::{BTreeSet, HashMap};
 
 use super::image_options::{ImageAssignment, ImageBuild, find_image_assignment};
 use super::images::DeclaredCapabilities;
@@ -12,7 +12,7 @@ use crate::base::config::ProviderRules;
 use crate::base::model::cloudprofile::{Capabilities, CloudProfile};
 use crate::gardener::capability::{ARCHITECTURE, Vocabulary, declared_values};
 use crate::gardener::hardware::{
-    CapabilityMeaning, ImageDescription, ImageEvidence, ImageFact, ImageIndex,
+    CapabilityMeaning, ImageDescription, ImageEvidence, ImageFact, ImageIndex, Property,
 };
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
 
@@ -40,6 +40,9 @@ pub(super) struct FlavorIdentity<'f> {
     /// The effective values of each capability.
     values: Vec<BTreeSet<&'f str>>,
 }
+
+/// The generation in the reference of each build.
+type NamedGenerations<'b> = HashMap<ImageBuild<'b>, Option<&'b str>>;
 
 pub(super) struct FlavorLabeler<'l> {
     sources: LabelSources<'l>,
@@ -105,7 +108,11 @@ impl<'l> FlavorLabeler<'l> {
     /// Returns the values to write in each of the flavors of a section.
     pub(super) fn decide(&self, flavors: &[WrittenFlavor<'l>]) -> Vec<DeclaredCapabilities> {
         let facts: Vec<_> = flavors.iter().map(|flavor| self.list_facts(flavor)).collect();
-        let builds: HashSet<_> = flavors.iter().map(|flavor| flavor.build).collect();
+        let builds = flavors
+            .iter()
+            .zip(&facts)
+            .map(|(flavor, facts)| (flavor.build, find_named_generation(facts)));
+        let builds: NamedGenerations<'_> = builds.collect();
         let mut labels = vec![DeclaredCapabilities::new(); flavors.len()];
         for meaning in &self.index.meanings {
             let name = meaning.capability.as_str();
@@ -162,7 +169,7 @@ impl<'l> FlavorLabeler<'l> {
 
     /// Withdraws an assignment from the flavors that its pattern matches, but cannot mean. These are the
     /// builds of a release that only this capability tells apart, and the images with a contrary name
-    /// if the pattern is a glob that also matches others.
+    /// if the pattern also matches others.
     fn limit_statement(
         &self,
         assignment: &ImageAssignment,
@@ -190,7 +197,7 @@ impl<'l> FlavorLabeler<'l> {
                     && meaning.list_values(&fact.values) != assignment.values
             })
         };
-        let is_broad = !assignment.is_exact() && !matched.iter().all(|own| has_contrary_name(own));
+        let is_broad = !matched.iter().all(|own| has_contrary_name(own));
         for own in matched {
             if counts[&identify(own)] > 1 || is_broad && has_contrary_name(own) {
                 own.stated = None;
@@ -211,23 +218,37 @@ impl Evidence<'_, '_> {
     fn infer_values(
         &self,
         meaning: &CapabilityMeaning,
-        builds: &HashSet<ImageBuild<'_>>,
+        builds: &NamedGenerations<'_>,
     ) -> Vec<String> {
         match self.fact {
             Some(fact) => meaning.list_values(&fact.values),
-            None => Vec::from_iter(self.read_suffix(builds)),
+            None => Vec::from_iter(self.read_suffix(meaning, builds)),
         }
     }
 
     /// A suffix only decides between the versions of a merge. So it says nothing about the only image of
     /// an architecture, which machine types would otherwise lose.
-    fn read_suffix(&self, builds: &HashSet<ImageBuild<'_>>) -> Option<String> {
+    fn read_suffix(
+        &self,
+        meaning: &CapabilityMeaning,
+        builds: &NamedGenerations<'_>,
+    ) -> Option<String> {
         let build = self.flavor.build;
         let members = &self.merge?.members;
+        // If the references also differ in their generation, neither image replaces the other.
+        let is_alternative = |generation: &Option<&str>| {
+            meaning.property == Property::Generation || Some(generation) == builds.get(&build)
+        };
         let has_choice = members.iter().any(|(version, _)| {
-            version != build.version && builds.contains(&ImageBuild { version, ..build })
+            version != build.version
+                && builds.get(&ImageBuild { version, ..build }).is_some_and(is_alternative)
         });
         let (_, value) = members.iter().find(|(version, _)| version == build.version)?;
         has_choice.then(|| value.clone())
     }
+}
+
+fn find_named_generation(facts: &[ImageFact]) -> Option<&str> {
+    let mut named = facts.iter().filter(|fact| fact.evidence == ImageEvidence::Reference);
+    Some(named.find(|fact| fact.property == Property::Generation)?.values.first()?)
 }

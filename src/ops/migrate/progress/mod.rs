@@ -305,8 +305,15 @@ impl MigratedProfile<'_> {
             }
         }
         versions.retain(|_, has_values| !*has_values);
+        let is_exact = exact.iter().any(|version| versions.contains_key(version));
+        let help = if is_exact {
+            "name the architecture of an Arm image; edit flavors by hand if only this capability tells \
+             them apart"
+        } else {
+            "to correct a version, use its exact name"
+        };
         (!versions.is_empty()).then(|| Remark {
-            is_open: exact.iter().any(|version| versions.contains_key(version)),
+            is_open: is_exact,
             details: String::new(),
             summary: format!(
                 "--set-image skips {} whose {} is known",
@@ -314,7 +321,7 @@ impl MigratedProfile<'_> {
                 quoted(name)
             ),
             names: versions.into_keys().collect(),
-            help: Some("name the exact version and architecture, or edit the flavors by hand if only this capability tells them apart".to_owned()),
+            help: Some(help.to_owned()),
         })
     }
 }

@@ -65,9 +65,7 @@ impl SelectedCapabilities {
             if !suggestion.is_taken || is_built_in(name) {
                 continue;
             }
-            if !options.assigns(name) {
-                options.assignments.extend(suggestion.assignments());
-            }
+            options.assignments.extend(suggestion.assignments());
             if !options.capabilities.iter().any(|known| known.name == *name) {
                 options.capabilities.push(suggestion.axis.clone());
             }

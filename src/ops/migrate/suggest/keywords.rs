@@ -51,8 +51,7 @@ pub(super) fn collect_keywords(context: &SuggestionContext<'_>) -> Vec<Capabilit
     }
     for well_known in &FAMILIAR {
         if !contains(&collected, well_known.name) {
-            let mut keywords =
-                CapabilityKeywords::from_well_known(well_known, is_assigned(well_known.name));
+            let mut keywords = CapabilityKeywords::from_well_known(well_known, false);
             keywords.values.retain(|keyword, _| {
                 collected.iter().all(|other| !other.values.contains_key(keyword))
             });

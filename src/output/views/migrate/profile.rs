@@ -5,8 +5,8 @@ use crate::analysis::messages::{pluralize, quoted_short_list};
 use crate::base::sort::StableSort as _;
 use crate::gardener::flavor_map::comparison::PairEffect;
 use crate::ops::migrate::{
-    ArtifactDifference, CapabilityProgress, MigrationStep, MigrationVerification, PairSummary,
-    ProfileMigration, ProfileProgress,
+    ArtifactDifference, CapabilityProgress, DifferenceCause, MigrationStep, MigrationVerification,
+    PairSummary, ProfileMigration, ProfileProgress,
 };
 use crate::output::findings::format_counts;
 
@@ -155,6 +155,12 @@ fn add_pairs(proof: &MigrationVerification, details: ProfileDetails<'_>, lines: 
         });
     }
     lines.extend(describe_omitted(listed.len()).filter(|_| !details.expand));
+    if listed.iter().any(|own| own.cause == DifferenceCause::United && !own.is_harmless()) {
+        lines.push(
+            "help: a merged version keeps its image only if its value comes first in the capability. To \
+             keep the versions separate, use --capability without --suggested".to_owned(),
+        );
+    }
 }
 
 fn describe_effect(effect: PairEffect) -> Option<&'static str> {
