@@ -10,6 +10,7 @@ pub mod maintain;
 pub(crate) mod match_;
 #[doc(hidden)]
 pub mod migrate;
+pub(crate) mod projects;
 pub mod resolve;
 pub mod retire;
 pub mod risk;

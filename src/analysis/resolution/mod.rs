@@ -7,6 +7,7 @@ pub(crate) mod equal_children;
 pub mod extension;
 pub mod image_locations;
 pub(crate) mod indexed_profile;
+mod own_entries;
 pub mod parents;
 pub mod prepared;
 pub(crate) mod projects;

@@ -60,7 +60,7 @@ pub(super) fn may_hold_secrets(text: &str) -> bool {
     let mut remaining = text.as_bytes();
     while let [byte, rest @ ..] = remaining {
         remaining = rest;
-        if matches!(*byte, b'a'..=b'z' | b'A'..=b'Z') {
+        if byte.is_ascii_alphabetic() {
             letters = push_letter(letters, *byte);
             let preceding = endings[(letters & ENDING_MASK) as usize];
             if preceding != 0

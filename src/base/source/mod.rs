@@ -144,8 +144,6 @@ pub struct Source {
     pub(crate) is_confidential: bool,
     /// Whether a confidential file is only used as a template of a chart, and never as values.
     pub(crate) is_chart_template: bool,
-    /// Whether the capabilities in the text are what the operator has just stated with `migrate`.
-    pub(crate) has_stated_capabilities: bool,
     pub(crate) substitution: Substitution,
     pub(crate) helm_feature: Option<Arc<HelmFeatureUse>>,
     stored: Option<Arc<StoredText>>,
@@ -345,7 +343,6 @@ impl Source {
             lacks_synchronized_entries: self.lacks_synchronized_entries,
             is_confidential: self.is_confidential,
             is_chart_template: self.is_chart_template,
-            has_stated_capabilities: self.has_stated_capabilities,
             substitution: self.substitution,
             helm_feature: self.helm_feature.clone(),
             release: self.release,

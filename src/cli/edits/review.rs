@@ -3,6 +3,7 @@
 use super::{EditCommand, PendingEdits, ReportFormat, landscape_policy};
 use crate::base::config::Settings;
 use crate::base::source::Sources;
+use crate::gardener::flavor_map::comparison::EditTrust;
 use crate::host::{Exit, Io};
 use crate::input::runner::LoadedInputs;
 use crate::input::settings;
@@ -88,9 +89,6 @@ impl EditCommand {
         let files = edits.descriptions.keys();
         let texts = files.map(|file| (*file, revision.get(*file).text()));
         let mut edited = EditedFiles::new(&loaded.sources, texts);
-        if edits.migration.is_some() {
-            edited.trust_capabilities();
-        }
         let mut inputs = loaded.current_files();
         inputs.extend(edited.copies.values());
         let config = loaded.reader.config();
@@ -116,6 +114,11 @@ impl EditCommand {
             policy: landscape_policy(loaded),
             may_need_server_side: self.may_need_server_side,
             finds_mistakes: edits.migration.is_none(),
+            trust: if edits.migration.is_some() {
+                EditTrust::Capabilities
+            } else {
+                EditTrust::None
+            },
         };
         let mut storage = ReviewStorage::default();
         let (assessment, obstacle) = edited.review(request, &mut storage);

@@ -1,5 +1,6 @@
 //! What a change to a profile means in terms of flavors.
 
+use crate::analysis::messages::losses::describe_regions;
 use crate::base::revisions::Revisions;
 use crate::gardener::node_setup::describe_networking_change;
 
@@ -7,8 +8,10 @@ use crate::gardener::node_setup::describe_networking_change;
 pub(crate) enum FlavorEffect {
     /// Machine types get a flavor that is written differently, but is the same build.
     Relabeled(Revisions<String>),
-    /// Machine types get another build of an existing version, or none.
+    /// Machine types get another build of an existing version.
     Moved(FlavorMove),
+    /// Machine types get no flavor, for this reason.
+    Incompatible(Option<String>),
     /// Machine types can run a version because it gains this flavor for them.
     Supported(String),
     /// The flavor that a new machine type gets in its default version.
@@ -21,8 +24,8 @@ pub(crate) enum FlavorEffect {
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum FlavorMove {
-    /// The machine types get no flavor, for this reason. A loss sorts first.
-    Lost(Option<String>),
+    /// The machine types lose the version in these regions, or else everywhere. A loss sorts first.
+    Lost(Vec<String>),
     /// The names of both flavors. In the legacy format, they are architectures.
     Flavor(Revisions<String>),
     /// The machine types get a flavor that was not meant for them.
@@ -56,7 +59,9 @@ impl FlavorMove {
             Self::Flavor(Revisions { old, new }) => {
                 format!("get{suffix} the flavor {new} instead of {old} in {versions}")
             }
-            Self::Lost(_) => format!("can no longer run {versions}"),
+            Self::Lost(regions) => {
+                format!("can no longer run {versions}{}", describe_regions(regions))
+            }
             Self::Gained(name) => format!("now get{suffix} the flavor {name} in {versions}"),
             Self::Networking(is_enabled) => {
                 format!("{} in {versions}", describe_networking_change(*is_enabled, suffix))

@@ -12,6 +12,7 @@ mod flavor_edits;
 mod flavor_effect;
 mod forecasts;
 mod invalid_pools;
+mod losses;
 mod lost_properties;
 mod machine_releases;
 mod merging;
@@ -51,6 +52,7 @@ pub(crate) use entries::format_lifecycle;
 pub(crate) use flavor_edits::FlavorEdit;
 pub(crate) use flavor_effect::{FlavorEffect, FlavorMove};
 pub(crate) use forecasts::forecast_edited_shoot;
+pub(crate) use losses::ProfileLoss;
 pub(crate) use merging::ChangeMerger;
 pub(crate) use outline::ProfileOutline;
 pub(crate) use release_overlaps::settle_version_comparisons;
@@ -71,6 +73,7 @@ pub use users::{AffectedPool, ReferencingShoot};
 
 use crate::base::model::time::Time;
 use crate::base::revisions::Revisions;
+use crate::gardener::flavor_map::comparison::EditTrust;
 use crate::gardener::maintenance::UpdateFailure;
 use crate::gardener::provider::lookup::MissingArtifact;
 
@@ -408,22 +411,30 @@ pub(crate) struct ObjectImpact<'a> {
     pub risks: Vec<ShootRisk<'a>>,
     pub updates: Vec<ShootUpdate<'a>>,
     pub releases: Vec<ReleaseImpact<'a>>,
+    pub losses: Vec<ProfileLoss<'a>>,
     pub flavor_edits: Vec<FlavorEdit<'a>>,
     /// The new revision, if the object is a profile.
     pub profile: Option<ProfileOutline>,
 }
 
-impl_detach!(ObjectImpact { changes, risks, updates, releases, flavor_edits; profile });
+impl_detach!(ObjectImpact { changes, risks, updates, releases, losses, flavor_edits; profile });
 
-/// Compares two revisions of a profile at `now`. `users` are the Shoots that reference it in both.
+#[derive(Clone, Copy)]
+pub(crate) struct CompareOptions {
+    pub now: Time,
+    pub trust: EditTrust,
+}
+
+/// Compares two revisions of a profile. `users` are the Shoots that reference it in both.
 pub(crate) fn profile_changes<'a>(
     old: &ProfileRevision<'a>,
     new: &ProfileRevision<'a>,
     edits: &ProfileEdits<'a>,
     users: &[ReferencingShoot<'a>],
     shared: SharedResults<'_, 'a>,
-    now: Time,
+    options: CompareOptions,
 ) -> ObjectImpact<'a> {
+    let CompareOptions { now, trust } = options;
     let vocabulary = revision::classify_capability_changes(old, new);
     let comparison = causes::ProfileComparison { old, new, edits, vocabulary: &vocabulary, now };
     let own_spec = SpecResults::default();
@@ -443,7 +454,7 @@ pub(crate) fn profile_changes<'a>(
         changes.extend(upgrade_paths::compare_kubernetes_paths(comparison));
         changes.extend_from_slice(&images.upgrade_paths);
         selections::add_flavor_effects(comparison, &mut changes);
-        repairs::mark_repairs(comparison, &mut changes);
+        repairs::mark_repairs(comparison, trust, &mut changes);
         let versions = new_versions::compare_new_versions(comparison, &mut changes);
         (changes, versions)
     };
@@ -465,6 +476,7 @@ pub(crate) fn profile_changes<'a>(
         risks,
         updates,
         releases: merge_release_impacts(releases),
+        losses: spec.losses.get_or_init(|| losses::find_losses(comparison, trust)).clone(),
         flavor_edits: flavor_edits::list_flavor_edits(comparison),
         profile: Some(new.outline()),
     }

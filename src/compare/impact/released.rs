@@ -1,6 +1,7 @@
 //! The released [`Impact`], and the functions that take or return it. Commands use [`Change`], from
 //! which `compat` derives it.
 
+use super::CompareOptions;
 use crate::analysis::forecast::ProfileEditsCache;
 use crate::base::model::time::Time;
 use crate::base::revisions::Revisions;
@@ -10,6 +11,7 @@ use crate::compare::impact::{
     AffectedPool, Change, ImpactCause, ImpactDetail, ImpactEntry, ProfileRevision,
     ReferencingShoot, SharedResults, ShootRevision, profile_changes, shoot_changes,
 };
+use crate::gardener::flavor_map::comparison::EditTrust;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Impact<'a> {
@@ -47,7 +49,8 @@ pub fn compare_profiles<'a>(
     now: Time,
 ) -> Vec<Impact<'a>> {
     let edits = ProfileEditsCache::default().compare(old.usable, new.usable);
-    to_impacts(&profile_changes(old, new, &edits, users, SharedResults::default(), now).changes)
+    let options = CompareOptions { now, trust: EditTrust::None };
+    to_impacts(&profile_changes(old, new, &edits, users, SharedResults::default(), options).changes)
 }
 
 /// Compares two revisions of a Shoot after defaulting. Effects of a profile change on pools that

@@ -6,6 +6,7 @@ use super::lost_properties::LostProperty;
 use super::profile_entries::{find_version, version_entry};
 use super::{AffectedPool, ImpactEntry, ProfileOutline, ProfileRevision};
 use crate::analysis::forecast::{FlavorChange, ValueChange};
+use crate::analysis::messages::losses::{describe_loss, explain_loss};
 use crate::analysis::messages::machine_types::MachineTypeList;
 use crate::analysis::messages::rejections::format_version;
 use crate::analysis::messages::{format_date, group_by_key, join_with_and, pluralize};
@@ -15,6 +16,7 @@ use crate::base::model::time::Time;
 use crate::base::pool::impl_detach;
 use crate::base::revisions::Revisions;
 use crate::base::source::Place;
+use crate::gardener::flavor_map::losses::Loss;
 use crate::gardener::maintenance::MaintainedPool;
 use crate::gardener::shoot::ImageVersion;
 
@@ -42,6 +44,8 @@ pub(crate) enum ReleaseEffectKind {
     /// The version gets a provider image of this other one.
     ReusedImage(String),
     NoFlavor,
+    /// A loss that no other entry describes, with the projects that have it if their parent does not.
+    Loss(Box<Loss>, Vec<String>),
     /// The preceding version has this property.
     LostProperty(LostProperty),
     /// The [`FlavorChange::transition`].
@@ -103,6 +107,13 @@ impl ReleaseEffect {
         version_entry((&self.image, &self.version))
     }
 
+    pub(crate) fn loss(&self) -> Option<&Loss> {
+        match &self.kind {
+            ReleaseEffectKind::Loss(loss, _) => Some(loss),
+            _ => None,
+        }
+    }
+
     pub(crate) fn risk(&self) -> Option<RiskKind> {
         match self.kind {
             ReleaseEffectKind::WorseFlavor(risk, ..) => Some(risk),
@@ -150,6 +161,15 @@ impl ReleaseEffect {
             ReleaseEffectKind::Unavailable => {
                 format!("maintenance selects {version} for {users} while it is still unavailable")
             }
+            ReleaseEffectKind::Loss(loss, projects) => match &projects[..] {
+                [] => describe_loss(loss, users),
+                [only] => format!("in {only}, {}", describe_loss(loss, users)),
+                _ => format!(
+                    "in {}, {}",
+                    pluralize(projects.len(), "project"),
+                    describe_loss(loss, users)
+                ),
+            },
             ReleaseEffectKind::NoFlavor => format!("{version} has no flavor for {users}"),
             ReleaseEffectKind::LostProperty(property) => format!("{version} lacks {property}"),
             ReleaseEffectKind::SharedImage(flavors) => {
@@ -180,6 +200,9 @@ impl ReleaseEffect {
 
     /// Explains a risk that the description does not make obvious.
     pub(crate) fn explain(&self) -> Option<String> {
+        if let Some(loss) = self.loss() {
+            return explain_loss(loss);
+        }
         if let ReleaseEffectKind::MovedFlavor { omitted: Some(capability), .. } = &self.kind {
             return Some(format!("the flavor omits `{capability}`, so it claims every value"));
         }

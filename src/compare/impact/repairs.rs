@@ -3,29 +3,22 @@
 use std::collections::{HashMap, HashSet};
 
 use super::causes::ProfileComparison;
-use super::{Change, ImpactKind, ProfileRevision, ReleaseImpact};
+use super::losses::build_maps;
+use super::{Change, ImpactKind, ReleaseImpact};
 use crate::base::revisions::Revisions;
 use crate::gardener::flavor_map::comparison::{EditTrust, MapComparison, MappedPair};
-use crate::gardener::flavor_map::{FlavorMap, list_regions};
 
 /// Marks the repairs. A change that is one for only some of its machine types is split.
 pub(super) fn mark_repairs<'a>(
     comparison: ProfileComparison<'_, 'a>,
+    trust: EditTrust,
     changes: &mut Vec<Change<'a>>,
 ) {
     if !changes.iter().any(may_repair) {
         return;
     }
     let profiles = Revisions::new(comparison.old, comparison.new);
-    let regions = list_regions(profiles.new.matcher);
-    let maps = profiles.map(|profile| build_map(profile, regions.clone()));
-    let edited = profiles.new.usable;
-    let is_stated = edited
-        .parent
-        .into_iter()
-        .chain([edited.item])
-        .any(|item| item.source.has_stated_capabilities);
-    let trust = if is_stated { EditTrust::Capabilities } else { EditTrust::None };
+    let maps = build_maps(profiles);
     let comparison = MapComparison { maps: maps.as_ref(), trust };
     let mut known = HashMap::new();
     let mut is_repair = |machine_type: &str, version: (&'a str, &'a str)| {
@@ -79,10 +72,4 @@ fn may_repair(change: &Change<'_>) -> bool {
     matches!(change.kind(), ImpactKind::Incompatible | ImpactKind::Flavor | ImpactKind::Artifact)
         && !change.machine_types.is_empty()
         && !change.images.is_empty()
-}
-
-fn build_map<'m, 'a>(profile: &'m ProfileRevision<'a>, regions: Vec<&'a str>) -> FlavorMap<'m, 'a> {
-    let boot_index = profile.offer.boot_index(|| profile.usable.index_hardware(profile.matcher));
-    let evidence = profile.usable.evidence(profile.catalog.as_ref(), boot_index);
-    FlavorMap::new(profile.matcher, evidence, regions)
 }

@@ -3,7 +3,6 @@
 use std::collections::{HashMap, HashSet};
 
 use super::causes::ProfileComparison;
-use super::compatibility::is_defined_locally;
 use super::{
     Change, FlavorEffect, FlavorMove, ImpactCause, ImpactEntryKind, ImpactKind, ProfileRevision,
 };
@@ -84,11 +83,7 @@ pub(super) fn add_flavor_effects<'a>(
                 let reason = version.and_then(|version| {
                     comparison.new.explain_incompatibility(machine_types, *version)
                 });
-                Some(FlavorEffect::Moved(FlavorMove::Lost(reason)))
-            }
-            // No webhook rejects a parent for what its merge does to the versions of a child.
-            ImpactKind::NoArtifact if finder.is_about_own_versions(change) => {
-                Some(FlavorEffect::Moved(FlavorMove::Lost(None)))
+                Some(FlavorEffect::Incompatible(reason))
             }
             ImpactKind::Compatible => finder.explain_gain(change),
             ImpactKind::Flavor => finder.compare_flavors(change),
@@ -167,14 +162,6 @@ impl<'c, 'a> EffectFinder<'c, 'a> {
         let mut versions = change.images.iter().filter_map(|version| new.versions.get(version));
         machines.all(|index| !new.matcher.machines()[*index].is_usable())
             || versions.all(|index| new.matcher.current(*index, now) == Classification::Expired)
-    }
-
-    fn is_about_own_versions(&self, change: &Change<'a>) -> bool {
-        let profile = self.comparison.new;
-        let mut versions = change.images.iter().filter_map(|name| profile.versions.get(name));
-        profile.usable.parent.is_some()
-            && !change.machine_types.is_empty()
-            && versions.any(|index| is_defined_locally(profile.image_version(*index)))
     }
 
     fn find_pairs(&self, change: &Change<'a>) -> Option<Revisions<Pair<'c, 'a>>> {

@@ -6,7 +6,7 @@ use super::causes::ProfileComparison;
 use super::compatibility::{MachineTypeGroup, compare_compatibility};
 use super::revision::classify_capability_changes;
 use super::upgrade_paths::compare_image_paths;
-use super::{Change, ProfileRevision, ReleaseImpact};
+use super::{Change, ProfileLoss, ProfileRevision, ReleaseImpact};
 use crate::analysis::forecast::{ImageUseCache, ProfileEdits};
 use crate::base::model::time::Time;
 use crate::base::revisions::Revisions;
@@ -41,6 +41,7 @@ pub(crate) struct SpecResults<'a> {
     pub(super) images: OnceLock<ImageResults<'a>>,
     /// The changes, and how the new versions differ from their predecessors.
     pub(super) changes: OnceLock<(Vec<Change<'a>>, Vec<ReleaseImpact<'a>>)>,
+    pub(super) losses: OnceLock<Vec<ProfileLoss<'a>>>,
     pub(super) releases: OnceLock<Vec<ReleaseImpact<'a>>>,
 }
 

@@ -9,6 +9,7 @@ use super::gaps::{missing_shoots, open_questions, unseen_shoots};
 use super::new_pools::find_lost_variants;
 use super::node_limits::find_capped_shoots;
 use super::pairing::PairedRevisions;
+use super::pairs::losses::add_loss_entries;
 use super::pairs::objects::{self, ComparedRevisions, ComparisonInputs, MatcherPair, ObjectPair};
 use super::pairs::recreated::RecreatedShoots;
 use super::pairs::stored_shoots::{SimulatedShoots, StoredShoots, index_shoots};
@@ -32,8 +33,10 @@ use crate::base::finding::Finding;
 use crate::base::progress::Step;
 use crate::base::reported::{Reported, to_released};
 use crate::base::revisions::Revisions;
+use crate::compare::impact::CompareOptions;
 use crate::compare::plan::gaps::unknown_extensions::find_unchecked_configs;
 use crate::compare::plan::hazards::add_hazards;
+use crate::gardener::flavor_map::comparison::EditTrust;
 
 /// Owns what the result of [`analyze_pairs`] borrows.
 #[derive(Default)]
@@ -77,6 +80,7 @@ pub(super) fn analyze_pairs<'a>(
     paired: PairedRevisions<'a>,
     settings: &'a Settings,
     extent: ComparisonExtent,
+    trust: EditTrust,
     dry_run: Option<&ServerDryRun<'_>>,
     storage: &'a mut AnalysisStorage<'a>,
 ) -> (Comparison<'a>, Vec<Reported>) {
@@ -111,6 +115,7 @@ pub(super) fn analyze_pairs<'a>(
         sources,
         settings,
         keeps_merged_children: storage.keeps_merged_children,
+        options: CompareOptions { now: settings.now, trust },
     });
     let after = &compared.snapshots.new;
     let recreated = RecreatedShoots::new(pairs, paired.create_only, sources);
@@ -159,8 +164,8 @@ pub(super) fn analyze_pairs<'a>(
     gaps.notes.extend(assumptions);
     for (object, details) in objects.iter().zip(&mut details) {
         unseen_shoots::select_release_impacts(pairs, object, details, compared, &rejected);
-        let notes = missing_shoots::add_potential_risks(object, details, after);
-        gaps.notes.extend(notes);
+        gaps.notes.extend(missing_shoots::add_potential_risks(object, details, after));
+        add_loss_entries(details, extent == ComparisonExtent::Change);
     }
     let needs_users = depends_on_users(pairs, &objects, &details);
     let mut unreadable = paired.unreadable.into_findings(needs_users);

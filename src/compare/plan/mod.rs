@@ -22,6 +22,7 @@ pub(crate) use self::pairs::projects::ProjectEffects;
 use crate::analysis::landscape::ParsedFile;
 use crate::base::config::Settings;
 use crate::base::reported::Reported;
+use crate::gardener::flavor_map::comparison::EditTrust;
 
 pub(crate) use crate::base::diagnostic::{DiagnosticKind, SideEffect};
 pub(crate) use dry_run::{
@@ -75,7 +76,8 @@ pub(crate) fn compare_revisions<'a>(
 ) -> Comparison<'a> {
     let extent = ComparisonExtent::Deployment;
     let paired = pair_revisions(revisions, extent, &mut storage.pairing);
-    let (comparison, _) = analyze_pairs(paired, settings, extent, None, &mut storage.analysis);
+    let (comparison, _) =
+        analyze_pairs(paired, settings, extent, EditTrust::None, None, &mut storage.analysis);
     comparison
 }
 
@@ -93,6 +95,7 @@ pub(crate) struct BaseComparison<'a> {
 pub(crate) fn compare_with_base<'a>(
     revisions: ParsedRevisions<'a>,
     settings: &'a Settings,
+    trust: EditTrust,
     dry_run: Option<&ServerDryRun<'_>>,
     storage: &'a mut ComparisonStorage<'a>,
 ) -> BaseComparison<'a> {
@@ -100,7 +103,7 @@ pub(crate) fn compare_with_base<'a>(
     let paired = pair_revisions(revisions, extent, &mut storage.pairing);
     let files = paired.old.files.iter().chain(paired.new.all_files()).collect();
     let (comparison, existing) =
-        analyze_pairs(paired, settings, extent, dry_run, &mut storage.analysis);
+        analyze_pairs(paired, settings, extent, trust, dry_run, &mut storage.analysis);
     BaseComparison { comparison, existing, files }
 }
 

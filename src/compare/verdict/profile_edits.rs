@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::{Assessment, Category, ItemContent, name_subject};
+use crate::analysis::messages::image_version;
 use crate::analysis::messages::machine_types::MachineTypeList;
 use crate::base::grouping::group_by_key;
 use crate::base::model::object::ObjectKind;
@@ -19,7 +20,7 @@ const PROVIDER_TYPE_FIELDS: &[&str] =
 /// The edited profiles of one or more landscapes.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct EditedProfiles {
-    /// Machine types that get another build of an existing version. They rule out a green verdict.
+    /// Machine types that lose an existing version, or get another build of it. They rule out a green verdict.
     pub moves: BTreeMap<FlavorMove, EditScope>,
     /// The other edits, most important first.
     pub routine: BTreeMap<ProfileEdit, EditScope>,
@@ -91,6 +92,21 @@ impl EditedProfiles {
         for (_, items) in group_by_key(items) {
             result.add_profile(items[0].0, items.into_iter().map(|(_, content)| content));
         }
+        for object in assessment.comparison.objects() {
+            for lost in object.details.losses.iter().filter(|lost| lost.has_change()) {
+                let scope = EditScope {
+                    names: vec![image_version(&lost.loss.image, &lost.loss.version)],
+                    machine_types: lost
+                        .profile
+                        .list_machine_types(lost.machine_types.iter().copied()),
+                };
+                result
+                    .moves
+                    .entry(FlavorMove::Lost(lost.loss.regions.clone()))
+                    .or_default()
+                    .merge(scope);
+            }
+        }
         result
     }
 
@@ -113,13 +129,11 @@ impl EditedProfiles {
                     Some(FlavorEffect::Moved(effect))
                         if !change.is_out_of_service && !change.is_repair =>
                     {
-                        // The first line has no room for reasons.
-                        let effect = match effect {
-                            FlavorMove::Lost(_) => FlavorMove::Lost(None),
-                            other => other.clone(),
-                        };
-                        add_to_scope(moves.entry(effect).or_default(), change);
+                        add_to_scope(moves.entry(effect.clone()).or_default(), change);
                     }
+                    // The losses say whether it matters.
+                    Some(FlavorEffect::Incompatible(_))
+                        if !change.is_out_of_service && !change.is_repair => {}
                     // A child only inherits the edits of its parent.
                     _ if object.state == ChangeState::Same => {}
                     _ => {

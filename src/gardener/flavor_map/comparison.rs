@@ -3,7 +3,6 @@
 
 use super::conflicts::SelectedImage;
 use super::{Answer, FlavorMap, MapCell};
-use crate::base::model::time::Time;
 use crate::base::revisions::Revisions;
 use crate::gardener::matching::IndexedMachineType;
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
@@ -39,9 +38,10 @@ enum Viability {
 }
 
 /// What the edit itself may prove about the old revision.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) enum EditTrust {
     /// Nothing. Otherwise a wrong label would justify the loss that it causes.
+    #[default]
     None,
     /// Its capabilities are what the operator states about the hardware and the images.
     Capabilities,
@@ -180,16 +180,6 @@ impl<'t> MapComparison<'_, '_, 't> {
 }
 
 impl<'t> FlavorMap<'_, 't> {
-    /// Whether Gardener creates a machine from some version at `now`, whether or not it boots.
-    pub(crate) fn admits_any_image(&self, machine: &IndexedMachineType<'_, 't>, now: Time) -> bool {
-        (0..self.matcher.versions().len()).any(|version| {
-            self.matcher.current(version, now).is_active()
-                && self
-                    .answer_if_compatible(machine, version)
-                    .is_some_and(|own| own.creates_machine())
-        })
-    }
-
     fn find_viability(&self, pair: MappedPair) -> Viability {
         match self.answer_if_compatible(&self.matcher.machines()[pair.machine], pair.version) {
             Some(Answer::Doubtful(_)) => Viability::DoesNotBoot,

@@ -147,7 +147,7 @@ impl<'t> FlavorMap<'_, 't> {
         }
     }
 
-    fn list_image_facts(
+    pub(super) fn list_image_facts(
         &self,
         image: SelectedImage<'_, 't>,
         architecture: &'t str,

@@ -8,7 +8,7 @@
 //!
 //! Most mistakes that the API server accepts are a difference between two slices of the map: a version
 //! and its predecessor (`succession`, `shared_images`), a machine type and its `families`, or two
-//! revisions of the profile (`comparison`).
+//! revisions of the profile (`comparison`, `losses`).
 
 mod answer;
 mod availability;
@@ -16,7 +16,7 @@ pub(crate) mod comparison;
 mod conflict_groups;
 mod conflicts;
 pub(crate) mod families;
-pub(crate) mod new_conflicts;
+pub(crate) mod losses;
 mod replacements;
 pub(crate) mod shared_images;
 mod slice;

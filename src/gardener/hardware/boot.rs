@@ -50,19 +50,26 @@ pub(crate) struct BootIndex {
 
 impl BootIndex {
     pub(crate) fn new(matcher: &Matcher<'_, '_>, index: &HardwareIndex<'_>) -> Self {
-        Self::for_machine_types(matcher, index, &|_| true)
+        let images = index.index_images(matcher.profile(), matcher.profile());
+        let empty = Self { limits: vec![BootLimits::default()], groups: HashMap::new(), images };
+        empty.add_machine_types(matcher, index, &|_| true)
     }
 
-    /// Nothing is known about the hardware of the machine types that are not selected.
-    pub(crate) fn for_machine_types(
+    /// Returns the index of a merged child, for which only its own machine types are examined.
+    pub(crate) fn extend(&self, child: &Matcher<'_, '_>, index: &HardwareIndex<'_>) -> Self {
+        let images = index.index_images(child.profile(), child.profile());
+        let inherited = Self { limits: self.limits.clone(), groups: self.groups.clone(), images };
+        inherited.add_machine_types(child, index, &|own| !own.machine_type.name.span.is_elsewhere())
+    }
+
+    fn add_machine_types(
+        self,
         matcher: &Matcher<'_, '_>,
         index: &HardwareIndex<'_>,
         is_selected: &dyn Fn(&IndexedMachineType<'_, '_>) -> bool,
     ) -> Self {
-        let images = index.index_images(matcher.profile(), matcher.profile());
-        let mut limits = vec![BootLimits::default()];
+        let Self { mut limits, mut groups, images } = self;
         let mut positions = HashMap::new();
-        let mut groups = HashMap::new();
         let machines = matcher.machines().iter();
         for machine in machines.filter(|machine| machine.nth == 1 && is_selected(machine)) {
             let name = *machine.machine_type.name;
@@ -72,7 +79,9 @@ impl BootIndex {
                 hardware.name = MachineName::parse(azure::NAME, name);
             }
             let own = hardware.find_boot_limits(machine, &images.meanings);
-            if own != limits[0] {
+            if own == limits[0] {
+                groups.remove(name);
+            } else {
                 let position = positions.entry(own).or_insert_with_key(|own| {
                     limits.push(own.clone());
                     limits.len() - 1

@@ -19,13 +19,18 @@ pub(crate) struct ProjectEntries<'t> {
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Projects<'a, 't> {
     pub entries: &'a ProjectEntries<'t>,
-    /// The parent's versions, with its own machine types and those of `entries`.
-    pub matcher: &'a Matcher<'a, 't>,
+    /// The parent without the machine types of `entries`.
+    pub parent: &'a Matcher<'a, 't>,
 }
 
 impl<'a, 't> Matcher<'a, 't> {
     pub(crate) fn with_projects(self, projects: Option<Projects<'a, 't>>) -> Self {
         Self { projects, ..self }
+    }
+
+    /// Returns the matcher that has only the profile's own machine types.
+    pub(crate) fn without_projects(&self) -> &Self {
+        self.projects.map_or(self, |projects| projects.parent)
     }
 
     /// Returns `None` unless this is a parent that is linted with its children.

@@ -574,12 +574,11 @@ fn lint_cloud_profile<'a>(
     let stored = store(&[]);
     let entries = projects::collect_project_entries(item, run);
     let family = entries.as_ref().map(|entries| store(&entries.machine_types));
-    let family = family.as_ref().map(Matcher::new);
-    let projects = entries.as_ref().zip(family.as_ref());
-    let projects = projects.map(|(entries, matcher)| Projects { entries, matcher });
-    let matcher = Matcher::new(&stored).with_projects(projects);
+    let parent = &Matcher::new(&stored);
+    let projects = entries.as_ref().map(|entries| Projects { entries, parent });
+    let family = family.as_ref().map(|family| Matcher::new(family).with_projects(projects));
     let part = ValidatedPart::CloudProfile;
-    let matcher = Some(&matcher);
+    let matcher = Some(family.as_ref().unwrap_or(parent));
     let vocabulary = &vocabulary;
     let rejected = &*rejected;
     let view = ProfileView {

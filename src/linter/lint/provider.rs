@@ -99,7 +99,7 @@ pub(super) fn validate_profile_config<'a>(
         mutated,
         vocabulary: view.vocabulary,
         artifacts: &artifacts,
-        whole: matcher.profile(),
+        whole: matcher.without_projects().profile(),
         matcher,
         parent: None,
         settings: view.settings,

@@ -32,6 +32,7 @@ use crate::compare::plan::{
 };
 use crate::compare::verdict::GapSubject;
 use crate::compare::verdict::{Assessment, LandscapePolicy};
+use crate::gardener::flavor_map::comparison::EditTrust;
 
 use linting::lint_change;
 pub(crate) use new_findings::LintComparison;
@@ -49,6 +50,7 @@ pub(crate) struct CheckRequest<'a> {
     pub base_gates: Gates,
     /// The lowest severity at which a new finding fails the check.
     pub deny: Severity,
+    pub trust: EditTrust,
     /// The changed files that are in no landscape.
     pub unread_files: &'a [UnreadFile],
     /// Set if the API server is to be asked about the changed objects.
@@ -133,8 +135,13 @@ pub(crate) fn check_change<'a>(
         baseline: None,
         ..request.settings.clone()
     });
-    let BaseComparison { mut comparison, existing, files: compared } =
-        compare_with_base(revisions, unsuppressed, request.dry_run, &mut storage.comparison);
+    let BaseComparison { mut comparison, existing, files: compared } = compare_with_base(
+        revisions,
+        unsuppressed,
+        request.trust,
+        request.dry_run,
+        &mut storage.comparison,
+    );
     let mut dry_run = request.dry_run.map(ServerDryRun::take_results);
 
     let restored = index.parse_altered(&compared);

@@ -23,6 +23,7 @@ use crate::compare::plan::{
     BaseComparison, Comparison, ComparisonStorage, ParsedRevisions, compare_with_base,
 };
 use crate::compare::verdict::{Assessment, ExitPolicy, LandscapePolicy};
+use crate::gardener::flavor_map::comparison::EditTrust;
 
 /// The original files, together with edited copies of some of them.
 pub(crate) struct EditedFiles {
@@ -51,15 +52,6 @@ impl EditedFiles {
             copies.insert(id, InputFile { file, fault: None });
         }
         Self { sources, copies }
-    }
-
-    /// Makes the capabilities in the edited files evidence about the images that they had before.
-    pub(crate) fn trust_capabilities(&mut self) {
-        for input in self.copies.values() {
-            let mut source = self.sources.get(input.file).clone();
-            source.has_stated_capabilities = true;
-            self.sources.reuse(input.file, source);
-        }
     }
 
     /// Parses the edited copies.
@@ -99,8 +91,13 @@ impl EditedFiles {
     ) -> Assessment<'a> {
         let policy = policy.unwrap_or_else(|| LandscapePolicy::new(None, None, settings.now));
         let revisions = self.parse_revisions(inputs);
-        let BaseComparison { comparison, .. } =
-            compare_with_base(revisions, settings, None, &mut storage.intermediate);
+        let BaseComparison { comparison, .. } = compare_with_base(
+            revisions,
+            settings,
+            EditTrust::None,
+            None,
+            &mut storage.intermediate,
+        );
         let comparison = storage.comparison.insert(comparison);
         Assessment::new(comparison, &self.sources, policy, ExitPolicy::Edit)
     }

@@ -12,6 +12,7 @@ use crate::base::revisions::Revisions;
 use crate::compare::impact::AffectedPool;
 use crate::compare::plan::{ChangeState, Comparison};
 use crate::compare::verdict::{Assessment, Category, ItemContent, LandscapePolicy};
+use crate::gardener::flavor_map::comparison::EditTrust;
 use crate::linter::rules::size::client_side_apply;
 use crate::ops::check::mistakes::LandscapeMistakes;
 use crate::ops::check::{CheckRequest, CheckStorage, check_change};
@@ -29,6 +30,7 @@ pub(crate) struct ReviewRequest<'a> {
     pub may_need_server_side: bool,
     /// Whether to add the warnings that only the base reveals. A migration lists its pairs itself.
     pub finds_mistakes: bool,
+    pub trust: EditTrust,
 }
 
 /// Why an edit is not written by default.
@@ -77,6 +79,7 @@ impl EditedFiles {
             settings,
             base_gates: settings.gates,
             deny: request.deny,
+            trust: request.trust,
             unread_files: &[],
             dry_run: None,
             coverage: None,

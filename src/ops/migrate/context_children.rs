@@ -2,7 +2,9 @@
 
 use super::documents::FileRevision;
 use super::image_options::ImageAssignment;
-use super::pairs::{InheritedPairs, PairComparison, PairContext, compare_pairs};
+use super::pairs::{
+    InheritedPairs, PairComparison, PairContext, VerificationOptions, compare_pairs,
+};
 use super::suggest::VersionMerge;
 use crate::analysis::Manifests;
 use crate::analysis::landscape::parse_files;
@@ -45,7 +47,8 @@ pub(super) fn find_changed_children(
             .is_none_or(|item| validated[side].first_error_of(item).is_none())
     };
     let inherited = InheritedPairs::default();
-    let context = PairContext { merges, images, inherited: &inherited, now: settings.now };
+    let options = VerificationOptions { images, omits_harmless: true };
+    let context = PairContext { merges, options, inherited: &inherited, now: settings.now };
     visit_merged(
         [&snapshots.old, &snapshots.new],
         positions,

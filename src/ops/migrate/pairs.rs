@@ -11,7 +11,7 @@ use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::analysis::resolution::indexed_profile::IndexedProfile;
 use crate::base::grouping::group_by_key;
 use crate::base::model::time::Time;
-use crate::base::revisions::{Revisions, Side};
+use crate::base::revisions::Revisions;
 use crate::base::sort::StableSort as _;
 use crate::gardener::capability::ARCHITECTURE;
 use crate::gardener::flavor_map::comparison::{
@@ -20,7 +20,6 @@ use crate::gardener::flavor_map::comparison::{
 use crate::gardener::flavor_map::{Answer, HardwareConflict};
 use crate::gardener::matching::Matcher;
 use crate::gardener::node_setup::ACCELERATED_NETWORKING;
-use crate::gardener::provider::config::ArchitectureAt;
 
 /// The name of an image and a version.
 type VersionName<'t> = (&'t str, &'t str);
@@ -38,6 +37,8 @@ pub(super) struct PairComparison {
 #[derive(Debug, Default)]
 pub(crate) struct PairSummary {
     pub counts: BTreeMap<PairEffect, usize>,
+    /// The number of combinations with another image, including the inherited ones.
+    pub differences: usize,
     /// The pairs that are affected or do not boot.
     pub groups: Vec<PairGroup>,
     /// The machine types and versions that are merged away, and whose successor gives them another image.
@@ -85,11 +86,19 @@ struct PairResult {
 #[derive(Default)]
 pub(super) struct InheritedPairs(Mutex<HashMap<(String, bool, String), Arc<PairResult>>>);
 
+#[derive(Clone, Copy)]
+pub(super) struct VerificationOptions<'o> {
+    /// What the operator states about images.
+    pub images: &'o [ImageAssignment],
+    /// Whether harmless differences are only counted. Each project can have millions of them.
+    pub omits_harmless: bool,
+}
+
 /// What the comparison needs besides the two revisions.
 #[derive(Clone, Copy)]
 pub(super) struct PairContext<'c> {
     pub merges: &'c [VersionMerge],
-    pub images: &'c [ImageAssignment],
+    pub options: VerificationOptions<'c>,
     pub inherited: &'c InheritedPairs,
     pub now: Time,
 }
@@ -106,7 +115,7 @@ pub(super) fn compare_pairs<'t>(
     profiles: Revisions<&'t EffectiveProfile<'t>>,
     context: PairContext<'_>,
 ) -> Option<PairComparison> {
-    let PairContext { merges, images, inherited, now } = context;
+    let PairContext { merges, options, inherited, now } = context;
     let mut indexed = profiles.map(IndexedProfile::new);
     for side in [&mut indexed.old, &mut indexed.new] {
         // With `--force`, a profile is migrated even if parts of it are unreadable.
@@ -122,7 +131,7 @@ pub(super) fn compare_pairs<'t>(
     let maps = indexed.as_ref().map(|side| side.build_map(regions.iter().copied().collect()));
     let successions = list_successions(indexed.as_ref().map(|side| &side.matcher), merges)?;
     let comparer = PairComparer {
-        images,
+        images: options.images,
         comparison: MapComparison { maps: maps.as_ref(), trust: EditTrust::Capabilities },
         successions: &successions,
         is_child: profiles.old.parent.is_some(),
@@ -136,16 +145,15 @@ pub(super) fn compare_pairs<'t>(
         });
         ((key.old, key.new, accelerated.contains(*name(index))), index)
     }));
-    let own_images = list_own_images(profiles);
-    let has_own_regions =
-        profiles.old.profile.regions.iter().any(|region| !region.name.span.is_elsewhere());
+    let own_versions = profiles.map(EffectiveProfile::list_own_versions).transpose();
     let mut result = PairComparison::default();
     for succession in &successions {
         let version = &indexed.old.matcher.versions()[succession.indices.old];
         let is_inherited = version.version.version().span.is_elsewhere();
         let is_shared = is_inherited
-            && !has_own_regions
-            && own_images.as_ref().is_some_and(|own| !own.contains(&succession.name));
+            && own_versions
+                .as_ref()
+                .is_some_and(|own| own.iter().all(|own| !own.contains(&succession.name)));
         let first_group = result.summary.groups.len();
         let mut differences = Vec::new();
         for ((_, _, is_accelerated), members) in &groups {
@@ -157,8 +165,11 @@ pub(super) fn compare_pairs<'t>(
                 Arc::new(compare())
             };
             result.compared += regions.len() * members.len();
+            result.summary.differences += pair.differences.len() * members.len();
             result.with_artifact += pair.with_artifact * members.len();
-            for difference in &pair.differences {
+            for difference in
+                pair.differences.iter().filter(|own| !options.omits_harmless || !own.is_harmless())
+            {
                 differences.extend(members.iter().map(|member| {
                     let machine_type = (*name(*member)).to_owned();
                     (*member, ArtifactDifference { machine_type, ..difference.clone() })
@@ -174,11 +185,13 @@ pub(super) fn compare_pairs<'t>(
         result.differences.extend(differences.into_iter().map(|(_, difference)| difference));
     }
     for (_, members) in &groups {
-        let has_image = |side: Side| maps[side].admits_any_image(&machines[side][members[0]], now);
+        let machine = Revisions::both(members[0]);
         let own = members.iter().filter(|member| {
             machines.new[**member].is_usable() && !name(**member).span.is_elsewhere()
         });
-        if own.clone().next().is_some() && !has_image(Side::New) && has_image(Side::Old) {
+        if own.clone().next().is_some()
+            && comparer.comparison.find_last_admitted(machine, Some(now)).is_some()
+        {
             result.summary.without_image.extend(own.map(|member| (*name(*member)).to_owned()));
         }
     }
@@ -461,24 +474,6 @@ fn list_successions<'t>(
     }
     let reached: HashSet<usize> = successions.iter().map(|found| found.indices.new).collect();
     (reached.len() == names.new.len()).then_some(successions)
-}
-
-/// Returns the versions whose provider images a child defines itself, or `None` if merging its
-/// `providerConfig` can change those of any version.
-fn list_own_images<'t>(
-    profiles: Revisions<&EffectiveProfile<'t>>,
-) -> Option<HashSet<VersionName<'t>>> {
-    let has_config = profiles.old.item.cursor().field("spec").field("providerConfig").is_set();
-    let mut own = HashSet::new();
-    for artifacts in profiles.into_iter().filter_map(|profile| profile.artifacts.as_ref()) {
-        let entries = artifacts.config.entries().filter(|(_, _, entry)| !entry.at.is_elsewhere());
-        own.extend(entries.map(|(_, image, entry)| (*image.name, *entry.version)));
-        // Such an extension keeps only one of the legacy entries of a version.
-        if artifacts.provider.fields.architecture == ArchitectureAt::Version && has_config {
-            return None;
-        }
-    }
-    Some(own)
 }
 
 fn list_accelerated_types<'t>(profile: &EffectiveProfile<'t>) -> HashSet<&'t str> {

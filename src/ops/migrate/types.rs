@@ -32,6 +32,8 @@ pub(crate) struct MigrationOptions<'r> {
     pub images: &'r [ImageAssignment],
     /// Whether the command line names a catalog.
     pub has_catalog_option: bool,
+    /// Whether harmless differences are only counted, because the output does not list them.
+    pub omits_harmless: bool,
 }
 
 impl MigrationOptions<'_> {

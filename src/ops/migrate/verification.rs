@@ -3,8 +3,9 @@
 use super::differences::ArtifactDifference;
 use super::documents::{FileRevision, index_objects};
 use super::failure::describe_error;
-use super::image_options::ImageAssignment;
-use super::pairs::{InheritedPairs, PairComparison, PairContext, PairSummary, compare_pairs};
+use super::pairs::{
+    InheritedPairs, PairComparison, PairContext, PairSummary, VerificationOptions, compare_pairs,
+};
 use super::suggest::VersionMerge;
 use crate::analysis::Manifests;
 use crate::analysis::landscape::{DecodedObject, InputFile, parse_files};
@@ -139,17 +140,22 @@ pub fn prove(
     verification: &VerificationRequest<'_>,
     settings: &Settings,
 ) -> Option<MigrationVerification> {
-    verify_migrations(&[*verification], &[], ApplyMode::default(), settings)
-        .pop()
-        .flatten()
-        .map(|verified| verified.proof)
+    verify_migrations(
+        &[*verification],
+        VerificationOptions { images: &[], omits_harmless: false },
+        ApplyMode::default(),
+        settings,
+    )
+    .pop()
+    .flatten()
+    .map(|verified| verified.proof)
 }
 
 /// Like [`prove`], for a given apply mode and for several profiles, whose parent is then read once.
 /// The requests must have the same `around` and `users`, and profiles with different names.
 pub(super) fn verify_migrations(
     requests: &[VerificationRequest<'_>],
-    images: &[ImageAssignment],
+    options: VerificationOptions<'_>,
     apply_mode: ApplyMode,
     settings: &Settings,
 ) -> Vec<Option<VerifiedMigration>> {
@@ -187,7 +193,7 @@ pub(super) fn verify_migrations(
             Revisions::new(old_profile, new_profile),
             PairContext {
                 merges: requests[index].united,
-                images,
+                options,
                 inherited: &inherited,
                 now: settings.now,
             },

@@ -15,6 +15,7 @@ mod images;
 mod invalid_entries;
 mod kubernetes_versions;
 mod machine_types;
+mod projects;
 mod ranks;
 mod regions;
 mod summary;

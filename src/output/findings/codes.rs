@@ -90,7 +90,7 @@ pub(crate) const CODES: &[CodeDescription] = &[
     ),
     row(
         "check/release",
-        "A released version changes the flavor of some machine types, has none for them, or is installed before it is available.",
+        "A released version changes the flavor of some machine types, has none for them, or is installed before it is available. Or a version expires or is removed, and they run no later one.",
         "Check that this is intended. `cpcap match` shows the flavor that a machine type gets.",
     ),
     row(

@@ -7,7 +7,9 @@ use crate::base::model::object::qualified_name;
 use crate::base::model::time::{SECONDS_PER_DAY, Time};
 use crate::base::sanitize::escape_line;
 use crate::base::source::Sources;
+use crate::compare::impact::ReleaseEffect;
 use crate::compare::verdict::{Assessment, Category, Failures, ItemContent};
+use crate::gardener::flavor_map::losses::LossKind;
 use crate::ops::migrate::exceeds_apply_limit;
 use crate::output::Document;
 use crate::output::views::diff::CheckOutcome;
@@ -40,6 +42,8 @@ pub(crate) struct EditReview {
     pub is_unsafe: bool,
     /// Whether the only error or risk is that an object is too large for client-side apply.
     pub needs_server_side: bool,
+    /// Whether machine types are left without a later version when one expires or is removed.
+    pub withdraws_versions: bool,
     /// The verdict as one sentence.
     pub headline: String,
     /// The same in the words of `check` itself, with its mark.
@@ -83,6 +87,21 @@ impl EditReview {
         Self {
             fails,
             is_unsafe,
+            withdraws_versions: summary
+                .timeline
+                .releases
+                .0
+                .keys()
+                .filter_map(ReleaseEffect::loss)
+                .any(|loss| {
+                    !loss.is_total()
+                        && matches!(
+                            loss.kind,
+                            LossKind::LastImage(_)
+                                | LossKind::LastVersion(_)
+                                | LossKind::NewestVersion(_)
+                        )
+                }),
             needs_server_side: summary.count(Category::Error) > 0 && is_about_size,
             headline: outcome.describe(passed, "`cpcap check` would fail"),
             verdict: format!(
@@ -120,6 +139,7 @@ impl EditReview {
     /// Whether the check fails, reports a risk, or has a timeline.
     pub(crate) fn is_notable(&self) -> bool {
         self.fails
+            || self.withdraws_versions
             || !self.report.timeline.rows.is_empty()
             || self.report.entries.iter().any(|entry| is_problem(entry.section))
     }

@@ -11,6 +11,7 @@ mod machine_types;
 pub mod maintain;
 pub mod match_;
 pub mod migrate;
+pub(crate) mod projects;
 pub mod render;
 pub mod resolve;
 pub mod retire;

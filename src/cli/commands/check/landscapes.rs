@@ -14,6 +14,7 @@ use crate::compare::changed_files::{ChangedFile, Definitions};
 use crate::compare::duplicates::{Duplicates, LandscapeDefinitions};
 use crate::compare::plan::ServerDryRun;
 use crate::compare::verdict::LandscapePolicy;
+use crate::gardener::flavor_map::comparison::EditTrust;
 use crate::host::paths::identify_path;
 use crate::host::{CliError, CliResult, Io};
 use crate::input::reader::InputReader;
@@ -87,6 +88,7 @@ impl LandscapeCheck<'_> {
             let base_gates = configure_base(args, reader, self.base_settings, loaded);
             let sources = &loaded.sources;
             let request = CheckRequest {
+                trust: EditTrust::None,
                 sources,
                 old: &loaded.old,
                 new: &loaded.primary,

@@ -7,12 +7,13 @@ use crate::analysis::resolution::effective_profile::{EffectiveProfile, ProfileOb
 use crate::analysis::{Snapshot, Uncertainty};
 use crate::base::model::path::FieldPath;
 use crate::base::model::time::Time;
-use crate::gardener::matching::QueriedKind;
+use crate::gardener::matching::{QueriedKind, ResolvedQuery};
 use crate::linter::lint::ValidatedProfiles;
 use crate::ops::match_::{
     MatchOptions, MatchResult, MatchVerdict, NameLookup, ProfileMatch, find_fatal_error,
     find_unreadable_field,
 };
+use crate::ops::projects::{ProjectSummary, RequestedEntries, ShownParents, summarize_project};
 use crate::output::Document;
 use crate::output::views::match_::{self as view, MatchDisplayOptions, QuietLines};
 
@@ -48,6 +49,8 @@ pub(super) struct ProfileAnswer {
     pub unknown: Vec<UnknownAnswer>,
     /// Empty for another format.
     pub text: Document,
+    /// Replaces `text` for a child whose parent is shown.
+    pub project: Option<ProjectSummary>,
     /// Set for `--quiet`.
     pub quiet: Option<QuietLines>,
 }
@@ -56,6 +59,7 @@ impl<'r, 'a> MatchRun<'r, 'a> {
     pub(super) fn query(
         &self,
         profile: &EffectiveProfile<'a>,
+        parents: &ShownParents<'_>,
     ) -> Result<QueriedProfile<'a>, UnusableProfile<'r>> {
         self.require_usable(profile)?;
         let matched = ProfileMatch::new(profile, self.options, self.snapshot);
@@ -64,7 +68,7 @@ impl<'r, 'a> MatchRun<'r, 'a> {
             profile: profile.objects(),
             unreadable_images: artifacts::unreadable_lookup_field(profile),
             names: NameLookup::new(&matched, &self.options.query),
-            answer: has_names.then(|| self.render(&self.answer(&matched))),
+            answer: has_names.then(|| self.render(&matched, parents)),
             replacement: self.suggest_replacement(&matched),
         })
     }
@@ -111,14 +115,24 @@ impl<'r, 'a> MatchRun<'r, 'a> {
         matched.answer(self.options, self.validated.errors_of(matched.profile.item), self.now)
     }
 
-    fn render(&self, result: &MatchResult<'_>) -> ProfileAnswer {
+    fn render(&self, matched: &ProfileMatch<'_, 'a>, parents: &ShownParents<'_>) -> ProfileAnswer {
+        let result = self.answer(matched);
         let mapped = &result.to_mapped();
         let mut answer = ProfileAnswer {
             verdict: result.verdict,
             unknown: result.unknown.clone(),
             text: Document::default(),
+            project: None,
             quiet: None,
         };
+        if let Some(parent) = parents.find(matched.profile).filter(|_| result.unknown.is_empty()) {
+            let ResolvedQuery { machines, versions, .. } = &matched.entries;
+            let requested =
+                RequestedEntries { machines, versions, includes_kubernetes: false, now: self.now };
+            answer.project =
+                Some(summarize_project(parent, matched.profile, &mapped.map, &requested));
+            return answer;
+        }
         match self.args.format {
             MatchFormat::Human if self.args.display.quiet => {
                 let names_machine_type = !self.options.query.names_one_machine_type();

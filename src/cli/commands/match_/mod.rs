@@ -22,8 +22,10 @@ use crate::linter::lint::ValidatedProfiles;
 use crate::ops::match_::{
     HardwareSplit, MatchError, MatchOptions, MatchVerdict, ProfileMatch, require_known_names,
 };
+use crate::ops::projects::ShownParents;
 use crate::output::Document;
 use crate::output::views::match_::{self as view, MatchDisplayOptions, ProfileViews};
+use crate::output::views::projects::write_projects;
 use crate::output::views::unknown::describe_error;
 
 use answers::{MatchRun, ProfileAnswer, QueriedProfile, UnusableProfile};
@@ -83,7 +85,14 @@ fn show_matches(
     let now = loaded.settings.now;
     let run = MatchRun { args, options, display, snapshot, validated: &validated, now };
     let mut queried = Vec::new();
-    let results = snapshot.visit_profiles(&selected, |profile| run.query(profile));
+    let summarizes_projects = args.format == MatchFormat::Human
+        && !(args.display.quiet || args.expand || args.explain || args.bastion)
+        && options.requirements.is_none();
+    let candidates = if summarizes_projects { &selected[..] } else { &[] };
+    let parents = ShownParents::new(candidates, snapshot, &|parent| {
+        options.query.look_up(parent).missing.is_empty()
+    });
+    let results = snapshot.visit_profiles(&selected, |profile| run.query(profile, &parents));
     for (profile, result) in selected.iter().zip(results) {
         let missing = || Err(UnusableProfile::Uncertain(Uncertainty::MissingProfile(profile.item)));
         match result.unwrap_or_else(missing) {
@@ -192,12 +201,15 @@ fn print_answers<'a>(
         }
         MatchFormat::Human => {
             let mut out = Document::default();
-            for (index, (_, answer)) in answers.into_iter().enumerate() {
-                if index > 0 {
+            let mut projects = Vec::new();
+            for (_, answer) in answers {
+                if answer.project.is_none() && !out.is_empty() {
                     out.blank();
                 }
                 out.append(answer.text);
+                projects.extend(answer.project);
             }
+            write_projects(projects, false, &mut out);
             io.render(out, false, args.display.color)
         }
         MatchFormat::Json => {

@@ -71,6 +71,7 @@ fn migrate_landscape(
         request,
         images: &args.set_image,
         has_catalog_option: !args.machine_catalog.is_empty(),
+        omits_harmless: !args.expand && args.format != MigrateFormat::Json,
     };
     let mut detailed =
         plan_with_details(migration_inputs, options, settings).map_err(CliError::operation)?;

@@ -350,12 +350,14 @@ fn record_edit(
              anchor; edit it manually"
         ));
     }
+    let failures =
+        report.failing_maintenance_warning().into_iter().chain(report.unknown_users_warning(plan));
     if plan.text.is_none() && plan.removal.is_none() {
         edits.warn(format!("{name} in {profile} is unchanged: {}", report.explain_no_edit(plan)));
         if args.notice.is_some() && !plan.is_before_expiration() {
             edits.add_detail("help: omit --notice to remove an unused entry");
         }
-        return;
+        return failures.for_each(|warning| edits.warn(warning));
     }
     for (file, text) in plan.edited_texts() {
         if file == plan.profile.file || !plan.sources.get(file).is_stored() {
@@ -376,6 +378,6 @@ fn record_edit(
         .map(|comment| format!("the edit deletes the comment `{comment}`"))
         .chain(report.unannounced_removal_warning())
         .chain(report.upgrade_path_warning())
-        .chain(report.failing_maintenance_warning())
+        .chain(failures)
         .for_each(|warning| edits.warn(warning));
 }

@@ -9,18 +9,21 @@ use crate::analysis::messages::suggestion::format_suggestion;
 use crate::analysis::profile_errors::UnknownAnswer;
 use crate::analysis::resolution::effective_profile::ProfileName;
 use crate::base::config::Preview;
+use crate::base::model::time::Time;
 use crate::base::source::Sources;
 use crate::cli::problems::{AnalysisCommand, ProblemReporter, with_snapshot};
 use crate::gardener::matching::NamePattern;
 use crate::host::{CliError, CliResult, Exit, Io};
 use crate::input::input_errors;
 use crate::input::runner::{self, CommandSubject, InputRequest, LoadedInputs};
+use crate::ops::projects::{ProjectSummary, ShownParents};
 use crate::ops::table::{
     self, FilterableNames, ProfileTable, TableFailure, TableRegion, TableRequest, TableStyle,
     TableSubject, describe_unmatched_filters,
 };
 use crate::output::pages::{self, PageFrame, ProfilePage};
 use crate::output::profile_order::order_parents_first;
+use crate::output::views::projects::write_projects;
 use crate::output::views::table::{self as view, TableDisplayOptions};
 
 use args::{MatrixFormat, TableArgs};
@@ -124,33 +127,34 @@ fn tabulate_landscape<'a>(
         );
     }
     let mut empty = Vec::new();
-    let options = table::TableOptions {
-        kind: args.kind(),
-        // Spreadsheets and the HTML report have their own grouping controls.
-        expand: match args.format {
-            MatrixFormat::Csv => true,
-            MatrixFormat::Html => false,
-            _ => args.expand,
-        },
-        now: loaded.settings.now,
-    };
-    let style = match args.format {
-        MatrixFormat::Table | MatrixFormat::Markdown => TableStyle::Summary,
-        MatrixFormat::Html => TableStyle::Page,
-        MatrixFormat::Csv | MatrixFormat::Json => TableStyle::Data,
-    };
+    let (options, style) = select_layout(args, loaded.settings.now);
     let page_options = pages::ProfilePageOptions {
         kind: options.kind,
         filters: &filters,
         now: options.now,
         quiet: args.display.quiet,
     };
+    let summarizes_projects =
+        matches!(style, TableStyle::Summary) && options.kind.is_compatibility() && !args.expand;
+    let candidates = if summarizes_projects { &profiles[..] } else { &[] };
+    let parents = ShownParents::new(candidates, snapshot, &|parent| {
+        filters.selects_pairs(parent, &args.region, options.now)
+    });
     let built = snapshot.visit_profiles(&profiles, |profile| {
         let item = profile.item;
         let file = sources.get(item.file).name();
         let subject = TableSubject { file, document: item.document.index, name: profile.name() };
         let errors = &validated.errors_of(item);
         let written = profile.written(snapshot.parents(), sources);
+        let parent = parents.find(profile).filter(|_| errors.is_empty());
+        let project = parent.and_then(|parent| {
+            filters.summarize_project(parent, profile, &args.region, options.now)
+        });
+        if let Some(project) = project {
+            let content = TableContent::Project(project);
+            let shown = ShownTable { name: subject.name, unknown: Vec::new(), note: None, content };
+            return (FilterableNames::new(&written), (subject, vec![Ok(shown)]));
+        }
         let request = TableRequest { subject, filters: &filters, options, style, errors };
         let present = |table: ProfileTable<'a>| ShownTable {
             name: subject.name,
@@ -209,6 +213,25 @@ fn tabulate_landscape<'a>(
     Ok(if shown == 0 || !unmatched.is_empty() { Exit::Failure } else { Exit::Success })
 }
 
+fn select_layout(args: &TableArgs, now: Time) -> (table::TableOptions, TableStyle) {
+    let options = table::TableOptions {
+        kind: args.kind(),
+        // Spreadsheets and the HTML report have their own grouping controls.
+        expand: match args.format {
+            MatrixFormat::Csv => true,
+            MatrixFormat::Html => false,
+            _ => args.expand,
+        },
+        now,
+    };
+    let style = match args.format {
+        MatrixFormat::Table | MatrixFormat::Markdown => TableStyle::Summary,
+        MatrixFormat::Html => TableStyle::Page,
+        MatrixFormat::Csv | MatrixFormat::Json => TableStyle::Data,
+    };
+    (options, style)
+}
+
 /// A table, ready to be printed without its profile.
 struct ShownTable<'t> {
     name: ProfileName<'t>,
@@ -221,6 +244,8 @@ struct ShownTable<'t> {
 enum TableContent<'t> {
     Table(Box<ProfileTable<'t>>),
     Page(Box<ProfilePage<'t>>),
+    /// A child whose parent has a table.
+    Project(ProjectSummary),
 }
 
 fn describe_unchecked_images(table: &ProfileTable<'_>) -> Option<String> {
@@ -261,21 +286,25 @@ fn print_tables(
     };
     let mut tables = Vec::new();
     let mut pages = Vec::new();
+    let mut projects = Vec::new();
     for table in shown {
         match table.content {
             TableContent::Table(table) => tables.push(*table),
             TableContent::Page(page) => pages.push(*page),
+            TableContent::Project(project) => projects.push(project),
         }
     }
     let ascii = args.ascii;
     let text = match args.format {
         MatrixFormat::Table => {
             let width = io.render_options(false).width;
-            let document = view::text(&tables, TableDisplayOptions { width, ascii });
+            let mut document = view::text(&tables, TableDisplayOptions { width, ascii });
+            write_projects(projects, ascii, &mut document);
             io.render(document, args.display.quiet, args.display.color)
         }
         MatrixFormat::Markdown => {
-            let document = view::markdown(&tables, ascii);
+            let mut document = view::markdown(&tables, ascii);
+            write_projects(projects, ascii, &mut document);
             document.in_landscape(sources).quiet(args.display.quiet).markdown()
         }
         MatrixFormat::Csv => return view::write_csv(&tables, io.stdout),

@@ -15,7 +15,8 @@ use crate::base::model::version::Version;
 use crate::base::reported::Reported;
 use crate::base::revisions::Revisions;
 use crate::compare::impact::{
-    Change, ImpactEntryKind, ImpactKind, find_potential_risk, settle_version_comparisons,
+    Change, ImpactEntryKind, ImpactKind, ProfileLoss, find_potential_risk,
+    settle_version_comparisons,
 };
 use crate::compare::plan::gaps::stored_coverage::report_gap;
 use crate::compare::plan::pairs::objects::{ComparedRevisions, ObjectPair, removes_entries};
@@ -36,7 +37,7 @@ const NODE_FIELDS: [&[&str]; 3] = [
 /// Returns at most one finding for each changed profile. A rejected one needs none.
 pub(crate) fn find_unseen_users<'a>(
     pairs: &[ObjectPair<'a>],
-    objects: &[ChangedObject<'_>],
+    objects: &[ChangedObject<'a>],
     details: &[ObjectDetails<'_>],
     revisions: &ComparedRevisions<'a>,
     rejections: &[Reported],
@@ -55,6 +56,14 @@ pub(crate) fn find_unseen_users<'a>(
             continue;
         };
         let mut compared = objects.iter().zip(details);
+        // An unchanged child is listed only for what the edit does to its own entries.
+        let in_projects = compared.clone().filter(|(object, _)| {
+            object.state == ChangeState::Same
+                && revisions
+                    .referenced_profile(object.item)
+                    .is_some_and(|parent| parent.is_same_object(item))
+        });
+        let in_projects = in_projects.flat_map(|(_, details)| &details.changes);
         let Some((object, details)) = compared.find(|(object, _)| {
             object.item.is_same_object(item) && object.state != ChangeState::Added
         }) else {
@@ -64,10 +73,11 @@ pub(crate) fn find_unseen_users<'a>(
         if removes_entries(pair) && !after.has_shoots(item) || object.is_removed_in_use() {
             continue;
         }
+        let changes: Vec<_> = details.changes.iter().chain(in_projects).collect();
         let rollout = details.with_profiles(object, |profiles| {
             let Revisions { old, new } = profiles.transpose()?;
             describe_rollout(&old.profile, &new.profile, revisions.settings.now)
-                .or_else(|| describe_replaced_images(&details.changes, new.artifacts.is_some()))
+                .or_else(|| describe_replaced_images(&changes, new.artifacts.is_some()))
         });
         let Some(namespaces) = describe_partial_fleet(item, sources) else {
             // With `--live`, the namespace of this NamespacedCloudProfile was read.
@@ -84,17 +94,16 @@ pub(crate) fn find_unseen_users<'a>(
             let message = format!("{effect}; only the Shoots in {namespaces} were read");
             report_partial_fleet(item, message, READ_ALL_HELP)
         };
-        let changes = &details.changes;
         if removes_entries(pair) {
             let effect = "Shoots of other projects may use what the change removes";
             gaps.unknown.push(report(effect));
-        } else if changes.iter().any(may_harm_users)
+        } else if changes.iter().copied().any(may_harm_users)
             || details.releases.iter().any(|release| release.effect.risk().is_some())
             || changes_node_settings(pair)
         {
             let effect = "the change may put Shoots of other projects at risk";
             gaps.unknown.push(report(effect));
-        } else if changes.iter().find_map(find_potential_risk).is_some() {
+        } else if changes.iter().copied().find_map(find_potential_risk).is_some() {
             let effect = "Shoots of other projects may run a version that will now expire";
             gaps.notes.push(report(effect));
         } else {
@@ -113,11 +122,12 @@ pub(crate) fn select_release_impacts<'a>(
     revisions: &ComparedRevisions<'a>,
     rejections: &[Reported],
 ) {
-    if details.releases.is_empty() {
+    if details.releases.is_empty() && details.losses.is_empty() {
         return;
     }
     if rejections.iter().any(|error| error.subject_id() == object.item.subject_id()) {
         details.releases.clear();
+        details.losses.retain(ProfileLoss::has_rule);
     }
     let profile =
         pairs.iter().filter_map(ObjectPair::item).find(|item| object.item.is_same_object(item));
@@ -190,7 +200,7 @@ pub(crate) fn list_users<'a>(
 
 /// Says that pools would not keep the image of their version. Where the provider images are known,
 /// another flavor matters only through them.
-fn describe_replaced_images(changes: &[Change<'_>], has_provider_images: bool) -> Option<String> {
+fn describe_replaced_images(changes: &[&Change<'_>], has_provider_images: bool) -> Option<String> {
     let is_replaced = changes.iter().any(|change| match change.kind() {
         _ if change.is_repair => false,
         ImpactKind::NoArtifact | ImpactKind::Incompatible => true,

@@ -3,6 +3,7 @@
 use std::cmp::Ordering;
 use std::collections::{BTreeMap, BTreeSet};
 
+use super::losses::{merge_project_losses, remove_inherited};
 use crate::analysis::landscape::pairing::ObjectId;
 use crate::analysis::landscape::{DecodedObject, ObjectSpec};
 use crate::base::model::natural::natural_all;
@@ -20,9 +21,7 @@ pub(crate) fn merge_into_parents<'m, 'p>(
 ) -> Vec<(ChangedObject<'m>, ObjectDetails<'m>)> {
     let mut families: BTreeMap<ObjectId<'p>, Vec<usize>> = BTreeMap::new();
     for (index, (object, _)) in objects.iter().enumerate() {
-        if object.state == ChangeState::Same
-            && let Some(parent) = parent_of(object.item)
-        {
+        if let Some(parent) = parent_of(object.item) {
             families.entry(parent).or_default().push(index);
         }
     }
@@ -35,8 +34,23 @@ pub(crate) fn merge_into_parents<'m, 'p>(
             continue;
         };
         let mut merger = ChangeMerger::from_parent(std::mem::take(&mut objects[parent].1.changes));
+        let mut losses = std::mem::take(&mut objects[parent].1.losses);
+        let mut project_losses = Vec::new();
+        let mut without_image = Vec::new();
         for child in children {
             let (object, details) = &mut objects[child];
+            remove_inherited(&mut details.losses, &losses);
+            if object.state != ChangeState::Same {
+                continue;
+            }
+            for mut loss in details.losses.drain(..) {
+                if loss.loss.is_total() && loss.loss.failure.is_none() {
+                    without_image
+                        .extend(loss.machine_types.iter().map(|name| (object.item, *name)));
+                }
+                loss.projects.push(object.item.object.qualified());
+                project_losses.push(loss);
+            }
             let entries = child_entries(object.item);
             merger.take_inherited(&mut details.changes, |change| entries.is_involved_in(change));
             let risks = std::mem::take(&mut details.risks);
@@ -47,6 +61,9 @@ pub(crate) fn merge_into_parents<'m, 'p>(
             objects[parent].1.updates.extend(updates);
         }
         let details = &mut objects[parent].1;
+        losses.extend(merge_project_losses(project_losses));
+        details.losses = losses;
+        details.projects.without_image = without_image;
         details.changes = merger.finish();
         details.releases = merge_release_impacts(std::mem::take(&mut details.releases));
         details.risks = merge_risks(std::mem::take(&mut details.risks));

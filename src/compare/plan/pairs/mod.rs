@@ -1,9 +1,9 @@
 //! Compares the old and the new revision of each object.
 
 pub(super) mod added_profiles;
-mod child_losses;
 pub(super) mod deletions;
 pub(super) mod inherited;
+pub(super) mod losses;
 pub(super) mod objects;
 pub(super) mod projects;
 pub(super) mod recreated;

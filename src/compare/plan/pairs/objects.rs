@@ -12,14 +12,14 @@ use crate::analysis::resolution::parents::as_namespaced;
 use crate::analysis::uses::{DanglingReference, ProfileUses, UsageIndex, in_use};
 use crate::base::config::Settings;
 use crate::base::model::object::ObjectKind;
-use crate::base::model::time::Time;
 use crate::base::pool::Detach as _;
 use crate::base::revisions::Revisions;
 use crate::base::sort::StableSort as _;
 use crate::base::source::Sources;
 use crate::base::threads;
 use crate::compare::impact::{
-    self, AffectedPool, Change, ObjectImpact, ProfileRevision, ReferencingShoot, SharedResults,
+    self, AffectedPool, Change, CompareOptions, ObjectImpact, ProfileRevision, ReferencingShoot,
+    SharedResults,
 };
 use crate::compare::plan::fields::field_edits::add_field_edits;
 use crate::compare::plan::pairs::deletions::UndeletedShoot;
@@ -154,6 +154,7 @@ pub(crate) struct ComparedRevisions<'a> {
     /// Whether children get [`ChangedObject::profiles`]. Callers of the library expect
     /// them, whereas a report needs only [`ObjectDetails::profile`].
     pub keeps_merged_children: bool,
+    pub options: CompareOptions,
 }
 
 /// The objects that a change concerns.
@@ -360,7 +361,8 @@ impl<'a> ComparedRevisions<'a> {
             });
             let Revisions { old, new } = &revisions;
             let shared = SharedResults::default();
-            let impact = impact::profile_changes(old, new, &job.edits, &job.users, shared, now);
+            let impact =
+                impact::profile_changes(old, new, &job.edits, &job.users, shared, self.options);
             details = impact.detach(&snapshots.new.text).into();
             add_field_edits(&mut details, profiles.map(|profile| profile.item), Some(profiles.new));
         }
@@ -415,11 +417,10 @@ impl<'a> ComparedRevisions<'a> {
         inputs: &'a ComparisonInputs<'a>,
         matchers: &'a [MatcherPair<'a>],
     ) -> (Vec<ChangedObject<'a>>, Vec<ObjectDetails<'a>>) {
-        let now = self.settings.now;
         let (shoots, others): (Vec<_>, Vec<_>) =
             inputs.changed.iter().zip(matchers).partition(|(job, _)| job.edited_shoot().is_some());
         let mut objects = threads::map_each(&others, 1, |(job, matchers)| {
-            describe_object(job, compare_profile(job, matchers, now))
+            describe_object(job, compare_profile(job, matchers, self.options))
         });
         let edits: Vec<_> = shoots.iter().filter_map(|(job, _)| job.edited_shoot()).collect();
         let impacts = compare_shoots(&edits, &self.snapshots, self.settings);
@@ -428,7 +429,7 @@ impl<'a> ComparedRevisions<'a> {
         }
         objects.extend(self.compare_children(&inputs.children));
         for family in &inputs.families {
-            family.compare(&mut objects, now);
+            family.compare(&mut objects, self.options);
         }
         let mut objects = inherited::merge_into_parents(objects, |child| {
             let parents = self.snapshots.new.parents();
@@ -491,16 +492,17 @@ impl<'a> ObjectComparison<'a> {
 fn compare_profile<'m>(
     job: &'m ObjectComparison<'m>,
     matchers: &'m MatcherPair<'m>,
-    now: Time,
+    options: CompareOptions,
 ) -> ObjectDetails<'m> {
     let mut details = ObjectDetails::default();
     if let (Some(profiles), Some(matchers)) = (job.profiles.as_deref(), matchers.as_deref()) {
-        let revisions =
-            Revisions::from_fn(|side| ProfileRevision::new(&profiles[side], &matchers[side], now));
+        let revisions = Revisions::from_fn(|side| {
+            ProfileRevision::new(&profiles[side], &matchers[side], options.now)
+        });
         let Revisions { old, new } = &revisions;
         let shared = SharedResults::default();
-        details = impact::profile_changes(old, new, &job.edits, &job.users, shared, now).into();
-        details.uncertain_risks.extend(find_orphan_risks(job, revisions.as_ref(), now));
+        details = impact::profile_changes(old, new, &job.edits, &job.users, shared, options).into();
+        details.uncertain_risks.extend(find_orphan_risks(job, revisions.as_ref(), options));
         details.uncertain_risks.extend(take_uncertain_risks(&mut details.risks, &profiles.new));
         let items = profiles.as_ref().map(|profile| profile.item);
         add_field_edits(&mut details, items, Some(&profiles.new));
@@ -543,14 +545,20 @@ fn describe_object<'m>(
 fn find_orphan_risks<'m>(
     job: &ObjectComparison<'m>,
     Revisions { old, new }: Revisions<&ProfileRevision<'m>>,
-    now: Time,
+    options: CompareOptions,
 ) -> Option<UncertainRisks<'m>> {
     if job.orphans.is_empty() {
         return None;
     }
-    let risks =
-        impact::profile_changes(old, new, &job.edits, &job.orphans, SharedResults::default(), now)
-            .risks;
+    let risks = impact::profile_changes(
+        old,
+        new,
+        &job.edits,
+        &job.orphans,
+        SharedResults::default(),
+        options,
+    )
+    .risks;
     let pools = risks.iter().flat_map(|risk| &risk.pools);
     let at_risk: HashSet<_> = pools.map(|pool| pool.at).collect();
     let shoots: Vec<_> = job

@@ -20,7 +20,6 @@ use crate::compare::impact::{
 use crate::compare::plan::pairs::inherited::compare_names;
 use crate::compare::plan::{ChangeState, ChangedObject, ObjectDetails};
 use crate::gardener::capability::{ARCHITECTURE, declared_values};
-use crate::gardener::flavor_map::new_conflicts::ProjectConflict;
 use crate::gardener::merge::says_more_than_a_date;
 use crate::gardener::shoot::ImageVersion;
 
@@ -32,10 +31,8 @@ pub(crate) struct ProjectEffects<'a> {
     /// The dates that apply instead of the edited ones, earliest first. The image is empty for Kubernetes.
     pub overrides: HashMap<ImageVersion<'a>, Vec<DateOverride>>,
     pub claims: Vec<ImplicitClaim>,
-    /// Those of the unchanged NamespacedCloudProfiles. An edited one reports its own.
-    pub conflicts: Vec<ProjectConflict>,
-    /// The machine types of unchanged NamespacedCloudProfiles that lose their last compatible version.
-    pub without_image: Vec<(&'a DecodedObject<'a>, String)>,
+    /// The machine types that lose their last image, each with its unchanged NamespacedCloudProfile.
+    pub without_image: Vec<(&'a DecodedObject<'a>, &'a str)>,
     /// Whether a project gets another flavor or image for one of its entries.
     pub changes_selection: bool,
 }

@@ -10,9 +10,10 @@ use crate::analysis::resolution::effective_profile::{
 use crate::analysis::resolution::parents::ParentProfile;
 use crate::base::memo::Memo;
 use crate::base::model::time::Time;
-use crate::base::revisions::Revisions;
+use crate::base::revisions::{Revisions, Side};
 use crate::compare::impact::{ImageResults, ProfileRevision, ProviderResults};
 use crate::compare::plan::pairs::inherited::child_entries;
+use crate::gardener::hardware::BootIndex;
 use crate::gardener::matching::Matcher;
 
 /// The results that the children of one parent share.
@@ -23,6 +24,8 @@ pub(super) struct SiblingResults<'a> {
     profiles: OnceLock<Option<Revisions<EffectiveProfile<'a>>>>,
     matchers: OnceLock<Revisions<Matcher<'a, 'a>>>,
     provider: ProviderResults,
+    parents: Revisions<&'a ParentProfile<'a>>,
+    parent_hardware: Revisions<OnceLock<BootIndex>>,
 }
 
 /// The flavor map of the children without images and machine types, and how it changes.
@@ -39,6 +42,20 @@ impl<'a> SiblingResults<'a> {
             images: OnceLock::new(),
             matchers: OnceLock::new(),
             provider: Revisions::from_fn(|_| Memo::new()),
+            parents,
+            parent_hardware: Revisions::default(),
+        }
+    }
+
+    /// Gives a child the facts about the machine types that it inherits.
+    pub(super) fn share_hardware(&self, child: Revisions<&ProfileRevision<'_>>) {
+        for side in Side::BOTH {
+            let parent = self.parents[side];
+            let inherited = self.parent_hardware[side].get_or_init(|| {
+                BootIndex::new(&self.parent_matchers[side], &parent.item.hardware(&parent.profile))
+            });
+            let ProfileRevision { usable, matcher, offer, .. } = child[side];
+            offer.boot_index(|| inherited.extend(matcher, &usable.item.hardware(&usable.profile)));
         }
     }
 

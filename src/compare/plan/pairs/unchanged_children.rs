@@ -10,15 +10,14 @@ use crate::analysis::messages::group_by_key;
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::analysis::resolution::equal_children::translate_place;
 use crate::analysis::resolution::parents::{ParentProfile, as_namespaced};
-use crate::base::model::time::Time;
 use crate::base::pool::Detach as _;
 use crate::base::revisions::Revisions;
 use crate::base::threads;
 use crate::compare::impact::{
-    ObjectImpact, ProfileRevision, ReferencingShoot, SharedResults, SpecResults, profile_changes,
+    CompareOptions, ObjectImpact, ProfileRevision, ReferencingShoot, SharedResults, SpecResults,
+    profile_changes,
 };
 use crate::compare::plan::fields::field_edits::add_field_edits;
-use crate::compare::plan::pairs::child_losses::{ChildLosses, ParentConflicts};
 use crate::compare::plan::pairs::siblings::SiblingResults;
 use crate::compare::plan::{ChangeState, ChangedObject, ObjectDetails};
 
@@ -35,20 +34,14 @@ pub(super) struct UnchangedChild<'a> {
 
 /// The unchanged children of one parent.
 pub(super) struct Family<'a> {
-    /// Its new revision.
-    parent: &'a DecodedObject<'a>,
     snapshots: &'a Revisions<Snapshot<'a>>,
     /// Each with the edits that reach it.
     children: Vec<(UnchangedChild<'a>, ProfileEdits<'a>)>,
     siblings: SiblingResults<'a>,
 }
 
-#[derive(Default)]
-struct ChildResult<'a> {
-    /// `None` if the change does not affect the child.
-    object: Option<(ChangedObject<'a>, ObjectDetails<'a>)>,
-    losses: ChildLosses,
-}
+/// `None` if the change does not affect the child.
+type ChildResult<'a> = Option<(ChangedObject<'a>, ObjectDetails<'a>)>;
 
 /// Leaves out a child whose parent is missing in a revision.
 pub(super) fn group_by_parent<'a>(
@@ -67,44 +60,30 @@ pub(super) fn group_by_parent<'a>(
     let build = |(_, group): (_, Vec<(_, _)>)| {
         let (parents, children): (Vec<Revisions<&ParentProfile<'a>>>, _) =
             group.into_iter().unzip();
-        Family {
-            parent: parents[0].new.item,
-            snapshots,
-            children,
-            siblings: SiblingResults::new(parents[0]),
-        }
+        Family { snapshots, children, siblings: SiblingResults::new(parents[0]) }
     };
     group_by_key(keyed).into_iter().map(build).collect()
 }
 
 impl<'a> Family<'a> {
     /// Adds the children that the change affects to `objects`, without their
-    /// [`ChangedObject::profiles`]. Their losses go to the parent's entry.
+    /// [`ChangedObject::profiles`].
     pub(super) fn compare(
         &'a self,
         objects: &mut Vec<(ChangedObject<'a>, ObjectDetails<'a>)>,
-        now: Time,
+        options: CompareOptions,
     ) {
-        let parent = objects
-            .iter()
-            .position(|(object, _)| object.item.object_id() == self.parent.object_id());
-        let conflicts = ParentConflicts::new(parent.and_then(|parent| objects[parent].0.profiles));
         let compared = visit_merged(
             [&self.snapshots.old, &self.snapshots.new],
             &self.children,
             |(child, _)| [Some(child.items.old), Some(child.items.new)],
             MergeSharing::EqualChildren,
             |[old, new], group| match Revisions::new(old, new).transpose() {
-                Some(profiles) => self.compare_equal(group, profiles, &conflicts, now),
-                None => group.iter().map(|_| ChildResult::default()).collect(),
+                Some(profiles) => self.compare_equal(group, profiles, options),
+                None => group.iter().map(|_| None).collect(),
             },
         );
-        for ((child, _), result) in self.children.iter().zip(compared) {
-            objects.extend(result.object);
-            if let Some(parent) = parent {
-                result.losses.add_to(&mut objects[parent].1.projects, child.items.new);
-            }
-        }
+        objects.extend(compared.into_iter().flatten());
     }
 
     /// `profiles` are those of the first child in `group`.
@@ -112,9 +91,9 @@ impl<'a> Family<'a> {
         &'a self,
         group: &[&'a (UnchangedChild<'a>, ProfileEdits<'a>)],
         profiles: Revisions<&EffectiveProfile<'a>>,
-        conflicts: &ParentConflicts<'_>,
-        now: Time,
+        options: CompareOptions,
     ) -> Vec<ChildResult<'a>> {
+        let now = options.now;
         let (first, edits) = group[0];
         let siblings = &self.siblings;
         let merge = || merge_profiles(first.items, self.snapshots);
@@ -130,20 +109,19 @@ impl<'a> Family<'a> {
             images: images.map(|images| &images.results),
             provider: siblings.find_provider_results(profiles),
         };
-        let losses = ChildLosses::find(Revisions::new(&old, &new), edits, conflicts, now);
+        if edits.may_change_images() && !profiles.new.inherits_all_pairs() {
+            siblings.share_hardware(Revisions::new(&old, &new));
+        }
         threads::map_each(group, CHILDREN_PER_TASK, |(child, _)| {
             let item = child.items.new;
-            let mut impact = profile_changes(&old, &new, edits, &child.users, shared, now);
+            let mut impact = profile_changes(&old, &new, edits, &child.users, shared, options);
             if !item.is_same_object(first.items.new) {
                 translate_places(&mut impact, first.items.new, item);
             }
             let mut details = ObjectDetails::from(impact.detach(&self.snapshots.new.text));
             add_field_edits(&mut details, first.items, Some(profiles.new));
             let object = ChangedObject::new(item, ChangeState::Same, child.has_namesake);
-            ChildResult {
-                object: details.has_impact().then_some((object, details)),
-                losses: losses.clone(),
-            }
+            details.has_impact().then_some((object, details))
         })
     }
 
@@ -190,6 +168,7 @@ fn translate_places(
         places.extend(risk.release.as_mut().map(|release| &mut release.place));
     }
     places.extend(impact.releases.iter_mut().map(|release| &mut release.place));
+    places.extend(impact.losses.iter_mut().map(|loss| &mut loss.place));
     for place in places.into_iter().flatten() {
         translate_place(place, merged, item);
     }

@@ -1,5 +1,4 @@
-use std::collections::{BTreeSet, HashSet};
-
+use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::answers::{describe_answer, describe_limit};
 use crate::analysis::messages::machine_types::MachineTypeList;
 use crate::analysis::messages::{group_by_key, pluralize, quoted_list, quoted_short_list};
@@ -10,9 +9,7 @@ use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::path::FieldPath;
 use crate::base::model::time::Time;
 use crate::base::source::Span;
-use crate::gardener::flavor_map::new_conflicts::{
-    ConflictCause, NewConflict, ProjectConflict, list_new_conflicts,
-};
+use crate::gardener::flavor_map::losses::{Loss, LossKind};
 use crate::gardener::flavor_map::{Answer, list_regions};
 use crate::linter::rules::FindingBuilder;
 
@@ -30,128 +27,109 @@ rule! {
 /// A message names about this many NamespacedCloudProfiles.
 const NAMED_PROJECTS: usize = 3;
 
-/// `written` is the manifest of `new`. `projects` are the conflicts of its unchanged children.
-pub(crate) fn check<'a>(
-    old: Option<&'a EffectiveProfile<'a>>,
-    new: &'a EffectiveProfile<'a>,
+/// A loss in which Gardener admits a version that does not boot.
+pub(crate) struct UnbootablePair<'p> {
+    pub loss: &'p Loss,
+    pub machine_types: MachineTypeList,
+    /// The unchanged NamespacedCloudProfiles that have the loss, if their parent does not.
+    pub projects: &'p [String],
+}
+
+/// Checks the default versions of the machine types that an added profile defines.
+pub(crate) fn check_new_profile<'a>(
+    profile: &'a EffectiveProfile<'a>,
     written: &CloudProfile<'_>,
-    projects: &[ProjectConflict],
     now: Time,
 ) -> Vec<FindingBuilder> {
-    let parents = old.and_then(|old| old.parent).zip(new.parent);
-    let has_same_parent =
-        parents.is_some_and(|(old, new)| old.is_same_object(new) || old.is_equivalent(new));
-    let images = (new.item.name_at().span, FieldPath::from("spec.machineImages"));
-    let new = IndexedProfile::new(new);
-    let old = old.map(IndexedProfile::new);
-    let regions = list_regions(&new.matcher);
-    let map = new.build_map(regions.clone());
-    let old = old.as_ref().map(|old| old.build_map(regions));
-    let conflicts = list_new_conflicts(old.as_ref(), &map, &|_| true, now);
-    let in_projects = check_projects(written, &images, projects, &conflicts);
-    let mut reports = Vec::new();
-    // `lint` reports a machine type of an edited profile that claims too much.
-    let conflicts = conflicts.into_iter().filter(|(found, _)| !found.is_declared);
-    for (found, mut names) in group_by_key(conflicts) {
-        let mut place = locate_version(written, &found);
-        if has_same_parent {
-            place = place.or_else(|| Some(images.clone()));
-        }
-        // An edited parent reports its machine types itself.
-        if place.is_none() || found.cause == ConflictCause::NewMachineType {
-            names.retain(|name| locate_machine_type(written, name).is_some());
-            place = names.first().and_then(|name| locate_machine_type(written, name));
-        }
-        let subject = MachineTypeList::new(map.matcher.profile(), names.clone()).describe();
-        reports.extend(place.map(|place| build_report(place, &found, &names, &subject)));
-    }
-    reports.extend(in_projects);
-    reports
+    let indexed = IndexedProfile::new(profile);
+    let map = indexed.build_map(list_regions(&indexed.matcher));
+    let machines = indexed.matcher.machines().iter();
+    let own = machines.filter(|own| own.is_usable() && !own.machine_type.name.span.is_elsewhere());
+    let losses = own.flat_map(|machine| {
+        let losses = map.list_unbootable_defaults(machine, now).into_iter();
+        losses.map(|loss| (loss, *machine.machine_type.name))
+    });
+    // `lint` reports a machine type that claims too much.
+    let losses =
+        losses.filter(|(loss, _)| loss.failure.as_ref().is_some_and(|own| !own.is_declared));
+    let reports = group_by_key(losses).into_iter().filter_map(|(loss, names)| {
+        let machine_types = MachineTypeList::new(&profile.profile, names);
+        report(profile.item, written, &UnbootablePair { loss: &loss, machine_types, projects: &[] })
+    });
+    reports.collect()
 }
 
-/// Reports the conflicts of `projects` that are not among those of their `parent`. `images` is the
-/// location for a version that the parent does not have.
-fn check_projects(
-    parent: &CloudProfile<'_>,
-    images: &(Span, FieldPath),
-    projects: &[ProjectConflict],
-    in_parent: &[(NewConflict, &str)],
-) -> Vec<FindingBuilder> {
-    let known: HashSet<_> =
-        in_parent.iter().map(|(found, name)| (&*found.image, &*found.version, *name)).collect();
-    let pairs = projects.iter().flat_map(|own| {
-        own.machine_types
-            .iter()
-            .map(move |name| (&own.found, (name.as_str(), own.profile.as_str())))
-    });
-    let groups =
-        group_by_key(pairs.filter(|(found, (name, _))| {
-            !known.contains(&(&*found.image, &*found.version, *name))
-        }));
-    let report = |(found, group): (&NewConflict, Vec<(&str, &str)>)| {
-        let (names, profiles): (BTreeSet<&str>, BTreeSet<&str>) = group.into_iter().unzip();
-        let names = Vec::from_iter(names);
-        let subject = format!(
+/// `written` is the manifest of `item`.
+pub(crate) fn report(
+    item: &DecodedObject<'_>,
+    written: &CloudProfile<'_>,
+    pair: &UnbootablePair<'_>,
+) -> Option<FindingBuilder> {
+    let UnbootablePair { loss, machine_types, projects } = pair;
+    let found = loss.failure.as_ref()?;
+    let names: Vec<&str> = machine_types.names.iter().map(String::as_str).collect();
+    let place = match loss.kind {
+        LossKind::Default { is_new_machine_type: true } => locate_machine_type(written, &names),
+        _ => locate_version(written, &loss.image, &found.version)
+            .or_else(|| locate_machine_type(written, &names)),
+    };
+    let (span, path) = place.unwrap_or_else(|| (item.name_at().span, "spec.machineImages".into()));
+    let subject = match projects {
+        [] => machine_types.describe(),
+        _ => format!(
             "{} in {}",
             quoted_list(names.iter().copied()),
-            quoted_short_list(profiles, NAMED_PROJECTS)
-        );
-        let place = locate_version(parent, found).unwrap_or_else(|| images.clone());
-        build_report(place, found, &names, &subject)
+            quoted_short_list(projects.iter().map(String::as_str), NAMED_PROJECTS)
+        ),
     };
-    groups.into_iter().map(report).collect()
-}
-
-/// `subject` describes the machine types with these `names`.
-fn build_report(
-    (span, path): (Span, FieldPath),
-    found: &NewConflict,
-    names: &[&str],
-    subject: &str,
-) -> FindingBuilder {
-    let image = format!("{} {}", found.image, found.version);
-    let affected = match names {
+    let image = format!("{} {}", loss.image, found.version);
+    let affected = match names[..] {
         [only] => format!("{only}, which {}", describe_limit(&found.conflict)),
         _ => pluralize(names.len(), "machine type"),
     };
-    let (summary, lead) = match found.cause {
-        ConflictCause::NewMachineType => {
+    let is_last = matches!(loss.kind, LossKind::LastImage(_) | LossKind::LastVersion(_));
+    let (summary, lead) = match loss.kind {
+        LossKind::Default { is_new_machine_type: true } => {
             (format!("{image} does not boot on {affected}"), "the default version ")
         }
-        ConflictCause::ChangedImage => (format!("{image} does not boot on {affected}"), ""),
-        ConflictCause::NoVersionLeft => (
-            format!("no remaining version of {} boots on {affected}", found.image),
+        _ if !is_last => (format!("{image} does not boot on {affected}"), ""),
+        _ => (
+            format!("no remaining version of {} boots on {affected}", loss.image),
             "the last version that booted is gone, and ",
         ),
     };
     let help = if found.is_declared {
         "state the capability on the machine type; `cpcap migrate` does that for a project"
-    } else if found.cause == ConflictCause::NoVersionLeft {
+    } else if is_last {
         "keep a version that boots, or retire the machine type"
     } else {
         "check the provider image; `cpcap migrate` labels its flavor, so that Gardener rejects such pools"
     };
     let answer = describe_answer(&Answer::Doubtful(found.conflict.clone()));
     let message = Message::new(format!("on {subject}, {lead}{image} {answer}"));
-    FindingBuilder::new(span, path, message.summarize(summary)).value(image).help(help)
+    Some(FindingBuilder::new(span, path, message.summarize(summary)).value(image).help(help))
 }
 
 pub(crate) fn locate_machine_type(
     written: &CloudProfile<'_>,
-    name: &str,
+    names: &[&str],
 ) -> Option<(Span, FieldPath)> {
-    let index = written.machine_types.iter().position(|entry| *entry.name == name)?;
+    let index = written.machine_types.iter().position(|entry| names.contains(&*entry.name))?;
     Some((
         written.machine_types[index].name.span,
         FieldPath::from("spec.machineTypes").index(index),
     ))
 }
 
-fn locate_version(written: &CloudProfile<'_>, found: &NewConflict) -> Option<(Span, FieldPath)> {
+fn locate_version(
+    written: &CloudProfile<'_>,
+    image: &str,
+    version: &str,
+) -> Option<(Span, FieldPath)> {
     let images = &written.machine_images;
-    let image = images.iter().position(|entry| *entry.name == found.image)?;
+    let image = images.iter().position(|entry| *entry.name == image)?;
     let versions = &images[image].versions;
-    let index = versions.iter().position(|entry| *entry.version() == found.version)?;
+    let index = versions.iter().position(|entry| *entry.version() == version)?;
     let path = FieldPath::from("spec.machineImages").index(image).field("versions").index(index);
     Some((versions[index].version().span, path))
 }

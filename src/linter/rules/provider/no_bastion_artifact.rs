@@ -31,7 +31,7 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
     if !is_readable || !view.artifacts.is_there || !view.provided.provider.lookup.is_known() {
         return;
     }
-    let matcher = view.matcher;
+    let matcher = view.matcher.without_projects();
     let bastion = select_bastion(matcher, view.settings.now);
     let (Some(machine), Some(chosen), Some(text)) =
         (bastion.machine, bastion.version, bastion.version_text(matcher))

@@ -3,6 +3,7 @@ use std::collections::BTreeMap;
 use crate::base::sort::StableSort as _;
 use crate::gardener::capability::CapabilityRow;
 use crate::gardener::matching::{IndexedImageVersion, IndexedMachineType, Matcher};
+use crate::linter::rules::selection::projects::exclude_projects;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter};
 
 use super::classes::ProfileClasses;
@@ -21,6 +22,7 @@ rule! {
 type AmbiguousVersions<'a> = Vec<(&'a IndexedImageVersion<'a, 'a>, &'a [usize])>;
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
+    let view = &exclude_projects(view);
     let Some(classes) = ProfileClasses::with_vocabulary(view) else {
         return;
     };

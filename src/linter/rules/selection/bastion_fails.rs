@@ -14,6 +14,7 @@ use crate::gardener::matching::{
 use crate::linter::rules::cloudprofile::bastion::{
     BastionRequirements, requested_image, requested_machine_type,
 };
+use crate::linter::rules::selection::projects::exclude_projects;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages, paths};
 
 use super::answers::with_flavor_map;
@@ -31,6 +32,7 @@ rule! {
 }
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
+    let view = &exclude_projects(view);
     let Some(matcher) = view.matcher.filter(|_| is_readable(view) && has_known_architectures(view))
     else {
         return;

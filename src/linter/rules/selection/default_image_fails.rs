@@ -9,6 +9,7 @@ use crate::gardener::matching::{
     DefaultFault, DefaultImageVersion, ImageRequest, IndexedImageVersion, IndexedMachineType,
     PairVerdict, default_image,
 };
+use crate::linter::rules::selection::projects::exclude_projects;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages};
 
 use super::answers::with_flavor_map;
@@ -41,6 +42,7 @@ enum DefaultingFailure {
 }
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
+    let view = &exclude_projects(view);
     let (Some(classes), Some(matcher)) = (ProfileClasses::new(view), view.matcher) else {
         return;
     };

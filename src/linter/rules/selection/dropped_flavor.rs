@@ -8,7 +8,7 @@ use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages};
 
 use super::classes::{ProfileClasses, classify_version, has_known_architectures, is_readable};
 use super::names;
-use super::projects::{format_with_owners, include_projects};
+use super::projects::format_with_owners;
 
 rule! {
     name: "selection/dropped-flavor",
@@ -20,8 +20,7 @@ rule! {
     check: Effective(check),
 }
 
-fn check(parent: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
-    let view = &include_projects(parent);
+fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let Some(matcher) = view.matcher.filter(|matcher| matcher.version_classes() > 1) else {
         return;
     };
@@ -52,7 +51,7 @@ fn check(parent: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                     && is_valid(&classes, version)
             });
             if let Some(report) =
-                predecessor.and_then(|other| report(parent, &classes, other, version))
+                predecessor.and_then(|other| report(view, &classes, other, version))
             {
                 reporter.report(report);
             }

@@ -8,6 +8,7 @@ use crate::linter::rules::{FindingBuilder, ProfileView, Reporter};
 use super::classes::{MachineClass, ProfileClasses};
 use super::names;
 use super::nearest::{self, ClosestMismatch};
+use super::projects::exclude_projects;
 
 rule! {
     name: "selection/machine-type-without-image",
@@ -20,6 +21,7 @@ rule! {
 }
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
+    let view = &exclude_projects(view);
     let Some(classes) = ProfileClasses::with_vocabulary(view).filter(ProfileClasses::are_complete)
     else {
         return;

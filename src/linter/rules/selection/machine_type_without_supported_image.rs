@@ -3,6 +3,7 @@ use std::collections::BTreeMap;
 use crate::base::model::lifecycle::Classification;
 use crate::base::source::Span;
 use crate::gardener::matching::{IndexedImageVersion, IndexedMachineType};
+use crate::linter::rules::selection::projects::exclude_projects;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages};
 
 use super::classes::{ProfileClasses, VersionClass, classify_version};
@@ -18,6 +19,7 @@ rule! {
 }
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
+    let view = &exclude_projects(view);
     let Some(classes) = ProfileClasses::with_vocabulary(view).filter(ProfileClasses::are_complete)
     else {
         return;

@@ -6,7 +6,6 @@ use crate::base::model::cloudprofile::Capabilities;
 use crate::base::model::path::Path;
 use crate::gardener::capability::Definition;
 use crate::linter::rules::selection::classes::is_readable;
-use crate::linter::rules::selection::projects::include_projects;
 use crate::linter::rules::{FindingBuilder, ProfileView, messages};
 
 /// The explicitly listed values, by capability.
@@ -28,7 +27,7 @@ impl<'t> ExplicitValues<'t> {
         if view.vocabulary.is_empty() || !is_readable(view) {
             return None;
         }
-        let profile = include_projects(view).matcher?.profile();
+        let profile = view.matcher?.profile();
         let vocabulary = view.vocabulary;
         let mut explicit = Self {
             machine_types: BTreeMap::new(),

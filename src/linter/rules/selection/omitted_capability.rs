@@ -9,6 +9,7 @@ use crate::gardener::flavor_map::families::{Families, Kinship, MachineResult, ha
 use crate::gardener::matching::{IndexedImageVersion, IndexedMachineType, Matcher};
 use crate::gardener::node_setup::ACCELERATED_NETWORKING;
 use crate::gardener::provider::azure::NETWORKING;
+use crate::linter::rules::selection::projects::exclude_projects;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages, paths};
 
 use super::classes::{ProfileClasses, classify_version};
@@ -49,6 +50,7 @@ struct Omission<'a> {
 }
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
+    let view = &exclude_projects(view);
     let Some(matcher) = view.matcher else {
         return;
     };

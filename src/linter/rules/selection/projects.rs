@@ -1,14 +1,14 @@
-//! Widens the view of a CloudProfile to its projects, for the rules that say that nothing uses an entry.
+//! The view of a CloudProfile includes the machine types that its projects in the input add.
 
 use crate::gardener::matching::{IndexedMachineType, Matcher};
 use crate::linter::rules::{ProfileView, messages};
 
 use super::names;
 
-/// Returns the view in which the machine types include those of the children in the input.
-pub(super) fn include_projects<'a>(view: &ProfileView<'a>) -> ProfileView<'a> {
-    let projects = view.matcher.and_then(Matcher::projects);
-    ProfileView { matcher: projects.map(|projects| projects.matcher).or(view.matcher), ..*view }
+/// Returns the view with only the profile's own machine types. It is for the rules that report a machine
+/// type or depend on a project's versions, and that run again for each project.
+pub(super) fn exclude_projects<'a>(view: &ProfileView<'a>) -> ProfileView<'a> {
+    ProfileView { matcher: view.matcher.map(Matcher::without_projects), ..*view }
 }
 
 /// Like [`names::format_machine_types`], with the projects that define some of them.

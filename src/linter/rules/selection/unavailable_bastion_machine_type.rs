@@ -3,6 +3,7 @@ use crate::base::finding::Severity;
 use crate::base::model::cloudprofile::Region;
 use crate::gardener::matching::{regions_without_machine_type, select_bastion};
 use crate::linter::rules::cloudprofile::bastion::requested_machine_type;
+use crate::linter::rules::selection::projects::exclude_projects;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages};
 
 use super::bastion_fails::is_readable;
@@ -22,6 +23,7 @@ rule! {
 const NAMED: usize = 3;
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
+    let view = &exclude_projects(view);
     let Some(matcher) = view.matcher.filter(|_| is_readable(view)) else {
         return;
     };

@@ -10,7 +10,6 @@ use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages};
 use super::classes::ProfileClasses;
 use super::names;
 use super::nearest::ClosestMismatch;
-use super::projects::include_projects;
 use super::unreached::{UnselectedFlavor, UnselectedReason, unselected_flavors};
 
 rule! {
@@ -29,7 +28,7 @@ const REMOVE: &str = "Remove the flavor and its `providerConfig` entry only if n
     should get it";
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
-    let Some(classes) = ProfileClasses::without_workers(&include_projects(view)) else {
+    let Some(classes) = ProfileClasses::without_workers(view) else {
         return;
     };
     let mut by_cause: BTreeMap<UnselectedReason<'_>, Vec<UnselectedFlavor<'_>>> = BTreeMap::new();

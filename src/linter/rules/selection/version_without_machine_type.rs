@@ -8,7 +8,6 @@ use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages};
 use super::classes::{ProfileClasses, VersionClass};
 use super::names;
 use super::nearest::{self, ClosestMismatch, MismatchKey};
-use super::projects::include_projects;
 
 rule! {
     name: "selection/version-without-machine-type",
@@ -24,7 +23,7 @@ rule! {
 type UnusableVersions<'a> = (ClosestMismatch<'a>, Vec<&'a IndexedImageVersion<'a, 'a>>);
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
-    let Some(classes) = ProfileClasses::with_vocabulary(&include_projects(view)) else {
+    let Some(classes) = ProfileClasses::with_vocabulary(view) else {
         return;
     };
     if classes.machines().is_empty() {

@@ -23,6 +23,7 @@ use crate::gardener::provider::lookup::references::list_global_references;
 use crate::gardener::provider::machine_names::find_family;
 use crate::linter::rules::FindingBuilder;
 use crate::linter::rules::change::resized_machine_type::{self, UsedMachineType};
+use crate::linter::rules::change::unbootable_pair::UnbootablePair;
 use crate::linter::rules::change::{
     boot_disk_changed, unbootable_pair, unusual_machine_type, unverified_machine_type,
 };
@@ -103,18 +104,21 @@ pub(super) fn find_changed_boot_disks(comparison: &Comparison<'_>) -> Vec<Report
 pub(super) fn find_unbootable_pairs(comparison: &Comparison<'_>, now: Time) -> Vec<Reported> {
     let review = |object: ComparedObject<'_>| {
         let written = object.item.body.profile().filter(|_| object.state != ChangeState::Same)?;
-        let previous = object.details.previous.and_then(|item| item.body.profile());
-        if previous
-            .into_iter()
-            .chain([written])
-            .all(|own| own.machine_types.is_empty() && own.machine_images.is_empty())
-        {
-            return None;
+        let losses = object.details.losses.iter().filter(|lost| lost.has_rule());
+        let reports = losses.filter_map(|lost| {
+            let machine_types = lost.profile.list_machine_types(lost.machine_types.iter().copied());
+            unbootable_pair::report(
+                object.item,
+                written,
+                &UnbootablePair { loss: &lost.loss, machine_types, projects: &lost.projects },
+            )
+        });
+        let mut reports: Vec<_> = reports.collect();
+        if object.state == ChangeState::Added && !written.machine_types.is_empty() {
+            reports = object.details.with_profiles(&object, |profiles| {
+                Some(unbootable_pair::check_new_profile(profiles.new?, written, now))
+            })?;
         }
-        let projects = &object.details.projects.conflicts;
-        let reports = object.details.with_profiles(&object, |profiles| {
-            Some(unbootable_pair::check(profiles.old, profiles.new?, written, projects, now))
-        })?;
         let warn = |report| build_warning(&unbootable_pair::RULE, object.item, report);
         Some(reports.into_iter().filter_map(warn).collect::<Vec<_>>())
     };
@@ -130,7 +134,8 @@ pub(super) fn find_project_types_without_image(
     let lost = comparison.details.iter().flat_map(|details| &details.projects.without_image);
     let warnings =
         lost.filter(|(child, _)| !linted.contains(&child.file)).filter_map(|(child, name)| {
-            let (span, path) = unbootable_pair::locate_machine_type(child.body.profile()?, name)?;
+            let (span, path) =
+                unbootable_pair::locate_machine_type(child.body.profile()?, &[name])?;
             let report = machine_type_without_image::report_loss(span, path, name);
             build_warning(&machine_type_without_image::RULE, child, report)
         });

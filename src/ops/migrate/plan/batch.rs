@@ -21,7 +21,7 @@ use crate::ops::migrate::family::{
 use crate::ops::migrate::flavor_labels::label_flavors;
 use crate::ops::migrate::flavor_values::LabelSources;
 use crate::ops::migrate::merge_versions::merge_variant_versions;
-use crate::ops::migrate::pairs::PairSummary;
+use crate::ops::migrate::pairs::{PairSummary, VerificationOptions};
 use crate::ops::migrate::selection::{SelectedCapabilities, build_profile_key};
 use crate::ops::migrate::stages::plan_stages;
 use crate::ops::migrate::suggest::VersionMerge;
@@ -190,9 +190,11 @@ impl MigrationRun<'_> {
     }
 
     fn verify(&self, requests: &[VerificationRequest<'_>]) -> Vec<Option<VerifiedMigration>> {
+        let options =
+            VerificationOptions { images: self.images, omits_harmless: self.omits_harmless };
         verify_migrations(
             requests,
-            self.images,
+            options,
             self.documents.sources.profile_apply_mode(),
             self.settings,
         )

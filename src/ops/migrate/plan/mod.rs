@@ -93,6 +93,7 @@ pub(crate) fn plan_with_details(
         request,
         images: options.images,
         only_drops_legacy: options.only_drops_legacy(),
+        omits_harmless: options.omits_harmless,
         pairs: HashMap::new(),
         settings,
         requirements: BTreeMap::new(),
@@ -197,6 +198,7 @@ struct MigrationRun<'s> {
     request: MigrationRequest<'s>,
     images: &'s [ImageAssignment],
     only_drops_legacy: bool,
+    omits_harmless: bool,
     settings: &'s Settings,
     /// The requirements of each CloudProfile's children.
     requirements: BTreeMap<MigratedProfileKey, ChildRequirements>,

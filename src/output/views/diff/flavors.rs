@@ -8,7 +8,9 @@ use crate::compare::plan::{ComparedObject, FieldEdit};
 /// Returns a phrase that follows the description of an edit. A move is a sentence of its own.
 pub(crate) fn describe_flavor_effect(effect: &FlavorEffect) -> Option<String> {
     Some(match effect {
-        FlavorEffect::Relabeled(_) | FlavorEffect::Moved(_) => return None,
+        FlavorEffect::Relabeled(_) | FlavorEffect::Moved(_) | FlavorEffect::Incompatible(_) => {
+            return None;
+        }
         FlavorEffect::Supported(name) | FlavorEffect::Selected(name) => {
             format!("with the flavor {name}")
         }

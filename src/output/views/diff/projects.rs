@@ -9,7 +9,7 @@ use crate::compare::plan::ProjectEffects;
 /// A detail names this many projects, or entries of one project, unless the report is expanded.
 const MAX_LISTED: usize = 4;
 
-fn join(parts: Vec<String>, separator: &str, expand: bool) -> Option<String> {
+pub(super) fn join(parts: Vec<String>, separator: &str, expand: bool) -> Option<String> {
     let limit = if expand { usize::MAX } else { MAX_LISTED };
     (!parts.is_empty()).then(|| truncate_list(parts, limit, "and ").join(separator))
 }

@@ -6,7 +6,8 @@ use super::ReportEntry;
 use super::context::{ReportContext, object_finding};
 use super::entry::EntrySubject;
 use super::messages::object_title;
-use super::projects::describe_owners;
+use super::projects::{describe_owners, join};
+use crate::analysis::messages::losses::suggest_remedy;
 use crate::analysis::messages::pluralize;
 use crate::base::finding::Finding;
 use crate::compare::impact::{ReleaseEffect, ReleaseEffectKind, ReleaseImpact, name_machine_types};
@@ -68,7 +69,12 @@ pub(super) fn describe_impact(
         let names = Vec::from_iter(impact.machine_types.iter().copied());
         entry.add_detail("machine types", Some(names.join(", ")));
     }
-    let owners = describe_owners(&object.details.projects, &impact.machine_types, context.expand);
+    let owners = match &impact.effect.kind {
+        ReleaseEffectKind::Loss(_, projects) => {
+            join(projects.clone(), ", ", context.expand).filter(|_| projects.len() > 1)
+        }
+        _ => describe_owners(&object.details.projects, &impact.machine_types, context.expand),
+    };
     entry.add_detail("projects", owners);
     let pools = unite_pools(std::iter::once(impact.pools.as_slice()));
     entry.add_affected(&pools, context.sources, context.expand);
@@ -81,6 +87,7 @@ pub(super) fn build_finding(object: ComparedObject<'_>, impact: &ReleaseImpact<'
     let machines = name_machine_types(&impact.list_machine_types());
     let mut message = effect.describe(&machines);
     let help = match effect.kind {
+        ReleaseEffectKind::Loss(ref loss, _) => Some(suggest_remedy(loss)),
         ReleaseEffectKind::NoFlavor if effect.is_preview => {
             Some("add the flavor before you release the version, unless support ends on purpose")
         }

@@ -251,7 +251,9 @@ fn list_moved_machine_types(
 ) -> Option<String> {
     let profile = object.details.profile.as_ref()?;
     let changes = effects.iter().flat_map(|effect| &effect.changes);
-    let moves = changes.filter(|change| matches!(change.flavor, Some(FlavorEffect::Moved(_))));
+    let moves = changes.filter(|change| {
+        matches!(change.flavor, Some(FlavorEffect::Moved(_) | FlavorEffect::Incompatible(_)))
+    });
     let names: BTreeSet<&str> =
         moves.flat_map(|change| change.machine_types.iter().copied()).collect();
     (!names.is_empty()).then(|| profile.list_machine_types(names).format())

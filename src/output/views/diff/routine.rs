@@ -13,7 +13,7 @@ use super::{EntryMarker, ReportEntry, messages};
 use crate::analysis::messages::group_by_key;
 use crate::base::finding::Subject;
 use crate::compare::impact::{
-    Change, ChangeValue, FlavorEffect, FlavorMove, ImpactCause, ImpactEntryKind, ImpactKind,
+    Change, ChangeValue, FlavorEffect, ImpactCause, ImpactEntryKind, ImpactKind,
 };
 use crate::compare::plan::{ChangeState, ComparedObject};
 use crate::compare::verdict::{Category, EditKey, ItemContent, unite_pools};
@@ -205,7 +205,7 @@ pub(super) fn describe_changes<'a>(
     let projects = &object.details.projects;
     entry.add_detail("projects", describe_claims(projects, change, context.expand));
     entry.add_detail("overrides", describe_overrides(projects, changes, context.expand));
-    if let Some(FlavorEffect::Moved(FlavorMove::Lost(reason))) = &change.flavor {
+    if let Some(FlavorEffect::Incompatible(reason)) = &change.flavor {
         entry.add_detail("reason", reason.clone());
     }
     if change.is_repair {

@@ -24,8 +24,9 @@ pub(super) struct ProfileDetails<'d> {
 pub fn lines(migration: &ProfileMigration) -> Vec<String> {
     let advice = migration.proof.as_ref().map_or(0, |proof| proof.advice.len());
     let progress = ProfileProgress { advice, ..ProfileProgress::default() };
-    let details =
-        ProfileDetails { pairs: &PairSummary::default(), progress: &progress, expand: true };
+    let differences = migration.proof.as_ref().map_or(0, |proof| proof.differences.len());
+    let pairs = PairSummary { differences, ..PairSummary::default() };
+    let details = ProfileDetails { pairs: &pairs, progress: &progress, expand: true };
     describe_profile(migration, details)
 }
 
@@ -113,7 +114,7 @@ fn add_pairs(proof: &MigrationVerification, details: ProfileDetails<'_>, lines: 
         lines.push(format!(
             "images: compared {} of machine type, image version and region; {}",
             pluralize(proof.compared, "combination"),
-            match proof.differences.len() {
+            match details.pairs.differences {
                 0 if switched.is_empty() => "all unchanged".to_owned(),
                 0 => "unchanged in the versions that stay".to_owned(),
                 count => format!("{count} changed"),

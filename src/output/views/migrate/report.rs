@@ -177,7 +177,12 @@ impl MigrationReport {
                 needs_server_side && !self.quiet || self.errors.iter().any(|error| error == text)
             });
             out.separate();
-            out.append(review.details(ReviewDetail::Problems));
+            let detail = if review.withdraws_versions {
+                ReviewDetail::Warnings
+            } else {
+                ReviewDetail::Problems
+            };
+            out.append(review.details(detail));
         }
         for (title, lines) in self.remaining {
             write_section(&title, lines, &mut out);

@@ -56,6 +56,16 @@ impl RetireReport<'_> {
         })
     }
 
+    /// Explains the exit code for a version that has no upgrade path, and no users in the input.
+    pub(crate) fn unknown_users_warning(&self, plan: &Retirement<'_>) -> Option<String> {
+        self.fails_for_unknown_shoots(plan).then(|| {
+            format!(
+                "warning: in {}, {} has no upgrade path for some Shoots. No Shoot in the input uses it, \
+                 but maintenance would fail for such a Shoot once it expires", messages::describe_object(plan.profile), self.name
+            )
+        })
+    }
+
     /// States the evidence for removing a version that Shoot owners may still rely on.
     pub(crate) fn unannounced_removal_warning(&self) -> Option<String> {
         let evidence = match self.profile_shoots {

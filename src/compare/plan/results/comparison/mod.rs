@@ -12,8 +12,8 @@ use crate::base::reported::Reported;
 use crate::base::revisions::Revisions;
 use crate::base::source::Place;
 use crate::compare::impact::{
-    Change, FlavorEdit, ImpactCause, ImpactKind, ObjectImpact, ProfileOutline, ReleaseImpact,
-    ShootRisk, ShootUpdate,
+    Change, FlavorEdit, ImpactCause, ImpactKind, ObjectImpact, ProfileLoss, ProfileOutline,
+    ReleaseImpact, ShootRisk, ShootUpdate,
 };
 use crate::compare::plan::NeighborHazard;
 use crate::compare::plan::ProjectEffects;
@@ -53,6 +53,8 @@ pub(crate) struct ObjectDetails<'a> {
     pub updates: Vec<ShootUpdate<'a>>,
     /// What the released versions do besides, unless a risk or the timeline states it.
     pub releases: Vec<ReleaseImpact<'a>>,
+    /// What machine types lose, including those of unchanged children. Each rules out a green verdict.
+    pub losses: Vec<ProfileLoss<'a>>,
     /// The new revision, for a profile that is in both.
     pub profile: Option<ProfileOutline>,
     /// Set for an edited CloudProfile.
@@ -92,6 +94,7 @@ impl<'a> From<ObjectImpact<'a>> for ObjectDetails<'a> {
             risks: impact.risks,
             updates: impact.updates,
             releases: impact.releases,
+            losses: impact.losses,
             flavor_edits: impact.flavor_edits,
             ..Self::default()
         }
@@ -111,6 +114,7 @@ impl ObjectDetails<'_> {
         !(self.changes.is_empty()
             && self.risks.is_empty()
             && self.updates.is_empty()
+            && self.losses.is_empty()
             && self.releases.is_empty())
     }
 

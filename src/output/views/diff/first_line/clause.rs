@@ -10,6 +10,8 @@ pub(super) enum Topic {
     RemovedShoot,
     /// An existing error that blocks the deployment.
     Blocker,
+    /// Machine types are left without any image.
+    LastImage,
     AcceptedRisk,
     /// Machine types get another build of an existing version.
     Move,

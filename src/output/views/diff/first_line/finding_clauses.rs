@@ -11,6 +11,7 @@ use crate::analysis::messages::{join_with_and, pluralize};
 use crate::compare::impact::ReleaseEffect;
 use crate::compare::plan::{NodeTotals, SideEffect};
 use crate::compare::verdict::{FailureKind, LikelyMistake, ReleaseScope, Statement, Summary};
+use crate::gardener::flavor_map::losses::Loss;
 use crate::output::views::diff::{
     describe_harm, describe_node_counts, describe_release, describe_totals, describe_updates,
     list_release_effects, list_shoot_names,
@@ -59,9 +60,11 @@ fn add_statement(outcome: CheckOutcome<'_>, statement: Statement, clauses: &mut 
             clauses.add(Topic::Mistake, select_mistake(summary).map(describe_mistake));
         }
         Statement::Releases => {
-            let releases = list_release_effects(&summary.timeline);
-            clauses
-                .add(Topic::Release, releases.map(|(effect, scope)| word_release(effect, scope)));
+            for (effect, scope) in list_release_effects(&summary.timeline) {
+                let is_total = effect.loss().is_some_and(Loss::is_total);
+                let topic = if is_total { Topic::LastImage } else { Topic::Release };
+                clauses.add(topic, [word_release(effect, scope)]);
+            }
         }
         Statement::Deployment | Statement::Gaps => add_gaps(outcome, statement, clauses),
         Statement::Nodes => {

@@ -1,0 +1,106 @@
+//! Finds the default versions that do not boot. A legacy profile has such pairs by design, so they count
+//! only for a new machine type, or if the previous default did boot.
+
+use super::images::{ImageHistory, VersionHistory};
+use super::machine::ComparedMachine;
+use super::{BootFailure, Loss, LossKind};
+use crate::base::model::time::Time;
+use crate::base::revisions::Side;
+use crate::gardener::flavor_map::{Answer, FlavorMap, HardwareConflict};
+use crate::gardener::hardware::{ImageEvidence, Property};
+use crate::gardener::matching::{
+    DefaultImageVersion, ImageRequest, IndexedMachineType, default_image,
+};
+
+impl<'t> ComparedMachine<'_, '_, 't> {
+    pub(super) fn find_unbootable_default(&self, image: &ImageHistory<'t>) -> Option<Loss> {
+        if self.comparison.maps.new.hardware_group(self.entries.new) == 0 {
+            return None;
+        }
+        let default = self.find_default(Side::New, image)?;
+        let failure = self.find_failure(Side::New, default)?;
+        let previous =
+            self.find_default(Side::Old, image).filter(|own| own.indices != default.indices)?;
+        let regions = self.select_formerly_served(previous, &self.regions);
+        let loss =
+            self.build_loss(LossKind::Default { is_new_machine_type: false }, default, &regions)?;
+        Some(Loss { failure: Some(failure), ..loss })
+    }
+
+    pub(super) fn find_default<'i>(
+        &self,
+        side: Side,
+        image: &'i ImageHistory<'t>,
+    ) -> Option<&'i VersionHistory<'t>> {
+        let index =
+            self.comparison.maps[side].find_default(self.entries[side], image.name, self.now)?;
+        image.versions.iter().find(|version| version.indices[side] == Some(index))
+    }
+}
+
+impl<'t> FlavorMap<'_, 't> {
+    /// Examines a machine type that the old revision lacks.
+    pub(crate) fn list_unbootable_defaults(
+        &self,
+        machine: &IndexedMachineType<'_, 't>,
+        now: Time,
+    ) -> Vec<Loss> {
+        let images = self.matcher.profile().machine_images.iter();
+        let losses = images.filter(|_| self.hardware_group(machine) != 0).filter_map(|image| {
+            let version = self.find_default(machine, *image.name, now)?;
+            let failure = Some(self.find_boot_failure(machine, version)?);
+            let kind = LossKind::Default { is_new_machine_type: true };
+            Some(Loss { failure, ..Loss::new(kind, &self.matcher.versions()[version]) })
+        });
+        losses.collect()
+    }
+
+    /// Returns the version that a pool gets if it names only the image.
+    pub(crate) fn find_default(
+        &self,
+        machine: &IndexedMachineType<'_, 't>,
+        image: &str,
+        now: Time,
+    ) -> Option<usize> {
+        let architecture = machine.architecture?;
+        let request = ImageRequest { image: Some(image), architecture, ..ImageRequest::default() };
+        match default_image(self.matcher, Some(machine), request, now).ok()? {
+            DefaultImageVersion::Chosen { version, .. } => Some(self.matcher.position_of(version)),
+            DefaultImageVersion::Kept => None,
+        }
+    }
+
+    /// Leaves out a wrong architecture, which `lint` sees without a comparison.
+    pub(super) fn find_boot_failure(
+        &self,
+        machine: &IndexedMachineType<'_, 't>,
+        version: usize,
+    ) -> Option<BootFailure> {
+        if self.hardware_group(machine) == 0 || !self.may_conflict(machine, version) {
+            return None;
+        }
+        let Answer::Doubtful(HardwareConflict::Image(conflict)) =
+            self.answer_if_compatible(machine, version)?
+        else {
+            return None;
+        };
+        let declared = self.find_declared_values(machine, version, &conflict.image.property);
+        (conflict.image.property != Property::Architecture).then(|| BootFailure {
+            version: (*self.matcher.versions()[version].version.version()).to_owned(),
+            is_declared: declared.is_some_and(|values| values == conflict.image.values),
+            conflict: HardwareConflict::Image(conflict),
+        })
+    }
+
+    /// Returns what the selected flavor states about a property.
+    pub(super) fn find_declared_values(
+        &self,
+        machine: &IndexedMachineType<'_, 't>,
+        version: usize,
+        property: &Property,
+    ) -> Option<Vec<String>> {
+        let facts = self.list_declared_facts(version, self.find_flavor(machine, version));
+        let mut declared = facts.iter().filter(|fact| fact.evidence == ImageEvidence::Flavor);
+        declared.find(|fact| fact.property == *property).map(|fact| fact.values.clone())
+    }
+}

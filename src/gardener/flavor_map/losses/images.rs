@@ -1,0 +1,148 @@
+//! What an edit does to the versions of each image, whatever the machine type.
+
+use super::LossScope;
+use super::releases::{NewRelease, list_new_releases};
+use crate::base::grouping::group_by_key;
+use crate::base::model::lifecycle::Classification;
+use crate::base::model::time::Time;
+use crate::base::model::version::Version;
+use crate::base::revisions::{Revisions, Side};
+use crate::base::sort::StableSort as _;
+use crate::gardener::flavor_map::FlavorMap;
+
+/// The major, minor and patch number, which the variants of a release share.
+pub(super) type ReleaseNumber = (u64, u64, u64);
+
+pub(super) struct ImageHistory<'t> {
+    pub name: &'t str,
+    /// Newest first.
+    pub versions: Vec<VersionHistory<'t>>,
+    pub is_edited: bool,
+    /// Earliest first.
+    pub withdrawals: Vec<Withdrawal>,
+    pub releases: Vec<NewRelease<'t>>,
+}
+
+#[derive(Clone, Copy)]
+pub(super) struct VersionHistory<'t> {
+    pub release: ReleaseNumber,
+    pub suffix: &'t str,
+    /// Indices into the lists of the two matchers.
+    pub indices: Revisions<Option<usize>>,
+    /// Whether it exists, and has not expired yet.
+    pub is_current: Revisions<bool>,
+    /// Whether an existing machine type may get another provider image.
+    pub is_edited: bool,
+}
+
+/// A time at which the old revision offers versions that the new one does not.
+pub(super) struct Withdrawal {
+    /// `None` for now.
+    pub date: Option<Time>,
+    /// The first moment after the date.
+    pub time: Time,
+    /// Indices into the versions of the image.
+    pub versions: Vec<usize>,
+}
+
+impl<'t> ImageHistory<'t> {
+    pub(super) fn list(maps: Revisions<&FlavorMap<'_, 't>>, scope: LossScope<'_>) -> Vec<Self> {
+        let entries = Side::BOTH.into_iter().flat_map(|side| {
+            let versions = maps[side].matcher.versions().iter().enumerate();
+            versions.map(move |(index, entry)| {
+                ((*entry.image.name, *entry.version.version()), (side, index))
+            })
+        });
+        let versions = group_by_key(entries).into_iter().map(|(name, entries)| {
+            let indices =
+                Revisions::from_fn(|side| Some(entries.iter().find(|own| own.0 == side)?.1));
+            let number = Version::parse(name.1);
+            let version = VersionHistory {
+                release: number.map(|own| (own.major, own.minor, own.patch)).unwrap_or_default(),
+                suffix: number.map_or("", |own| own.pre),
+                indices,
+                is_current: Revisions::from_fn(|side| {
+                    indices[side].is_some_and(|index| {
+                        maps[side].matcher.current(index, scope.now) != Classification::Expired
+                    })
+                }),
+                is_edited: (scope.is_edited)(name),
+            };
+            (name.0, version)
+        });
+        let images = group_by_key(versions).into_iter().map(|(name, mut versions)| {
+            versions.stable_sort_by(|a, b| b.release.cmp(&a.release).then(a.suffix.cmp(b.suffix)));
+            let rescheduled = list_rescheduled(maps, &versions);
+            Self {
+                name,
+                is_edited: !rescheduled.is_empty() || versions.iter().any(|own| own.is_edited),
+                withdrawals: list_withdrawals(maps, &versions, &rescheduled, scope.now),
+                releases: list_new_releases(&versions),
+                versions,
+            }
+        });
+        images.collect()
+    }
+}
+
+impl VersionHistory<'_> {
+    pub(super) fn is_active(
+        &self,
+        maps: Revisions<&FlavorMap<'_, '_>>,
+        side: Side,
+        time: Time,
+    ) -> bool {
+        self.indices[side].is_some_and(|index| maps[side].matcher.current(index, time).is_active())
+    }
+}
+
+/// Returns the positions of the versions that are removed, or that may have another lifecycle.
+fn list_rescheduled(
+    maps: Revisions<&FlavorMap<'_, '_>>,
+    versions: &[VersionHistory<'_>],
+) -> Vec<usize> {
+    let is_rescheduled = |version: &VersionHistory<'_>| {
+        let entries = Revisions::from_fn(|side| {
+            Some(&maps[side].matcher.versions()[version.indices[side]?].version.expirable)
+        });
+        entries.old.is_some_and(|old| {
+            entries.new.is_none_or(|new| {
+                *old.classification != *new.classification
+                    || old.expiration_date.time() != new.expiration_date.time()
+                    || version.is_edited && !(old.stages().is_empty() && new.stages().is_empty())
+            })
+        })
+    };
+    (0..versions.len()).filter(|position| is_rescheduled(&versions[*position])).collect()
+}
+
+fn list_withdrawals(
+    maps: Revisions<&FlavorMap<'_, '_>>,
+    versions: &[VersionHistory<'_>],
+    rescheduled: &[usize],
+    now: Time,
+) -> Vec<Withdrawal> {
+    if rescheduled.is_empty() {
+        return Vec::new();
+    }
+    let mut dates = Vec::new();
+    for side in Side::BOTH {
+        for index in versions.iter().filter_map(|version| version.indices[side]) {
+            let transitions = maps[side].matcher.versions()[index].version.expirable.transitions();
+            dates.extend(transitions.into_iter().map(|(date, _)| date).filter(|date| *date >= now));
+        }
+    }
+    dates.sort_unstable();
+    dates.dedup();
+    let dates = [None].into_iter().chain(dates.into_iter().map(Some));
+    let withdrawals = dates.map(|date| {
+        let time = date.map_or(now, |date| Time::from_unix(date.unix().saturating_add(1)));
+        let mut withdrawn = rescheduled.to_vec();
+        withdrawn.retain(|own| {
+            versions[*own].is_active(maps, Side::Old, time)
+                && !versions[*own].is_active(maps, Side::New, time)
+        });
+        Withdrawal { date, time, versions: withdrawn }
+    });
+    withdrawals.filter(|withdrawal| !withdrawal.versions.is_empty()).collect()
+}

@@ -1,0 +1,172 @@
+//! Finds everything that an edit takes from the machine types of a profile: for each class of machine
+//! types, in each region, now and after each date. Nothing else decides what a loss is.
+//!
+//! A version that expires or is removed is no loss while the machine type runs a later one. Neither is
+//! the end of a release or an image for all machine types.
+
+mod defaults;
+mod images;
+mod machine;
+mod releases;
+
+use std::cell::LazyCell;
+use std::collections::HashMap;
+
+use self::images::ImageHistory;
+use self::machine::ComparedMachine;
+use super::HardwareConflict;
+use super::comparison::MapComparison;
+use crate::base::grouping::group_by_key;
+use crate::base::model::time::Time;
+use crate::base::revisions::{Revisions, Side};
+use crate::gardener::matching::IndexedImageVersion;
+
+/// Something that usable machine types lose.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub(crate) struct Loss {
+    pub kind: LossKind,
+    pub image: String,
+    pub version: String,
+    /// Empty for all regions that offer the machine types.
+    pub regions: Vec<String>,
+    /// Set if Gardener still admits a version, but it does not boot.
+    pub failure: Option<BootFailure>,
+}
+
+/// Most important first. The loss begins after its date, or else at once.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub(crate) enum LossKind {
+    /// No version of any image is left.
+    LastImage(Option<Time>),
+    /// No version of this image is left.
+    LastVersion(Option<Time>),
+    /// Only earlier versions are left, while other machine types keep this release or a later one.
+    NewestVersion(Option<Time>),
+    /// The version stays, but no longer runs.
+    Pair,
+    /// The version becomes the default, and does not boot.
+    Default { is_new_machine_type: bool },
+    /// No version of a new release runs, although its predecessor does.
+    Release {
+        predecessor: String,
+        /// The suffix of the predecessor, if the new release lacks that variant.
+        variant: Option<String>,
+    },
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub(crate) struct BootFailure {
+    pub version: String,
+    pub conflict: HardwareConflict,
+    /// Whether the flavor states what the image needs, so that the machine type claims too much.
+    pub is_declared: bool,
+}
+
+/// Limits the comparison to what can differ.
+#[derive(Clone, Copy)]
+pub(crate) struct LossScope<'s> {
+    pub now: Time,
+    /// Whether an existing machine type may get another provider image for a version.
+    pub is_edited: &'s dyn Fn((&str, &str)) -> bool,
+    /// Whether a project changes an image. For the other images, its parent answers for the machine
+    /// types that it inherits.
+    pub is_own_image: &'s dyn Fn(&str) -> bool,
+}
+
+impl Loss {
+    fn new(kind: LossKind, entry: &IndexedImageVersion<'_, '_>) -> Self {
+        Self {
+            kind,
+            image: (*entry.image.name).to_owned(),
+            version: (*entry.version.version()).to_owned(),
+            regions: Vec::new(),
+            failure: None,
+        }
+    }
+
+    /// Whether nothing is left for the machine types, at once and everywhere.
+    pub(crate) fn is_total(&self) -> bool {
+        self.kind == LossKind::LastImage(None) && self.regions.is_empty()
+    }
+}
+
+impl<'t> MapComparison<'_, '_, 't> {
+    /// Returns each loss with its machine types.
+    pub(crate) fn list_losses(self, scope: LossScope<'_>) -> Vec<(Loss, Vec<&'t str>)> {
+        let Revisions { old, new } = self.maps;
+        let images = ImageHistory::list(self.maps, scope);
+        let own_images: Vec<_> =
+            images.iter().filter(|image| (scope.is_own_image)(image.name)).collect();
+        let all_images: Vec<_> = images.iter().collect();
+        let includes_inherited = own_images.iter().any(|image| image.is_edited);
+        let machines = new.matcher.machines();
+        let is_own = |index: usize| !machines[index].machine_type.name.span.is_elsewhere();
+        let previous = self.pair_machine_types();
+        let was_own = |index: usize| {
+            previous[index].is_some_and(|own| {
+                !old.matcher.machines()[own].machine_type.name.span.is_elsewhere()
+            })
+        };
+        let selected = (0..machines.len()).filter(|index| {
+            (includes_inherited || is_own(*index) || was_own(*index))
+                && machines[*index].is_usable()
+                && machines[*index].nth == 1
+        });
+        let classes = new.matcher.classify_machine_types(selected, |index| {
+            let before = previous[index].map(|index| &old.matcher.machines()[index]);
+            let before = before.map(|machine| (machine.class, old.hardware_group(machine)));
+            (new.hardware_group(&machines[index]), before, is_own(index) || was_own(index))
+        });
+        let mut losses = Vec::new();
+        for class in &classes {
+            let index = class.indices[0];
+            let relevant = if is_own(index) || was_own(index) { &all_images } else { &own_images };
+            let found = match previous[index] {
+                Some(before) => {
+                    ComparedMachine::new(self, Revisions::new(before, index), &images, scope.now)
+                        .list_losses(relevant)
+                }
+                None => new.list_unbootable_defaults(class.first, scope.now),
+            };
+            losses.extend(found.into_iter().map(|loss| (loss, class)));
+        }
+        let groups = group_by_key(losses).into_iter();
+        groups
+            .map(|(loss, classes)| (loss, classes.iter().flat_map(|class| class.names()).collect()))
+            .collect()
+    }
+
+    /// Returns the old index of each machine type, if it was usable.
+    fn pair_machine_types(self) -> Vec<Option<usize>> {
+        let Revisions { old, new } = self.maps.map(|map| map.matcher.machines());
+        let positions = LazyCell::new(|| {
+            let names = old.iter().enumerate().rev();
+            HashMap::<_, _>::from_iter(names.map(|(index, own)| (*own.machine_type.name, index)))
+        });
+        let pairs = new.iter().enumerate().map(|(index, machine)| {
+            let name = *machine.machine_type.name;
+            let is_in_place = old.get(index).is_some_and(|own| *own.machine_type.name == name);
+            let previous = if is_in_place { index } else { *positions.get(name)? };
+            old[previous].is_usable().then_some(previous)
+        });
+        pairs.collect()
+    }
+
+    /// Returns a version that Gardener admitted for a machine type, if it now admits none. This uses no
+    /// facts about hardware, so it also shows when one of those is wrong. Without a time, expired versions count.
+    pub(crate) fn find_last_admitted(
+        self,
+        machine: Revisions<usize>,
+        time: Option<Time>,
+    ) -> Option<usize> {
+        let find = |side: Side| {
+            let map = self.maps[side];
+            let machine = &map.matcher.machines()[machine[side]];
+            (0..map.matcher.versions().len()).find(|version| {
+                time.is_none_or(|time| map.matcher.current(*version, time).is_active())
+                    && map.list_regions_without_image(machine, *version).is_some()
+            })
+        };
+        find(Side::New).is_none().then(|| find(Side::Old))?
+    }
+}

@@ -1,0 +1,116 @@
+//! Compares a new release with its predecessor. A release consists of all versions with the same number,
+//! such as `2.1.0` and `2.1.0-gen2`.
+
+use super::images::VersionHistory;
+use super::machine::ComparedMachine;
+use super::{Loss, LossKind};
+use crate::base::hardware_words::{
+    BOOT_MODE, GENERATION, PROCESSOR, is_variant_suffix, split_words,
+};
+use crate::base::revisions::Side;
+use crate::gardener::flavor_map::MapCell;
+use crate::gardener::flavor_map::conflicts::SelectedImage;
+use crate::gardener::hardware::BOOT_PROPERTIES;
+
+pub(super) struct NewRelease<'t> {
+    versions: Vec<VersionHistory<'t>>,
+    /// The versions of the highest earlier release in the old revision.
+    predecessors: Vec<VersionHistory<'t>>,
+}
+
+/// `versions` are those of one image, newest first.
+pub(super) fn list_new_releases<'t>(versions: &[VersionHistory<'t>]) -> Vec<NewRelease<'t>> {
+    let select = |release: &[VersionHistory<'t>], side: Side| {
+        let current: Vec<_> = release.iter().filter(|own| own.is_current[side]).copied().collect();
+        current.iter().any(is_general).then_some(current)
+    };
+    let releases: Vec<_> = versions.chunk_by(|a, b| a.release == b.release).collect();
+    let added = releases
+        .iter()
+        .enumerate()
+        .filter(|(_, release)| release.iter().all(|own| own.indices.old.is_none()));
+    let added = added.filter_map(|(position, release)| {
+        Some(NewRelease {
+            versions: select(release, Side::New)?,
+            predecessors: releases[position..].iter().find_map(|own| select(own, Side::Old))?,
+        })
+    });
+    added.collect()
+}
+
+/// A special build, such as `-fips` or `-metal`, may be released on its own schedule.
+fn is_general(version: &VersionHistory<'_>) -> bool {
+    split_words(version.suffix).all(|word| {
+        !is_variant_suffix(&word.to_ascii_lowercase())
+            || [PROCESSOR, GENERATION, BOOT_MODE].iter().any(|own| own.read_suffix(word).is_some())
+    })
+}
+
+impl<'t> ComparedMachine<'_, '_, 't> {
+    pub(super) fn find_missed_release(&self, release: &NewRelease<'t>) -> Option<Loss> {
+        let versions = release.versions.iter();
+        let unserved = versions.fold(self.regions.clone(), |regions, version| {
+            self.exclude_served(Side::New, version, &regions)
+        });
+        release.predecessors.iter().find_map(|predecessor| {
+            let lacks_variant = !predecessor.suffix.is_empty()
+                && release.versions.iter().all(|own| own.suffix != predecessor.suffix);
+            let missed = if lacks_variant && self.needs_variant(predecessor.suffix, release) {
+                &self.regions
+            } else if is_general(predecessor) {
+                &unserved
+            } else {
+                return None;
+            };
+            let regions = self.select_formerly_served(predecessor, missed);
+            let entry = &self.comparison.maps.old.matcher.versions()[predecessor.indices.old?];
+            let is_everywhere = missed.len() == self.regions.len();
+            let kind = LossKind::Release {
+                predecessor: (*entry.version.version()).to_owned(),
+                variant: (lacks_variant
+                    && is_everywhere
+                    && split_words(predecessor.suffix).all(is_variant_suffix))
+                .then(|| predecessor.suffix.to_owned()),
+            };
+            let successor = release
+                .versions
+                .iter()
+                .find(|own| own.suffix == predecessor.suffix)
+                .unwrap_or(&release.versions[0]);
+            let mut loss = self.build_loss(kind, successor, &regions)?;
+            if is_everywhere {
+                loss.regions.clear();
+            }
+            Some(loss)
+        })
+    }
+
+    /// Whether the machine type has only the value that a suffix names, and nothing shows that a version
+    /// of the release has that value.
+    fn needs_variant(&self, suffix: &str, release: &NewRelease<'t>) -> bool {
+        let map = self.comparison.maps.new;
+        let machine = self.entries.new;
+        let provider = *map.matcher.profile().provider_type;
+        let mut limits = map.boot_index.into_iter().flat_map(|index| &index.limits(machine).facts);
+        limits.any(|limit| {
+            let row = BOOT_PROPERTIES.iter().find(|row| row.property == limit.property);
+            let is_named = |suffix: &str| {
+                let mut values =
+                    split_words(suffix).filter_map(|word| row?.read_keyword(provider, word));
+                values.any(|value| limit.supported == [value])
+            };
+            let is_known = |version: usize| {
+                let artifact = map.cell(machine.class, version).and_then(MapCell::first_image);
+                let image =
+                    SelectedImage { version, flavor: map.find_flavor(machine, version), artifact };
+                let facts = machine.architecture.and_then(|own| map.list_image_facts(image, own));
+                facts.is_some_and(|facts| facts.iter().any(|fact| fact.property == limit.property))
+            };
+            is_named(suffix)
+                && !release
+                    .versions
+                    .iter()
+                    .any(|own| is_named(own.suffix) || own.indices.new.is_some_and(is_known))
+        })
+    }
+}

@@ -1,0 +1,320 @@
+//! Describes a NamespacedCloudProfile by how its answers differ from its parent's. Only the rows and
+//! columns of the flavor map that it adds or overrides are computed.
+
+use std::collections::HashMap;
+
+use crate::analysis::Snapshot;
+use crate::analysis::landscape::DecodedObject;
+use crate::analysis::messages::answers::describe_answer;
+use crate::analysis::messages::image_version;
+use crate::analysis::messages::losses::describe_regions;
+use crate::analysis::resolution::effective_profile::{EffectiveProfile, ProfileObjects};
+use crate::analysis::resolution::indexed_profile::IndexedProfile;
+use crate::base::grouping::group_by_key;
+use crate::base::model::cloudprofile::ExpirableVersion;
+use crate::base::model::time::Time;
+use crate::gardener::flavor_map::comparison::MappedPair;
+use crate::gardener::flavor_map::{Answer, FlavorMap};
+use crate::gardener::matching::{IndexedImageVersion, Matcher};
+use crate::ops::editing::expiration_date;
+
+/// The parents whose own answer is shown, and that have children among the selected profiles.
+pub(crate) struct ShownParents<'a>(Vec<IndexedProfile<'a>>);
+
+/// The requested entries of a child. Indices refer to its matcher.
+pub(crate) struct RequestedEntries<'r> {
+    pub machines: &'r [usize],
+    pub versions: &'r [usize],
+    pub includes_kubernetes: bool,
+    pub now: Time,
+}
+
+pub(crate) struct ProjectSummary {
+    pub name: String,
+    pub parent: String,
+    /// Problems come first.
+    pub differences: Vec<Difference>,
+}
+
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Difference {
+    /// A machine type of the project runs none of the requested versions.
+    UnservedType(String),
+    /// A version of the project does not run, or an inherited one that runs in the parent.
+    Failure {
+        version: String,
+        reason: String,
+        machine_types: MachineTypes,
+    },
+    /// An inherited version has other provider images than in the parent.
+    OtherImage {
+        version: String,
+        machine_types: MachineTypes,
+    },
+    /// `None` if the image has no default version in the project.
+    Default {
+        image: String,
+        version: Option<String>,
+        machine_types: MachineTypes,
+    },
+    AddedType {
+        name: String,
+        running: usize,
+        versions: usize,
+    },
+    AddedVersion(String, Schedule),
+    Rescheduled(String, Schedule),
+}
+
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum MachineTypes {
+    /// All that are requested.
+    All,
+    One(String),
+    Several(usize),
+}
+
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct Schedule {
+    pub classification: String,
+    pub expires: Option<Time>,
+}
+
+impl Schedule {
+    fn new(version: &ExpirableVersion<'_>, now: Time) -> Self {
+        Self {
+            classification: version.classification_at(now).as_str().to_owned(),
+            expires: expiration_date(version),
+        }
+    }
+}
+
+impl<'a> ShownParents<'a> {
+    /// `has_answer` says whether the request matches any entries of a parent.
+    pub(crate) fn new<'t: 'a>(
+        selected: &[ProfileObjects<'t>],
+        snapshot: &'a Snapshot<'t>,
+        has_answer: &dyn Fn(&Matcher<'_, '_>) -> bool,
+    ) -> Self {
+        let has_child = |item: &DecodedObject<'_>| {
+            selected.iter().filter_map(|own| own.parent).any(|parent| parent.is_same_object(item))
+        };
+        let parents = selected.iter().filter(|own| own.parent.is_none() && has_child(own.item));
+        let parents = parents
+            .filter_map(|own| Some(IndexedProfile::new(snapshot.profile_for(own.item).ok()?)));
+        Self(parents.filter(|parent| has_answer(&parent.matcher)).collect())
+    }
+
+    pub(crate) fn find(&self, child: &EffectiveProfile<'_>) -> Option<&IndexedProfile<'a>> {
+        let item = child.parent?;
+        self.0.iter().find(|parent| parent.profile.item.is_same_object(item))
+    }
+}
+
+/// `map` belongs to `child`, and has the requested regions.
+pub(crate) fn summarize_project(
+    parent: &IndexedProfile<'_>,
+    child: &EffectiveProfile<'_>,
+    map: &FlavorMap<'_, '_>,
+    requested: &RequestedEntries<'_>,
+) -> ProjectSummary {
+    let mut differences = Vec::new();
+    if !child.inherits_all_pairs() {
+        let mut regions = parent.profile.regions();
+        regions.retain(|region| map.regions().iter().any(|own| own == region));
+        differences = compare_pairs(&parent.build_map(regions), child, map, requested);
+    }
+    if requested.includes_kubernetes {
+        let inherited = &parent.profile.profile.kubernetes_versions;
+        for entry in child.profile.kubernetes_versions.iter() {
+            let same = inherited.iter().find(|own| *own.version == *entry.version);
+            differences.extend(compare_schedules(same, entry, "Kubernetes", requested.now));
+        }
+    }
+    differences.sort_unstable();
+    ProjectSummary {
+        name: child.item.object.qualified(),
+        parent: parent.profile.item.object.qualified(),
+        differences,
+    }
+}
+
+fn compare_schedules(
+    parent: Option<&ExpirableVersion<'_>>,
+    child: &ExpirableVersion<'_>,
+    component: &str,
+    now: Time,
+) -> Option<Difference> {
+    let schedule = Schedule::new(child, now);
+    let name = || image_version(component, *child.version);
+    match parent {
+        None => Some(Difference::AddedVersion(name(), schedule)),
+        Some(parent) => (Schedule::new(parent, now) != schedule)
+            .then(|| Difference::Rescheduled(name(), schedule)),
+    }
+}
+
+fn name_version<'t>(entry: &IndexedImageVersion<'_, 't>) -> (&'t str, &'t str) {
+    (*entry.image.name, *entry.version.version())
+}
+
+fn compare_pairs(
+    parent: &FlavorMap<'_, '_>,
+    child: &EffectiveProfile<'_>,
+    map: &FlavorMap<'_, '_>,
+    requested: &RequestedEntries<'_>,
+) -> Vec<Difference> {
+    let now = requested.now;
+    let machines = map.matcher.machines();
+    let versions = map.matcher.versions();
+    let (inherited, own): (Vec<usize>, Vec<usize>) = requested
+        .machines
+        .iter()
+        .partition(|index| machines[**index].machine_type.name.span.is_elsewhere());
+    let mut differences: Vec<_> =
+        own.iter().map(|index| examine_own_type(map, *index, requested)).collect();
+    let own_versions = child.list_own_versions();
+    let mut edited = requested.versions.to_vec();
+    edited.retain(|index| {
+        own_versions.as_ref().is_none_or(|own| own.contains(&name_version(&versions[*index])))
+    });
+    if edited.is_empty() {
+        return differences;
+    }
+    let parent_versions: HashMap<_, usize> =
+        parent.matcher.versions().iter().map(name_version).zip(0..).collect();
+    let parent_machines: HashMap<_, usize> =
+        parent.matcher.machines().iter().map(|own| *own.machine_type.name).zip(0..).collect();
+    let find_in_parent =
+        |index: usize| parent_versions.get(&name_version(&versions[index])).copied();
+    for &index in &edited {
+        let same =
+            find_in_parent(index).map(|own| &parent.matcher.versions()[own].version.expirable);
+        differences.extend(compare_schedules(
+            same,
+            &versions[index].version.expirable,
+            *versions[index].image.name,
+            now,
+        ));
+    }
+    let mut images: Vec<&str> = edited.iter().map(|index| *versions[*index].image.name).collect();
+    images.dedup();
+    edited.retain(|index| map.matcher.current(*index, now).is_active());
+    let classes = map.matcher.classify_machine_types(inherited.iter().copied(), |index| {
+        map.hardware_group(&machines[index])
+    });
+    let mut by_class = Vec::new();
+    for class in &classes {
+        let Some(&in_parent) = parent_machines.get(*class.first.machine_type.name) else {
+            continue;
+        };
+        for &version in &edited {
+            let before =
+                find_in_parent(version).map(|version| MappedPair { machine: in_parent, version });
+            let found = compare_pair(
+                parent,
+                before,
+                map,
+                MappedPair { machine: class.indices[0], version },
+            );
+            by_class.extend(found.map(|difference| (difference, class)));
+        }
+        for image in &images {
+            let version = name_default(map, class.indices[0], image, now);
+            if version != name_default(parent, in_parent, image, now) {
+                let difference = Difference::Default {
+                    image: (*image).to_owned(),
+                    version,
+                    machine_types: MachineTypes::All,
+                };
+                by_class.push((difference, class));
+            }
+        }
+    }
+    for (mut difference, classes) in group_by_key(by_class) {
+        if let Difference::Failure { machine_types, .. }
+        | Difference::OtherImage { machine_types, .. }
+        | Difference::Default { machine_types, .. } = &mut difference
+        {
+            *machine_types = match classes.iter().map(|class| class.indices.len()).sum() {
+                count if count == requested.machines.len() => MachineTypes::All,
+                1 => MachineTypes::One((*classes[0].first.machine_type.name).to_owned()),
+                count => MachineTypes::Several(count),
+            };
+        }
+        differences.push(difference);
+    }
+    differences
+}
+
+fn name_default(map: &FlavorMap<'_, '_>, machine: usize, image: &str, now: Time) -> Option<String> {
+    let index = map.find_default(&map.matcher.machines()[machine], image, now)?;
+    Some((*map.matcher.versions()[index].version.version()).to_owned())
+}
+
+fn examine_own_type(
+    map: &FlavorMap<'_, '_>,
+    machine: usize,
+    requested: &RequestedEntries<'_>,
+) -> Difference {
+    let entry = &map.matcher.machines()[machine];
+    let name = (*entry.machine_type.name).to_owned();
+    let active = requested
+        .versions
+        .iter()
+        .filter(|own| map.matcher.current(**own, requested.now).is_active());
+    match active
+        .clone()
+        .filter(|own| map.answer_if_compatible(entry, **own) == Some(Answer::Runs))
+        .count()
+    {
+        0 => Difference::UnservedType(name),
+        running => Difference::AddedType { name, running, versions: active.count() },
+    }
+}
+
+/// `inherited` is the same pair in the parent, if it has the version.
+fn compare_pair(
+    parent: &FlavorMap<'_, '_>,
+    inherited: Option<MappedPair>,
+    map: &FlavorMap<'_, '_>,
+    pair: MappedPair,
+) -> Option<Difference> {
+    let (image, version) = name_version(&map.matcher.versions()[pair.version]);
+    let machine_types = MachineTypes::All;
+    if inherited
+        .is_some_and(|inherited| list_references(parent, inherited) == list_references(map, pair))
+    {
+        return None;
+    }
+    let version = image_version(image, version);
+    match explain_failure(map, pair) {
+        Some(reason) => Some(Difference::Failure { version, reason, machine_types }),
+        None => inherited.map(|_| Difference::OtherImage { version, machine_types }),
+    }
+}
+
+/// Returns the names of the provider image in each region, or `None` for an incompatible pair.
+fn list_references<'t>(map: &FlavorMap<'_, 't>, pair: MappedPair) -> Option<Vec<Vec<&'t str>>> {
+    map.is_admitted(&map.matcher.machines()[pair.machine], pair.version).then(|| {
+        let images = map.list_node_images(pair).into_iter();
+        images
+            .map(|image| {
+                image.iter().flat_map(|own| own.artifact.names()).map(|(_, name)| name).collect()
+            })
+            .collect()
+    })
+}
+
+/// Returns why a pair does not run in every region that offers the machine type.
+fn explain_failure(map: &FlavorMap<'_, '_>, pair: MappedPair) -> Option<String> {
+    let machine = &map.matcher.machines()[pair.machine];
+    let answer = map.answer(machine, pair.version);
+    if answer != Answer::Runs {
+        return Some(describe_answer(&answer));
+    }
+    let missing = map.list_regions_without_image(machine, pair.version)?.into_iter();
+    let missing: Vec<_> =
+        missing.filter(|region| map.is_offered(machine.class, region)).map(str::to_owned).collect();
+    (!missing.is_empty()).then(|| format!("no provider image{}", describe_regions(&missing)))
+}

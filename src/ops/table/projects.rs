@@ -1,0 +1,52 @@
+//! Applies the filters of a table to a NamespacedCloudProfile that is shown as a difference from its parent.
+
+use super::TableFilters;
+use super::filter::matches_any;
+use crate::analysis::resolution::effective_profile::EffectiveProfile;
+use crate::analysis::resolution::indexed_profile::IndexedProfile;
+use crate::base::model::time::Time;
+use crate::gardener::flavor_map::FlavorMap;
+use crate::gardener::matching::{Matcher, NamePattern};
+use crate::ops::projects::{ProjectSummary, RequestedEntries, summarize_project};
+
+impl TableFilters {
+    /// Whether a profile has a region, a row and a column that pass.
+    pub(crate) fn selects_pairs(
+        &self,
+        matcher: &Matcher<'_, '_>,
+        regions: &[NamePattern],
+        now: Time,
+    ) -> bool {
+        let mut listed = matcher.profile().regions.iter();
+        (regions.is_empty() || listed.any(|own| matches_any(regions, *own.name)))
+            && self.select_machines(matcher).is_ok()
+            && self.select_versions(matcher, now).is_ok()
+    }
+
+    /// Returns `None` if no row or no column passes.
+    pub(crate) fn summarize_project(
+        &self,
+        parent: &IndexedProfile<'_>,
+        child: &EffectiveProfile<'_>,
+        regions: &[NamePattern],
+        now: Time,
+    ) -> Option<ProjectSummary> {
+        let matcher = Matcher::new(&child.profile);
+        let mut selected = self.select_machines(&matcher).ok()?.into_iter().peekable();
+        let all = matcher.machines();
+        let machines = (0..all.len())
+            .filter(|index| selected.next_if(|own| std::ptr::eq(*own, &all[*index])).is_some());
+        let requested = RequestedEntries {
+            machines: &Vec::from_iter(machines),
+            versions: &self.select_versions(&matcher, now).ok()?,
+            includes_kubernetes: true,
+            now,
+        };
+        let mut names = child.regions();
+        names.retain(|name| matches_any(regions, name));
+        let catalog = child.decoded_catalog();
+        let boot_index = parent.boot_index.extend(&matcher, &child.item.hardware(&child.profile));
+        let map = FlavorMap::new(&matcher, child.evidence(catalog.as_ref(), &boot_index), names);
+        Some(summarize_project(parent, child, &map, &requested))
+    }
+}

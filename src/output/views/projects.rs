@@ -1,0 +1,134 @@
+//! Lists how the answers of `match` and `table` differ in the NamespacedCloudProfiles of a parent.
+
+use std::cmp::Reverse;
+
+use crate::analysis::messages::{
+    format_date, group_by_key, join_truncated, pluralize, truncate_list,
+};
+use crate::base::model::lifecycle::Classification;
+use crate::base::model::natural::natural_all;
+use crate::base::sort::StableSort as _;
+use crate::ops::projects::{Difference, MachineTypes, ProjectSummary, Schedule};
+use crate::output::{DefinitionEntry, Document};
+
+const MAX_GROUPS: usize = 6;
+const MAX_NAMES: usize = 2;
+const MAX_DIFFERENCES: usize = 4;
+
+/// Worst first.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Status {
+    Fails,
+    PartlyFails,
+    Runs,
+}
+
+impl Status {
+    fn new(differences: &[Difference]) -> Self {
+        let statuses = differences.iter().map(|difference| match difference {
+            Difference::UnservedType(_)
+            | Difference::Default { version: None, .. }
+            | Difference::Failure { machine_types: MachineTypes::All, .. } => Self::Fails,
+            Difference::Failure { .. } => Self::PartlyFails,
+            _ => Self::Runs,
+        });
+        statuses.min().unwrap_or(Self::Runs)
+    }
+
+    fn symbol(self, ascii: bool) -> &'static str {
+        match self {
+            Self::Fails if ascii => "x",
+            Self::Fails => "✗",
+            Self::PartlyFails => "!",
+            Self::Runs => "~",
+        }
+    }
+}
+
+/// Appends a section for each parent.
+pub(crate) fn write_projects(mut projects: Vec<ProjectSummary>, ascii: bool, out: &mut Document) {
+    projects.stable_sort_by(|a, b| natural_all([&*a.parent, &*a.name], [&*b.parent, &*b.name]));
+    for (parent, family) in group_by_key(projects.iter().map(|own| (&own.parent, own))) {
+        out.separate();
+        out.heading(format!(
+            "{} of {parent}; --expand shows each in full",
+            pluralize(family.len(), "NamespacedCloudProfile")
+        ));
+        let (equal, different): (Vec<&ProjectSummary>, Vec<_>) =
+            family.iter().partition(|own| own.differences.is_empty());
+        let mut groups = group_by_key(different.iter().map(|own| (&own.differences, &own.name)));
+        groups.stable_sort_by_key(|(differences, names)| {
+            (Status::new(differences), Reverse(names.len()))
+        });
+        let (shown, omitted) = groups.split_at(groups.len().min(MAX_GROUPS));
+        let mut entries = Vec::new();
+        for (differences, names) in shown {
+            let clauses =
+                truncate_list(differences.iter().map(describe_difference), MAX_DIFFERENCES, "and ");
+            let text =
+                format!("{}: {}", join_truncated(names, MAX_NAMES, MAX_NAMES), clauses.join("; "));
+            entries.push(DefinitionEntry::symbol(Status::new(differences).symbol(ascii), text));
+        }
+        for (status, counts) in
+            group_by_key(omitted.iter().map(|(own, names)| (Status::new(own), names.len())))
+        {
+            let subject =
+                if status == Status::Runs { "other differences" } else { "pairs that do not run" };
+            let text = format!("{} more with {subject}", counts.iter().sum::<usize>());
+            entries.push(DefinitionEntry::symbol(status.symbol(ascii), text));
+        }
+        if !equal.is_empty() {
+            let names = join_truncated(equal.iter().map(|own| &own.name), MAX_NAMES, MAX_NAMES);
+            entries.push(DefinitionEntry::symbol(
+                "=",
+                format!("{names}: the same answer as the parent"),
+            ));
+        }
+        out.list(entries);
+    }
+}
+
+fn describe_difference(difference: &Difference) -> String {
+    match difference {
+        Difference::UnservedType(name) => {
+            format!("its machine type {name} runs none of these versions")
+        }
+        Difference::Failure { version, reason, machine_types } => {
+            format!("{version} does not run{} ({reason})", name_machine_types("on", machine_types))
+        }
+        Difference::OtherImage { version, machine_types } => format!(
+            "{version} has a different provider image{}",
+            name_machine_types("for", machine_types)
+        ),
+        Difference::Default { image, version: Some(version), machine_types } => {
+            format!("{image} defaults to {version}{}", name_machine_types("for", machine_types))
+        }
+        Difference::Default { image, version: None, machine_types } => {
+            format!("{image} has no default version{}", name_machine_types("for", machine_types))
+        }
+        Difference::AddedType { name, running, versions } => {
+            format!("adds {name}, which runs {running} of {}", pluralize(*versions, "version"))
+        }
+        Difference::AddedVersion(version, schedule) => {
+            format!("adds {version} ({})", describe_schedule(schedule))
+        }
+        Difference::Rescheduled(version, schedule) => {
+            format!("{version} is {}", describe_schedule(schedule))
+        }
+    }
+}
+
+fn name_machine_types(preposition: &str, machine_types: &MachineTypes) -> String {
+    match machine_types {
+        MachineTypes::All => String::new(),
+        MachineTypes::One(name) => format!(" {preposition} {name}"),
+        MachineTypes::Several(count) => format!(" {preposition} {count} machine types"),
+    }
+}
+
+fn describe_schedule(schedule: &Schedule) -> String {
+    match schedule.expires.filter(|_| schedule.classification != Classification::Expired.as_str()) {
+        Some(date) => format!("{} until {}", schedule.classification, format_date(date)),
+        None => schedule.classification.clone(),
+    }
+}

@@ -1,0 +1,102 @@
+//! Compares `check` with a reference model that shares no code with cpcap. A loss in the model gives
+//! `!` or `✗` and names an affected machine type, and cpcap reports no other loss.
+
+mod generator;
+mod manifests;
+mod model;
+
+use std::collections::BTreeSet;
+
+use fastrand::Rng;
+
+use self::generator::{edit_garden, generate_garden};
+use self::manifests::{write_parent, write_projects, write_shoot};
+use self::model::{Garden, list_harmed_types};
+use crate::common::Dir;
+use crate::common::recorded::count_seeds;
+
+/// Each sentence about a loss has one of these.
+const LOSS_PHRASES: [&str; 6] = [
+    "can no longer run",
+    "no image is left",
+    "no version of linux is left",
+    "no version from linux",
+    "does not run on",
+    "variant for",
+];
+
+fn check_edit(old: &Garden, new: &Garden, are_projects_stored: bool) -> String {
+    let dir = Dir::with(&[
+        (".cpcap.yaml", "check: {allow-missing: [shoots]}\n"),
+        ("old/parent.yaml", &write_parent(old)),
+        ("new/parent.yaml", &write_parent(new)),
+    ]);
+    let mut export = if old.has_shoot { write_shoot(old) } else { String::new() };
+    if are_projects_stored {
+        export += &write_projects(old);
+    } else if old.profiles.len() > 1 {
+        dir.write("old/projects.yaml", write_projects(old));
+        dir.write("new/projects.yaml", write_projects(new));
+    }
+    let mut args = vec!["check", "--rendered", "old", "new", "--expand"];
+    if !export.is_empty() {
+        dir.write("export.yaml", &export);
+        args.push("--stored=export.yaml");
+    }
+    dir.run(&args).stdout
+}
+
+/// Joins the wrapped lines of the verdict, and those of each entry and each detail.
+fn list_sentences(report: &str) -> Vec<String> {
+    let (verdict, entries) = report.split_once("\n\n").unwrap_or((report, ""));
+    let entries =
+        entries.replace("\n          ", " ").replace("\n        ", "\n").replace("\n      ", " ");
+    let entries = entries.lines().filter(|line| !line.starts_with("help:")).map(str::to_owned);
+    entries.chain([verdict.replace("\n  ", " ")]).collect()
+}
+
+fn find_disagreement(report: &str, garden: &Garden, harmed: &BTreeSet<String>) -> Option<String> {
+    let sentences = list_sentences(report);
+    let machines = garden.profiles.iter().flat_map(|profile| &profile.machines);
+    let unharmed = machines.filter(|machine| !harmed.contains(&machine.name));
+    let false_alarm = sentences.iter().find(|sentence| {
+        LOSS_PHRASES.iter().any(|phrase| sentence.contains(phrase))
+            && (harmed.is_empty() || unharmed.clone().any(|own| sentence.contains(&own.name)))
+    });
+    if let Some(sentence) = false_alarm {
+        return Some(format!("the model has no such loss: {sentence}"));
+    }
+    if harmed.is_empty() || report.starts_with('✗') {
+        return None;
+    }
+    if !report.starts_with('!') {
+        return Some("the mark hides a loss".to_owned());
+    }
+    let unnamed = harmed.iter().find(|name| !sentences.iter().any(|own| own.contains(*name)));
+    unnamed.map(|name| format!("{name} is not named"))
+}
+
+#[test]
+fn check_reports_exactly_the_losses_of_the_model() {
+    let seeds = count_seeds(120, 2000);
+    let mut failures = Vec::new();
+    let mut warned = 0;
+    let mut ticked = 0;
+    for seed in 0..seeds {
+        let mut rng = Rng::with_seed(seed);
+        let old = generate_garden(&mut rng);
+        let are_projects_stored = rng.bool();
+        let new = edit_garden(&mut rng, &old, !are_projects_stored);
+        let harmed = list_harmed_types(&old, &new);
+        let report = check_edit(&old, &new, are_projects_stored);
+        if let Some(reason) = find_disagreement(&report, &new, &harmed) {
+            failures.push(format!(
+                "seed {seed}: {reason}\nharmed: {harmed:?}\n{old:?}\n{new:?}\n{report}"
+            ));
+        }
+        warned += u64::from(!harmed.is_empty() && report.starts_with('!'));
+        ticked += u64::from(report.starts_with('✓'));
+    }
+    assert!(failures.is_empty(), "{}\n{} seeds fail", failures.join("\n"), failures.len());
+    assert!(warned > seeds / 8 && ticked > seeds / 8, "{warned} warnings, {ticked} ticks");
+}
