@@ -38,7 +38,7 @@ pub(crate) struct ProjectSummary {
 
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Difference {
-    /// A machine type of the project runs none of the requested versions.
+    /// A machine type of the project runs none of the requested versions, or only expired ones.
     UnservedType(String),
     /// A version of the project does not run, or an inherited one that runs in the parent.
     Failure {
@@ -105,9 +105,13 @@ impl<'a> ShownParents<'a> {
         Self(parents.filter(|parent| has_answer(&parent.matcher)).collect())
     }
 
+    /// Returns `None` for a child that redefines a machine type of its parent, and so needs a full answer.
     pub(crate) fn find(&self, child: &EffectiveProfile<'_>) -> Option<&IndexedProfile<'a>> {
         let item = child.parent?;
-        self.0.iter().find(|parent| parent.profile.item.is_same_object(item))
+        let parent = self.0.iter().find(|parent| parent.profile.item.is_same_object(item))?;
+        let inherited = &parent.profile.profile.machine_types;
+        let mut own = child.item.body.profile()?.machine_types.iter();
+        own.all(|own| inherited.iter().all(|other| *other.name != *own.name)).then_some(parent)
     }
 }
 
@@ -249,7 +253,8 @@ fn compare_pairs(
 
 fn name_default(map: &FlavorMap<'_, '_>, machine: usize, image: &str, now: Time) -> Option<String> {
     let index = map.find_default(&map.matcher.machines()[machine], image, now)?;
-    Some((*map.matcher.versions()[index].version.version()).to_owned())
+    let name = *map.matcher.versions()[index].version.version();
+    map.matcher.current(index, now).is_active().then(|| name.to_owned())
 }
 
 fn examine_own_type(
@@ -259,18 +264,15 @@ fn examine_own_type(
 ) -> Difference {
     let entry = &map.matcher.machines()[machine];
     let name = (*entry.machine_type.name).to_owned();
-    let active = requested
-        .versions
-        .iter()
-        .filter(|own| map.matcher.current(**own, requested.now).is_active());
-    match active
-        .clone()
-        .filter(|own| map.answer_if_compatible(entry, **own) == Some(Answer::Runs))
-        .count()
-    {
-        0 => Difference::UnservedType(name),
-        running => Difference::AddedType { name, running, versions: active.count() },
+    let is_active = |own: &usize| map.matcher.current(*own, requested.now).is_active();
+    let mut running = requested.versions.to_vec();
+    running.retain(|own| map.answer_if_compatible(entry, *own) == Some(Answer::Runs));
+    let has_only_expired =
+        !running.iter().any(is_active) && requested.versions.iter().any(is_active);
+    if running.is_empty() || has_only_expired {
+        return Difference::UnservedType(name);
     }
+    Difference::AddedType { name, running: running.len(), versions: requested.versions.len() }
 }
 
 /// `inherited` is the same pair in the parent, if it has the version.

@@ -26,9 +26,7 @@ enum Status {
 impl Status {
     fn new(differences: &[Difference]) -> Self {
         let statuses = differences.iter().map(|difference| match difference {
-            Difference::UnservedType(_)
-            | Difference::Default { version: None, .. }
-            | Difference::Failure { machine_types: MachineTypes::All, .. } => Self::Fails,
+            Difference::UnservedType(_) | Difference::Default { version: None, .. } => Self::Fails,
             Difference::Failure { .. } => Self::PartlyFails,
             _ => Self::Runs,
         });
@@ -91,7 +89,7 @@ pub(crate) fn write_projects(mut projects: Vec<ProjectSummary>, ascii: bool, out
 fn describe_difference(difference: &Difference) -> String {
     match difference {
         Difference::UnservedType(name) => {
-            format!("its machine type {name} runs none of these versions")
+            format!("its machine type {name} has no usable version")
         }
         Difference::Failure { version, reason, machine_types } => {
             format!("{version} does not run{} ({reason})", name_machine_types("on", machine_types))
@@ -104,7 +102,10 @@ fn describe_difference(difference: &Difference) -> String {
             format!("{image} defaults to {version}{}", name_machine_types("for", machine_types))
         }
         Difference::Default { image, version: None, machine_types } => {
-            format!("{image} has no default version{}", name_machine_types("for", machine_types))
+            format!(
+                "{image} has no usable default version{}",
+                name_machine_types("for", machine_types)
+            )
         }
         Difference::AddedType { name, running, versions } => {
             format!("adds {name}, which runs {running} of {}", pluralize(*versions, "version"))
