@@ -52,9 +52,9 @@ fn workers_keep_their_images_with_additional_capabilities() {
             let has = |item: &str, axis| values_of(&new, item, axis).map(|values| values.join(","));
             assert_eq!(has("small", "storage").as_deref(), Some("SCSI"), "{new}");
             assert_eq!(has("large", "storage").as_deref(), Some("NVMe,SCSI"));
-            assert_eq!(has("huge", "storage").as_deref(), Some("NVMe,SCSI"));
+            assert_eq!(has("huge", "storage"), None);
             assert_eq!(has("huge", "host").as_deref(), Some("metal"));
-            assert_eq!(has("small", "host").as_deref(), Some("virtual,metal"));
+            assert_eq!(has("small", "host"), None);
             // The migration is idempotent, and migrating without the capabilities first gives the
             // same result.
             dir.write("profile.yaml", &new);
