@@ -1,8 +1,10 @@
 //! What an edit does to the versions of each image, whatever the machine type.
 
 use super::LossScope;
-use super::releases::{NewRelease, list_new_releases};
 use crate::base::grouping::group_by_key;
+use crate::base::hardware_words::{
+    BOOT_MODE, GENERATION, PROCESSOR, is_variant_suffix, split_words,
+};
 use crate::base::model::lifecycle::Classification;
 use crate::base::model::time::Time;
 use crate::base::model::version::Version;
@@ -145,4 +147,38 @@ fn list_withdrawals(
         Withdrawal { date, time, versions: withdrawn }
     });
     withdrawals.filter(|withdrawal| !withdrawal.versions.is_empty()).collect()
+}
+
+pub(super) struct NewRelease<'t> {
+    pub versions: Vec<VersionHistory<'t>>,
+    /// The versions of the highest earlier release in the old revision.
+    pub predecessors: Vec<VersionHistory<'t>>,
+}
+
+/// `versions` are those of one image, newest first.
+fn list_new_releases<'t>(versions: &[VersionHistory<'t>]) -> Vec<NewRelease<'t>> {
+    let select = |release: &[VersionHistory<'t>], side: Side| {
+        let current: Vec<_> = release.iter().filter(|own| own.is_current[side]).copied().collect();
+        current.iter().any(is_general).then_some(current)
+    };
+    let releases: Vec<_> = versions.chunk_by(|a, b| a.release == b.release).collect();
+    let added = releases
+        .iter()
+        .enumerate()
+        .filter(|(_, release)| release.iter().all(|own| own.indices.old.is_none()));
+    let added = added.filter_map(|(position, release)| {
+        Some(NewRelease {
+            versions: select(release, Side::New)?,
+            predecessors: releases[position..].iter().find_map(|own| select(own, Side::Old))?,
+        })
+    });
+    added.collect()
+}
+
+/// A special build, such as `-fips` or `-metal`, may be released on its own schedule.
+pub(super) fn is_general(version: &VersionHistory<'_>) -> bool {
+    split_words(version.suffix).all(|word| {
+        !is_variant_suffix(&word.to_ascii_lowercase())
+            || [PROCESSOR, GENERATION, BOOT_MODE].iter().any(|own| own.read_suffix(word).is_some())
+    })
 }

@@ -1,50 +1,14 @@
 //! Compares a new release with its predecessor. A release consists of all versions with the same number,
 //! such as `2.1.0` and `2.1.0-gen2`.
 
-use super::images::VersionHistory;
+use super::images::{NewRelease, is_general};
 use super::machine::ComparedMachine;
 use super::{Loss, LossKind};
-use crate::base::hardware_words::{
-    BOOT_MODE, GENERATION, PROCESSOR, is_variant_suffix, split_words,
-};
+use crate::base::hardware_words::{is_variant_suffix, split_words};
 use crate::base::revisions::Side;
 use crate::gardener::flavor_map::MapCell;
 use crate::gardener::flavor_map::conflicts::SelectedImage;
 use crate::gardener::hardware::BOOT_PROPERTIES;
-
-pub(super) struct NewRelease<'t> {
-    versions: Vec<VersionHistory<'t>>,
-    /// The versions of the highest earlier release in the old revision.
-    predecessors: Vec<VersionHistory<'t>>,
-}
-
-/// `versions` are those of one image, newest first.
-pub(super) fn list_new_releases<'t>(versions: &[VersionHistory<'t>]) -> Vec<NewRelease<'t>> {
-    let select = |release: &[VersionHistory<'t>], side: Side| {
-        let current: Vec<_> = release.iter().filter(|own| own.is_current[side]).copied().collect();
-        current.iter().any(is_general).then_some(current)
-    };
-    let releases: Vec<_> = versions.chunk_by(|a, b| a.release == b.release).collect();
-    let added = releases
-        .iter()
-        .enumerate()
-        .filter(|(_, release)| release.iter().all(|own| own.indices.old.is_none()));
-    let added = added.filter_map(|(position, release)| {
-        Some(NewRelease {
-            versions: select(release, Side::New)?,
-            predecessors: releases[position..].iter().find_map(|own| select(own, Side::Old))?,
-        })
-    });
-    added.collect()
-}
-
-/// A special build, such as `-fips` or `-metal`, may be released on its own schedule.
-fn is_general(version: &VersionHistory<'_>) -> bool {
-    split_words(version.suffix).all(|word| {
-        !is_variant_suffix(&word.to_ascii_lowercase())
-            || [PROCESSOR, GENERATION, BOOT_MODE].iter().any(|own| own.read_suffix(word).is_some())
-    })
-}
 
 impl<'t> ComparedMachine<'_, '_, 't> {
     pub(super) fn find_missed_release(&self, release: &NewRelease<'t>) -> Option<Loss> {
