@@ -363,6 +363,7 @@ fn no_hidden_character_reaches_a_terminal() {
             commands.push([&[command], entry_args, &["-p", profile, "--diff"]].concat());
         }
     }
+    let invalid_glob = "a=b:\u{1b}[35m";
     // The migrated manifest is machine-readable too.
     for more in [
         &["legacy"][..],
@@ -371,7 +372,7 @@ fn no_hidden_character_reaches_a_terminal() {
         &["legacy", "--force", "--suggested=generation", "--drop-legacy"],
         &["legacy", "--force", "--capability", "a=b,c", "--set", "a=b:*"],
         &["legacy/profile.yaml", "--force", "--with", "legacy", "--suggested"],
-        &["legacy", "--capability", "a=b,c", "--set", "a=b:\u{1b}[35m"],
+        &["legacy", "--capability", "a=b,c", "--set", invalid_glob],
         &["legacy", "--suggested=\u{1b}[35m\u{202e}"],
         &["legacy", "--stage", "images", "--force"],
         &["all", "--force"],
@@ -418,11 +419,12 @@ fn no_hidden_character_reaches_a_terminal() {
         } else {
             [&args[..], &["--color", "always"]].concat()
         };
-        let ran = dir.run(&colored);
+        let run = if args.contains(&invalid_glob) { Dir::run_invalid } else { Dir::run };
+        let ran = run(&dir, &colored);
         assert!(!ran.stderr.contains("Usage:"), "{args:?}: {}", ran.stderr);
         clean(&args, &ran);
         shown += usize::from(ran.stdout.contains("u{1b}"));
-        let plain = dir.run(&args);
+        let plain = run(&dir, &args);
         assert!(!plain.stdout.contains('\u{1b}'), "{args:?}");
         clean(&args, &plain);
     }
