@@ -26,11 +26,11 @@ pub mod yaml;
 
 mod dependencies;
 mod edit;
+mod finding_sink;
 mod in_use;
 mod name;
 mod paths;
 mod report;
-mod secret_values;
 mod spec;
 mod walk;
 
@@ -57,7 +57,7 @@ use crate::base::yaml::YamlDocument;
 use crate::gardener::capability::Vocabulary;
 use crate::gardener::matching::Matcher;
 use crate::gardener::provider::part::ProviderConfigSection as ProviderPart;
-use crate::linter::rules::report::FindingSink;
+use crate::linter::rules::finding_sink::FindingSink;
 use crate::linter::suppress::Suppression;
 
 pub use dependencies::FieldDependencies;
@@ -487,7 +487,7 @@ impl Rule {
             item.file,
             FindingTarget::Object(item),
             &item.object.prefix,
-            FindingSink::Released(out),
+            FindingSink::for_library(out),
         )
     }
 
@@ -500,7 +500,13 @@ impl Rule {
         prefix: &'a FieldPath,
         out: &'a mut Vec<Finding>,
     ) -> Reporter<'a> {
-        Reporter::new(self, file, FindingTarget::Text(subject), prefix, FindingSink::Released(out))
+        Reporter::new(
+            self,
+            file,
+            FindingTarget::Text(subject),
+            prefix,
+            FindingSink::for_library(out),
+        )
     }
 
     /// Like [`Self::reporter_of`], but keeps the summaries.
@@ -514,7 +520,7 @@ impl Rule {
             item.file,
             FindingTarget::Object(item),
             &item.object.prefix,
-            FindingSink::Reported(out),
+            FindingSink::new(out),
         )
     }
 
@@ -526,7 +532,7 @@ impl Rule {
         prefix: &'a FieldPath,
         out: &'a mut Vec<Reported>,
     ) -> Reporter<'a> {
-        Reporter::new(self, file, FindingTarget::Text(subject), prefix, FindingSink::Reported(out))
+        Reporter::new(self, file, FindingTarget::Text(subject), prefix, FindingSink::new(out))
     }
 }
 

@@ -12,7 +12,8 @@ use crate::base::reported::{MissingInput, Reported};
 use crate::base::source::{FileId, Place, Span};
 use crate::edit::{remove_enclosing_item, remove_field};
 use crate::linter::rules::Rule;
-use crate::linter::rules::{lookalike, secret_values};
+use crate::linter::rules::finding_sink::FindingSink;
+use crate::linter::rules::lookalike;
 
 /// A finding under construction.
 #[derive(Clone, Debug)]
@@ -248,13 +249,6 @@ pub struct Reporter<'a> {
     parent: Option<ParentContext<'a>>,
     mutation: Option<&'a WebhookMutation>,
     findings: FindingSink<'a>,
-}
-
-#[derive(Debug)]
-pub(super) enum FindingSink<'a> {
-    Reported(&'a mut Vec<Reported>),
-    /// For a caller of the library.
-    Released(&'a mut Vec<Finding>),
 }
 
 /// The parent CloudProfile, when a NamespacedCloudProfile is validated against it.
@@ -510,17 +504,12 @@ impl<'a> Reporter<'a> {
             afterwards: false,
         };
         let mut finding = Reported::from(finding).with_message(message);
-        secret_values::hide_finding_logins(&mut finding);
-        if let FindingTarget::Object(item) = self.target
-            && place.file == item.file
-        {
-            secret_values::hide_secret_value(&mut finding, item, self.rule.summary);
-        }
         finding.missing_input = report.missing_input;
         finding.members = report.members;
-        match &mut self.findings {
-            FindingSink::Reported(findings) => findings.push(finding),
-            FindingSink::Released(findings) => findings.push(finding.into_finding()),
-        }
+        let item = match self.target {
+            FindingTarget::Object(item) => Some(item),
+            FindingTarget::Text(_) => None,
+        };
+        self.findings.push(finding, item, self.rule.summary);
     }
 }

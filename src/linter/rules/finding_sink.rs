@@ -1,13 +1,51 @@
-//! Keeps a finding from quoting a secret. The library and the editor pass findings on as they are.
+//! The only way out for the findings of rules. It masks their value, message and help, because the
+//! library and the editor pass findings on as they are.
 
 use std::borrow::Cow;
 
 use crate::analysis::landscape::DecodedObject;
+use crate::base::finding::Finding;
 use crate::base::message::Message;
 use crate::base::reported::Reported;
 use crate::base::secrets::{HIDDEN, LocatedValue, Secrecy, ValueContext, hide_logins};
 
-pub(super) fn hide_finding_logins(finding: &mut Reported) {
+/// A list of findings that accepts none without masking it.
+#[derive(Debug)]
+pub(super) struct FindingSink<'a>(Destination<'a>);
+
+#[derive(Debug)]
+enum Destination<'a> {
+    Reported(&'a mut Vec<Reported>),
+    Released(&'a mut Vec<Finding>),
+}
+
+impl<'a> FindingSink<'a> {
+    pub(super) fn new(findings: &'a mut Vec<Reported>) -> Self {
+        Self(Destination::Reported(findings))
+    }
+
+    pub(super) fn for_library(findings: &'a mut Vec<Finding>) -> Self {
+        Self(Destination::Released(findings))
+    }
+
+    /// `item` is the object of the finding, if it could be decoded. `summary` describes its rule.
+    pub(super) fn push(
+        &mut self,
+        mut finding: Reported,
+        item: Option<&DecodedObject<'_>>,
+        summary: &str,
+    ) {
+        hide_finding_logins(&mut finding);
+        let item = item.filter(|item| item.file == finding.place.file);
+        hide_secret_value(&mut finding, item, summary);
+        match &mut self.0 {
+            Destination::Reported(findings) => findings.push(finding),
+            Destination::Released(findings) => findings.push(finding.into_finding()),
+        }
+    }
+}
+
+fn hide_finding_logins(finding: &mut Reported) {
     let hide = |text: &mut String| {
         if let Cow::Owned(hidden) = hide_logins(text) {
             *text = hidden;
@@ -22,11 +60,10 @@ pub(super) fn hide_finding_logins(finding: &mut Reported) {
     finding.related.iter_mut().for_each(|label| hide(&mut label.text));
 }
 
-/// Words a finding about a secret in `item` without its value. `summary` describes its rule.
-pub(super) fn hide_secret_value(finding: &mut Reported, item: &DecodedObject<'_>, summary: &str) {
-    let tree = &item.document.tree;
-    let located = LocatedValue::at(tree, finding.place.span);
-    // A value that an apply keeps from the stored object has a path, but no text.
+/// Words a finding about a secret without its value.
+fn hide_secret_value(finding: &mut Reported, item: Option<&DecodedObject<'_>>, summary: &str) {
+    let located = item.and_then(|item| LocatedValue::at(&item.document.tree, finding.place.span));
+    // A value of the parent, or one that an apply keeps from the stored object, has only its path.
     if (located.is_none() || finding.place.span.is_empty())
         && let Some(text) = &finding.value
         && ValueContext::for_path(&finding.field).classify(text) == Secrecy::Secret
@@ -34,7 +71,7 @@ pub(super) fn hide_secret_value(finding: &mut Reported, item: &DecodedObject<'_>
         finding.value = Some(HIDDEN.to_owned());
         return reword_without_value(finding, summary);
     }
-    let Some(value) = located else {
+    let Some((value, item)) = located.zip(item) else {
         return;
     };
     let is_secret = value.is_secret();
@@ -45,7 +82,7 @@ pub(super) fn hide_secret_value(finding: &mut Reported, item: &DecodedObject<'_>
     if finding.value.is_some() && (is_secret || contains_secret()) {
         finding.value = Some(HIDDEN.to_owned());
     }
-    let is_about_key = finding.place.span.end <= tree.span(value.node).start;
+    let is_about_key = finding.place.span.end <= item.document.tree.span(value.node).start;
     if is_secret && !is_about_key {
         reword_without_value(finding, summary);
     }
