@@ -1,17 +1,18 @@
 //! Asks the flavor maps of both revisions what the machine types of a profile lose.
 
-use std::collections::HashSet;
+use std::collections::{HashMap, HashSet};
 
 use super::causes::ProfileComparison;
 use super::profile_entries::{find_version, version_entry};
 use super::{ProfileOutline, ProfileRevision};
 use crate::base::pool::impl_detach;
-use crate::base::revisions::Revisions;
+use crate::base::revisions::{Revisions, Side};
 use crate::base::source::Place;
-use crate::gardener::flavor_map::comparison::{EditTrust, MapComparison};
+use crate::gardener::flavor_map::comparison::{EditTrust, MapComparison, MappedPair};
 use crate::gardener::flavor_map::losses::{Loss, LossKind, LossScope};
 use crate::gardener::flavor_map::{FlavorMap, MapEvidence, list_regions};
 use crate::gardener::provider::lookup::Catalog;
+use crate::gardener::shoot::ImageVersion;
 
 /// A loss with its machine types.
 #[derive(Clone, Debug)]
@@ -70,6 +71,36 @@ pub(super) fn find_losses<'a>(
         ProfileLoss { loss, machine_types, projects: Vec::new(), place, profile: new.outline() }
     });
     losses.collect()
+}
+
+/// Keeps the machine types that lose something from one version to its successor. The edit may have
+/// removed the earlier version.
+pub(super) fn retain_losing_types<'a>(
+    machine_types: &mut Vec<&'a str>,
+    comparison: ProfileComparison<'_, 'a>,
+    versions: Revisions<ImageVersion<'a>>,
+) {
+    let ProfileComparison { old, new, .. } = comparison;
+    let profiles =
+        Revisions::new(if new.versions.contains_key(&versions.old) { new } else { old }, new);
+    let maps = build_maps(profiles);
+    let maps = MapComparison { maps: maps.as_ref(), trust: EditTrust::None };
+    let mut by_class = HashMap::new();
+    machine_types.retain(|name| {
+        let pairs = Revisions::from_fn(|side| {
+            Some(MappedPair {
+                machine: *profiles[side].machines.get(name)?,
+                version: *profiles[side].versions.get(&versions[side])?,
+            })
+        });
+        pairs.transpose().is_some_and(|pairs| {
+            let class = Side::BOTH.map(|side| {
+                let machine = &profiles[side].matcher.machines()[pairs[side].machine];
+                (machine.class, maps.maps[side].hardware_group(machine))
+            });
+            *by_class.entry(class).or_insert_with(|| maps.find_lost_regions(pairs).is_some())
+        })
+    });
 }
 
 /// Builds the maps for the regions that both revisions have. Provider images count only if both have them.

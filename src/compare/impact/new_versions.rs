@@ -6,11 +6,13 @@ use std::collections::{HashMap, HashSet};
 
 use super::causes::ProfileComparison;
 use super::compatibility::is_defined_locally;
+use super::losses::retain_losing_types;
 use super::lost_properties::list_lost_properties;
 use super::releases::{ReleaseEffectKind, ReleaseImpact};
 use super::reused_images::find_reused_image;
 use super::{Change, FlavorEffect, ImpactCause, ImpactEntryKind, ImpactKind, ProfileRevision};
 use crate::base::model::lifecycle::Classification;
+use crate::base::revisions::Revisions;
 use crate::gardener::flavor_map::shared_images::{MappedVersion, find_newly_shared_images};
 use crate::gardener::flavor_map::succession::{
     FlavorPairing, Succession, TransitionCause, compare_with_predecessor,
@@ -179,10 +181,11 @@ fn compare_versions<'a>(
 }
 
 fn compare_flavors<'a>(
-    ProfileComparison { old, new, .. }: ProfileComparison<'_, 'a>,
+    comparison: ProfileComparison<'_, 'a>,
     predecessor: &IndexedImageVersion<'a, 'a>,
     version: &IndexedImageVersion<'a, 'a>,
 ) -> Vec<ReleaseImpact<'a>> {
+    let ProfileComparison { old, new, .. } = comparison;
     let name = name_version(version);
     let is_own = is_defined_locally(version.version);
     let mut impacts = Vec::new();
@@ -194,6 +197,13 @@ fn compare_flavors<'a>(
         // A flavor may be added together with the machine types that it is built for.
         if transition.cause == TransitionCause::NewFlavor {
             machines.retain(|machine| old.machines.contains_key(machine));
+        }
+        if transition.to.is_none() {
+            retain_losing_types(
+                &mut machines,
+                comparison,
+                Revisions::new(name_version(predecessor), name),
+            );
         }
         let Some(first) = machines.first() else {
             continue;

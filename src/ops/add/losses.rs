@@ -1,9 +1,9 @@
-//! Finds the machine types that run the copied version, but not the new one.
+//! Groups the machine types that run the copied version, but not the new one.
 
 use crate::analysis::messages::answers::describe_answer;
 use crate::base::grouping::group_by_key;
 use crate::base::revisions::Revisions;
-use crate::gardener::flavor_map::comparison::{EditTrust, MapComparison, MappedPair, PairEffect};
+use crate::gardener::flavor_map::comparison::{EditTrust, MapComparison, MappedPair};
 use crate::gardener::flavor_map::{Answer, FlavorMap};
 
 /// Machine types that lose their image for the same reason.
@@ -20,21 +20,9 @@ pub(super) fn list_losses(map: &FlavorMap<'_, '_>, versions: Revisions<usize>) -
     let usable = machines.filter(|(_, machine)| machine.is_usable() && machine.nth == 1);
     let losses = usable.filter_map(|(index, machine)| {
         let pairs = versions.map(|version| MappedPair { machine: index, version });
-        if comparison.compare(pairs) != PairEffect::Loss {
-            return None;
-        }
+        let regions = comparison.find_lost_regions(pairs)?;
         let reason = match map.answer(machine, versions.new) {
-            Answer::Runs => {
-                let regions: Vec<&str> = comparison
-                    .compare_regions(pairs)
-                    .into_iter()
-                    .filter(|regional| regional.effect == PairEffect::Loss)
-                    .map(|regional| regional.region)
-                    .filter(|region| map.is_offered(machine.class, region))
-                    .collect();
-                (!regions.is_empty())
-                    .then(|| format!("no provider image in {}", regions.join(", ")))?
-            }
+            Answer::Runs => format!("no provider image in {}", regions.join(", ")),
             answer => describe_answer(&answer),
         };
         Some((reason, (*machine.machine_type.name).to_owned()))

@@ -338,8 +338,7 @@ impl<'t> PairComparer<'_, '_, 't> {
             return false;
         }
         let untrusted = MapComparison { trust: EditTrust::None, ..self.comparison };
-        let regional = &untrusted.compare_regions(pairs)[region];
-        regional.effect == PairEffect::Loss && map.is_offered(machine.class, regional.region)
+        untrusted.find_lost_regions(pairs).is_some_and(|lost| lost.contains(&map.regions()[region]))
     }
 
     /// A project's legacy machine type claims accelerated networking from the moment that its parent is

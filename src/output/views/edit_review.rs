@@ -9,7 +9,7 @@ use crate::base::sanitize::escape_line;
 use crate::base::source::Sources;
 use crate::compare::impact::ReleaseEffect;
 use crate::compare::verdict::{Assessment, Category, Failures, ItemContent};
-use crate::gardener::flavor_map::losses::LossKind;
+use crate::gardener::flavor_map::losses::Loss;
 use crate::ops::migrate::exceeds_apply_limit;
 use crate::output::Document;
 use crate::output::views::diff::CheckOutcome;
@@ -93,15 +93,7 @@ impl EditReview {
                 .0
                 .keys()
                 .filter_map(ReleaseEffect::loss)
-                .any(|loss| {
-                    !loss.is_total()
-                        && matches!(
-                            loss.kind,
-                            LossKind::LastImage(_)
-                                | LossKind::LastVersion(_)
-                                | LossKind::NewestVersion(_)
-                        )
-                }),
+                .any(Loss::is_partial_withdrawal),
             needs_server_side: summary.count(Category::Error) > 0 && is_about_size,
             headline: outcome.describe(passed, "`cpcap check` would fail"),
             verdict: format!(

@@ -15,7 +15,7 @@ use std::collections::HashMap;
 use self::images::ImageHistory;
 use self::machine::ComparedMachine;
 use super::HardwareConflict;
-use super::comparison::MapComparison;
+use super::comparison::{MapComparison, MappedPair, PairEffect};
 use crate::base::grouping::group_by_key;
 use crate::base::model::time::Time;
 use crate::base::revisions::{Revisions, Side};
@@ -84,6 +84,14 @@ impl Loss {
         }
     }
 
+    /// Whether a version ends without a successor, but something else is left for now.
+    pub(crate) fn is_partial_withdrawal(&self) -> bool {
+        matches!(
+            self.kind,
+            LossKind::LastImage(_) | LossKind::LastVersion(_) | LossKind::NewestVersion(_)
+        ) && !self.is_total()
+    }
+
     /// Whether nothing is left for the machine types, at once and everywhere.
     pub(crate) fn is_total(&self) -> bool {
         self.kind == LossKind::LastImage(None) && self.regions.is_empty()
@@ -134,6 +142,21 @@ impl<'t> MapComparison<'_, '_, 't> {
         groups
             .map(|(loss, classes)| (loss, classes.iter().flat_map(|class| class.names()).collect()))
             .collect()
+    }
+
+    /// Compares two given versions, such as a release and the version that it was copied from. Returns
+    /// `None` if the machine type loses nothing, and no regions if the provider images are not known.
+    pub(crate) fn find_lost_regions(self, pairs: Revisions<MappedPair>) -> Option<Vec<&'t str>> {
+        let regional = self.compare_regions(pairs);
+        if regional.is_empty() {
+            return (self.compare(pairs) == PairEffect::Loss).then(Vec::new);
+        }
+        let map = self.maps.new;
+        let class = map.matcher.machines()[pairs.new.machine].class;
+        let lost = regional
+            .iter()
+            .filter(|own| own.effect == PairEffect::Loss && map.is_offered(class, own.region));
+        Some(lost.map(|own| own.region).collect::<Vec<_>>()).filter(|regions| !regions.is_empty())
     }
 
     /// Returns the old index of each machine type, if it was usable.
