@@ -355,6 +355,9 @@ impl<'a> RetireReport<'a> {
             self.line
         ));
         out.wrapped(0, self.describe_summary(plan));
+        if self.fails {
+            out.wrapped(0, "✗ Maintenance would fail for some Shoots, as described below.");
+        }
         for warning in self.list_warnings() {
             out.wrapped(0, warning);
         }
