@@ -15,7 +15,7 @@ use crate::base::model::cloudprofile::ExpirableVersion;
 use crate::base::model::time::Time;
 use crate::gardener::flavor_map::comparison::MappedPair;
 use crate::gardener::flavor_map::{Answer, FlavorMap};
-use crate::gardener::matching::{IndexedImageVersion, Matcher};
+use crate::gardener::matching::{IndexedImageVersion, Matcher, select_bastion};
 use crate::ops::editing::expiration_date;
 
 /// The parents whose own answer is shown, and that have children among the selected profiles.
@@ -57,6 +57,10 @@ pub(crate) enum Difference {
         version: Option<String>,
         machine_types: MachineTypes,
     },
+    Bastion {
+        version: String,
+        machine_type: String,
+    },
     AddedType {
         name: String,
         running: usize,
@@ -78,6 +82,39 @@ pub(crate) enum MachineTypes {
 pub(crate) struct Schedule {
     pub classification: String,
     pub expires: Option<Time>,
+}
+
+/// Worst first.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum ProjectStatus {
+    Fails,
+    PartlyFails,
+    Runs,
+}
+
+impl ProjectStatus {
+    pub(crate) fn new(differences: &[Difference]) -> Self {
+        let statuses = differences.iter().map(|difference| match difference {
+            Difference::UnservedType(_) | Difference::Default { version: None, .. } => Self::Fails,
+            Difference::Failure { .. } => Self::PartlyFails,
+            _ => Self::Runs,
+        });
+        statuses.min().unwrap_or(Self::Runs)
+    }
+}
+
+impl ProjectSummary {
+    pub(crate) fn new(
+        parent: &IndexedProfile<'_>,
+        child: &EffectiveProfile<'_>,
+        differences: Vec<Difference>,
+    ) -> Self {
+        Self {
+            name: child.item.object.qualified(),
+            parent: parent.profile.item.object.qualified(),
+            differences,
+        }
+    }
 }
 
 impl Schedule {
@@ -136,11 +173,38 @@ pub(crate) fn summarize_project(
         }
     }
     differences.sort_unstable();
-    ProjectSummary {
-        name: child.item.object.qualified(),
-        parent: parent.profile.item.object.qualified(),
-        differences,
+    ProjectSummary::new(parent, child, differences)
+}
+
+/// Returns `None` if the project has a bastion of its own that does not run everywhere, which needs a full answer.
+pub(crate) fn summarize_bastion(
+    parent: &IndexedProfile<'_>,
+    child: &EffectiveProfile<'_>,
+    map: &FlavorMap<'_, '_>,
+    now: Time,
+) -> Option<ProjectSummary> {
+    let mut differences = Vec::new();
+    if !child.inherits_all_pairs() {
+        let select = |matcher: &Matcher<'_, '_>| {
+            let bastion = select_bastion(matcher, now);
+            let pair =
+                MappedPair { machine: bastion.machine?.index, version: bastion.version?.index };
+            let (image, version) = name_version(&matcher.versions()[pair.version]);
+            let machine_type = (*matcher.machines()[pair.machine].machine_type.name).to_owned();
+            Some((
+                pair,
+                Difference::Bastion { version: image_version(image, version), machine_type },
+            ))
+        };
+        let (pair, own) = select(map.matcher)?;
+        let version = name_version(&map.matcher.versions()[pair.version]);
+        if child.list_own_versions()?.contains(&version)
+            || select(&parent.matcher).is_none_or(|(_, inherited)| inherited != own)
+        {
+            differences.push(explain_failure(map, pair).is_none().then_some(own)?);
+        }
     }
+    Some(ProjectSummary::new(parent, child, differences))
 }
 
 fn compare_schedules(

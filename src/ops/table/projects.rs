@@ -1,7 +1,7 @@
 //! Applies the filters of a table to a NamespacedCloudProfile that is shown as a difference from its parent.
 
-use super::TableFilters;
 use super::filter::matches_any;
+use super::{TableFilters, TableKind, TableOptions};
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::analysis::resolution::indexed_profile::IndexedProfile;
 use crate::base::model::time::Time;
@@ -23,14 +23,25 @@ impl TableFilters {
             && self.select_versions(matcher, now).is_ok()
     }
 
-    /// Returns `None` if no row or no column passes.
+    /// Returns `None` if no row or no column passes, or if the project needs a table of its own.
     pub(crate) fn summarize_project(
         &self,
         parent: &IndexedProfile<'_>,
         child: &EffectiveProfile<'_>,
         regions: &[NamePattern],
-        now: Time,
+        options: TableOptions,
     ) -> Option<ProjectSummary> {
+        let TableOptions { kind, now, .. } = options;
+        let written = child.item.body.profile()?;
+        if !kind.is_compatibility() && !written.regions.is_empty() {
+            return None;
+        }
+        if kind == TableKind::VolumeTypes {
+            return written
+                .volume_types
+                .is_empty()
+                .then(|| ProjectSummary::new(parent, child, Vec::new()));
+        }
         let matcher = Matcher::new(&child.profile);
         let mut selected = self.select_machines(&matcher).ok()?.into_iter().peekable();
         let all = matcher.machines();
@@ -39,7 +50,7 @@ impl TableFilters {
         let requested = RequestedEntries {
             machines: &Vec::from_iter(machines),
             versions: &self.select_versions(&matcher, now).ok()?,
-            includes_kubernetes: true,
+            includes_kubernetes: kind != TableKind::Regions,
             now,
         };
         let mut names = child.regions();

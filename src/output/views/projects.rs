@@ -8,31 +8,14 @@ use crate::analysis::messages::{
 use crate::base::model::lifecycle::Classification;
 use crate::base::model::natural::natural_all;
 use crate::base::sort::StableSort as _;
-use crate::ops::projects::{Difference, MachineTypes, ProjectSummary, Schedule};
+use crate::ops::projects::{Difference, MachineTypes, ProjectStatus, ProjectSummary, Schedule};
 use crate::output::{DefinitionEntry, Document};
 
 const MAX_GROUPS: usize = 6;
 const MAX_NAMES: usize = 2;
 const MAX_DIFFERENCES: usize = 4;
 
-/// Worst first.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Status {
-    Fails,
-    PartlyFails,
-    Runs,
-}
-
-impl Status {
-    fn new(differences: &[Difference]) -> Self {
-        let statuses = differences.iter().map(|difference| match difference {
-            Difference::UnservedType(_) | Difference::Default { version: None, .. } => Self::Fails,
-            Difference::Failure { .. } => Self::PartlyFails,
-            _ => Self::Runs,
-        });
-        statuses.min().unwrap_or(Self::Runs)
-    }
-
+impl ProjectStatus {
     fn symbol(self, ascii: bool) -> &'static str {
         match self {
             Self::Fails if ascii => "x",
@@ -56,7 +39,7 @@ pub(crate) fn write_projects(mut projects: Vec<ProjectSummary>, ascii: bool, out
             family.iter().partition(|own| own.differences.is_empty());
         let mut groups = group_by_key(different.iter().map(|own| (&own.differences, &own.name)));
         groups.stable_sort_by_key(|(differences, names)| {
-            (Status::new(differences), Reverse(names.len()))
+            (ProjectStatus::new(differences), Reverse(names.len()))
         });
         let (shown, omitted) = groups.split_at(groups.len().min(MAX_GROUPS));
         let mut entries = Vec::new();
@@ -65,13 +48,17 @@ pub(crate) fn write_projects(mut projects: Vec<ProjectSummary>, ascii: bool, out
                 truncate_list(differences.iter().map(describe_difference), MAX_DIFFERENCES, "and ");
             let text =
                 format!("{}: {}", join_truncated(names, MAX_NAMES, MAX_NAMES), clauses.join("; "));
-            entries.push(DefinitionEntry::symbol(Status::new(differences).symbol(ascii), text));
+            entries
+                .push(DefinitionEntry::symbol(ProjectStatus::new(differences).symbol(ascii), text));
         }
         for (status, counts) in
-            group_by_key(omitted.iter().map(|(own, names)| (Status::new(own), names.len())))
+            group_by_key(omitted.iter().map(|(own, names)| (ProjectStatus::new(own), names.len())))
         {
-            let subject =
-                if status == Status::Runs { "other differences" } else { "pairs that do not run" };
+            let subject = if status == ProjectStatus::Runs {
+                "other differences"
+            } else {
+                "pairs that do not run"
+            };
             let text = format!("{} more with {subject}", counts.iter().sum::<usize>());
             entries.push(DefinitionEntry::symbol(status.symbol(ascii), text));
         }
@@ -106,6 +93,9 @@ fn describe_difference(difference: &Difference) -> String {
                 "{image} has no usable default version{}",
                 name_machine_types("for", machine_types)
             )
+        }
+        Difference::Bastion { version, machine_type } => {
+            format!("a bastion gets {version} on {machine_type}")
         }
         Difference::AddedType { name, running, versions } => {
             format!("adds {name}, which runs {running} of {}", pluralize(*versions, "version"))

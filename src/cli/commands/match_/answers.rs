@@ -13,7 +13,9 @@ use crate::ops::match_::{
     MatchOptions, MatchResult, MatchVerdict, NameLookup, ProfileMatch, find_fatal_error,
     find_unreadable_field,
 };
-use crate::ops::projects::{ProjectSummary, RequestedEntries, ShownParents, summarize_project};
+use crate::ops::projects::{
+    ProjectSummary, RequestedEntries, ShownParents, summarize_bastion, summarize_project,
+};
 use crate::output::Document;
 use crate::output::views::match_::{self as view, MatchDisplayOptions, QuietLines};
 
@@ -129,9 +131,14 @@ impl<'r, 'a> MatchRun<'r, 'a> {
             let ResolvedQuery { machines, versions, .. } = &matched.entries;
             let requested =
                 RequestedEntries { machines, versions, includes_kubernetes: false, now: self.now };
-            answer.project =
-                Some(summarize_project(parent, matched.profile, &mapped.map, &requested));
-            return answer;
+            answer.project = match &mapped.bastion {
+                Some(bastion) => summarize_bastion(parent, matched.profile, &mapped.map, self.now)
+                    .filter(|own| own.differences.is_empty() || mapped.can_start_bastion(bastion)),
+                None => Some(summarize_project(parent, matched.profile, &mapped.map, &requested)),
+            };
+            if answer.project.is_some() {
+                return answer;
+            }
         }
         match self.args.format {
             MatchFormat::Human if self.args.display.quiet => {

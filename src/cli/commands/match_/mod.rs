@@ -24,6 +24,7 @@ use crate::ops::match_::{
 };
 use crate::ops::projects::ShownParents;
 use crate::output::Document;
+use crate::output::profile_order::order_parents_first;
 use crate::output::views::match_::{self as view, MatchDisplayOptions, ProfileViews};
 use crate::output::views::projects::write_projects;
 use crate::output::views::unknown::describe_error;
@@ -86,7 +87,7 @@ fn show_matches(
     let run = MatchRun { args, options, display, snapshot, validated: &validated, now };
     let mut queried = Vec::new();
     let summarizes_projects = args.format == MatchFormat::Human
-        && !(args.display.quiet || args.expand || args.explain || args.bastion)
+        && !(args.display.quiet || args.expand || args.explain)
         && options.requirements.is_none();
     let candidates = if summarizes_projects { &selected[..] } else { &[] };
     let parents = ShownParents::new(candidates, snapshot, &|parent| {
@@ -202,7 +203,7 @@ fn print_answers<'a>(
         MatchFormat::Human => {
             let mut out = Document::default();
             let mut projects = Vec::new();
-            for (_, answer) in answers {
+            for (_, answer) in order_parents_first(answers, |(profile, _)| profile.name().into()) {
                 if answer.project.is_none() && !out.is_empty() {
                     out.blank();
                 }

@@ -134,8 +134,7 @@ fn tabulate_landscape<'a>(
         now: options.now,
         quiet: args.display.quiet,
     };
-    let summarizes_projects =
-        matches!(style, TableStyle::Summary) && options.kind.is_compatibility() && !args.expand;
+    let summarizes_projects = matches!(style, TableStyle::Summary) && !args.expand;
     let candidates = if summarizes_projects { &profiles[..] } else { &[] };
     let parents = ShownParents::new(candidates, snapshot, &|parent| {
         filters.selects_pairs(parent, &args.region, options.now)
@@ -147,9 +146,8 @@ fn tabulate_landscape<'a>(
         let errors = &validated.errors_of(item);
         let written = profile.written(snapshot.parents(), sources);
         let parent = parents.find(profile).filter(|_| errors.is_empty());
-        let project = parent.and_then(|parent| {
-            filters.summarize_project(parent, profile, &args.region, options.now)
-        });
+        let project = parent
+            .and_then(|parent| filters.summarize_project(parent, profile, &args.region, options));
         if let Some(project) = project {
             let content = TableContent::Project(project);
             let shown = ShownTable { name: subject.name, unknown: Vec::new(), note: None, content };
