@@ -54,18 +54,15 @@ pub(crate) const ACCELERATION: Feature = Feature {
 pub(crate) const BOOT_MODE: Feature = Feature {
     name: "bootMode",
     values: &[
-        value("uefi").spellings(&["efi"]).keywords(&["uefi", "efi"]),
-        value("legacy-bios")
-            .spellings(&["bios", "legacy"])
-            .keywords(&["bios"])
-            .suffixes(&["legacy"]),
+        value(UEFI).spellings(&["efi"]).keywords(&["uefi", "efi"]),
+        value(BIOS).spellings(&["bios", "legacy"]).keywords(&["bios"]).suffixes(&["legacy"]),
     ],
 };
 pub(crate) const HOST_TYPE: Feature = Feature {
     name: "hostType",
     values: &[
-        value("virtual").spellings(&["virtualized", "vm"]).suffixes(&["virtual", "vm"]),
-        value("metal").spellings(&["baremetal", "bare-metal"]).keywords(&["metal", "baremetal"]),
+        value(VIRTUAL).spellings(&["virtualized", "vm"]).suffixes(&["virtual", "vm"]),
+        value(METAL).spellings(&["baremetal", "bare-metal"]).keywords(&["metal", "baremetal"]),
     ],
 };
 pub(crate) const STORAGE: Feature = Feature {
@@ -76,7 +73,21 @@ pub(crate) const TPM: Feature =
     Feature { name: "tpm", values: &[value("tpm").suffixes(&["tpm"]), value("no-tpm")] };
 pub(crate) const SECURE_BOOT: Feature = Feature {
     name: "secureBoot",
-    values: &[value("secureboot").suffixes(&["secureboot", "trusted"]), value("standard")],
+    values: &[
+        value(SECURE)
+            .spellings(&[
+                "secure",
+                "secure-boot",
+                "true",
+                "enabled",
+                "yes",
+                "on",
+                "required",
+                "supported",
+            ])
+            .suffixes(&["secureboot", "trusted"]),
+        value("standard").spellings(&["none", "false", "disabled", "no", "off", "unsupported"]),
+    ],
 };
 
 /// The features that the clouds' lists describe.
@@ -85,6 +96,14 @@ pub(crate) const FEATURES: [&Feature; 7] =
 
 pub(crate) const GEN1: &str = "gen1";
 pub(crate) const GEN2: &str = "gen2";
+pub(crate) const UEFI: &str = "uefi";
+pub(crate) const BIOS: &str = "legacy-bios";
+pub(crate) const VIRTUAL: &str = "virtual";
+pub(crate) const METAL: &str = "metal";
+pub(crate) const SECURE: &str = "secureboot";
+
+/// AWS's word for an image that boots in both modes.
+const UEFI_PREFERRED: &str = "uefi-preferred";
 
 /// On Azure, the boot mode and the generation are one property.
 pub(crate) const AZURE_GENERATION_KEYWORDS: [(&str, &str); 2] = [("bios", GEN1), ("uefi", GEN2)];
@@ -102,6 +121,14 @@ pub(crate) fn is_variant_suffix(word: &str) -> bool {
     OTHER_SUFFIXES.contains(&word)
         || IN_PLACE_SUFFIXES.contains(&word)
         || FEATURES.into_iter().chain([&SECURE_BOOT]).any(|own| own.read_suffix(word).is_some())
+}
+
+/// Whether a cloud's word for what an image supports includes a `value`, however that is spelled.
+pub(crate) fn includes_value(word: &str, value: &str) -> bool {
+    word.eq_ignore_ascii_case(UEFI_PREFERRED) && BOOT_MODE.normalize(value).is_some()
+        || FEATURES.iter().any(|feature| {
+            feature.normalize(word).is_some_and(|own| feature.normalize(value) == Some(own))
+        })
 }
 
 /// Splits a name into words, without changing their case.

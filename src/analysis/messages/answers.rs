@@ -126,6 +126,7 @@ fn describe_image_fact(fact: &ImageFact) -> String {
         ImageEvidence::Selection => String::new(),
         ImageEvidence::Reference => " according to its reference".to_owned(),
         ImageEvidence::Flavor => " according to its flavor".to_owned(),
+        ImageEvidence::Publisher => " according to its release manifest".to_owned(),
         ImageEvidence::Arm => ", like every Arm image".to_owned(),
         ImageEvidence::Name => " according to its name".to_owned(),
         ImageEvidence::Variant(keyword) => {

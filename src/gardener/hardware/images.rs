@@ -18,6 +18,8 @@ use crate::gardener::merge::DEFAULT_ARCHITECTURE;
 pub(crate) enum ImageEvidence {
     Reference,
     Flavor,
+    /// A release manifest.
+    Publisher,
     /// All Arm images have the same value.
     Arm,
     /// The name of the image or version.

@@ -1,8 +1,12 @@
-//! Parses a table of image references from CSV, YAML or JSON.
+//! Parses a table of image references from CSV, YAML or JSON, and collects release manifests.
 
 use std::fmt;
+use std::rc::Rc;
 
+use super::release_manifest::{ManifestReader, ReleaseManifest, is_release_manifest};
+use crate::analysis::messages::quoted;
 use crate::base::hardware_words::PROCESSOR;
+use crate::base::model::version::Version;
 use crate::base::source::Source;
 use crate::base::spreadsheet::{Row, RowError, Spreadsheet};
 use crate::base::yaml::{self, NodeId, NodeKind, NodeValue, ProblemKind, Tree};
@@ -14,9 +18,11 @@ const MAX_MEBIBYTES: usize = 8;
 const MAX_ROWS: usize = 100_000;
 
 /// The image references of a new version.
-#[derive(Debug)]
+#[derive(Debug, Default)]
 pub(crate) struct ArtifactTable {
-    pub(super) file: String,
+    /// Empty if there are several files.
+    pub(super) file: Rc<str>,
+    pub(super) manifests: Vec<ReleaseManifest>,
     pub(super) rows: Vec<ArtifactRow>,
     /// The lines that were skipped.
     pub(super) notes: Vec<String>,
@@ -24,12 +30,17 @@ pub(crate) struct ArtifactTable {
 
 #[derive(Debug)]
 pub(super) struct ArtifactRow {
+    pub file: Rc<str>,
     pub line: u32,
     /// The non-empty cells, with their column names.
     pub cells: Vec<(String, String)>,
 }
 
 impl ArtifactRow {
+    pub(super) fn error(&self, message: String) -> ArtifactError {
+        ArtifactError { file: Rc::clone(&self.file), line: Some(self.line), message }
+    }
+
     pub(crate) fn get(&self, column: &str) -> Option<&str> {
         let cell = self.cells.iter().find(|(name, _)| name.eq_ignore_ascii_case(column));
         cell.map(|(_, value)| value.as_str())
@@ -39,7 +50,7 @@ impl ArtifactRow {
 /// A problem in an artifact table.
 #[derive(Debug)]
 pub(crate) struct ArtifactError {
-    file: String,
+    file: Rc<str>,
     line: Option<u32>,
     message: String,
 }
@@ -48,6 +59,7 @@ impl fmt::Display for ArtifactError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.line {
             Some(line) => write!(f, "{}:{line}: {}", self.file, self.message),
+            None if self.file.is_empty() => f.write_str(&self.message),
             None => write!(f, "{}: {}", self.file, self.message),
         }
     }
@@ -58,8 +70,7 @@ impl std::error::Error for ArtifactError {}
 impl ArtifactTable {
     /// Parses a table. The format is detected from the content, so that pipes work too.
     pub(crate) fn parse(source: &Source) -> Result<Self, ArtifactError> {
-        let mut table =
-            Self { file: source.name().to_owned(), rows: Vec::new(), notes: Vec::new() };
+        let mut table = Self { file: source.name().into(), ..Self::default() };
         if source.text().len() > MAX_MEBIBYTES << 20 {
             return Err(table.report_excess(&format!("{MAX_MEBIBYTES} MiB")));
         }
@@ -88,10 +99,39 @@ impl ArtifactTable {
                 return Err(table.error(Some(1), "no header found; the first line must name the columns, such as `region,architecture,ami`, or start a YAML or JSON list"));
             }
         }
-        if table.rows.is_empty() {
+        if table.rows.is_empty() && !table.has_manifests() {
             return Err(table.error(None, "the file has no rows"));
         }
         Ok(table)
+    }
+
+    pub(crate) fn has_manifests(&self) -> bool {
+        !self.manifests.is_empty()
+    }
+
+    /// Adds the contents of another file.
+    pub(crate) fn join(mut self, other: Self) -> Self {
+        self.rows.extend(other.rows);
+        self.manifests.extend(other.manifests);
+        self.notes.extend(other.notes);
+        Self { file: Rc::default(), ..self }
+    }
+
+    /// Fails if a manifest belongs to another release. The manifest of `1877.3.0-gen2` says `1877.3`.
+    pub(crate) fn require_release(&self, version: &str) -> Result<(), ArtifactError> {
+        let parse = |text| Version::parse(text).map(|own| (own.major, own.minor, own.patch));
+        let other = self.manifests.iter().find(|own| parse(&own.version) != parse(version));
+        other.map_or(Ok(()), |manifest| {
+            Err(ArtifactError {
+                file: Rc::clone(&manifest.file),
+                line: Some(manifest.version_line),
+                message: format!(
+                    "the manifest is for version {}; pass only the manifests of {}",
+                    quoted(&manifest.version),
+                    quoted(version)
+                ),
+            })
+        })
     }
 
     /// Fails if a row's `profile` is not one of `names`.
@@ -100,17 +140,14 @@ impl ArtifactTable {
             if let Some(profile) = row.get("profile")
                 && !names.iter().any(|name| name.eq_ignore_ascii_case(profile))
             {
-                return Err(self.error(
-                    Some(row.line),
-                    format!("no profile named `{profile}` has this image"),
-                ));
+                return Err(row.error(format!("no profile named `{profile}` has this image")));
             }
         }
         Ok(())
     }
 
     pub(super) fn error(&self, line: Option<u32>, message: impl Into<String>) -> ArtifactError {
-        ArtifactError { file: self.file.clone(), line, message: message.into() }
+        ArtifactError { file: Rc::clone(&self.file), line, message: message.into() }
     }
 
     fn report_excess(&self, limit: &str) -> ArtifactError {
@@ -134,7 +171,7 @@ impl ArtifactTable {
             *value = normalize_architectures(value);
         }
         if !cells.is_empty() {
-            self.rows.push(ArtifactRow { line, cells });
+            self.rows.push(ArtifactRow { file: Rc::clone(&self.file), line, cells });
         }
     }
 
@@ -185,6 +222,13 @@ impl ArtifactTable {
                 return Err(self.report_excess(&format!("{MAX_ROWS} rows")));
             }
             for row in rows {
+                if is_release_manifest(tree, *row) {
+                    let manifest = ManifestReader { source, tree, root: *row }.read();
+                    self.manifests.push(
+                        manifest.map_err(|error| self.error(Some(error.line), error.message))?,
+                    );
+                    continue;
+                }
                 let line = line(tree.span(*row).start);
                 let cells = yaml_cells(tree, *row).ok_or_else(|| {
                     self.error(

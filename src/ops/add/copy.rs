@@ -7,6 +7,7 @@ use serde_json::{Value as Json, json};
 
 use super::deprecation::Deprecations;
 use super::flavor_edits::FlavorEdits;
+use super::region_edits::RegionEdits;
 use super::selection::is_unreleased_line;
 use super::{AddRequest, LifecycleChange};
 use crate::analysis::landscape::DecodedObject;
@@ -36,8 +37,7 @@ pub(super) struct VersionCopier<'a> {
     pub lifecycle_changes: Vec<LifecycleChange>,
     pub deprecations: Deprecations,
     flavor_edits: Option<&'a FlavorEdits>,
-    /// The mappings that are not copied, in file order.
-    omitted: &'a [FieldPath],
+    region_edits: Option<&'a RegionEdits>,
     now: Time,
 }
 
@@ -70,7 +70,7 @@ impl<'a> VersionCopier<'a> {
             lifecycle_changes: Vec::new(),
             deprecations,
             flavor_edits: None,
-            omitted: &[],
+            region_edits: None,
             now,
         };
         copier.lifecycle_changes =
@@ -82,8 +82,8 @@ impl<'a> VersionCopier<'a> {
         Self { flavor_edits: (!flavors.is_empty()).then_some(flavors), ..self }
     }
 
-    pub(crate) fn without_mappings(self, omitted: &'a [FieldPath]) -> Self {
-        Self { omitted, ..self }
+    pub(crate) fn with_regions(self, regions: &'a RegionEdits) -> Self {
+        Self { region_edits: Some(regions), ..self }
     }
 
     /// Whether `providerConfig` may need an entry, but the provider is unsupported.
@@ -187,10 +187,8 @@ impl<'a> VersionCopier<'a> {
         let name = self.request.entry.name;
         scratch.set_string(&path.clone().field("version"), version, name)?;
         let before = scratch.expected_at(path)?.clone();
-        for mapping in self.omitted.iter().rev().filter(|mapping| mapping.below(path).is_some()) {
-            let index = mapping.steps().last()?.position()?;
-            let list = scratch.expected_at(&mapping.parent()?)?.as_array_mut()?;
-            (index < list.len()).then(|| list.remove(index))?;
+        if let Some(regions) = self.region_edits {
+            regions.apply(&mut scratch, path)?;
         }
         if let Some(flavors) = self.flavor_edits {
             edit_flavors(flavors, scratch.expected_at(path)?);
@@ -233,7 +231,10 @@ impl<'a> VersionCopier<'a> {
     /// Whether an entry has only mappings that are left out.
     fn is_omitted(&self, listed: &ProviderVersionNode<'_>) -> bool {
         let mut mappings = listed.references.iter().filter_map(|slot| slot.path.parent());
-        !listed.references.is_empty() && mappings.all(|mapping| self.omitted.contains(&mapping))
+        !listed.references.is_empty()
+            && self
+                .region_edits
+                .is_some_and(|regions| mappings.all(|mapping| regions.omitted.contains(&mapping)))
     }
 
     fn copy_provider_entry(

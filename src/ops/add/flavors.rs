@@ -3,6 +3,9 @@
 use std::collections::BTreeMap;
 
 use super::AddRequest;
+use super::artifact_matching::MatchedArtifacts;
+use super::build_facts::{BootCheck, BootWarning};
+use super::copied_variant::CopiedVariant;
 use super::flavor_edits::FlavorEdits;
 use super::flavor_keys::{FlavorKey, format_values};
 use super::losses::{ImageLoss, list_losses};
@@ -11,6 +14,7 @@ use crate::analysis::messages;
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::analysis::resolution::indexed_profile::IndexedProfile;
 use crate::analysis::resolution::parents::ParentIndex;
+use crate::base::hardware_words::includes_value;
 use crate::base::model::cloudprofile::{Capabilities, Capability};
 use crate::base::revisions::Revisions;
 use crate::base::sort::StableSort as _;
@@ -50,6 +54,8 @@ pub(super) struct AddedFlavors {
     pub losses: Vec<ImageLoss>,
     /// The machine types that get an image which they cannot boot.
     pub unbootable: Vec<String>,
+    pub boot_warnings: Vec<BootWarning>,
+    pub missing_siblings: Vec<String>,
 }
 
 /// `item` is the edited profile, without blank references.
@@ -57,7 +63,7 @@ pub(super) fn describe_added_flavors(
     item: &DecodedObject<'_>,
     parents: &ParentIndex<'_>,
     request: AddRequest<'_>,
-    edits: &FlavorEdits,
+    matched: &MatchedArtifacts,
     sources: &Sources,
 ) -> AddedFlavors {
     let Some(Ok(effective)) = EffectiveProfile::new(item, parents, sources) else {
@@ -92,12 +98,41 @@ pub(super) fn describe_added_flavors(
     let unbootable = matcher.machines().iter().filter(|machine| {
         matches!(map.answer_if_compatible(machine, new), Some(Answer::Doubtful(_)))
     });
+    let profile = &effective.profile;
+    let check = BootCheck {
+        published: &matched.published,
+        boot_index: &indexed.boot_index,
+        hardware: &item.hardware(profile),
+    };
+    let boot_warnings = check.list_warnings(&map, new);
+    let conflicts = boot_warnings.iter().filter(|warning| warning.conflict.is_some());
+    let mut unbootable: Vec<_> =
+        unbootable.map(|machine| (*machine.machine_type.name).to_owned()).collect();
+    unbootable.extend(conflicts.flat_map(|warning| warning.machine_types.clone()));
+    let mut missing_siblings =
+        CopiedVariant { profile, image, like: request.like, version: request.entry.name }
+            .list_missing_siblings();
+    // A migration keeps a variant while it is in use, although it has become a flavor.
+    missing_siblings.retain(|name| {
+        let mut values = flavors
+            .iter()
+            .flat_map(|flavor| flavor.iter())
+            .flat_map(|capability| capability.values.iter());
+        !values.any(|value| {
+            !request.entry.name.contains('-')
+                && name
+                    .split_once('-')
+                    .is_some_and(|(_, suffix)| includes_value(suffix, value.value))
+        })
+    });
     AddedFlavors {
         groups: group_by_selected_flavor(matcher, &matcher.versions()[new]),
         names: names.collect(),
-        changes: list_changes(edits, &name_flavor),
+        changes: list_changes(&matched.flavors, &name_flavor),
         losses: list_losses(&map, Revisions::new(old, new)),
-        unbootable: unbootable.map(|machine| (*machine.machine_type.name).to_owned()).collect(),
+        unbootable,
+        boot_warnings,
+        missing_siblings,
     }
 }
 

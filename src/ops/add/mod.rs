@@ -4,6 +4,9 @@ mod artifact_cells;
 mod artifact_matching;
 mod artifact_table;
 mod artifacts;
+mod build_facts;
+mod build_selection;
+mod copied_variant;
 mod copy;
 mod deprecation;
 mod flavor_edits;
@@ -12,7 +15,10 @@ mod flavors;
 mod inherited;
 mod losses;
 mod previous_stage;
+mod profile_rows;
 mod promotion;
+mod region_edits;
+mod release_manifest;
 mod row_flavors;
 mod selection;
 
@@ -22,6 +28,7 @@ use std::fmt;
 pub(crate) use artifact_matching::ArtifactRemarks;
 pub(crate) use artifact_table::{ArtifactError, ArtifactTable};
 pub use artifacts::BlankReference;
+pub(crate) use build_facts::BootWarning;
 pub(crate) use flavors::FlavorChange;
 pub use flavors::FlavorGroup;
 pub(crate) use losses::ImageLoss;
@@ -46,7 +53,7 @@ use crate::ops::editing::{
 };
 pub use crate::ops::retire::EditErrorMessage;
 
-use artifact_matching::{ArtifactRequest, MatchedArtifacts, match_artifacts};
+use artifact_matching::{ArtifactRequest, MatchedArtifacts};
 use artifacts::{find_reference_slots, list_blank_references};
 use copy::VersionCopier;
 use deprecation::{Deprecations, plan_deprecations};
@@ -141,6 +148,8 @@ pub(crate) struct AddOptions<'a> {
     pub artifacts: Option<&'a ArtifactTable>,
     /// Whether a copied flavor for which `artifacts` has no rows is left out.
     pub allows_missing_flavors: bool,
+    /// The same for a region of a flavor.
+    pub allows_missing_regions: bool,
     /// The source of the image references if there are no `artifacts`.
     pub previous_stage: Option<PreviousStage<'a>>,
     /// Whether a version that is already listed is made `supported`.
@@ -177,6 +186,12 @@ pub(crate) struct RelatedChanges {
     pub losses: Vec<ImageLoss>,
     /// The machine types that get an image which they cannot boot.
     pub unbootable: Vec<String>,
+    pub boot_warnings: Vec<BootWarning>,
+    /// The variants, such as `2.2.0-gen2`, that the copied release has and the new one lacks.
+    pub missing_siblings: Vec<String>,
+    /// The offered regions that some flavor loses.
+    pub lost_regions: Vec<String>,
+    pub gained_regions: Vec<String>,
     /// The name of each flavor, by the capabilities that JSON has for it.
     pub flavor_names: std::collections::BTreeMap<String, String>,
     pub remarks: ArtifactRemarks,
@@ -190,6 +205,25 @@ pub(crate) struct RelatedChanges {
 }
 
 impl RelatedChanges {
+    fn for_images(matched: &MatchedArtifacts, flavors: flavors::AddedFlavors) -> Self {
+        let replaced = matched.values.values().filter(|value| !value.is_empty()).count();
+        Self {
+            filled_references: replaced
+                + matched.flavors.count_references()
+                + matched.regions.added.len(),
+            flavor_changes: flavors.changes,
+            losses: flavors.losses,
+            unbootable: flavors.unbootable,
+            boot_warnings: flavors.boot_warnings,
+            missing_siblings: flavors.missing_siblings,
+            lost_regions: matched.regions.lost.iter().cloned().collect(),
+            gained_regions: matched.regions.gained.iter().cloned().collect(),
+            flavor_names: flavors.names,
+            remarks: matched.remarks.clone(),
+            ..Self::default()
+        }
+    }
+
     /// Returns the name of the flavor with these capabilities. An architecture names itself.
     pub(crate) fn name_flavor<'a>(&'a self, capabilities: &'a str) -> &'a str {
         self.flavor_names.get(capabilities).map_or(capabilities, String::as_str)
@@ -199,13 +233,32 @@ impl RelatedChanges {
 #[derive(Debug)]
 pub(crate) enum AddError {
     Edit(EditError),
-    Artifacts { profile: String, errors: Vec<ArtifactError>, remarks: ArtifactRemarks },
+    /// The profile has a provider for which Garden Linux publishes no images.
+    Unpublished {
+        profile: String,
+    },
+    /// The suffix of the version names a variant that only another provider has.
+    NoSuchVariant {
+        profile: String,
+    },
+    Artifacts {
+        profile: String,
+        errors: Vec<ArtifactError>,
+        remarks: ArtifactRemarks,
+    },
 }
 
 impl fmt::Display for AddError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Edit(error) => error.fmt(f),
+            Self::Unpublished { profile } => write!(
+                f,
+                "the release manifests have no images for the provider of {profile}; pass them as CSV"
+            ),
+            Self::NoSuchVariant { profile } => {
+                write!(f, "the release has no such variant for the provider of {profile}")
+            }
             Self::Artifacts { profile, .. } => {
                 write!(f, "--artifacts does not match {profile}; no files were changed")
             }
@@ -324,7 +377,7 @@ fn copy_version<'a, T>(
         };
         VersionCopier::new(template, spec, extension.as_ref(), request, deprecations, now)
             .with_flavors(&matched.flavors)
-            .without_mappings(&matched.omitted)
+            .with_regions(&matched.regions)
     };
     let deprecate = options.deprecate_previous;
     let copier = copier_for(request.classification, deprecate);
@@ -339,7 +392,7 @@ fn copy_version<'a, T>(
     };
     let text = edit_text(&copier, &matched.values).ok_or_else(uneditable)?;
     // For validation, the copied references stand in for those that are left blank.
-    let mut known_references = matched.values;
+    let mut known_references = matched.values.clone();
     known_references.retain(|_, value| !value.is_empty());
     let apply = |copier: &VersionCopier<'_>| {
         let text = edit_text(copier, &known_references)?;
@@ -369,25 +422,20 @@ fn copy_version<'a, T>(
         introduced_errors(&errors, blank.new_errors(files, settings)).len() >= blanks.len()
     };
     let completed_text = edit_text(&copier, &known_references).ok_or_else(uneditable)?;
-    let flavors = describe_flavors(new, &matched.flavors, &edited, files).ok_or_else(uneditable)?;
+    let mut flavors = describe_flavors(new, &matched, &edited, files).ok_or_else(uneditable)?;
+    let groups = std::mem::take(&mut flavors.groups);
     let related = RelatedChanges {
-        action: VersionAction::Add,
         stays_in_preview: request.classification.is_none()
             && copier.classification == Classification::Preview,
-        filled_references: known_references.len() + matched.flavors.count_references(),
         source_landscape: options
             .previous_stage
             .filter(|_| !is_inherited)
             .map(|stage| stage.name.to_owned()),
-        flavor_changes: flavors.changes,
-        losses: flavors.losses,
-        unbootable: flavors.unbootable,
-        flavor_names: flavors.names,
-        remarks: matched.remarks,
         deprecated: copier.deprecations.versions.clone(),
         expiration: options.expiration,
         deprecation_helps: resolves_errors(request.classification, true),
         completed_text,
+        ..RelatedChanges::for_images(&matched, flavors)
     };
     let span = version.version.span;
     let mut storage = AssessmentStorage::default();
@@ -404,7 +452,7 @@ fn copy_version<'a, T>(
         artifacts: &blanks,
         are_reported,
         is_part_unknown: copier.is_provider_unsupported(),
-        winners: &flavors.groups,
+        winners: &groups,
         errors: &edited.describe_errors(&errors),
         preview_helps: resolves_errors(Some(Classification::Preview), deprecate),
         diff: &assessment.comparison.diff,
@@ -415,7 +463,7 @@ fn copy_version<'a, T>(
 /// Describes the flavors of the new version in the `edited` copies of `files`.
 fn describe_flavors(
     new: NewVersion<'_, '_>,
-    edits: &FlavorEdits,
+    matched: &MatchedArtifacts,
     edited: &EditedFiles,
     files: &[ParsedFile<'_>],
 ) -> Option<flavors::AddedFlavors> {
@@ -428,7 +476,7 @@ fn describe_flavors(
     let snapshot = manifests.snapshot(&edited.sources, &new.settings.provider_rules);
     let (item, _) = find_added(&snapshot.input.items, new.item, new.request.entry)?;
     let parents = snapshot.parents();
-    Some(flavors::describe_added_flavors(item, parents, new.request, edits, &edited.sources))
+    Some(flavors::describe_added_flavors(item, parents, new.request, matched, &edited.sources))
 }
 
 /// Returns the value for each image reference, from the table or else blank, and remarks on the table.
@@ -449,15 +497,25 @@ fn new_references<'a>(
     let profile = effective.map(|effective| &effective.profile);
     let extension = snapshot.parents().provided(item, snapshot.sources);
     let provider = extension.map_or("", |extension| extension.provider.name);
-    let matched = match_artifacts(ArtifactRequest {
+    let artifacts = ArtifactRequest {
         table,
+        image: request.entry.image,
+        like: request.like,
         version: request.entry.name,
         item: template,
         slots,
         effective: profile,
         provider,
         allows_missing_flavors: options.allows_missing_flavors,
-    });
+        allows_missing_regions: options.allows_missing_regions,
+    };
+    if artifacts.is_unpublished() {
+        return Err(AddError::Unpublished { profile: messages::describe_object(item) });
+    }
+    if options.is_one_of_several && artifacts.is_variant_of_other_provider() {
+        return Err(AddError::NoSuchVariant { profile: messages::describe_object(item) });
+    }
+    let matched = artifacts.run();
     if matched.errors.is_empty() {
         return Ok(matched);
     }

@@ -7,6 +7,7 @@ use super::artifact_table::ArtifactRow;
 use super::flavor_keys::{
     FlavorKey, find_replaced, find_undefined, has_several_values, list_conflicts,
 };
+use crate::base::hardware_words::includes_value;
 use crate::gardener::capability::{ARCHITECTURE, ARCHITECTURES};
 
 /// A flavor of the copied version.
@@ -56,12 +57,19 @@ impl FlavorResolver {
             let name = self.find_capability(column)?;
             let respell = |value: &str| {
                 let defined = self.defined.get(name).into_iter().flatten().map(String::as_str);
-                let mut known =
+                let known =
                     defined.chain(ARCHITECTURES.into_iter().filter(|_| name == ARCHITECTURE));
-                known.find(|known| known.eq_ignore_ascii_case(value)).unwrap_or(value).to_owned()
+                let matching = match known.clone().find(|known| known.eq_ignore_ascii_case(value)) {
+                    Some(same) => vec![same.to_owned()],
+                    None => known
+                        .filter(|known| includes_value(value, known))
+                        .map(str::to_owned)
+                        .collect(),
+                };
+                if matching.is_empty() { vec![value.to_owned()] } else { matching }
             };
             let values = text.split([',', ';', ' ']).filter(|value| !value.is_empty());
-            let values: BTreeSet<String> = values.map(respell).collect();
+            let values: BTreeSet<String> = values.flat_map(respell).collect();
             (!values.is_empty()).then(|| (name.to_owned(), values))
         });
         cells.collect()

@@ -3,13 +3,16 @@
 use schemars::JsonSchema;
 use serde::Serialize;
 
+use crate::analysis::messages::answers::describe_conflict;
 use crate::analysis::messages::{self, join_truncated, pluralize};
 use crate::analysis::uses::{self, EntryKind};
 use crate::base::model::time::Time;
 use crate::compare::plan::ChangeVerdict;
 use crate::compare::verdict::Assessment;
+use crate::gardener::flavor_map::HardwareConflict;
 use crate::ops::add::{
-    Addition, BlankReference, FlavorChange, FlavorGroup, ImageLoss, RelatedChanges, VersionAction,
+    Addition, BlankReference, BootWarning, FlavorChange, FlavorGroup, ImageLoss, RelatedChanges,
+    VersionAction,
 };
 use crate::ops::editing::find_rejections;
 use crate::output::views::diff::{DiffReport, EditEffects};
@@ -234,6 +237,10 @@ impl<'a> AddReport<'a> {
             }
             FlavorChange::Dropped(flavor) => format!("left out the flavor {flavor}"),
         }));
+        lines.extend(
+            describe_region_changes(related)
+                .map(|change| format!("compared with {}, it {change}", self.like)),
+        );
         lines.extend(describe_deprecations(related).map(|version| format!("deprecated {version}")));
         lines
     }
@@ -294,7 +301,7 @@ impl<'a> AddReport<'a> {
             self.profile.place.file,
             self.line
         ));
-        for loss in describe_losses(addition, related) {
+        for loss in describe_problems(addition, related) {
             out.wrapped(0, format!("! {loss}."));
         }
         out.wrapped(0, self.describe_summary(addition.entry.what, related));
@@ -360,6 +367,7 @@ impl<'a> AddReport<'a> {
                 .as_ref()
                 .map_or_else(|| "--artifacts".to_owned(), |name| format!("landscape `{name}`"));
             text.push_str(&format!(" It has {references} from {source}."));
+            text.extend(describe_region_changes(related).map(|change| format!(" It {change}.")));
             for change in &related.flavor_changes {
                 text.push_str(&match change {
                     FlavorChange::Added(flavor) => format!(" The flavor {flavor} is new."),
@@ -423,8 +431,9 @@ impl<'a> AddReport<'a> {
     }
 }
 
-/// Returns a clause for each reason for which machine types lose their image. It names them all.
-pub(crate) fn describe_losses(addition: &Addition<'_>, related: &RelatedChanges) -> Vec<String> {
+/// Returns a clause for each reason for which machine types lose their image or cannot boot it, and for
+/// each variant that is still missing.
+pub(crate) fn describe_problems(addition: &Addition<'_>, related: &RelatedChanges) -> Vec<String> {
     let describe = |loss: &ImageLoss| {
         format!(
             "{} can run {} {}, but not {} ({}): {}",
@@ -436,7 +445,41 @@ pub(crate) fn describe_losses(addition: &Addition<'_>, related: &RelatedChanges)
             loss.machine_types.join(", ")
         )
     };
-    related.losses.iter().map(describe).collect()
+    let version = messages::image_version(addition.entry.image, addition.entry.name);
+    let warnings =
+        related.boot_warnings.iter().map(|warning| describe_boot_warning(warning, &version));
+    let siblings = related.missing_siblings.iter().map(|name| {
+        format!(
+            "{} {name} still has to be added, because the release of {} has such a variant",
+            addition.entry.image, addition.like
+        )
+    });
+    related.losses.iter().map(describe).chain(warnings).chain(siblings).collect()
+}
+
+fn describe_boot_warning(warning: &BootWarning, version: &str) -> String {
+    let names = &warning.machine_types;
+    let count = pluralize(names.len(), "machine type");
+    match &warning.conflict {
+        Some(conflict) => format!(
+            "Gardener admits {version} on {count} that cannot boot it ({}): {}",
+            describe_conflict(&HardwareConflict::Image(conflict.clone().into())),
+            names.join(", ")
+        ),
+        None => format!(
+            "{version} requires UEFI, and Gardener admits it on {count} whose boot mode is not known: {}. Use --machine-catalog to find out which cannot boot it",
+            join_truncated(names, MAX_MACHINE_TYPES, MAX_MACHINE_TYPES)
+        ),
+    }
+}
+
+/// Returns phrases such as `lacks images in eu-west-1`.
+fn describe_region_changes(related: &RelatedChanges) -> impl Iterator<Item = String> {
+    let changes = [("lacks", &related.lost_regions), ("gains", &related.gained_regions)];
+    changes
+        .into_iter()
+        .filter(|(_, regions)| !regions.is_empty())
+        .map(|(verb, regions)| format!("{verb} images in {}", messages::join_with_and(regions)))
 }
 
 fn describe_promotion(expiration: Option<Time>) -> String {

@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use clap::{Args, ValueEnum};
 
 use crate::cli::edits::EditInputArgs;
-use crate::input::flags::{ClockArgs, DisplayArgs, EditArgs, ProfileArgs};
+use crate::input::flags::{CatalogArgs, ClockArgs, DisplayArgs, EditArgs, ProfileArgs};
 use crate::input::values::{self, TimeArg};
 
 /// Add a Kubernetes or image version, or promote one from preview.
@@ -37,19 +37,27 @@ pub(in crate::cli) struct AddArgs {
     /// Defaults to the nearest lower version.
     #[arg(long, value_name = "VERSION")]
     pub like: Option<String>,
-    /// Read image references from a CSV, YAML or JSON file.
+    /// Read image references from release manifests or lists.
     ///
-    /// The file needs one row for each offered region of each flavor. Use a `region` column, one
-    /// column per capability, and a column for the image reference, such as `ami`. Other columns,
-    /// and regions that the profile does not offer, are ignored. The flavors of the new version get
-    /// the capability values of their rows, so the file can restrict, split or add a flavor.
+    /// Takes a file, a directory or a quoted glob, and can be repeated. Each profile takes its own
+    /// images from Garden Linux's release manifests.
+    ///
+    /// A list in CSV, YAML or JSON needs one row for each offered region of each flavor. Use a `region`
+    /// column, one column per capability, and a column for the image reference, such as `ami`. Other
+    /// columns, and regions that the profile does not offer, are ignored. The flavors of the new version
+    /// get the capability values of their rows, so a list can restrict, split or add a flavor.
     #[arg(long, value_name = "FILE")]
-    pub artifacts: Option<PathBuf>,
+    pub artifacts: Vec<PathBuf>,
     /// Leave out the flavors for which `--artifacts` has no rows.
     ///
     /// The output lists the machine types that lose their image.
     #[arg(long, requires = "artifacts")]
     pub allow_missing_flavors: bool,
+    /// Leave out the regions in which `--artifacts` has no image.
+    ///
+    /// The output lists the affected machine types and Shoots.
+    #[arg(long, requires = "artifacts")]
+    pub allow_missing_regions: bool,
     /// Deprecate the previous version in the same edit.
     #[arg(long)]
     pub deprecate_previous: bool,
@@ -80,6 +88,8 @@ pub(in crate::cli) struct AddArgs {
     pub all_profiles: bool,
     #[command(flatten)]
     pub inputs: EditInputArgs,
+    #[command(flatten)]
+    pub catalogs: CatalogArgs,
 
     #[command(flatten)]
     pub clock: ClockArgs,
@@ -147,7 +157,7 @@ Exit codes:
   2  The version cannot be added or promoted, or the input is unreadable
 
 Examples:
-  cpcap add image gardenlinux 1877.3.0 --like 1877.2.0 -p profile.yaml --with landscape/
+  cpcap add image gardenlinux 1877.3.0 --all-profiles --artifacts 'release/*_prod-*.yaml'
   cpcap add image gardenlinux 1877.3.0 -p profile.yaml --artifacts amis.csv --write
   cpcap add kubernetes 1.34.4 --all-profiles --deprecate-previous --notice 90d --write
   cpcap add kubernetes 1.34.1 --like 1.33.4 -p profile.yaml --classification preview --diff

@@ -1,16 +1,16 @@
 //! `cpcap add`: adds or promotes a version in one or all profiles.
 
 pub(in crate::cli) mod args;
+mod artifact_files;
 mod previous_stage;
 
 use std::path::{Path, PathBuf};
 
+use crate::analysis::Manifests;
 use crate::analysis::landscape::{Landscape, parse_files};
 use crate::analysis::messages;
 use crate::analysis::uses::{EntryKey, EntryKind, entry_title};
 use crate::base::model::lifecycle::Classification;
-use crate::base::source::Source;
-use crate::base::yaml::decode_text;
 use crate::cli::edits::{
     EditCommand, PendingEdits, ReportFormat, expiration_date, focus_inputs, landscape_policy,
 };
@@ -18,21 +18,23 @@ use crate::cli::problems::{AnalysisCommand, check_before_editing};
 use crate::cli::shoots;
 use crate::host::{CliError, CliResult, Io};
 use crate::input::runner::{InputRequest, LoadedInputs};
-use crate::input::{inputs, values};
+use crate::input::values;
 use crate::ops::add::{
     AddError, AddOptions, AddRequest, Addition, ArtifactRemarks, ArtifactTable, EditInputs,
     PreviousStage, RelatedChanges, add_version,
 };
 use crate::ops::editing::{EditError, EditTarget, list_edit_targets};
 use crate::output::json;
-use crate::output::views::add::{AddReport, describe_losses};
+use crate::output::views::add::{AddReport, describe_problems};
 use crate::output::views::diff::EditEffects;
 
 use args::{AddArgs, AddFormat, AddWhat, NewClassification};
 
 pub(in crate::cli) fn run(args: &AddArgs, io: &mut Io<'_>) -> CliResult {
     let (entry, paths) = parse_entry(args, &io.cwd)?;
+    let artifacts = artifact_files::read_artifacts(args, entry.name, &paths, io)?;
     let request = InputRequest {
+        machine_catalogs: args.catalogs.files(),
         profiles: &args.profile.profiles,
         now: args.clock.now,
         reports_coverage: !args.display.quiet,
@@ -57,19 +59,21 @@ pub(in crate::cli) fn run(args: &AddArgs, io: &mut Io<'_>) -> CliResult {
         may_promote: args.classification != Some(NewClassification::Preview),
         purpose: format!("{verb} {}", entry_title(entry).replace('`', "")),
     };
-    command.run(&request, io, |loaded, edits, io| add_to_landscape(args, entry, loaded, edits, io))
+    command.run(&request, io, |loaded, edits, io| {
+        add_to_landscape(args, entry, artifacts.as_ref(), loaded, edits, io)
+    })
 }
 
 fn add_to_landscape(
     args: &AddArgs,
     entry: EntryKey<'_>,
+    artifacts: Option<&ArtifactTable>,
     loaded: &LoadedInputs<'_>,
     edits: &mut PendingEdits,
     io: &mut Io<'_>,
 ) -> CliResult {
     let is_incomplete = check_before_editing(AnalysisCommand::Add, loaded, io);
-    let artifacts =
-        args.artifacts.as_deref().map(|path| read_artifacts(path, args, io)).transpose()?;
+    audit_catalogs(loaded, io)?;
     let stage = if args.what == AddWhat::Image && artifacts.is_none() {
         previous_stage::read_previous_stage(&args.inputs.input, loaded, io)
     } else {
@@ -84,7 +88,8 @@ fn add_to_landscape(
         previous_stage: stage
             .as_ref()
             .map(|stage| PreviousStage { name: &stage.name, items: &stage_objects.items }),
-        artifacts: artifacts.as_ref(),
+        artifacts,
+        allows_missing_regions: args.allow_missing_regions,
         allows_missing_flavors: args.allow_missing_flavors,
         promotes: args.promotes(),
         is_one_of_several: args.all_profiles,
@@ -133,9 +138,9 @@ fn add_to_landscape(
                 }
                 let changes = EditEffects::from_assessment(assessment, addition.sources);
                 let report = AddReport::new(addition, &changes).with_related(&related, assessment);
-                // A report starts with the losses.
+                // A report starts with the problems.
                 if args.edit.write || args.edit.diff || args.format == AddFormat::Json {
-                    print_losses(addition, &related, loaded, io);
+                    print_problems(addition, &related, loaded, io);
                 }
                 print_remarks(&related.remarks, io);
                 let document = || report.document(addition, &related);
@@ -150,30 +155,60 @@ fn add_to_landscape(
                 CliResult::Ok(())
             },
         );
-        match (&result, &target) {
-            (Err(AddError::Artifacts { errors, remarks, .. }), _) => {
-                print_remarks(remarks, io);
-                for error in errors {
-                    io.complain(&error.to_string());
-                }
-            }
-            (Err(AddError::Edit(error @ EditError::AlreadyListed { .. })), Some(_)) => {
-                let landscape = loaded.landscape().map(|name| format!("[{name}] "));
-                io.complain(&format!("{}skipped: {error}", landscape.unwrap_or_default()));
-                continue;
-            }
-            (Err(_), Some(target)) => io.complain(&format!(
-                "cannot edit CloudProfile `{}`; no files were changed",
-                target.name
-            )),
-            _ => {}
+        match result {
+            Ok(result) => result?,
+            Err(error) => skip_or_fail(error, target.as_ref(), loaded, io)?,
         }
-        result.map_err(CliError::operation)??;
     }
     if args.all_profiles && args.format == AddFormat::Json {
         edits.combine_json_reports();
     }
     Ok(shoots::exit_code(!is_incomplete, false))
+}
+
+/// Prints the details of an error. Succeeds if it only means that one of several profiles is skipped.
+fn skip_or_fail(
+    error: AddError,
+    target: Option<&EditTarget>,
+    loaded: &LoadedInputs<'_>,
+    io: &mut Io<'_>,
+) -> CliResult<()> {
+    match (&error, target) {
+        (AddError::Artifacts { errors, remarks, .. }, _) => {
+            print_remarks(remarks, io);
+            errors.iter().for_each(|error| io.complain(&error.to_string()));
+        }
+        (
+            AddError::Edit(EditError::AlreadyListed { .. })
+            | AddError::Unpublished { .. }
+            | AddError::NoSuchVariant { .. },
+            Some(_),
+        ) => {
+            let landscape = loaded.landscape().map(|name| format!("[{name}] "));
+            io.complain(&format!("{}skipped: {error}", landscape.unwrap_or_default()));
+            return Ok(());
+        }
+        (_, Some(target)) => io.complain(&format!(
+            "cannot edit CloudProfile `{}`; no files were changed",
+            target.name
+        )),
+        (_, None) => {}
+    }
+    Err(CliError::operation(error))
+}
+
+/// Fails if a catalog on the command line describes no profile.
+fn audit_catalogs(loaded: &LoadedInputs<'_>, io: &mut Io<'_>) -> CliResult<()> {
+    if loaded.coverage_recorder().is_none() {
+        return Ok(());
+    }
+    let files = parse_files(&loaded.sources, &loaded.current_files());
+    let manifests = Manifests::new(&files, &[]);
+    loaded.audit_catalogs(
+        &manifests.snapshot(&loaded.sources, &loaded.settings.provider_rules),
+        true,
+        io,
+    )
 }
 
 /// Returns the profiles to edit. `None` leaves the choice, or the error, to [`add_version`].
@@ -201,7 +236,7 @@ fn select_targets(
     Ok(targets.into_iter().map(Some).collect())
 }
 
-fn print_losses(
+fn print_problems(
     addition: &Addition<'_>,
     related: &RelatedChanges,
     loaded: &LoadedInputs<'_>,
@@ -209,7 +244,7 @@ fn print_losses(
 ) {
     let landscape = loaded.landscape().map(|name| format!("[{name}] ")).unwrap_or_default();
     let profile = messages::describe_object(addition.profile);
-    for loss in describe_losses(addition, related) {
+    for loss in describe_problems(addition, related) {
         io.complain(&format!("{landscape}warning: in {profile}, {loss}"));
     }
 }
@@ -221,23 +256,6 @@ fn print_remarks(remarks: &ArtifactRemarks, io: &mut Io<'_>) {
     for note in &remarks.notes {
         io.complain(&format!("note: {note}"));
     }
-}
-
-fn read_artifacts(path: &Path, args: &AddArgs, io: &Io<'_>) -> CliResult<ArtifactTable> {
-    if args.what != AddWhat::Image {
-        return Err(CliError::usage("--artifacts only applies to `cpcap add image`"));
-    }
-    let name = inputs::format_path(path);
-    let bytes = inputs::read_path(&io.cwd.join(path), args.inputs.input.max_file_size)
-        .map_err(|error| CliError::input(format!("cannot read {name}: {error}")))?;
-    // The API server never sees this file, so it may be in a legacy encoding.
-    let text = decode_text(bytes).unwrap_or_else(|(_, text)| text);
-    if text.contains('\0') {
-        return Err(CliError::input(format!(
-            "cannot read {name}: it is not a text file, or is UTF-16 without a byte order mark; export it as CSV in UTF-8"
-        )));
-    }
-    ArtifactTable::parse(&Source::new(name, text)).map_err(CliError::operation)
 }
 
 /// Parses the positional arguments into a version and paths.

@@ -1,16 +1,22 @@
 //! Assigns the rows of an artifact table to the regions and flavors of the copied version.
 
+mod missing_rows;
+
 use std::collections::{BTreeSet, HashMap};
 
 use super::artifact_cells::{
     VERSION_COLUMNS, describe_ignored_columns, describe_invalid_reference, describe_missing_column,
-    find_duplicate_column, find_other_version,
+    find_duplicate_column,
 };
 use super::artifact_table::{ArtifactError, ArtifactRow, ArtifactTable};
+use super::build_selection::BuildSelector;
+use super::copied_variant::CopiedVariant;
 use super::flavor_edits::FlavorEdits;
 use super::flavor_keys::{
     FlavorKey, format_values, has_flavors, read_definitions, read_flavor_key,
 };
+use super::region_edits::{AddedRegion, RegionEdits};
+use super::release_manifest::{BuildFacts, PublishedBuild};
 use super::row_flavors::{CopiedFlavor, FlavorResolver, RowFlavor, RowFlavorError};
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages;
@@ -26,6 +32,8 @@ const MAX_LISTED: usize = 5;
 #[derive(Clone, Copy)]
 pub(super) struct ArtifactRequest<'a> {
     pub table: &'a ArtifactTable,
+    pub image: &'a str,
+    pub like: &'a str,
     pub version: &'a str,
     pub item: &'a DecodedObject<'a>,
     /// The references of the copied version.
@@ -34,6 +42,7 @@ pub(super) struct ArtifactRequest<'a> {
     pub effective: Option<&'a CloudProfile<'a>>,
     pub provider: &'a str,
     pub allows_missing_flavors: bool,
+    pub allows_missing_regions: bool,
 }
 
 /// What was ignored in an artifact table.
@@ -50,8 +59,9 @@ pub(super) struct MatchedArtifacts {
     /// The new value of each slot.
     pub values: HashMap<FieldPath, String>,
     pub flavors: FlavorEdits,
-    /// The mappings to leave out, in file order.
-    pub omitted: Vec<FieldPath>,
+    pub regions: RegionEdits,
+    /// What the publisher says about each image, by its reference.
+    pub published: HashMap<String, BuildFacts>,
     pub errors: Vec<ArtifactError>,
     pub remarks: ArtifactRemarks,
 }
@@ -61,8 +71,8 @@ struct ArtifactTarget<'a> {
     slots: &'a [ImageReferenceField<'a>],
     /// An index into the resolver's flavors.
     flavor: usize,
-    /// The flavor and line of each row that was assigned to it.
-    rows: Vec<(FlavorKey, u32)>,
+    /// Each row that was assigned to it, with its flavor.
+    rows: Vec<(FlavorKey, &'a ArtifactRow)>,
 }
 
 struct ArtifactMatcher<'a> {
@@ -84,6 +94,12 @@ struct ArtifactMatcher<'a> {
 
 fn contains_ignoring_case(names: &[&str], name: &str) -> bool {
     names.iter().any(|known| known.eq_ignore_ascii_case(name))
+}
+
+/// Returns the item of a version's `regions` that has a reference.
+fn find_regional_mapping(slot: &ImageReferenceField<'_>) -> Option<FieldPath> {
+    let mapping = slot.path.parent()?;
+    (mapping.parent()?.last_name() == "regions").then_some(mapping)
 }
 
 fn describe_target(region: Option<&str>, flavor: &FlavorKey) -> String {
@@ -174,25 +190,67 @@ impl<'a> ArtifactMatcher<'a> {
         })
     }
 
-    fn report(&mut self, line: Option<u32>, message: String) {
-        self.matched.errors.push(self.request.table.error(line, message));
+    fn report(&mut self, message: String) {
+        self.matched.errors.push(self.request.table.error(None, message));
+    }
+
+    /// Adds the name of the file, if there is only one.
+    fn locate(&self, message: String) -> String {
+        self.request.table.error(None, message).to_string()
     }
 
     fn note(&mut self, subject: &str, names: BTreeSet<&str>) {
         if !names.is_empty() {
             let names = messages::quoted_short_list(names, MAX_LISTED);
-            let file = &self.request.table.file;
-            self.matched.remarks.notes.push(format!("{file}: {subject}: {names}"));
+            self.matched.remarks.notes.push(self.locate(format!("{subject}: {names}")));
         }
     }
 
-    fn match_rows(&mut self, rows: &[&ArtifactRow]) {
-        let ArtifactRequest { table, item, slots, effective, provider, .. } = self.request;
+    /// Returns the rows for the `builds` that the profile takes. `listed` are the rows from other files.
+    fn select_builds(
+        &mut self,
+        builds: Vec<PublishedBuild>,
+        listed: &[&ArtifactRow],
+    ) -> Vec<ArtifactRow> {
+        let ArtifactRequest { item, image, like, version, slots, effective, .. } = self.request;
+        let Some(profile) = effective.filter(|_| !builds.is_empty()) else {
+            return Vec::new();
+        };
+        let mut references = vec![Vec::new(); self.resolver.copied.len()];
+        for target in &self.targets {
+            references[target.flavor].extend(target.slots.iter().map(|slot| slot.value));
+        }
+        let selector = BuildSelector {
+            variant: CopiedVariant { profile, image, like, version },
+            resolver: &self.resolver,
+            index: item.hardware(profile).index_images(profile, profile),
+            slots,
+            references,
+            listed: self
+                .resolver
+                .resolve(listed)
+                .into_iter()
+                .filter_map(|flavor| flavor.ok()?.origin)
+                .collect(),
+            architectures: &self.architectures,
+        };
+        let selected = selector.select(builds).unwrap_or_else(|errors| {
+            errors.into_iter().for_each(|message| self.report(message));
+            Default::default()
+        });
+        self.matched.published = selected.facts;
+        self.matched.remarks.notes.extend(selected.notes);
+        self.matched.remarks.warnings.extend(selected.warnings);
+        selected.rows
+    }
+
+    fn match_rows(&mut self, rows: &[&'a ArtifactRow]) {
+        let ArtifactRequest { item, slots, effective, provider, .. } = self.request;
         let [mut columns, mut regions, mut architectures] = [const { BTreeSet::new() }; 3];
         let mut used = Vec::new();
         for &row in rows {
             if let Some(name) = find_duplicate_column(row, |name| self.is_known_column(name)) {
-                return self.report(Some(row.line), format!("duplicate column `{name}`"));
+                return self.matched.errors.push(row.error(format!("duplicate column `{name}`")));
             }
             let names = row.cells.iter().map(|(name, _)| name.as_str());
             columns.extend(names.filter(|name| !self.is_known_column(name)));
@@ -208,7 +266,7 @@ impl<'a> ArtifactMatcher<'a> {
             let problems =
                 [self.assign(row, flavor).err(), describe_invalid_reference(row, slots, provider)];
             for message in problems.into_iter().flatten() {
-                self.report(Some(row.line), message);
+                self.matched.errors.push(row.error(message));
             }
         }
         let omitted = self.check_missing_rows();
@@ -217,30 +275,37 @@ impl<'a> ArtifactMatcher<'a> {
         self.note(&format!("left out the regions that have no row and {unoffered}"), omitted);
         self.note(&format!("skipped the regions {unoffered}"), regions);
         self.note("skipped the architectures that the copied version lacks", architectures);
-        let ignored = describe_ignored_columns(columns, effective, has_flavors(slots));
-        let warnings = ignored.into_iter().map(|message| format!("{}: {message}", table.file));
-        self.matched.remarks.warnings = warnings.collect();
+        for message in describe_ignored_columns(columns, effective, has_flavors(slots)) {
+            self.matched.remarks.warnings.push(self.locate(message));
+        }
     }
 
     fn assign(
         &mut self,
-        row: &ArtifactRow,
+        row: &'a ArtifactRow,
         flavor: Result<RowFlavor, RowFlavorError>,
     ) -> Result<(), String> {
         let key = describe_target(row.get("region"), &self.resolver.read_values(row));
         let flavor = flavor.map_err(|error| describe_flavor_error(error, &key))?;
         let unknown = || describe_flavor_error(RowFlavorError::Unknown, &key);
         let region = row.get("region").map(str::to_lowercase);
-        let siblings = self.regions.get(&region).ok_or_else(unknown)?.clone();
-        let Some(origin) = flavor.origin else {
+        let siblings = self.regions.get(&region).cloned().unwrap_or_default();
+        if flavor.origin.is_none() && !siblings.is_empty() {
             return self.add_flavor(row, &flavor.key, &siblings, &key);
-        };
-        let index = siblings.into_iter().find(|index| self.targets[*index].flavor == origin);
-        let target = &mut self.targets[index.ok_or_else(unknown)?];
-        if let Some((_, first)) = target.rows.iter().find(|(other, _)| *other == flavor.key) {
-            return Err(format!("duplicate row for {key} (first on line {first})"));
         }
-        target.rows.push((flavor.key.clone(), row.line));
+        let index =
+            siblings.into_iter().find(|index| Some(self.targets[*index].flavor) == flavor.origin);
+        let Some((index, origin)) = index.zip(flavor.origin) else {
+            let is_new = self.add_region(row, &flavor).ok_or_else(unknown)?;
+            return if is_new { Ok(()) } else { Err(format!("duplicate row for {key}")) };
+        };
+        let target = &mut self.targets[index];
+        if let Some((_, first)) = target.rows.iter().find(|(other, _)| *other == flavor.key) {
+            let file =
+                if first.file == row.file { String::new() } else { format!(" of {}", first.file) };
+            return Err(format!("duplicate row for {key} (first on line {}{file})", first.line));
+        }
+        target.rows.push((flavor.key.clone(), row));
         if !self.successors[origin].contains(&flavor.key) {
             self.successors[origin].push(flavor.key.clone());
         }
@@ -268,6 +333,37 @@ impl<'a> ArtifactMatcher<'a> {
         Ok(())
     }
 
+    /// Records a row for a region that the copied flavor lacks. Returns whether it is the first such row,
+    /// or `None` if the flavor has no list of regions.
+    fn add_region(&mut self, row: &ArtifactRow, flavor: &RowFlavor) -> Option<bool> {
+        let name = row.get("region")?;
+        let targets = self
+            .targets
+            .iter()
+            .filter(|own| flavor.origin.is_none_or(|origin| own.flavor == origin));
+        let (model, slot) = targets
+            .map(|own| &own.slots[0])
+            .find_map(|slot| Some((find_regional_mapping(slot)?, slot)))?;
+        let value = row.get(slot.field)?;
+        // The copied version may map a region that is not offered for another flavor.
+        let Some(region) = self.offered.iter().copied().find(|own| own.eq_ignore_ascii_case(name))
+        else {
+            return Some(true);
+        };
+        self.matched.regions.gained.insert(region.to_owned());
+        let copied = flavor.origin.map(|origin| &self.resolver.copied[origin].key);
+        Some(if copied == Some(&flavor.key) {
+            self.matched.regions.add(AddedRegion {
+                model,
+                region: region.to_owned(),
+                field: slot.field,
+                value: value.to_owned(),
+            })
+        } else {
+            self.matched.flavors.insert(&flavor.key, copied, Some(region), slot.field, value)
+        })
+    }
+
     /// Records a row that continues no copied flavor. `siblings` are the targets in its region.
     fn add_flavor(
         &mut self,
@@ -293,120 +389,21 @@ impl<'a> ArtifactMatcher<'a> {
         }
         Ok(())
     }
-
-    /// Returns the mapping of a target if its region is not offered, so that it needs no row.
-    fn find_unoffered_mapping(&self, target: &ArtifactTarget<'_>) -> Option<FieldPath> {
-        let slot = &target.slots[0];
-        let is_offered =
-            self.offered.is_empty() || contains_ignoring_case(&self.offered, slot.region?);
-        let mapping = slot.path.parent()?;
-        (!is_offered && mapping.parent()?.last_name() == "regions").then_some(mapping)
-    }
-
-    fn needs_row(&self, target: &ArtifactTarget<'_>) -> bool {
-        self.find_unoffered_mapping(target).is_none()
-            && target.slots.iter().any(|slot| !slot.value.is_empty())
-    }
-
-    /// Returns the copied flavors that the table leaves out as a whole. A row with an error may be
-    /// meant for any of them.
-    fn list_missing_flavors(&self) -> Vec<usize> {
-        let has_rows = !self.matched.flavors.is_empty() || !self.matched.values.is_empty();
-        let is_missing = |index: &usize| {
-            self.successors[*index].is_empty()
-                // The global image of a legacy version belongs to no architecture.
-                && !self.resolver.copied[*index].key.is_empty()
-                && self.targets.iter().any(|target| target.flavor == *index && self.needs_row(target))
-        };
-        let is_certain = has_rows && self.matched.errors.is_empty();
-        (0..self.successors.len()).filter(|index| is_certain && is_missing(index)).collect()
-    }
-
-    /// Reports the targets that need a row and have none, and removes the flavors that are not
-    /// continued as they are. Returns the regions that are left out because they are not offered.
-    fn check_missing_rows(&mut self) -> BTreeSet<&'a str> {
-        let missing = self.list_missing_flavors();
-        let mut errors = Vec::new();
-        for (index, copied) in self.resolver.copied.iter().enumerate() {
-            let successors = &self.successors[index];
-            let is_missing = missing.contains(&index);
-            if is_missing || !successors.is_empty() && !successors.contains(&copied.key) {
-                self.matched.flavors.remove(&copied.key);
-            }
-            if is_missing && !self.request.allows_missing_flavors {
-                errors.push(format!(
-                    "missing rows for the flavor with {}; add them, or use --allow-missing-flavors \
-                     to release the version without it",
-                    format_values(&copied.key)
-                ));
-            }
-        }
-        let mut regions = BTreeSet::new();
-        for target in &self.targets {
-            let slot = &target.slots[0];
-            if missing.contains(&target.flavor) {
-                self.matched.omitted.extend(slot.path.parent());
-                continue;
-            }
-            let copied = &self.resolver.copied[target.flavor].key;
-            let flavors = match &self.successors[target.flavor][..] {
-                [] => std::slice::from_ref(copied),
-                successors => successors,
-            };
-            let lacks_row = |flavor: &&FlavorKey| target.rows.iter().all(|(own, _)| own != *flavor);
-            for flavor in flavors.iter().filter(lacks_row) {
-                if let Some(mapping) = self.find_unoffered_mapping(target) {
-                    regions.extend(slot.region);
-                    self.matched.omitted.extend((flavor == copied).then_some(mapping));
-                } else if self.needs_row(target) {
-                    errors
-                        .push(format!("missing row for {}", describe_target(slot.region, flavor)));
-                }
-            }
-        }
-        for message in errors {
-            self.report(None, message);
-        }
-        regions
-    }
 }
 
-/// Matches the table for a new version with the references of the copied one.
-pub(super) fn match_artifacts(request: ArtifactRequest<'_>) -> MatchedArtifacts {
-    let ArtifactRequest { table, version, item, slots, .. } = request;
-    let fail = |line: Option<u32>, message: String| MatchedArtifacts {
-        errors: vec![table.error(line, message)],
-        ..MatchedArtifacts::default()
-    };
-    let profile = *item.object.meta.name;
-    let rows: Vec<_> = table
-        .rows
-        .iter()
-        .filter(|row| row.get("profile").is_none_or(|name| name.eq_ignore_ascii_case(profile)))
-        .collect();
-    if rows.is_empty() && !slots.is_empty() {
-        return fail(None, format!("no row has `{profile}` in the column `profile`"));
-    }
-    if slots.is_empty() && !rows.is_empty() {
-        let message = "the copied version has no image references in `providerConfig`, or the \
-                       provider is not supported";
-        return fail(None, message.to_owned());
-    }
-    for row in &rows {
-        if let Some(other) = find_other_version(row, version) {
-            let message = format!(
-                "the row is for version {}; keep only the rows for {}",
-                messages::quoted(other),
-                messages::quoted(version)
-            );
-            return fail(Some(row.line), message);
-        }
-    }
+/// Matches the `rows` and `builds` of one profile with the references of the copied version.
+pub(super) fn match_artifacts(
+    request: ArtifactRequest<'_>,
+    rows: &[&ArtifactRow],
+    builds: Vec<PublishedBuild>,
+) -> MatchedArtifacts {
     let mut matcher = ArtifactMatcher::new(request);
-    matcher.matched.remarks.notes.clone_from(&table.notes);
-    match describe_missing_column(&rows, slots) {
-        Some(message) => matcher.report(None, message),
-        None => matcher.match_rows(&rows),
+    matcher.matched.remarks.notes.clone_from(&request.table.notes);
+    let published = matcher.select_builds(builds, rows);
+    if let Some(message) = describe_missing_column(rows, request.slots) {
+        matcher.report(message);
+    } else if matcher.matched.errors.is_empty() {
+        matcher.match_rows(&Vec::from_iter(published.iter().chain(rows.iter().copied())));
     }
     matcher.matched
 }

@@ -1,0 +1,364 @@
+//! Selects the published builds that continue the flavors of the copied version, and turns them into rows.
+
+use std::collections::{BTreeSet, HashMap, HashSet};
+use std::rc::Rc;
+
+use super::artifact_table::ArtifactRow;
+use super::copied_variant::{CopiedVariant, read_suffix, retain_copied_locations};
+use super::flavor_keys::{FlavorKey, format_values};
+use super::release_manifest::{BuildFacts, PublishedBuild};
+use super::row_flavors::FlavorResolver;
+use crate::analysis::messages::{join_truncated, join_with_and};
+use crate::analysis::resolution::image_locations::ImageReferenceField;
+use crate::base::hardware_words::{GENERATION, HOST_TYPE, METAL, VIRTUAL};
+use crate::gardener::capability::ARCHITECTURE;
+use crate::gardener::hardware::{ImageIndex, Property};
+use crate::gardener::merge::DEFAULT_ARCHITECTURE;
+
+const MAX_LISTED: usize = 5;
+
+pub(super) struct BuildSelector<'a> {
+    pub variant: CopiedVariant<'a>,
+    pub resolver: &'a FlavorResolver,
+    pub index: ImageIndex,
+    pub slots: &'a [ImageReferenceField<'a>],
+    /// The references of each copied flavor.
+    pub references: Vec<Vec<&'a str>>,
+    /// The copied flavors for which a list has rows.
+    pub listed: Vec<usize>,
+    /// The architectures that a new flavor can have.
+    pub architectures: &'a [&'a str],
+}
+
+#[derive(Default)]
+pub(super) struct SelectedBuilds {
+    pub rows: Vec<ArtifactRow>,
+    /// The facts about each image, by its reference.
+    pub facts: HashMap<String, BuildFacts>,
+    pub notes: Vec<String>,
+    pub warnings: Vec<String>,
+}
+
+/// A build, with its facts as capabilities of the profile.
+struct Candidate {
+    build: PublishedBuild,
+    values: FlavorKey,
+}
+
+/// A candidate with the copied flavor that it continues. `None` stands for a new flavor.
+#[derive(Clone, Copy)]
+struct Assignment<'c> {
+    candidate: &'c Candidate,
+    flavor: Option<usize>,
+}
+
+impl Assignment<'_> {
+    fn has_same_build(&self, other: &Self) -> bool {
+        std::ptr::eq(self.candidate, other.candidate)
+    }
+
+    /// Whether some machine type could run either of two different builds.
+    fn competes_with(&self, other: &Self) -> bool {
+        !self.has_same_build(other) && overlap(&self.candidate.values, &other.candidate.values)
+    }
+}
+
+fn overlap(first: &FlavorKey, second: &FlavorKey) -> bool {
+    first.iter().all(|(name, values)| second.get(name).is_none_or(|own| !own.is_disjoint(values)))
+}
+
+fn name_build(build: &PublishedBuild) -> String {
+    match build.facts.generation.or(build.facts.host_type()) {
+        Some(variant) => format!("{} ({variant})", build.file),
+        None => build.file.to_string(),
+    }
+}
+
+impl BuildSelector<'_> {
+    /// `builds` are those for the profile's provider. An error has one message for each problem.
+    pub(super) fn select(
+        &self,
+        mut builds: Vec<PublishedBuild>,
+    ) -> Result<SelectedBuilds, Vec<String>> {
+        self.require_known_region(&builds).map_err(|message| vec![message])?;
+        retain_copied_locations(&mut builds, self.slots).map_err(|message| vec![message])?;
+        let candidates = builds.into_iter().map(|build| Candidate {
+            values: build.facts.to_capabilities(&self.resolver.defined, &self.index),
+            build,
+        });
+        let candidates: Vec<_> = candidates.collect();
+        let assignments = self.assign(&candidates);
+        let errors = self.list_ambiguities(&assignments);
+        if !errors.is_empty() {
+            return Err(errors);
+        }
+        let skipped = candidates
+            .iter()
+            .filter(|own| !assignments.iter().any(|used| std::ptr::eq(used.candidate, *own)));
+        let skipped = join_truncated(
+            Vec::from_iter(skipped.map(|own| name_build(&own.build))),
+            MAX_LISTED,
+            MAX_LISTED,
+        );
+        let like = self.variant.like;
+        if assignments.is_empty() && self.listed.is_empty() {
+            return Err(vec![format!(
+                "no build is for the same hardware as the copied version {like}; the manifests have {skipped}"
+            )]);
+        }
+        let mut selected = SelectedBuilds::default();
+        selected.notes.extend((!skipped.is_empty()).then(|| {
+            format!("skipped the builds for other hardware than that of {like}: {skipped}")
+        }));
+        for assignment in &assignments {
+            self.add_rows(assignment, &assignments, &mut selected);
+        }
+        selected.warnings.dedup();
+        Ok(selected)
+    }
+
+    /// Anybody can run OpenStack, so the name of an image means nothing outside the publisher's regions.
+    fn require_known_region(&self, builds: &[PublishedBuild]) -> Result<(), String> {
+        let published: Vec<_> = builds
+            .iter()
+            .flat_map(|build| &build.references)
+            .filter_map(|own| own.region.as_deref())
+            .collect();
+        let mut offered = self.variant.profile.regions.iter();
+        if published.is_empty()
+            || offered
+                .any(|region| published.iter().any(|own| own.eq_ignore_ascii_case(*region.name)))
+        {
+            return Ok(());
+        }
+        Err("the manifests have no image in any region of the profile; pass its images as CSV"
+            .to_owned())
+    }
+
+    fn assign<'c>(&self, candidates: &'c [Candidate]) -> Vec<Assignment<'c>> {
+        let usable = || candidates.iter().filter(|own| self.is_usable(own));
+        let flavors = 0..self.resolver.copied.len();
+        let mut assignments = Vec::new();
+        for flavor in flavors.clone().map(Some).chain([None]) {
+            let fitting = usable().filter(|own| match flavor {
+                Some(index) => self.fits(own, index),
+                None => {
+                    self.architectures.contains(&own.build.facts.architecture)
+                        && !flavors.clone().any(|index| self.fits(own, index))
+                }
+            });
+            let fitting = self.narrow_to_variant(fitting.collect(), flavor);
+            assignments
+                .extend(fitting.into_iter().map(|candidate| Assignment { candidate, flavor }));
+        }
+        // A flavor leaves a build to the flavors that have no alternative to it.
+        let has_alternative = |own: &Assignment<'c>| {
+            own.flavor.is_some_and(|index| self.listed.contains(&index))
+                || assignments
+                    .iter()
+                    .any(|other| other.flavor == own.flavor && own.competes_with(other))
+        };
+        let is_needed_elsewhere = |own: &Assignment<'c>| {
+            !self.resolver.defined.is_empty()
+                && has_alternative(own)
+                && assignments
+                    .iter()
+                    .any(|other| own.has_same_build(other) && !has_alternative(other))
+        };
+        assignments.iter().copied().filter(|own| !is_needed_elsewhere(own)).collect()
+    }
+
+    /// Whether the profile defines values for a build, and the suffix of the new version allows it.
+    fn is_usable(&self, candidate: &Candidate) -> bool {
+        let facts = candidate.build.facts;
+        candidate.values.values().all(|values| !values.is_empty())
+            && [(&GENERATION, facts.generation), (&HOST_TYPE, facts.host_type())].into_iter().all(
+                |(feature, own)| {
+                    read_suffix(feature, self.variant.version)
+                        .zip(own)
+                        .is_none_or(|(named, own)| named == own)
+                },
+            )
+    }
+
+    fn fits(&self, candidate: &Candidate, flavor: usize) -> bool {
+        let key = &self.resolver.copied[flavor].key;
+        let architecture = candidate.build.facts.architecture;
+        let supported = key.get(ARCHITECTURE).or(self.resolver.defined.get(ARCHITECTURE));
+        overlap(key, &candidate.values)
+            && supported
+                .map_or(architecture == DEFAULT_ARCHITECTURE, |own| own.contains(architecture))
+    }
+
+    fn has_capability(&self, property: &Property) -> bool {
+        !self.resolver.defined.is_empty() && self.index.find_meaning(property).is_some()
+    }
+
+    /// Where no capability tells builds apart, keeps those that are like the copied version.
+    fn narrow_to_variant<'c>(
+        &self,
+        mut candidates: Vec<&'c Candidate>,
+        flavor: Option<usize>,
+    ) -> Vec<&'c Candidate> {
+        let references = flavor.map_or(&[][..], |index| &self.references[index]);
+        let builds: Vec<_> = candidates.iter().map(|own| &own.build).collect();
+        // Another variant, such as `-usi`, may exist only for other hardware.
+        let is_continued = self.variant.has_same_suffix() && flavor.is_some();
+        let mut narrow = |wanted: &str,
+                          is_required: bool,
+                          read: fn(BuildFacts) -> Option<&'static str>| {
+            let matches = |own: &&Candidate| read(own.build.facts).is_none_or(|own| own == wanted);
+            if is_required || candidates.iter().any(matches) {
+                candidates.retain(matches);
+            }
+        };
+        if !self.has_capability(&Property::Generation)
+            && let Some(generation) = self.variant.find_generation(references, &builds, &self.index)
+        {
+            narrow(generation, is_continued, |facts| facts.generation);
+        }
+        if !self.has_capability(&Property::HostType) {
+            let known = self.find_host_type();
+            narrow(
+                known.unwrap_or(VIRTUAL),
+                is_continued && known.is_some(),
+                BuildFacts::host_type,
+            );
+        }
+        candidates
+    }
+
+    fn find_host_type(&self) -> Option<&'static str> {
+        read_suffix(&HOST_TYPE, self.variant.version)
+            .or_else(|| self.variant.find_host_type(&self.references.concat()))
+    }
+
+    fn list_ambiguities(&self, assignments: &[Assignment<'_>]) -> Vec<String> {
+        let mut errors = Vec::new();
+        for own in assignments {
+            let rivals = assignments.iter().filter(|other| {
+                other.flavor == own.flavor
+                    && (own.has_same_build(other) || own.competes_with(other))
+            });
+            let rivals: Vec<_> = rivals.map(|other| &other.candidate.build).collect();
+            let build = &own.candidate.build;
+            let error = if rivals.len() > 1 {
+                let help = if rivals.iter().all(|other| other.file == build.file) {
+                    "the copied version does not show which it is, so pass the image as CSV"
+                } else {
+                    "pass only one of these files"
+                };
+                let names: Vec<_> = rivals.into_iter().map(name_build).collect();
+                format!(
+                    "{} builds fit the same {} flavor: {}; {help}",
+                    names.len(),
+                    build.facts.architecture,
+                    join_with_and(&names)
+                )
+            } else if let Some(other) = assignments
+                .iter()
+                .find(|other| own.flavor < other.flavor && self.needs_other_image(own, other))
+            {
+                let flavors = [own, other].map(|own| format_values(&self.inherit_values(own)));
+                format!(
+                    "{} fits the flavors with {}, which have different images; also pass a CSV file with the rows of the flavor that it is not for",
+                    name_build(build),
+                    flavors.join(" and with ")
+                )
+            } else {
+                continue;
+            };
+            if !errors.contains(&error) {
+                errors.push(error);
+            }
+        }
+        errors
+    }
+
+    /// Whether one build would replace the different images of two flavors, which a capability such as
+    /// a GPU sets apart. No manifest says that the build has it.
+    fn needs_other_image(&self, first: &Assignment<'_>, second: &Assignment<'_>) -> bool {
+        let describe = |own: &Assignment<'_>| {
+            let mut unstated = self.inherit_values(own);
+            unstated.retain(|name, _| !own.candidate.values.contains_key(name));
+            (unstated, own.flavor.map(|index| &self.references[index]))
+        };
+        let [own, other] = [describe(first), describe(second)];
+        first.has_same_build(second) && own.0 != other.0 && own.1 != other.1
+    }
+
+    /// Returns the values of the continued flavor. A new flavor gets those on which its nearest relatives agree.
+    fn inherit_values(&self, assignment: &Assignment<'_>) -> FlavorKey {
+        if let Some(index) = assignment.flavor {
+            return self.resolver.copied[index].key.clone();
+        }
+        let mut keys: Vec<_> = self.resolver.copied.iter().map(|flavor| &flavor.key).collect();
+        let has_architecture = |key: &&FlavorKey| {
+            key.get(ARCHITECTURE) == assignment.candidate.values.get(ARCHITECTURE)
+        };
+        if keys.iter().any(has_architecture) {
+            keys.retain(has_architecture);
+        }
+        let mut common = keys.first().copied().cloned().unwrap_or_default();
+        common.retain(|name, values| keys.iter().all(|key| key.get(name) == Some(values)));
+        common
+    }
+
+    /// Returns the capabilities of the new flavor. It keeps a restriction that separates it from another flavor.
+    fn state_values(&self, assignment: &Assignment<'_>, all: &[Assignment<'_>]) -> FlavorKey {
+        let stated = &assignment.candidate.values;
+        let may_widen = assignment.flavor.is_none()
+            || all.iter().all(|other| {
+                other.flavor == assignment.flavor || !overlap(stated, &other.candidate.values)
+            });
+        let mut values = self.inherit_values(assignment);
+        for (name, supported) in
+            stated.iter().filter(|(name, _)| self.resolver.find_capability(name).is_some())
+        {
+            let kept: Option<BTreeSet<_>> =
+                values.get(name).filter(|_| !may_widen).map(|own| own & supported);
+            values.insert(name.clone(), kept.unwrap_or_else(|| supported.clone()));
+        }
+        values
+    }
+
+    fn add_rows(
+        &self,
+        assignment: &Assignment<'_>,
+        all: &[Assignment<'_>],
+        selected: &mut SelectedBuilds,
+    ) {
+        let build = &assignment.candidate.build;
+        let values = self.state_values(assignment, all).into_iter();
+        let values: Vec<_> =
+            values.map(|(name, values)| (name, Vec::from_iter(values).join(" "))).collect();
+        let regions = assignment.flavor.map(|index| &self.resolver.copied[index].regions);
+        let mut seen = HashSet::new();
+        for reference in &build.references {
+            // OpenStack has both an ID for each region and a global name.
+            let has_place = regions.is_none_or(|regions| {
+                regions.iter().any(|own| own.is_some() == reference.region.is_some())
+            });
+            if has_place && seen.insert((&reference.region, &reference.value)) {
+                let mut cells = values.clone();
+                cells.extend(reference.region.clone().map(|region| ("region".to_owned(), region)));
+                cells.push((reference.field.to_owned(), reference.value.clone()));
+                selected.rows.push(ArtifactRow {
+                    file: Rc::clone(&build.file),
+                    line: reference.line,
+                    cells,
+                });
+                selected.facts.insert(reference.value.clone(), build.facts);
+            }
+        }
+        if build.facts.is_metal == Some(true)
+            && !self.has_capability(&Property::HostType)
+            && self.find_host_type() != Some(METAL)
+        {
+            selected.warnings.push(format!(
+                "{} is built for bare metal, and nothing shows that {} is too",
+                build.file, self.variant.like
+            ));
+        }
+    }
+}

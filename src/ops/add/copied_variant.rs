@@ -1,0 +1,157 @@
+//! What the copied version says about the images that continue it: their gallery, generation and host type.
+
+use super::release_manifest::{GALLERY_FIELD, PublishedBuild, read_former_generation};
+use crate::analysis::messages::quoted_list;
+use crate::analysis::resolution::image_locations::ImageReferenceField;
+use crate::base::hardware_words::{
+    Feature, GENERATION, HOST_TYPE, METAL, VIRTUAL, is_variant_suffix, split_words,
+};
+use crate::base::model::cloudprofile::CloudProfile;
+use crate::base::model::version::Version;
+use crate::gardener::hardware::{ImageDescription, ImageIndex, Property};
+use crate::gardener::provider::lookup::references::are_different_releases;
+use std::collections::BTreeSet;
+
+/// A new image version, and the one that it is copied from.
+#[derive(Clone, Copy)]
+pub(super) struct CopiedVariant<'a> {
+    pub profile: &'a CloudProfile<'a>,
+    pub image: &'a str,
+    pub like: &'a str,
+    pub version: &'a str,
+}
+
+fn find_suffix(version: &str) -> &str {
+    Version::parse(version).map_or("", |number| number.pre)
+}
+
+/// Returns the value that the suffix of a version names.
+pub(super) fn read_suffix(feature: &Feature, version: &str) -> Option<&'static str> {
+    split_words(find_suffix(version)).find_map(|word| feature.read_suffix(word))
+}
+
+impl<'a> CopiedVariant<'a> {
+    fn list_versions(self) -> impl Iterator<Item = &'a str> {
+        let images = self.profile.machine_images.iter().filter(move |own| *own.name == self.image);
+        images.flat_map(|image| image.versions.iter()).map(|entry| *entry.version())
+    }
+
+    /// Returns the versions that differ from the copied one only in their suffix.
+    fn list_siblings(self) -> impl Iterator<Item = &'a str> {
+        self.list_versions()
+            .filter(move |own| *own != self.like && !are_different_releases(own, self.like))
+    }
+
+    /// Returns the names that the variants of the copied version would have in the new release, unless it has them.
+    pub(super) fn list_missing_siblings(self) -> Vec<String> {
+        let number = self.version.split(['-', '+']).next().unwrap_or_default();
+        let is_variant = |version: &&str| {
+            split_words(find_suffix(version))
+                .all(|word| is_variant_suffix(&word.to_ascii_lowercase()))
+        };
+        let siblings =
+            self.list_siblings().filter(|own| is_variant(own) && is_variant(&self.version));
+        let names = siblings.map(|own| match find_suffix(own) {
+            "" => number.to_owned(),
+            suffix => format!("{number}-{suffix}"),
+        });
+        names
+            .filter(|name| self.list_versions().chain([self.version]).all(|own| own != name))
+            .collect()
+    }
+
+    /// Whether the new version is the same variant as the copied one.
+    pub(super) fn has_same_suffix(self) -> bool {
+        find_suffix(self.like) == find_suffix(self.version)
+    }
+
+    /// `references` are those of a copied flavor, and `builds` could continue it.
+    pub(super) fn find_generation(
+        self,
+        references: &[&str],
+        builds: &[&PublishedBuild],
+        index: &ImageIndex,
+    ) -> Option<&'static str> {
+        let is_same_image = |build: &&&PublishedBuild| {
+            build.references.iter().any(|own| {
+                references
+                    .iter()
+                    .any(|old| strip_version(old).eq_ignore_ascii_case(strip_version(&own.value)))
+            })
+        };
+        if let Some(build) = builds.iter().find(is_same_image) {
+            return build.facts.generation;
+        }
+        let facts = index.list_facts(&ImageDescription {
+            image: self.image,
+            version: self.like,
+            architecture: Some(builds.first()?.facts.architecture),
+            references: references.to_vec(),
+            capabilities: Vec::new(),
+        });
+        match facts.iter().find(|fact| fact.property == Property::Generation) {
+            Some(fact) => GENERATION.normalize(fact.values.first()?),
+            None => references.iter().find_map(|own| read_former_generation(own)),
+        }
+    }
+
+    /// Returns `None` if no name mentions bare metal.
+    pub(super) fn find_host_type(self, references: &[&str]) -> Option<&'static str> {
+        let names_metal =
+            |name: &str| split_words(name).any(|word| HOST_TYPE.read_keyword(word) == Some(METAL));
+        if references.iter().copied().chain([self.image, self.like]).any(names_metal) {
+            Some(METAL)
+        } else {
+            self.list_siblings().any(names_metal).then_some(VIRTUAL)
+        }
+    }
+}
+
+/// Returns a gallery image or a URN without its version.
+fn strip_version(reference: &str) -> &str {
+    reference.rsplit_once(['/', ':']).map_or(reference, |(image, _)| image)
+}
+
+/// Says where an image is found: in a gallery, or else by this field.
+fn name_location(field: &str, reference: &str) -> String {
+    match reference.split('/').nth(2).filter(|_| field == GALLERY_FIELD) {
+        Some(gallery) => format!("{field}: /CommunityGalleries/{}/…", gallery.to_ascii_lowercase()),
+        None => field.to_owned(),
+    }
+}
+
+/// Keeps the references that have a field and a gallery of the copied version. Fails if none is left.
+pub(super) fn retain_copied_locations(
+    builds: &mut Vec<PublishedBuild>,
+    slots: &[ImageReferenceField<'_>],
+) -> Result<(), String> {
+    let copied: BTreeSet<_> = slots
+        .iter()
+        .filter(|slot| !slot.value.is_empty())
+        .map(|slot| name_location(slot.field, slot.value))
+        .collect();
+    let mut published = BTreeSet::new();
+    builds.retain_mut(|build| {
+        build.references.retain(|own| {
+            let location = name_location(own.field, &own.value);
+            let is_copied = copied.contains(&location);
+            published.insert(location);
+            is_copied
+        });
+        !build.references.is_empty()
+    });
+    if copied.is_empty() {
+        return Err(
+            "the image references of the copied version are blank; fill them in, or use --like"
+                .to_owned(),
+        );
+    }
+    if builds.is_empty() {
+        return Err(format!(
+            "the copied version has {}, but the manifests have only {}; write this version by hand once, and later releases can copy it",
+            quoted_list(copied.iter().map(String::as_str)),
+            quoted_list(published.iter().map(String::as_str))
+        ));
+    }
+    Ok(())
+}

@@ -1,0 +1,90 @@
+//! Selects the rows and the published builds that are meant for one profile.
+
+use std::collections::HashSet;
+
+use super::artifact_cells::find_other_version;
+use super::artifact_matching::{ArtifactRequest, MatchedArtifacts, match_artifacts};
+use super::artifact_table::{ArtifactError, ArtifactRow};
+use super::copied_variant::read_suffix;
+use super::release_manifest::{PublishedBuild, is_published_for};
+use crate::analysis::messages::quoted;
+use crate::base::hardware_words::{GENERATION, HOST_TYPE};
+
+impl<'a> ArtifactRequest<'a> {
+    pub(super) fn run(self) -> MatchedArtifacts {
+        let rows = self.select_rows();
+        let builds = self.select_builds(&rows);
+        match self.find_error(&rows, &builds) {
+            Some(error) => MatchedArtifacts { errors: vec![error], ..MatchedArtifacts::default() },
+            None => match_artifacts(self, &rows, builds),
+        }
+    }
+
+    /// Whether there are only release manifests for the profile, and none can have its provider.
+    pub(super) fn is_unpublished(self) -> bool {
+        self.table.has_manifests()
+            && !is_published_for(self.provider)
+            && self.select_rows().is_empty()
+    }
+
+    /// Whether the version is a variant such as `-gen2`, and the profile's builds have no such property.
+    pub(super) fn is_variant_of_other_provider(self) -> bool {
+        let rows = self.select_rows();
+        let builds = self.select_builds(&rows);
+        let is_new = |feature| {
+            read_suffix(feature, self.version).is_some()
+                && read_suffix(feature, self.like).is_none()
+        };
+        self.table.has_manifests()
+            && rows.is_empty()
+            && (is_new(&GENERATION) && builds.iter().all(|own| own.facts.generation.is_none())
+                || is_new(&HOST_TYPE) && builds.iter().all(|own| own.facts.is_metal.is_none()))
+    }
+
+    /// Of several files, one without the profile's reference column is for another cloud.
+    fn select_rows(self) -> Vec<&'a ArtifactRow> {
+        let profile = *self.item.object.meta.name;
+        let rows =
+            self.table.rows.iter().filter(|row| {
+                row.get("profile").is_none_or(|name| name.eq_ignore_ascii_case(profile))
+            });
+        let fields: HashSet<_> = self.slots.iter().map(|slot| slot.field).collect();
+        let with_reference =
+            rows.clone().filter(|row| fields.iter().any(|field| row.get(field).is_some()));
+        let files: HashSet<&str> = with_reference.map(|row| &*row.file).collect();
+        let has_no_choice = files.is_empty() && !self.table.has_manifests();
+        rows.filter(|row| has_no_choice || files.contains(&*row.file)).collect()
+    }
+
+    /// The rows that name a profile take the place of the manifests.
+    fn select_builds(self, rows: &[&ArtifactRow]) -> Vec<PublishedBuild> {
+        if rows.iter().any(|row| row.get("profile").is_some()) {
+            return Vec::new();
+        }
+        let builds = self.table.manifests.iter().flat_map(|manifest| &manifest.builds);
+        builds.filter(|build| build.provider == self.provider).cloned().collect()
+    }
+
+    fn find_error(self, rows: &[&ArtifactRow], builds: &[PublishedBuild]) -> Option<ArtifactError> {
+        let has_images = !rows.is_empty() || !builds.is_empty();
+        let message = if self.slots.is_empty() && (has_images || self.table.has_manifests()) {
+            "the copied version has no image references in `providerConfig`, or the provider is not supported".to_owned()
+        } else if has_images || self.slots.is_empty() {
+            return rows.iter().find_map(|row| {
+                let other = quoted(find_other_version(row, self.version)?);
+                Some(row.error(format!(
+                    "the row is for version {other}; keep only the rows for {}",
+                    quoted(self.version)
+                )))
+            });
+        } else if self.table.has_manifests() {
+            format!(
+                "no manifest has an image for the provider `{}`; add its manifests, or select other profiles with --profile",
+                self.provider
+            )
+        } else {
+            format!("no row has `{}` in the column `profile`", *self.item.object.meta.name)
+        };
+        Some(self.table.error(None, message))
+    }
+}

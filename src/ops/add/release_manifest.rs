@@ -1,0 +1,285 @@
+//! Reads Garden Linux's release manifests. Each describes one build for one platform and architecture.
+
+use std::rc::Rc;
+
+use crate::analysis::messages::quoted;
+use crate::base::hardware_words::{Feature, GEN1, GENERATION, HOST_TYPE, METAL, PROCESSOR};
+use crate::base::model::schema::extensions::{alicloud, aws, azure, gcp, openstack};
+use crate::base::source::Source;
+use crate::base::yaml::{NodeId, NodeKind, NodeValue, Tree};
+
+const IMAGES: &str = "published_image_metadata";
+const BARE_METAL_PLATFORM: &str = "openstackbaremetal";
+pub(super) const GALLERY_FIELD: &str = "communityGalleryImageID";
+
+/// Each platform that has images in a cloud, with its provider.
+const PLATFORMS: [(&str, &str); 6] = [
+    ("ali", alicloud::NAME),
+    ("aws", aws::NAME),
+    ("azure", azure::NAME),
+    ("gcp", gcp::NAME),
+    ("openstack", openstack::NAME),
+    (BARE_METAL_PLATFORM, openstack::NAME),
+];
+
+/// A list of images in a manifest.
+struct ImageList {
+    provider: &'static str,
+    key: &'static str,
+    region: Option<&'static str>,
+    reference: &'static str,
+    /// The field of `providerConfig` that takes the reference.
+    field: &'static str,
+}
+
+const LISTS: [ImageList; 5] = [
+    ImageList {
+        provider: alicloud::NAME,
+        key: "published_alicloud_images",
+        region: Some("region_id"),
+        reference: "image_id",
+        field: "id",
+    },
+    ImageList {
+        provider: aws::NAME,
+        key: "published_aws_images",
+        region: Some("aws_region_id"),
+        reference: "ami_id",
+        field: "ami",
+    },
+    ImageList {
+        provider: azure::NAME,
+        key: "published_gallery_images",
+        region: None,
+        reference: "community_gallery_image_id",
+        field: GALLERY_FIELD,
+    },
+    ImageList {
+        provider: azure::NAME,
+        key: "published_marketplace_images",
+        region: None,
+        reference: "urn",
+        field: "urn",
+    },
+    ImageList {
+        provider: openstack::NAME,
+        key: "published_openstack_images",
+        region: Some("region_name"),
+        reference: "image_id",
+        field: "id",
+    },
+];
+
+/// What the publisher says about an image.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) struct BuildFacts {
+    pub architecture: &'static str,
+    /// Only Azure has generations.
+    pub generation: Option<&'static str>,
+    /// Only OpenStack has separate images for bare metal.
+    pub is_metal: Option<bool>,
+    pub requires_uefi: bool,
+    pub has_secure_boot: bool,
+}
+
+/// One image of a manifest, in all its regions or galleries.
+#[derive(Clone, Debug)]
+pub(super) struct PublishedBuild {
+    pub file: Rc<str>,
+    pub provider: &'static str,
+    pub facts: BuildFacts,
+    pub references: Vec<PublishedReference>,
+}
+
+#[derive(Clone, Debug)]
+pub(super) struct PublishedReference {
+    pub line: u32,
+    pub region: Option<String>,
+    pub field: &'static str,
+    pub value: String,
+}
+
+#[derive(Debug)]
+pub(super) struct ReleaseManifest {
+    pub file: Rc<str>,
+    pub version: String,
+    pub version_line: u32,
+    /// Empty for another platform, and for a build that was not published.
+    pub builds: Vec<PublishedBuild>,
+}
+
+pub(super) struct ManifestError {
+    pub line: u32,
+    pub message: String,
+}
+
+pub(super) fn is_release_manifest(tree: &Tree<'_>, root: NodeId) -> bool {
+    let has = |key| tree.get(root, key).is_some();
+    has(IMAGES) || has("platform") && has("modifiers")
+}
+
+pub(super) fn is_published_for(provider: &str) -> bool {
+    PLATFORMS.iter().any(|(_, own)| *own == provider)
+}
+
+/// Before release 2150, the Azure image without a suffix was generation 1. Later names state the build.
+pub(super) fn read_former_generation(reference: &str) -> Option<&'static str> {
+    reference.to_ascii_lowercase().contains("/images/gardenlinux-nvme/").then_some(GEN1)
+}
+
+pub(super) struct ManifestReader<'r> {
+    pub source: &'r Source,
+    pub tree: &'r Tree<'r>,
+    pub root: NodeId,
+}
+
+impl ManifestReader<'_> {
+    pub(super) fn read(&self) -> Result<ReleaseManifest, ManifestError> {
+        let mut manifest = ReleaseManifest {
+            file: self.source.name().into(),
+            version: self.require(self.root, "version")?.to_owned(),
+            version_line: self.find_line(self.find(self.root, "version").unwrap_or(self.root)),
+            builds: Vec::new(),
+        };
+        let platform = self.require(self.root, "platform")?;
+        let provider = PLATFORMS.iter().find(|(own, _)| *own == platform).map(|own| own.1);
+        let Some((provider, images)) = provider.zip(self.find(self.root, IMAGES)) else {
+            return Ok(manifest);
+        };
+        for (entry, reference) in self.list_references(provider, images)? {
+            let facts = self.read_facts(provider, platform, entry)?;
+            match manifest.builds.iter_mut().find(|build| build.facts == facts) {
+                Some(build) => build.references.push(reference),
+                None => manifest.builds.push(PublishedBuild {
+                    file: Rc::clone(&manifest.file),
+                    provider,
+                    facts,
+                    references: vec![reference],
+                }),
+            }
+        }
+        Ok(manifest)
+    }
+
+    /// Returns each reference with the map that it is in.
+    fn list_references(
+        &self,
+        provider: &str,
+        images: NodeId,
+    ) -> Result<Vec<(NodeId, PublishedReference)>, ManifestError> {
+        let build = |entry, region: Option<&str>, field, value: &str| {
+            (
+                entry,
+                PublishedReference {
+                    line: self.find_line(entry),
+                    region: region.map(str::to_owned),
+                    field,
+                    value: value.to_owned(),
+                },
+            )
+        };
+        if self.tree.value(images) != NodeValue::Mapping {
+            return Err(self.report(images, &format!("`{IMAGES}` is not a map")));
+        }
+        if provider == gcp::NAME && self.tree.entries(images).next().is_some() {
+            let project = self.require(images, "gcp_project_name")?;
+            let name = self.require(images, "gcp_image_name")?;
+            return Ok(vec![build(
+                images,
+                None,
+                "image",
+                &format!("projects/{project}/global/images/{name}"),
+            )]);
+        }
+        let mut references = Vec::new();
+        for member in self.tree.entries(images) {
+            let key = self.tree.key(member.key);
+            let list = LISTS.iter().find(|list| list.provider == provider && list.key == key);
+            let (Some(list), NodeValue::Sequence | NodeValue::Null) =
+                (list, self.tree.value(member.value))
+            else {
+                return Err(self.report(
+                    member.key,
+                    &format!("{} is not a known list of {provider} images", quoted(key)),
+                ));
+            };
+            for &entry in self.tree.items(member.value) {
+                let region = list.region.map(|key| self.require(entry, key)).transpose()?;
+                references.push(build(
+                    entry,
+                    region,
+                    list.field,
+                    self.require(entry, list.reference)?,
+                ));
+                let name =
+                    self.read_text(entry, "image_name").filter(|_| provider == openstack::NAME);
+                references.extend(name.map(|name| build(entry, None, "image", name)));
+            }
+        }
+        Ok(references)
+    }
+
+    fn read_facts(
+        &self,
+        provider: &str,
+        platform: &str,
+        entry: NodeId,
+    ) -> Result<BuildFacts, ManifestError> {
+        let read_value = |map, key, feature: &Feature| {
+            let text = self.require(map, key)?;
+            feature.normalize(text).ok_or_else(|| {
+                self.report(map, &format!("`{key}` has the unknown value {}", quoted(text)))
+            })
+        };
+        let variant = self.read_text(entry, "variant").and_then(|text| HOST_TYPE.normalize(text));
+        let has_secure_boot = self.read_flag("secureboot")?;
+        Ok(BuildFacts {
+            architecture: read_value(self.root, "architecture", &PROCESSOR)?,
+            generation: (provider == azure::NAME)
+                .then(|| read_value(entry, "hyper_v_generation", &GENERATION))
+                .transpose()?,
+            is_metal: (provider == openstack::NAME)
+                .then_some(platform == BARE_METAL_PLATFORM || variant == Some(METAL)),
+            requires_uefi: self.read_flag("require_uefi")? || has_secure_boot,
+            has_secure_boot,
+        })
+    }
+
+    /// Newer manifests leave out a flag that is false.
+    fn read_flag(&self, key: &str) -> Result<bool, ManifestError> {
+        self.find(self.root, key).map_or(Ok(false), |node| match self.tree.value(node) {
+            NodeValue::Bool(value) => Ok(value),
+            _ => Err(self.report(node, &format!("`{key}` is not a Boolean"))),
+        })
+    }
+
+    fn find(&self, map: NodeId, key: &str) -> Option<NodeId> {
+        Some(self.tree.get(map, key)?.value)
+            .filter(|node| self.tree.value(*node) != NodeValue::Null)
+    }
+
+    /// Returns a scalar as it is written, so that the version `1877.10` keeps its zero.
+    fn read_text(&self, map: NodeId, key: &str) -> Option<&str> {
+        match self.tree.node(self.tree.target(self.find(map, key)?)).kind {
+            NodeKind::Scalar { text, .. } => Some(text.trim()).filter(|text| !text.is_empty()),
+            _ => None,
+        }
+    }
+
+    fn require(&self, map: NodeId, key: &str) -> Result<&str, ManifestError> {
+        self.read_text(map, key).ok_or_else(|| self.report(map, &format!("`{key}` is missing")))
+    }
+
+    fn find_line(&self, node: NodeId) -> u32 {
+        self.source.position(self.tree.span(node).start).line
+    }
+
+    fn report(&self, node: NodeId, problem: &str) -> ManifestError {
+        ManifestError {
+            line: self.find_line(node),
+            message: format!(
+                "unknown form of a Garden Linux release manifest: {problem}; pass its images as CSV instead"
+            ),
+        }
+    }
+}
