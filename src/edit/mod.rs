@@ -42,7 +42,7 @@ pub(crate) use restructure::{
 };
 pub(crate) use scalar::{content_span, is_simple_name, quote_like, replace_name, replace_scalar};
 pub(crate) use transfer::{
-    FileTexts, SourceEdit, Transfer, ValueOrigin, apply_source_edits, changed_paths,
-    first_difference, input_files, replaced_paths,
+    FileTexts, SourceEdit, Transfer, TransferObstacle, ValueOrigin, apply_source_edits,
+    changed_paths, first_difference, input_files, is_template, replaced_paths,
 };
 pub(crate) use unified_diff::unified_diff;

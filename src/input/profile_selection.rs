@@ -63,7 +63,7 @@ impl ProfileSelection {
     pub(crate) fn require_whole_files(&self) -> CliResult<()> {
         match &self.shared_file {
             Some(file) => Err(CliError::usage(format!(
-                "{file} also contains other profiles; pass its path to edit all of them"
+                "{file} also contains other profiles; pass its path to edit all of them, or use --profile-name"
             ))),
             None => Ok(()),
         }

@@ -2,6 +2,7 @@
 
 mod field_evidence;
 mod helm_feature;
+mod helm_origin;
 mod line_origins;
 mod revisions;
 mod substitution;
@@ -19,6 +20,7 @@ use crate::base::machine_catalog::MachineCatalogs;
 use crate::base::release::GardenerRelease;
 
 pub(crate) use helm_feature::{HelmFeature, HelmFeatureUse};
+pub(crate) use helm_origin::find_helm_origin;
 pub(crate) use line_origins::{FilePosition, LineOrigins};
 pub(crate) use revisions::FileChange;
 pub(crate) use substitution::Substitution;

@@ -3,6 +3,7 @@
 
 mod outcome;
 mod patch;
+mod preview;
 mod resolution;
 mod review;
 
@@ -18,7 +19,7 @@ use crate::base::model::time::Time;
 use crate::base::progress::Step;
 use crate::base::source::{FileId, Source, Sources};
 use crate::compare::verdict::LandscapePolicy;
-use crate::edit::FileTexts;
+use crate::edit::{FileTexts, TransferObstacle};
 use crate::host::disk::replace_input;
 use crate::host::signals::with_signals_deferred;
 use crate::host::{CliError, CliResult, Exit, Io};
@@ -244,18 +245,8 @@ impl EditCommand {
             CliResult::Ok(std::cmp::max_by_key(planned, reviewed, |exit| exit.code()))
         };
         if self.is_preview() {
-            return runner::run(request, io, |loaded, io| {
-                let mut edits = PendingEdits::new(&loaded.sources);
-                let exit = plan(loaded, &mut edits, io)?;
-                let reports = edits.reports.join("\n");
-                match self.format {
-                    ReportFormat::Data => io.print_data(reports.as_bytes())?,
-                    _ => io.stdout.write_all(reports.as_bytes())?,
-                }
-                io.stdout.flush()?;
-                outcome.add_plan(&edits, self.edit_all);
-                print_warnings(&[(loaded, edits)], &[], io);
-                Ok(exit)
+            return runner::run_all(request, io, |landscapes, io| {
+                self.preview(request, landscapes, outcome, io, &mut plan)
             });
         }
         runner::run_all(request, io, |landscapes, io| {
@@ -270,8 +261,7 @@ impl EditCommand {
                     }
                 })?;
                 worst = std::cmp::max_by_key(worst, exit, |exit| exit.code());
-                // `finish` fails if the landscapes have separate sources and no flag selects them.
-                outcome.add_plan(&edits, true);
+                outcome.add_plan(&edits);
                 plans.push((loaded, edits));
             }
             Ok(if self.finish(&plans, outcome, io)? { worst } else { Exit::Failure })
@@ -369,10 +359,18 @@ impl EditCommand {
             SourceEditError::Conflict { .. } if self.format == ReportFormat::Data => {
                 "make the edit by hand; --diff with --landscape shows what each landscape needs"
             }
+            SourceEditError::Conflict { .. } if self.is_preview() => {
+                "compare the plans of the landscapes above"
+            }
             SourceEditError::Conflict { .. } => {
                 "run the command without --write to compare the plans of the landscapes"
             }
             SourceEditError::Embedded { .. } => "--diff shows the edit",
+            SourceEditError::Untraceable { obstacle, .. }
+                if *obstacle != TransferObstacle::Unknown =>
+            {
+                "make the template pass the field on, and repeat the command; --diff for one landscape shows the intended result"
+            }
             SourceEditError::Untraceable { .. } if plans.len() > 1 => {
                 "a template or patch may drop or override the field; --diff with --landscape \
                  shows the intended result"

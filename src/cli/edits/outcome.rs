@@ -10,7 +10,7 @@ pub(in crate::cli) enum EditOutcome {
     NoEdit,
     /// `--write` would make the edit.
     Previewed,
-    /// The same for several landscapes, which may not share the edited source.
+    /// The same for several landscapes, which do not share the edited source.
     PreviewedInSeveral,
     /// `--write` does not suffice, for a reason that was printed.
     Blocked,
@@ -19,17 +19,12 @@ pub(in crate::cli) enum EditOutcome {
 }
 
 impl EditOutcome {
-    /// Accounts for the edits of one landscape. `covers_all` is whether `--write` would edit the
-    /// other landscapes too.
-    pub(super) fn add_plan(&mut self, edits: &PendingEdits, covers_all: bool) {
+    /// Accounts for the edits of one landscape.
+    pub(super) fn add_plan(&mut self, edits: &PendingEdits) {
         if edits.is_blocked {
             *self = Self::Blocked;
-        } else if !edits.descriptions.is_empty() {
-            match self {
-                Self::NoEdit => *self = Self::Previewed,
-                Self::Previewed if !covers_all => *self = Self::PreviewedInSeveral,
-                _ => {}
-            }
+        } else if !edits.descriptions.is_empty() && *self == Self::NoEdit {
+            *self = Self::Previewed;
         }
     }
 
@@ -40,8 +35,7 @@ impl EditOutcome {
             }
             Self::Previewed => format!("{NO_FILES_CHANGED}; use --write to make this edit"),
             Self::PreviewedInSeveral => format!(
-                "{NO_FILES_CHANGED}; use --write to make this edit, with --all-profiles if the \
-                 landscapes have separate sources"
+                "{NO_FILES_CHANGED}; use --write --all-profiles to make this edit in all landscapes"
             ),
             Self::NoEdit | Self::Blocked | Self::Written(_) => NO_FILES_CHANGED.to_owned(),
         }

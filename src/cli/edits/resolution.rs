@@ -15,7 +15,8 @@ use crate::base::progress::Step;
 use crate::base::source::{Embedding, FileId, Source, Sources};
 use crate::base::yaml;
 use crate::edit::{
-    FileTexts, Transfer, changed_paths, find_dropped_comments, first_difference, input_files,
+    FileTexts, Transfer, TransferObstacle, changed_paths, find_dropped_comments, first_difference,
+    input_files, is_template,
 };
 use crate::host::{CliError, Io};
 use crate::input::landscapes::{LandscapePreview, RenderedLandscape};
@@ -41,12 +42,7 @@ pub(in crate::cli) enum SourceEditError {
     /// The manifest is part of another object.
     Embedded { manifest: String },
     /// No edit of the source files produces the change.
-    Untraceable {
-        manifest: String,
-        field: String,
-        location: String,
-        is_missing_from_template: bool,
-    },
+    Untraceable { manifest: String, field: String, location: String, obstacle: TransferObstacle },
     /// The edit also changes something else.
     SideEffect {
         location: String,
@@ -72,12 +68,26 @@ impl fmt::Display for SourceEditError {
                 f,
                 "cannot write {manifest}: it is embedded in another object; make the edit by hand"
             ),
-            Self::Untraceable { manifest, field, location, is_missing_from_template: true } => {
+            Self::Untraceable {
+                manifest,
+                field,
+                location,
+                obstacle: TransferObstacle::MissingFromTemplate,
+            } => {
                 write!(
                     f,
                     "the template of {manifest} does not render {field}; add it at {location}"
                 )
             }
+            Self::Untraceable {
+                manifest,
+                field,
+                location,
+                obstacle: TransferObstacle::WrittenByTemplate,
+            } => write!(
+                f,
+                "the template of {manifest} does not take {field} from a value of that name; see {location}"
+            ),
             Self::Untraceable { manifest, field, location, .. } => write!(
                 f,
                 "cannot change {field} of {manifest} through its source files; edit {location} by hand"
@@ -201,8 +211,11 @@ impl FileEdits {
         let sources = renderer.sources;
         let intended = edits.sources.get(file);
         let manifest = intended.name().to_owned();
-        // The text around such a manifest may be secret.
-        if matches!(intended.embedding, Some(Embedding::Text)) {
+        let inputs = input_files(intended, sources);
+        // Unless a chart builds it from values, the manifest is part of a text that may be secret.
+        if matches!(intended.embedding, Some(Embedding::Text))
+            && !inputs.iter().any(|file| is_template(sources.get(*file)))
+        {
             return Err(SourceEditError::Embedded { manifest });
         }
         let render = |texts: &FileTexts| {
@@ -210,7 +223,6 @@ impl FileEdits {
             Ok::<_, CliError>(landscape.text(intended.path()).to_owned())
         };
         let before = self.texts.clone();
-        let inputs = input_files(intended, sources);
         let transfer = Transfer { sources, inputs: &inputs, intended: intended.text() };
         let mut try_render = |texts: &FileTexts| render(texts).ok().filter(|text| !text.is_empty());
         let mut own_inputs = inputs.clone();
@@ -238,7 +250,7 @@ impl FileEdits {
             },
             manifest,
             field: change.path,
-            is_missing_from_template: change.is_missing_from_template,
+            obstacle: change.obstacle,
         })?;
         let text = |texts: &FileTexts, file| {
             let text = texts.get(&file).map(String::as_str);

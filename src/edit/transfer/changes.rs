@@ -55,6 +55,12 @@ pub(super) struct Change<'t> {
     pub section: String,
 }
 
+impl Change<'_> {
+    pub(super) fn adds_field(&self) -> bool {
+        matches!((&self.operation, self.ancestors.last()), (Operation::Set { key, .. }, Some((_, map))) if self.current.get(*map, key).is_none())
+    }
+}
+
 /// Returns the scalar that names a list item.
 pub(super) fn identity_node(tree: &Tree<'_>, item: NodeId) -> Option<NodeId> {
     let field = IDENTIFYING_FIELDS.iter().find_map(|name| tree.get(item, name));

@@ -9,19 +9,21 @@
 mod changes;
 mod origins;
 mod rewrite;
+mod templates;
 mod values;
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 use std::fmt;
 
 use super::patch::{apply_edits, spans_conflict};
-use crate::analysis::embedded::string_field;
 use crate::base::finding::Edit;
 use crate::base::source::{FileId, Source, Sources, Span};
-use crate::base::yaml;
+use crate::base::yaml::{self, NodeId};
 
 use changes::{Change, Operation, find_changes};
 use origins::{OriginIndex, SourceDocument};
+use templates::find_template;
+pub(crate) use templates::is_template;
 pub(crate) use values::{SourceEdit, ValueOrigin, apply_source_edits, replaced_paths};
 
 /// The number of origins that are tried for one change. Each costs a run of the renderer.
@@ -41,13 +43,22 @@ pub(crate) struct UnresolvedChange {
     pub path: String,
     /// Its most likely origin, as a file and a line of the unedited text.
     pub origin: Option<(FileId, u32)>,
-    /// Whether `path` is a section that the template at `origin` does not mention.
-    pub is_missing_from_template: bool,
+    pub obstacle: TransferObstacle,
+}
+
+/// Why no edit of the source files has the intended effect.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum TransferObstacle {
+    /// The template does not write the field.
+    MissingFromTemplate,
+    /// The template writes the field, but not from a value of that name.
+    WrittenByTemplate,
+    Unknown,
 }
 
 impl UnresolvedChange {
     fn new(path: &str) -> Self {
-        Self { path: path.to_owned(), origin: None, is_missing_from_template: false }
+        Self { path: path.to_owned(), origin: None, obstacle: TransferObstacle::Unknown }
     }
 }
 
@@ -88,8 +99,10 @@ impl Transfer<'_> {
                 Some(_) => self.attempt(texts, &rendered, &failures, limit),
                 None => Err(UnresolvedChange::new(&path)),
             };
-            let (trial, mut failed) =
-                attempt.map_err(|change| self.locate(change.path, &original))?;
+            let (trial, mut failed) = attempt.map_err(|change| {
+                self.blame_template(&change.path, &rendered)
+                    .unwrap_or_else(|| self.locate(change.path, &original))
+            })?;
             let result = (trial != *texts).then(|| render(&trial)).flatten();
             let remaining = result.as_ref().map(|text| changed_paths(text, self.intended));
             failed.retain(|path| remaining.as_ref().is_none_or(|paths| paths.contains(path)));
@@ -155,14 +168,19 @@ impl Transfer<'_> {
         let first = section().map(order).min();
         for change in section().filter(|change| Some(order(change)) == first).take(limit) {
             let rank = failures.get(&change.path).copied().unwrap_or_default();
-            let mut candidates = index.origins(change).into_iter().filter_map(|origin| {
-                let document = &documents[origin.document];
-                Some((origin, document.file, rewrite::build_edit(change, document, origin.node)?))
-            });
+            let origins = index.origins(change);
+            let renamed = values::list_renamed_references(change, &documents, &origins);
+            let mut candidates =
+                renamed.into_iter().chain(origins.into_iter().filter_map(|origin| {
+                    let document = &documents[origin.document];
+                    if self.extends_template(change, document, origin.node) {
+                        return None;
+                    }
+                    Some((origin, rewrite::build_edit(change, document, origin.node)?))
+                }));
             let candidate = candidates.nth(rank).filter(|_| rank < MAX_ATTEMPTS);
-            let (origin, file, edit) =
-                candidate.ok_or_else(|| UnresolvedChange::new(&change.path))?;
-            let file_edits = edits.entry(file).or_default();
+            let (origin, edit) = candidate.ok_or_else(|| UnresolvedChange::new(&change.path))?;
+            let file_edits = edits.entry(documents[origin.document].file).or_default();
             // A change that overlaps another, or shares its origin, waits for the next round.
             if !file_edits.iter().any(|other| edits_overlap(other.span, edit.span))
                 && targets.insert((origin.document, origin.node, change.member.as_str()))
@@ -189,45 +207,53 @@ impl Transfer<'_> {
         let masked = self.mask(&unedited);
         let documents = self.parse(&unedited, &masked);
         let change = changes.iter().find(|change| path.starts_with(&change.path));
-        let missing = change.filter(|change| self.is_missing_from_template(change));
         let origin = change
             .or(changes.first())
-            .and_then(|change| {
-                let template = self.find_template(change);
-                template.or_else(|| OriginIndex::new(&documents).best_location(change))
-            })
+            .and_then(|change| OriginIndex::new(&documents).best_location(change))
             .map(|(file, offset)| (file, self.sources.get(file).position(offset).line));
-        UnresolvedChange {
-            path: missing.map_or(path, |change| change.path.clone()),
-            origin,
-            is_missing_from_template: missing.is_some(),
-        }
+        UnresolvedChange { path, origin, obstacle: TransferObstacle::Unknown }
     }
 
-    fn is_missing_from_template(&self, change: &Change<'_>) -> bool {
-        let (Operation::Set { key, .. }, Some((_, map))) =
-            (&change.operation, change.ancestors.last())
-        else {
-            return false;
+    fn blame_template(&self, path: &str, rendered: &str) -> Option<UnresolvedChange> {
+        let current = yaml::read(rendered);
+        let intended = yaml::read(self.intended);
+        let changes = find_changes(&current, (self.intended, &intended));
+        let change = changes.iter().find(|change| change.path == path)?;
+        // A field that moves into a new one cannot go until the template writes that.
+        let is_replacement = |other: &&Change<'_>| {
+            other.adds_field()
+                && other.ancestors.last().map(|own| own.1)
+                    == change.ancestors.last().map(|own| own.1)
         };
-        change.current.get(*map, key).is_none()
-            && self.find_template(change).is_some_and(|(file, _)| {
-                let text = self.sources.get(file).text();
-                text.contains("{{") && !text.contains(*key)
-            })
-    }
-
-    /// Finds the `spec` of the object's template, if the change adds a section to it.
-    fn find_template(&self, change: &Change<'_>) -> Option<(FileId, u32)> {
-        let [(_, root), _] = change.ancestors[..] else {
-            return None;
+        let replacement = changes
+            .iter()
+            .find(is_replacement)
+            .filter(|_| matches!(change.operation, Operation::Remove(_)));
+        let change = replacement.unwrap_or(change);
+        let template = find_template(change, rendered, self.inputs, self.sources)?;
+        let obstacle = match (change.adds_field(), template.has_field) {
+            (true, false) => TransferObstacle::MissingFromTemplate,
+            (_, true) => TransferObstacle::WrittenByTemplate,
+            (false, false) => return None,
         };
-        let kind = format!("kind: {}", string_field(change.current, root, "kind")?);
-        self.inputs.iter().find_map(|file| {
-            let text = self.sources.get(*file).text();
-            let spec = text.find("\nspec:").filter(|_| text.contains(&kind))?;
-            Some((*file, Span::at(spec + 1).start))
+        let line = self.sources.get(template.file).position(template.offset).line;
+        Some(UnresolvedChange {
+            path: change.path.clone(),
+            origin: Some((template.file, line)),
+            obstacle,
         })
+    }
+
+    /// Whether a change would add a field to a map that a template fills in from its values.
+    fn extends_template(
+        &self,
+        change: &Change<'_>,
+        document: &SourceDocument<'_>,
+        map: NodeId,
+    ) -> bool {
+        change.adds_field()
+            && is_template(self.sources.get(document.file))
+            && document.has_expression(map)
     }
 }
 

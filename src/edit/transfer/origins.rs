@@ -81,6 +81,13 @@ impl<'t> SourceDocument<'t> {
         rendered.map_or(0, |rendered| index.rate_value_at(span, rendered))
     }
 
+    /// Whether the lines of a node have a template expression.
+    pub(crate) fn has_expression(&self, node: NodeId) -> bool {
+        let span = self.tree().span(node).range();
+        let rest = self.text.get(span.end..).unwrap_or_default().lines().next();
+        self.text.get(span).into_iter().chain(rest).any(|text| text.contains("{{"))
+    }
+
     pub(crate) fn layout(&self) -> SourceLayout<'_> {
         SourceLayout::for_document(self.text, &self.document)
     }
@@ -95,7 +102,7 @@ impl<'t> SourceDocument<'t> {
 pub(super) struct Origin {
     pub document: usize,
     pub node: NodeId,
-    score: f64,
+    pub score: f64,
 }
 
 /// Returns the source's counterparts of list items, with their indices. Helm values may hold a list

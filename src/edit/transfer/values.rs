@@ -13,7 +13,7 @@ use crate::edit::fragment::{Fragment, FragmentEntry};
 use crate::edit::patch::apply_edits;
 use crate::edit::scalar::quote_like;
 use crate::edit::transfer::changes::{Change, Operation, find_changes};
-use crate::edit::transfer::origins::SourceDocument;
+use crate::edit::transfer::origins::{Origin, SourceDocument};
 use crate::edit::transfer::{FileTexts, Transfer};
 
 /// An edit of one source file.
@@ -155,6 +155,42 @@ impl Transfer<'_> {
         origins.stable_sort_by_key(|(score, _)| Reverse(*score));
         origins.into_iter().map(|(_, origin)| origin).collect()
     }
+}
+
+/// Returns the edits for an image reference that the source has under another key, as in
+/// `aws: {eu-west-1: ami-1}`, most likely first. `origins` are those of the rendered map.
+pub(super) fn list_renamed_references(
+    change: &Change<'_>,
+    documents: &[SourceDocument<'_>],
+    origins: &[Origin],
+) -> Vec<(Origin, Edit)> {
+    let value = ReplacedValue::from_change(change)
+        .filter(|value| value.pointer.starts_with("/spec/providerConfig/"));
+    let (Some(value), Operation::Set { key, .. }) = (value, &change.operation) else {
+        return Vec::new();
+    };
+    let has_same_key = |origin: &Origin| {
+        string_field(documents[origin.document].tree(), origin.node, key) == Some(value.old)
+    };
+    if origins.iter().any(has_same_key) {
+        return Vec::new();
+    }
+    let context = RenderedValue::for_node(change.current, value.node);
+    let mut edits = Vec::new();
+    for (index, document) in documents.iter().enumerate() {
+        let tree = document.tree();
+        for node in tree.ids().filter(|node| {
+            tree.target(*node) == *node && read_string(tree, *node) == Some(value.old)
+        }) {
+            let score = f64::from(document.rate_context(node, context.as_ref()));
+            edits.push((
+                Origin { document: index, node, score },
+                locate(document, document.layout().replace_string(node, value.new)).edit,
+            ));
+        }
+    }
+    edits.stable_sort_by(|left, right| right.0.score.total_cmp(&left.0.score));
+    edits
 }
 
 /// Converts an edit of a document, which may be inside a block scalar, to one of its file.

@@ -3,6 +3,7 @@
 use std::collections::HashSet;
 use std::path::{Path, PathBuf};
 
+use crate::base::source::find_helm_origin;
 use crate::base::source::{FileId, Sources};
 use crate::host::paths::identify_path;
 use crate::host::{CliError, CliResult, Io};
@@ -71,6 +72,7 @@ pub(crate) fn select_landscapes(
         {
             files = find_files(&target);
         }
+        narrow_to_subchart(&mut files, path, &sources);
         other_paths.extend(paths.get(index).filter(|_| files.is_empty()).cloned());
         selected.extend(files);
     }
@@ -89,4 +91,18 @@ pub(crate) fn select_landscapes(
             .retain(|landscape| landscape.new.iter().any(|input| selected.contains(&input.file)));
     }
     Ok(Some(LandscapeSelection { sources, landscapes, selected, other_paths }))
+}
+
+/// A chart is rendered as a whole. If `path` is one of its subcharts, drops the manifests of the others.
+fn narrow_to_subchart(files: &mut Vec<FileId>, path: &Path, sources: &Sources) {
+    let is_own = |file: &FileId| {
+        let origin = find_helm_origin(sources.get(*file).text())?;
+        let (subchart, _) = origin.strip_prefix("/charts/")?.split_once('/')?;
+        Some(path.ends_with(Path::new("charts").join(subchart)))
+    };
+    let is_subchart =
+        path.ancestors().nth(2).is_some_and(|chart| chart.join("Chart.yaml").exists());
+    if is_subchart && files.iter().any(|file| is_own(file) == Some(true)) {
+        files.retain(|file| is_own(file) != Some(false));
+    }
 }

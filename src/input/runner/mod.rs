@@ -285,15 +285,23 @@ pub(crate) fn run(
     io: &mut Io<'_>,
     mut command: impl FnMut(&LoadedInputs<'_>, &mut Io<'_>) -> CliResult,
 ) -> CliResult {
-    run_all(request, io, |landscapes, io| {
-        if !request.per_landscape {
-            require_one_landscape(
-                landscapes.iter().map(LoadedInputs::landscape),
-                "this command or output format",
-            )?;
-        }
-        for_each_landscape(landscapes, io, &mut command)
-    })
+    run_all(request, io, |landscapes, io| run_each(request, landscapes, io, &mut command))
+}
+
+/// Runs `command` for each landscape. Fails if there are several, and the output has no sections.
+pub(crate) fn run_each(
+    request: &InputRequest<'_>,
+    landscapes: &[LoadedInputs<'_>],
+    io: &mut Io<'_>,
+    command: &mut dyn FnMut(&LoadedInputs<'_>, &mut Io<'_>) -> CliResult,
+) -> CliResult {
+    if !request.per_landscape {
+        require_one_landscape(
+            landscapes.iter().map(LoadedInputs::landscape),
+            "this command or output format",
+        )?;
+    }
+    for_each_landscape(landscapes, io, command)
 }
 
 /// With `--stdin-filename` and no other input, a manifest is piped. A result for the current directory

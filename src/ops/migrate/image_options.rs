@@ -2,7 +2,7 @@
 
 use super::MigrationFailure;
 use super::capability_options::{CapabilitySpec, OptionError, parse_values, require_defined};
-use crate::analysis::landscape::Landscape;
+use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::quoted;
 use crate::base::hardware_words::PROCESSOR;
 use crate::base::model::cloudprofile::MachineImageVersion;
@@ -93,11 +93,11 @@ pub(super) fn find_image_assignment<'a>(
 pub(super) fn validate_image_assignments(
     assignments: &[ImageAssignment],
     known: &[CapabilitySpec],
-    input: &Landscape<'_>,
+    selected: &[&DecodedObject<'_>],
 ) -> Result<(), MigrationFailure> {
     for assignment in assignments {
         require_defined("--set-image", &assignment.capability, &assignment.values, known)?;
-        let profiles = input.items.iter().filter_map(|item| item.body.profile());
+        let profiles = selected.iter().filter_map(|item| item.body.profile());
         let images = profiles.flat_map(|profile| profile.machine_images.iter());
         let builds = images.flat_map(|image| {
             image.versions.iter().flat_map(|entry| list_builds(*image.name, entry))

@@ -7,6 +7,8 @@ use super::pools::{PoolVerification, VariantSwitch};
 use super::stages::MigrationStage;
 use super::suggest::{CapabilitySuggestion, SuggestionSelection};
 use super::{MigrationChanges, MigrationFailure, MigrationStep, MigrationVerification};
+use crate::analysis::landscape::DecodedObject;
+use crate::analysis::resolution::parents::as_namespaced;
 
 /// The user's choices for a migration.
 #[derive(Clone, Copy, Debug, Default)]
@@ -28,6 +30,8 @@ pub struct MigrationRequest<'r> {
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct MigrationOptions<'r> {
     pub request: MigrationRequest<'r>,
+    /// The only profile to migrate, apart from its children.
+    pub profile: Option<&'r str>,
     /// The capability values to assign to flavors.
     pub images: &'r [ImageAssignment],
     /// Whether the command line names a catalog.
@@ -37,6 +41,13 @@ pub(crate) struct MigrationOptions<'r> {
 }
 
 impl MigrationOptions<'_> {
+    pub(super) fn selects(self, item: &DecodedObject<'_>) -> bool {
+        self.profile.is_none_or(|name| {
+            item.is_called(name)
+                || as_namespaced(item).is_some_and(|child| *child.parent.name == name)
+        })
+    }
+
     /// Whether `--drop-legacy` is the only option that asks for an edit.
     pub(super) fn only_drops_legacy(self) -> bool {
         self.request.drop_legacy

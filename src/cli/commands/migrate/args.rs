@@ -33,11 +33,16 @@ use crate::ops::migrate::{CapabilityAssignment, CapabilitySpec, ImageAssignment,
 pub(in crate::cli) struct MigrateArgs {
     /// Files, directories, globs, or `-` for stdin.
     ///
-    /// Optional with `--write`, `--diff`, `--profile`, `--landscape` or `--render`.
-    #[arg(value_name = "PROFILE", required_unless_present_any = ["profiles", "landscape", "render", "write", "diff"])]
+    /// Optional with `--write`, `--diff`, `--profile`, `--profile-name`, `--landscape` or `--render`.
+    #[arg(value_name = "PROFILE", required_unless_present_any = ["profiles", "profile_name", "landscape", "render", "write", "diff"])]
     pub paths: Vec<PathBuf>,
     #[command(flatten)]
     pub profile: ProfileArgs,
+    /// Migrate only this profile of a chart or file.
+    ///
+    /// Takes NAME or NAMESPACE/NAME. A CloudProfile includes its NamespacedCloudProfiles in the input.
+    #[arg(long, value_name = "NAME", help_heading = "Input")]
+    pub profile_name: Option<String>,
 
     /// Define a capability, preferred value first.
     ///

@@ -46,7 +46,9 @@ fn migrate_landscape(
     edits: &mut PendingEdits,
     io: &mut Io<'_>,
 ) -> CliResult {
-    loaded.selection.require_whole_files()?;
+    if args.profile_name.is_none() {
+        loaded.selection.require_whole_files()?;
+    }
     let sources = &loaded.sources;
     let inputs = &loaded.primary;
     let context = &loaded.context;
@@ -69,6 +71,7 @@ fn migrate_landscape(
     };
     let options = MigrationOptions {
         request,
+        profile: args.profile_name.as_deref(),
         images: &args.set_image,
         has_catalog_option: !args.machine_catalog.is_empty(),
         omits_harmless: !args.expand && args.format != MigrateFormat::Json,

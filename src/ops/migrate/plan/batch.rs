@@ -170,8 +170,9 @@ impl MigrationRun<'_> {
         let mut drafts = Vec::new();
         for (&(input, start), own) in batch.locations.iter().zip(&own) {
             let items = objects.get(&own.file).map_or(&[][..], Vec::as_slice);
-            let mut positions =
-                (start..items.len()).filter(|index| items[*index].object.kind == kind);
+            let mut positions = (start..items.len()).filter(|index| {
+                items[*index].object.kind == kind && self.options.selects(items[*index])
+            });
             let Some(position) = positions.next() else { continue };
             remaining.extend(positions.next().map(|next| (input, next)));
             let item = items[position];
@@ -190,8 +191,10 @@ impl MigrationRun<'_> {
     }
 
     fn verify(&self, requests: &[VerificationRequest<'_>]) -> Vec<Option<VerifiedMigration>> {
-        let options =
-            VerificationOptions { images: self.images, omits_harmless: self.omits_harmless };
+        let options = VerificationOptions {
+            images: self.options.images,
+            omits_harmless: self.options.omits_harmless,
+        };
         verify_migrations(
             requests,
             options,
@@ -308,7 +311,7 @@ impl MigrationRun<'_> {
         };
         // A legacy child gets the same values as if it had been migrated with its parent.
         let infers_values =
-            !self.only_drops_legacy || has_unmigrated_entries(item, migrated_parent);
+            !self.options.only_drops_legacy() || has_unmigrated_entries(item, migrated_parent);
         let options = CapabilityOptions { infers_values, ..selected.options.clone() };
         let migrate = |steps: &MigrationSteps| {
             let rules = &self.settings.provider_rules;
@@ -322,7 +325,8 @@ impl MigrationRun<'_> {
             }
             let edited = EditedProfile { original: own, position, current };
             let parent = migrated_parent.map(|migrated| &migrated.parent.profile);
-            let sources = LabelSources { assignments: self.images, selected, parent, rules };
+            let sources =
+                LabelSources { assignments: self.options.images, selected, parent, rules };
             let result = label_flavors(result, edited, item, sources)?;
             match chosen {
                 Some(chosen) => merge_variant_versions(result, chosen, edited),
@@ -330,14 +334,14 @@ impl MigrationRun<'_> {
             }
         };
         let mut steps = MigrationSteps::from(MigrationStep::ALL);
-        if !self.request.drop_legacy {
+        if !self.options.request.drop_legacy {
             steps.remove(&MigrationStep::Finish);
         }
         let mut migrated = migrate(&steps)?;
         self.require_valid_profile(batch, input, item, origin)?;
         let mut stage = None;
         let mut stored = own.text.to_owned();
-        if let Some(last) = self.request.stage {
+        if let Some(last) = self.options.request.stage {
             let is_accepted = |stored: &str, after: &str| {
                 let proofs = self.verify(&[inputs.request(stored, after)]);
                 matches!(&proofs[..], [Some(verified)] if verified.proof.holds_as_update())
@@ -379,7 +383,7 @@ impl MigrationRun<'_> {
             (ObjectSpec::CloudProfile(profile), _) => profile.machine_capabilities.is_empty(),
             (_, parent) => parent.is_some_and(|parent| parent.is_legacy),
         };
-        if self.request.force || !is_legacy {
+        if self.options.request.force || !is_legacy {
             return Ok(());
         }
         let around = match parent.map(|parent| (parent.input, parent.file)) {

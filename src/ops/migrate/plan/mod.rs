@@ -9,7 +9,7 @@ use super::context_children::find_changed_children;
 use super::documents::{FileRevision, MigrationInputs, SplitDocuments};
 use super::failure::MigrationFailure;
 use super::family::{ChildRequirements, OriginalParent};
-use super::image_options::{ImageAssignment, validate_image_assignments};
+use super::image_options::validate_image_assignments;
 use super::pairs::PairSummary;
 use super::pools::verify_pools;
 use super::progress::review_progress;
@@ -24,6 +24,7 @@ use super::types::{
 use crate::analysis::Manifests;
 use crate::analysis::landscape::{DecodedObject, parse_files};
 use crate::analysis::messages;
+use crate::analysis::messages::suggestion::format_suggestion;
 use crate::analysis::resolution::parents::as_namespaced;
 use crate::base::config::Settings;
 use crate::base::revisions::Revisions;
@@ -90,10 +91,7 @@ pub(crate) fn plan_with_details(
             context: texts.context,
         },
         units: &units,
-        request,
-        images: options.images,
-        only_drops_legacy: options.only_drops_legacy(),
-        omits_harmless: options.omits_harmless,
+        options,
         pairs: HashMap::new(),
         settings,
         requirements: BTreeMap::new(),
@@ -195,10 +193,7 @@ struct ContextChild {
 struct MigrationRun<'s> {
     documents: MigrationInputs<'s>,
     units: &'s SplitDocuments,
-    request: MigrationRequest<'s>,
-    images: &'s [ImageAssignment],
-    only_drops_legacy: bool,
-    omits_harmless: bool,
+    options: MigrationOptions<'s>,
     settings: &'s Settings,
     /// The requirements of each CloudProfile's children.
     requirements: BTreeMap<MigratedProfileKey, ChildRequirements>,
@@ -249,7 +244,7 @@ impl MigrationRun<'_> {
                 &Vec::from_iter(children.iter().map(|child| child.position)),
                 revisions,
                 &self.version_merges(parent),
-                self.images,
+                self.options.images,
                 self.settings,
             );
             for (child, harm) in children.iter().zip(changed) {
@@ -311,6 +306,17 @@ impl MigrationRun<'_> {
         let snapshot = manifests.snapshot(sources, &self.settings.provider_rules);
         let primary = snapshot.input;
         let around = snapshot.context;
+        let (selected, others): (Vec<_>, Vec<_>) = primary
+            .items
+            .iter()
+            .filter(|item| item.body.profile().is_some())
+            .partition(|item| self.options.selects(item));
+        if let Some(name) = self.options.profile.filter(|_| selected.is_empty()) {
+            let hint = format_suggestion(name, others.iter().map(|item| *item.object.meta.name));
+            return Err(
+                format!("the input has no profile named {}{hint}", messages::quoted(name)).into()
+            );
+        }
         let parents = snapshot.parents();
         let mut positions: HashMap<(FileId, Option<usize>), usize> = HashMap::new();
         let mut known = ParentIndex::new();
@@ -361,14 +367,19 @@ impl MigrationRun<'_> {
         }
         self.batches = group_children(&children, &|unit, file| positions[&(file, Some(unit))]);
         let landscapes = [primary, around];
-        let request = self.request;
+        let request = self.options.request;
         let settings = self.settings;
-        self.selected =
-            select_capabilities(request, &snapshot, self.units, &mut self.requirements, settings)?;
+        self.selected = select_capabilities(
+            self.options,
+            &snapshot,
+            self.units,
+            &mut self.requirements,
+            settings,
+        )?;
         validate_image_assignments(
-            self.images,
+            self.options.images,
             &list_known_capabilities(request, &self.selected, landscapes),
-            primary,
+            &selected,
         )?;
         record_users(&mut self.selected, landscapes, self.units, sources, settings);
         Ok(known)
