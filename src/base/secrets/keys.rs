@@ -90,10 +90,13 @@ pub(super) enum KeyRole {
 
 impl KeyRole {
     pub(super) fn classify(key: &str) -> Self {
-        let letters = key.chars().filter(char::is_ascii_alphabetic);
-        let key: String = letters.map(|letter| letter.to_ascii_lowercase()).collect();
-        let stem = ENCODING_WORDS.iter().find_map(|word| key.strip_suffix(word)).unwrap_or(&key);
-        let ends_with = |words: &[&str]| words.iter().any(|word| stem.ends_with(word));
+        let mut key = key.to_ascii_lowercase();
+        if !key.bytes().all(|byte| byte.is_ascii_lowercase()) {
+            key.retain(|letter| letter.is_ascii_lowercase());
+        }
+        let encoding = find_ending(&key, &ENCODING_WORDS).unwrap_or_default();
+        let stem = &key[..key.len() - encoding.len()];
+        let ends_with = |words: &[&str]| find_ending(stem, words).is_some();
         match key.as_str() {
             "apiversion" | "kind" | "metadata" | "name" | "namespace" => Self::Identity,
             "data" => Self::Data,
@@ -109,6 +112,12 @@ impl KeyRole {
             _ => Self::Other,
         }
     }
+}
+
+/// Every key above a finding is classified, so the last letter rules out most words first.
+fn find_ending<'w>(key: &str, words: &[&'w str]) -> Option<&'w str> {
+    let last = key.as_bytes().last();
+    words.iter().copied().find(|word| word.as_bytes().last() == last && key.ends_with(word))
 }
 
 /// Whether the value of a key or variable with this name is secret.

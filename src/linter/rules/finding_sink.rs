@@ -4,7 +4,7 @@
 use std::borrow::Cow;
 
 use crate::analysis::landscape::DecodedObject;
-use crate::base::finding::Finding;
+use crate::base::finding::{Finding, Origin};
 use crate::base::message::Message;
 use crate::base::reported::Reported;
 use crate::base::secrets::{HIDDEN, LocatedValue, Secrecy, ValueContext, hide_logins};
@@ -75,9 +75,12 @@ fn hide_secret_value(finding: &mut Reported, item: Option<&DecodedObject<'_>>, s
         return;
     };
     let is_secret = value.is_secret();
-    // A map or list can be most of the file.
+    // A map or list can be most of the file. The value of a finding about size is only measured.
     let contains_secret = || {
-        value.is_collection() && item.source.may_hold_secrets() && !value.list_secrets().is_empty()
+        finding.origin != Origin::Size
+            && value.is_collection()
+            && item.source.may_hold_secrets()
+            && !value.list_secrets().is_empty()
     };
     if finding.value.is_some() && (is_secret || contains_secret()) {
         finding.value = Some(HIDDEN.to_owned());

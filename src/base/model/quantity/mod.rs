@@ -2,7 +2,9 @@
 
 mod decimal;
 
+use std::cell::RefCell;
 use std::cmp::Ordering;
+use std::collections::HashMap;
 use std::fmt;
 use std::sync::Arc;
 
@@ -23,6 +25,13 @@ struct QuantityData {
     in_memory: String,
     has_digits: bool,
 }
+
+thread_local! {
+    /// Thousands of machine types and volumes have the same few sizes.
+    static PARSED: RefCell<HashMap<Box<str>, Quantity>> = RefCell::default();
+}
+const MAX_PARSED: usize = 1024;
+const MAX_PARSED_LENGTH: usize = 32;
 
 /// The text as the API server's decoder reads it: without the blanks around it, those of Unicode
 /// included. An escaped character of JSON, such as a tab or a line end, is not a blank there
@@ -117,6 +126,19 @@ impl Quantity {
     /// # Errors
     /// Fails if the API server would reject the string (`docs/gardener/reading.md#string-formats`).
     pub fn parse(text: &str) -> Result<Quantity, QuantityError> {
+        PARSED.with_borrow_mut(|parsed| {
+            if let Some(known) = parsed.get(text) {
+                return Ok(known.clone());
+            }
+            let quantity = Self::parse_uncached(text)?;
+            if parsed.len() < MAX_PARSED && text.len() <= MAX_PARSED_LENGTH {
+                parsed.insert(text.into(), quantity.clone());
+            }
+            Ok(quantity)
+        })
+    }
+
+    fn parse_uncached(text: &str) -> Result<Quantity, QuantityError> {
         if text.is_empty() {
             return Err(QuantityError::Empty);
         }

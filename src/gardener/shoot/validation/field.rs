@@ -522,10 +522,16 @@ impl<'a> ShootField<'a> {
 /// Splits a dotted path after its first name.
 #[inline(always)]
 pub(super) fn split_path(path: &str) -> (&str, &str) {
-    match path.bytes().position(|byte| byte == b'.') {
-        Some(dot) => (&path[..dot], &path[dot + 1..]),
-        None => (path, ""),
+    // The `release` profile does not inline `position`, and every check of a Shoot calls this.
+    let bytes = path.as_bytes();
+    let mut offset = 0;
+    while offset < bytes.len() {
+        if bytes[offset] == b'.' {
+            return (&path[..offset], &path[offset + 1..]);
+        }
+        offset += 1;
     }
+    (path, "")
 }
 
 fn without_zero_values(mut value: Json) -> Json {
