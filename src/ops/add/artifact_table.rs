@@ -28,7 +28,7 @@ pub(crate) struct ArtifactTable {
     pub(super) notes: Vec<String>,
 }
 
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(super) struct ArtifactRow {
     pub file: Rc<str>,
     pub line: u32,
@@ -107,6 +107,23 @@ impl ArtifactTable {
 
     pub(crate) fn has_manifests(&self) -> bool {
         !self.manifests.is_empty()
+    }
+
+    /// Fails if no profile could take anything from the file, so that it would be skipped silently.
+    pub(crate) fn require_images(&self) -> Result<(), ArtifactError> {
+        if self.has_manifests()
+            || self
+                .rows
+                .iter()
+                .any(|row| list_reference_fields().any(|field| row.get(field).is_some()))
+        {
+            return Ok(());
+        }
+        Err(self.error(
+            None,
+            "the file is no Garden Linux release manifest, and has no column with image \
+             references, such as `ami`",
+        ))
     }
 
     /// Adds the contents of another file.
@@ -243,11 +260,15 @@ impl ArtifactTable {
     }
 }
 
-fn count_known_headings(cells: &[String]) -> usize {
-    let fields = provider::ALL
+fn list_reference_fields() -> impl Iterator<Item = &'static str> + Clone {
+    provider::ALL
         .iter()
-        .flat_map(|provider| provider.fields.references.iter().chain(&provider.fields.in_region));
-    let names = fields.chain(&["region", "profile", ARCHITECTURE]);
+        .flat_map(|provider| provider.fields.references.iter().chain(&provider.fields.in_region))
+        .copied()
+}
+
+fn count_known_headings(cells: &[String]) -> usize {
+    let names = list_reference_fields().chain(["region", "profile", ARCHITECTURE]);
     cells.iter().filter(|cell| names.clone().any(|name| name.eq_ignore_ascii_case(cell))).count()
 }
 

@@ -10,7 +10,9 @@ use super::release_manifest::{BuildFacts, PublishedBuild};
 use super::row_flavors::FlavorResolver;
 use crate::analysis::messages::{join_truncated, join_with_and};
 use crate::analysis::resolution::image_locations::ImageReferenceField;
-use crate::base::hardware_words::{GENERATION, HOST_TYPE, METAL, VIRTUAL};
+use crate::base::hardware_words::{
+    GENERATION, HOST_TYPE, IN_PLACE_SUFFIXES, METAL, SECURE_BOOT, VIRTUAL, split_words,
+};
 use crate::gardener::capability::ARCHITECTURE;
 use crate::gardener::hardware::{ImageIndex, Property};
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
@@ -100,15 +102,18 @@ impl BuildSelector<'_> {
             MAX_LISTED,
             MAX_LISTED,
         );
-        let like = self.variant.like;
+        let CopiedVariant { like, version, .. } = self.variant;
         if assignments.is_empty() && self.listed.is_empty() {
             return Err(vec![format!(
-                "no build is for the same hardware as the copied version {like}; the manifests have {skipped}"
+                "no build is for {version} as a copy of {like}; the manifests have {skipped}. \
+                 Pass other manifests, or add another variant"
             )]);
         }
         let mut selected = SelectedBuilds::default();
         selected.notes.extend((!skipped.is_empty()).then(|| {
-            format!("skipped the builds for other hardware than that of {like}: {skipped}")
+            format!(
+                "skipped the builds for another architecture or variant than {version}: {skipped}"
+            )
         }));
         for assignment in &assignments {
             self.add_rows(assignment, &assignments, &mut selected);
@@ -172,6 +177,9 @@ impl BuildSelector<'_> {
     fn is_usable(&self, candidate: &Candidate) -> bool {
         let facts = candidate.build.facts;
         candidate.values.values().all(|values| !values.is_empty())
+            && !(facts.lacks_in_place_updates
+                && split_words(self.variant.version).any(|word| IN_PLACE_SUFFIXES.contains(&word)))
+            && (facts.has_secure_boot || read_suffix(&SECURE_BOOT, self.variant.version).is_none())
             && [(&GENERATION, facts.generation), (&HOST_TYPE, facts.host_type())].into_iter().all(
                 |(feature, own)| {
                     read_suffix(feature, self.variant.version)
@@ -261,7 +269,8 @@ impl BuildSelector<'_> {
             {
                 let flavors = [own, other].map(|own| format_values(&self.inherit_values(own)));
                 format!(
-                    "{} fits the flavors with {}, which have different images; also pass a CSV file with the rows of the flavor that it is not for",
+                    "{} fits the flavors with {}, which have different images; also pass a CSV \
+                     file with the rows of the flavor that it is not for",
                     name_build(build),
                     flavors.join(" and with ")
                 )
@@ -361,4 +370,27 @@ impl BuildSelector<'_> {
             ));
         }
     }
+}
+
+/// Gives a listed row the values of the published flavor whose missing region it supplies.
+pub(super) fn complete_row(
+    row: &ArtifactRow,
+    published: &[ArtifactRow],
+    resolver: &FlavorResolver,
+) -> ArtifactRow {
+    let stated = resolver.read_values(row);
+    let related = published.iter().map(|own| (resolver.read_values(own), own.get("region")));
+    let related: Vec<_> = related
+        .filter(|(values, _)| stated.iter().all(|(name, own)| values.get(name) == Some(own)))
+        .collect();
+    let mut row = row.clone();
+    if let Some((values, _)) = related.first()
+        && related.iter().all(|(own, region)| own == values && *region != row.get("region"))
+    {
+        let missing = values.iter().filter(|(name, _)| !stated.contains_key(*name));
+        row.cells.extend(
+            missing.map(|(name, values)| (name.clone(), Vec::from_iter(values.clone()).join(" "))),
+        );
+    }
+    row
 }

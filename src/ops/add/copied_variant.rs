@@ -148,7 +148,8 @@ pub(super) fn retain_copied_locations(
     }
     if builds.is_empty() {
         return Err(format!(
-            "the copied version has {}, but the manifests have only {}; write this version by hand once, and later releases can copy it",
+            "the copied version has {}, but the manifests have only {}; write this version by \
+             hand once, and later releases can copy it",
             quoted_list(copied.iter().map(String::as_str)),
             quoted_list(published.iter().map(String::as_str))
         ));

@@ -4,21 +4,20 @@ use std::collections::BTreeMap;
 
 use super::AddRequest;
 use super::artifact_matching::MatchedArtifacts;
-use super::build_facts::{BootCheck, BootWarning};
+use super::boot_warnings::{BootWarning, list_boot_warnings};
 use super::copied_variant::CopiedVariant;
 use super::flavor_edits::FlavorEdits;
 use super::flavor_keys::{FlavorKey, format_values};
 use super::losses::{ImageLoss, list_losses};
+use crate::analysis::Snapshot;
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages;
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::analysis::resolution::indexed_profile::IndexedProfile;
-use crate::analysis::resolution::parents::ParentIndex;
 use crate::base::hardware_words::includes_value;
 use crate::base::model::cloudprofile::{Capabilities, Capability};
 use crate::base::revisions::Revisions;
 use crate::base::sort::StableSort as _;
-use crate::base::source::Sources;
 use crate::gardener::capability::{ARCHITECTURE, SelectionOutcome};
 use crate::gardener::flavor_map::Answer;
 use crate::gardener::matching::{IndexedImageVersion, Matcher, PairVerdict};
@@ -61,12 +60,12 @@ pub(super) struct AddedFlavors {
 /// `item` is the edited profile, without blank references.
 pub(super) fn describe_added_flavors(
     item: &DecodedObject<'_>,
-    parents: &ParentIndex<'_>,
+    snapshot: &Snapshot<'_>,
     request: AddRequest<'_>,
     matched: &MatchedArtifacts,
-    sources: &Sources,
 ) -> AddedFlavors {
-    let Some(Ok(effective)) = EffectiveProfile::new(item, parents, sources) else {
+    let Some(Ok(effective)) = EffectiveProfile::new(item, snapshot.parents(), snapshot.sources)
+    else {
         return AddedFlavors::default();
     };
     let indexed = IndexedProfile::new(&effective);
@@ -99,12 +98,7 @@ pub(super) fn describe_added_flavors(
         matches!(map.answer_if_compatible(machine, new), Some(Answer::Doubtful(_)))
     });
     let profile = &effective.profile;
-    let check = BootCheck {
-        published: &matched.published,
-        boot_index: &indexed.boot_index,
-        hardware: &item.hardware(profile),
-    };
-    let boot_warnings = check.list_warnings(&map, new);
+    let boot_warnings = list_boot_warnings(item, request.entry, &matched.published, snapshot);
     let conflicts = boot_warnings.iter().filter(|warning| warning.conflict.is_some());
     let mut unbootable: Vec<_> =
         unbootable.map(|machine| (*machine.machine_type.name).to_owned()).collect();

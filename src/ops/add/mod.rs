@@ -4,6 +4,7 @@ mod artifact_cells;
 mod artifact_matching;
 mod artifact_table;
 mod artifacts;
+mod boot_warnings;
 mod build_facts;
 mod build_selection;
 mod copied_variant;
@@ -28,7 +29,7 @@ use std::fmt;
 pub(crate) use artifact_matching::ArtifactRemarks;
 pub(crate) use artifact_table::{ArtifactError, ArtifactTable};
 pub use artifacts::BlankReference;
-pub(crate) use build_facts::BootWarning;
+pub(crate) use boot_warnings::BootWarning;
 pub(crate) use flavors::FlavorChange;
 pub use flavors::FlavorGroup;
 pub(crate) use losses::ImageLoss;
@@ -475,8 +476,7 @@ fn describe_flavors(
     let manifests = Manifests::with_preview(&output, context, Preview::default());
     let snapshot = manifests.snapshot(&edited.sources, &new.settings.provider_rules);
     let (item, _) = find_added(&snapshot.input.items, new.item, new.request.entry)?;
-    let parents = snapshot.parents();
-    Some(flavors::describe_added_flavors(item, parents, new.request, matched, &edited.sources))
+    Some(flavors::describe_added_flavors(item, &snapshot, new.request, matched))
 }
 
 /// Returns the value for each image reference, from the table or else blank, and remarks on the table.

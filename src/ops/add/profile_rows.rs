@@ -68,7 +68,9 @@ impl<'a> ArtifactRequest<'a> {
     fn find_error(self, rows: &[&ArtifactRow], builds: &[PublishedBuild]) -> Option<ArtifactError> {
         let has_images = !rows.is_empty() || !builds.is_empty();
         let message = if self.slots.is_empty() && (has_images || self.table.has_manifests()) {
-            "the copied version has no image references in `providerConfig`, or the provider is not supported".to_owned()
+            "the copied version has no image references in `providerConfig`, or the provider is \
+             not supported"
+                .to_owned()
         } else if has_images || self.slots.is_empty() {
             return rows.iter().find_map(|row| {
                 let other = quoted(find_other_version(row, self.version)?);
@@ -79,7 +81,8 @@ impl<'a> ArtifactRequest<'a> {
             });
         } else if self.table.has_manifests() {
             format!(
-                "no manifest has an image for the provider `{}`; add its manifests, or select other profiles with --profile",
+                "no manifest has an image for the provider `{}`; add its manifests, or limit \
+                 --all-profiles with one --profile for each other profile",
                 self.provider
             )
         } else {

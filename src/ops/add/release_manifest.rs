@@ -80,6 +80,8 @@ pub(super) struct BuildFacts {
     pub is_metal: Option<bool>,
     pub requires_uefi: bool,
     pub has_secure_boot: bool,
+    /// Whether its modifiers show that it is not built for in-place updates.
+    pub lacks_in_place_updates: bool,
 }
 
 /// One image of a manifest, in all its regions or galleries.
@@ -115,7 +117,8 @@ pub(super) struct ManifestError {
 
 pub(super) fn is_release_manifest(tree: &Tree<'_>, root: NodeId) -> bool {
     let has = |key| tree.get(root, key).is_some();
-    has(IMAGES) || has("platform") && has("modifiers")
+    // A list that was derived from the manifests may have kept their other fields.
+    (has(IMAGES) || has("modifiers")) && !has("image") && LISTS.iter().all(|list| !has(list.field))
 }
 
 pub(super) fn is_published_for(provider: &str) -> bool {
@@ -242,6 +245,9 @@ impl ManifestReader<'_> {
                 .then_some(platform == BARE_METAL_PLATFORM || variant == Some(METAL)),
             requires_uefi: self.read_flag("require_uefi")? || has_secure_boot,
             has_secure_boot,
+            lacks_in_place_updates: self.find(self.root, "modifiers").is_some_and(|list| {
+                self.tree.items(list).iter().all(|item| self.tree.key(*item) != "_usi")
+            }),
         })
     }
 
@@ -278,7 +284,8 @@ impl ManifestReader<'_> {
         ManifestError {
             line: self.find_line(node),
             message: format!(
-                "unknown form of a Garden Linux release manifest: {problem}; pass its images as CSV instead"
+                "unknown form of a Garden Linux release manifest: {problem}; pass its images as \
+                 CSV instead"
             ),
         }
     }

@@ -26,6 +26,7 @@ pub const SCHEMA_VERSION: u32 = 1;
 
 /// The maximum number of machine types listed per flavor.
 const MAX_MACHINE_TYPES: usize = 20;
+const MAX_SHOOTS: usize = 8;
 
 /// The output of `cpcap add --format json`. With `--all-profiles`, it is an array of these.
 #[derive(Debug, Serialize, JsonSchema)]
@@ -460,14 +461,24 @@ pub(crate) fn describe_problems(addition: &Addition<'_>, related: &RelatedChange
 fn describe_boot_warning(warning: &BootWarning, version: &str) -> String {
     let names = &warning.machine_types;
     let count = pluralize(names.len(), "machine type");
+    let shoots = match &warning.shoots[..] {
+        [] => String::new(),
+        shoots => format!(
+            ". An update to it puts {} at risk: {}",
+            pluralize(shoots.len(), "Shoot"),
+            join_truncated(shoots, MAX_SHOOTS, MAX_SHOOTS)
+        ),
+    };
     match &warning.conflict {
         Some(conflict) => format!(
-            "Gardener admits {version} on {count} that cannot boot it ({}): {}",
+            "Gardener admits {version} on {count} that cannot boot it ({}): {}{shoots}",
             describe_conflict(&HardwareConflict::Image(conflict.clone().into())),
             names.join(", ")
         ),
         None => format!(
-            "{version} requires UEFI, and Gardener admits it on {count} whose boot mode is not known: {}. Use --machine-catalog to find out which cannot boot it",
+            "{version} requires UEFI, and Gardener admits it on {count} whose boot mode is not \
+             known: {}{shoots}. A --machine-catalog that has boot modes shows which types cannot \
+             boot it",
             join_truncated(names, MAX_MACHINE_TYPES, MAX_MACHINE_TYPES)
         ),
     }

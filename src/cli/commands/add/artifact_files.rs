@@ -50,6 +50,9 @@ pub(super) fn read_artifacts(
             }
         }
     }
+    if tables.len() > 1 {
+        tables.iter().try_for_each(ArtifactTable::require_images).map_err(CliError::operation)?;
+    }
     let Some(table) = tables.into_iter().reduce(ArtifactTable::join) else {
         return match args.artifacts.first() {
             Some(path) => Err(CliError::input(format!(
@@ -88,7 +91,8 @@ fn read_table(name: &str, path: &Path, limit: u64) -> CliResult<ArtifactTable> {
     let text = decode_text(bytes).unwrap_or_else(|(_, text)| text);
     if text.contains('\0') {
         return Err(CliError::input(format!(
-            "cannot read {name}: it is not a text file, or is UTF-16 without a byte order mark; export it as CSV in UTF-8"
+            "cannot read {name}: it is not a text file, or is UTF-16 without a byte order mark; \
+             export it as CSV in UTF-8"
         )));
     }
     ArtifactTable::parse(&Source::new(name, text)).map_err(CliError::operation)

@@ -284,6 +284,14 @@ fn record_edit(
         completed.replace(addition.profile.file, related.completed_text.as_str());
     }
     edits.record(addition.profile.file, addition.text, report.describe_edit(addition, related));
+    if args.classification != Some(NewClassification::Preview)
+        && related.boot_warnings.iter().any(|warning| !warning.shoots.is_empty())
+    {
+        edits.add_hint(
+            "warning: `cpcap check` does not read the release manifests, so it may not see the \
+             Shoots at risk; use `--classification preview` to prevent automatic updates",
+        );
+    }
     report.remedies().for_each(|remedy| edits.add_hint(remedy));
     if args.deprecate_previous && report.deprecated.is_empty() {
         edits.warn(if related.stays_in_preview {

@@ -9,7 +9,7 @@ use super::artifact_cells::{
     find_duplicate_column,
 };
 use super::artifact_table::{ArtifactError, ArtifactRow, ArtifactTable};
-use super::build_selection::BuildSelector;
+use super::build_selection::{BuildSelector, complete_row};
 use super::copied_variant::CopiedVariant;
 use super::flavor_edits::FlavorEdits;
 use super::flavor_keys::{
@@ -400,10 +400,12 @@ pub(super) fn match_artifacts(
     let mut matcher = ArtifactMatcher::new(request);
     matcher.matched.remarks.notes.clone_from(&request.table.notes);
     let published = matcher.select_builds(builds, rows);
+    let listed: Vec<_> =
+        rows.iter().map(|row| complete_row(row, &published, &matcher.resolver)).collect();
     if let Some(message) = describe_missing_column(rows, request.slots) {
         matcher.report(message);
     } else if matcher.matched.errors.is_empty() {
-        matcher.match_rows(&Vec::from_iter(published.iter().chain(rows.iter().copied())));
+        matcher.match_rows(&Vec::from_iter(published.iter().chain(&listed)));
     }
     matcher.matched
 }
