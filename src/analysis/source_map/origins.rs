@@ -1,5 +1,7 @@
 //! Chooses the line in a renderer's inputs that a rendered value comes from.
 
+use std::path::Path;
+
 use super::files::FileCache;
 use super::index::{ContextFit, SourceScalar};
 use super::rendered_value::{RenderedValue, Word};
@@ -59,6 +61,22 @@ impl<'c, 's> OriginSearch<'c, 's> {
             && let Some((chart, _)) = path(template).rsplit_once("/templates/")
         {
             let directory = format!("{chart}/templates/");
+            // A subchart does not see the values of its siblings.
+            let is_sibling = |other: &str| {
+                other != chart
+                    && Path::new(other).parent().is_some_and(|own| {
+                        own.ends_with("charts") && Some(own) == Path::new(chart).parent()
+                    })
+            };
+            if files
+                .sources
+                .find_helm_origin(rendered)
+                .is_some_and(|own| own.starts_with("/charts/") && path(template).ends_with(own))
+            {
+                inputs.retain(|file| {
+                    !path(*file).strip_suffix("/values.yaml").is_some_and(is_sibling)
+                });
+            }
             inputs.retain(|file| {
                 *file == template
                     || !path(*file).starts_with(&directory)

@@ -20,7 +20,6 @@ use crate::base::machine_catalog::MachineCatalogs;
 use crate::base::release::GardenerRelease;
 
 pub(crate) use helm_feature::{HelmFeature, HelmFeatureUse};
-pub(crate) use helm_origin::find_helm_origin;
 pub(crate) use line_origins::{FilePosition, LineOrigins};
 pub(crate) use revisions::FileChange;
 pub(crate) use substitution::Substitution;

@@ -86,7 +86,8 @@ impl fmt::Display for SourceEditError {
                 obstacle: TransferObstacle::WrittenByTemplate,
             } => write!(
                 f,
-                "the template of {manifest} does not take {field} from a value of that name; see {location}"
+                "the template of {manifest} does not take {field} from a value of that name; \
+                 see {location}"
             ),
             Self::Untraceable { manifest, field, location, .. } => write!(
                 f,
@@ -223,7 +224,12 @@ impl FileEdits {
             Ok::<_, CliError>(landscape.text(intended.path()).to_owned())
         };
         let before = self.texts.clone();
-        let transfer = Transfer { sources, inputs: &inputs, intended: intended.text() };
+        let transfer = Transfer {
+            sources,
+            inputs: &inputs,
+            intended: intended.text(),
+            template: sources.find_helm_origin(intended),
+        };
         let mut try_render = |texts: &FileTexts| render(texts).ok().filter(|text| !text.is_empty());
         let mut own_inputs = inputs.clone();
         own_inputs.retain(|input| {
@@ -236,7 +242,7 @@ impl FileEdits {
         if own_inputs != inputs
             && let Some(sections) = add_new_sections(&current, intended.text())
         {
-            let partial = Transfer { sources, inputs: &own_inputs, intended: &sections };
+            let partial = Transfer { inputs: &own_inputs, intended: &sections, ..transfer };
             // What does not fit into the landscape's own files is left for the shared ones.
             drop(partial.run(&mut self.texts, current, &mut try_render));
             current = render(&self.texts)?;

@@ -78,6 +78,8 @@ pub(crate) struct Transfer<'a> {
     pub inputs: &'a [FileId],
     /// The text that the object should be rendered as.
     pub intended: &'a str,
+    /// The result of [`Sources::find_helm_origin`].
+    pub template: Option<&'a str>,
 }
 
 impl Transfer<'_> {
@@ -230,7 +232,7 @@ impl Transfer<'_> {
             .find(is_replacement)
             .filter(|_| matches!(change.operation, Operation::Remove(_)));
         let change = replacement.unwrap_or(change);
-        let template = find_template(change, rendered, self.inputs, self.sources)?;
+        let template = find_template(change, self.template, self.inputs, self.sources)?;
         let obstacle = match (change.adds_field(), template.has_field) {
             (true, false) => TransferObstacle::MissingFromTemplate,
             (_, true) => TransferObstacle::WrittenByTemplate,

@@ -3,7 +3,7 @@
 
 use super::changes::{Change, Operation, Step};
 use crate::analysis::embedded::string_field;
-use crate::base::source::{FileId, Source, Sources, Span, find_helm_origin};
+use crate::base::source::{FileId, Source, Sources, Span};
 
 /// Where a template writes the map that has a field.
 pub(super) struct TemplatePosition {
@@ -18,10 +18,10 @@ pub(crate) fn is_template(source: &Source) -> bool {
         && source.text().contains("{{")
 }
 
-/// Returns `None` unless `change` is about a field. `rendered` is the text of its object.
+/// Returns `None` unless `change` is about a field. `origin` is the template that Helm names.
 pub(super) fn find_template(
     change: &Change<'_>,
-    rendered: &str,
+    origin: Option<&str>,
     inputs: &[FileId],
     sources: &Sources,
 ) -> Option<TemplatePosition> {
@@ -33,7 +33,6 @@ pub(super) fn find_template(
     };
     let kind =
         format!("kind: {}", string_field(change.current, change.ancestors.first()?.1, "kind")?);
-    let origin = find_helm_origin(rendered);
     let templates = inputs.iter().rev().filter(|file| is_template(sources.get(**file)));
     let candidates = templates.filter_map(|file| {
         let source = sources.get(*file);
@@ -53,7 +52,12 @@ pub(super) fn find_template(
             offset: Span::at(written.unwrap_or(offset)).start,
             has_field: written.is_some(),
         };
-        Some(((start.is_some(), is_origin), position))
+        // The named template may only include a helper, but never the template of another subchart.
+        let is_helper = source.path().ends_with(".tpl");
+        let directory = origin.and_then(|path| path.rsplit_once('/')).map_or("", |own| own.0);
+        let rank =
+            (is_origin || is_helper, start.is_some(), source.path().contains(directory), is_origin);
+        Some((rank, position))
     });
     candidates.max_by_key(|(rank, _)| *rank).map(|(_, position)| position)
 }

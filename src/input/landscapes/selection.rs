@@ -3,7 +3,6 @@
 use std::collections::HashSet;
 use std::path::{Path, PathBuf};
 
-use crate::base::source::find_helm_origin;
 use crate::base::source::{FileId, Sources};
 use crate::host::paths::identify_path;
 use crate::host::{CliError, CliResult, Io};
@@ -96,7 +95,7 @@ pub(crate) fn select_landscapes(
 /// A chart is rendered as a whole. If `path` is one of its subcharts, drops the manifests of the others.
 fn narrow_to_subchart(files: &mut Vec<FileId>, path: &Path, sources: &Sources) {
     let is_own = |file: &FileId| {
-        let origin = find_helm_origin(sources.get(*file).text())?;
+        let origin = sources.find_helm_origin(sources.get(*file))?;
         let (subchart, _) = origin.strip_prefix("/charts/")?.split_once('/')?;
         Some(path.ends_with(Path::new("charts").join(subchart)))
     };

@@ -114,6 +114,7 @@ impl SourceEditor<'_, '_> {
             sources: self.verifier.sources,
             inputs: &target.inputs,
             intended: target.intended,
+            template: None,
         }
     }
 
