@@ -246,6 +246,17 @@ impl<'c, 'm, 't> ComparedMachine<'c, 'm, 't> {
 }
 
 impl<'t> FlavorMap<'_, 't> {
+    /// Whether a project's own machine types are admitted on a version, and none that it inherits.
+    pub(super) fn has_version_only_for_own_types(&self) -> bool {
+        let usable = self.matcher.machines().iter().filter(|machine| machine.is_usable());
+        let (inherited, own): (Vec<_>, Vec<_>) =
+            usable.partition(|machine| machine.machine_type.name.span.is_elsewhere());
+        (0..self.matcher.versions().len()).any(|version| {
+            own.iter().any(|machine| self.is_admitted(machine, version))
+                && !inherited.iter().any(|machine| self.is_admitted(machine, version))
+        })
+    }
+
     /// Returns `None` if Gardener creates no machine from the version in any region.
     pub(crate) fn list_regions_without_image(
         &self,

@@ -103,8 +103,15 @@ impl<'t> MapComparison<'_, '_, 't> {
     pub(crate) fn list_losses(self, scope: LossScope<'_>) -> Vec<(Loss, Vec<&'t str>)> {
         let Revisions { old, new } = self.maps;
         let images = ImageHistory::list(self.maps, scope);
-        let own_images: Vec<_> =
-            images.iter().filter(|image| (scope.is_own_image)(image.name)).collect();
+        // The parent cannot see that an image continues for the machine types of a project.
+        let continues_alone = LazyCell::new(|| new.has_version_only_for_own_types());
+        let own_images: Vec<_> = images
+            .iter()
+            .filter(|image| {
+                (scope.is_own_image)(image.name)
+                    || !image.withdrawals.is_empty() && *continues_alone
+            })
+            .collect();
         let all_images: Vec<_> = images.iter().collect();
         let includes_inherited = own_images.iter().any(|image| image.is_edited);
         let machines = new.matcher.machines();
