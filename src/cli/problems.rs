@@ -4,7 +4,7 @@ use std::collections::{BTreeSet, HashSet};
 
 use crate::analysis::landscape::forms::ShootForm;
 use crate::analysis::landscape::{DecodedObject, Landscape, parse_files};
-use crate::analysis::messages::pluralize;
+use crate::analysis::messages::{describe_object, pluralize};
 use crate::analysis::profile_errors::{AnswerKind, ProfileError, UnknownAnswer};
 use crate::analysis::uses::required_fields;
 use crate::analysis::{Manifests, Snapshot, Uncertainty};
@@ -169,12 +169,14 @@ impl ProblemReporter<'_> {
 fn count_errors(validated: &ValidatedProfiles<'_>, sources: &Sources) -> Option<String> {
     // An example has a note of its own.
     let rejected = validated.rejected.iter().filter(|item| !item.source.is_converted());
-    let (place, rule) = validated.first_error_of(rejected.clone().next()?)?;
+    let first = *rejected.clone().next()?;
+    let (place, rule) = validated.first_error_of(first)?;
+    let name = describe_object(first);
     let errors: Vec<_> = rejected.map(|item| validated.errors_of(item)).collect();
     let count: usize = errors.iter().map(|errors| errors.count).sum();
     let subject = match errors.len() {
-        1 => "the profile has".to_owned(),
-        profiles => format!("{profiles} profiles have"),
+        1 => format!("{name} has"),
+        profiles => format!("{name} and {} have", pluralize(profiles - 1, "other profile")),
     };
     Some(format!(
         "{subject} {}{} at {} ({rule}); run `cpcap lint` for details",

@@ -77,8 +77,8 @@ static RENAMES: &[RenamedField] = &[
         owners: MAPPED_VERSION,
         old: "capabilities",
         status: "belongs in `capabilityFlavors`, a list with one entry per provider image",
-        help: "write `capabilityFlavors: [{capabilities: {architecture: [amd64]}, …}]`, with an \
-             image reference in each entry",
+        help: "list each version once, as `{version: …, capabilityFlavors: [{capabilities: {architecture: \
+             [amd64]}, …}]}`, and move each image reference into its flavor",
         change: FieldMigration::Replaced,
     },
     RenamedField {

@@ -63,10 +63,15 @@ impl ProfileSelection {
     pub(crate) fn require_whole_files(&self) -> CliResult<()> {
         match &self.shared_file {
             Some(file) => Err(CliError::usage(format!(
-                "{file} also contains other profiles; pass its path to edit all of them, or use --profile-name"
+                "{file} also contains other profiles; pass its path to edit all of them, or use \
+                 --profile-name"
             ))),
             None => Ok(()),
         }
+    }
+
+    pub(crate) fn names(&self) -> &[String] {
+        &self.names
     }
 
     pub(crate) fn has_names(&self) -> bool {
@@ -133,7 +138,9 @@ impl ProfileSelection {
         context: &mut Vec<InputFile>,
         sources: &Sources,
     ) -> CliResult<()> {
-        if self.names.is_empty() || primary.is_empty() {
+        if self.names.is_empty()
+            || primary.is_empty() && sources.deployment().stored_files.is_empty()
+        {
             return Ok(());
         }
         let inputs = std::mem::take(primary);

@@ -356,6 +356,11 @@ impl Document {
         self
     }
 
+    /// Returns a copy of the first block.
+    pub(crate) fn headline(&self) -> Self {
+        Self { blocks: self.blocks.iter().take(1).cloned().collect() }
+    }
+
     pub(crate) fn blank(&mut self) {
         self.push(DocumentBlock::Blank);
     }

@@ -10,6 +10,7 @@ pub(crate) mod machine_types;
 pub(crate) mod maintenance;
 pub(crate) mod rejections;
 pub(crate) mod suggestion;
+pub(crate) mod variants;
 
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet, HashSet};

@@ -93,6 +93,8 @@ pub(super) struct PendingEdits {
     pub reports: Vec<String>,
     /// The report that presents the review, if the edits are a migration.
     pub migration: Option<MigrationReport>,
+    /// The rendered text for stderr that follows all other output.
+    epilogue: String,
     /// The messages to print with `--write` and `--diff`, even under `--quiet`.
     warnings: Vec<WarningLine>,
     /// Advice on the errors and risks that the review will find.
@@ -109,6 +111,7 @@ impl PendingEdits {
             descriptions: BTreeMap::new(),
             reports: Vec::new(),
             migration: None,
+            epilogue: String::new(),
             warnings: Vec::new(),
             hints: Vec::new(),
             is_blocked: false,
@@ -296,7 +299,7 @@ impl EditCommand {
             }
             Err(error) => {
                 // They explain why the plans differ.
-                if matches!(error, SourceEditError::Conflict { .. }) {
+                if matches!(error, SourceEditError::Conflict { .. }) || self.mode.diff {
                     print_warnings(plans, &[], io);
                 }
                 io.complain(&error.to_string());
@@ -341,8 +344,8 @@ impl EditCommand {
                  or no path if all do; otherwise make the edit by hand"
             }
             SourceEditError::SideEffect { .. } if self.edit_all => {
-                "if --profile excludes a profile that shares the source, omit it; otherwise make \
-                 the edit by hand"
+                "if --profile or --profile-name excludes a profile that shares the source, omit it; \
+                 otherwise make the edit by hand"
             }
             SourceEditError::SideEffect { .. } => {
                 "if profiles share the source, edit them together with --all-profiles; otherwise \
@@ -369,7 +372,8 @@ impl EditCommand {
             SourceEditError::Untraceable { obstacle, .. }
                 if *obstacle != TransferObstacle::Unknown =>
             {
-                "make the template pass the field on, and repeat the command; --diff for one landscape shows the intended result"
+                "edit the template so that it passes the field on or writes the new form, and \
+                 repeat the command; --diff for one landscape shows the intended result"
             }
             SourceEditError::Untraceable { .. } if plans.len() > 1 => {
                 "a template or patch may drop or override the field; --diff with --landscape \
@@ -398,6 +402,8 @@ fn print_summary(edits: &FileEdits, io: &mut Io<'_>) {
 
 /// Prints each landscape's warnings, or one copy if they are all the same, followed by `others`.
 fn print_warnings(plans: &[LandscapeEdits<'_>], others: &[String], io: &mut Io<'_>) {
+    drop(io.stdout.flush());
+    plans.iter().for_each(|(_, edits)| drop(io.stderr.write_all(edits.epilogue.as_bytes())));
     let are_equal = plans.iter().all(|(_, edits)| edits.warnings == plans[0].1.warnings);
     for (loaded, edits) in plans.iter().take(if are_equal { 1 } else { plans.len() }) {
         let prefix = match loaded.landscape().filter(|_| !are_equal) {

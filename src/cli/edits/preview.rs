@@ -36,7 +36,7 @@ impl EditCommand {
         Ok(exit)
     }
 
-    pub(super) fn print_reports(&self, edits: &mut PendingEdits, io: &mut Io<'_>) -> CliResult<()> {
+    fn print_reports(&self, edits: &mut PendingEdits, io: &mut Io<'_>) -> CliResult<()> {
         let reports = std::mem::take(&mut edits.reports).join("\n");
         match self.format {
             ReportFormat::Data => io.print_data(reports.as_bytes())?,

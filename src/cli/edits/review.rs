@@ -16,6 +16,8 @@ use crate::output::{Document, TerminalOptions};
 
 /// The indentation of the lines below a message on stderr.
 const DETAIL_INDENT: usize = 2;
+/// A longer report, with the lines that follow it, does not fit a terminal of 24 rows.
+const MAX_REPORT_LINES: usize = 18;
 /// An edit is reviewed in one landscape at a time.
 const PROMOTION_NOTE: &str =
     "note: this does not cover `check.promotion-order`; run `cpcap check` after the edit";
@@ -30,7 +32,8 @@ impl EditCommand {
     ) -> Exit {
         if edits.descriptions.is_empty() {
             if let Some(report) = edits.migration.take() {
-                self.print_report(report.render(None, &edits.hints), loaded, io);
+                edits.epilogue =
+                    self.present_report(report.render(None, &edits.hints), &[], loaded, io);
             }
             return Exit::Success;
         }
@@ -56,8 +59,8 @@ impl EditCommand {
         hints.extend(is_staged.then(|| PROMOTION_NOTE.to_owned()));
         if let Some(report) = edits.migration.take() {
             let entries = std::mem::take(&mut review.accept_entries);
-            self.print_report(report.render(Some(review), &hints), loaded, io);
-            entries.iter().for_each(|entry| io.print_detail(entry));
+            edits.epilogue =
+                self.present_report(report.render(Some(review), &hints), &entries, loaded, io);
         } else if self.is_preview() && self.format != ReportFormat::Data {
             let text = self.render_review(&review, &hints, io);
             if let Some(last) = edits.reports.last_mut().filter(|_| !text.is_empty()) {
@@ -69,13 +72,30 @@ impl EditCommand {
         Exit::from_findings(obstacle.is_some())
     }
 
-    /// Prints a report to stderr, because stdout is reserved for the manifest or the diff.
-    fn print_report(&self, report: Document, loaded: &LoadedInputs<'_>, io: &mut Io<'_>) {
-        let options = io.render_options(io.color(io.stderr_terminal, self.display.color));
-        if !report.is_empty() {
-            let text = report.in_landscape(&loaded.sources).text(options);
-            drop(writeln!(io.stderr, "{}", text.trim_end()));
+    /// A report goes to stderr, because stdout is reserved for the manifest or the diff. Returns the
+    /// part of it that must follow that output, so that the verdict is on the last screen.
+    fn present_report(
+        &self,
+        report: Document,
+        accept_entries: &[String],
+        loaded: &LoadedInputs<'_>,
+        io: &mut Io<'_>,
+    ) -> String {
+        if report.is_empty() {
+            return String::new();
         }
+        let options = io.render_options(io.color(io.stderr_terminal, self.display.color));
+        let render = |document: Document| {
+            format!("{}\n", document.in_landscape(&loaded.sources).text(options).trim_end())
+        };
+        let verdict = render(report.headline());
+        let entries = accept_entries.iter().flat_map(|entry| ["  ", entry, "\n"]).collect();
+        let mut text = render(report) + &escape_runner_commands(entries);
+        let scrolls = io.stderr_terminal && text.lines().count() > MAX_REPORT_LINES;
+        if self.mode.write {
+            drop(io.stderr.write_all(std::mem::take(&mut text).as_bytes()));
+        }
+        if scrolls { format!("{text}\n{verdict}") } else { text }
     }
 
     /// Checks the edited files of `revision` with the rules and the policy of the configuration.

@@ -127,7 +127,7 @@ fn find_rejections<'a>(
     let lint = |item: &&'a DecodedObject<'a>| {
         let mut findings = Vec::new();
         // The API server has accepted what it stores, and it may be newer than cpcap.
-        if !item.source.is_stored() {
+        if !item.source.is_stored() && !item.is_stored_state(snapshot.sources) {
             lint_object(item, None, run, &mut findings);
         }
         findings.retain(|finding| decisions::is_rejection(finding) && !finding.inherited);

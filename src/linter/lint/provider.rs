@@ -9,11 +9,13 @@ use crate::analysis::resolution::extension::{ProfileExtension, ProfileImageRefer
 use crate::base::config::{Operation, Settings};
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::path::FieldPath;
+use crate::base::model::shape::ShapeKind;
 use crate::base::reported::Reported;
 use crate::base::source::Place;
 use crate::gardener::capability::{Vocabulary, worker};
 use crate::gardener::matching::Matcher;
 use crate::gardener::provider::part::Webhook;
+use crate::gardener::renamed_fields::find_rename;
 use crate::linter::rules::namespaced::view::{MergeResults, NamespacedView};
 use crate::linter::rules::provider::errors;
 use crate::linter::rules::{
@@ -200,6 +202,11 @@ fn run_provider_rules(
             check(view, &mut rule.object_reporter(item, &mut findings).among(parent_context));
         }
     }
+    if has_draft_flavors(view) {
+        findings.retain(|finding| {
+            finding.field.steps().iter().all(|step| step.name() != Some("machineImages"))
+        });
+    }
     // Errors without a type are decoding errors, whose stage depends on the extension's webhooks.
     let decoding_stage = view.provided.stage_of_decoding(item, true);
     for finding in findings
@@ -209,4 +216,13 @@ fn run_provider_rules(
         finding.stage = decoding_stage;
     }
     findings
+}
+
+/// Whether an image has its capabilities in a form of GEP-33. Without them, it would seem to be a
+/// duplicate, or to be for other hardware.
+fn has_draft_flavors(view: &ProviderConfigView<'_>) -> bool {
+    view.provided.part.iter().flat_map(|part| &part.problems).any(|problem| {
+        problem.field.after(["spec", "providerConfig", "machineImages"]).is_some()
+            && matches!(&problem.kind, ShapeKind::UnknownField { name, owner, .. } if find_rename(owner, name).is_some())
+    })
 }

@@ -12,15 +12,8 @@ const IMAGES: &str = "published_image_metadata";
 const BARE_METAL_PLATFORM: &str = "openstackbaremetal";
 pub(super) const GALLERY_FIELD: &str = "communityGalleryImageID";
 
-/// Each platform that has images in a cloud, with its provider.
-const PLATFORMS: [(&str, &str); 6] = [
-    ("ali", alicloud::NAME),
-    ("aws", aws::NAME),
-    ("azure", azure::NAME),
-    ("gcp", gcp::NAME),
-    ("openstack", openstack::NAME),
-    (BARE_METAL_PLATFORM, openstack::NAME),
-];
+/// The providers for which there are images. Most platforms have the name of their provider.
+const PROVIDERS: [&str; 5] = [alicloud::NAME, aws::NAME, azure::NAME, gcp::NAME, openstack::NAME];
 
 /// A list of images in a manifest.
 struct ImageList {
@@ -122,7 +115,7 @@ pub(super) fn is_release_manifest(tree: &Tree<'_>, root: NodeId) -> bool {
 }
 
 pub(super) fn is_published_for(provider: &str) -> bool {
-    PLATFORMS.iter().any(|(_, own)| *own == provider)
+    PROVIDERS.contains(&provider)
 }
 
 /// Before release 2150, the Azure image without a suffix was generation 1. Later names state the build.
@@ -145,7 +138,11 @@ impl ManifestReader<'_> {
             builds: Vec::new(),
         };
         let platform = self.require(self.root, "platform")?;
-        let provider = PLATFORMS.iter().find(|(own, _)| *own == platform).map(|own| own.1);
+        let provider = match platform {
+            "ali" => Some(alicloud::NAME),
+            BARE_METAL_PLATFORM => Some(openstack::NAME),
+            _ => PROVIDERS.into_iter().find(|own| *own == platform),
+        };
         let Some((provider, images)) = provider.zip(self.find(self.root, IMAGES)) else {
             return Ok(manifest);
         };

@@ -33,7 +33,18 @@ impl TableFilters {
     ) -> Option<ProjectSummary> {
         let TableOptions { kind, now, .. } = options;
         let written = child.item.body.profile()?;
-        if !kind.is_compatibility() && !written.regions.is_empty() {
+        let inherited = &parent.profile.profile;
+        let extends_table = match kind {
+            TableKind::Regions => {
+                parent.catalog.is_some()
+                    && parent.profile.artifacts.as_ref().is_some_and(|own| own.is_there)
+            }
+            TableKind::VolumeTypes => {
+                !inherited.volume_types.is_empty() && !inherited.regions.is_empty()
+            }
+            _ => !inherited.regions.is_empty(),
+        };
+        if !(kind.is_compatibility() || extends_table && written.regions.is_empty()) {
             return None;
         }
         if kind == TableKind::VolumeTypes {

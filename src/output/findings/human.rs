@@ -142,7 +142,12 @@ fn write_summary(
     }
     let line = summary(&outcome.summary);
     let worst = outcome.findings.iter().map(|finding| finding.severity).max();
-    let style = worst.map_or(TextStyle::new(Color::Green), TextStyle::for_severity).bold();
+    let color = if outcome.summary.skipped == outcome.summary.documents {
+        Color::Yellow
+    } else {
+        Color::Green
+    };
+    let style = worst.map_or(TextStyle::new(color), TextStyle::for_severity).bold();
     options.print(&Document::from_line([StyledText::new(line, style)]), out)
 }
 

@@ -152,6 +152,8 @@ pub(crate) fn write_with_consequences(
     }
 }
 
+const NOTHING_VALIDATED: &str = "no profiles or Shoots were validated";
+
 /// Formats the summary line, without a newline.
 #[must_use]
 pub fn summary(summary: &Summary) -> String {
@@ -169,7 +171,8 @@ pub fn summary(summary: &Summary) -> String {
     } = *summary;
     let mut counts = format_counts(&[(errors, "error"), (warnings, "warning"), (notes, "note")]);
     if counts.is_empty() {
-        counts.push("no findings".to_owned());
+        let result = if skipped == documents { NOTHING_VALIDATED } else { "no findings" };
+        counts.push(result.to_owned());
     }
     let mut line = format!(
         "{} in {}, {}",
@@ -177,14 +180,11 @@ pub fn summary(summary: &Summary) -> String {
         pluralize(files, "file"),
         pluralize(documents, "document")
     );
-    if documents == 0 {
-        line += "; no profiles or Shoots were validated";
-    }
     if skipped > 0 {
         line += &format!(" ({skipped} skipped)");
-        if skipped == documents {
-            line += "; no profiles or Shoots were validated";
-        }
+    }
+    if skipped == documents && errors + warnings + notes > 0 {
+        line += &format!("; {NOTHING_VALIDATED}");
     }
     if ignored > 0 {
         line += &format!(", {ignored} suppressed");

@@ -479,7 +479,7 @@ fn a_misspelt_group_is_an_error() {
         assert_eq!(ran.exit.code(), 0, "{version} {kind}");
         assert_eq!(
             ran.stdout,
-            "no findings in 1 file, 1 document (1 skipped); no profiles or Shoots were validated\n"
+            "no profiles or Shoots were validated in 1 file, 1 document (1 skipped)\n"
         );
     }
     let retired = lint("garden.sapcloud.io/v1beta1", "Shoot").stdout;
@@ -584,7 +584,7 @@ fn nothing_to_check_is_a_failure() {
     let ran = dir.run(&["lint"]);
     assert_eq!(
         (ran.exit.code(), ran.stdout.as_str()),
-        (2, "no findings in 0 files, 0 documents; no profiles or Shoots were validated\n")
+        (2, "no profiles or Shoots were validated in 0 files, 0 documents\n")
     );
     assert!(
         ran.stderr.contains("the directory contains no *.yaml, *.yml or *.json files"),

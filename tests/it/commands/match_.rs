@@ -643,7 +643,7 @@ fn a_child_has_its_own_and_inherited_provider_images() {
 
 /// Some fixtures have errors, such as a missing provider image or an image without versions.
 pub(super) fn assert_only_profile_errors(stderr: &str) {
-    let starts = ["cpcap: the profile has ", "cpcap: no answer for image no-versions"];
+    let starts = ["cpcap: CloudProfile `", "cpcap: no answer for image no-versions"];
     assert!(
         stderr.lines().all(|line| starts.iter().any(|start| line.starts_with(start))),
         "{stderr}"

@@ -28,7 +28,7 @@ fn read(path: &str) -> String {
 }
 
 #[test]
-fn readme_picture() {
+fn first_page_picture() {
     let dir = crate::common::Dir::new();
     dir.write("profile.yaml", read("testdata/fixtures/diff/old.yaml"));
     dir.write("shoot.yaml", read("testdata/fixtures/diff/shoot.yaml"));

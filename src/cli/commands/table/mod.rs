@@ -6,8 +6,9 @@ use std::io;
 
 use crate::analysis::Snapshot;
 use crate::analysis::messages::suggestion::format_suggestion;
+use crate::analysis::messages::variants::suggest_migration;
 use crate::analysis::profile_errors::UnknownAnswer;
-use crate::analysis::resolution::effective_profile::ProfileName;
+use crate::analysis::resolution::effective_profile::{ProfileName, ProfileObjects};
 use crate::base::config::Preview;
 use crate::base::model::time::Time;
 use crate::base::source::Sources;
@@ -193,14 +194,10 @@ fn tabulate_landscape<'a>(
             }
         }
     }
-    let mut notes: Vec<_> = tables.iter().filter_map(|table| table.note.as_ref()).collect();
-    notes.dedup();
-    for note in notes {
-        io.complain(&format!("note: {note}"));
-    }
     let shown = tables.len();
     if shown > 0 {
         print_tables(args, tables, page_options, sources, io)?;
+        print_migration_note(args, &profiles, io)?;
     }
     if unmatched.is_empty() {
         errors.extend(empty);
@@ -209,6 +206,24 @@ fn tabulate_landscape<'a>(
         io.complain(error);
     }
     Ok(if shown == 0 || !unmatched.is_empty() { Exit::Failure } else { Exit::Success })
+}
+
+fn print_migration_note(
+    args: &TableArgs,
+    profiles: &[ProfileObjects<'_>],
+    io: &mut Io<'_>,
+) -> io::Result<()> {
+    if args.format != MatrixFormat::Table || args.display.quiet || !args.kind().is_compatibility() {
+        return Ok(());
+    }
+    let mut parents = profiles.iter().filter(|profile| profile.parent.is_none());
+    if let Some(advice) =
+        parents.find_map(|profile| suggest_migration(profile.item.body.profile()?))
+    {
+        io.stdout.flush()?;
+        io.complain(&format!("note: {advice}"));
+    }
+    Ok(())
 }
 
 fn select_layout(args: &TableArgs, now: Time) -> (table::TableOptions, TableStyle) {
@@ -278,6 +293,11 @@ fn print_tables(
     sources: &Sources,
     io: &mut Io<'_>,
 ) -> io::Result<()> {
+    let mut notes: Vec<_> = shown.iter().filter_map(|table| table.note.as_ref()).collect();
+    notes.dedup();
+    for note in notes {
+        io.complain(&format!("note: {note}"));
+    }
     let shown = match args.format {
         MatrixFormat::Csv | MatrixFormat::Json => shown,
         _ => order_parents_first(shown, |table| table.name.into()),

@@ -186,6 +186,37 @@ impl ManifestIndex {
         }
     }
 
+    /// Makes the profiles of an export primary that `--profile` names, unless they have a manifest. The
+    /// rest of the export remains context.
+    pub(super) fn select_stored_profiles(
+        &self,
+        loaded: &mut LoadedInputs<'_>,
+        export: &LoadedExport,
+    ) {
+        let file = export.profiles.file;
+        let source = loaded.sources.get(file);
+        let is_called = |key: &OwnedObjectKey, name: &str| {
+            !key.is_shoot()
+                && (key.name == name || name.split_once('/') == Some((&key.namespace, &key.name)))
+        };
+        let mut names = loaded.selection.names().to_vec();
+        names.retain(|name| !self.files.keys().any(|key| is_called(key, name)));
+        let keys =
+            export.objects.iter().map(|object| object.key.clone()).filter(|key| !key.is_shoot());
+        let is_superseded = |key: &OwnedObjectKey| source.is_superseded(|| key.clone());
+        let (mut named, others): (HashSet<_>, HashSet<_>) = keys
+            .partition(|key| !is_superseded(key) && names.iter().any(|name| is_called(key, name)));
+        if named.is_empty() {
+            return;
+        }
+        named.extend(others.iter().filter(|key| is_superseded(key)).cloned());
+        let copy = source.clone().at(format!("{}#selected", source.path()));
+        let copy = loaded.sources.add(copy);
+        loaded.sources.supersede(copy, others);
+        loaded.sources.supersede(file, named);
+        loaded.primary.push(InputFile { file: copy, fault: None });
+    }
+
     /// The number of Shoots that have a manifest in the current revision.
     pub(crate) fn count_shoots(&self) -> usize {
         let shoots = self.files.iter().filter(|(key, _)| key.is_shoot());

@@ -90,6 +90,10 @@ pub(super) fn load_stored_objects(
         }
         let exports: Vec<_> = exports.iter().map(|(rank, export)| (*rank, &**export)).collect();
         index.add_exports(loaded, &exports, command.subject, named);
+        // Several landscapes share their file IDs, so none of them can add a file.
+        if command.validates_files && loaded.selection.has_names() && indexes.len() == 1 {
+            exports.iter().for_each(|(_, export)| index.select_stored_profiles(loaded, export));
+        }
         let stored: usize = loaded
             .sources
             .deployment()

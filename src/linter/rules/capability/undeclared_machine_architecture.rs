@@ -30,6 +30,13 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         }
         let legacy = machine_type.architecture.value.filter(|legacy| !legacy.is_empty());
         let consequence = match legacy {
+            Some(_) if capabilities.is_empty() => {
+                "Gardener fills in the legacy `architecture`, but only while the machine type \
+                 has no other capability"
+            }
+            None if capabilities.is_empty() => {
+                "Gardener fills in `amd64`, so an Arm machine would get images that it cannot boot"
+            }
             Some(_) => {
                 "The machine type matches images of every architecture despite the legacy field \
                  `architecture`"

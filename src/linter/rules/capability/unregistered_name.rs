@@ -4,6 +4,7 @@ use crate::base::model::path::Path;
 use crate::base::release::Behavior;
 use crate::edit::replace_name;
 use crate::gardener::capability::RESERVED_PREFIX;
+use crate::gardener::provider::azure::NETWORKING;
 use crate::linter::rules::capability::misspelled_definition::Misspellings;
 use crate::linter::rules::capability::{
     depend_on_unnamed_definition, suggest_worker_preview, worker_capability, worker_names,
@@ -18,6 +19,10 @@ rule! {
     severity: Error,
     check: Spec(check),
 }
+
+const DERIVED_NETWORKING_HELP: &str = "the webhook derives this capability from `acceleratedNetworking` of \
+    each legacy entry, even if that is not set. Write the entry with `capabilityFlavors`, as `cpcap migrate` \
+    does, or define `azure-networking` with `accelerated` and `basic` in the CloudProfile";
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     if view.vocabulary.is_empty() {
@@ -59,6 +64,12 @@ fn check_capabilities(
             reporter.report(report.help(help));
             continue;
         }
+        if *name == NETWORKING
+            && view.item.text.get(name.span.range()).is_none_or(|text| !text.contains(NETWORKING))
+        {
+            reporter.report(report.help(DERIVED_NETWORKING_HELP));
+            continue;
+        }
         // Do not suggest a name that would create a duplicate key.
         let is_listed = |near: &str| capabilities.iter().any(|capability| *capability.name == near);
         let near = messages::closest_unused_match(*name, view.vocabulary.names(), is_listed);
@@ -88,9 +99,12 @@ fn check_capabilities(
                  `{RESERVED_PREFIX}`"
             ));
         }
-        let mut report = report
-            .also(view.profile.machine_capabilities.span, "the capabilities are defined here")
-            .help(help);
+        let mut report = report.help(help);
+        // A NamespacedCloudProfile inherits the definitions.
+        if !view.profile.machine_capabilities.is_empty() {
+            report = report
+                .also(view.profile.machine_capabilities.span, "the capabilities are defined here");
+        }
         if let Some(near) = near
             && let Some(edit) = replace_name(view.item.text, name.span, *name, near)
         {

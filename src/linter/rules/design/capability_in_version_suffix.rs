@@ -1,5 +1,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::analysis::messages::variants::{MIGRATION_HELP, is_hardware_variant};
 use crate::base::model::cloudprofile::MachineImageVersion;
 use crate::base::model::path::FieldPath;
 use crate::base::model::version::Version;
@@ -80,7 +81,9 @@ fn report(
         if group.versions.len() == 1 { "" } else { "s" },
         messages::quoted_short_list(group.versions.iter().map(|version| *version.version()), NAMED),
     );
-    let help = if view.vocabulary.is_empty() {
+    let help = if group.versions.iter().any(|version| is_hardware_variant(*version.version())) {
+        MIGRATION_HELP.to_owned()
+    } else if view.vocabulary.is_empty() {
         format!(
             "define a capability in `spec.machineCapabilities` whose values include {traits}, and \
              turn the variants into flavors of one version without a suffix"

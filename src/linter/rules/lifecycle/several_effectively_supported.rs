@@ -1,11 +1,13 @@
-use std::collections::{BTreeMap, HashSet};
+use std::collections::{BTreeMap, BTreeSet, HashSet};
 
+use crate::analysis::messages::variants::{MIGRATION_HELP, is_hardware_variant};
 use crate::base::finding::Severity;
 use crate::base::model::cloudprofile::ExpirableVersion;
 use crate::base::model::lifecycle::Classification;
 use crate::base::model::overlap::supported_overlaps_in;
 use crate::base::model::path::Path;
 use crate::base::model::version::Version;
+use crate::gardener::capability::traits::list_features;
 use crate::linter::rules::walk::VersionOwner;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
 
@@ -96,9 +98,28 @@ fn report(
             versions.len()
         ),
     )
-    .help("classify all but the newest as `deprecated`");
+    .help(suggest_remedy(versions));
     for (_, version) in newest_first.take(NAMED - 1) {
         report = report.also(version.version.span, "this version is also supported");
     }
     report
+}
+
+/// A variant such as `-gen2` may be the only image for some hardware, so it must not be deprecated.
+fn suggest_remedy(versions: &Minor<'_, '_>) -> String {
+    let variants: HashSet<_> =
+        versions.keys().map(|version| list_features(version.pre, &BTreeSet::new())).collect();
+    if variants.len() == 1 {
+        return "classify all but the newest as `deprecated`".to_owned();
+    }
+    let keep = if variants.len() < versions.len() {
+        "keep the newest version of each variant, and classify the older versions as `deprecated`"
+    } else {
+        "keep these versions, because they are different variants"
+    };
+    if versions.values().any(|(_, version)| is_hardware_variant(*version.version)) {
+        format!("{keep}. {MIGRATION_HELP}")
+    } else {
+        format!("{keep}. Suppress this finding if that is intended")
+    }
 }

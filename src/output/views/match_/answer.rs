@@ -67,12 +67,19 @@ impl<'v> PairAnswer<'_, 'v> {
         let answer = self.answer(lead);
         self.write_lead(lead, &answer, out);
         let others = versions.into_iter().filter(|version| *version != lead);
-        let mut groups = group_by_key(others.map(|version| (self.answer(version), version)));
-        groups.stable_sort_by_key(|(other, _)| *other == answer);
+        let keyed = others.map(|version| {
+            let other = self.answer(version);
+            let is_inactive = other.answer == Answer::Runs
+                && !self.view.matcher.current(version, self.view.answers.now).is_active();
+            ((other, is_inactive), version)
+        });
+        let mut groups = group_by_key(keyed);
+        // "The same" must directly follow the answer that it refers to.
+        groups.stable_sort_by_key(|((other, is_inactive), _)| (*is_inactive, *other != answer));
         if !groups.is_empty() {
             out.blank();
         }
-        for (other, versions) in &groups {
+        for ((other, _), versions) in &groups {
             self.write_others(other, other == &answer, versions, out);
         }
         if !self.view.runs(self.machine, lead)
@@ -237,7 +244,7 @@ impl<'v> PairAnswer<'_, 'v> {
         let text = if runs && answer.flavor.is_none() && answer.gaps.is_empty() {
             format!("Also compatible: {list}.")
         } else if is_same && runs {
-            format!("The same flavor in {list}.")
+            format!("Also {} in {list}.", answer.describe())
         } else if is_same {
             format!("The same for {list}.")
         } else {

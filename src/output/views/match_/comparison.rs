@@ -102,7 +102,10 @@ pub(super) fn write(
         .map(|index| CapabilityColumn { index, width: natural_width(table, index) })
         .collect();
     let (shown, omitted): (Vec<CapabilityColumn>, Vec<CapabilityColumn>) =
-        if total_width(&all_columns) <= available {
+        if total_width(&all_columns) <= available
+            || !table.is_complete
+                && !all_columns.iter().any(|column| table.is_essential(column.index))
+        {
             (all_columns, Vec::new())
         } else {
             all_columns.into_iter().partition(|column| table.is_essential(column.index))
@@ -113,10 +116,15 @@ pub(super) fn write(
         }
         write_block(table, &labels, label_width, columns, out);
     }
-    if !omitted.is_empty() && table.is_complete {
+    if !omitted.is_empty() {
         let names: Vec<&str> =
             omitted.iter().map(|column| comparison.capabilities[column.index]).collect();
-        out.paragraph(INDENT, format!("Not restricted by either side: {}", join_with_and(&names)));
+        let reason = if table.is_complete {
+            "Not restricted by either side"
+        } else {
+            "Compatible, and not shown for lack of space (see --explain)"
+        };
+        out.paragraph(INDENT, format!("{reason}: {}", join_with_and(&names)));
     }
     write_legend(table, out);
 }
@@ -268,8 +276,8 @@ fn write_legend(table: &ComparisonTable<'_, '_>, out: &mut Document) {
         out.paragraph(INDENT, StyledText::new("* not set; defaults to amd64", TextStyle::DIMMED));
     }
     if origins.contains(&ValuesOrigin::Converted) {
-        let text = "† converted from the legacy architectures by the API server when machineCapabilities \
-         is added";
+        let text =
+            "† filled in by the API server from the legacy architecture, which defaults to amd64";
         out.paragraph(INDENT, StyledText::new(text, TextStyle::DIMMED));
     }
 }

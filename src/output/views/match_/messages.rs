@@ -2,6 +2,7 @@
 
 use crate::analysis::messages::answers::OTHER_VARIANT;
 use crate::analysis::messages::artifacts::describe_consequence;
+use crate::analysis::messages::variants::suggest_migration;
 use crate::analysis::messages::{capitalize, format_document, join_with_and};
 use crate::base::model::lifecycle::Classification;
 use crate::gardener::flavor_map::Answer;
@@ -34,6 +35,9 @@ pub(super) fn write_heading(view: &MappedResult<'_>, out: &mut Document) {
             0,
             "Legacy format (no machineCapabilities): only the architecture is compared.",
         );
+        if let Some(advice) = suggest_migration(view.matcher.profile()) {
+            out.paragraph(0, format!("{advice}."));
+        }
     }
 }
 

@@ -79,6 +79,21 @@ fn locales_and_time_zones_do_not_affect_output() {
 }
 
 #[test]
+fn the_verdict_of_a_migration_is_on_the_last_screen() {
+    let fixtures = crate::common::root().join("testdata/fixtures/publishing");
+    // The report on one profile fits the screen, and that on five does not.
+    for (arguments, verdicts) in [("profiles/aws.yaml", 1), ("profiles --diff", 2)] {
+        let script = format!("\"$CPCAP\" migrate {arguments}");
+        let mut command = Command::new("script");
+        command.current_dir(&fixtures).args(["-qec", &script, "/dev/null"]);
+        quiet_world(&mut command);
+        let output = String::from_utf8(command.output().unwrap().stdout).unwrap();
+        assert!(output.lines().rev().take(24).any(|line| line.contains("Passed")), "{output}");
+        assert_eq!(output.matches("Passed").count(), verdicts, "{output}");
+    }
+}
+
+#[test]
 fn a_terminal_without_a_size_has_80_columns() {
     let dir = Dir::with(&[("a.yaml", FAULTY)]);
     let on_terminal = |columns: u32| {

@@ -1,0 +1,32 @@
+//! Points from a version such as `2.1.0-gen2` to the command that makes it a flavor.
+
+use crate::base::model::cloudprofile::CloudProfile;
+use crate::base::model::version::Version;
+use crate::gardener::capability::traits::{FAMILIAR, words};
+
+pub(crate) const MIGRATION_HELP: &str = "`cpcap migrate --suggested` turns such variants into flavors of one version, so that \
+     Gardener selects the image for each machine type";
+
+/// Whether `migrate` knows a capability for the suffix of a version.
+pub(crate) fn is_hardware_variant(version: &str) -> bool {
+    version.contains('-')
+        && Version::parse(version).is_some_and(|parsed| {
+            words(parsed.pre).any(|word| {
+                FAMILIAR.iter().flat_map(|own| own.words).any(|(known, _)| *known == word)
+            })
+        })
+}
+
+/// Returns `None` unless a legacy profile has such a variant.
+pub(crate) fn suggest_migration(profile: &CloudProfile<'_>) -> Option<String> {
+    let mut images =
+        profile.machine_images.iter().filter(|_| profile.machine_capabilities.is_empty());
+    images.find_map(|image| {
+        let version =
+            image.versions.iter().map(|own| *own.version()).find(|own| is_hardware_variant(own))?;
+        Some(format!(
+            "`cpcap migrate --suggested` turns a variant such as {} {version} into a flavor",
+            *image.name
+        ))
+    })
+}
