@@ -4,8 +4,8 @@ use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::version::Version;
 use crate::gardener::capability::traits::{FAMILIAR, words};
 
-pub(crate) const MIGRATION_HELP: &str = "`cpcap migrate --suggested` turns such variants into flavors of one version, so that \
-     Gardener selects the image for each machine type";
+pub(crate) const MIGRATION_HELP: &str = "`cpcap migrate --suggested` turns such variants into \
+    flavors of one version, so that Gardener selects the image for each machine type";
 
 /// Whether `migrate` knows a capability for the suffix of a version.
 pub(crate) fn is_hardware_variant(version: &str) -> bool {

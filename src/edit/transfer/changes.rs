@@ -57,7 +57,10 @@ pub(super) struct Change<'t> {
 
 impl Change<'_> {
     pub(super) fn adds_field(&self) -> bool {
-        matches!((&self.operation, self.ancestors.last()), (Operation::Set { key, .. }, Some((_, map))) if self.current.get(*map, key).is_none())
+        let Operation::Set { key, .. } = self.operation else {
+            return false;
+        };
+        self.ancestors.last().is_some_and(|(_, map)| self.current.get(*map, key).is_none())
     }
 }
 

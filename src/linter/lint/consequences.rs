@@ -64,6 +64,8 @@ pub(crate) struct Consequences {
     recorded: HashMap<FindingKey, Consequence>,
     /// Objects in different files can have equal subjects, and count as accepted only if all are.
     is_accepted: HashMap<Arc<Subject>, bool>,
+    /// Points to `migrate` if only a hidden note does.
+    pub migration_advice: Option<String>,
 }
 
 impl Consequences {
@@ -116,6 +118,7 @@ impl Consequences {
 
     /// Adds the result of another landscape.
     pub(crate) fn merge(&mut self, other: Self) {
+        self.migration_advice = self.migration_advice.take().or(other.migration_advice);
         self.recorded.extend(other.recorded);
         #[expect(clippy::iter_over_hash_type, reason = "the result does not depend on the order")]
         for (subject, is_accepted) in other.is_accepted {

@@ -7,7 +7,8 @@ use std::sync::Arc;
 use super::verdicts::{FilterReason, FindingTracker};
 use super::{Consequences, LintOutcome, NotShown, ParserCounts, SkippedDocument, Summary};
 use crate::analysis::Snapshot;
-use crate::analysis::landscape::{Landscape, OtherKind, ParsedFile};
+use crate::analysis::landscape::{DecodedObject, Landscape, OtherKind, ParsedFile};
+use crate::analysis::messages::variants::suggest_migration;
 use crate::base::config::baseline::Baseline;
 use crate::base::config::{ProviderRules, Settings, selector_specificity};
 use crate::base::finding::{ErrorType, Origin, Severity, Subject};
@@ -16,6 +17,7 @@ use crate::base::reported::Reported;
 use crate::base::sort::StableSort as _;
 use crate::base::source::{FileId, Sources};
 use crate::linter::lint::outcome::LintRun;
+use crate::linter::rules::design::capability_in_version_suffix;
 use crate::linter::rules::{self, BaselineView, Rule, RuleCheck, RuleRole, SuppressionView};
 use crate::linter::suppress::{
     SelectorState, Suppression, SuppressionIndex, SuppressionScope, anchor_findings,
@@ -97,6 +99,7 @@ pub(super) fn build_outcome(
         }
         finding.severity = severity.unwrap_or(finding.severity);
     }
+    consequences.migration_advice = advise_on_hidden_variants(&findings, &objects, settings);
     let not_shown = hide_below_level(&mut findings, settings);
     tracker.record_filter(&findings, FilterReason::NotSelected);
     rules::causes::link_reported_causes(
@@ -133,6 +136,22 @@ pub(super) fn build_outcome(
         ..LintOutcome::default()
     };
     LintRun { findings, outcome, consequences }
+}
+
+fn advise_on_hidden_variants(
+    findings: &[Reported],
+    objects: &[&DecodedObject<'_>],
+    settings: &Settings,
+) -> Option<String> {
+    let mut hidden = findings.iter().filter(|finding| {
+        finding.severity < settings.level
+            && settings.level < Severity::Error
+            && finding.rule == capability_in_version_suffix::RULE.name
+            && !settings.choice.selects(finding.rule, finding.place.file)
+    });
+    hidden.find_map(|finding| {
+        suggest_migration(objects.iter().find(|item| item.is_meant_by(finding))?.body.profile()?)
+    })
 }
 
 /// Drops `namespaced/shadowed-entry` findings for entries that admission rejects anyway.

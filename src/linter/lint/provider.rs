@@ -222,7 +222,10 @@ fn run_provider_rules(
 /// duplicate, or to be for other hardware.
 fn has_draft_flavors(view: &ProviderConfigView<'_>) -> bool {
     view.provided.part.iter().flat_map(|part| &part.problems).any(|problem| {
+        let ShapeKind::UnknownField { name, owner, .. } = &problem.kind else {
+            return false;
+        };
         problem.field.after(["spec", "providerConfig", "machineImages"]).is_some()
-            && matches!(&problem.kind, ShapeKind::UnknownField { name, owner, .. } if find_rename(owner, name).is_some())
+            && find_rename(owner, name).is_some()
     })
 }

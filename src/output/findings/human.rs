@@ -40,6 +40,9 @@ pub(super) fn write(
     let is_summarized = !options.quiet && outcome.findings.len() > 1;
     let summarized = if is_summarized { outcome.findings.iter().collect() } else { gaps };
     options.print(&closing::build(&summarized, &outcome.findings, consequences, sources), out)?;
+    if let Some(advice) = consequences.migration_advice.as_ref().filter(|_| !options.quiet) {
+        options.print(&Document::from_line([format!("help: {advice}")]), out)?;
+    }
     write_summary(outcome, options, out)
 }
 

@@ -1,7 +1,7 @@
 //! Rules for profiles that are valid but poorly designed.
 
 pub(crate) mod boolean_values;
-mod capability_in_version_suffix;
+pub(crate) mod capability_in_version_suffix;
 pub(crate) mod catalog_mismatch;
 mod hardware;
 mod heavy_flavors;
