@@ -147,6 +147,13 @@ impl ProfileSelection {
         let parsed = parse_files(sources, &inputs);
         let landscape = Landscape::new(&parsed);
         for name in &self.names {
+            if !landscape.items.iter().any(|item| has_name(item, name)) {
+                // `--profile` also accepts the name of a stored profile.
+                let stored = context.iter().filter(|input| sources.get(input.file).is_stored());
+                let candidates: Vec<InputFile> = inputs.iter().chain(stored).copied().collect();
+                let parsed = parse_files(sources, &candidates);
+                return Err(build_unknown_name_error(&Landscape::new(&parsed).items, name));
+            }
             find_by_name(&landscape.items, name)?;
         }
         let selected = landscape.items.iter().filter(|item| self.includes(item));
@@ -204,11 +211,7 @@ fn find_by_name<'a>(
 ) -> CliResult<&'a DecodedObject<'a>> {
     let matches: Vec<&DecodedObject<'_>> =
         items.iter().filter(|item| has_name(item, name)).collect();
-    let Some(first) = matches.first().copied() else {
-        let profiles = items.iter().filter(|item| item.body.profile().is_some());
-        let hint = format_suggestion(name, profiles.map(|item| *item.object.meta.name));
-        return Err(CliError::input(format!("no file or profile named `{name}`{hint}")));
-    };
+    let first = *matches.first().ok_or_else(|| build_unknown_name_error(items, name))?;
     if matches.iter().all(|item| item.file == first.file) {
         return Ok(first);
     }
@@ -219,4 +222,10 @@ fn find_by_name<'a>(
             .map(|item| format!("--profile {}", quote_path_argument(item.source.name())))
             .collect(),
     })
+}
+
+fn build_unknown_name_error(items: &[DecodedObject<'_>], name: &str) -> CliError {
+    let profiles = items.iter().filter(|item| item.body.profile().is_some());
+    let hint = format_suggestion(name, profiles.map(|item| *item.object.meta.name));
+    CliError::input(format!("no file or profile named `{name}`{hint}"))
 }

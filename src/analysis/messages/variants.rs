@@ -3,9 +3,10 @@
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::version::Version;
 use crate::gardener::capability::traits::{FAMILIAR, words};
+use crate::gardener::provider::is_built_in;
 
-pub(crate) const MIGRATION_HELP: &str = "`cpcap migrate --suggested` turns such variants into \
-    flavors of one version, so that Gardener selects the image for each machine type";
+pub(crate) const MIGRATION_HELP: &str = "`cpcap migrate --suggested FILE` turns such variants \
+    into flavors of one version, so that Gardener selects the image for each machine type";
 
 /// Whether `migrate` knows a capability for the suffix of a version.
 pub(crate) fn is_hardware_variant(version: &str) -> bool {
@@ -17,15 +18,18 @@ pub(crate) fn is_hardware_variant(version: &str) -> bool {
         })
 }
 
-/// Returns `None` unless a legacy profile has such a variant.
+/// Returns `None` unless a profile has such a variant, and at most the capabilities that `migrate` defines
+/// without `--suggested`.
 pub(crate) fn suggest_migration(profile: &CloudProfile<'_>) -> Option<String> {
-    let mut images =
-        profile.machine_images.iter().filter(|_| profile.machine_capabilities.is_empty());
-    images.find_map(|image| {
+    let mut definitions = profile.machine_capabilities.iter();
+    if !definitions.all(|definition| is_built_in(*definition.name)) {
+        return None;
+    }
+    profile.machine_images.iter().find_map(|image| {
         let version =
             image.versions.iter().map(|own| *own.version()).find(|own| is_hardware_variant(own))?;
         Some(format!(
-            "`cpcap migrate --suggested` turns a variant such as {} {version} into a flavor",
+            "`cpcap migrate --suggested FILE` turns a variant such as {} {version} into a flavor",
             *image.name
         ))
     })

@@ -55,6 +55,7 @@ use crate::base::model::cursor::Cursor;
 use crate::base::model::path::Path;
 use crate::base::model::schema::{Type, extensions as schema};
 use crate::base::release::GardenerRelease;
+use crate::gardener::capability::ARCHITECTURE;
 use crate::gardener::capability::Vocabulary;
 use checks::{ProviderChecks, ValidatingComponent};
 use child::NamespacedProfileConfig;
@@ -418,6 +419,11 @@ static PROVIDER_CONFIG: Path<'static> = SPEC.field("providerConfig");
 static IMAGES: Path<'static> = PROVIDER_CONFIG.field("machineImages");
 /// The path `spec.machineImages`.
 static CORE_IMAGES: Path<'static> = SPEC.field("machineImages");
+
+/// Whether a capability replaces a legacy field, so that a migration adds it automatically.
+pub(crate) fn is_built_in(capability: &str) -> bool {
+    capability == ARCHITECTURE || capability == azure::NETWORKING
+}
 
 // Names from earlier releases.
 #[doc(hidden)]

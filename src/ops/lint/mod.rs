@@ -50,6 +50,7 @@ pub(crate) fn lint_landscape(job: &LintJob<'_>) -> (LintOutcome, Consequences) {
     if job.is_reported {
         let files = &fixable_files(primary, old, sources);
         let fixes = FixJob { judged: primary, context, old, files, settings, with_unsafe: false };
+        offered_fixes::withdraw_stored_fixes(sources, &mut outcome);
         offered_fixes::withdraw_failing_fixes(sources, &mut outcome, fixes);
         fragments::add_fragment_findings(&mut outcome, job);
     }

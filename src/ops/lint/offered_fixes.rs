@@ -20,6 +20,16 @@ fn is_trial_cheap(sources: &Sources, outcome: &LintOutcome, job: FixJob<'_>) -> 
     size.saturating_mul(fixes.take(MAX_COUNTED_FIXES).count()) <= MAX_TRIAL_BYTES
 }
 
+/// Removes the fixes of stored objects, because `--fix` does not edit an export.
+pub(super) fn withdraw_stored_fixes(sources: &Sources, outcome: &mut LintOutcome) {
+    for finding in &mut outcome.findings {
+        if sources.get(finding.place.file).is_stored() {
+            finding.fix = None;
+        }
+    }
+    outcome.recount();
+}
+
 /// Tries the fixes in memory, and removes those that fail verification. A safe fix that only passes
 /// together with an unsafe one becomes unsafe. A large input keeps all of its fixes.
 pub(super) fn withdraw_failing_fixes(

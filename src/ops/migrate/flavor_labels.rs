@@ -9,7 +9,6 @@ use super::flavor_values::{FlavorLabeler, LabelSources, WrittenFlavor};
 use super::images::{DeclaredCapabilities, capability_entries, keep_entries};
 use super::merge_versions::ImageSection;
 use super::steps::describe_lost_comments;
-use super::suggest::is_built_in;
 use super::{MigrationChanges, MigrationFailure};
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::{describe_object, image_version, quoted};
@@ -18,6 +17,7 @@ use crate::base::model::path::FieldPath;
 use crate::base::yaml::NodeId;
 use crate::edit::{Fragment, FragmentEntry, FragmentItem, ObjectEditor, SourceLayout};
 use crate::gardener::capability::declared_values;
+use crate::gardener::provider::is_built_in;
 
 /// `original` is the profile before the migration.
 pub(super) fn label_flavors(

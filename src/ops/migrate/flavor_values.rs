@@ -6,7 +6,7 @@ use std::collections::{BTreeSet, HashMap};
 use super::image_options::{ImageAssignment, ImageBuild, find_image_assignment};
 use super::images::DeclaredCapabilities;
 use super::selection::SelectedCapabilities;
-use super::suggest::{VersionMerge, is_built_in};
+use super::suggest::VersionMerge;
 use crate::analysis::landscape::DecodedObject;
 use crate::base::config::ProviderRules;
 use crate::base::model::cloudprofile::{Capabilities, CloudProfile};
@@ -15,6 +15,7 @@ use crate::gardener::hardware::{
     CapabilityMeaning, ImageDescription, ImageEvidence, ImageFact, ImageIndex, Property,
 };
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
+use crate::gardener::provider::is_built_in;
 
 /// What decides the labels, besides the profile itself.
 #[derive(Clone, Copy)]

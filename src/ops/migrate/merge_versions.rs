@@ -199,7 +199,7 @@ fn describe_lost_lifecycle(
     let version = tree.key(tree.get(removed, "version")?.value);
     (!names.is_empty()).then(|| {
         format!(
-            "{} of {} {version}; that of {} applies",
+            "{} of {} {version}; the lifecycle of {} applies",
             messages::quoted_list(names.into_iter()),
             merge.image,
             merge.version

@@ -143,7 +143,7 @@ fn migrate_profile(
     let Some(provider) = known.map(|known| known.provider) else {
         return Err(format!(
             "unknown provider `{kind}`; if it uses the extension of a supported provider, \
-             select that with --provider-rules"
+             name that provider with --provider-rules"
         )
         .into());
     };

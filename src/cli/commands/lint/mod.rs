@@ -84,6 +84,7 @@ fn lint_and_report(
     let exit = if args.fix || args.diff {
         apply_fixes(args, destinations, loaded, outcome, &consequences, last_line, io)?
     } else {
+        *last_line = suggest_stored_profile(args, loaded, &outcome);
         outcome.trace_rendered(sources);
         let names = landscapes.iter().filter_map(LoadedInputs::landscape);
         let mut sources = sources.clone();
@@ -103,6 +104,19 @@ fn lint_and_report(
         }
     };
     Ok(if is_ambiguous { Exit::Failure } else { exit })
+}
+
+/// Returns the next step if the input has only stored objects, which are context by default.
+fn suggest_stored_profile(
+    args: &LintArgs,
+    loaded: &LoadedInputs<'_>,
+    outcome: &LintOutcome,
+) -> Option<String> {
+    let validated_nothing = outcome.summary.skipped == outcome.summary.documents;
+    let has_stored_objects = !loaded.sources.deployment().stored_files.is_empty();
+    let checks_upgrade = args.target_gardener.is_some() || args.target_kubernetes.is_some();
+    (validated_nothing && has_stored_objects && !checks_upgrade && !args.display.quiet)
+        .then(|| "note: to validate a stored profile, name it with --profile".to_owned())
 }
 
 pub(super) fn exit_code(outcome: &LintOutcome, deny: Severity) -> Exit {

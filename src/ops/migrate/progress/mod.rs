@@ -3,16 +3,16 @@
 
 mod remarks;
 
-use std::collections::{BTreeMap, HashMap};
+use std::collections::{BTreeMap, HashMap, HashSet};
 
 pub(crate) use self::remarks::Remark;
 use self::remarks::list_remarks;
 use super::capability_options::CapabilityOptions;
 use super::image_options::{ImageAssignment, ImageBuild, find_image_assignment};
-use super::suggest::{CapabilitySuggestion, is_built_in};
+use super::suggest::CapabilitySuggestion;
 use super::types::MigrationOptions;
 use super::verification::collect_advice;
-use super::{MigrationInputs, MigrationPlan, MigrationStep, ProfileMigration};
+use super::{MigrationInputs, MigrationPlan, MigrationStep, PairSummary, ProfileMigration};
 use crate::analysis::landscape::{DecodedObject, parse_files};
 use crate::analysis::machine_catalog::coverage::{CoverageRecorder, index_hardware};
 use crate::analysis::messages::{image_version, join_with_and, pluralize, quoted};
@@ -24,6 +24,7 @@ use crate::base::model::cloudprofile::{Capabilities, CapabilityDefinition, Cloud
 use crate::gardener::capability::{ARCHITECTURE, RESERVED_PREFIX, declared_values};
 use crate::gardener::hardware::{CapabilityMeaning, HardwareIndex, Property};
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
+use crate::gardener::provider::is_built_in;
 use crate::linter::lint::LintRequest;
 use crate::linter::rules::design::catalog_mismatch;
 
@@ -36,6 +37,21 @@ pub(crate) struct ProfileProgress {
     pub remarks: Vec<Remark>,
     /// How many entries of the verification's advice are not repeated from the remarks.
     pub advice: usize,
+    /// The machine types with an unknown value for a capability that decides which flavors boot.
+    pub unknown_boot_types: HashSet<String>,
+}
+
+impl ProfileProgress {
+    /// Returns the machine types that may need the image of a removed variant, each with that version.
+    pub(crate) fn list_unverified_switches<'p>(
+        &'p self,
+        pairs: &'p PairSummary,
+    ) -> impl Iterator<Item = &'p (String, String)> {
+        pairs
+            .switched
+            .iter()
+            .filter(|(machine_type, _)| self.unknown_boot_types.contains(machine_type))
+    }
 }
 
 /// The entries of a profile that state a capability.
@@ -190,7 +206,12 @@ impl MigratedProfile<'_> {
             });
             if definition.values.len() > 1 {
                 progress.remarks.extend(self.describe_unlabeled_versions(definition, meaning));
-                progress.remarks.extend(self.describe_unknown_types(definition, meaning));
+                if let Some(remark) = self.describe_unknown_types(definition, meaning) {
+                    if remark.is_open {
+                        progress.unknown_boot_types.extend(remark.names.iter().cloned());
+                    }
+                    progress.remarks.push(remark);
+                }
             }
             progress.remarks.extend(self.describe_skipped_versions(name));
         }

@@ -10,7 +10,7 @@ use super::documents::SplitDocuments;
 use super::failure::MigrationFailure;
 use super::family::{ChildRequirements, enables_acceleration};
 use super::suggest::{
-    CapabilitySuggestion, SuggestionContext, SuggestionSelection, VersionMerge, is_built_in,
+    CapabilitySuggestion, SuggestionContext, SuggestionSelection, VersionMerge,
     suggest_capabilities,
 };
 use super::types::{MigrationOptions, MigrationRequest};
@@ -23,6 +23,7 @@ use crate::analysis::uses::{self, EntryKind, UsageKind};
 use crate::base::config::Settings;
 use crate::base::source::Sources;
 use crate::gardener::provider::azure::NETWORKING;
+use crate::gardener::provider::is_built_in;
 
 /// Identifies a profile by unit index and name.
 pub(super) type MigratedProfileKey = (usize, String);

@@ -2,12 +2,13 @@
 
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 
-use super::{CapabilitySuggestion, SuggestionContext, is_built_in};
+use super::{CapabilitySuggestion, SuggestionContext};
 use crate::analysis::messages;
 use crate::base::model::cloudprofile::{CloudProfile, MachineType};
 use crate::gardener::capability::declared_values;
 use crate::gardener::capability::traits::{self, FAMILIAR, WellKnownCapability};
 use crate::gardener::hardware::{BootProperty, Property};
+use crate::gardener::provider::is_built_in;
 use crate::ops::migrate::CapabilitySpec;
 
 /// The only well-known capability of which a machine type has exactly one value. Most support

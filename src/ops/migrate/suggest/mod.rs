@@ -13,9 +13,9 @@ use crate::analysis::messages::group_by_key;
 use crate::analysis::resolution::extension::ProfileExtension;
 use crate::base::machine_catalog::CapabilityMapping;
 use crate::base::model::cloudprofile::{CloudProfile, MachineType};
-use crate::gardener::capability::{ARCHITECTURE, traits};
+use crate::gardener::capability::traits;
 use crate::gardener::hardware::{BOOT_PROPERTIES, BootProperty};
-use crate::gardener::provider::azure::{ACCELERATED, NETWORKING};
+use crate::gardener::provider::azure::ACCELERATED;
 use crate::gardener::provider::lookup::references::list_global_references;
 
 /// The fields that a merged version takes from the unsuffixed one. Only one version per minor can
@@ -239,9 +239,4 @@ fn suggest_networking(context: &SuggestionContext<'_>) -> Option<CapabilitySugge
     let mut suggestion = CapabilitySuggestion::new(CapabilitySpec { name, values });
     suggestion.machine_types.push((ACCELERATED.to_owned(), names));
     Some(suggestion)
-}
-
-/// Whether the migration adds this capability automatically.
-pub(super) fn is_built_in(name: &str) -> bool {
-    name == ARCHITECTURE || name == NETWORKING
 }

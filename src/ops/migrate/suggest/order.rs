@@ -2,9 +2,10 @@
 //! that needs it is no downgrade.
 
 use super::keywords::CapabilityKeywords;
-use super::{CapabilitySuggestion, SuggestionContext, VersionMerge, is_built_in, suffixes};
+use super::{CapabilitySuggestion, SuggestionContext, VersionMerge, suffixes};
 use crate::base::sort::StableSort as _;
 use crate::gardener::hardware::BootProperty;
+use crate::gardener::provider::is_built_in;
 
 /// Prefers the value of the unsuffixed versions instead, if a machine type would otherwise get another
 /// image from them after a merge.

@@ -35,9 +35,9 @@ pub(super) fn write_heading(view: &MappedResult<'_>, out: &mut Document) {
             0,
             "Legacy format (no machineCapabilities): only the architecture is compared.",
         );
-        if let Some(advice) = suggest_migration(view.matcher.profile()) {
-            out.paragraph(0, format!("{advice}."));
-        }
+    }
+    if let Some(advice) = suggest_migration(view.matcher.profile()) {
+        out.paragraph(0, format!("{advice}."));
     }
 }
 
@@ -81,7 +81,7 @@ pub(super) fn describe_default(
             format!("A pool with image `{image}` and version {version}")
         }
         (None, None) => "A pool without an image".to_owned(),
-        (None, Some(version)) => format!("A pool with version {version} and no image"),
+        (None, Some(version)) => format!("A pool with version {version} and no image name"),
     };
     let (version, only_deprecated) = match default {
         Ok(DefaultImageVersion::Kept) => return None,

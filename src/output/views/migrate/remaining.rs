@@ -1,5 +1,7 @@
 //! Describes the pairs that a migration loses, and what it leaves to do.
 
+use std::collections::BTreeSet;
+
 use super::MAX_NAMES;
 use super::profile::ProfileDetails;
 use crate::analysis::messages::answers::describe_conflict;
@@ -7,7 +9,9 @@ use crate::analysis::messages::{group_by_key, join_truncated, pluralize};
 use crate::gardener::flavor_map::HardwareConflict;
 use crate::gardener::flavor_map::comparison::PairEffect;
 use crate::gardener::hardware::{BOOT_PROPERTIES, Property};
-use crate::ops::migrate::{PairGroup, PairSummary, ProfileMigration, Remark, VariantSwitch};
+use crate::ops::migrate::{
+    PairGroup, PairSummary, ProfileMigration, ProfileProgress, Remark, VariantSwitch,
+};
 
 /// Lists every loss, with all of its machine types.
 pub(super) fn describe_losses(pairs: &PairSummary) -> Vec<String> {
@@ -94,6 +98,25 @@ pub(super) fn summarize_types_without_image(pairs: &[PairSummary]) -> Option<Str
             Some(format!("{} machine types have no image left, such as {first}", names.len()))
         }
     }
+}
+
+/// `progress` is parallel to `pairs`.
+pub(super) fn summarize_unverified_switches(
+    pairs: &[PairSummary],
+    progress: &[ProfileProgress],
+) -> Option<String> {
+    let (machine_types, versions): (BTreeSet<_>, BTreeSet<_>) = progress
+        .iter()
+        .zip(pairs)
+        .flat_map(|(progress, pairs)| progress.list_unverified_switches(pairs))
+        .cloned()
+        .unzip();
+    let first = versions.first()?;
+    let images = match versions.len() {
+        1 => format!("the image that replaces {first}"),
+        count => format!("the images that replace {count} suffixed versions"),
+    };
+    Some(format!("{} may not boot {images}", pluralize(machine_types.len(), "machine type")))
 }
 
 /// Describes the pools that get another image if they leave a suffixed version.

@@ -4,6 +4,7 @@ use super::profile::{ProfileDetails, describe_difference, describe_profile};
 use super::remaining::{
     describe_losses, describe_remark, describe_types_without_image, describe_unfinished,
     describe_variant_switches, summarize_losses, summarize_types_without_image,
+    summarize_unverified_switches,
 };
 use super::{pool_lines, unjudged_line};
 use crate::analysis::messages::pluralize;
@@ -28,6 +29,8 @@ pub(crate) struct MigrationReport {
     repairs: Option<String>,
     /// The machine types that lose their last image.
     without_image: Option<String>,
+    /// The machine types that may have needed the image of a removed variant.
+    unverified_switches: Option<String>,
     /// The errors that `details` lists.
     errors: Vec<String>,
     details: Document,
@@ -123,6 +126,7 @@ impl MigrationReport {
             missing_shoots: caveat.filter(|_| plan.pools.is_none()),
             repairs: describe_repairs(pairs),
             without_image: summarize_types_without_image(pairs),
+            unverified_switches: summarize_unverified_switches(pairs, progress),
             success: describe_success(plan),
             failure,
             remaining,
@@ -139,7 +143,10 @@ impl MigrationReport {
         let needs_server_side = review.as_ref().is_some_and(|review| review.needs_server_side);
         let repairs =
             self.repairs.as_ref().map(|repairs| format!(": {repairs}")).unwrap_or_default();
-        let passed_but = |text: &str| (Color::Yellow, format!("! Passed{repairs}, but {text}"));
+        let switches =
+            self.unverified_switches.map(|text| format!("{text}, and ")).unwrap_or_default();
+        let passed_but =
+            |text: &str| (Color::Yellow, format!("! Passed{repairs}, but {switches}{text}"));
         let (color, verdict) = match (&self.failure, &review, &self.caveat) {
             (Some(reason), ..) => (Color::Red, format!("✗ Failed: {reason}")),
             (_, Some(review), _) if review.is_unsafe && review.fails => {

@@ -138,8 +138,8 @@ fn describe_users(merge: &VersionMerge) -> Option<String> {
     (!merge.users.is_empty()).then(|| {
         if merge.keeps_variants() {
             format!(
-                "  in use: {users}; the suffixed version remains until they use {version} and you \
-                 migrate again"
+                "  in use: {users}; the suffixed version remains until its users switch to \
+                 {version} and you migrate again"
             )
         } else {
             format!(

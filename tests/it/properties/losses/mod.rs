@@ -26,7 +26,7 @@ const LOSS_PHRASES: [&str; 6] = [
 ];
 
 /// In these gardens, an image continues only for the machine types of a project.
-const RARE_SEEDS: [u64; 2] = [455, 1633];
+const RARE_SEEDS: &[u64] = &[455, 1633];
 
 fn check_edit(old: &Garden, new: &Garden, are_projects_stored: bool) -> String {
     let dir = Dir::with(&[
@@ -85,7 +85,7 @@ fn check_reports_exactly_the_losses_of_the_model() {
     let mut failures = Vec::new();
     let mut warned = 0;
     let mut ticked = 0;
-    for seed in (0..seeds).chain(RARE_SEEDS.into_iter().filter(|seed| *seed >= seeds)) {
+    for seed in (0..seeds).chain(RARE_SEEDS.iter().copied().filter(|seed| *seed >= seeds)) {
         let mut rng = Rng::with_seed(seed);
         let old = generate_garden(&mut rng);
         let are_projects_stored = rng.bool();
