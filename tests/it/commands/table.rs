@@ -74,7 +74,13 @@ fn every_table_fits_the_terminal() {
         for width in [80, 160] {
             let ran = table(Some(width), path, args);
             assert_eq!(ran.exit.code(), 0, "{name}");
-            super::match_::assert_only_profile_errors(&ran.stderr);
+            if *path == NAMES {
+                // This profile has a variant version.
+                assert_eq!(ran.stderr.lines().count(), 1, "{}", ran.stderr);
+                assert!(ran.stderr.starts_with("cpcap: note: `cpcap migrate"), "{}", ran.stderr);
+            } else {
+                super::match_::assert_only_profile_errors(&ran.stderr);
+            }
             for line in ran.stdout.lines() {
                 assert!(plain(line).chars().count() <= width, "{name} at {width}: {line}");
                 assert!(
