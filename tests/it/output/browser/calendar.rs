@@ -125,10 +125,8 @@ fn keys_zoom_and_show_upgrade_paths() {
                     Math.min(r.right, s.right) - Math.max(r.left, s.left) > 180 && \
                     (!w.checkVisibility() || box(w).left < s.left); }).length; })()";
         for left in [0, 150, 400] {
-            tab.eval(&format!(
-                "document.querySelector('.cal-scroll').scrollLeft = {left}; \
-                 new Promise(done => setTimeout(done, 50))"
-            ));
+            tab.eval(&format!("document.querySelector('.cal-scroll').scrollLeft = {left}"));
+            tab.wait_for_frame();
             assert!(tab.eval(apart).as_f64() < Some(1.0));
             assert_eq!(tab.eval(count_hidden_labels), 0);
         }
@@ -192,19 +190,19 @@ fn the_url_stores_zoom_and_upgrade_paths() {
             tab.reload();
             assert_eq!(tab.eval(state), after);
             // Following a section link keeps the state.
-            tab.eval("location.hash = '#content'; new Promise(done => setTimeout(done, 50))");
+            tab.set_fragment("#content");
             assert_eq!(tab.eval(state), after);
             tab.click(".cal-zoom [data-days='366']");
             let kept = kept.replace("92", "366");
             assert_eq!(tab.text("location.hash"), kept);
-            tab.eval("location.hash = ''; new Promise(done => setTimeout(done, 50))");
+            tab.set_fragment("");
             assert_eq!(tab.eval(state), before);
             // Zoom levels without a button are ignored.
-            tab.open(&format!("file://{}#calendar-days=1", path.display()));
+            tab.set_fragment("#calendar-days=1");
             assert_eq!(tab.eval(state), before);
         }
         // The filters and the calendar share the URL fragment.
-        tab.open(&format!("file://{}#calendar-days=366", pages[1].display()));
+        tab.set_fragment("#calendar-days=366");
         tab.click("[name=usable]");
         assert_eq!(tab.text("location.hash"), "#calendar-days=366&usable=1");
         tab.reload();

@@ -220,18 +220,29 @@ impl<'b> Tab<'b> {
         }
     }
 
-    /// Navigates to a URL and waits for it to load. A fragment of the current page does not reload
-    /// it.
+    /// Navigates to a URL and waits for it to load.
     pub fn open(&mut self, url: &str) {
         self.loaded = false;
         let answer = self.call("Page.navigate", &json!({"url": url}));
         assert!(answer["errorText"].is_null(), "{url}: {answer}");
-        if answer["loaderId"].is_string() {
-            self.wait_until_loaded(url);
-        } else {
-            // `hashchange` fires asynchronously.
-            self.eval("new Promise(done => setTimeout(done, 50))");
-        }
+        assert!(answer["loaderId"].is_string(), "{url} is already open; use `set_fragment`");
+        self.wait_until_loaded(url);
+    }
+
+    /// Navigates to a different fragment of the current page, and waits for the page's listeners.
+    pub fn set_fragment(&mut self, fragment: &str) {
+        self.eval(&format!(
+            "new Promise(done => {{
+                addEventListener('hashchange', () => done(), {{ once: true }});
+                location.hash = {};
+            }})",
+            json!(fragment)
+        ));
+    }
+
+    /// Waits for the next frame. The browser delivers pending scroll events at its start.
+    pub fn wait_for_frame(&mut self) {
+        self.eval("new Promise(requestAnimationFrame)");
     }
 
     /// Opens a file.

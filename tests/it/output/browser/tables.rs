@@ -172,13 +172,13 @@ fn filters_apply_and_are_stored_in_the_url() {
             ),
             json!(["m5", "suse"])
         );
-        tab.eval("location.hash = ''; new Promise(done => setTimeout(done, 50))");
+        tab.set_fragment("");
         assert_eq!(names(tab), all);
-        tab.open(&format!("file://{}#arch=arm64", path.display()));
+        tab.set_fragment("#arch=arm64");
         assert_eq!(names(tab)[0], json!(["m6g.large"]));
-        tab.open(&format!("file://{}#each=1&class=supported", path.display()));
+        tab.set_fragment("#each=1&class=supported");
         assert_eq!(names(tab)[1], json!(["1592.8.0", "1443.20.0"]));
-        tab.open(&format!("file://{}#machine=nothing", path.display()));
+        tab.set_fragment("#machine=nothing");
         assert_eq!(names(tab)[0], json!([]));
         assert_eq!(tab.eval(notes)[0], "No machine type matches the filters.");
     });
