@@ -172,6 +172,13 @@ pub struct Summary {
     pub fixes: Option<FixCounts>,
 }
 
+impl Summary {
+    /// Whether the input has no document of a kind that is validated.
+    pub(crate) fn validated_nothing(&self) -> bool {
+        self.skipped == self.documents
+    }
+}
+
 /// The number of findings hidden by `--level`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, JsonSchema)]
 pub struct NotShown {

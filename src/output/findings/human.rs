@@ -145,11 +145,7 @@ fn write_summary(
     }
     let line = summary(&outcome.summary);
     let worst = outcome.findings.iter().map(|finding| finding.severity).max();
-    let color = if outcome.summary.skipped == outcome.summary.documents {
-        Color::Yellow
-    } else {
-        Color::Green
-    };
+    let color = if outcome.summary.validated_nothing() { Color::Yellow } else { Color::Green };
     let style = worst.map_or(TextStyle::new(color), TextStyle::for_severity).bold();
     options.print(&Document::from_line([StyledText::new(line, style)]), out)
 }

@@ -171,7 +171,7 @@ pub fn summary(summary: &Summary) -> String {
     } = *summary;
     let mut counts = format_counts(&[(errors, "error"), (warnings, "warning"), (notes, "note")]);
     if counts.is_empty() {
-        let result = if skipped == documents { NOTHING_VALIDATED } else { "no findings" };
+        let result = if summary.validated_nothing() { NOTHING_VALIDATED } else { "no findings" };
         counts.push(result.to_owned());
     }
     let mut line = format!(
@@ -183,7 +183,7 @@ pub fn summary(summary: &Summary) -> String {
     if skipped > 0 {
         line += &format!(" ({skipped} skipped)");
     }
-    if skipped == documents && errors + warnings + notes > 0 {
+    if summary.validated_nothing() && errors + warnings + notes > 0 {
         line += &format!("; {NOTHING_VALIDATED}");
     }
     if ignored > 0 {

@@ -6,7 +6,7 @@ mod upgrade;
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
-use crate::analysis::landscape::InputFile;
+use crate::analysis::landscape::{InputFile, Landscape, parse_files};
 use crate::analysis::messages;
 use crate::base::config::Settings;
 use crate::base::finding::Severity;
@@ -106,17 +106,23 @@ fn lint_and_report(
     Ok(if is_ambiguous { Exit::Failure } else { exit })
 }
 
-/// Returns the next step if the input has only stored objects, which are context by default.
+/// Returns the next step if the only profiles are stored, and therefore context by default.
 fn suggest_stored_profile(
     args: &LintArgs,
     loaded: &LoadedInputs<'_>,
     outcome: &LintOutcome,
 ) -> Option<String> {
-    let validated_nothing = outcome.summary.skipped == outcome.summary.documents;
-    let has_stored_objects = !loaded.sources.deployment().stored_files.is_empty();
     let checks_upgrade = args.target_gardener.is_some() || args.target_kubernetes.is_some();
-    (validated_nothing && has_stored_objects && !checks_upgrade && !args.display.quiet)
-        .then(|| "note: to validate a stored profile, name it with --profile".to_owned())
+    if !outcome.summary.validated_nothing() || checks_upgrade || args.display.quiet {
+        return None;
+    }
+    let sources = &loaded.sources;
+    let is_stored = |input: &InputFile| sources.get(input.file).is_stored();
+    let stored: Vec<InputFile> = loaded.context.iter().copied().filter(is_stored).collect();
+    let parsed = parse_files(sources, &stored);
+    let has_profile =
+        Landscape::new(&parsed).items.iter().any(|item| item.body.profile().is_some());
+    has_profile.then(|| "note: to validate a stored profile, name it with --profile".to_owned())
 }
 
 pub(super) fn exit_code(outcome: &LintOutcome, deny: Severity) -> Exit {
