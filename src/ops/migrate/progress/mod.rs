@@ -2,6 +2,7 @@
 //! capability, and which are left to do.
 
 mod remarks;
+mod unknown_types;
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 
@@ -71,6 +72,8 @@ pub(super) struct MigratedProfile<'p> {
     pub own: &'p CloudProfile<'p>,
     /// The profile that defines the capabilities.
     pub root: &'p CloudProfile<'p>,
+    /// Whether the same run migrates the parent of this profile.
+    pub is_parent_migrated: bool,
     pub hardware: &'p HardwareIndex<'p>,
     pub options: &'p CapabilityOptions,
     pub images: &'p [ImageAssignment],
@@ -162,6 +165,9 @@ fn measure_profiles<'a>(
         let profile = MigratedProfile {
             own: item.body.profile()?,
             root,
+            is_parent_migrated: snapshot.parent_of(item).is_ok_and(|parent| {
+                items.iter().flatten().any(|other| other.is_same_object(parent.item))
+            }),
             hardware: &hardware,
             options: &capability_options,
             images: options.images,
@@ -206,12 +212,7 @@ impl MigratedProfile<'_> {
             });
             if definition.values.len() > 1 {
                 progress.remarks.extend(self.describe_unlabeled_versions(definition, meaning));
-                if let Some(remark) = self.describe_unknown_types(definition, meaning) {
-                    if remark.is_open {
-                        progress.unknown_boot_types.extend(remark.names.iter().cloned());
-                    }
-                    progress.remarks.push(remark);
-                }
+                self.record_unknown_types(definition, meaning, &mut progress);
             }
             progress.remarks.extend(self.describe_skipped_versions(name));
         }
@@ -260,48 +261,6 @@ impl MigratedProfile<'_> {
             help: Some(format!(
                 "state it with {}, where VALUE is {}",
                 join_with_and(&Vec::from_iter(options.take(MAX_OPTIONS))),
-                list_choices(definition)
-            )),
-        })
-    }
-
-    /// Describes the machine types that claim every value only because nothing is known about them.
-    fn describe_unknown_types(
-        &self,
-        definition: &CapabilityDefinition<'_>,
-        meaning: &CapabilityMeaning,
-    ) -> Option<Remark> {
-        let name = *definition.name;
-        let is_listed = self.hardware.lists_capability(name);
-        let is_open = meaning.decides_boot() && self.restricts_flavors(definition);
-        if !is_listed && !is_open {
-            return None;
-        }
-        let is_implied_by_arm = meaning.find_row().is_some_and(|row| row.of_arm.is_some());
-        let unknown = self.own.machine_types.iter().filter(|machine| {
-            let architectures = declared_values(&machine.capabilities, ARCHITECTURE);
-            if is_implied_by_arm
-                && matches!(architectures, [only] if only.value != DEFAULT_ARCHITECTURE)
-            {
-                return false;
-            }
-            let is_stated = !declared_values(&machine.capabilities, name).is_empty();
-            !is_stated && self.hardware.look_up(*machine.name).capability(name).is_none()
-        });
-        let names: Vec<String> = unknown.map(|machine| (*machine.name).to_owned()).collect();
-        let source =
-            if is_listed { "" } else { "pass the cloud's list with --machine-catalog, or " };
-        (!names.is_empty()).then(|| Remark {
-            is_open,
-            details: ", so Gardener admits every flavor there".to_owned(),
-            summary: format!(
-                "{} of {} is unknown",
-                quoted(name),
-                pluralize(names.len(), "machine type")
-            ),
-            names,
-            help: Some(format!(
-                "{source}state it with --set '{name}=VALUE:GLOB', where VALUE is {}",
                 list_choices(definition)
             )),
         })

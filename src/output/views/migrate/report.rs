@@ -143,10 +143,15 @@ impl MigrationReport {
         let needs_server_side = review.as_ref().is_some_and(|review| review.needs_server_side);
         let repairs =
             self.repairs.as_ref().map(|repairs| format!(": {repairs}")).unwrap_or_default();
-        let switches =
-            self.unverified_switches.map(|text| format!("{text}, and ")).unwrap_or_default();
-        let passed_but =
-            |text: &str| (Color::Yellow, format!("! Passed{repairs}, but {switches}{text}"));
+        let switches = self.unverified_switches.as_deref();
+        let passed_but = |text: &str| {
+            let switches = switches.map(|text| format!("{text}, and ")).unwrap_or_default();
+            (Color::Yellow, format!("! Passed{repairs}, but {switches}{text}"))
+        };
+        let append_switches = |verdict: &str| match switches {
+            Some(switches) => format!("{verdict}; {switches}"),
+            None => verdict.to_owned(),
+        };
         let (color, verdict) = match (&self.failure, &review, &self.caveat) {
             (Some(reason), ..) => (Color::Red, format!("✗ Failed: {reason}")),
             (_, Some(review), _) if review.is_unsafe && review.fails => {
@@ -156,14 +161,15 @@ impl MigrationReport {
                 (Color::Red, "✗ Failed: the migration causes the problems below".to_owned())
             }
             _ if self.without_image.is_some() => {
-                (Color::Yellow, format!("! Passed, but {}", self.without_image.unwrap_or_default()))
+                let verdict = format!("! Passed, but {}", self.without_image.unwrap_or_default());
+                (Color::Yellow, append_switches(&verdict))
             }
             _ if needs_server_side => passed_but("the profile now needs server-side apply"),
             (_, Some(review), _) if review.fails => passed_but(&review.headline),
             (_, Some(review), Some(caveat)) if review.status != ReportStatus::Risky => {
                 passed_but(caveat)
             }
-            (_, Some(review), _) => (review.status.color(), review.verdict.clone()),
+            (_, Some(review), _) => (review.status.color(), append_switches(&review.verdict)),
             (.., Some(caveat)) => passed_but(caveat),
             _ if self.quiet => return out,
             _ if self.repairs.is_some() => (
