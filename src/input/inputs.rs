@@ -38,6 +38,11 @@ impl UnreadablePath {
     }
 }
 
+/// Returns the files that are exports of stored objects.
+pub(crate) fn filter_stored(files: &[InputFile], sources: &Sources) -> Vec<InputFile> {
+    files.iter().copied().filter(|input| sources.get(input.file).is_stored()).collect()
+}
+
 impl fmt::Display for UnreadablePath {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "cannot read {}: {}", self.path, self.reason)

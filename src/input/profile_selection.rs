@@ -12,7 +12,7 @@ use crate::base::shell::quote_path_argument;
 use crate::base::source::Sources;
 use crate::host::paths::resolve_argument;
 use crate::host::{CliError, CliResult, Io};
-use crate::input::inputs;
+use crate::input::inputs::{self, filter_stored};
 use crate::input::reader::InputReader;
 
 /// The profiles that `--profile` selects.
@@ -109,10 +109,11 @@ impl ProfileSelection {
             let parsed = parse_files(&sources, &inputs);
             let landscape = Landscape::new(&parsed);
             for name in &names {
-                let profile = match find_by_name(&landscape.items, name) {
+                let profile = match find_by_name(&landscape.items, name)? {
+                    Some(profile) => profile,
                     // It may be a stored profile, which is read later.
-                    Err(CliError::Input(_)) if !reader.exports().is_empty() => continue,
-                    result => result?,
+                    None if !reader.exports().is_empty() => continue,
+                    None => return Err(build_unknown_name_error(&landscape.items, name)),
                 };
                 files.push(profile.source.name().into());
                 if let ObjectSpec::NamespacedCloudProfile(child) = &profile.body {
@@ -131,12 +132,14 @@ impl ProfileSelection {
         Ok(())
     }
 
-    /// Turns the primary files that contain no selected profile into context.
+    /// Turns the primary files that contain no selected profile into context. If only a stored profile
+    /// has one of the names, fails with `stored_advice`.
     pub(crate) fn narrow(
         &mut self,
         primary: &mut Vec<InputFile>,
         context: &mut Vec<InputFile>,
         sources: &Sources,
+        stored_advice: &str,
     ) -> CliResult<()> {
         if self.names.is_empty()
             || primary.is_empty() && sources.deployment().stored_files.is_empty()
@@ -147,14 +150,17 @@ impl ProfileSelection {
         let parsed = parse_files(sources, &inputs);
         let landscape = Landscape::new(&parsed);
         for name in &self.names {
-            if !landscape.items.iter().any(|item| has_name(item, name)) {
+            if find_by_name(&landscape.items, name)?.is_none() {
                 // `--profile` also accepts the name of a stored profile.
-                let stored = context.iter().filter(|input| sources.get(input.file).is_stored());
-                let candidates: Vec<InputFile> = inputs.iter().chain(stored).copied().collect();
+                let candidates = [&inputs[..], &filter_stored(context, sources)].concat();
                 let parsed = parse_files(sources, &candidates);
-                return Err(build_unknown_name_error(&Landscape::new(&parsed).items, name));
+                let items = Landscape::new(&parsed).items;
+                return Err(if items.iter().any(|item| has_name(item, name)) {
+                    CliError::input(format!("`{name}` is a stored profile; {stored_advice}"))
+                } else {
+                    build_unknown_name_error(&items, name)
+                });
             }
-            find_by_name(&landscape.items, name)?;
         }
         let selected = landscape.items.iter().filter(|item| self.includes(item));
         let files: HashSet<_> = selected.map(|item| item.file).collect();
@@ -204,16 +210,15 @@ fn has_name(item: &DecodedObject<'_>, name: &str) -> bool {
         }
 }
 
-/// Finds the profile called `name`. Fails unless exactly one file defines it.
+/// Finds the profile called `name`. Fails if several files define it.
 fn find_by_name<'a>(
     items: &'a [DecodedObject<'a>],
     name: &str,
-) -> CliResult<&'a DecodedObject<'a>> {
+) -> CliResult<Option<&'a DecodedObject<'a>>> {
     let matches: Vec<&DecodedObject<'_>> =
         items.iter().filter(|item| has_name(item, name)).collect();
-    let first = *matches.first().ok_or_else(|| build_unknown_name_error(items, name))?;
-    if matches.iter().all(|item| item.file == first.file) {
-        return Ok(first);
+    if matches.iter().all(|item| item.file == matches[0].file) {
+        return Ok(matches.first().copied());
     }
     Err(CliError::Ambiguous {
         message: format!("{} profiles are named `{name}`; select one by path:", matches.len()),

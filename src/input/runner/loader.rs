@@ -222,12 +222,17 @@ impl<'a> Loader<'a> {
             let current = [&loaded.primary[..], &loaded.context].concat();
             add_synchronized_entries(&loaded.old, &current, &mut loaded.sources);
         }
+        let stored_advice = if request.validates_files {
+            "select its landscape with --landscape"
+        } else {
+            "this command needs its manifest"
+        };
         // A profile name only has to exist in one of the landscapes.
         let mut error = None;
         landscapes.retain_mut(|loaded| {
             error = loaded
                 .selection
-                .narrow(&mut loaded.primary, &mut loaded.context, &loaded.sources)
+                .narrow(&mut loaded.primary, &mut loaded.context, &loaded.sources, stored_advice)
                 .err();
             error.is_none()
         });

@@ -20,7 +20,7 @@ use crate::base::progress::Step;
 use crate::base::source::{FileId, Sources};
 use crate::host::{CliError, CliResult, Exit, Io, memory};
 use crate::input::flags::{ApplyModeArgs, InputArgs, ProviderArgs, STDIN};
-use crate::input::inputs::UnreadablePath;
+use crate::input::inputs::{UnreadablePath, filter_stored};
 use crate::input::landscapes::LandscapeManifests;
 use crate::input::profile_selection::ProfileSelection;
 use crate::input::reader::InputReader;
@@ -241,6 +241,12 @@ impl LoadedInputs<'_> {
         let files = parse_files(&self.sources, &self.current_files());
         let items = Landscape::new(&files).items;
         items.iter().filter(|item| item.body.profile().is_none()).count()
+    }
+
+    /// Whether the context includes an export that contains a profile.
+    pub(crate) fn has_stored_profile(&self) -> bool {
+        let files = parse_files(&self.sources, &filter_stored(&self.context, &self.sources));
+        Landscape::new(&files).items.iter().any(|item| item.body.profile().is_some())
     }
 
     /// Returns the primary and context files, in that order.

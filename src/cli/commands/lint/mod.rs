@@ -6,7 +6,7 @@ mod upgrade;
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
-use crate::analysis::landscape::{InputFile, Landscape, parse_files};
+use crate::analysis::landscape::InputFile;
 use crate::analysis::messages;
 use crate::base::config::Settings;
 use crate::base::finding::Severity;
@@ -84,7 +84,7 @@ fn lint_and_report(
     let exit = if args.fix || args.diff {
         apply_fixes(args, destinations, loaded, outcome, &consequences, last_line, io)?
     } else {
-        *last_line = suggest_stored_profile(args, loaded, &outcome);
+        *last_line = suggest_stored_profile(args, landscapes, &outcome);
         outcome.trace_rendered(sources);
         let names = landscapes.iter().filter_map(LoadedInputs::landscape);
         let mut sources = sources.clone();
@@ -109,19 +109,14 @@ fn lint_and_report(
 /// Returns the next step if the only profiles are stored, and therefore context by default.
 fn suggest_stored_profile(
     args: &LintArgs,
-    loaded: &LoadedInputs<'_>,
+    landscapes: &[LoadedInputs<'_>],
     outcome: &LintOutcome,
 ) -> Option<String> {
     let checks_upgrade = args.target_gardener.is_some() || args.target_kubernetes.is_some();
     if !outcome.summary.validated_nothing() || checks_upgrade || args.display.quiet {
         return None;
     }
-    let sources = &loaded.sources;
-    let is_stored = |input: &InputFile| sources.get(input.file).is_stored();
-    let stored: Vec<InputFile> = loaded.context.iter().copied().filter(is_stored).collect();
-    let parsed = parse_files(sources, &stored);
-    let has_profile =
-        Landscape::new(&parsed).items.iter().any(|item| item.body.profile().is_some());
+    let has_profile = landscapes.iter().any(LoadedInputs::has_stored_profile);
     has_profile.then(|| "note: to validate a stored profile, name it with --profile".to_owned())
 }
 

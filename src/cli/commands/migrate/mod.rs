@@ -94,7 +94,11 @@ fn migrate_landscape(
         };
         edits.migration = Some(view::MigrationReport::new(&detailed, &progress, name, options));
     } else if !failed {
-        io.complain("no CloudProfile or NamespacedCloudProfile found in the input");
+        io.complain(if loaded.has_stored_profile() {
+            "no profile to migrate; a stored profile cannot be edited, so pass its manifest"
+        } else {
+            "no CloudProfile or NamespacedCloudProfile found in the input"
+        });
     }
     if plan.profiles.is_empty() && args.format != MigrateFormat::Json {
         return Ok(Exit::Failure);
