@@ -258,8 +258,13 @@ impl<'b> Tab<'b> {
     }
 
     fn wait_until_loaded(&mut self, label: &str) {
+        self.wait_until(label, |tab| tab.loaded);
+    }
+
+    /// Records events until `is_done` holds. Panics with `label` after a timeout.
+    pub fn wait_until(&mut self, label: &str, is_done: impl Fn(&Self) -> bool) {
         let until = Instant::now() + PATIENCE;
-        while !self.loaded {
+        while !is_done(self) {
             let message = self.browser.receive(until, label);
             self.note(&message);
         }

@@ -73,9 +73,7 @@ fn a_tab_records_errors_requests_and_policy_violations() {
     in_tab(|tab| {
         tab.open_file(&dir.path().join("page.html"));
         // Policy violations are reported asynchronously.
-        for _ in 0..50 {
-            tab.eval("new Promise(done => setTimeout(done, 20))");
-        }
+        tab.wait_until("img-src", |tab| tab.complaints.iter().any(|text| text.contains("img-src")));
         let all = tab.complaints.join("\n");
         for part in ["loud", "nothing is not defined", "img-src"] {
             assert!(all.contains(part), "{part}: {all}");
