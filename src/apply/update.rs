@@ -35,8 +35,8 @@ pub fn lint_applied(
     let files = [input, context, old].map(|inputs| parse_files(sources, inputs));
     let [input, context, old] = files.each_ref().map(Vec::from_iter);
     let request = LintRequest::new(sources, &input, &context, settings).updating(&old);
-    let request = LintRequest { progress: Some(&report), ..request };
-    request.run_with(&|update, findings| revise_findings(request, update, findings)).into_outcome()
+    let request = LintRequest { progress: Some(&report), ..request.tracing_causes() };
+    request.run_with(&revise_findings).into_outcome()
 }
 
 /// Replaces the rejections of a lint run with those of applying its input to the stored objects, if
@@ -74,10 +74,7 @@ pub fn rejections_caused_by(
         files.iter().partition(|file| is_replaced(file.file));
     let errors = |input: &[&ParsedFile<'_>]| {
         let request = LintRequest::new(sources, input, &context, &settings).updating(&old);
-        let mut findings = request
-            .run_with(&|update, findings| revise_findings(request, update, findings))
-            .into_outcome()
-            .findings;
+        let mut findings = request.run_with(&revise_findings).into_outcome().findings;
         findings.retain(|finding| finding.severity == Severity::Error);
         findings
     };

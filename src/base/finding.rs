@@ -186,6 +186,28 @@ pub struct FindingCause {
     pub place: Place,
 }
 
+/// Identifies a finding as the cause of others.
+pub(crate) type CauseKey<'f> = (&'static str, &'f FieldPath, Place);
+
+impl FindingCause {
+    /// Refers to `cause` from `consequence`.
+    pub(crate) fn new(cause: &Finding, consequence: &Finding) -> Self {
+        // A syntax error is about the document of its consequences, and names no object.
+        let is_same_object = cause.subject_id() == consequence.subject_id()
+            || cause.subject.kind.is_none() && cause.place.file == consequence.place.file;
+        Self {
+            subject: (!is_same_object).then(|| Arc::clone(&cause.subject)),
+            rule: cause.rule,
+            field: cause.field.clone(),
+            place: cause.place,
+        }
+    }
+
+    pub(crate) fn key(&self) -> CauseKey<'_> {
+        (self.rule, &self.field, self.place)
+    }
+}
+
 /// The message suffix for errors that the API server reports only once earlier errors are fixed.
 const DEFERRED_SUFFIX: &str =
     " (the API server reports this only after the other errors are fixed)";
@@ -231,7 +253,7 @@ pub struct Finding {
     pub follows: bool,
     /// The finding concerns a merged profile and is caused only by the parent.
     pub inherited: bool,
-    /// The probable cause, in the same object or its parent. Set once all findings are known.
+    /// The finding that this one follows from, which may be about another object. Set once all findings are known.
     pub cause: Option<FindingCause>,
     /// The API server reports this error only once the errors of earlier stages are fixed.
     pub afterwards: bool,
@@ -240,6 +262,10 @@ pub struct Finding {
 impl Finding {
     pub(crate) fn subject_id(&self) -> SubjectId {
         SubjectId::new(&self.subject)
+    }
+
+    pub(crate) fn key(&self) -> CauseKey<'_> {
+        (self.rule, &self.field, self.place)
     }
 
     /// Creates a finding that a command reports itself. `code` takes the place of a rule name.

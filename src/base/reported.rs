@@ -5,10 +5,10 @@
 use std::borrow::Borrow;
 use std::ops::{Deref, DerefMut};
 
-use crate::base::finding::{Finding, Origin, Severity, Stage};
+use crate::base::finding::{Edit, Finding, Origin, Severity, Stage};
 use crate::base::message::Message;
 use crate::base::model::object::ObjectKind;
-use crate::base::source::Place;
+use crate::base::source::{FileId, Place};
 
 /// A finding, with the short form of its message.
 #[derive(Clone, Debug, PartialEq)]
@@ -20,6 +20,19 @@ pub(crate) struct Reported {
     pub missing_input: Option<MissingInput>,
     /// The names of the entries that have the problem, if the rule groups them.
     pub members: Vec<String>,
+    /// The edits that would remove the mistake. Unlike a fix, they may be a guess.
+    pub repair: Option<Repair>,
+    /// The rule under which stored suppressions and baselines may know the finding.
+    pub former_rule: Option<&'static str>,
+    /// Its position among the unfiltered findings of its run, if it can be compared with another run.
+    pub ordinal: Option<usize>,
+}
+
+/// Edits that are only applied in memory, to see which findings follow from a mistake.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Repair {
+    pub file: FileId,
+    pub edits: Vec<Edit>,
 }
 
 /// What cpcap needs to run the checks that it skipped.
@@ -92,7 +105,15 @@ impl Reported {
 
 impl From<Finding> for Reported {
     fn from(finding: Finding) -> Self {
-        Self { finding, summary: None, missing_input: None, members: Vec::new() }
+        Self {
+            finding,
+            summary: None,
+            missing_input: None,
+            members: Vec::new(),
+            repair: None,
+            former_rule: None,
+            ordinal: None,
+        }
     }
 }
 

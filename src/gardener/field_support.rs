@@ -207,18 +207,14 @@ impl FieldClassifier<'_> {
                 .into_iter()
                 .any(|root| field.path.after([root]).is_some_and(|rest| !rest.is_empty()));
         // A newer release may have a field that resembles an older one.
-        if !is_declarable || !is_newer && self.is_mistake(field) {
+        if !is_declarable || !is_newer && (self.is_mistake(field) || self.is_misplaced(field)) {
             return None;
         }
         let owner = match field.section.extension {
             Some(_) => "your version of the extension",
             None => "your Gardener",
         };
-        let alternative = if is_newer || self.is_misplaced(field) {
-            ""
-        } else {
-            ", or set a newer `gardener-version`"
-        };
+        let alternative = if is_newer { "" } else { ", or set a newer `gardener-version`" };
         Some(format!(
             "if {owner} has this field, add `extra-fields: {{{}: [\"{}\"]}}` to .cpcap.yaml{alternative}",
             self.kind.as_str(),

@@ -35,11 +35,7 @@ pub(crate) fn find_unknown_fields(
         release_fields::adjust_problems(release, kind.as_str(), object, &mut problems);
         add(&section, &problems);
     }
-    let configs = match kind {
-        ObjectKind::Shoot => list_shoot_configs(object),
-        _ => Vec::from_iter(find_profile_config(object)),
-    };
-    for section in configs {
+    for section in list_configs(kind, object) {
         if let Some(node) = section.path.find_node(tree, root) {
             let mut problems = check(tree, node, section.schema);
             for problem in &mut problems {
@@ -49,6 +45,18 @@ pub(crate) fn find_unknown_fields(
         }
     }
     fields
+}
+
+/// Lists the parts of an object that are decoded strictly: the whole, and then its configurations.
+pub(crate) fn list_sections(kind: ObjectKind, object: Cursor<'_>) -> Vec<DecodedSection> {
+    DecodedSection::whole_object(kind).into_iter().chain(list_configs(kind, object)).collect()
+}
+
+fn list_configs(kind: ObjectKind, object: Cursor<'_>) -> Vec<DecodedSection> {
+    match kind {
+        ObjectKind::Shoot => list_shoot_configs(object),
+        _ => Vec::from_iter(find_profile_config(object)),
+    }
 }
 
 /// Visits the fields in a text that the oldest or the newest release lacks.

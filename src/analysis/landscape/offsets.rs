@@ -2,7 +2,7 @@
 
 use super::ParsedFile;
 use crate::base::model::path::FieldPath;
-use crate::base::yaml::{TreeStep, YamlDocument};
+use crate::base::yaml::YamlDocument;
 
 impl<'s> ParsedFile<'s> {
     /// The document that contains an offset, or else the preceding document.
@@ -15,13 +15,7 @@ impl<'s> ParsedFile<'s> {
     /// The path of the field at an offset, relative to the document root.
     #[must_use]
     pub fn path_at(&self, offset: u32) -> FieldPath {
-        let Some(document) = self.document_at(offset) else {
-            return FieldPath::ROOT;
-        };
-        let tree = &document.tree;
-        tree.way_to(offset).into_iter().fold(FieldPath::ROOT, |path, step| match step {
-            TreeStep::Key(key) => path.field(tree.key(key)),
-            TreeStep::Item(index, _) => path.index(index),
-        })
+        let document = self.document_at(offset);
+        document.map_or(FieldPath::ROOT, |document| FieldPath::at(&document.tree, offset))
     }
 }

@@ -290,8 +290,15 @@ pub(crate) fn format_date(time: Time) -> String {
 }
 
 /// "did you mean `near`? ", or nothing.
-pub(crate) fn did_you_mean(near: Option<&str>) -> String {
-    near.map_or_else(String::new, |near| format!("did you mean `{near}`? "))
+pub(crate) fn did_you_mean<'a>(near: impl IntoIterator<Item = &'a str>) -> String {
+    const MAX_SUGGESTIONS: usize = 4;
+    let names: Vec<String> =
+        near.into_iter().take(MAX_SUGGESTIONS).map(|name| format!("`{name}`")).collect();
+    match names.split_last() {
+        None => String::new(),
+        Some((only, [])) => format!("did you mean {only}? "),
+        Some((last, others)) => format!("did you mean {} or {last}? ", others.join(", ")),
+    }
 }
 
 /// A suffix for an "unknown name" message: a suggestion, or the available names. `noun` is their
@@ -347,12 +354,20 @@ pub(crate) fn describe_undecodable(subject: &str) -> String {
     format!("{subject} cannot be decoded; run `cpcap lint` for details")
 }
 
-/// Returns the candidate most similar to `text`.
+/// Returns the first of the candidates most similar to `text`. A fix needs [`unique_closest_match`].
 pub(crate) fn closest_match<'a>(
     text: &str,
     candidates: impl IntoIterator<Item = &'a str>,
 ) -> Option<&'a str> {
     spelling::near(text, limit_candidates(text, candidates))
+}
+
+/// Returns all candidates that are most similar to `text`, so that a hint can name each.
+pub(crate) fn closest_matches<'a>(
+    text: &str,
+    candidates: impl IntoIterator<Item = &'a str>,
+) -> Vec<&'a str> {
+    spelling::list_nearest(text, limit_candidates(text, candidates))
 }
 
 fn limit_candidates<'a>(
@@ -373,13 +388,13 @@ pub(crate) fn unique_closest_match<'a>(
     spelling::unique_closest_match(text, limit_candidates(text, candidates))
 }
 
-/// Returns the most similar candidate that is not already present in the list.
+/// Like [`unique_closest_match`], among the candidates that the list does not have yet.
 pub(crate) fn closest_unused_match<'a>(
     text: &str,
     candidates: impl IntoIterator<Item = &'a str>,
     beside: impl Fn(&str) -> bool,
 ) -> Option<&'a str> {
-    closest_match(text, candidates.into_iter().filter(|candidate| !beside(candidate)))
+    unique_closest_match(text, candidates.into_iter().filter(|candidate| !beside(candidate)))
 }
 
 /// Returns the names that occur in several files, and so need a file name to disambiguate them.

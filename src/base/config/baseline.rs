@@ -71,7 +71,12 @@ pub struct Baseline {
 
 /// Rules whose findings were anchored elsewhere in an earlier release. A rule must be added here
 /// when its findings move, so that existing baselines keep suppressing them.
-const RELOCATED_RULES: [&str; 2] = ["shoot/missing-profile", "yaml/unrendered-template"];
+const RELOCATED_RULES: &[&str] = &[
+    "schema/unknown-kind",
+    "shoot/missing-profile",
+    "yaml/syntax-error",
+    "yaml/unrendered-template",
+];
 
 /// The key under which `entry` is accepted. For a relocated rule without an exact match, that is
 /// any unused entry of the same file, object and rule.

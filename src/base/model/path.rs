@@ -7,7 +7,7 @@ use std::fmt;
 use schemars::{JsonSchema, Schema, SchemaGenerator};
 use serde::{Serialize, Serializer};
 
-use crate::base::yaml::{NodeId, Tree};
+use crate::base::yaml::{NodeId, Tree, TreeStep};
 
 /// A path such as `spec.machineImages[0].versions[3]`: a step and the path before it.
 #[derive(Clone, Copy, Debug)]
@@ -129,6 +129,14 @@ impl FieldPath {
     /// The node that the path leads to from `root`.
     pub(crate) fn find_node(&self, tree: &Tree<'_>, root: NodeId) -> Option<NodeId> {
         self.0.iter().try_fold(root, |node, step| step.node(tree, node))
+    }
+
+    /// The path of the key or value at an offset, from the root of its document.
+    pub(crate) fn at(tree: &Tree<'_>, offset: u32) -> Self {
+        tree.way_to(offset).into_iter().fold(Self::ROOT, |path, step| match step {
+            TreeStep::Key(key) => path.field(tree.key(key)),
+            TreeStep::Item(index, _) => path.index(index),
+        })
     }
 
     /// Appends a relative path.

@@ -28,16 +28,29 @@ pub fn unique_closest_match<'a>(
     text: &str,
     candidates: impl IntoIterator<Item = &'a str>,
 ) -> Option<&'a str> {
-    let mut nearest: Option<(usize, &str)> = None;
-    let mut tied = false;
+    match list_nearest(text, candidates).as_slice() {
+        [only] => Some(only),
+        _ => None,
+    }
+}
+
+/// Like [`near`], but returns all candidates that are equally close.
+pub(crate) fn list_nearest<'a>(
+    text: &str,
+    candidates: impl IntoIterator<Item = &'a str>,
+) -> Vec<&'a str> {
+    let mut least = usize::MAX;
+    let mut nearest = Vec::new();
     for (distance, candidate) in measure_candidates(text, candidates) {
-        match nearest {
-            Some((least, _)) if distance > least => {}
-            Some((least, known)) if distance == least => tied |= known != candidate,
-            _ => (nearest, tied) = (Some((distance, candidate)), false),
+        if distance < least {
+            least = distance;
+            nearest.clear();
+        }
+        if distance == least && !nearest.contains(&candidate) {
+            nearest.push(candidate);
         }
     }
-    nearest.filter(|_| !tied).map(|(_, candidate)| candidate)
+    nearest
 }
 
 /// Rules out most candidates without computing an edit distance.
@@ -105,6 +118,44 @@ pub fn differs_by_one_typo(a: &str, b: &str) -> bool {
         && strsim::damerau_levenshtein(&a.to_lowercase(), &b.to_lowercase()) <= 1
 }
 
+/// How a name differs from the intended one.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Typo {
+    Case,
+    Dropped,
+    /// One of two equal characters is missing, or the intended name has one too many.
+    Undoubled,
+    Added,
+    Doubled,
+    Swapped,
+    Replaced,
+}
+
+/// Returns the one typo that turns `intended` into `name`, if there is one.
+pub(crate) fn classify_typo(name: &str, intended: &str) -> Option<Typo> {
+    if name.len().abs_diff(intended.len()) > 1 || name == intended {
+        return None;
+    }
+    if name.eq_ignore_ascii_case(intended) {
+        return Some(Typo::Case);
+    }
+    let same = name.bytes().zip(intended.bytes()).take_while(|(a, b)| a == b).count();
+    let previous = name.as_bytes()[..same].last();
+    match (&name.as_bytes()[same..], &intended.as_bytes()[same..]) {
+        (written, [dropped, rest @ ..]) if written == rest => {
+            Some(if previous == Some(dropped) { Typo::Undoubled } else { Typo::Dropped })
+        }
+        ([added, rest @ ..], meant) if rest == meant => {
+            Some(if previous == Some(added) { Typo::Doubled } else { Typo::Added })
+        }
+        ([_, written @ ..], [_, meant @ ..]) if written == meant => Some(Typo::Replaced),
+        ([a, b, written @ ..], [c, d, meant @ ..]) if a == d && b == c && written == meant => {
+            Some(Typo::Swapped)
+        }
+        _ => None,
+    }
+}
+
 /// Whether `name` is a typo of a region or zone. Different numbers or short words denote different
 /// regions (`eu-de-1`, `eu-de-2`, `eu-be-1`).
 #[must_use]
@@ -136,7 +187,23 @@ pub use self::{
 
 #[cfg(test)]
 mod tests {
-    use super::{is_location_typo, near, unique_closest_match};
+    use super::{Typo, classify_typo, is_location_typo, near, unique_closest_match};
+
+    #[test]
+    fn classifies_one_typo() {
+        for (name, expected) in [
+            ("Pool", Some(Typo::Case)),
+            ("poo", Some(Typo::Dropped)),
+            ("pol", Some(Typo::Undoubled)),
+            ("poolx", Some(Typo::Added)),
+            ("ppool", Some(Typo::Doubled)),
+            ("polo", Some(Typo::Swapped)),
+            ("poof", Some(Typo::Replaced)),
+            ("pear", None),
+        ] {
+            assert_eq!(classify_typo(name, "pool"), expected, "{name}");
+        }
+    }
 
     #[test]
     fn two_names_that_are_as_near_leave_open_what_was_meant() {

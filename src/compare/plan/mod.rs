@@ -31,7 +31,7 @@ pub(crate) use dry_run::{
 };
 pub(crate) use gaps::missing_shoots::NO_SHOOTS;
 pub(crate) use hazards::read_purpose;
-pub(crate) use rejections::repeated_errors::{drop_follow_up_errors, fold_shared_mistakes};
+pub(crate) use rejections::repeated_errors::fold_shared_mistakes;
 pub use results::changed::{ChangeState, ChangedObject, DanglingReferences};
 pub(crate) use results::comparison::{ComparedObject, Comparison, ObjectDetails};
 pub(crate) use results::diagnostics::{Diagnostic, Diagnostics};

@@ -1,6 +1,6 @@
 //! What an assessment saw of a change. Only complete coverage permits a green verdict.
 
-use std::collections::HashSet;
+use std::collections::{BTreeSet, HashSet};
 use std::fmt;
 
 use super::{AssessedItem, Assessment, Category, ItemContent};
@@ -32,6 +32,8 @@ pub(crate) struct RecordedGap {
     pub fails: bool,
     /// Whether `check.allow-missing` accepts it.
     pub is_allowed: bool,
+    /// Whether it only follows from an error.
+    pub is_consequence: bool,
 }
 
 /// What a gap is about.
@@ -76,7 +78,13 @@ impl Coverage {
         coverage.extend(assessment.items.iter().filter_map(|item| {
             let (kind, subject) = find_gap(item, sources)?;
             let is_allowed = !item.fails && assessment.allows_missing(item.gap, &item.content);
-            Some(RecordedGap { kind, subject, fails: item.fails, is_allowed })
+            Some(RecordedGap {
+                kind,
+                subject,
+                fails: item.fails,
+                is_allowed,
+                is_consequence: false,
+            })
         }));
         coverage
     }
@@ -104,6 +112,7 @@ impl Coverage {
                 subject: GapSubject::File(file.path.clone()),
                 fails: false,
                 is_allowed: false,
+                is_consequence: false,
             })
         }));
     }
@@ -125,6 +134,24 @@ impl Coverage {
 }
 
 impl Assessment<'_> {
+    /// Marks the gaps that only the consequences of an error have.
+    pub(crate) fn mark_consequent_gaps(&mut self, sources: &Sources) {
+        let (folded, shown): (Vec<_>, Vec<_>) =
+            self.items.iter().partition(|item| item.follows.is_some());
+        let list_gaps = |items: Vec<&AssessedItem<'_>>| -> BTreeSet<_> {
+            items.into_iter().filter_map(|item| find_gap(item, sources)).collect()
+        };
+        let folded = list_gaps(folded);
+        if folded.is_empty() {
+            return;
+        }
+        let shown = list_gaps(shown);
+        for gap in self.summary.coverage.iter_mut().flat_map(|coverage| &mut coverage.gaps) {
+            let key = (gap.kind, gap.subject.clone());
+            gap.is_consequence = folded.contains(&key) && !shown.contains(&key);
+        }
+    }
+
     /// Adds a finding that rules out a green verdict. `subject` names it in the headline.
     pub(crate) fn add_gap(&mut self, kind: CoverageGap, subject: GapSubject, finding: Reported) {
         self.summary.record_gap(kind, subject);

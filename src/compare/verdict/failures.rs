@@ -154,7 +154,7 @@ impl Failures {
             .map(|error| (error.rule, error.place))
             .collect();
         // An error in a merged profile follows from another one, which is the better cause.
-        let (derived, own): (Vec<_>, Vec<_>) = assessment.items.iter().partition(|item| {
+        let (derived, own): (Vec<_>, Vec<_>) = assessment.list_shown(false).partition(|item| {
             matches!(&item.content, ItemContent::Finding(error) if error.field.after(["status"]).is_some())
         });
         for item in own.into_iter().chain(derived) {

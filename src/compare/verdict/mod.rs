@@ -5,6 +5,7 @@
 
 mod allowances;
 mod causes;
+mod consequences;
 mod coverage;
 mod edit_keys;
 mod failures;
@@ -30,7 +31,7 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use crate::base::coverage::CoverageGap;
-use crate::base::finding::Finding;
+use crate::base::finding::{Finding, FindingCause};
 use crate::base::reported::Reported;
 use crate::base::sort::StableSort as _;
 use crate::base::source::{FileId, Sources};
@@ -42,6 +43,7 @@ use crate::compare::plan::{
 use crate::linter::rules::{self, Rule};
 
 pub(crate) use causes::{CauseId, RiskEffect};
+pub(crate) use consequences::FindingId;
 pub(crate) use coverage::{CompleteCoverage, Coverage, GapSubject, RecordedGap, name_subject};
 pub(crate) use edit_keys::{EditKey, is_general_default};
 pub(crate) use failures::{FailureKind, FailureScope, Failures};
@@ -130,6 +132,8 @@ pub(crate) struct AssessedItem<'a> {
     /// What was not checked, if the content is a finding of the comparison.
     gap: Option<CoverageGap>,
     pub content: ItemContent<'a>,
+    /// The failing finding that it only follows from.
+    pub follows: Option<FindingCause>,
 }
 
 impl AssessedItem<'_> {
@@ -314,7 +318,7 @@ impl<'a> Assessment<'a> {
             _ => self.exit.fails_on(category),
         };
         self.summary.record(category, fails);
-        let mut item = AssessedItem { category, fails, gap, content };
+        let mut item = AssessedItem { category, fails, gap, content, follows: None };
         if matches!(category, Category::Risk | Category::Accepted) {
             self.summary.has_known_risk |= !item.is_gap();
         }

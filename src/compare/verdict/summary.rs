@@ -108,7 +108,13 @@ impl Summary {
     /// Rules out a green verdict, without failing the command.
     pub(crate) fn record_gap(&mut self, kind: CoverageGap, subject: GapSubject) {
         if let Some(coverage) = &mut self.coverage {
-            coverage.extend([RecordedGap { kind, subject, fails: false, is_allowed: false }]);
+            coverage.extend([RecordedGap {
+                kind,
+                subject,
+                fails: false,
+                is_allowed: false,
+                is_consequence: false,
+            }]);
         }
     }
 

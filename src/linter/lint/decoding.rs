@@ -15,6 +15,7 @@ use crate::base::yaml::YamlDocument;
 use crate::linter::rules::yaml::hide_secret_values;
 use crate::linter::rules::{self, DocumentView, ObjectView, Rule, RuleCheck};
 
+use super::indentation::explain_indentation;
 use super::{postprocess, relative_path};
 
 /// Checks the YAML syntax of files.
@@ -32,7 +33,9 @@ pub(crate) fn find_syntax_errors<'f>(
     files: impl Iterator<Item = &'f ParsedFile<'f>>,
 ) -> Vec<Reported> {
     let mut findings = Vec::new();
-    files.for_each(|file| run_document_rules(file, &mut findings));
+    let files: Vec<&ParsedFile<'_>> = files.collect();
+    files.iter().for_each(|file| run_document_rules(file, &mut findings));
+    explain_indentation(&mut findings, files.into_iter());
     postprocess::sort_findings(&mut findings, sources);
     findings
 }
@@ -77,7 +80,8 @@ impl<'a> DecodingCheck<'_, 'a> {
     #[must_use]
     pub fn faults(&self, sources: &Sources, only: impl Fn(FileId) -> bool) -> Vec<Finding> {
         let files = || self.files.iter().copied().filter(|file| only(file.file));
-        let mut findings = find_syntax_errors(sources, files());
+        let mut findings = Vec::new();
+        files().for_each(|file| run_document_rules(file, &mut findings));
         let templates = find_broken_templates(files());
         let is_checked = |file: FileId, document: &YamlDocument<'_>| {
             only(file) && !templates.contains(&(file, document.index))
@@ -99,6 +103,7 @@ impl<'a> DecodingCheck<'_, 'a> {
             matches!(finding.origin, Origin::Decode | Origin::Input)
                 && finding.severity == Severity::Error
         });
+        explain_indentation(&mut findings, files());
         postprocess::sort_findings(&mut findings, sources);
         to_released(findings)
     }

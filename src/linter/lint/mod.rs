@@ -1,12 +1,14 @@
 //! The lint pipeline: decodes the input, runs the rules on each object and collects the findings.
 
 mod by_profile;
+mod causes;
 mod conflicts;
 mod consequences;
 mod cross_object;
 pub(crate) mod decisions;
 mod decoding;
 pub(crate) mod hidden_profiles;
+mod indentation;
 pub mod namespaced;
 mod outcome;
 mod patched_fields;
@@ -69,10 +71,12 @@ use crate::linter::rules::{
     self, ObjectView, ProfileUsageView, ProfileView, Rule, RuleCheck, StoredProfile, ValidatedPart,
 };
 
+pub(crate) use causes::apply_repairs;
 pub(crate) use consequences::{Consequence, Consequences};
 pub(crate) use decisions::{Condition, Conditions, Decision, DecisionLookup, ObjectDecision};
 pub use decoding::{DecodingCheck, check_syntax, check_unknown_kinds};
 pub(crate) use decoding::{find_syntax_errors, find_unknown_kinds};
+pub(crate) use indentation::explain_indentation;
 pub(crate) use outcome::LintRun;
 pub use outcome::{
     FixCounts, Fixable, LintOutcome, NotShown, ParserCounts, SkippedDocument, Summary,
@@ -106,10 +110,25 @@ pub(crate) fn lint_snapshot<'a>(
 ) -> LintOutcome {
     let projects = ProjectNames::new(&[snapshot.input, snapshot.context]);
     let mut checked = check_snapshot(snapshot, stored, pairs, &projects, None, settings, None);
+    // A trial cannot repeat `revise`, so the findings that it adds are never folded.
+    let unfiltered = causes::Unfiltered::record(&mut checked.findings);
     revise(&mut checked.findings);
     let is_stored = |finding: &Reported| snapshot.sources.get(finding.place.file).is_stored();
     checked.findings.retain(|finding| !is_stored(finding));
-    summarize_findings(checked, snapshot, stored, pairs, settings).into_outcome()
+    let mut run = summarize_findings(checked, snapshot, stored, pairs, settings);
+    if let Some(unfiltered) = unfiltered {
+        let request = LintRequest::new(
+            snapshot.sources,
+            snapshot.input.files(),
+            snapshot.context.files(),
+            settings,
+        );
+        let relint = |sources: &Sources, edited: &[FileId]| {
+            request.lint_edited(sources, edited, None, &|_, _, _| {})
+        };
+        causes::link_consequences(&mut run.findings, &unfiltered, snapshot, &relint);
+    }
+    run.into_outcome()
 }
 
 /// Returns all findings about the input of a snapshot, regardless of rule selection and suppressions.
@@ -243,12 +262,13 @@ fn lint_item<'a>(
 
 /// Filters, sorts and counts the findings.
 fn summarize_findings<'a>(
-    checked: BatchResult,
+    mut checked: BatchResult,
     snapshot: &Snapshot<'a>,
     stored: &'a Landscape<'a>,
     pairs: &StoredObjects<'a>,
     settings: &Settings,
 ) -> LintRun {
+    explain_indentation(&mut checked.findings, snapshot.input.files().iter().copied());
     let partial = BTreeSet::from_iter(checked.partial);
     let mut run =
         postprocess::build_outcome(snapshot, stored, &partial, checked.findings, settings);

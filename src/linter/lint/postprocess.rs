@@ -62,7 +62,9 @@ pub(super) fn build_outcome(
     } else {
         SuppressionIndex::default()
     };
-    let mut ignored = suppressions.remove_suppressed(&mut findings, sources);
+    let mut ignored = remove_by_either_rule(&mut findings, |findings| {
+        suppressions.remove_suppressed(findings, sources)
+    });
     tracker.record_filter(&findings, FilterReason::Suppressed);
     let auditor = SuppressionAuditor {
         settings,
@@ -85,7 +87,8 @@ pub(super) fn build_outcome(
     findings.append(&mut meta_findings);
     tracker.recount(&findings);
     if let Some(mut baseline) = settings.baseline.clone() {
-        ignored += baseline.remove_accepted(&mut findings);
+        ignored +=
+            remove_by_either_rule(&mut findings, |findings| baseline.remove_accepted(findings));
         tracker.record_filter(&findings, FilterReason::Suppressed);
         auditor.report_stale_entries(&baseline, &mut meta_findings);
         meta_findings.retain(is_selected);
@@ -136,6 +139,27 @@ pub(super) fn build_outcome(
         ..LintOutcome::default()
     };
     LintRun { findings, outcome, consequences }
+}
+
+/// Lets `remove` match the findings by their rule, and then by their former one.
+fn remove_by_either_rule(
+    findings: &mut Vec<Reported>,
+    mut remove: impl FnMut(&mut Vec<Reported>) -> usize,
+) -> usize {
+    let swap_rules = |findings: &mut Vec<Reported>| {
+        for finding in findings {
+            if let Some(former) = finding.former_rule {
+                finding.former_rule = Some(std::mem::replace(&mut finding.rule, former));
+            }
+        }
+    };
+    let mut count = remove(findings);
+    if findings.iter().any(|finding| finding.former_rule.is_some()) {
+        swap_rules(findings);
+        count += remove(findings);
+        swap_rules(findings);
+    }
+    count
 }
 
 fn advise_on_hidden_variants(

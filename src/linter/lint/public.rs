@@ -87,6 +87,8 @@ pub fn lint_paired<'a>(
     let request = LintRequest {
         old,
         pairing: known,
+        // A pairing refers to the parsed objects, so it does not hold for repaired ones.
+        traces_causes: known.is_none(),
         progress: Some(&|done, total| progress.borrow_mut()(done, total)),
         ..LintRequest::new(sources, input, context, settings)
     };

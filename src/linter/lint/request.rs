@@ -3,17 +3,20 @@
 use std::cell::LazyCell;
 use std::collections::HashSet;
 
-use super::{Conditions, DecisionLookup, LintOutcome, check_snapshot, summarize_findings};
-use crate::analysis::Manifests;
+use super::causes::{Unfiltered, link_consequences};
+use super::{
+    BatchResult, Conditions, DecisionLookup, LintOutcome, check_snapshot, summarize_findings,
+};
 use crate::analysis::landscape::pairing::{KnownPairing, StoredObjects};
-use crate::analysis::landscape::{DecodedObject, Landscape, ParsedFile};
+use crate::analysis::landscape::{DecodedObject, InputFile, Landscape, ParsedFile, parse_files};
 use crate::analysis::machine_catalog::coverage::CoverageRecorder;
 use crate::analysis::neighbors::Neighbors;
 use crate::analysis::resolution::projects::ProjectNames;
+use crate::analysis::{Manifests, Snapshot};
 use crate::base::config::Settings;
 use crate::base::reported::Reported;
 use crate::base::revisions::Revisions;
-use crate::base::source::Sources;
+use crate::base::source::{FileId, Sources};
 use crate::linter::lint::outcome::LintRun;
 use crate::linter::neighbors::{NeighborScope, check_neighbors};
 use crate::linter::rules::design::catalog_mismatch;
@@ -39,7 +42,12 @@ pub(crate) struct LintRequest<'a> {
     /// A library user's callback, which is periodically called with the number of validated objects
     /// and the total. The commands use `base::progress` instead.
     pub progress: Option<&'a dyn Fn(usize, usize)>,
+    /// Whether to find the consequences of each mistake, which takes further runs if there is one.
+    pub traces_causes: bool,
 }
+
+/// Changes the findings of a run before they are filtered and counted.
+type Revise<'r> = &'r dyn Fn(LintRequest<'_>, &LintedUpdate<'_>, &mut Vec<Reported>);
 
 /// The objects of a lint run, paired with their old revisions.
 pub(crate) struct LintedUpdate<'a> {
@@ -70,7 +78,13 @@ impl<'a> LintRequest<'a> {
             projects: None,
             coverage: None,
             progress: None,
+            traces_causes: false,
         }
+    }
+
+    /// Makes the run find the consequences of each mistake.
+    pub(crate) fn tracing_causes(self) -> Self {
+        Self { traces_causes: true, ..self }
     }
 
     /// Validates the objects that also appear in `old` as updates.
@@ -79,34 +93,85 @@ impl<'a> LintRequest<'a> {
     }
 
     pub(crate) fn run(self) -> LintOutcome {
-        self.run_with(&|_, _| {}).into_outcome()
+        self.run_with(&|_, _, _| {}).into_outcome()
     }
 
     /// Lets `revise` change the findings before they are filtered and counted.
-    pub(crate) fn run_with(
-        self,
-        revise: &dyn Fn(&LintedUpdate<'_>, &mut Vec<Reported>),
-    ) -> LintRun {
+    pub(crate) fn run_with(self, revise: Revise<'_>) -> LintRun {
         let (run, _) = self.execute(None, revise);
         run
     }
 
     /// Like [`Self::run`], but returns only the findings, with their summaries.
     pub(crate) fn list_findings(self) -> Vec<Reported> {
-        let (run, _) = self.execute(None, &|_, _| {});
+        let (run, _) = self.execute(None, &|_, _, _| {});
         run.findings
     }
 
     /// Lints the new revision of a change that has been simulated.
     pub(crate) fn run_with_decisions(self, decisions: DecisionLookup<'_>) -> (LintRun, Conditions) {
-        self.execute(Some(decisions), &|_, _| {})
+        self.execute(Some(decisions), &|_, _, _| {})
     }
 
     fn execute(
         self,
         decisions: Option<DecisionLookup<'_>>,
-        revise: &dyn Fn(&LintedUpdate<'_>, &mut Vec<Reported>),
+        revise: Revise<'_>,
     ) -> (LintRun, Conditions) {
+        self.validate(decisions, revise, |mut checked, snapshot, update| {
+            let mut unfiltered = None;
+            if self.traces_causes {
+                unfiltered = Unfiltered::record(&mut checked.findings);
+            }
+            checked.findings.extend(self.check_neighbors(update.input));
+            let conditions = std::mem::take(&mut checked.conditions);
+            let mut run =
+                summarize_findings(checked, snapshot, update.old, update.pairs, self.settings);
+            if let Some(unfiltered) = unfiltered {
+                let relint = |sources: &Sources, edited: &[FileId]| {
+                    self.lint_edited(sources, edited, decisions, revise)
+                };
+                link_consequences(&mut run.findings, &unfiltered, snapshot, &relint);
+            }
+            (run, conditions)
+        })
+    }
+
+    /// Returns the unfiltered findings for other `sources`, which differ in the `edited` input files.
+    pub(super) fn lint_edited(
+        self,
+        sources: &Sources,
+        edited: &[FileId],
+        decisions: Option<DecisionLookup<'_>>,
+        revise: Revise<'_>,
+    ) -> Vec<Reported> {
+        let inputs = Vec::from_iter(edited.iter().map(|&file| InputFile { file, fault: None }));
+        let mut parsed = parse_files(sources, &inputs);
+        for old in self.input {
+            if let Ok(position) = edited.binary_search(&old.file) {
+                parsed[position].home = old.home;
+                parsed[position].patch_of.clone_from(&old.patch_of);
+            }
+        }
+        let select = |file: &&'a ParsedFile<'a>| {
+            edited.binary_search(&file.file).map_or(*file, |position| &parsed[position])
+        };
+        let input: Vec<&ParsedFile<'_>> = self.input.iter().map(select).collect();
+        let request = LintRequest::new(sources, &input, self.context, self.settings);
+        LintRequest { projects: self.projects, ..request.updating(self.old) }.validate(
+            decisions,
+            revise,
+            |checked, _, _| checked.findings,
+        )
+    }
+
+    /// Runs the rules, and passes their findings to `finish`.
+    fn validate<R>(
+        self,
+        decisions: Option<DecisionLookup<'_>>,
+        revise: Revise<'_>,
+        finish: impl for<'s> FnOnce(BatchResult, &Snapshot<'s>, &LintedUpdate<'s>) -> R,
+    ) -> R {
         let sources = self.sources;
         let settings = self.settings;
         let known = self.pairing;
@@ -154,10 +219,8 @@ impl<'a> LintRequest<'a> {
             pairs: &pairs,
             exports: &exports,
         };
-        revise(&update, &mut checked.findings);
-        checked.findings.extend(self.check_neighbors(&manifests.input));
-        let conditions = std::mem::take(&mut checked.conditions);
-        (summarize_findings(checked, &snapshot, &stored, &pairs, settings), conditions)
+        revise(self, &update, &mut checked.findings);
+        finish(checked, &snapshot, &update)
     }
 
     fn check_neighbors(self, input: &Landscape<'_>) -> Vec<Reported> {

@@ -8,7 +8,7 @@ use crate::analysis::landscape::DecodedObject;
 use crate::base::finding::{Edit, ErrorType, Finding, Fix, Label, Origin, Severity, Subject};
 use crate::base::message::Message;
 use crate::base::model::path::{FieldPath, element};
-use crate::base::reported::{MissingInput, Reported};
+use crate::base::reported::{MissingInput, Repair, Reported};
 use crate::base::source::{FileId, Place, Span};
 use crate::edit::{remove_enclosing_item, remove_field};
 use crate::linter::rules::Rule;
@@ -34,6 +34,7 @@ pub struct FindingBuilder {
     removal: Option<Removal>,
     missing_input: Option<MissingInput>,
     members: Vec<String>,
+    repair: Option<Edit>,
 }
 
 impl FindingBuilder {
@@ -59,6 +60,7 @@ impl FindingBuilder {
             removal: None,
             missing_input: None,
             members: Vec::new(),
+            repair: None,
         }
     }
 
@@ -200,6 +202,11 @@ impl FindingBuilder {
         }
     }
 
+    /// Attaches a guess that is no fix, and only shows which findings follow from this one.
+    pub(crate) fn repair(self, edit: Option<Edit>) -> Self {
+        Self { repair: edit, ..self }
+    }
+
     /// Names the entries that have the problem, if one finding stands for all of them.
     #[must_use]
     pub(crate) fn members<'n>(self, names: impl Iterator<Item = &'n str>) -> Self {
@@ -306,28 +313,14 @@ pub struct WebhookMutation {
 
 impl WebhookMutation {
     /// Returns a message suffix if the webhook changed this field, or an empty string.
-    fn message_suffix(&self, field: &FieldPath, place: Place) -> String {
+    fn message_suffix(&self, field: &FieldPath) -> String {
+        if !self.emptied.contains(field) {
+            return String::new();
+        }
         let title = self.title;
-        let in_images = field.after(["spec", "machineImages"]).is_some() && field.steps().len() > 2;
-        let in_part = self.part.is_some_and(|part| {
-            part.file == place.file
-                && part.span.start <= place.span.start
-                && place.span.end <= part.span.end
-        });
-        let mut remark = String::new();
-        if in_images && in_part {
-            remark = format!(
-                ". The finding points at `providerConfig` because the {title} webhook generates \
-                 the flavors in `spec.machineImages` from that section"
-            );
-        }
-        if self.emptied.contains(field) {
-            remark += &format!(
-                ". The {title} webhook removed the profile's flavors because `providerConfig` \
-                 lists none"
-            );
-        }
-        remark
+        format!(
+            ". The {title} webhook removed the profile's flavors because `providerConfig` lists none"
+        )
     }
 }
 
@@ -473,7 +466,7 @@ impl<'a> Reporter<'a> {
         }
         if let Some(mutation) = self.mutation {
             let field = to_merged_path(report.field.clone());
-            message = message.append(mutation.message_suffix(&field, place));
+            message = message.append(mutation.message_suffix(&field));
         }
         let finding = Finding {
             rule: self.rule.name,
@@ -506,6 +499,7 @@ impl<'a> Reporter<'a> {
         let mut finding = Reported::from(finding).with_message(message);
         finding.missing_input = report.missing_input;
         finding.members = report.members;
+        finding.repair = report.repair.map(|edit| Repair { file: place.file, edits: vec![edit] });
         let item = match self.target {
             FindingTarget::Object(item) => Some(item),
             FindingTarget::Text(_) => None,

@@ -11,8 +11,10 @@ use crate::base::finding::{Finding, Severity};
 use crate::base::sanitize::escape_prose;
 use crate::base::source::{FileId, Source, Sources, Span};
 use crate::linter::rules::{self, RuleRole};
+use crate::output::findings::{FoldedFinding, fold_consequences};
 
-/// The diagnostics of one file. Secondary locations become related information.
+/// The diagnostics of one file. Secondary locations become related information, and the findings that
+/// follow from another one are only counted there.
 #[must_use]
 pub fn diagnostics(
     findings: &[Finding],
@@ -21,19 +23,20 @@ pub fn diagnostics(
     uris: &dyn DocumentUris,
     encoding: PositionEncoding,
 ) -> Vec<Diagnostic> {
-    findings
+    fold_consequences(findings)
         .iter()
-        .filter(|finding| finding.place.file == file)
+        .filter(|finding| finding.cause.place.file == file)
         .map(|finding| convert_finding(finding, sources, uris, encoding))
         .collect()
 }
 
 fn convert_finding(
-    finding: &Finding,
+    folded: &FoldedFinding<'_>,
     sources: &Sources,
     uris: &dyn DocumentUris,
     encoding: PositionEncoding,
 ) -> Diagnostic {
+    let finding = folded.cause;
     let positions = |file| PositionConverter::new(sources.get(file), encoding);
     let related = finding.related.iter().filter_map(|label| {
         Some(DiagnosticRelatedInformation {
@@ -46,10 +49,11 @@ fn convert_finding(
     });
     let related: Vec<DiagnosticRelatedInformation> = related.collect();
     let text = format!("{}{}", finding.lead(), finding.display_message());
-    let message = with_help(&text, finding.help.as_deref());
+    let mut message = with_help(&text, finding.help.as_deref());
+    message.extend(folded.describe_consequences().map(|line| format!("\n{}", escape_prose(&line))));
     Diagnostic {
         range: positions(finding.place.file).range(finding.place.span),
-        severity: Some(convert_severity(finding.severity)),
+        severity: Some(convert_severity(folded.severity())),
         code: Some(NumberOrString::String(finding.rule.to_owned())),
         code_description: find_docs_uri(finding.rule).map(|href| CodeDescription { href }),
         source: Some("cpcap".to_owned()),

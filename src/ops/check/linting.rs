@@ -54,7 +54,7 @@ pub(super) fn lint_change(
         coverage: request.coverage,
         ..LintRequest::new(request.sources, &files.new, &context, request.settings)
     };
-    let (run, conditions) = lint.run_with_decisions(decisions);
+    let (run, conditions) = lint.tracing_causes().run_with_decisions(decisions);
     let LintRun { mut findings, outcome: LintOutcome { summary, skipped, .. }, .. } = run;
     let upgrade = take_release_findings(request, decisions, &mut findings);
     let total = findings.len();

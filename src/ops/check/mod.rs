@@ -2,6 +2,7 @@
 
 mod base_findings;
 mod broken_documents;
+mod causes;
 mod decisions;
 mod dry_run;
 mod files;
@@ -34,6 +35,7 @@ use crate::compare::verdict::GapSubject;
 use crate::compare::verdict::{Assessment, LandscapePolicy};
 use crate::gardener::flavor_map::comparison::EditTrust;
 
+use causes::Causes;
 use linting::lint_change;
 pub(crate) use new_findings::LintComparison;
 pub(crate) use unread_neighbors::{UnreadContent, UnreadFile};
@@ -62,6 +64,7 @@ pub(crate) struct CheckRequest<'a> {
 /// What a check finds besides the comparison of profiles and Shoots.
 pub(crate) struct ChangeFindings {
     lint: LintComparison,
+    causes: Causes,
     /// One for each changed object of another kind that a Shoot depends on.
     neighbor_edits: Vec<neighbors::NeighborChange>,
     /// The names of the unread files that a Shoot may depend on, each with its finding.
@@ -80,6 +83,19 @@ impl ChangeFindings {
 
     /// Assesses the change together with these findings.
     pub(crate) fn assess<'a>(
+        mut self,
+        comparison: &'a Comparison<'a>,
+        request: CheckRequest<'_>,
+        policy: LandscapePolicy<'a>,
+    ) -> Assessment<'a> {
+        let causes = std::mem::take(&mut self.causes);
+        let mut assessment = self.collect_items(comparison, request.sources, policy);
+        causes.mark_consequences(&mut assessment, request);
+        assessment.mark_consequent_gaps(request.sources);
+        assessment
+    }
+
+    fn collect_items<'a>(
         self,
         comparison: &'a Comparison<'a>,
         sources: &Sources,
@@ -150,6 +166,7 @@ pub(crate) fn check_change<'a>(
     let neighbors = Neighbors::new(sources, &current, Some(&files.list_base()));
     let linted = lint_change(request, &files, &neighbors, &comparison);
     let answers = dry_run.as_deref_mut().unwrap_or_default();
+    let causes = Causes::new(&linted.findings, request);
     let mut lint = LintComparison::new(request, linted, &comparison, existing, answers);
     lint.add_broken_documents(&files, sources);
 
@@ -163,5 +180,8 @@ pub(crate) fn check_change<'a>(
         .filter_map(|file| Some((file.name.clone(), file.find_user(&neighbors)?)))
         .collect();
     let wrapper_edits = wrappers::find_wrapper_edits(request);
-    (comparison, ChangeFindings { lint, neighbor_edits, unread_files, wrapper_edits, dry_run })
+    (
+        comparison,
+        ChangeFindings { lint, causes, neighbor_edits, unread_files, wrapper_edits, dry_run },
+    )
 }

@@ -12,7 +12,7 @@ use crate::base::message::Message;
 use crate::base::reported::Reported;
 use crate::base::sort::StableSort as _;
 use crate::base::source::Sources;
-use crate::compare::plan::{Comparison, DryRunResult, drop_follow_up_errors, fold_shared_mistakes};
+use crate::compare::plan::{Comparison, DryRunResult, fold_shared_mistakes};
 use crate::compare::verdict::{Assessment, Category, ExitPolicy, LandscapePolicy, LikelyMistake};
 use crate::linter::lint::Condition;
 use crate::linter::rules::provider::already_in_parent;
@@ -96,7 +96,6 @@ impl LintComparison {
             }
         }
         let rejections = &comparison.rejections;
-        drop_follow_up_errors(&mut result.errors, rejections);
         drop_inherited_errors(&mut result.errors, rejections);
         fold_shared_mistakes(&mut result.errors, rejections);
         let changed: Vec<_> = comparison.diff.objects.iter().map(|object| object.item).collect();

@@ -86,7 +86,7 @@ impl EditedFiles {
         };
         let (comparison, lint) = check_change(check, &mut storage.check);
         let comparison = storage.comparison.insert(comparison);
-        let mut assessment = lint.assess(comparison, sources, request.policy);
+        let mut assessment = lint.assess(comparison, check, request.policy);
         if request.finds_mistakes {
             LandscapeMistakes::default().add_to(&mut assessment, check);
         }

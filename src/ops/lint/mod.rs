@@ -18,7 +18,7 @@ use crate::base::source::{FileId, Sources};
 use crate::linter::lint::{Consequences, LintOutcome};
 
 use fix::FixJob;
-pub(crate) use run::lint_with_coverage;
+pub(crate) use run::{lint_with_coverage, lint_without_causes};
 pub(crate) use upgrade::UpgradeTarget;
 
 /// The input and options for one landscape.

@@ -14,9 +14,27 @@ pub(crate) fn lint_with_coverage(
     settings: &Settings,
     coverage: Option<&CoverageRecorder>,
 ) -> LintRun {
+    lint_files(sources, inputs, settings, |request| {
+        LintRequest { coverage, ..request.tracing_causes() }.run_with(&revise_findings)
+    })
+}
+
+/// Like [`lint_with_coverage`], for a caller that does not ask which findings follow from others.
+pub(crate) fn lint_without_causes(
+    sources: &Sources,
+    inputs: [&[InputFile]; 3],
+    settings: &Settings,
+) -> LintRun {
+    lint_files(sources, inputs, settings, |request| request.run_with(&revise_findings))
+}
+
+fn lint_files(
+    sources: &Sources,
+    inputs: [&[InputFile]; 3],
+    settings: &Settings,
+    run: impl FnOnce(LintRequest<'_>) -> LintRun,
+) -> LintRun {
     let files = inputs.map(|inputs| parse_files(sources, inputs));
     let [input, context, old] = files.each_ref().map(Vec::from_iter);
-    let request = LintRequest::new(sources, &input, &context, settings).updating(&old);
-    LintRequest { coverage, ..request }
-        .run_with(&|update, findings| revise_findings(request, update, findings))
+    run(LintRequest::new(sources, &input, &context, settings).updating(&old))
 }

@@ -20,7 +20,7 @@ use crate::base::revisions::{Revisions, Side};
 use crate::base::source::Sources;
 use crate::linter::lint::LintOutcome;
 use crate::linter::rules::size::client_side_apply;
-use crate::ops::lint::lint_with_coverage;
+use crate::ops::lint::lint_without_causes;
 
 /// The result of verifying a migration.
 #[derive(Debug)]
@@ -103,8 +103,7 @@ impl VerificationSources {
         let settings = Settings { operation, silences: false, ..settings.clone() };
         let old = if operation == Operation::Update { &self.stored[..] } else { &[] };
         let context = [&self.around.new[..], &self.users].concat();
-        lint_with_coverage(&self.sources, [&self.after, &context, old], &settings, None)
-            .into_outcome()
+        lint_without_causes(&self.sources, [&self.after, &context, old], &settings).into_outcome()
     }
 }
 

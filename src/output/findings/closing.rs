@@ -10,6 +10,7 @@ use crate::base::reported::MissingInput;
 use crate::base::sort::StableSort as _;
 use crate::base::source::Sources;
 use crate::linter::lint::{Consequence, Consequences};
+use crate::output::findings::FoldedFinding;
 use crate::output::{Color, Document, StyledText, TextStyle};
 
 /// Longer lists of objects, files and rules are cut off.
@@ -40,22 +41,15 @@ pub(super) fn replaces_excerpt(finding: &Finding, consequences: &Consequences) -
 
 /// Builds the lines for `findings`, which are some of `all`.
 pub(super) fn build(
-    findings: &[&Finding],
+    findings: &[&FoldedFinding<'_>],
     all: &[Finding],
     consequences: &Consequences,
     sources: &Sources,
 ) -> Document {
     let accepted = consequences.list_accepted(all);
-    let is_invalid = |finding: &&Finding| consequences.of(finding) == Consequence::InvalidInput;
-    let input_rules: HashSet<_> =
-        all.iter().filter(is_invalid).map(|finding| finding.rule).collect();
-    let topics = findings.iter().filter_map(|&finding| {
+    let topics = findings.iter().flat_map(|folded| list_decisive(folded)).filter_map(|finding| {
         let is_accepted = accepted.contains(&*finding.subject);
-        let cause = finding.cause.as_ref();
-        let follows_input = cause.is_some_and(|cause| input_rules.contains(cause.rule));
         let topic = match consequences.of(finding) {
-            // After a syntax error, the API server does not get to see the object.
-            Consequence::Rejected if follows_input => Topic::InvalidInput,
             Consequence::Rejected => Topic::Rejected,
             Consequence::InvalidInput => Topic::InvalidInput,
             Consequence::BlocksUpgrade => Topic::BlocksUpgrade,
@@ -84,6 +78,15 @@ pub(super) fn build(
         }
     }
     document
+}
+
+/// Returns the cause, unless only its consequences show what happens to the objects.
+fn list_decisive<'f>(folded: &FoldedFinding<'f>) -> Vec<&'f Finding> {
+    let severity = folded.severity();
+    if folded.cause.severity == severity {
+        return vec![folded.cause];
+    }
+    folded.consequences.iter().copied().filter(|finding| finding.severity == severity).collect()
 }
 
 fn mark(topic: Topic, findings: &[&Finding]) -> StyledText {
@@ -176,12 +179,15 @@ fn split_by_reason(findings: Vec<&Finding>) -> Vec<Vec<&Finding>> {
     reasons.into_iter().map(|(_, objects)| objects.concat()).collect()
 }
 
-/// `a/b (4), c/d, e/f and 2 more rules`. Causes come first, and then the most frequent.
+/// `a/b (4), c/d, e/f and 2 more rules`, the most frequent first. A consequence counts as its cause.
 fn count_rules(findings: &[&Finding]) -> String {
-    let mut rules = group_by_key(findings.iter().map(|finding| (finding.rule, finding)));
-    rules.stable_sort_by_key(|(_, findings)| {
-        (findings.iter().all(|finding| finding.cause.is_some()), Reverse(findings.len()))
+    let mut seen = HashSet::new();
+    let causes = findings.iter().filter_map(|finding| match &finding.cause {
+        Some(cause) => seen.insert(cause.key()).then_some((cause.rule, ())),
+        None => Some((finding.rule, ())),
     });
+    let mut rules = group_by_key(causes);
+    rules.stable_sort_by_key(|(_, findings)| Reverse(findings.len()));
     let names = rules.iter().take(MAX_LISTED).map(|(rule, findings)| match findings.len() {
         1 => (*rule).to_owned(),
         count => format!("{rule} ({count})"),

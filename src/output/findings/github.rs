@@ -3,12 +3,14 @@
 use std::io::{self, Write};
 
 use crate::analysis::messages;
-use crate::base::finding::{Finding, Severity};
+use crate::base::finding::Severity;
 use crate::base::sanitize::escape_text;
 use crate::base::source::Sources;
 use crate::linter::lint::LintOutcome;
 use crate::output::findings::origins::{locate_in_repository, name_file};
-use crate::output::findings::{FindingDisplayOptions, full_message};
+use crate::output::findings::{
+    FindingDisplayOptions, FoldedFinding, fold_consequences, full_message,
+};
 
 pub(super) fn write(
     outcome: &LintOutcome,
@@ -17,8 +19,9 @@ pub(super) fn write(
     out: &mut dyn Write,
 ) -> io::Result<()> {
     let findings = locate_in_repository(&outcome.findings, sources);
-    for by_file in findings.chunk_by(|a, b| a.place.file == b.place.file) {
-        let name = options.relative_path(name_file(by_file[0].place.file, sources));
+    let folded = fold_consequences(findings.iter());
+    for by_file in folded.chunk_by(|a, b| a.cause.place.file == b.cause.place.file) {
+        let name = options.relative_path(name_file(by_file[0].cause.place.file, sources));
         let title = format!("{name}: {}", messages::pluralize(by_file.len(), "finding"));
         writeln!(out, "::group::{}", escape_message(&title))?;
         for finding in by_file {
@@ -30,12 +33,13 @@ pub(super) fn write(
 }
 
 fn write_annotation(
-    finding: &Finding,
+    folded: &FoldedFinding<'_>,
     sources: &Sources,
     options: FindingDisplayOptions<'_>,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    let command = match finding.severity {
+    let finding = folded.cause;
+    let command = match folded.severity() {
         Severity::Error => "error",
         Severity::Warning => "warning",
         Severity::Note => "notice",
@@ -50,7 +54,9 @@ fn write_annotation(
     if end.line == start.line {
         write!(out, ",endLine={},endColumn={}", end.line, end.column)?;
     }
-    writeln!(out, "::{}", escape_message(&full_message(finding, sources)))
+    let mut message = full_message(finding, sources);
+    message.extend(folded.describe_consequences().map(|line| format!("\n{line}")));
+    writeln!(out, "::{}", escape_message(&message))
 }
 
 /// Escapes a message. A newline would end the command, and `%` starts an escape.

@@ -1,16 +1,18 @@
 //! The default format: findings with source excerpts.
 
-use std::collections::{BTreeMap, BTreeSet, HashMap};
+use std::collections::HashMap;
 use std::io::{self, Write};
 
-use crate::base::finding::{Finding, Label, Severity, Subject};
-use crate::base::model::path::FieldPath;
-use crate::base::source::{FileId, Place, Source, Sources, Span};
+use crate::base::finding::{Finding, Label, Severity};
+use crate::base::source::{Place, Source, Sources, Span};
 use crate::linter::lint::{Consequences, LintOutcome};
 use crate::output::excerpt::{Excerpt, ExcerptRenderer, ExcerptTitle, LONG_LINE};
+use crate::output::findings::folding::{FoldedFinding, describe_consequences, fold_consequences};
 use crate::output::findings::shoot_groups::group_across_shoots;
 use crate::output::findings::similar::{SimilarFindings, group_by_cause};
-use crate::output::findings::{FindingDisplayOptions, select_most_severe, statistics, summary};
+use crate::output::findings::{
+    FindingDisplayOptions, select_most_severe, statistics, summarize_folded, summary,
+};
 use crate::output::findings::{closing, compact};
 use crate::output::{Color, Document, StyledText, TextStyle};
 
@@ -28,70 +30,99 @@ pub(super) fn write(
 ) -> io::Result<()> {
     if options.statistics {
         statistics::write(outcome, options, out)?;
-        return write_summary(outcome, options, out);
+        return write_summary(summary(&outcome.summary), outcome, options, out);
     }
     let shows_all = options.max_findings == usize::MAX;
-    let (gaps, excerpted): (Vec<&Finding>, Vec<&Finding>) = outcome
-        .findings
+    let folded = fold_consequences(&outcome.findings);
+    let (gaps, excerpted): (Vec<_>, Vec<_>) = folded
         .iter()
-        .partition(|finding| !shows_all && closing::replaces_excerpt(finding, consequences));
+        .partition(|finding| !shows_all && closing::replaces_excerpt(finding.cause, consequences));
     write_excerpts(excerpted, outcome, sources, options, out)?;
     // A single excerpt is its own summary, but nothing else shows the gaps.
     let is_summarized = !options.quiet && outcome.findings.len() > 1;
-    let summarized = if is_summarized { outcome.findings.iter().collect() } else { gaps };
+    let summarized = if is_summarized { folded.iter().collect() } else { gaps };
     options.print(&closing::build(&summarized, &outcome.findings, consequences, sources), out)?;
     if let Some(advice) = consequences.migration_advice.as_ref().filter(|_| !options.quiet) {
         options.print(&Document::from_line([format!("help: {advice}")]), out)?;
     }
-    write_summary(outcome, options, out)
+    write_summary(summarize_folded(&outcome.summary, &folded), outcome, options, out)
+}
+
+/// A finding that gets an excerpt.
+struct Shown<'f> {
+    finding: &'f Finding,
+    /// The findings that are only counted below it.
+    consequences: &'f [&'f Finding],
+    /// Set if its cause is shown above it.
+    cause: Option<&'f Finding>,
+}
+
+/// With `shows_all`, the consequences come after their cause. Otherwise they are folded.
+fn list_shown<'f>(findings: Vec<&'f FoldedFinding<'f>>, shows_all: bool) -> Vec<Shown<'f>> {
+    let mut shown = Vec::new();
+    for FoldedFinding { cause, consequences } in findings {
+        if shows_all {
+            shown.push(Shown { finding: cause, consequences: &[], cause: None });
+            for finding in consequences {
+                shown.push(Shown { finding, consequences: &[], cause: Some(cause) });
+            }
+        } else {
+            shown.push(Shown { finding: cause, consequences, cause: None });
+        }
+    }
+    shown
 }
 
 fn write_excerpts(
-    mut findings: Vec<&Finding>,
+    folded: Vec<&FoldedFinding<'_>>,
     outcome: &LintOutcome,
     sources: &Sources,
     options: FindingDisplayOptions<'_>,
     out: &mut dyn Write,
 ) -> io::Result<()> {
     let mut renderer = ExcerptRenderer::new(sources, options.terminal_options());
+    let shows_all = options.max_findings == usize::MAX;
+    let shown = list_shown(folded, shows_all);
+    let by_address: HashMap<*const Finding, &Shown<'_>> =
+        shown.iter().map(|shown| (std::ptr::from_ref(shown.finding), shown)).collect();
+    let look_up = |finding: &Finding| by_address[&std::ptr::from_ref(finding)];
+    let mut findings: Vec<&Finding> = shown.iter().map(|shown| shown.finding).collect();
     let groups = options.folded.then(|| group_across_shoots(findings.iter().copied()));
     match &groups {
         Some(groups) => findings = groups.iter().map(|group| group.first).collect(),
         // The API server reports some errors twice on update. Show them once.
         None => findings.dedup(),
     }
-    let folded = |index: usize| groups.as_ref()?.get(index).filter(|group| group.count > 1);
-    // Follow-on findings are listed below their cause instead of getting their own excerpt.
-    let (findings, follow_ons) =
-        if options.folded { (findings, BTreeMap::new()) } else { split_by_cause(findings) };
-    let shows_all = options.max_findings == usize::MAX;
-    let similar = group_by_cause(&findings, |index| shows_all || folded(index).is_some());
+    let across_shoots = |index: usize| groups.as_ref()?.get(index).filter(|group| group.count > 1);
+    let similar = group_by_cause(&findings, |index| shows_all || across_shoots(index).is_some());
+    let list_consequences = |group: &SimilarFindings<'_>| -> Vec<&Finding> {
+        let members = std::iter::once(&group.first).chain(&group.others);
+        members.flat_map(|member| look_up(member).consequences).copied().collect()
+    };
     // When truncating, keep the most severe findings in their original order.
     let severities = similar.iter().map(|group| {
-        let caused = follow_ons.get(&cause_key(group.first)).into_iter().flatten();
-        caused.map(|finding| finding.severity).fold(group.first.severity, Severity::max)
+        let caused = list_consequences(group).into_iter().map(|finding| finding.severity);
+        caused.fold(group.first.severity, Severity::max)
     });
-    let shown = select_most_severe(severities, options.max_findings);
+    let selected = select_most_severe(severities, options.max_findings);
     let mut text = String::new();
     let mut hidden = 0;
     let mut hint = " (--max-findings 0 shows all)";
-    for (group, is_shown) in similar.iter().zip(shown) {
-        let members = std::iter::once(&group.first).chain(&group.others);
-        let caused = members.filter_map(|cause| follow_ons.get(&cause_key(cause)));
-        let caused = caused.flatten().copied();
-        if !is_shown {
-            hidden += 1 + group.others.len() + caused.count();
+    for (group, is_selected) in similar.iter().zip(selected) {
+        let caused = list_consequences(group);
+        if !is_selected {
+            hidden += 1 + group.others.len() + caused.len();
             continue;
         }
-        if let Some(group) = folded(group.index) {
+        if let Some(group) = across_shoots(group.index) {
             compact::write_group(group, sources, options, out)?;
         } else {
             text.clear();
-            let first = group.first;
             let owner = object_prefix(group.first, outcome);
-            draw_finding(first, &owner, sources, options, &mut renderer, &mut text)?;
+            draw_finding(group.first, &owner, sources, options, &mut renderer, &mut text)?;
             out.write_all(text.as_bytes())?;
-            options.print(&build_notes(group, caused, shows_all, &mut hint, sources), out)?;
+            let cause = look_up(group.first).cause;
+            options.print(&build_notes(group, cause, &caused, &mut hint, sources), out)?;
         }
         writeln!(out)?;
     }
@@ -105,37 +136,34 @@ fn write_excerpts(
     Ok(())
 }
 
-/// Returns the lines below an excerpt: the similar findings, and the findings that they cause.
-/// The first line about similar findings takes the `hint`.
-fn build_notes<'f>(
+/// Returns the lines below an excerpt: the similar findings, its cause, and what it causes.
+/// The first line that leaves something out takes the `hint`.
+fn build_notes(
     group: &SimilarFindings<'_>,
-    caused: impl Iterator<Item = &'f Finding>,
-    shows_all: bool,
+    cause: Option<&Finding>,
+    caused: &[&Finding],
     hint: &mut &str,
     sources: &Sources,
 ) -> Document {
     let mut notes = Document::default();
-    let mut describe_others = |group: &SimilarFindings<'_>| {
-        group.describe_others(sources).map(|line| line + std::mem::take(hint))
-    };
-    if let Some(line) = describe_others(group) {
-        notes.paragraph(2, StyledText::prose(&line));
+    if let Some(line) = group.describe_others(sources) {
+        notes.paragraph(2, StyledText::prose(&(line + std::mem::take(hint))));
     }
     for line in group.list_other_helps(sources) {
         notes.hanging_paragraph(4, Vec::new(), StyledText::prose(&line));
     }
-    let (inherited, own): (Vec<_>, Vec<_>) = caused.partition(|finding| is_inherited(finding));
-    let follow_ons = group_by_cause(&own, |_| shows_all).into_iter().flat_map(|group| {
-        std::iter::once(describe_consequence(group.first, sources)).chain(describe_others(&group))
-    });
-    for line in follow_ons.chain(describe_inheritance(&inherited)) {
+    if let Some(cause) = cause {
+        let line = format!("this follows from {} at {}", cause.rule, sources.place_of(cause.place));
         notes.hanging_paragraph(2, Vec::new(), StyledText::prose(&line));
+    }
+    if let Some(line) = describe_consequences(group.first, caused) {
+        notes.hanging_paragraph(2, Vec::new(), StyledText::prose(&(line + std::mem::take(hint))));
     }
     notes
 }
 
-/// Writes the summary line.
 fn write_summary(
+    line: String,
     outcome: &LintOutcome,
     options: FindingDisplayOptions<'_>,
     out: &mut dyn Write,
@@ -143,7 +171,6 @@ fn write_summary(
     if options.quiet {
         return Ok(());
     }
-    let line = summary(&outcome.summary);
     let worst = outcome.findings.iter().map(|finding| finding.severity).max();
     let color = if outcome.summary.validated_nothing() { Color::Yellow } else { Color::Green };
     let style = worst.map_or(TextStyle::new(color), TextStyle::for_severity).bold();
@@ -169,83 +196,6 @@ pub fn write_fatal_error(
     let excerpt = Excerpt { message, title, severity: Severity::Error, help, place, labels: &[] };
     ExcerptRenderer::new(sources, options.terminal_options()).draw(&excerpt, &mut text)?;
     writeln!(out, "{text}")
-}
-
-/// Identifies a finding as the cause of others.
-type FindingKey<'a> = (&'a str, &'a FieldPath, Place);
-
-fn cause_key(finding: &Finding) -> FindingKey<'_> {
-    (finding.rule, &finding.field, finding.place)
-}
-
-/// Splits findings into independent ones and follow-on findings, which are keyed by their root
-/// cause.
-fn split_by_cause(
-    findings: Vec<&Finding>,
-) -> (Vec<&Finding>, BTreeMap<FindingKey<'_>, Vec<&Finding>>) {
-    let causes: HashMap<FindingKey<'_>, Option<FindingKey<'_>>> = findings
-        .iter()
-        .map(|finding| {
-            let cause = finding.cause.as_ref();
-            let cause = cause.map(|cause| (cause.rule, &cause.field, cause.place));
-            (cause_key(finding), cause)
-        })
-        .collect();
-    let mut consequences: BTreeMap<FindingKey<'_>, Vec<&Finding>> = BTreeMap::new();
-    let mut independent = Vec::new();
-    for finding in findings {
-        let mut root = cause_key(finding);
-        // The iteration limit guards against cycles.
-        for _ in 0..causes.len() {
-            match causes.get(&root) {
-                Some(Some(cause)) if causes.contains_key(cause) => root = *cause,
-                _ => break,
-            }
-        }
-        if root == cause_key(finding) || causes.get(&root).is_some_and(Option::is_some) {
-            independent.push(finding);
-        } else {
-            consequences.entry(root).or_default().push(finding);
-        }
-    }
-    (independent, consequences)
-}
-
-/// Whether a finding only repeats one about the parent.
-fn is_inherited(finding: &Finding) -> bool {
-    let cause = finding.cause.as_ref();
-    finding.inherited && cause.is_some_and(|cause| cause.subject.is_some())
-}
-
-/// Summarizes the NamespacedCloudProfiles that inherit a problem, if any.
-fn describe_inheritance(findings: &[&Finding]) -> Option<String> {
-    let children: BTreeSet<(FileId, &Subject)> = findings
-        .iter()
-        .map(|finding| {
-            let place = finding.related.last().map_or(finding.place, |label| label.place);
-            (place.file, &*finding.subject)
-        })
-        .collect();
-    let (_, first) = children.first()?;
-    let name = [&first.namespace, &first.name].map(|part| part.as_deref().unwrap_or_default());
-    let name = name.join("/");
-    let subject = match children.len() {
-        1 => format!("NamespacedCloudProfile `{name}` inherits"),
-        count => format!("{count} NamespacedCloudProfiles, such as `{name}`, inherit"),
-    };
-    Some(format!("{subject} this from the parent"))
-}
-
-fn describe_consequence(finding: &Finding, sources: &Sources) -> String {
-    let source = sources.get(finding.place.file);
-    let line = source.position(finding.place.span.start).line;
-    format!(
-        "this probably also causes: {}[{}] {} (line {line}): {}",
-        finding.severity,
-        finding.rule,
-        finding.field,
-        finding.display_message()
-    )
 }
 
 /// Returns the object's kind and name as a prefix, if its file contains several objects.

@@ -101,8 +101,7 @@ struct JsonFinding<'a> {
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schemars(default)]
     afterwards: bool,
-    /// The probable cause: a finding about the same object or its parent, which should be fixed
-    /// first.
+    /// The finding that this one follows from, which should be fixed first.
     #[serde(skip_serializing_if = "Option::is_none")]
     follows: Option<JsonFollows<'a>>,
     /// The offending value.
@@ -132,10 +131,10 @@ struct JsonFollows<'a> {
     /// Its path.
     #[serde(skip_serializing_if = "Option::is_none")]
     field: Option<&'a FieldPath>,
-    /// The parent's file, if the cause is in the parent.
+    /// Its file, if it is about another object.
     #[serde(skip_serializing_if = "Option::is_none")]
     file: Option<&'a str>,
-    /// The parent, if the cause is in the parent.
+    /// Its object, if that is another one.
     #[serde(flatten)]
     subject: Option<&'a Subject>,
 }

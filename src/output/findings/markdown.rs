@@ -4,11 +4,13 @@
 use std::io::{self, Write};
 
 use crate::analysis::messages;
-use crate::base::finding::{Finding, Severity};
+use crate::base::finding::Severity;
 use crate::base::source::{Place, Sources};
 use crate::linter::lint::LintOutcome;
 use crate::output::add_landscape_to_title;
-use crate::output::findings::{FindingDisplayOptions, format_counts, summary};
+use crate::output::findings::{
+    FindingDisplayOptions, FoldedFinding, fold_consequences, format_counts, summarize_folded,
+};
 use crate::output::markdown::{COMMENT_LIMIT, escape_comment as escape};
 
 /// The bytes reserved for headings and the truncation notice.
@@ -26,19 +28,20 @@ pub(super) fn write(
         Some(Severity::Error | Severity::Warning) => "⚠️",
         _ => "✅",
     };
+    let folded = fold_consequences(&outcome.findings);
     if !options.quiet {
         writeln!(
             out,
             "### {icon} {}\n\n{}",
             escape(&add_landscape_to_title("cpcap lint", sources)),
-            escape(&summary(&outcome.summary))
+            escape(&summarize_folded(&outcome.summary, &folded))
         )?;
     }
     let mut available = COMMENT_LIMIT - RESERVE;
     let mut omitted = Vec::new();
     for severity in Severity::ALL {
-        let findings: Vec<&Finding> =
-            outcome.findings.iter().filter(|finding| finding.severity == severity).collect();
+        let findings: Vec<&FoldedFinding<'_>> =
+            folded.iter().filter(|finding| finding.severity() == severity).collect();
         let mut entries = Vec::new();
         for finding in &findings {
             let entry = format_entry(finding, sources, options);
@@ -76,10 +79,11 @@ pub(super) fn write(
 
 /// Formats a finding with its related locations and help.
 fn format_entry(
-    finding: &Finding,
+    folded: &FoldedFinding<'_>,
     sources: &Sources,
     options: FindingDisplayOptions<'_>,
 ) -> String {
+    let finding = folded.cause;
     let place = |place: Place| {
         let source = sources.get(place.file);
         let position = source.position(place.span.start);
@@ -94,8 +98,8 @@ fn format_entry(
         let location = escape(&place(label.place));
         text += &format!("  - {location}: {}\n", escape(&label.text));
     }
-    if let Some(help) = &finding.help {
-        text += &format!("  - {}\n", escape(help));
+    for line in finding.help.iter().chain(&folded.describe_consequences()) {
+        text += &format!("  - {}\n", escape(line));
     }
     text
 }

@@ -5,6 +5,7 @@ mod closing;
 pub(crate) mod codes;
 mod compact;
 mod fingerprint;
+mod folding;
 mod github;
 mod gitlab;
 mod human;
@@ -35,6 +36,7 @@ use crate::output::{Document, TerminalOptions};
 use crate::output::runner_commands::escape_runner_commands;
 
 pub use checkout::Checkout;
+pub(crate) use folding::{FoldedFinding, fold_consequences};
 pub(crate) use human::partition_labels;
 pub use human::write_fatal_error;
 pub use json::{Report as JsonReport, SCHEMA_VERSION};
@@ -157,33 +159,38 @@ const NOTHING_VALIDATED: &str = "no profiles or Shoots were validated";
 /// Formats the summary line, without a newline.
 #[must_use]
 pub fn summary(summary: &Summary) -> String {
-    let Summary {
-        files,
-        documents,
-        skipped,
-        errors,
-        warnings,
-        notes,
-        ignored,
-        not_shown,
-        fixable,
-        fixes,
-    } = *summary;
-    let mut counts = format_counts(&[(errors, "error"), (warnings, "warning"), (notes, "note")]);
-    if counts.is_empty() {
-        let result = if summary.validated_nothing() { NOTHING_VALIDATED } else { "no findings" };
-        counts.push(result.to_owned());
+    let Summary { errors, warnings, notes, .. } = *summary;
+    let counts = format_counts(&[(errors, "error"), (warnings, "warning"), (notes, "note")]);
+    format_summary(summary, &counts.join(", "))
+}
+
+/// Like [`summary`], but counts the consequences apart from their causes.
+fn summarize_folded(totals: &Summary, findings: &[FoldedFinding<'_>]) -> String {
+    let count: usize = findings.iter().map(|finding| finding.consequences.len()).sum();
+    if count == 0 {
+        return summary(totals);
     }
-    let mut line = format!(
-        "{} in {}, {}",
-        counts.join(", "),
-        pluralize(files, "file"),
-        pluralize(documents, "document")
-    );
+    let causes = folding::count_by_severity(findings.iter().map(|finding| finding.cause));
+    let consequences = pluralize(count, "finding");
+    let verb = if count == 1 { "follows" } else { "follow" };
+    let pronoun = if findings.len() == 1 { "it" } else { "them" };
+    let counts = format!("{}, and {consequences} that {verb} from {pronoun},", causes.join(", "));
+    format_summary(totals, &counts)
+}
+
+fn format_summary(summary: &Summary, counts: &str) -> String {
+    let Summary { files, documents, skipped, ignored, not_shown, fixable, fixes, .. } = *summary;
+    let result = match counts {
+        "" if summary.validated_nothing() => NOTHING_VALIDATED,
+        "" => "no findings",
+        counts => counts,
+    };
+    let mut line =
+        format!("{result} in {}, {}", pluralize(files, "file"), pluralize(documents, "document"));
     if skipped > 0 {
         line += &format!(" ({skipped} skipped)");
     }
-    if summary.validated_nothing() && errors + warnings + notes > 0 {
+    if summary.validated_nothing() && !counts.is_empty() {
         line += &format!("; {NOTHING_VALIDATED}");
     }
     if ignored > 0 {

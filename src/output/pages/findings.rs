@@ -1,5 +1,7 @@
 //! Renders lint findings as HTML, with source excerpts and links to the rule documentation.
 
+use std::collections::HashMap;
+
 use maud::{Markup, html};
 
 use crate::analysis::messages::pluralize;
@@ -10,11 +12,15 @@ use crate::base::source::Sources;
 use crate::linter::lint::FilteredCounts;
 use crate::output::TerminalOptions;
 use crate::output::excerpt::ExcerptRenderer;
-use crate::output::findings::{format_counts, group_similar, partition_labels};
+use crate::output::findings::{
+    FoldedFinding, fold_consequences, format_counts, group_similar, partition_labels,
+};
 use crate::output::html::render_message;
 
 /// The maximum number of findings on a page.
 const MAX_FINDINGS: usize = 500;
+/// The maximum number of findings below their cause.
+const MAX_CONSEQUENCES: usize = 20;
 /// The width of an excerpt, in columns.
 const WIDTH: usize = 100;
 
@@ -30,10 +36,13 @@ pub(super) fn render_findings(
             notes => html! { p { "Not shown: " (notes.join(", ")) "." } },
         };
     }
-    let mut shown: Vec<&Finding> = findings.to_vec();
-    shown.stable_sort_by_key(|finding| std::cmp::Reverse(finding.severity));
-    shown.truncate(MAX_FINDINGS);
-    let omitted = findings.len() - shown.len();
+    let mut folded = fold_consequences(findings.iter().copied());
+    folded.stable_sort_by_key(|finding| std::cmp::Reverse(finding.severity()));
+    let omitted = folded.split_off(folded.len().min(MAX_FINDINGS)).len();
+    let by_cause: HashMap<_, _> =
+        folded.iter().map(|finding| (std::ptr::from_ref(finding.cause), finding)).collect();
+    let look_up = |finding: &Finding| by_cause[&std::ptr::from_ref(finding)];
+    let mut shown: Vec<&Finding> = folded.iter().map(|finding| finding.cause).collect();
     // The API server reports some errors twice on update. Show them once.
     shown.dedup();
     let options = TerminalOptions { width: WIDTH, color: false };
@@ -43,13 +52,13 @@ pub(super) fn render_findings(
         ul.findings {
             @for group in &groups {
                 li {
-                    (render_finding(group.first, sources, &mut renderer))
+                    (render_cause(look_up(group.first), sources, &mut renderer))
                     @if !group.others.is_empty() {
                         details {
                             summary { (group.others.len()) " more like this" }
                             ul.findings {
                                 @for other in &group.others {
-                                    li { (render_finding(other, sources, &mut renderer)) }
+                                    li { (render_cause(look_up(other), sources, &mut renderer)) }
                                 }
                             }
                         }
@@ -59,6 +68,33 @@ pub(super) fn render_findings(
         }
         @if omitted > 0 {
             p { (omitted) " more not shown; " code { "cpcap lint" } " shows all" }
+        }
+    }
+}
+
+/// Renders a finding with its consequences, which are collapsed.
+fn render_cause(
+    folded: &FoldedFinding<'_>,
+    sources: &Sources,
+    renderer: &mut ExcerptRenderer<'_>,
+) -> Markup {
+    let omitted = folded.consequences.len().saturating_sub(MAX_CONSEQUENCES);
+    html! {
+        (render_finding(folded.cause, sources, renderer))
+        @if let Some(cause) = &folded.cause.cause {
+            @let location = sources.place_of(cause.place);
+            p.in1 { "this follows from " (cause.rule) " at " (escape_prose(&location)) }
+        }
+        @if let Some(summary) = folded.describe_consequences() {
+            details {
+                summary { (escape_prose(&summary)) }
+                ul.findings {
+                    @for finding in folded.consequences.iter().take(MAX_CONSEQUENCES) {
+                        li { (render_finding(finding, sources, renderer)) }
+                    }
+                }
+                @if omitted > 0 { p { (omitted) " more not shown" } }
+            }
         }
     }
 }

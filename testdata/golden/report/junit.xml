@@ -30,13 +30,13 @@ help: did you mean `	%0A`? the values of `50%: a,b\u{d}
 ::error::ü😀 ]]&gt; &lt;b&gt;&amp;amp;'"\u{1b}[31m\u{202e}` are `	%0A` and `{0} [x](1)`. To use another value, add it to `spec.machineCapabilities`</failure>
     </testcase>
     <testcase name="schema/unknown-field at 31:5" classname="a%,:ü.yaml">
-      <failure type="error" message="`spec.machineTypes[]` has no field `größe`: the API server rejects the object under strict validation (kubectl's default). Without strict validation, it drops the field">a%,:ü.yaml:31:5: error[schema/unknown-field] spec.machineTypes[0].größe: `spec.machineTypes[]` has no field `größe`: the API server rejects the object under strict validation (kubectl's default). Without strict validation, it drops the field
+      <failure type="error" message="an entry of `machineTypes` has no field `größe`">a%,:ü.yaml:31:5: error[schema/unknown-field] spec.machineTypes[0].größe: an entry of `machineTypes` has no field `größe`
 help: valid fields here: `cpu`, `gpu`, `memory`, `name`, `storage`, `usable`, `architecture`, `capabilities` and `machineControllerManager`</failure>
     </testcase>
   </testsuite>
   <testsuite name="broken.yaml" tests="1" failures="1" errors="0" skipped="0">
     <testcase name="yaml/syntax-error at 2:5" classname="broken.yaml">
-      <failure type="error" message="unexpected `: ` where no key is allowed: kubectl rejects the document, and cpcap read it only up to here">broken.yaml:2:5: error[yaml/syntax-error] unexpected `: ` where no key is allowed: kubectl rejects the document, and cpcap read it only up to here
+      <failure type="error" message="unexpected `: ` where no key is allowed; cpcap read the document only up to here">broken.yaml:2:5: error[yaml/syntax-error] unexpected `: ` where no key is allowed; cpcap read the document only up to here
 help: quote values that contain `: `, or align the line with its sibling keys</failure>
     </testcase>
   </testsuite>

@@ -313,7 +313,7 @@ fn an_invalid_duplicate_makes_the_result_unknown() {
             }
             let kept = std::fs::read_to_string(dir.path().join("x.yaml")).unwrap();
             assert_eq!(kept, text);
-            let lint = dir.run(&["lint", "x.yaml", "s.yaml"]).stdout;
+            let lint = dir.run(&["lint", "x.yaml", "s.yaml", "--max-findings", "0"]).stdout;
             // The Shoot is not validated against an unreadable profile.
             let is_reported = [
                 "remove the duplicate profiles from the file",

@@ -95,7 +95,9 @@ fn explains(finding: &Value, reason: &str) -> bool {
     let message = text(finding, "message");
     let is_undecodable = finding["rule"] == "shoot/invalid-provider-config";
     let is_header = field.ends_with("Config.apiVersion") || field.ends_with("Config.kind");
-    let is_unknown = message.contains("not a known field") || message.contains("the unknown field");
+    let is_unknown = ["not a known field", "the unknown field", "it belongs at"]
+        .iter()
+        .any(|words| message.contains(words));
     match reason {
         "kind" | "unknown-field" | "value" | "missing" if message.contains("the previous one") => {
             is_undecodable

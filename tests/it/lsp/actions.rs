@@ -253,6 +253,9 @@ fn actions_are_deduplicated() {
     for (at, one) in findings.iter().enumerate() {
         assert!(!findings[..at].contains(one), "{one:?}");
     }
-    let several = |item: &&Value| item["diagnostics"].as_array().is_some_and(|all| all.len() > 1);
-    assert!(all.iter().any(|item| several(&item)), "{answer}");
+    let corrections: Vec<_> =
+        all.iter().filter(|item| item["title"].as_str().unwrap().contains("`major`")).collect();
+    assert_eq!(corrections.len(), 1, "{answer}");
+    // The child's finding follows from the parent's, and has no diagnostic of its own.
+    assert_eq!(corrections[0]["diagnostics"].as_array().unwrap().len(), 1, "{answer}");
 }

@@ -260,20 +260,19 @@ fn unknown_fields_in_maps_name_their_object() {
     description(
         &planes("firewallControllerVersions: [{version: a}, {zork: 1}]"),
         "prod.example.firewallControllerVersions[1].zork",
-        "`spec.providerConfig.metalControlPlanes.prod.example.firewallControllerVersions[]` has \
-         no field `zork`",
+        "an entry of `firewallControllerVersions` has no field `zork`",
         "valid fields here: `version`",
     );
     description(
         &planes("partitions: {p.1: {zork: 1}}"),
         "prod.example.partitions.p.1.zork",
-        "`spec.providerConfig.metalControlPlanes.prod.example.partitions.p.1` has no field `zork`",
+        "`p.1` has no field `zork`",
         "`firewallTypes`",
     );
     description(
         &planes("endpiont: u"),
         "prod.example.endpiont",
-        "`spec.providerConfig.metalControlPlanes.prod.example` has",
+        "`prod.example` has",
         "did you mean `endpoint`?",
     );
 }
@@ -286,7 +285,9 @@ fn only_known_fields_are_reported_as_misplaced_provider_settings() {
             .unwrap()
             .to_owned()
     };
-    for field in ["dnsServers", "dhcpDomain", "storageClasses", "requestTimeout"] {
+    // Its value fits, so only the indentation is wrong.
+    assert_eq!(help("dnsServers"), "indent it by 2 more spaces");
+    for field in ["dhcpDomain", "storageClasses", "requestTimeout"] {
         assert!(
             help(field).contains("provider settings belong in `spec.providerConfig`"),
             "{}",

@@ -249,11 +249,7 @@ fn a_consequence_names_its_cause() {
     let printed = dir.run(&["lint", "x.yaml"]).stdout;
     let words: Vec<&str> = printed.split_whitespace().collect();
     assert!(
-        printed.matches("╭─[").count() == 1
-            && words.join(" ").contains(
-                "this probably also causes: error[cloudprofile/undetermined-latest-version] \
-                 spec.kubernetes.versions"
-            ),
+        printed.matches("╭─[").count() == 1 && words.join(" ").contains("this also causes 1 error"),
         "{printed}"
     );
 }

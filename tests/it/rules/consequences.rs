@@ -235,12 +235,7 @@ const INDEPENDENT: &[(&[&str], &str)] = &[
         "an update without `provider` must restore both the type and the workers",
     ),
     (
-        &[
-            "shoot/immutable-field",
-            "shoot/missing-profile",
-            "shoot/missing-value",
-            "shoot/workers-come-or-go",
-        ],
+        &["shoot/immutable-field", "shoot/missing-profile", "shoot/workers-come-or-go"],
         "an update without `spec` must restore the binding, the profile, the region and the workers",
     ),
 ];

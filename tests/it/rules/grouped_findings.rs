@@ -50,13 +50,14 @@ fn copy(text: &str, n: usize) -> String {
 /// The number of findings for each rule and help message.
 type Helps = BTreeMap<(String, String), usize>;
 
-/// Counts the help messages in JSON output. Identical findings count once, as in text output.
+/// Counts the help messages in JSON output. As in text output, identical findings count once, and
+/// consequences have no help.
 fn count_json_helps(text: &str) -> Helps {
     let report: Value = serde_json::from_str(text).unwrap();
     let mut helps = Helps::new();
     let mut last = &Value::Null;
     for finding in report["findings"].as_array().unwrap() {
-        if finding != last {
+        if finding != last && finding.get("follows").is_none() {
             let help = finding["help"].as_str().unwrap_or_default();
             let key = (finding["rule"].as_str().unwrap().to_owned(), squeezed(help));
             *helps.entry(key).or_default() += 1;
@@ -71,7 +72,7 @@ fn squeezed(text: &str) -> String {
 }
 
 /// Counts the help messages in text output. Also counts, per rule, the findings whose help is
-/// omitted because they follow their cause or the group has several messages.
+/// omitted because the group has several messages.
 fn count_text_helps(text: &str) -> (Helps, BTreeMap<String, usize>) {
     let mut helps = Helps::new();
     let mut unnamed = BTreeMap::new();
@@ -106,15 +107,8 @@ fn count_text_helps(text: &str) -> (Helps, BTreeMap<String, usize>) {
         }
         let help = squeezed(&help);
         *helps.entry((rule.clone(), help.clone())).or_default() += 1;
-        let mut is_consequence = false;
         for line in more {
             let line = line.trim();
-            if let Some(line) = line.strip_prefix("this probably also causes: ") {
-                rule = rule_of(line).unwrap();
-                is_consequence = true;
-                *unnamed.entry(rule.clone()).or_insert(0) += 1;
-                continue;
-            }
             let Some((number, rest)) = line.split_once(" more like this") else {
                 continue;
             };
@@ -122,7 +116,7 @@ fn count_text_helps(text: &str) -> (Helps, BTreeMap<String, usize>) {
                 continue;
             };
             let rest = rest.trim_end_matches(" (--max-findings 0 shows all)");
-            if is_consequence || rest.starts_with(", with different help") {
+            if rest.starts_with(", with different help") {
                 *unnamed.entry(rule.clone()).or_insert(0) += number;
                 continue;
             }

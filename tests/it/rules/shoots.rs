@@ -685,10 +685,7 @@ fn a_missing_image_is_a_warning_for_other_providers() {
         (&found["origin"], &found["severity"], &found["type"]),
         (&"selection".into(), &"warning".into(), &Value::Null)
     );
-    assert!(
-        run.text("shoot/no-artifact").contains("admits the Shoot, but machine creation fails"),
-        "{found}"
-    );
+    assert!(run.text("shoot/no-artifact").contains("is admitted, but gets no machines"), "{found}");
     // The Worker status may still record the pool's previous image.
     assert!(
         !with_profile(&profile, Some(&shoot), &shoot, &[]).rules().contains(&"shoot/no-artifact")

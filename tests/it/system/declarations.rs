@@ -43,7 +43,7 @@ fn only_its_own_module_names_a_rule() {
             if path.starts_with(&module) {
                 own += 1;
             // Stored baselines have these names, whatever the rules are called now.
-            } else if !line.starts_with("const RELOCATED_RULES") {
+            } else if path != "src/base/config/baseline.rs" {
                 others.push(format!("{path}: {line}"));
             }
         }

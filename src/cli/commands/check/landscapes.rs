@@ -108,7 +108,7 @@ impl LandscapeCheck<'_> {
             }
             let files = findings.list_neighbor_files();
             neighbor_paths.extend(files.map(|file| PathBuf::from(sources.get(file).path())));
-            let mut assessment = findings.assess(&comparison, sources, policy);
+            let mut assessment = findings.assess(&comparison, request, policy);
             if dry_run.is_some() {
                 assessment.add_unsent_files(self.unread_files);
             }

@@ -19,7 +19,7 @@ use crate::compare::plan::ChangeState;
 use crate::compare::plan::pairs::objects::ObjectPair;
 use crate::compare::plan::pairs::stored_shoots::{SimulatedShoots, select_shoots};
 use crate::compare::plan::rejections::repeated_errors::{
-    drop_follow_up_errors, fold_repeated_errors, merge_drift_warnings,
+    fold_repeated_errors, merge_drift_warnings,
 };
 use crate::compare::plan::results::diagnostics::{Diagnostic, Diagnostics};
 use crate::linter::lint;
@@ -87,7 +87,6 @@ pub(crate) fn predict_apply<'a>(
     if extent == ComparisonExtent::Change {
         merge_drift_warnings(&mut findings);
         merge_drift_warnings(&mut existing);
-        drop_follow_up_errors(&mut findings, &[]);
         // An export that matches several manifests is reported without applying any of them.
         let changed = changes.iter().filter(|change| change.is_changed);
         let changed = changed.filter_map(|change| change.new.or(change.old));
@@ -148,6 +147,7 @@ fn collect_findings<'a>(
     }
     findings.retain(|finding| settings.choice.shows(finding.rule, finding.place.file));
     let files = || [new, context, old].into_iter().flat_map(|side| side.files().iter().copied());
+    lint::explain_indentation(&mut findings, files());
     anchor_findings(&mut findings, files());
     rules::causes::link_reported_causes(&mut findings, files(), manifests.into_iter());
     lint::sort_findings(&mut findings, sources);

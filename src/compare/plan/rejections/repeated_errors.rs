@@ -79,17 +79,6 @@ pub(crate) fn merge_drift_warnings(findings: &mut Vec<Reported>) {
     }
 }
 
-/// Drops the errors that follow from one among `errors` or `others`.
-pub(crate) fn drop_follow_up_errors(errors: &mut Vec<Reported>, others: &[Reported]) {
-    let roots = errors.iter().chain(others);
-    let roots = roots.filter(|error| error.cause.is_none() && error.severity == Severity::Error);
-    let roots: HashSet<_> = roots.map(|error| (error.rule, error.place)).collect();
-    errors.retain(|error| {
-        let cause = error.cause.as_ref();
-        !cause.is_some_and(|cause| roots.contains(&(cause.rule, cause.place)))
-    });
-}
-
 /// Equal for the errors that one edit fixes.
 #[derive(PartialEq, Eq, Hash)]
 struct MistakeKey {

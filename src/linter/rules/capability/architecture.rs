@@ -14,7 +14,7 @@ pub(in crate::linter::rules) fn suggest_architecture(text: &str) -> Option<&'sta
     PROCESSOR
         .suggest_value(text)
         .filter(|value| *value != text)
-        .or_else(|| messages::closest_match(text, ARCHITECTURES))
+        .or_else(|| messages::unique_closest_match(text, ARCHITECTURES))
 }
 
 /// The values allowed in an image version's legacy `architectures` field.

@@ -18,7 +18,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     if vocabulary.is_empty() || vocabulary.get(ARCHITECTURE).is_some() {
         return;
     }
-    let near = messages::closest_match(ARCHITECTURE, vocabulary.names())
+    let near = messages::unique_closest_match(ARCHITECTURE, vocabulary.names())
         .or_else(|| vocabulary.names().find(|name| *name == "arch"));
     let mut report = FindingBuilder::new(
         view.profile.machine_capabilities.span,

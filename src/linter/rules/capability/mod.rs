@@ -17,7 +17,7 @@ pub(super) mod misspelled_definition;
 mod overruled_machine_architecture;
 mod repeated_value;
 mod reserved_name;
-mod several_flavor_architectures;
+pub(super) mod several_flavor_architectures;
 mod several_machine_architectures;
 mod undeclared_machine_architecture;
 pub(super) mod unregistered_name;

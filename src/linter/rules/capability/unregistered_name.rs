@@ -77,7 +77,10 @@ fn check_capabilities(
             worker_names(view).filter(|_| name.starts_with(RESERVED_PREFIX)).collect();
         let mut help = format!(
             "{}the defined capabilities are {}",
-            messages::did_you_mean(near),
+            messages::did_you_mean(messages::closest_matches(
+                *name,
+                view.vocabulary.names().filter(|name| !is_listed(name))
+            )),
             messages::quoted_list(view.vocabulary.names())
         );
         if !worker_capabilities.is_empty() {

@@ -128,9 +128,12 @@ fn report(
         } else {
             ". To use another value, add it to the parent's `spec.machineCapabilities`"
         };
+        let unused = known().filter(|known| !listed.contains(known));
+        let nearest =
+            near.map_or_else(|| messages::closest_matches(value.value, unused), |near| vec![near]);
         format!(
             "{}the values of {name} are {}{addition}",
-            messages::did_you_mean(near),
+            messages::did_you_mean(nearest),
             messages::quoted_unique_list(known())
         )
     };

@@ -1,6 +1,8 @@
-//! Links follow-up errors to their likely cause in the same object or its parent. The API server
-//! reports all of them, so they remain findings. The link is a heuristic, mostly based on both
-//! errors being in the same list entry.
+//! Links follow-up errors to their likely cause in the same object or its parent, mostly by both
+//! being in the same list entry. The API server reports all of them, so they remain findings.
+//!
+//! This is for the mistakes that cannot be repaired. `lint::causes` finds the consequences of the
+//! others, and overrules these links.
 
 mod table;
 
@@ -11,14 +13,12 @@ use crate::analysis::landscape::{DecodedObject, ParsedFile};
 use crate::base::finding::{ErrorType, Finding, FindingCause, Severity, SubjectId};
 use crate::base::model::object::ObjectKind;
 use crate::base::model::path::{FieldPath, PathStep};
-use crate::base::model::spelling::{differs_by_one_typo, near};
+use crate::base::model::spelling::differs_by_one_typo;
 use crate::base::reported::Reported;
 use crate::base::reported::edit_released;
 use crate::base::source::{FileId, Place};
-use crate::linter::rules::capability::misspelled_definition;
 use crate::linter::rules::namespaced::invalid_overrides::InvalidOverrides;
 use crate::linter::rules::namespaced::overridden_field;
-use crate::linter::rules::provider::unknown_region;
 use crate::linter::rules::schema::wrong_type;
 use crate::linter::rules::yaml::syntax_error;
 use table::{CAUSES, CauseRelation};
@@ -71,7 +71,6 @@ pub(crate) fn link_reported_causes<'f, 's: 'f>(
         }
     }
     link_to_invalid_overrides(findings, &items);
-    link_misspellings(findings);
     link_to_syntax_errors(findings);
     link_inherited(findings);
 }
@@ -98,29 +97,6 @@ fn link_to_invalid_overrides(
                 subject: Some(Arc::clone(&error.subject)),
                 ..to_cause(error)
             });
-        }
-    }
-}
-
-/// Links the findings that point at a misspelled name to the warning about it.
-fn link_misspellings(findings: &mut [Reported]) {
-    let is_misspelling = |finding: &Reported| {
-        [unknown_region::RULE.name, misspelled_definition::RULE.name].contains(&finding.rule)
-    };
-    let causes: HashMap<_, _> = findings
-        .iter()
-        .filter(|finding| is_misspelling(finding))
-        .map(|finding| ((finding.subject_id(), finding.place), to_cause(finding)))
-        .collect();
-    for finding in findings {
-        if finding.cause.is_none() && !is_misspelling(finding) {
-            finding.cause = finding
-                .related
-                .iter()
-                .map(|label| label.place)
-                .chain([finding.place])
-                .find_map(|place| causes.get(&(finding.subject_id(), place)))
-                .cloned();
         }
     }
 }
@@ -342,17 +318,25 @@ impl<'f> ObjectErrors<'f> {
         let missing = missing.filter(|_| finding.error_type != Some(ErrorType::Required));
         let unreadable = self.unreadable.get(&(field, finding.place, finding.rule));
         let unreadable = unreadable.filter(|_| finding.error_type == Some(ErrorType::NotSupported));
-        Some(self.errors.get(*missing.or(unreadable)?)?.finding)
+        let cause = self.errors.get(*missing.or(unreadable)?)?.finding;
+        // The error that knows the correction is the better one to show.
+        (finding.fix.is_none() || cause.fix.is_some()).then_some(cause)
     }
 
-    /// The API server rejects a forbidden field of an override again as the field that it derives from
-    /// it. Finds the first error at that place.
+    /// The API server rejects a field again as the field or label that it derives from it. Finds the
+    /// first error at that place.
     fn derivation_cause(&self, index: usize) -> Option<&'f Reported> {
         let finding = self.errors.get(index)?.finding;
-        let errors = self.by_rule.get(overridden_field::RULE.name)?;
-        let (_, first) = errors.get(errors.partition_point(|(place, _)| *place < finding.place))?;
-        let is_repeated = finding.rule == overridden_field::RULE.name && *first != index;
-        self.errors.get(*first).filter(|_| is_repeated).map(|cause| cause.finding)
+        if !finding.follows && finding.rule != overridden_field::RULE.name {
+            return None;
+        }
+        let errors = self.by_rule.get(finding.rule)?;
+        let start = errors.partition_point(|(place, _)| *place < finding.place);
+        let same_place = errors[start..].iter().take_while(|(place, _)| *place == finding.place);
+        let mut candidates =
+            same_place.map(|(_, position)| (*position, self.errors[*position].finding));
+        let (position, cause) = candidates.find(|(_, error)| !error.follows)?;
+        (position != index).then_some(cause)
     }
 
     /// Returns the closest error of `rule` with the given relation.
@@ -381,15 +365,12 @@ impl<'f> ObjectErrors<'f> {
             let Some(errors) = index.get(&key) else {
                 continue;
             };
-            let candidate = if relation.is_alike() {
+            let candidate = if relation == CauseRelation::OneTypo {
                 let is_similar = |(_, cause): &&(Place, usize)| {
                     let values = all.get(*cause).and_then(LocatedError::value).zip(located.value());
                     self.remaining_comparisons = self.remaining_comparisons.saturating_sub(1);
                     self.remaining_comparisons > 0
-                        && values.is_some_and(|(a, b)| match relation {
-                            CauseRelation::OneTypo => differs_by_one_typo(a, b),
-                            _ => near(a, [b]).is_some(),
-                        })
+                        && values.is_some_and(|(a, b)| differs_by_one_typo(a, b))
                 };
                 errors.iter().filter(is_similar).min_by_key(|error| measure_distance(error.0, here))
             } else {
@@ -439,10 +420,6 @@ fn list_prefixes(steps: &[PathStep]) -> impl Iterator<Item = FieldPath> {
 }
 
 impl CauseRelation {
-    fn is_alike(self) -> bool {
-        matches!(self, Self::Like(_) | Self::Alike | Self::OneTypo)
-    }
-
     /// The index keys of a potential cause. Empty if it cannot have this relation.
     fn cause_keys<'f>(self, cause: &LocatedError<'f>) -> Vec<RelationKey<'f>> {
         let field = cause.field();
@@ -475,15 +452,13 @@ impl CauseRelation {
             Self::Place(list) => {
                 find_element_path(field, list).map(SharedLocation::At).into_iter().collect()
             }
-            Self::Entry(list) | Self::Same(list) | Self::Like(list) => cause.elements(list, false),
+            Self::Entry(list) => cause.elements(list, false),
             Self::Nameless(list) => {
                 let names = ["name", "version", "versions"];
                 let is_name = last().is_some_and(|last| names.contains(&last));
                 if is_name && is_missing { cause.elements(list, false) } else { Vec::new() }
             }
-            Self::Value | Self::Alike | Self::OneTypo | Self::Unnamed | Self::Ending(_) => {
-                any(true)
-            }
+            Self::Value | Self::OneTypo | Self::Unnamed | Self::Ending(_) => any(true),
             Self::Needs => cause.dependencies(),
             Self::Empty => any(cause.value().is_none()),
             Self::In(list) => any(field.first().and_then(PathStep::name) == Some(list)),
@@ -519,15 +494,12 @@ impl CauseRelation {
                     find_element_path(spec_relative(path), list).map(SharedLocation::At)
                 })
                 .collect(),
-            Self::Entry(list) | Self::Same(list) | Self::Like(list) | Self::Nameless(list) => {
-                located.elements(list, true)
-            }
+            Self::Entry(list) | Self::Nameless(list) => located.elements(list, true),
             Self::Needs => located.dependencies(),
             Self::Unnamed => any(located.finding.value.as_deref() == Some("")),
             Self::Ending(end) => any(field.ends_with(FieldPath::from(end).steps())),
             Self::At(_)
             | Self::Value
-            | Self::Alike
             | Self::OneTypo
             | Self::Empty
             | Self::In(_)
@@ -543,7 +515,7 @@ impl CauseRelation {
         located: &LocatedError<'f>,
     ) -> Vec<RelationKey<'f>> {
         let value = match self {
-            Self::Same(_) | Self::Value => {
+            Self::Value => {
                 let Some(value) = located.value() else {
                     return Vec::new();
                 };

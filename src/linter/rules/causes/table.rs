@@ -1,7 +1,8 @@
-//! The table of which errors can cause which others.
+//! Which errors cause which others, where no repair can show it: the cause is a missing or
+//! unusable value, and nothing in the input says what was meant.
 
 use crate::linter::rules::{
-    Rule, capability, change, cloudprofile, lifecycle, namespaced, provider, schema, shoot,
+    Rule, capability, change, cloudprofile, lifecycle, namespaced, provider, shoot,
 };
 
 /// How a cause is related to its consequence.
@@ -19,18 +20,12 @@ pub(super) enum CauseRelation {
     Labelled,
     /// In the same entry of this list, by field path or source location.
     Entry(&'static str),
-    /// Like `Entry`, with equal values.
-    Same(&'static str),
-    /// Like `Entry`, with values that differ by a typo.
-    Like(&'static str),
     /// Like `Entry`, where the cause is a missing name or version.
     Nameless(&'static str),
     /// At the index in this list that the consequence labels in another document.
     Place(&'static str),
     /// Anywhere, with equal values.
     Value,
-    /// Anywhere, with values that differ by a typo.
-    Alike,
     /// Anywhere, with values that differ by at most one letter.
     OneTypo,
     /// Anywhere, if the cause is about an empty value.
@@ -48,18 +43,15 @@ pub(super) enum CauseRelation {
 }
 
 use CauseRelation::{
-    Alike, At, Beside, Definition, Empty, Ending, Entry, In, Labelled, Lacks, Like, Nameless, Near,
-    Needs, OneTypo, Place, Same, Unnamed, Value,
+    At, Beside, Definition, Empty, Ending, Entry, In, Labelled, Lacks, Nameless, Near, Needs,
+    OneTypo, Place, Unnamed, Value,
 };
 
 /// For each rule, the rules that can cause its errors, most certain first.
 pub(super) static CAUSES: &[(&Rule, &[(&Rule, CauseRelation)])] = &[
     (
         &capability::capabilities_without_vocabulary::RULE,
-        &[
-            (&capability::flavors_without_vocabulary::RULE, Needs),
-            (&schema::renamed_field::RULE, At("spec.capabilities")),
-        ],
+        &[(&capability::flavors_without_vocabulary::RULE, Needs)],
     ),
     (
         &capability::conflicting_architectures::RULE,
@@ -67,10 +59,6 @@ pub(super) static CAUSES: &[(&Rule, &[(&Rule, CauseRelation)])] = &[
             (&capability::missing_flavor_architecture::RULE, Entry("versions")),
             (&capability::unsupported_legacy_architecture::RULE, Near),
         ],
-    ),
-    (
-        &capability::conflicting_machine_architecture::RULE,
-        &[(&capability::unsupported_legacy_architecture::RULE, Near)],
     ),
     (
         &capability::missing_architecture::RULE,
@@ -92,23 +80,7 @@ pub(super) static CAUSES: &[(&Rule, &[(&Rule, CauseRelation)])] = &[
     ),
     (
         &capability::unregistered_value::RULE,
-        &[
-            (&capability::unsupported_architecture::RULE, Definition),
-            (&capability::malformed_definition::RULE, Definition),
-            (&provider::unknown_architecture::RULE, Same("versions")),
-        ],
-    ),
-    (
-        &capability::unsupported_legacy_architecture::RULE,
-        &[
-            (&capability::unregistered_value::RULE, Same("versions")),
-            (&capability::unregistered_value::RULE, Same("machineTypes")),
-            (
-                &capability::unsupported_architecture::RULE,
-                At("spec.machineCapabilities.architecture"),
-            ),
-            (&capability::malformed_definition::RULE, At("spec.machineCapabilities.architecture")),
-        ],
+        &[(&capability::malformed_definition::RULE, Definition)],
     ),
     (&change::immutable_metadata::RULE, &[(&shoot::missing_value::RULE, Labelled)]),
     (
@@ -124,7 +96,6 @@ pub(super) static CAUSES: &[(&Rule, &[(&Rule, CauseRelation)])] = &[
             (&cloudprofile::missing_name::RULE, Near),
         ],
     ),
-    (&cloudprofile::missing_name::RULE, &[(&schema::renamed_field::RULE, Beside)]),
     (
         &cloudprofile::undetermined_latest_version::RULE,
         &[
@@ -137,24 +108,15 @@ pub(super) static CAUSES: &[(&Rule, &[(&Rule, CauseRelation)])] = &[
         &[
             (&cloudprofile::missing_machine_images::RULE, At("spec.machineImages")),
             (&cloudprofile::missing_image_versions::RULE, Entry("machineImages")),
-            (&cloudprofile::malformed_image_version::RULE, Like("machineImages")),
-            (&cloudprofile::malformed_image_version::RULE, Nameless("machineImages")),
-            (&cloudprofile::missing_name::RULE, In("machineImages")),
         ],
     ),
     (
         &cloudprofile::unknown_bastion_machine_type::RULE,
-        &[
-            (&cloudprofile::missing_machine_types::RULE, At("spec.machineTypes")),
-            (&cloudprofile::missing_name::RULE, In("machineTypes")),
-        ],
+        &[(&cloudprofile::missing_machine_types::RULE, At("spec.machineTypes"))],
     ),
     (
         &cloudprofile::unusable_bastion_image::RULE,
-        &[
-            (&cloudprofile::missing_image_versions::RULE, Entry("machineImages")),
-            (&lifecycle::unknown_classification::RULE, Entry("machineImages")),
-        ],
+        &[(&cloudprofile::missing_image_versions::RULE, Entry("machineImages"))],
     ),
     (&lifecycle::disordered_stages::RULE, &[(&lifecycle::unknown_classification::RULE, Near)]),
     (
@@ -163,14 +125,6 @@ pub(super) static CAUSES: &[(&Rule, &[(&Rule, CauseRelation)])] = &[
             (&namespaced::missing_parent_name::RULE, Near),
             (&namespaced::unsupported_parent_kind::RULE, Near),
         ],
-    ),
-    (
-        &namespaced::missing_architectures::RULE,
-        &[(&cloudprofile::missing_name::RULE, Entry("machineImages"))],
-    ),
-    (
-        &namespaced::missing_cri::RULE,
-        &[(&cloudprofile::missing_name::RULE, Entry("machineImages"))],
     ),
     (
         &namespaced::unknown_kubernetes_version::RULE,
@@ -182,12 +136,7 @@ pub(super) static CAUSES: &[(&Rule, &[(&Rule, CauseRelation)])] = &[
         &[
             (&provider::flavors_without_vocabulary::RULE, Near),
             (&capability::missing_architecture::RULE, In("machineCapabilities")),
-            (&capability::malformed_definition::RULE, In("machineCapabilities")),
         ],
-    ),
-    (
-        &provider::excess_flavor::RULE,
-        &[(&capability::unsupported_legacy_architecture::RULE, Entry("versions"))],
     ),
     (
         &provider::flavors_without_vocabulary::RULE,
@@ -210,56 +159,36 @@ pub(super) static CAUSES: &[(&Rule, &[(&Rule, CauseRelation)])] = &[
             (&capability::capabilities_without_vocabulary::RULE, Needs),
         ],
     ),
-    (
-        &provider::missing_region::RULE,
-        &[
-            (&provider::incomplete_entry::RULE, Near),
-            (&capability::unsupported_legacy_architecture::RULE, Entry("versions")),
-        ],
-    ),
+    (&provider::missing_region::RULE, &[(&provider::incomplete_entry::RULE, Near)]),
     (
         &provider::not_in_child::RULE,
         &[
-            (&provider::unmapped_image::RULE, Alike),
-            (&provider::unmapped_version::RULE, Alike),
             (&provider::unmapped_version::RULE, Entry("machineImages")),
-            (&cloudprofile::malformed_image_version::RULE, Alike),
-            (&provider::incomplete_entry::RULE, Beside),
             (&provider::unmapped_version::RULE, Unnamed),
-            (&cloudprofile::malformed_image_version::RULE, Lacks("version")),
-            (&cloudprofile::missing_name::RULE, In("machineImages")),
         ],
     ),
     (
         &provider::not_in_profile::RULE,
         &[
-            (&provider::unmapped_image::RULE, Alike),
-            (&provider::unmapped_version::RULE, Alike),
             (&provider::unmapped_version::RULE, Entry("machineImages")),
-            (&cloudprofile::malformed_image_version::RULE, Alike),
             (&cloudprofile::missing_image_versions::RULE, Entry("machineImages")),
             (&cloudprofile::missing_machine_images::RULE, At("spec.machineImages")),
-            (&cloudprofile::malformed_image_version::RULE, Lacks("version")),
-            (&cloudprofile::missing_name::RULE, In("machineImages")),
         ],
     ),
     (
         &provider::unmapped_flavor::RULE,
         &[
             (&capability::flavors_without_vocabulary::RULE, Entry("versions")),
-            (&capability::capabilities_without_vocabulary::RULE, Needs),
             (&capability::missing_flavor_architecture::RULE, Entry("capabilityFlavors")),
+            (&capability::several_flavor_architectures::RULE, Entry("capabilityFlavors")),
             (&capability::missing_flavors::RULE, Entry("versions")),
             (&capability::unregistered_value::RULE, Entry("capabilityFlavors")),
-            (&capability::unregistered_name::RULE, Entry("capabilityFlavors")),
             (&provider::incomplete_entry::RULE, Entry("versions")),
-            (&provider::unknown_architecture::RULE, Entry("versions")),
         ],
     ),
     (
         &provider::unmapped_image::RULE,
         &[
-            (&cloudprofile::missing_name::RULE, Entry("machineImages")),
             (&provider::incomplete_entry::RULE, Lacks("machineImages")),
             (&provider::incomplete_entry::RULE, Lacks("name")),
         ],
@@ -268,7 +197,6 @@ pub(super) static CAUSES: &[(&Rule, &[(&Rule, CauseRelation)])] = &[
         &provider::unmapped_version::RULE,
         &[
             (&cloudprofile::malformed_image_version::RULE, Entry("versions")),
-            (&cloudprofile::missing_name::RULE, Entry("machineImages")),
             (&provider::incomplete_entry::RULE, Nameless("machineImages")),
             (&cloudprofile::malformed_image_version::RULE, Value),
             (&cloudprofile::malformed_image_version::RULE, Lacks("version")),
@@ -282,7 +210,6 @@ pub(super) static CAUSES: &[(&Rule, &[(&Rule, CauseRelation)])] = &[
             (&capability::malformed_definition::RULE, Definition),
             (&capability::malformed_definition::RULE, At("spec.machineCapabilities")),
             (&capability::unregistered_name::RULE, Value),
-            (&capability::unregistered_value::RULE, Value),
         ],
     ),
     (
@@ -308,10 +235,6 @@ pub(super) static CAUSES: &[(&Rule, &[(&Rule, CauseRelation)])] = &[
         ],
     ),
     (&shoot::lowered_image_version::RULE, &[(&shoot::unknown_image_version::RULE, Near)]),
-    (
-        &shoot::missing_profile::RULE,
-        &[(&shoot::retired_profile_name::RULE, At("spec.cloudProfileName"))],
-    ),
     (
         &shoot::missing_value::RULE,
         &[

@@ -23,11 +23,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 report_missing_version(image, version, &path, reporter);
             }
         } else if Version::parse(*version).is_none() {
-            let message = format!(
-                "`{}` is not a version number, so the API server cannot order the versions of \
-                 machine image `{image}`",
-                version.escape_debug()
-            );
+            let message = format!("`{}` is not a version number", version.escape_debug());
             reporter.report(
                 FindingBuilder::new(version.span, path, message)
                     .error(ErrorType::Invalid)
@@ -50,10 +46,7 @@ fn report_missing_version(
     reporter.report(
         FindingBuilder::new(version.span, path, message).error(ErrorType::Required).help(help),
     );
-    let message = format!(
-        "an empty string is not a version number, so the API server cannot determine the latest \
-         version of machine image `{image}`"
-    );
+    let message = "an empty string is not a version number";
     reporter.report(
         FindingBuilder::new(version.span, path, message).error(ErrorType::Invalid).help(help),
     );

@@ -15,8 +15,7 @@ rule! {
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     names::visit_names(view, |kind, name, path| {
         if name.is_empty() {
-            let message =
-                format!("the {} is missing, so {}", kind.description(), kind.consequence());
+            let message = format!("the {} is missing", kind.description());
             let report = FindingBuilder::new(name.span, path, message).error(ErrorType::Required);
             reporter.report(report.help(format!("set `{}`, or remove the entry", kind.field())));
         }

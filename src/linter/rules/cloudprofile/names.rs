@@ -27,18 +27,6 @@ impl RequiredName {
         }
     }
 
-    /// The consequence of a missing name.
-    pub(super) fn consequence(self) -> &'static str {
-        match self {
-            Self::MachineImage => "no worker pool could choose the image",
-            Self::MachineType => "no worker pool could choose the machine type",
-            Self::VolumeType => "no worker pool could choose the volume type",
-            Self::VolumeClass => "the kind of storage is unknown",
-            Self::Region => "no cluster could be created in the region",
-            Self::Zone => "no worker pool could use the zone",
-        }
-    }
-
     /// The field that holds it.
     pub(super) fn field(self) -> &'static str {
         if self == Self::VolumeClass { "class" } else { "name" }

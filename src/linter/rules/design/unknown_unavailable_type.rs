@@ -74,7 +74,7 @@ fn report<'a>(
         messages::quoted(name.value)
     ))
     .explain("If this is a typo, the real type is still offered in this zone");
-    let near = messages::closest_match(name.value, known);
+    let near = messages::unique_closest_match(name.value, known);
     FindingBuilder::new(name.span, path, message).value(name.value).help(format!(
         "{}use a {noun} listed in the profile, or remove the entry",
         messages::did_you_mean(near)

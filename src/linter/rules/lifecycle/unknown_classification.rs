@@ -62,7 +62,7 @@ fn check_classification(
     } else {
         format!("{subject} has the classification `{}`, which does not exist", *word)
     };
-    let near = messages::closest_match(*word, WRITABLE).filter(|_| *word != unavailable);
+    let near = messages::unique_closest_match(*word, WRITABLE).filter(|_| *word != unavailable);
     let report = FindingBuilder::new(word.span, path, message)
         .error(ErrorType::NotSupported)
         .value(*word)

@@ -1,5 +1,4 @@
 use crate::base::finding::ErrorType;
-use crate::base::message::Message;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
 
 rule! {
@@ -22,12 +21,11 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 FindingBuilder::new(
                     version.version().span,
                     path.field("architectures"),
-                    Message::new(format!(
+                    format!(
                         "version {} of image {} must set `architectures`",
                         messages::quoted(*version.version()),
                         messages::quoted(image)
-                    ))
-                    .explain("The field has no default in a NamespacedCloudProfile"),
+                    ),
                 )
                 .error(ErrorType::Required)
                 .help(

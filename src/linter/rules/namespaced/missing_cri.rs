@@ -1,5 +1,4 @@
 use crate::base::finding::ErrorType;
-use crate::base::message::Message;
 use crate::edit::insert_entry_after;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
 
@@ -23,12 +22,11 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             let written = serde_json::json!([{"name": "containerd"}]);
             let edit = node
                 .and_then(|node| insert_entry_after(tree, text, node, "version", "cri", written));
-            let message = Message::new(format!(
+            let message = format!(
                 "version {} of image {} must set `cri`",
                 messages::quoted(*version.version()),
                 messages::quoted(image)
-            ))
-            .explain("The field has no default in a NamespacedCloudProfile");
+            );
             let report = FindingBuilder::new(version.version().span, path.field("cri"), message)
                 .error(ErrorType::Required)
                 .help("add `cri: [{name: containerd}]`");

@@ -1,5 +1,4 @@
 use crate::base::finding::ErrorType;
-use crate::base::message::Message;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, ValidatedPart, messages, walk};
 
 rule! {
@@ -22,11 +21,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 FindingBuilder::new(
                     image.name.span,
                     path.field("updateStrategy"),
-                    Message::new(format!(
-                        "image {} must set `updateStrategy`",
-                        messages::quoted(*image.name)
-                    ))
-                    .explain("The field has no default in a NamespacedCloudProfile"),
+                    format!("image {} must set `updateStrategy`", messages::quoted(*image.name)),
                 )
                 .error(ErrorType::Required)
                 .help(

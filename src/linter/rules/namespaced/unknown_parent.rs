@@ -23,7 +23,8 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
     let near = view
         .known
         .and_then(|known| known.get(messages::closest_match(*name, known.keys().copied())?));
-    let did_you_mean = messages::did_you_mean(near.map(|near| *near.object.meta.name));
+    let names = view.known.into_iter().flat_map(|known| known.keys().copied());
+    let did_you_mean = messages::did_you_mean(messages::closest_matches(*name, names));
     let report = FindingBuilder::new(
         name.span,
         "spec.parent.name",

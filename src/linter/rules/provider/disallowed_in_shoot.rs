@@ -73,7 +73,7 @@ pub(in crate::linter::rules) fn report_value(
     }
     // A pattern is not a value that a Shoot could use.
     let names = || allowed.iter().copied().filter(|name| !name.contains('*'));
-    let near = messages::did_you_mean(messages::closest_match(error.value, names()));
+    let near = messages::did_you_mean(messages::closest_matches(error.value, names()));
     let report = report(error, &problem).help(format!("{near}{}", describe_allowed(allowed)));
     let report = view.suggest_closest(report, error, names());
     view.label_in_profile(report, span, ALLOWED_LABEL)

@@ -91,19 +91,6 @@ impl<'c, 'a> ErrorContext<'c, 'a> {
         }
     }
 
-    /// The consequence as a ", so ..." suffix if a webhook rejects the value. Otherwise empty,
-    /// because [`Self::report`] appends it.
-    pub(super) fn consequence_suffix(&self) -> String {
-        match self.view.provided.provider.checks.judge {
-            ValidatingComponent::Webhook | ValidatingComponent::WebhookInWords => {
-                let extension = self.extension();
-                let kind = names::object_kind(self.view);
-                format!(", so {extension} rejects the {kind}")
-            }
-            ValidatingComponent::Controller | ValidatingComponent::Nobody => String::new(),
-        }
-    }
-
     /// A message suffix if the error's path ends in none of the `actual` fields, or an empty
     /// string.
     pub(super) fn field_name_note(&self, actual: &[&str]) -> String {
@@ -113,18 +100,5 @@ impl<'c, 'a> ErrorContext<'c, 'a> {
             return String::new();
         }
         format!("; the API server's error calls this field `{name}`")
-    }
-
-    /// A message suffix for a `providerConfig` path whose indices refer to `spec.machineImages`, or
-    /// an empty string.
-    pub(super) fn index_note(&self) -> &'static str {
-        let path = &self.error.field;
-        match path.after(["spec", "providerConfig", "machineImages"]) {
-            None | Some([]) => "",
-            Some(_) => {
-                ". The extension reports this under `spec.providerConfig`, although the entry is \
-                 in `spec.machineImages`"
-            }
-        }
     }
 }

@@ -45,10 +45,7 @@ fn report_missing(
     Some(match field {
         MissingProviderField::Config | MissingProviderField::Reference(_) => return None,
         MissingProviderField::Images => {
-            let message = format!(
-                "`providerConfig` maps no machine image: {extension} needs at least one so that \
-                 worker pools find a provider image"
-            );
+            let message = "`providerConfig` maps no machine image";
             context.report(message).help(
                 "list every image of `spec.machineImages` here, each version with its provider \
                  images",
@@ -57,14 +54,12 @@ fn report_missing(
         MissingProviderField::Name(noun) => {
             // An unnamed image cannot be mentioned by name.
             let owner = entries.version.map_or(" of `providerConfig`", |_| &owner);
-            let message = format!("a {noun}{owner} has no name: `name` is missing or empty");
+            let message = format!("a {noun}{owner} has no name");
             context.report(message).help("add `name`; it must match exactly")
         }
         MissingProviderField::Versions(image) => {
-            let message = format!(
-                "image {} has no versions in `providerConfig`, so it maps to nothing",
-                messages::quoted(image)
-            );
+            let message =
+                format!("image {} has no versions in `providerConfig`", messages::quoted(image));
             let report = context.report(message);
             report.help("list its versions in `versions`, or remove the image")
         }
@@ -103,10 +98,8 @@ fn report_missing(
             if name.contains(' ') {
                 name = context.error.field.last_name();
             }
-            let message = format!(
-                "`{name}` is missing or empty{owner}: {extension} requires it{}",
-                context.field_name_note(&[name])
-            );
+            let message =
+                format!("`{name}` is missing or empty{owner}{}", context.field_name_note(&[name]));
             context.report(message).help(format!("set `{name}`"))
         }
     })

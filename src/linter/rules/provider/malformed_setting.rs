@@ -71,7 +71,7 @@ fn report_unsupported(
     value: &str,
     known: &[&str],
 ) -> FindingBuilder {
-    let near = messages::closest_match(value, known.iter().copied());
+    let near = messages::unique_closest_match(value, known.iter().copied());
     let message = format!(
         "{} does not know the {noun} {}{}",
         context.extension(),

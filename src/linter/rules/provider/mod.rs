@@ -57,7 +57,7 @@ pub(super) mod unsupported_pool_setting;
 pub(super) mod unusable_zone;
 mod unused_entry;
 mod unused_setting;
-pub(super) mod unwrapped_flavor;
+pub(crate) mod unwrapped_flavor;
 pub mod view;
 mod wrong_kind;
 

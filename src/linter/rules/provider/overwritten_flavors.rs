@@ -61,10 +61,7 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
                 messages::quoted(*before.version()),
                 messages::quoted(*written.name)
             ))
-            .append(format!(
-                "{effective}. The flavors written here have no effect, and GitOps tools will \
-                 always report drift"
-            ));
+            .append(effective);
             let mut report = FindingBuilder::new(
                 before.capability_flavors.span,
                 path.field("capabilityFlavors"),

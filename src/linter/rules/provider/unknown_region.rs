@@ -109,7 +109,7 @@ fn intended_region<'n>(
     let mut regions = known.iter().copied();
     let unmapped = regions.clone().filter(|region| !mapped.contains(region));
     let same = regions.find(|region| region.eq_ignore_ascii_case(name));
-    same.or_else(|| messages::closest_match(name, unmapped))
+    same.or_else(|| messages::unique_closest_match(name, unmapped))
 }
 
 /// Maps the misspelled regions in a settings list to the intended ones.

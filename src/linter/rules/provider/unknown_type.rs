@@ -30,7 +30,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         return;
     }
     let names = || provider::ALL.iter().map(|provider| provider.name);
-    let near = messages::closest_match(*provider_type, names());
+    let near = messages::unique_closest_match(*provider_type, names());
     let message = format!(
         "cpcap does not know type {}, so it did not check `providerConfig`",
         messages::quoted(*provider_type)

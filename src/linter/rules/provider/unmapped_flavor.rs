@@ -52,8 +52,7 @@ fn report_flavor<'a>(
         "{} of {} has no exact match in `providerConfig`{implied}",
         names::describe_flavor(context.view, flavor),
         names::describe_version(key)
-    ))
-    .append(context.index_note());
+    ));
     let report = context.report(message);
     let entries = context.index().entries(key);
     let add = "`providerConfig` needs a flavor with exactly the same capability values and an \
@@ -90,8 +89,7 @@ fn report_architecture(
         "`providerConfig` has no provider image of {} for architecture {}",
         names::describe_version(key),
         messages::quoted(architecture)
-    ))
-    .append(context.consequence_suffix());
+    ));
     let report = context.report(message).value(architecture);
     let entries = context.index().entries(key);
     let fields = &context.view.provided.provider.fields;

@@ -3,7 +3,6 @@
 //! - [`crate::gardener::provider::child::NamespacedProfileConfig::versions`]
 //! - [`crate::gardener::provider::mapping::compare_images`]
 
-use crate::base::message::Message;
 use crate::edit::replace_name;
 use crate::gardener::provider::fault::{ImageVersionName, WebhookErrorKind};
 use crate::linter::rules::{FindingBuilder, messages};
@@ -36,12 +35,7 @@ pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
         }
         None => "`providerConfig` does not map".to_owned(),
     };
-    let message = Message::new(format!(
-        "{subject} image {}{}",
-        messages::quoted(key.image),
-        context.consequence_suffix()
-    ))
-    .append(context.index_note());
+    let message = format!("{subject} image {}", messages::quoted(key.image));
     let report = context.report(message).value(key.image);
     let mapped = view.images().iter().map(|image| *image.name);
     let mapped = mapped.filter(|name| !name.is_empty());

@@ -3,7 +3,6 @@
 //! - [`crate::gardener::provider::mapping::CoreVersion::unmapped`]
 //! - [`crate::gardener::provider::legacy_only::KnownVersions::validate_image`]
 
-use crate::base::message::Message;
 use crate::edit::replace_scalar;
 use crate::gardener::provider::fault::{ImageVersionName, WebhookErrorKind};
 use crate::linter::rules::{FindingBuilder, messages};
@@ -52,9 +51,7 @@ fn report_version(context: &ErrorContext<'_, '_>, key: ImageVersionName<'_>) -> 
         ),
         None => format!("`providerConfig` does not map {}", names::describe_version(key)),
     };
-    let message = Message::new(format!("{subject}{}", context.consequence_suffix()))
-        .append(context.index_note());
-    let report = context.report(message).value(key.version);
+    let report = context.report(subject).value(key.version);
     let Some(image) = context.index().image(key) else {
         return report.help(format!(
             "add the image {} with this version to `spec.providerConfig.machineImages`",

@@ -35,7 +35,7 @@ fn report_unknown_zone(
     partition: &str,
     zones: &[&str],
 ) -> FindingBuilder {
-    let near = messages::closest_match(partition, zones.iter().copied());
+    let near = messages::unique_closest_match(partition, zones.iter().copied());
     let known = if zones.is_empty() {
         "no region has zones".to_owned()
     } else {

@@ -3,9 +3,7 @@ use crate::base::model::shape::ShapeKind;
 use crate::gardener::field_support::join_advice;
 use crate::linter::rules::schema::location::enclosing_objects;
 use crate::linter::rules::schema::lookup::{self, CorrectLocation};
-use crate::linter::rules::schema::{
-    UNKNOWN_FIELD_OUTCOME, describe_consequence, describe_workaround, select_problems,
-};
+use crate::linter::rules::schema::{describe_workaround, select_problems};
 use crate::linter::rules::{FindingBuilder, ObjectView, Reporter};
 
 rule! {
@@ -28,7 +26,11 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
             continue;
         };
         let is_definitions = matches!(name.as_str(), "machineCapabilities" | "capabilities");
-        let workaround = describe_workaround(view, problem);
+        // Only a release that cpcap does not know can have moved a field.
+        let mut workaround = None;
+        if view.item.release().is_newer_than_known() {
+            workaround = describe_workaround(view, problem);
+        }
         let (message, help) = match origin {
             CorrectLocation::Parent if is_definitions => (
                 Message::new(format!("a NamespacedCloudProfile has no field `{name}`"))
@@ -48,9 +50,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
                 "write `kind: NamespacedCloudProfile`, or remove the field".to_owned(),
             ),
             CorrectLocation::Path(path) => (
-                Message::new(format!("the field `{name}` belongs at `{}`", path.pattern())).append(
-                    format!(": {}", describe_consequence(view, problem, UNKNOWN_FIELD_OUTCOME)),
-                ),
+                Message::new(format!("the field `{name}` belongs at `{}`", path.pattern())),
                 if enclosing_objects(view, &path).1.is_some() {
                     format!("remove it here: `{path}` already has a value")
                 } else {

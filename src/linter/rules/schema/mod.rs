@@ -9,7 +9,7 @@ mod malformed_list;
 mod malformed_quantity;
 mod malformed_time;
 pub(crate) mod memory_without_unit;
-mod misplaced_field;
+pub(crate) mod misplaced_field;
 pub(crate) mod missing_kind;
 mod missing_quantity;
 mod null_entry;
@@ -24,7 +24,7 @@ mod unknown_kind;
 mod unknown_version;
 mod walk;
 mod wrapped_flavor;
-pub(super) mod wrong_type;
+pub(crate) mod wrong_type;
 
 use crate::base::model::path::FieldPath;
 use crate::base::model::shape::{ActualValue, ExpectedType, ShapeKind, ShapeProblem};
@@ -123,23 +123,6 @@ fn filter_problems<'a>(
         .iter()
         .chain(config_problems)
         .filter(move |problem| unknown(problem) == fields && is_wanted(rule_for(view, problem)))
-}
-
-/// The API server's handling of an unknown field depends on the client's field validation mode.
-const UNKNOWN_FIELD_OUTCOME: &str = "rejects the object under strict validation (kubectl's \
-    default). Without strict validation, it drops the field";
-
-/// The consequence of a problem: the API server cannot decode the object, or the extension cannot
-/// decode its `providerConfig`.
-fn describe_consequence(
-    view: &ObjectView<'_>,
-    problem: &ShapeProblem,
-    server_outcome: &str,
-) -> String {
-    match view.part.filter(|_| problem.field.after(["spec", "providerConfig"]).is_some()) {
-        Some(part) => format!("the {} extension cannot decode it", part.provider.title),
-        None => format!("the API server {server_outcome}"),
-    }
 }
 
 /// Explains how to get an unknown field accepted, unless it is evidently a mistake.

@@ -1,5 +1,5 @@
 use crate::base::model::shape::ShapeKind;
-use crate::linter::rules::schema::{describe_consequence, select_problems};
+use crate::linter::rules::schema::select_problems;
 use crate::linter::rules::{FindingBuilder, ObjectView, Reporter};
 
 rule! {
@@ -20,10 +20,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
             continue;
         };
         let raw = tree.raw(tree.target(problem.node), text);
-        let message = format!(
-            "{raw} is out of range, so {}",
-            describe_consequence(view, problem, "cannot decode the object")
-        );
+        let message = format!("{raw} is out of range");
         reporter.report(
             FindingBuilder::new(problem.span, &problem.field, message)
                 .value(raw)

@@ -20,11 +20,9 @@ pub(crate) struct TypeMismatch<'a> {
 }
 
 impl TypeMismatch<'_> {
-    /// Reports the mismatch and its consequence. `expectation` follows "must be".
+    /// Reports the mismatch. `expectation` follows "must be".
     fn report_expected(&self, expectation: &str) -> FindingBuilder {
-        let consequence =
-            super::describe_consequence(self.view, self.problem, "cannot decode the object");
-        self.report(format!("{} must be {expectation}: {consequence}", self.description))
+        self.report(format!("{} must be {expectation}", self.description))
     }
 
     fn report(&self, message: String) -> FindingBuilder {

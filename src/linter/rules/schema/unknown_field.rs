@@ -1,11 +1,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::finding::Severity;
-use crate::base::message::Message;
 use crate::base::model::path::FieldPath;
 use crate::base::model::schema::{Field, Shape};
 use crate::base::model::shape::{ShapeKind, ShapeProblem};
-use crate::base::model::spelling::near;
+use crate::base::model::spelling::{Typo, classify_typo, list_nearest, near};
 use crate::base::yaml::{NodeId, NodeValue, Tree};
 use crate::edit::rename_key;
 use crate::gardener::field_support::{FieldSupport, UnknownField, join_advice};
@@ -13,9 +12,7 @@ use crate::gardener::release_fields::find_field_change;
 use crate::gardener::shoot::validation::Extension;
 use crate::linter::rules::schema::location::{EnclosingObject, enclosing_objects};
 use crate::linter::rules::schema::lookup::{self, find_field_paths};
-use crate::linter::rules::schema::{
-    UNKNOWN_FIELD_OUTCOME, describe_consequence, describe_workaround, select_problems,
-};
+use crate::linter::rules::schema::{describe_workaround, select_problems};
 use crate::linter::rules::{FindingBuilder, ObjectView, Reporter, lookalike, messages};
 
 rule! {
@@ -66,9 +63,7 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
             continue;
         }
         if *crowd {
-            let message = Message::new(format!("`{name}` is one of many unknown fields")).append(
-                format!(": {}", describe_consequence(view, problem, UNKNOWN_FIELD_OUTCOME)),
-            );
+            let message = format!("`{name}` is one of many unknown fields");
             reporter.report(
                 FindingBuilder::new(problem.span, &problem.field, message)
                     .value(name)
@@ -157,8 +152,10 @@ fn report(
     let kind = view.item.object.kind.as_str();
     let owner = if step.path.is_root() {
         format!("a {kind}")
+    } else if step.path.is_element() {
+        format!("an entry of `{}`", step.path.last_name())
     } else {
-        format!("`{}`", step.path.pattern())
+        format!("`{}`", step.path.last_name())
     };
     let workaround = describe_workaround(view, problem);
     let release = match workaround {
@@ -167,8 +164,7 @@ fn report(
     };
     let with_workaround =
         |advice: String| join_advice(Some(advice), workaround.clone()).unwrap_or_default();
-    let message = Message::new(format!("{owner} has no field `{name}`{release}"))
-        .append(format!(": {}", describe_consequence(view, problem, UNKNOWN_FIELD_OUTCOME)));
+    let message = format!("{owner} has no field `{name}`{release}");
     let report = FindingBuilder::new(problem.span, &problem.field, message).value(name);
     let tree = &view.item.document.tree;
     if let Some(help) = lookalike::suggest_replacement(name) {
@@ -188,7 +184,21 @@ fn report(
         return report.help(format!("indent it: it belongs in `{}`, which is empty", field.name));
     }
     let fields = || step.object_type.fields.iter().map(|field| field.name);
-    if let Some(intended) = near(name, fields().filter(|field| !present.contains(field))) {
+    let nearest = list_nearest(name, fields().filter(|field| !present.contains(field)));
+    if nearest.len() > 1 {
+        let help =
+            with_workaround(messages::did_you_mean(nearest.iter().copied()).trim_end().to_owned());
+        // A dropped or swapped letter is more likely than a wrong one.
+        let likely = nearest.iter().min_by_key(|field| {
+            classify_typo(name, field).is_none_or(|typo| typo == Typo::Replaced)
+        });
+        let edit = problem
+            .key
+            .zip(likely)
+            .and_then(|(key, field)| rename_key(tree, view.item.text, key, field));
+        return report.help(help).repair(edit);
+    }
+    if let Some(&intended) = nearest.first() {
         let report = report
             .help(with_workaround(format!("did you mean `{intended}`?")))
             .intended_field(sibling_path(&problem.field, intended));

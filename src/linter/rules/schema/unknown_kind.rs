@@ -1,9 +1,9 @@
 use crate::analysis::landscape::{OtherDocument, OtherKind};
 use crate::base::finding::Severity;
 use crate::base::model::object::{API_VERSION, ObjectKind, skipped_kinds};
-use crate::base::model::spelling::near;
+use crate::base::model::spelling::{differs_by_one_typo, near};
 use crate::base::yaml;
-use crate::edit::replace_scalar;
+use crate::edit::{rename_key, replace_scalar};
 use crate::linter::rules::{FindingBuilder, Reporter, messages};
 
 rule! {
@@ -35,6 +35,9 @@ fn check(other: &OtherDocument<'_>, reporter: &mut Reporter<'_>) {
         return;
     }
     if kind.is_empty() {
+        if let Some(report) = report_misspelled_key(other) {
+            return reporter.report(report);
+        }
         reporter.report(
             FindingBuilder::new(
                 unknown.kind.span,
@@ -66,4 +69,16 @@ fn check(other: &OtherDocument<'_>, reporter: &mut Reporter<'_>) {
         }
         None => report.help(format!("cpcap checks {names}")),
     });
+}
+
+/// Points at the key that was meant to be `kind`, if the document has one.
+fn report_misspelled_key(other: &OtherDocument<'_>) -> Option<FindingBuilder> {
+    let tree = &other.document.tree;
+    let key = tree
+        .entries(tree.root()?)
+        .map(|entry| entry.key)
+        .find(|key| differs_by_one_typo(tree.key(*key), "kind") && tree.key(*key) != "kind")?;
+    let message = format!("this {API_VERSION} object has no kind");
+    let report = FindingBuilder::new(tree.span(key), "kind", message).help("did you mean `kind`?");
+    Some(report.maybe_unsafe_fix("rename to `kind`", rename_key(tree, other.text, key, "kind")))
 }

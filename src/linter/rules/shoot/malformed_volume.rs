@@ -29,7 +29,7 @@ pub(crate) fn report_unknown_name(view: &ErrorView<'_>, names: &[&str]) -> Findi
         "remove the field: the pool has no data volumes".to_owned()
     } else {
         let near =
-            messages::did_you_mean(messages::closest_match(view.value(), names.iter().copied()));
+            messages::did_you_mean(messages::closest_matches(view.value(), names.iter().copied()));
         format!("{near}available: {}", messages::quoted_list(names.iter().copied()))
     };
     let message = format!("{} has no data volume {}", view.describe_pool(), view.quoted_value());

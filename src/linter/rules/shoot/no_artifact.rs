@@ -37,9 +37,9 @@ pub(crate) fn report(
         artifacts::describe_lookup_failure(reason),
     );
     let message = if rejected {
-        Message::new(problem).explain("The provider's webhook rejects the Shoot")
+        Message::new(problem)
     } else {
-        Message::new(problem).explain("The API server admits the Shoot, but machine creation fails")
+        Message::new(problem).explain("The Shoot is admitted, but gets no machines")
     };
     let remedy = suggest_remedy(reason);
     let help = match images::describe_nearest_running(view, worker) {

@@ -46,7 +46,7 @@ pub(crate) fn report(view: &ErrorView<'_>, reason: &DefaultFault) -> Option<Find
             format!("{} has no image {}", view.profile_name(), view.quoted_value()),
             format!(
                 "{}available images: {}",
-                messages::did_you_mean(messages::closest_match(view.value(), names())),
+                messages::did_you_mean(messages::closest_matches(view.value(), names())),
                 messages::quoted_list(names())
             ),
         ),

@@ -88,7 +88,7 @@ pub(crate) fn report(
     } else {
         format!(
             "{}available: {}",
-            messages::did_you_mean(messages::closest_match(image, names())),
+            messages::did_you_mean(messages::closest_matches(image, names())),
             messages::quoted_list(names())
         )
     };

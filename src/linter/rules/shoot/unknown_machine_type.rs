@@ -22,22 +22,32 @@ const MAX_LISTED: usize = 5;
 
 pub(crate) fn report(view: &ErrorView<'_>, compatible: &[&str]) -> Option<FindingBuilder> {
     let machine_types = &view.catalog()?.profile().machine_types;
-    let all_names = || machine_types.iter().map(|machine_type| *machine_type.name);
-    let near = messages::closest_match(view.value(), compatible.iter().copied())
-        .or_else(|| messages::closest_match(view.value(), all_names()));
-    let intended = if near.is_some_and(|near| compatible.contains(&near)) {
-        messages::unique_closest_match(view.value(), compatible.iter().copied())
-    } else {
-        messages::unique_closest_match(view.value(), all_names())
-    };
-    let near = messages::did_you_mean(near);
+    let all_names: Vec<&str> =
+        machine_types.iter().map(|machine_type| *machine_type.name).collect();
+    // Without a known machine type, the architecture is only a default, and says nothing.
+    let written = view.error.worker.and_then(|index| view.written.workers.get(index));
+    let has_architecture = written.is_some_and(|pool| pool.architecture.is_some());
+    let mut nearest = messages::closest_matches(view.value(), all_names.iter().copied());
+    if has_architecture && nearest.iter().any(|name| compatible.contains(name)) {
+        nearest.retain(|name| compatible.contains(name));
+    }
+    let intended = if nearest.len() == 1 { nearest.first().copied() } else { None };
+    let near = messages::did_you_mean(nearest);
     let message = format!(
         "{} uses machine type {}, which is not in {}",
         view.describe_pool(),
         view.quoted_value(),
         view.profile_name(),
     );
-    let help = if compatible.is_empty() {
+    let help = if !has_architecture
+        && !view.catalog()?.matcher.vocabulary().is_empty()
+        && !all_names.is_empty()
+    {
+        format!(
+            "{near}available: {}",
+            messages::quoted_short_list(all_names.into_iter(), MAX_LISTED)
+        )
+    } else if compatible.is_empty() {
         format!("{near}no machine type is available for the pool's architecture and zones")
     } else {
         format!(

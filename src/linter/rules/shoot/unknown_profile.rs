@@ -76,10 +76,8 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
     let by_kind = reference.object_kind().unwrap_or(ObjectKind::CloudProfile);
     let kind = by_kind.as_str();
     let message =
-        Message::new(format!("the {kind} {} {problem}", messages::quoted(*reference.name))).append(
-            ", so cpcap did not check the Shoot against the profile's versions, machine types, \
-             images, zones and limits",
-        );
+        Message::new(format!("the {kind} {} {problem}", messages::quoted(*reference.name)))
+            .append(", so cpcap did not check the Shoot against it");
     let report = FindingBuilder::new(reference.name.span, view.reference_path(), message)
         .value(*reference.name);
     let pass =
@@ -106,7 +104,10 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
     let names = || view.referred.names(by_kind, namespace);
     let near = messages::closest_match(*reference.name, names());
     let report = edit::add_name_fix(
-        report.help(format!("{}{pass}", messages::did_you_mean(near))),
+        report.help(format!(
+            "{}{pass}",
+            messages::did_you_mean(messages::closest_matches(*reference.name, names()))
+        )),
         view.item.text,
         reference.name,
         messages::unique_closest_match(*reference.name, names()),

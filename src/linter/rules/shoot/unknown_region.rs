@@ -15,7 +15,8 @@ rule! {
 }
 
 pub(crate) fn report(view: &ErrorView<'_>, names: &[&str]) -> FindingBuilder {
-    let near = messages::did_you_mean(messages::closest_match(view.value(), names.iter().copied()));
+    let near =
+        messages::did_you_mean(messages::closest_matches(view.value(), names.iter().copied()));
     let message = format!("{} has no region {}", view.profile_name(), view.quoted_value());
     let report = view
         .report(message)

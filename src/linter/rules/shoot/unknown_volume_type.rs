@@ -24,7 +24,7 @@ pub(crate) fn report(view: &ErrorView<'_>, usable_types: &[&str]) -> FindingBuil
         "remove the type: no volume type of the profile is usable in all zones of the pool"
             .to_owned()
     } else {
-        let near = messages::did_you_mean(messages::closest_match(
+        let near = messages::did_you_mean(messages::closest_matches(
             view.value(),
             usable_types.iter().copied(),
         ));

@@ -33,7 +33,7 @@ pub(crate) fn report(
     let message = format!("{} is not {field} that worker pools support", view.quoted_value());
     let intended = PROCESSOR
         .suggest_value(view.value())
-        .or_else(|| messages::closest_match(view.value(), supported.iter().copied()));
+        .or_else(|| messages::unique_closest_match(view.value(), supported.iter().copied()));
     let intended = intended.filter(|intended| supported.contains(intended));
     let near = messages::did_you_mean(intended);
     let values = messages::quoted_list(supported.iter().copied());

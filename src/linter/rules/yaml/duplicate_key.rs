@@ -39,7 +39,7 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
                 .append(": the API server rejects JSON with duplicate fields")
         } else {
             Message::new(format!("this map has `{key}` twice"))
-                .append(": kubectl sends the last one and silently drops the first")
+                .append(", so the first one is dropped")
         };
         let mut report = FindingBuilder::new(problem.span, "", message);
         report = match problem

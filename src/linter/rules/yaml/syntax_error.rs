@@ -32,15 +32,14 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
                 for other in
                     find_rejected_tabs(view).filter(|other| tab.is_some_and(|tab| tab != *other))
                 {
-                    let message = Message::new(format!("{clause} here, too"))
-                        .append(": kubectl rejects the document");
+                    let message = format!("{clause} here, too");
                     reporter.report(FindingBuilder::new(other, "", message).help(help));
                 }
                 if let Some(UnclosedDelimiter { span, reason: (clause, help), end }) =
                     unclosed::find_in_yaml(reason, view.text, offset)
                 {
-                    let message = Message::new(clause)
-                        .append(": kubectl rejects the document, and cpcap read only a part of it");
+                    let message =
+                        Message::new(clause).append("; cpcap read only a part of the document");
                     reporter.report(
                         FindingBuilder::new(span, "", message)
                             .help(help)
@@ -52,9 +51,7 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
                 FindingBuilder::new(
                     span,
                     "",
-                    Message::new(clause).append(
-                        ": kubectl rejects the document, and cpcap read it only up to here",
-                    ),
+                    Message::new(clause).append("; cpcap read the document only up to here"),
                 )
                 .help(help)
             }

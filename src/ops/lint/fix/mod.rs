@@ -16,7 +16,7 @@ use crate::base::finding::{Finding, Severity};
 use crate::base::source::{FileId, Sources};
 use crate::base::yaml;
 use crate::linter::lint::LintOutcome;
-use crate::ops::lint::run::lint_with_coverage;
+use crate::ops::lint::run::{lint_with_coverage, lint_without_causes};
 
 pub use crate::edit::patch::Patch;
 pub use crate::edit::verify::is_kept;
@@ -193,6 +193,8 @@ fn fix_in_rounds(sources: &Sources, outcome: LintOutcome, job: FixJob<'_>) -> Fi
         let before = later.as_ref().unwrap_or(&fixed.outcome);
         let (fixed_files, after) =
             FixRound { sources: &fixed.sources, before, job: scoped_job }.fix_files(&dependencies);
+        // An attempt does not tell causes from consequences, and the next round must.
+        let after = after.filter(|outcome| outcome.summary.errors == 0);
         // Without fixes, the previous result still applies.
         let after = if fixed_files.is_empty() { later } else { after };
         cached_outcome = after.map(|outcome| (scope, outcome));
@@ -408,7 +410,9 @@ impl<'a> FixRound<'a> {
             patches.insert(file, patch);
             sources.replace(file, text);
         }
-        let outcome = lint_job(&sources, self.job);
+        let FixJob { judged, context, old, settings, .. } = self.job;
+        let outcome =
+            lint_without_causes(&sources, [judged, context, old], settings).into_outcome();
         let fixed: BTreeSet<usize> =
             fixes.iter().flat_map(|candidate| candidate.findings.iter().copied()).collect();
         let regressions = self.new_findings(&outcome, &patches, &fixed);

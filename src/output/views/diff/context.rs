@@ -5,7 +5,7 @@ use std::sync::Arc;
 use crate::analysis::landscape::DecodedObject;
 use crate::base::finding::{Finding, Origin, Severity};
 use crate::base::source::{Place, Sources};
-use crate::compare::verdict::Assessment;
+use crate::compare::verdict::{AssessedItem, Assessment};
 
 /// What is needed to describe an item.
 #[derive(Clone, Copy)]
@@ -16,7 +16,12 @@ pub(super) struct ReportContext<'a> {
     pub expand: bool,
 }
 
-impl ReportContext<'_> {
+impl<'a> ReportContext<'a> {
+    /// The items that get an entry.
+    pub(super) fn items(self) -> impl Iterator<Item = &'a AssessedItem<'a>> {
+        self.assessment.list_shown(self.expand)
+    }
+
     /// Returns `file:line:column`, or an empty string. Objects that were read from a cluster or a
     /// stream have no line that a reader could open.
     pub(crate) fn location(self, place: Option<Place>) -> String {

@@ -18,7 +18,7 @@ use crate::compare::verdict::{Category, EditKey, EditedNeighbor, ItemContent};
 const MAX_VALUE_CHARS: usize = 60;
 
 pub(super) fn list_entries(context: ReportContext<'_>) -> Vec<ReportEntry> {
-    let items = context.assessment.items.iter().enumerate();
+    let items = context.items().enumerate();
     let fields = items.filter_map(|(index, item)| {
         let ItemContent::Field(object, field) = item.content else {
             return None;

@@ -59,6 +59,21 @@ pub(crate) struct FindingJson {
     message: String,
     /// How to resolve it.
     help: Option<String>,
+    /// The error that it follows from, which should be fixed first.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    follows: Option<CauseJson>,
+}
+
+/// An error that causes another finding.
+#[derive(Debug, Serialize, JsonSchema)]
+#[schemars(rename = "CheckCauseJson")]
+struct CauseJson {
+    /// Its rule.
+    rule: &'static str,
+    /// Its file.
+    file: String,
+    /// Its line, starting at 1.
+    line: u32,
 }
 
 impl ReportFinding {
@@ -117,6 +132,11 @@ impl ReportFinding {
             column: position.column,
             message: format!("{}{}", finding.relative_prefix(), finding.display_message()),
             help: finding.help.clone(),
+            follows: finding.cause.as_ref().map(|cause| {
+                let source = sources.get(cause.place.file);
+                let line = source.position(cause.place.span.start).line;
+                CauseJson { rule: cause.rule, file: source.name().to_owned(), line }
+            }),
         }
     }
 
@@ -134,7 +154,7 @@ impl ReportFinding {
     }
 
     fn annotation(&self, format: FindingFormat, map: &SourceMap<'_>, sources: &Sources) -> Finding {
-        let mut finding = Finding { cause: None, follows: false, ..self.finding.clone() };
+        let mut finding = Finding { follows: false, ..self.finding.clone() };
         finding.severity = match self.category {
             _ if self.fails => Severity::Error,
             _ if self.is_gap => Severity::Note,

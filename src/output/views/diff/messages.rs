@@ -6,13 +6,15 @@ use crate::analysis::embedded::SYNCHRONIZED_HELP;
 use crate::analysis::embedded::synchronized::is_in_incomplete_profile;
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::landscape::placeholders::{PLACEHOLDER_HELP, has_placeholder};
-use crate::analysis::messages::{self, join_with_commas, pluralize};
+use crate::analysis::messages::{self, join_with_and, join_with_commas, pluralize};
 use crate::base::model::object::qualified_name;
 use crate::base::source::{Place, Sources};
 use crate::compare::impact::{AffectedPool, Change, ImpactEntryKind};
 use crate::compare::plan::{
     ChangeState, ChangedObject, DanglingReferences, OpenQuestion, OpenReason,
 };
+use crate::compare::verdict::Category;
+use crate::output::findings::format_counts;
 use crate::output::views::short_artifact_name;
 
 /// Longer lists of names are abbreviated.
@@ -256,4 +258,20 @@ pub(crate) fn entry_noun(list: ImpactEntryKind) -> &'static str {
         ImpactEntryKind::AccessRestriction => "access restriction",
         ImpactEntryKind::Setting => "setting",
     }
+}
+
+/// `this also causes 3 errors, 1 risk and 2 other effects (use --expand)`.
+pub(super) fn count_consequences(categories: &[Category]) -> Option<String> {
+    let count = |wanted: &[Category]| {
+        categories.iter().filter(|category| wanted.contains(category)).count()
+    };
+    let errors = count(&[Category::Error]);
+    let risks = count(&[Category::Risk, Category::Accepted]);
+    let warnings = count(&[Category::Warning]);
+    let others = categories.len() - errors - risks - warnings;
+    let noun = if others == categories.len() { "effect" } else { "other effect" };
+    let counts =
+        format_counts(&[(errors, "error"), (risks, "risk"), (warnings, "warning"), (others, noun)]);
+    (!counts.is_empty())
+        .then(|| format!("this also causes {} (use --expand)", join_with_and(&counts)))
 }

@@ -138,7 +138,7 @@ pub(crate) fn list_entries(
     let context = ReportContext { assessment, sources, expand };
     let mut entries = context.finding_entries();
     entries.extend(risks::list_entries(context));
-    entries.extend(assessment.items.iter().filter_map(|item| context.entry(item)));
+    entries.extend(context.items().filter_map(|item| context.entry(item)));
     entries.extend(routine::list_entries(context));
     entries.extend(fields::list_entries(context));
     let landscape = assessment.policy.landscape.map(str::to_owned);
@@ -197,7 +197,7 @@ impl<'a> ReportContext<'a> {
         let neighbors = &self.assessment.summary.shoots.neighbors;
         let shown_as_diff: HashSet<_> =
             neighbors.iter().map(|neighbor| (&neighbor.subject, neighbor.place)).collect();
-        let findings = self.assessment.items.iter().filter_map(|item| match &item.content {
+        let findings = self.items().filter_map(|item| match &item.content {
             ItemContent::Finding(finding)
                 if item.category == Category::Gap
                     && shown_as_diff.contains(&(&finding.subject, finding.place)) =>
@@ -268,6 +268,10 @@ impl<'a> ReportContext<'a> {
             format!("{} cannot be removed, because it is still in use", describe_entry(entry, 1))
         });
         entry.add_detail("help", finding.help.clone());
+        if !self.expand {
+            let consequences = self.assessment.list_consequences(finding);
+            entry.add_detail("", messages::count_consequences(&consequences));
+        }
         entry.is_about_file = is_about_repository(finding);
         if !entry.is_about_file {
             let subject = &finding.subject;
@@ -385,6 +389,7 @@ impl<'a> ReportContext<'a> {
             ItemContent::Field(..) => return None,
         };
         finding.is_gap = item.is_gap();
+        finding.finding.cause.clone_from(&item.follows);
         if !is_about_repository(&finding.finding) {
             finding.landscape = self.assessment.policy.landscape.map(str::to_owned);
         }

@@ -42,7 +42,7 @@ enum GroupKey<'a> {
 
 /// Returns one entry for the risks of each cause, and another for its accepted risks.
 pub(super) fn list_entries(context: ReportContext<'_>) -> Vec<ReportEntry> {
-    let risks = context.assessment.items.iter().filter_map(|item| match &item.content {
+    let risks = context.items().filter_map(|item| match &item.content {
         ItemContent::Risk(risk) if context.expand || !risk.is_scheduled() => {
             Some(((item.category, risk.cause), (risk, item.fails)))
         }

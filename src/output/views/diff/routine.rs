@@ -37,7 +37,7 @@ enum GroupKey<'a> {
 
 pub(super) fn list_entries(context: ReportContext<'_>) -> Vec<ReportEntry> {
     let failing = list_failing_objects(context);
-    let items = context.assessment.items.iter().enumerate();
+    let items = context.items().enumerate();
     let changes = items.filter_map(|(index, item)| {
         let ItemContent::Change(object, change) = item.content else {
             return None;

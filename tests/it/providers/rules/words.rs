@@ -13,14 +13,16 @@ use crate::providers::rules::{
 fn the_extension_rejects_an_undecodable_provider_config() {
     let text = versions("aws", BOTH, "{version: 1, regons: [{name: eu, ami: a}]}");
     let found = lint_object(&text).1;
-    let message = |rule: &str| {
+    let is_from_extension = |rule: &str| {
         found
             .iter()
             .filter(|finding| finding.rule == rule)
-            .all(|f| f.message.ends_with("the AWS extension cannot decode it"))
+            .all(|finding| finding.origin == cpcap::base::finding::Origin::Provider)
     };
     assert!(
-        found.len() > 1 && message("schema/wrong-type") && message("schema/unknown-field"),
+        found.len() > 1
+            && is_from_extension("schema/wrong-type")
+            && is_from_extension("schema/unknown-field"),
         "{found:#?}"
     );
     let nothing = versions("vsphere", BOTH, "").replace("    kind: CloudProfileConfig\n", "");
@@ -147,7 +149,7 @@ fn flavors_removed_by_the_webhook_are_reported_as_removed() {
 }
 
 #[test]
-fn flavors_of_a_child_are_explained_too() {
+fn findings_about_derived_flavors_of_a_child_point_at_its_provider_config() {
     let header = HEADER.replace("local", "aws");
     let regions = "regions: [{name: eu, ami: a}]";
     let parent = versions("aws", "", &format!("{{version: 1.0.0, {regions}}}"));
@@ -167,9 +169,7 @@ fn flavors_of_a_child_are_explained_too() {
     let value: Vec<_> =
         outcome.findings.iter().filter(|finding| finding.message.contains("fats")).collect();
     assert!(
-        value.iter().any(|finding| finding
-            .message
-            .ends_with("the flavors in `spec.machineImages` from that section")),
+        value.iter().any(|finding| finding.place.span.start as usize > text.find("providerConfig").unwrap()),
         "{value:#?}"
     );
 }

@@ -4,7 +4,7 @@ use super::Extension;
 use crate::base::finding::ErrorType;
 use crate::base::model::path::FieldPath;
 use crate::base::model::shape::{self, ActualValue, ExpectedType, ShapeKind, ShapeProblem};
-use crate::base::model::spelling::near;
+use crate::base::model::spelling::{list_nearest, near};
 use crate::base::yaml::NodeValue;
 use crate::gardener::field_support::{FieldSupport, UnknownField, join_advice};
 use crate::gardener::shoot::validation::context::ValidationContext;
@@ -399,11 +399,18 @@ fn report_problem<'a>(
     let mut release = String::new();
     let reason = match &problem.kind {
         ShapeKind::UnknownField { name, crowd, .. } => {
-            let moved = unknown.and_then(describe_move);
-            suggestion = unknown
-                .filter(|_| !crowd && moved.is_none())
-                .and_then(|field| near(name, field.known_siblings()));
-            let advice = suggestion.map(|name| format!("did you mean `{name}`?")).or(moved);
+            let mut advice = unknown.and_then(describe_move);
+            if let Some(field) = unknown
+                && !crowd
+                && advice.is_none()
+            {
+                let nearest = list_nearest(name, field.known_siblings());
+                if let [only] = nearest.as_slice() {
+                    suggestion = Some(*only);
+                }
+                advice = (!nearest.is_empty())
+                    .then(|| format!("did you mean `{}`?", nearest.join("` or `")));
+            }
             let workaround =
                 unknown.and_then(|field| config.collector.fields.describe_workaround(field));
             if let Some(field) = unknown.filter(|_| workaround.is_some()) {

@@ -24,7 +24,8 @@ pub(super) fn describe_failure(outcome: CheckOutcome<'_>) -> String {
     };
     let problems: Vec<_> =
         outcome.entries.iter().filter(|entry| entry.marker == EntryMarker::Failure).collect();
-    let count = problems.len() + describe_gaps(outcome.summary, |gap| gap.fails).len();
+    let count = problems.len()
+        + describe_gaps(outcome.summary, |gap| gap.fails && !gap.is_consequence).len();
     let mut wordings = describe_consequence(kind, scope, outcome.entries);
     let mut endings = vec![String::new()];
     if count > 1 {

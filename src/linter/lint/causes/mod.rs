@@ -1,0 +1,305 @@
+//! Finds the findings that follow from another one.
+//!
+//! A cause is repaired in memory and the input is linted again: what is gone follows from it, and
+//! what is left is a mistake of its own. A repair only decides what is folded, so it may be a guess
+//! that would be no good as a fix. An error without a repair is linked to the findings that read the
+//! entries which it invalidates.
+//!
+//! Only the findings that a run shows take part, so a hidden cause hides nothing else.
+
+mod fields;
+mod invalidation;
+mod proposal;
+mod spellings;
+mod tracer;
+mod trial;
+
+use std::collections::HashMap;
+
+use self::fields::{MissingField, move_field};
+use self::invalidation::Damage;
+use self::proposal::{Basis, Proposal, find_suggestion, is_structural, may_be_cause};
+use self::spellings::{Spellings, read_name};
+use self::tracer::{State, Tracer};
+use self::trial::{Identity, Relint};
+use crate::analysis::Snapshot;
+use crate::analysis::landscape::DecodedObject;
+use crate::base::finding::{Severity, SubjectId};
+use crate::base::model::object::ObjectKind;
+use crate::base::reported::Reported;
+use crate::base::sort::StableSort as _;
+use crate::linter::rules::schema::wrong_type;
+use crate::linter::rules::shoot::invalid_provider_config;
+
+pub(crate) use trial::apply_repairs;
+
+/// The number of bytes that the trials of one run may lint.
+const TRIAL_BYTES: usize = 16 << 20;
+/// The number of trials for a very large input, and for a small one.
+const MIN_TRIALS: usize = 3;
+const MAX_TRIALS: usize = 24;
+/// The maximum number of findings for which one stage searches the whole input.
+const MAX_SEARCHES: usize = 32;
+
+/// The findings of a run before they are filtered.
+pub(super) struct Unfiltered(Vec<Identity>);
+
+impl Unfiltered {
+    /// Numbers the findings. Returns `None` if none of them can be a cause.
+    pub(super) fn record(findings: &mut [Reported]) -> Option<Self> {
+        if !findings.iter().any(may_be_cause) {
+            return None;
+        }
+        for (ordinal, finding) in findings.iter_mut().enumerate() {
+            finding.ordinal = Some(ordinal);
+        }
+        Some(Self(findings.iter().map(Identity::new).collect()))
+    }
+}
+
+/// Sets the cause of each finding that follows from another one, and removes its fix.
+pub(super) fn link_consequences<'a>(
+    findings: &mut [Reported],
+    unfiltered: &Unfiltered,
+    snapshot: &Snapshot<'a>,
+    relint: Relint<'_>,
+) {
+    let files = snapshot.input.files().iter().chain(snapshot.context.files());
+    let bytes: usize = files.map(|file| file.text.len()).sum();
+    let trials = (TRIAL_BYTES / bytes.max(1)).clamp(MIN_TRIALS, MAX_TRIALS);
+    let objects = snapshot.input.items.iter();
+    let mut stages = Stages {
+        tracer: Tracer::new(findings, &unfiltered.0, snapshot.sources, relint, trials),
+        objects: objects
+            .filter_map(|item| Some((SubjectId::new(item.known_subject()?), item)))
+            .collect(),
+        spellings: Spellings::new(snapshot),
+        snapshot,
+    };
+    stages.repair_levels();
+    stages.repair_fields();
+    stages.repair_definitions();
+    stages.link_to_damage();
+    stages.repair_references();
+    stages.repair_missing_fields();
+    stages.repair_others();
+    for finding in findings {
+        if finding.cause.is_some() {
+            finding.fix = None;
+        }
+    }
+}
+
+/// The kinds of mistake. An earlier kind can cause a later one, but not the other way around.
+struct Stages<'t, 'a> {
+    tracer: Tracer<'t>,
+    objects: HashMap<SubjectId, &'a DecodedObject<'a>>,
+    spellings: Spellings<'t, 'a>,
+    snapshot: &'t Snapshot<'a>,
+}
+
+impl<'a> Stages<'_, 'a> {
+    /// Keys at the wrong level, and then the syntax errors that no such key explains.
+    fn repair_levels(&mut self) {
+        let mut proposals = Vec::new();
+        for (index, finding) in self.tracer.list_open() {
+            let moved = || move_field(finding, self.find_object(finding)?);
+            if let Some(repair) = finding.repair.clone().or_else(moved) {
+                proposals.push(Proposal { finding: index, repair, basis: Basis::Structure });
+            }
+        }
+        let (syntax, keys) = proposals
+            .into_iter()
+            .partition(|proposal| self.tracer.findings[proposal.finding].field.is_root());
+        self.tracer.try_all(keys);
+        self.tracer.try_all(syntax);
+    }
+
+    /// Unknown fields and values of the wrong type.
+    fn repair_fields(&mut self) {
+        // A version that has lost a dot is a number. Quotes would repair only its type.
+        let numbers = self
+            .list_searched()
+            .into_iter()
+            .filter(|(_, finding)| finding.rule == wrong_type::RULE.name);
+        let proposals =
+            numbers.flat_map(|(index, finding)| self.spellings.propose_references(index, finding));
+        self.tracer.try_all(proposals.collect());
+        // An extension reports the unknown fields of a Shoot's configuration under its own rule.
+        self.tracer.try_all(self.list_fixes(|finding| {
+            is_structural(finding) || finding.rule == invalid_provider_config::RULE.name
+        }));
+    }
+
+    fn repair_definitions(&mut self) {
+        let proposals = self
+            .list_searched()
+            .into_iter()
+            .flat_map(|(index, finding)| self.spellings.propose_definitions(index, finding));
+        let mut proposals: Vec<Proposal> = proposals.collect();
+        proposals.dedup_by(|next, first| next.repair == first.repair);
+        self.tracer.try_all(proposals);
+    }
+
+    /// Links findings to the errors in their profile that no repair is known for.
+    fn link_to_damage(&mut self) {
+        let mut damages: HashMap<SubjectId, Vec<(usize, Damage)>> = HashMap::new();
+        for (index, finding) in self.tracer.list_open() {
+            let profile = self.find_object(finding).filter(|item| !item.is_shoot());
+            if let Some(profile) = profile
+                && finding.severity == Severity::Error
+                && let Some(damage) = Damage::find(finding, profile)
+            {
+                damages.entry(finding.subject_id()).or_default().push((index, damage));
+            }
+        }
+        for index in 0..self.tracer.findings.len() {
+            if !damages.is_empty() && self.tracer.states[index] == State::Open {
+                self.link_to_damage_in_profiles(index, &damages);
+            }
+        }
+        self.link_missing_sections();
+    }
+
+    fn link_to_damage_in_profiles(
+        &mut self,
+        index: usize,
+        damages: &HashMap<SubjectId, Vec<(usize, Damage)>>,
+    ) {
+        let finding = &self.tracer.findings[index];
+        let Some(item) = self.find_object(finding) else {
+            return;
+        };
+        let profiles = self.list_profiles(item);
+        let ids = profiles.iter().filter_map(|profile| profile.known_subject()).map(SubjectId::new);
+        let mut candidates = ids.filter_map(|id| damages.get(&id)).flatten();
+        let Some((cause, damage)) =
+            candidates.find(|(cause, damage)| *cause != index && damage.is_read_by(finding, item))
+        else {
+            return;
+        };
+        let is_certain = match damage {
+            Damage::UnreadableValue => true,
+            Damage::InvalidName(_) => false,
+            Damage::MissingList(_) | Damage::MissingProviderImages(_) => {
+                finding.fix.is_none() || !self.spellings.marks_typo(finding)
+            }
+        };
+        if is_certain && finding.cause.is_none() {
+            self.tracer.link(index, *cause);
+        } else if !item.is_meant_by(&self.tracer.findings[*cause]) {
+            // The fix would adapt this object to a profile that has yet to be corrected.
+            self.tracer.findings[index].fix = None;
+        }
+    }
+
+    /// Links the required fields of a section that is missing as a whole to the first of them.
+    fn link_missing_sections(&mut self) {
+        let mut firsts = HashMap::new();
+        let mut links = Vec::new();
+        for (index, finding) in self.tracer.list_open() {
+            let item = self.find_object(finding);
+            if let Some(missing) = item.and_then(|item| MissingField::find(finding, item)) {
+                let section =
+                    (finding.subject_id(), finding.place, missing.find_outermost().to_vec());
+                let first = *firsts.entry(section).or_insert(index);
+                links.extend((first != index).then_some((index, first)));
+            }
+        }
+        for (index, first) in links {
+            self.tracer.link(index, first);
+        }
+    }
+
+    fn repair_references(&mut self) {
+        self.tracer.try_all(self.list_fixes(|finding| find_suggestion(finding).is_some()));
+        let proposals = self
+            .list_searched()
+            .into_iter()
+            .flat_map(|(index, finding)| self.spellings.propose_references(index, finding));
+        self.tracer.try_all(proposals.collect());
+    }
+
+    fn repair_missing_fields(&mut self) {
+        let mut missing = Vec::new();
+        for (index, finding) in self.list_searched() {
+            let profile = self.find_object(finding).filter(|item| !item.is_shoot());
+            if let Some(profile) = profile
+                && let Some(field) = MissingField::find(finding, profile)
+            {
+                missing.push((profile.object.kind != ObjectKind::CloudProfile, index, field));
+            }
+        }
+        if missing.is_empty() {
+            return;
+        }
+        // A name that one entry lacks makes its other fields seem to be missing in a child.
+        missing.stable_sort_by_key(|(is_child, _, field)| (*is_child, !field.is_name()));
+        let mut objects = self.snapshot.objects().to_vec();
+        let first_shoot = self
+            .tracer
+            .list_open()
+            .filter_map(|(_, finding)| self.find_object(finding))
+            .find(|item| item.is_shoot());
+        objects.retain(|item| !item.is_shoot());
+        objects.extend(first_shoot);
+        for (_, index, field) in missing {
+            if self.tracer.states[index] == State::Open && self.tracer.has_trials() {
+                let unresolved = self.list_unresolved_names(index);
+                self.tracer.try_all(field.propose_values(index, &unresolved, &objects));
+            }
+        }
+    }
+
+    fn repair_others(&mut self) {
+        let is_other =
+            |finding: &Reported| !is_structural(finding) && find_suggestion(finding).is_none();
+        self.tracer.try_all(self.list_fixes(is_other));
+    }
+
+    /// Lists the names that the open findings other than `own` mark, unless they are typos.
+    fn list_unresolved_names(&self, own: usize) -> Vec<&'a str> {
+        let mut names = Vec::new();
+        for (index, finding) in self.tracer.list_unconfirmed().take(MAX_SEARCHES) {
+            if let Some(name) = read_name(finding.place, self.snapshot.sources)
+                && index != own
+                && finding.value.as_deref() == Some(name)
+                && !names.contains(&name)
+                && !self.spellings.marks_typo(finding)
+            {
+                names.push(name);
+            }
+        }
+        names
+    }
+
+    fn list_fixes(&self, is_wanted: impl Fn(&Reported) -> bool) -> Vec<Proposal> {
+        let open = self.tracer.list_open();
+        let wanted = open.filter(|(_, finding)| may_be_cause(finding) && is_wanted(finding));
+        wanted.filter_map(|(index, finding)| Proposal::from_fix(index, finding)).collect()
+    }
+
+    /// Lists the possible causes for which the input is searched.
+    fn list_searched(&self) -> Vec<(usize, &Reported)> {
+        if !self.tracer.has_trials() {
+            return Vec::new();
+        }
+        let causes = self.tracer.list_open().filter(|(_, finding)| may_be_cause(finding));
+        causes.take(MAX_SEARCHES).collect()
+    }
+
+    fn find_object(&self, finding: &Reported) -> Option<&'a DecodedObject<'a>> {
+        self.objects.get(&finding.subject_id()).copied()
+    }
+
+    /// Returns an object, its profile and the parent of that, outermost first.
+    fn list_profiles(&self, item: &'a DecodedObject<'a>) -> Vec<&'a DecodedObject<'a>> {
+        let mut chain = vec![item];
+        while let [profile] = self.snapshot.candidates(chain[0]).as_slice()
+            && chain[0].object.kind != ObjectKind::CloudProfile
+        {
+            chain.insert(0, profile);
+        }
+        chain
+    }
+}

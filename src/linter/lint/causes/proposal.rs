@@ -1,0 +1,92 @@
+//! A repair that is worth a trial.
+
+use crate::base::finding::{Origin, Severity};
+use crate::base::reported::{Repair, Reported};
+use crate::base::source::{Place, Span};
+use crate::edit::patch::spans_conflict;
+use crate::linter::rules;
+
+pub(super) struct Proposal {
+    /// The index of the finding that the repair has to remove.
+    pub finding: usize,
+    pub repair: Repair,
+    pub basis: Basis,
+}
+
+/// Where a repair comes from.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Basis {
+    /// The finding shows how the document was meant. The repair may uncover other errors.
+    Structure,
+    /// The finding's fix.
+    Fix,
+    /// A guess at the value of a missing field.
+    MissingValue,
+    /// The finding's name is spelled differently in this place, which is taken to be right.
+    MisspelledReference(Place),
+    /// The finding's name is taken to be right, and the repair edits its only other spelling.
+    MisspelledDefinition,
+}
+
+impl Basis {
+    /// Whether the repair may be wrong even if it removes its finding.
+    pub(super) fn is_guess(self) -> bool {
+        matches!(self, Self::MissingValue | Self::MisspelledDefinition)
+    }
+}
+
+impl Proposal {
+    /// Returns the proposal to apply a finding's fix. A deletion would also remove the other mistakes
+    /// in what it deletes, so it proves nothing.
+    pub(super) fn from_fix(index: usize, finding: &Reported) -> Option<Self> {
+        let fix = finding.fix.as_ref()?;
+        if fix.edits.iter().all(|edit| edit.text.is_empty()) {
+            return None;
+        }
+        Some(Self {
+            finding: index,
+            repair: Repair { file: finding.place.file, edits: fix.edits.clone() },
+            basis: if is_structural(finding) { Basis::Structure } else { Basis::Fix },
+        })
+    }
+
+    /// Whether the repair changes more than the indentation at a place.
+    pub(super) fn rewrites(&self, place: Place) -> bool {
+        let mut edits = self.repair.edits.iter().filter(|edit| !edit.text.trim().is_empty());
+        place.file == self.repair.file && edits.any(|edit| spans_conflict(edit.span, place.span))
+    }
+
+    /// The first place that the repair edits.
+    pub(super) fn site(&self) -> Place {
+        let span = self.repair.edits.iter().map(|edit| edit.span).min();
+        Place { file: self.repair.file, span: span.unwrap_or(Span::at(0)) }
+    }
+}
+
+/// Whether an error is about syntax, or the name or type of a field. In `providerConfig`, such an
+/// error has the origin `Provider`, so this goes by its rule.
+pub(super) fn is_structural(finding: &Reported) -> bool {
+    let origin = rules::find(finding.rule).map(|rule| rule.origin);
+    finding.severity == Severity::Error && matches!(origin, Some(Origin::Decode | Origin::Input))
+}
+
+/// Whether a finding is worth the cost of a trial. Correct input often has warnings, so a warning
+/// counts only if it suggests another spelling.
+pub(super) fn may_be_cause(finding: &Reported) -> bool {
+    match finding.severity {
+        Severity::Error => true,
+        Severity::Warning => find_suggestion(finding).is_some(),
+        Severity::Note => false,
+    }
+}
+
+/// Returns the text with which a finding's unsafe fix replaces just the word that it marks.
+pub(super) fn find_suggestion(finding: &Reported) -> Option<&str> {
+    let fix = finding.fix.as_ref().filter(|fix| !fix.safe)?;
+    let [edit] = fix.edits.as_slice() else {
+        return None;
+    };
+    let span = finding.place.span;
+    let is_replacement = !edit.span.is_empty() && !edit.text.is_empty();
+    (is_replacement && span.to(edit.span) == span).then(|| edit.text.trim_matches(['"', '\'']))
+}

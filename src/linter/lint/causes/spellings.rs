@@ -1,0 +1,173 @@
+//! Proposes repairs for a name that the input spells in two ways.
+//!
+//! A definition and its references must agree, but the finding may be at either. So the other uses of
+//! both spellings decide which one is the mistake.
+
+use std::cell::OnceCell;
+
+use super::proposal::{Basis, Proposal, find_suggestion};
+use crate::analysis::Snapshot;
+use crate::analysis::messages::group_by_key;
+use crate::base::model::spelling::{Typo, classify_typo};
+use crate::base::reported::{Repair, Reported};
+use crate::base::source::{Place, Sources};
+use crate::base::yaml::NodeKind;
+use crate::edit::{is_simple_name, replace_name};
+
+/// A key or value in the input.
+#[derive(Clone, Copy)]
+struct Occurrence<'a> {
+    text: &'a str,
+    place: Place,
+    /// Whether it is in a file that is linted. The others are taken to be right.
+    is_linted: bool,
+}
+
+/// One way to write a name.
+struct Spelling<'a> {
+    first: Occurrence<'a>,
+    count: usize,
+}
+
+/// The keys and values of the linted objects and of the profiles in their context.
+pub(super) struct Spellings<'s, 'a> {
+    snapshot: &'s Snapshot<'a>,
+    occurrences: OnceCell<Vec<Occurrence<'a>>>,
+}
+
+impl<'s, 'a> Spellings<'s, 'a> {
+    pub(super) fn new(snapshot: &'s Snapshot<'a>) -> Self {
+        Self { snapshot, occurrences: OnceCell::new() }
+    }
+
+    /// Proposes to change the only other spelling of a finding's name, unless that is evidently right.
+    pub(super) fn propose_definitions(&self, index: usize, finding: &Reported) -> Vec<Proposal> {
+        let Some(name) = read_name(finding.place, self.snapshot.sources) else {
+            return Vec::new();
+        };
+        let count = self.count(name);
+        let mut others = self.list_similar(name, find_suggestion(finding));
+        let completions = others.iter().filter(|other| other.first.text.starts_with(name));
+        if completions.count() > 1 || others.iter().any(|other| other.count > count) {
+            return Vec::new();
+        }
+        others.retain(|other| {
+            other.count == 1 && other.first.is_linted && !self.is_typo_of(name, count, other)
+        });
+        let propose = |other: &Spelling<'_>| {
+            let repair = self.replace(other.first.place, other.first.text, name)?;
+            Some(Proposal { finding: index, repair, basis: Basis::MisspelledDefinition })
+        };
+        others.iter().filter_map(propose).collect()
+    }
+
+    /// Proposes to change each name that a finding marks to its more common spelling.
+    pub(super) fn propose_references(&self, index: usize, finding: &Reported) -> Vec<Proposal> {
+        let labels = finding.related.iter().map(|label| label.place);
+        let propose = |place: Place| {
+            let name = read_name(place, self.snapshot.sources)?;
+            let others = self.list_similar(name, None);
+            let other = others.iter().max_by_key(|other| other.count)?;
+            if other.count < self.count(name) {
+                return None;
+            }
+            let repair = self.replace(place, name, other.first.text)?;
+            let basis = Basis::MisspelledReference(other.first.place);
+            Some(Proposal { finding: index, repair, basis })
+        };
+        let places = [finding.place].into_iter().chain(labels);
+        places.filter(|place| self.is_linted(*place)).filter_map(propose).collect()
+    }
+
+    /// Whether a finding marks a name that occurs once, and is a typo away from another one.
+    pub(super) fn marks_typo(&self, finding: &Reported) -> bool {
+        read_name(finding.place, self.snapshot.sources)
+            .is_some_and(|name| self.count(name) == 1 && !self.list_similar(name, None).is_empty())
+    }
+
+    /// Whether `name`, which occurs `count` times, is evidently a misspelling of `other`.
+    fn is_typo_of(&self, name: &str, count: usize, other: &Spelling<'_>) -> bool {
+        let correct = other.first.text;
+        let typo = classify_typo(name, correct);
+        if self.has_common_word(name, correct) {
+            false
+        } else if self.has_common_word(correct, name) {
+            // `xlarge` is as much a word as `large`.
+            typo != Some(Typo::Added)
+        } else {
+            // A definition with one typo explains the other kinds just as well.
+            let is_shortened = correct.starts_with(name) || typo == Some(Typo::Dropped);
+            count == 1 && (is_shortened || matches!(typo, None | Some(Typo::Case)))
+        }
+    }
+
+    /// Whether a third name has a word of `name` that `other` lacks, as `m5.large` has one of
+    /// `m6g.large` that `m6g.lrge` lacks.
+    fn has_common_word(&self, name: &str, other: &str) -> bool {
+        let mut words: Vec<&str> = split_words(name).collect();
+        words.retain(|word| split_words(other).all(|shared| shared != *word));
+        let thirds = self.list().iter().filter(|third| third.text != name && third.text != other);
+        !words.is_empty()
+            && thirds.flat_map(|third| split_words(third.text)).any(|word| words.contains(&word))
+    }
+
+    /// Lists the spellings that are one typo away from `name`, and the `suggested` one. A replaced
+    /// character more often makes another name, as in `eu-west-1a` and `eu-west-1b`.
+    fn list_similar(&self, name: &str, suggested: Option<&str>) -> Vec<Spelling<'a>> {
+        let is_similar = |text: &str| {
+            Some(text) == suggested
+                || classify_typo(name, text).is_some_and(|typo| typo != Typo::Replaced)
+        };
+        let similar = self.list().iter().filter(|occurrence| is_similar(occurrence.text));
+        let groups = group_by_key(similar.map(|occurrence| (occurrence.text, *occurrence)));
+        groups.into_iter().map(|(_, all)| Spelling { first: all[0], count: all.len() }).collect()
+    }
+
+    fn count(&self, name: &str) -> usize {
+        self.list().iter().filter(|occurrence| occurrence.text == name).count()
+    }
+
+    fn is_linted(&self, place: Place) -> bool {
+        self.snapshot.input.files().iter().any(|file| file.file == place.file)
+    }
+
+    fn replace(&self, place: Place, old: &str, new: &str) -> Option<Repair> {
+        let text = self.snapshot.sources.get(place.file).text();
+        Some(Repair { file: place.file, edits: vec![replace_name(text, place.span, old, new)?] })
+    }
+
+    fn list(&self) -> &[Occurrence<'a>] {
+        self.occurrences.get_or_init(|| collect_occurrences(self.snapshot))
+    }
+}
+
+fn collect_occurrences<'a>(snapshot: &Snapshot<'a>) -> Vec<Occurrence<'a>> {
+    let linted = snapshot.input.items.iter().map(|item| (item, !item.source.is_stored()));
+    let context = snapshot.context.items.iter().filter(|item| !item.is_shoot());
+    let mut objects: Vec<_> = linted.chain(context.map(|item| (item, false))).collect();
+    // The objects of a List share their document.
+    objects.dedup_by_key(|(item, _)| (item.file, item.document.index));
+    let mut occurrences = Vec::new();
+    for (item, is_linted) in objects {
+        let tree = &item.document.tree;
+        for id in tree.ids() {
+            let node = tree.node(id);
+            if let NodeKind::Scalar { text, .. } = node.kind {
+                let place = Place { file: item.file, span: node.span };
+                occurrences.push(Occurrence { text, place, is_linted });
+            }
+        }
+    }
+    occurrences
+}
+
+/// Returns the name at a place, without its quotes.
+pub(super) fn read_name(place: Place, sources: &Sources) -> Option<&str> {
+    let name = sources.get(place.file).slice(place.span).trim_matches(['"', '\'']);
+    is_simple_name(name).then_some(name)
+}
+
+/// Returns the parts of a name that are long enough to be words.
+fn split_words(name: &str) -> impl Iterator<Item = &str> {
+    name.split(|character: char| !character.is_ascii_alphabetic()).filter(|word| word.len() > 3)
+}

@@ -1,0 +1,387 @@
+//! Tries repairs one after the other, and records what each one removes.
+
+use std::collections::{BTreeSet, HashMap, HashSet};
+
+use super::proposal::{Basis, Proposal};
+use super::trial::{Identity, Relint, Trial};
+use crate::analysis::messages::group_by_key;
+use crate::base::finding::{FindingCause, Label, Severity};
+use crate::base::model::object::ObjectKind;
+use crate::base::reported::{Repair, Reported};
+use crate::base::source::{FileId, Place, Sources};
+use crate::linter::rules::{RuleSpec, find_spec};
+
+/// More repairs of one kind than this share a trial.
+const MAX_SEPARATE: usize = 3;
+
+/// What is known about a finding.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum State {
+    Open,
+    /// Its repair has been applied.
+    Repaired,
+    Consequence,
+    /// A repair has removed it, but it is shown: the same edit corrects it too, or the repair
+    /// leaves something in its place.
+    Kept,
+}
+
+pub(super) struct Tracer<'a> {
+    pub findings: &'a mut [Reported],
+    pub states: Vec<State>,
+    /// The findings before they were filtered.
+    original: &'a [Identity],
+    sources: &'a Sources,
+    relint: Relint<'a>,
+    /// The repairs that have worked. Each trial includes them.
+    repairs: Vec<Repair>,
+    /// The findings that those repairs uncover, by file, document and rule.
+    uncovered: HashSet<(Document, &'static str)>,
+    remaining_trials: usize,
+}
+
+type Document = (FileId, usize);
+
+/// The findings that only a trial has.
+struct Uncovered {
+    rules: Vec<(Document, &'static str)>,
+    /// The documents with a new error.
+    errors: BTreeSet<Document>,
+    /// The documents that are no longer fully checked, so that a finding may only seem to be gone.
+    gaps: HashSet<Document>,
+}
+
+impl Uncovered {
+    fn new(findings: &[&Reported]) -> Self {
+        let errors = findings.iter().filter(|finding| finding.severity == Severity::Error);
+        let gaps = findings.iter().filter(|finding| is_gap(finding));
+        Self {
+            rules: findings.iter().map(|finding| (locate(finding), finding.rule)).collect(),
+            errors: errors.map(|error| locate(error)).collect(),
+            gaps: gaps.map(|gap| locate(gap)).collect(),
+        }
+    }
+}
+
+impl<'a> Tracer<'a> {
+    pub(super) fn new(
+        findings: &'a mut [Reported],
+        original: &'a [Identity],
+        sources: &'a Sources,
+        relint: Relint<'a>,
+        trials: usize,
+    ) -> Self {
+        Self {
+            states: vec![State::Open; findings.len()],
+            findings,
+            original,
+            sources,
+            relint,
+            repairs: Vec::new(),
+            uncovered: HashSet::new(),
+            remaining_trials: trials,
+        }
+    }
+
+    /// Lists the findings that are neither repaired nor known to follow from another one.
+    pub(super) fn list_open(&self) -> impl Iterator<Item = (usize, &Reported)> {
+        self.findings.iter().enumerate().filter(|(index, _)| self.is_open(*index))
+    }
+
+    /// Like [`Self::list_open`], with the findings that only the table of rules has linked.
+    pub(super) fn list_unconfirmed(&self) -> impl Iterator<Item = (usize, &Reported)> {
+        self.findings.iter().enumerate().filter(|(index, _)| self.states[*index] == State::Open)
+    }
+
+    pub(super) fn has_trials(&self) -> bool {
+        self.remaining_trials > 0
+    }
+
+    fn is_open(&self, index: usize) -> bool {
+        self.states[index] == State::Open && self.findings[index].cause.is_none()
+    }
+
+    pub(super) fn link(&mut self, consequence: usize, cause: usize) {
+        let link = FindingCause::new(&self.findings[cause], &self.findings[consequence]);
+        self.findings[consequence].cause = Some(link);
+        self.states[consequence] = State::Consequence;
+    }
+
+    /// Tries each proposal whose finding is still open. Profiles come before their Shoots.
+    pub(super) fn try_all(&mut self, proposals: Vec<Proposal>) {
+        let (in_shoots, in_profiles): (Vec<_>, Vec<_>) =
+            proposals.into_iter().partition(|proposal| self.edits_shoot(proposal));
+        let kinds = in_profiles.into_iter().map(|proposal| {
+            let finding = &self.findings[proposal.finding];
+            ((finding.rule, finding.field.pattern()), proposal)
+        });
+        for (_, similar) in group_by_key(kinds) {
+            for round in arrange_in_rounds(similar, Proposal::site) {
+                if round.len() > MAX_SEPARATE && round[0].basis == Basis::Structure {
+                    self.try_together(round);
+                } else {
+                    for proposal in round {
+                        self.try_together(vec![proposal]);
+                    }
+                }
+            }
+        }
+        // No Shoot depends on another one, so each trial takes a repair from all of them.
+        let find_shoot = |proposal: &Proposal| self.findings[proposal.finding].subject_id();
+        for round in arrange_in_rounds(in_shoots, find_shoot) {
+            self.try_together(round);
+        }
+    }
+
+    fn edits_shoot(&self, proposal: &Proposal) -> bool {
+        self.findings[proposal.finding].subject.kind() == ObjectKind::Shoot.as_str()
+            && proposal.basis != Basis::MisspelledDefinition
+    }
+
+    fn try_together(&mut self, mut proposals: Vec<Proposal>) {
+        proposals.retain(|proposal| self.is_open(proposal.finding));
+        self.drop_needless(&mut proposals);
+        if proposals.is_empty() || !self.has_trials() {
+            return;
+        }
+        let proposed = proposals.iter().map(|proposal| &proposal.repair);
+        let repairs: Vec<&Repair> = self.repairs.iter().chain(proposed).collect();
+        let Some(trial) = Trial::run(self.original, &repairs, self.sources, self.relint) else {
+            return;
+        };
+        self.remaining_trials -= 1;
+        let uncovered: Vec<&Reported> =
+            trial.uncovered.iter().filter(|finding| !self.was_uncovered(finding)).collect();
+        let removed = self.assign_removed(&trial, &proposals);
+        let uncovered = Uncovered::new(&uncovered);
+        let known_repairs = self.repairs.len();
+        let is_guess = proposals.iter().any(|proposal| proposal.basis.is_guess());
+        for (proposal, removed) in proposals.into_iter().zip(removed) {
+            if self.is_confirmed(&proposal, &removed, &uncovered) {
+                let removed = self.keep_doubtful(&proposal, removed, &uncovered);
+                self.accept(proposal, &removed);
+            }
+        }
+        if self.repairs.len() > known_repairs {
+            if !is_guess {
+                self.unlink_remaining(&trial);
+            }
+            self.uncovered.extend(uncovered.rules);
+        }
+    }
+
+    fn is_confirmed(&self, proposal: &Proposal, removed: &[usize], uncovered: &Uncovered) -> bool {
+        let adds_error = uncovered
+            .errors
+            .range((proposal.repair.file, 0)..=(proposal.repair.file, usize::MAX))
+            .next()
+            .is_some();
+        // Any value removes the error about a missing one. The right one also removes others.
+        let place = self.findings[proposal.finding].place;
+        let removes_others = removed.iter().any(|index| self.findings[*index].place != place);
+        removed.contains(&proposal.finding)
+            && match proposal.basis {
+                Basis::Structure => true,
+                Basis::MissingValue => !adds_error && removes_others,
+                _ => !adds_error,
+            }
+    }
+
+    /// Returns the `removed` findings without those that may be mistakes of their own.
+    fn keep_doubtful(
+        &mut self,
+        proposal: &Proposal,
+        mut removed: Vec<usize>,
+        uncovered: &Uncovered,
+    ) -> Vec<usize> {
+        let cause = &self.findings[proposal.finding];
+        let is_doubtful = |index: &mut usize| {
+            let finding = &self.findings[*index];
+            let document = locate(finding);
+            // One fix can convert all entries of a list.
+            let is_edited = finding.rule == cause.rule
+                && finding.subject_id() == cause.subject_id()
+                && finding.place != cause.place
+                && proposal.rewrites(finding.place);
+            // A gap that hides another mistake is all that shows of it.
+            let is_hiding = is_gap(finding) && uncovered.errors.contains(&document);
+            *index != proposal.finding
+                && (is_edited || is_hiding || uncovered.gaps.contains(&document))
+        };
+        let kept: Vec<usize> = removed.extract_if(.., is_doubtful).collect();
+        for index in kept {
+            self.states[index] = State::Kept;
+        }
+        removed
+    }
+
+    /// Drops the proposals that could remove no finding but their own. `check` still tries them.
+    fn drop_needless(&mut self, proposals: &mut Vec<Proposal>) {
+        let mut counts: HashMap<Document, usize> = HashMap::new();
+        let mut total = 0;
+        for (finding, state) in self.findings.iter().zip(&self.states) {
+            if *state == State::Open {
+                *counts.entry(locate(finding)).or_default() += 1;
+                total += 1;
+            }
+        }
+        let is_needless = |proposal: &mut Proposal| {
+            let is_alone = counts.get(&locate(&self.findings[proposal.finding])) == Some(&1);
+            proposal.basis != Basis::MisspelledDefinition
+                && (total == 1 || is_alone && self.edits_shoot(proposal))
+        };
+        let needless: Vec<Proposal> = proposals.extract_if(.., is_needless).collect();
+        for proposal in needless {
+            if proposal.basis == Basis::Structure {
+                self.findings[proposal.finding].repair = Some(proposal.repair);
+                self.states[proposal.finding] = State::Repaired;
+            }
+        }
+    }
+
+    fn was_uncovered(&self, finding: &Reported) -> bool {
+        self.uncovered.contains(&(locate(finding), finding.rule))
+    }
+
+    /// Returns the findings that each proposal removes. Of several, the nearest one is responsible.
+    fn assign_removed(&self, trial: &Trial, proposals: &[Proposal]) -> Vec<Vec<usize>> {
+        let mut by_document: HashMap<Document, Vec<usize>> = HashMap::new();
+        for (position, proposal) in proposals.iter().enumerate() {
+            by_document.entry(locate(&self.findings[proposal.finding])).or_default().push(position);
+        }
+        let mut removed = vec![Vec::new(); proposals.len()];
+        for (index, finding) in self.findings.iter().enumerate() {
+            let document = locate(finding);
+            if !trial.has_removed(finding) || self.states[index] != State::Open {
+                continue;
+            }
+            let distance = |position: &&usize| {
+                let cause = proposals[**position].finding;
+                let start = self.findings[cause].place.span.start;
+                (cause != index, start.abs_diff(finding.place.span.start))
+            };
+            let nearest =
+                by_document.get(&document).and_then(|near| near.iter().min_by_key(distance));
+            removed[nearest.copied().unwrap_or(0)].push(index);
+        }
+        removed
+    }
+
+    fn accept(&mut self, proposal: Proposal, removed: &[usize]) {
+        let site = proposal.site();
+        let is_spelling =
+            matches!(proposal.basis, Basis::MisspelledReference(_) | Basis::MisspelledDefinition);
+        let cause =
+            if is_spelling { self.choose_cause(&proposal, removed) } else { proposal.finding };
+        for index in removed.iter().filter(|index| **index != cause) {
+            self.link(*index, cause);
+        }
+        self.states[cause] = State::Repaired;
+        self.findings[cause].cause = None;
+        let is_at_site = self.is_same_line(self.findings[cause].place, site);
+        let is_informative = removed.len() > 1 || proposal.basis == Basis::MisspelledDefinition;
+        if is_spelling && is_informative {
+            self.point_at_other_spelling(cause, &proposal, is_at_site);
+        }
+        // `check` repeats the repair, and must not undo a change that the finding does not mark.
+        self.findings[cause].repair = (is_at_site || !is_spelling).then(|| proposal.repair.clone());
+        self.repairs.push(proposal.repair);
+    }
+
+    /// What a repair leaves is a mistake of its own, whatever the table of rules says.
+    fn unlink_remaining(&mut self, trial: &Trial) {
+        let removed = self.findings.iter().filter(|finding| trial.has_removed(finding));
+        let removed: HashSet<_> = removed.map(|finding| finding.key()).collect();
+        let mut remaining = Vec::new();
+        for (index, finding) in self.findings.iter().enumerate() {
+            let cause = finding.cause.as_ref();
+            if self.states[index] == State::Open
+                && !trial.has_removed(finding)
+                && cause.is_some_and(|cause| removed.contains(&cause.key()))
+            {
+                remaining.push(index);
+            }
+        }
+        for index in remaining {
+            self.findings[index].cause = None;
+        }
+    }
+
+    /// Shows both spellings of a name, and drops a fix that would edit the other one.
+    fn point_at_other_spelling(&mut self, cause: usize, proposal: &Proposal, is_at_site: bool) {
+        let correct = match proposal.basis {
+            Basis::MisspelledReference(place) => place,
+            _ => self.findings[proposal.finding].place,
+        };
+        let finding = &mut self.findings[cause];
+        if finding.fix.as_ref().is_some_and(|fix| fix.edits == proposal.repair.edits) {
+            return;
+        }
+        finding.fix = None;
+        if !is_at_site {
+            add_label(finding, proposal.site(), "a similar name, which may be the misspelled one");
+        } else if finding.related.is_empty() {
+            add_label(finding, correct, "spelled differently here");
+        }
+    }
+
+    /// Chooses the removed finding that best marks what the repair edits.
+    fn choose_cause(&self, proposal: &Proposal, removed: &[usize]) -> usize {
+        let site = proposal.site();
+        let rank = |index: &usize| {
+            let finding = &self.findings[*index];
+            (
+                !self.is_same_line(finding.place, site),
+                finding.cause.is_some(),
+                !finding.related.iter().any(|label| self.is_same_line(label.place, site)),
+                finding.place.file != site.file,
+                finding.fix.as_ref().is_none_or(|fix| fix.edits != proposal.repair.edits),
+                finding.severity != Severity::Error,
+            )
+        };
+        removed.iter().copied().min_by_key(rank).unwrap_or(proposal.finding)
+    }
+
+    fn is_same_line(&self, one: Place, other: Place) -> bool {
+        let source = self.sources.get(one.file);
+        one.file == other.file
+            && source.line_index(one.span.start) == source.line_index(other.span.start)
+    }
+}
+
+/// Arranges proposals so that each round has at most one with each key.
+fn arrange_in_rounds<K: Ord>(
+    proposals: Vec<Proposal>,
+    key: impl Fn(&Proposal) -> K,
+) -> Vec<Vec<Proposal>> {
+    let mut rounds: Vec<Vec<Proposal>> = Vec::new();
+    for (_, group) in group_by_key(proposals.into_iter().map(|proposal| (key(&proposal), proposal)))
+    {
+        for (round, proposal) in group.into_iter().enumerate() {
+            if round == rounds.len() {
+                rounds.push(Vec::new());
+            }
+            rounds[round].push(proposal);
+        }
+    }
+    rounds
+}
+
+fn locate(finding: &Reported) -> Document {
+    (finding.place.file, finding.subject.document)
+}
+
+fn is_gap(finding: &Reported) -> bool {
+    find_spec(finding.rule).is_some_and(RuleSpec::is_gap)
+}
+
+fn add_label(finding: &mut Reported, place: Place, text: &str) {
+    let overlaps = |other: Place| {
+        other.file == place.file
+            && other.span.start < place.span.end
+            && place.span.start < other.span.end
+    };
+    if !overlaps(finding.place) && !finding.related.iter().any(|label| overlaps(label.place)) {
+        finding.related.push(Label { place, text: text.to_owned() });
+    }
+}

@@ -1,0 +1,198 @@
+//! The indentation of a YAML document's lines, and the ways to change it.
+
+use std::collections::HashSet;
+use std::ops::Range;
+
+use crate::base::finding::Edit;
+use crate::base::source::Span;
+
+/// A line that is neither blank nor a comment.
+#[derive(Clone, Copy)]
+pub(super) struct Line<'t> {
+    /// The offset of the line in its file.
+    pub start: usize,
+    /// The text after the indentation.
+    pub content: &'t str,
+    /// The number of spaces before `content` in the file.
+    written_indent: usize,
+    /// That number after the shifts so far.
+    indent: usize,
+}
+
+/// Moves consecutive lines to the right, or with negative `columns` to the left.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct Shift {
+    pub lines: Range<usize>,
+    pub columns: isize,
+}
+
+impl<'t> Line<'t> {
+    fn has_dash(&self) -> bool {
+        self.content.starts_with("- ")
+    }
+
+    /// The text after the dashes of list entries.
+    fn entry(&self) -> &'t str {
+        let mut entry = self.content;
+        while let Some(rest) = entry.strip_prefix("- ") {
+            entry = rest.trim_start_matches(' ');
+        }
+        entry
+    }
+
+    /// The number of bytes between the indentation and [`Self::entry`].
+    pub(super) fn dash_width(&self) -> usize {
+        self.content.len() - self.entry().len()
+    }
+
+    fn column(&self) -> usize {
+        self.indent + self.dash_width()
+    }
+
+    /// Returns the key of a line of the form `key: value`.
+    pub(super) fn key(&self) -> Option<&'t str> {
+        let entry = self.entry();
+        let key = entry.split_once(": ").map(|(key, _)| key).or(entry.strip_suffix(':'))?;
+        (!key.contains([' ', '\t', '{', '['])).then_some(key)
+    }
+
+    /// Whether the line starts an entry of a block map or list.
+    pub(super) fn starts_entry(&self) -> bool {
+        self.has_dash() || self.key().is_some()
+    }
+
+    /// The key in the file, or else the dash.
+    pub(super) fn span(&self) -> Span {
+        let content = self.start + self.written_indent;
+        match self.key() {
+            Some(key) => {
+                let start = content + self.dash_width();
+                Span::new(start, start + key.len())
+            }
+            None => Span::new(content, content + 1),
+        }
+    }
+
+    /// The whole line in the file.
+    pub(super) fn range(&self) -> Range<usize> {
+        self.start..self.start + self.written_indent + self.content.len()
+    }
+}
+
+/// The lines of one document.
+#[derive(Clone)]
+pub(super) struct Lines<'t>(Vec<Line<'t>>);
+
+impl<'t> Lines<'t> {
+    pub(super) fn new(text: &'t str, document: Span) -> Self {
+        let mut lines = Vec::new();
+        let mut start = document.range().start;
+        for line in text[document.range()].split_inclusive('\n') {
+            let content = line.trim_start_matches(' ');
+            let indent = line.len() - content.len();
+            let content = content.trim_end_matches([' ', '\r', '\n']);
+            if !content.is_empty() && !content.starts_with('#') {
+                lines.push(Line { start, content, written_indent: indent, indent });
+            }
+            start += line.len();
+        }
+        Self(lines)
+    }
+
+    pub(super) fn get(&self, index: usize) -> Option<&Line<'t>> {
+        self.0.get(index)
+    }
+
+    /// Returns the index of the line at an offset in the file.
+    pub(super) fn index_at(&self, offset: usize) -> usize {
+        self.0.partition_point(|line| line.start <= offset).saturating_sub(1)
+    }
+
+    /// Whether a line starts the value of the key above it.
+    pub(super) fn is_first_entry(&self, index: usize) -> bool {
+        let above = index.checked_sub(1).and_then(|above| self.0.get(above));
+        above.is_some_and(|above| {
+            above.content.ends_with(':') && above.column() < self.0[index].indent
+        })
+    }
+
+    /// Returns the text of the lines, and the offset at which the content of each starts.
+    pub(super) fn render(&self) -> (String, Vec<usize>) {
+        let mut text = String::new();
+        let mut starts = Vec::with_capacity(self.0.len());
+        for line in &self.0 {
+            text.extend(std::iter::repeat_n(' ', line.indent));
+            starts.push(text.len());
+            text.push_str(line.content);
+            text.push('\n');
+        }
+        (text, starts)
+    }
+
+    /// Returns `None` if a line has too little indentation to remove.
+    pub(super) fn shift(&self, shift: &Shift) -> Option<Self> {
+        let mut shifted = self.clone();
+        for line in &mut shifted.0[shift.lines.clone()] {
+            line.indent = line.indent.checked_add_signed(shift.columns)?;
+        }
+        Some(shifted)
+    }
+
+    /// Returns the edits that make a shift in the file.
+    pub(super) fn list_edits(&self, shift: &Shift) -> Vec<Edit> {
+        let width = shift.columns.unsigned_abs();
+        let edit = |line: &Line<'_>| {
+            if shift.columns > 0 {
+                Edit::new(Span::at(line.start), " ".repeat(width))
+            } else {
+                Edit::deletion(Span::new(line.start, line.start + width))
+            }
+        };
+        self.0[shift.lines.clone()].iter().map(edit).collect()
+    }
+
+    /// Returns what may have been shifted together: the line, its field, and its list entry.
+    pub(super) fn list_blocks(&self, index: usize) -> Vec<Range<usize>> {
+        let first = &self.0[index];
+        let below = || self.0[index + 1..].iter();
+        let in_field = below().take_while(|line| line.column() > first.column()).count();
+        let in_entry = below().take_while(|line| line.indent > first.indent).count();
+        let mut blocks = vec![index..index + 1];
+        for length in [in_field, in_entry] {
+            let block = index..index + 1 + length;
+            if !blocks.contains(&block) {
+                blocks.push(block);
+            }
+        }
+        blocks
+    }
+
+    /// Returns the lines of the keys and list entries around a line, innermost first.
+    pub(super) fn list_enclosing(&self, index: usize) -> Vec<usize> {
+        // The dashes of a list may be level with its key.
+        let depth = |line: &Line<'_>| (line.indent, line.has_dash());
+        let mut enclosing = Vec::new();
+        let mut current = depth(&self.0[index]);
+        for (position, line) in self.0[..index].iter().enumerate().rev() {
+            if depth(line) < current {
+                enclosing.push(position);
+                current = depth(line);
+            }
+        }
+        enclosing
+    }
+
+    /// Counts the different ways in which values are indented below their keys. A consistent
+    /// document has one for maps and one for lists.
+    pub(super) fn count_styles(&self) -> usize {
+        let mut styles = HashSet::new();
+        for pair in self.0.windows(2) {
+            let key = &pair[0];
+            let value = &pair[1];
+            if key.content.ends_with(':') {
+                styles.insert((value.has_dash(), value.indent.checked_sub(key.column())));
+            }
+        }
+        styles.len()
+    }
+}

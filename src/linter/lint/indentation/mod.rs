@@ -1,0 +1,220 @@
+//! Reports wrong indentation as that.
+//!
+//! A shifted line shows up as a syntax error, an unknown field or a duplicate key, often in another
+//! line. This module shifts the lines nearby and reads the document again. If one shift removes the
+//! problem, the finding says which line to move, and in which direction.
+
+mod lines;
+mod search;
+mod structure;
+
+use self::lines::{Line, Lines};
+use self::search::{Budget, Correction, Search};
+use crate::analysis::landscape::ParsedFile;
+use crate::analysis::messages::{group_by_key, pluralize};
+use crate::base::finding::{Label, Severity};
+use crate::base::message::Message;
+use crate::base::reported::{Repair, Reported};
+use crate::base::source::Place;
+use crate::base::yaml::YamlDocument;
+use crate::linter::rules::provider::unwrapped_flavor;
+use crate::linter::rules::schema::{misplaced_field, renamed_field, unknown_field, wrong_type};
+use crate::linter::rules::shoot::invalid_provider_config;
+use crate::linter::rules::yaml::{duplicate_key, ignored_content, syntax_error};
+
+/// The maximum number of problems in one document for which a shift is searched.
+const MAX_SEARCHES: usize = 4;
+
+/// How wrong indentation can show.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Symptom {
+    Syntax,
+    UnknownField,
+    Other,
+}
+
+impl Symptom {
+    fn of(finding: &Reported) -> Option<Self> {
+        let unknown = [
+            &unknown_field::RULE,
+            &renamed_field::RULE,
+            &misplaced_field::RULE,
+            &unwrapped_flavor::RULE,
+        ];
+        let others = [&duplicate_key::RULE, &wrong_type::RULE, &invalid_provider_config::RULE];
+        if [syntax_error::RULE.name, ignored_content::RULE.name].contains(&finding.rule) {
+            Some(Self::Syntax)
+        } else if finding.severity != Severity::Error {
+            None
+        } else if unknown.iter().any(|rule| rule.name == finding.rule) {
+            Some(Self::UnknownField)
+        } else {
+            others.iter().any(|rule| rule.name == finding.rule).then_some(Self::Other)
+        }
+    }
+}
+
+/// Rewords the findings that wrong indentation explains, and gives them a repair.
+pub(crate) fn explain_indentation<'f, 's: 'f>(
+    findings: &mut [Reported],
+    files: impl Iterator<Item = &'f ParsedFile<'s>>,
+) {
+    let symptoms = findings.iter_mut().filter(|finding| Symptom::of(finding).is_some());
+    let documents = group_by_key(
+        symptoms.map(|finding| ((finding.place.file, finding.subject.document), finding)),
+    );
+    if documents.is_empty() {
+        return;
+    }
+    let files: Vec<&ParsedFile<'_>> = files.filter(|file| file.template.is_none()).collect();
+    let mut budget = Budget::default();
+    for ((id, _), mut findings) in documents {
+        // A finding with a fix has a better explanation, unless the document does not parse.
+        if !findings.iter().any(|finding| is_unexplained(finding)) || !budget.spend(0) {
+            continue;
+        }
+        if let Some(file) = files.iter().find(|file| file.file == id)
+            && let Some(document) = file.document_at(findings[0].place.span.start)
+            && !document.json
+        {
+            explain_document(&mut findings, file.text, document, &mut budget);
+        }
+    }
+}
+
+fn is_unexplained(finding: &Reported) -> bool {
+    finding.fix.is_none() || finding.rule == unwrapped_flavor::RULE.name
+}
+
+fn explain_document(
+    findings: &mut [&mut Reported],
+    text: &str,
+    document: &YamlDocument<'_>,
+    budget: &mut Budget,
+) {
+    if !budget.spend(document.span.len()) {
+        return;
+    }
+    let lines = Lines::new(text, document.span);
+    let unexplained = findings.iter().filter(|finding| is_unexplained(finding));
+    let mut targets: Vec<usize> =
+        unexplained.map(|finding| lines.index_at(finding.place.span.range().start)).collect();
+    targets.sort_unstable();
+    targets.dedup();
+    let mut search = Search::new(lines, document.span.len());
+    if let Some(target) = search.structure.syntax_error
+        && let Some(correction) = search.correct(target, budget)
+    {
+        let finding =
+            findings.iter_mut().find(|finding| Symptom::of(finding) == Some(Symptom::Syntax));
+        if let Some(finding) = finding {
+            describe_syntax_error(finding, &correction, &search.lines);
+        }
+        describe_shifted_line(findings, &correction, &search.lines);
+    }
+    let mut searches = 0;
+    for target in targets {
+        if searches == MAX_SEARCHES || !search.structure.problems.contains(&target) {
+            continue;
+        }
+        searches += 1;
+        let Some(correction) = search.correct(target, budget) else {
+            continue;
+        };
+        if !describe_shifted_line(findings, &correction, &search.lines) {
+            describe_other_line(findings, target, &correction, &search.lines);
+        }
+    }
+}
+
+/// Moves a syntax error to the line that causes it.
+fn describe_syntax_error(finding: &mut Reported, correction: &Correction, lines: &Lines<'_>) {
+    let Some(line) = lines.get(correction.shift.lines.start) else {
+        return;
+    };
+    if !is_in_line(finding, line) {
+        finding.related = vec![Label { place: finding.place, text: "parsing stops here".into() }];
+        finding.place.span = line.span();
+    }
+    finding.set_message(format!("this line is {}", describe_direction(correction)));
+    set_repair(finding, correction, lines);
+}
+
+/// Rewords the finding in the shifted line. Returns `false` if there is none.
+fn describe_shifted_line(
+    findings: &mut [&mut Reported],
+    correction: &Correction,
+    lines: &Lines<'_>,
+) -> bool {
+    let Some(line) = lines.get(correction.shift.lines.start) else {
+        return false;
+    };
+    let Some(finding) = findings
+        .iter_mut()
+        .find(|finding| is_in_line(finding, line) && Symptom::of(finding) != Some(Symptom::Syntax))
+    else {
+        return false;
+    };
+    let subject = line.key().map_or("this line".to_owned(), |key| format!("`{key}`"));
+    let mut message = Message::new(format!("{subject} is {}", describe_direction(correction)));
+    if let Some(path) = &correction.path {
+        message = message.append(format!(": it belongs at `{}`", path.pattern()));
+    }
+    finding.set_message(message);
+    if Symptom::of(finding) == Some(Symptom::UnknownField) {
+        finding.former_rule = Some(finding.rule);
+        finding.rule = misplaced_field::RULE.name;
+    }
+    set_repair(finding, correction, lines);
+    true
+}
+
+/// Points from the finding in the line `target` to the shifted line, which has none.
+fn describe_other_line(
+    findings: &mut [&mut Reported],
+    target: usize,
+    correction: &Correction,
+    lines: &Lines<'_>,
+) {
+    let Some((line, shifted)) = lines.get(target).zip(lines.get(correction.shift.lines.start))
+    else {
+        return;
+    };
+    if let Some(finding) = findings.iter_mut().find(|finding| is_in_line(finding, line)) {
+        let place = Place { span: shifted.span(), ..finding.place };
+        let text = format!("this line is {}", describe_direction(correction));
+        finding.related = vec![Label { place, text }];
+        set_repair(finding, correction, lines);
+        finding.help = Some(describe_shift("the marked line", correction));
+    }
+}
+
+fn is_in_line(finding: &Reported, line: &Line<'_>) -> bool {
+    line.range().contains(&finding.place.span.range().start)
+}
+
+fn set_repair(finding: &mut Reported, correction: &Correction, lines: &Lines<'_>) {
+    finding.help = Some(describe_shift("it", correction));
+    finding.fix = None;
+    finding.repair =
+        Some(Repair { file: finding.place.file, edits: lines.list_edits(&correction.shift) });
+}
+
+fn describe_direction(correction: &Correction) -> &'static str {
+    if correction.shift.columns > 0 { "not indented enough" } else { "indented too far" }
+}
+
+fn describe_shift(subject: &str, correction: &Correction) -> String {
+    let shift = &correction.shift;
+    let width = shift.columns.unsigned_abs();
+    let lines = match shift.lines.len() - 1 {
+        0 => subject.to_owned(),
+        1 => format!("{subject} and the line below it"),
+        count => format!("{subject} and the {count} lines below it"),
+    };
+    if shift.columns > 0 {
+        format!("indent {lines} by {}", pluralize(width, "more space"))
+    } else {
+        format!("move {lines} {} to the left", pluralize(width, "space"))
+    }
+}

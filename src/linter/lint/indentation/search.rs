@@ -1,0 +1,164 @@
+//! Searches for the shift of lines that removes a problem from a document's structure.
+
+use std::collections::VecDeque;
+
+use super::lines::{Line, Lines, Shift};
+use super::structure::Structure;
+use crate::base::model::path::FieldPath;
+use crate::base::sort::StableSort as _;
+
+/// The distances that are tried, most common first.
+const DISTANCES: [isize; 8] = [2, -2, 1, -1, 4, -4, 3, -3];
+/// The number of bytes that one run may parse in all of its searches.
+const BUDGET: usize = 8 << 20;
+/// Reading a short document still counts as this many bytes.
+const MIN_COST: usize = 4 << 10;
+/// A syntax error within this many lines of the old one shows that a shift is wrong.
+const NEAR_LINES: usize = 3;
+
+/// Limits the time that the searches of one run take.
+pub(super) struct Budget(usize);
+
+impl Default for Budget {
+    fn default() -> Self {
+        Self(BUDGET)
+    }
+}
+
+impl Budget {
+    /// Returns `false` if there is too little left to parse `bytes`.
+    pub(super) fn spend(&mut self, bytes: usize) -> bool {
+        let Some(rest) = self.0.checked_sub(bytes.max(MIN_COST)) else {
+            return false;
+        };
+        self.0 = rest;
+        true
+    }
+}
+
+/// A shift that removes a problem.
+pub(super) struct Correction {
+    pub shift: Shift,
+    /// The path that the first line gets, if the schema knows it.
+    pub path: Option<FieldPath>,
+}
+
+/// A document, with the corrections that were found so far.
+pub(super) struct Search<'t> {
+    pub lines: Lines<'t>,
+    pub structure: Structure,
+    bytes: usize,
+}
+
+impl<'t> Search<'t> {
+    pub(super) fn new(lines: Lines<'t>, bytes: usize) -> Self {
+        Self { structure: Structure::read(&lines, 0), lines, bytes }
+    }
+
+    /// Finds and applies the shift that removes the problem in the line `target`.
+    pub(super) fn correct(&mut self, target: usize, budget: &mut Budget) -> Option<Correction> {
+        if !self.lines.get(target)?.starts_entry() {
+            return None;
+        }
+        let mut best: Option<(Shift, Structure)> = None;
+        let mut shifts = VecDeque::from(self.list_shifts(target));
+        while let Some(shift) = shifts.pop_front() {
+            if !budget.spend(self.bytes) {
+                break;
+            }
+            let after = Structure::read(&self.lines.shift(&shift)?, shift.lines.start);
+            // A block that is too far left takes the fields after it for its own.
+            let lines = after.problems.iter().chain(&after.syntax_error);
+            let first_problem = lines.filter(|line| **line > shift.lines.start).min();
+            if let Some(end) = first_problem.filter(|line| shift.lines.contains(line))
+                && shift.columns > 0
+            {
+                shifts.push_front(Shift { lines: shift.lines.start..*end, ..shift });
+            }
+            let is_better = best.as_ref().is_none_or(|(_, best)| rank(&after) < rank(best));
+            if !is_better || !self.is_corrected(target, &shift, &after) {
+                continue;
+            }
+            let is_clean = after.syntax_error.is_none() && after.problems.is_empty();
+            best = Some((shift, after));
+            if is_clean {
+                break;
+            }
+        }
+        let (shift, structure) = best?;
+        self.lines = self.lines.shift(&shift)?;
+        self.structure = structure;
+        Some(Correction { shift, path: self.structure.known_path.take() })
+    }
+
+    /// Lists the lines whose indentation could cause a problem in `target`, most likely first.
+    fn list_suspects(&self, target: usize) -> Vec<usize> {
+        let mut symptoms = vec![target];
+        if self.structure.syntax_error == Some(target) {
+            // The parser may read on for a long time after a key at the wrong level.
+            let problems = &self.structure.problems;
+            symptoms.extend(problems.first());
+            symptoms.extend(problems.iter().rev().take(NEAR_LINES));
+        }
+        let mut candidates = Vec::new();
+        for symptom in symptoms {
+            candidates.push(symptom);
+            candidates.extend(symptom.checked_sub(1));
+        }
+        candidates.extend(self.lines.list_enclosing(target.saturating_sub(1)));
+        let mut suspects = Vec::new();
+        for index in candidates {
+            let starts_entry = self.lines.get(index).is_some_and(Line::starts_entry);
+            if starts_entry && !suspects.contains(&index) {
+                suspects.push(index);
+            }
+        }
+        suspects
+    }
+
+    /// Lists the shifts to try. Those that leave the most consistent indentation come first.
+    fn list_shifts(&self, target: usize) -> Vec<Shift> {
+        let suspects = self.list_suspects(target).into_iter();
+        let blocks: Vec<_> = suspects.flat_map(|index| self.lines.list_blocks(index)).collect();
+        let styles = self.lines.count_styles();
+        let mut shifts = Vec::new();
+        for columns in DISTANCES {
+            for lines in &blocks {
+                let shift = Shift { lines: lines.clone(), columns };
+                let after = self.lines.shift(&shift).map(|shifted| shifted.count_styles());
+                if let Some(after) = after.filter(|after| *after <= styles.max(2)) {
+                    shifts.push((after, shift));
+                }
+            }
+        }
+        shifts.stable_sort_by_key(|(styles, _)| *styles);
+        shifts.into_iter().map(|(_, shift)| shift).collect()
+    }
+
+    /// Whether a shift removes the problem in `target` without causing another one.
+    fn is_corrected(&self, target: usize, shift: &Shift, after: &Structure) -> bool {
+        let before = &self.structure;
+        let is_syntax_error = before.syntax_error == Some(target);
+        let last_read = before.syntax_error.map(|line| line.max(shift.lines.end) + NEAR_LINES);
+        // What follows a syntax error was not read before, so it may have mistakes of its own.
+        let is_uncovered = |line: usize| last_read.is_some_and(|last| line > last);
+        let parses = after.syntax_error.is_none_or(|line| {
+            is_uncovered(line) || !is_syntax_error && before.syntax_error == Some(line)
+        });
+        let is_unrelated = |line: &usize| {
+            let is_old =
+                before.problems.contains(line) && ![target, shift.lines.start].contains(line);
+            is_old || before.syntax_error.is_some_and(|error| *line > error)
+        };
+        let has_place = after.known_path.is_some() || is_syntax_error;
+        parses
+            && has_place
+            && after.objects >= before.objects
+            && after.problems.iter().all(is_unrelated)
+    }
+}
+
+/// Lower is better.
+fn rank(structure: &Structure) -> (bool, usize) {
+    (structure.syntax_error.is_some(), structure.problems.len())
+}

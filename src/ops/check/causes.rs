@@ -1,0 +1,59 @@
+//! Finds what only follows from a mistake in a change, by checking it again with the mistake repaired.
+
+use std::collections::HashMap;
+
+use super::linting::LintFinding;
+use super::{CheckRequest, CheckStorage, check_change};
+use crate::base::reported::Repair;
+use crate::compare::verdict::{Assessment, FindingId};
+use crate::linter::lint::apply_repairs;
+
+/// What the linter found out about the mistakes in the new revision.
+#[derive(Default)]
+pub(super) struct Causes {
+    /// The cause of each finding that has one.
+    links: HashMap<FindingId, FindingId>,
+    /// The new errors that have a repair.
+    repaired: Vec<FindingId>,
+    repairs: Vec<Repair>,
+}
+
+impl Causes {
+    pub(super) fn new(findings: &[LintFinding], request: CheckRequest<'_>) -> Self {
+        let mut causes = Self::default();
+        for LintFinding { finding, is_in_base, .. } in findings {
+            if let Some(cause) = FindingId::of_cause(finding) {
+                causes.links.insert(FindingId::new(finding), cause);
+            } else if let Some(repair) = &finding.repair
+                && !is_in_base
+                && finding.severity >= request.deny
+                // An edit to a file that both revisions share would change the base too.
+                && request.old.iter().all(|old| old.file != repair.file)
+            {
+                causes.repaired.push(FindingId::new(finding));
+                causes.repairs.push(repair.clone());
+            }
+        }
+        causes
+    }
+
+    pub(super) fn mark_consequences(
+        &self,
+        assessment: &mut Assessment<'_>,
+        request: CheckRequest<'_>,
+    ) {
+        assessment.mark_linked_findings(&self.links);
+        if !assessment.needs_trial(&self.repaired) {
+            return;
+        }
+        let repairs = Vec::from_iter(&self.repairs);
+        let Some((sources, _)) = apply_repairs(request.sources, &repairs) else {
+            return;
+        };
+        let request = CheckRequest { sources: &sources, dry_run: None, coverage: None, ..request };
+        let mut storage = CheckStorage::default();
+        let (comparison, findings) = check_change(request, &mut storage);
+        let repaired = findings.collect_items(&comparison, &sources, assessment.policy);
+        assessment.mark_repaired(&self.repaired, &repaired);
+    }
+}
