@@ -16,6 +16,7 @@ pub(crate) mod losses;
 mod maintenance;
 pub(crate) mod merging;
 mod migration;
+mod mistakes;
 pub(crate) mod retirement;
 pub(crate) mod selection;
 mod slips;

@@ -1,0 +1,172 @@
+//! Makes one mistake in a manifest that is written in block style.
+
+use std::ops::Range;
+
+use fastrand::Rng;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Kind {
+    MisspelledKey,
+    MisspelledValue,
+    MissingField,
+    ScalarForList,
+    Indentation,
+}
+
+#[derive(Clone, Debug)]
+pub(super) struct Mistake {
+    pub kind: Kind,
+    /// The zero-based lines that it replaces.
+    pub replaced: Range<usize>,
+    /// Has as many lines as it replaces, so that two mistakes do not move each other.
+    pub replacement: Vec<String>,
+    /// The lines at which a finding counts as marking it.
+    pub marked: Range<usize>,
+    /// The innermost list entry or section that contains it.
+    pub entry: Range<usize>,
+}
+
+impl Mistake {
+    pub(super) fn apply(&self, text: &str) -> String {
+        let mut lines: Vec<&str> = text.lines().collect();
+        lines.splice(self.replaced.clone(), self.replacement.iter().map(String::as_str));
+        lines.join("\n") + "\n"
+    }
+}
+
+/// A line of the form `key: value` or `- key: value`.
+struct Line<'t> {
+    text: &'t str,
+    /// The column of the key.
+    column: usize,
+    key: &'t str,
+    value: &'t str,
+}
+
+impl<'t> Line<'t> {
+    fn parse(text: &'t str) -> Self {
+        let entry = text.trim_start_matches([' ', '-']);
+        let (key, value) = entry.split_once(':').unwrap();
+        Self { text, column: text.len() - entry.len(), key, value: value.trim_start() }
+    }
+
+    fn prefix(&self) -> &'t str {
+        &self.text[..self.column]
+    }
+
+    fn has_dash(&self) -> bool {
+        self.prefix().contains('-')
+    }
+
+    fn with_value(&self, value: &str) -> String {
+        format!("{}{}: {value}", self.prefix(), self.key)
+    }
+}
+
+struct Manifest<'t> {
+    lines: Vec<Line<'t>>,
+}
+
+impl Manifest<'_> {
+    /// The line of a key, and the lines of its value.
+    fn field(&self, index: usize) -> Range<usize> {
+        let column = self.lines[index].column;
+        let nested = self.lines[index + 1..].iter().take_while(|line| line.column > column);
+        index..index + 1 + nested.count()
+    }
+
+    /// The list entry that has the key, or else the map with the key above it.
+    fn entry(&self, index: usize) -> Range<usize> {
+        let column = self.lines[index].column;
+        let starts_entry =
+            |line: &Line<'_>| line.column < column || line.column == column && line.has_dash();
+        let start = self.lines[..=index].iter().rposition(starts_entry).unwrap_or(0);
+        let rest = self.lines[index + 1..].iter().take_while(|line| !starts_entry(line));
+        start..index + 1 + rest.count()
+    }
+
+    fn replace(&self, kind: Kind, index: usize, replacement: Vec<String>) -> Mistake {
+        let replaced = index..index + replacement.len();
+        Mistake { kind, marked: replaced.clone(), replaced, replacement, entry: self.entry(index) }
+    }
+
+    fn misspell_key(&self, index: usize, random: &mut Rng) -> Option<Mistake> {
+        let line = &self.lines[index];
+        let rest = &line.text[line.column + line.key.len()..];
+        let text = format!("{}{}{rest}", line.prefix(), misspell(line.key, random)?);
+        Some(self.replace(Kind::MisspelledKey, index, vec![text]))
+    }
+
+    fn misspell_value(&self, index: usize, random: &mut Rng) -> Option<Mistake> {
+        let line = &self.lines[index];
+        let words: Vec<&str> = line.value.trim_matches(['[', ']', '"']).split(", ").collect();
+        let word = words[random.usize(..words.len())];
+        let value = line.value.replacen(word, &misspell(word, random)?, 1);
+        Some(self.replace(Kind::MisspelledValue, index, vec![line.with_value(&value)]))
+    }
+
+    fn drop_field(&self, index: usize) -> Option<Mistake> {
+        let line = &self.lines[index];
+        let mut replacement = vec![String::new(); self.field(index).len()];
+        if line.has_dash() {
+            let next = self.lines.get(self.field(index).end)?;
+            if next.column != line.column || next.has_dash() {
+                return None;
+            }
+            replacement.push(format!("{}{}", line.prefix(), &next.text[next.column..]));
+        }
+        let mistake = self.replace(Kind::MissingField, index, replacement);
+        Some(Mistake { marked: mistake.entry.clone(), ..mistake })
+    }
+
+    fn drop_brackets(&self, index: usize) -> Option<Mistake> {
+        let line = &self.lines[index];
+        let value = line.value.strip_prefix('[')?.strip_suffix(']')?;
+        Some(self.replace(Kind::ScalarForList, index, vec![line.with_value(value)]))
+    }
+
+    /// Shifts the line alone and with its value, in both directions.
+    fn shift(&self, index: usize) -> Vec<Mistake> {
+        let mut ranges = vec![index..index + 1, self.field(index)];
+        ranges.dedup();
+        let mut mistakes = Vec::new();
+        for range in ranges {
+            let lines = || self.lines[range.clone()].iter().map(|line| line.text);
+            let indented = Some(lines().map(|line| format!("  {line}")).collect());
+            let outdented = lines().map(|line| Some(line.strip_prefix("  ")?.to_owned())).collect();
+            for replacement in [indented, outdented].into_iter().flatten() {
+                mistakes.push(self.replace(Kind::Indentation, index, replacement));
+            }
+        }
+        mistakes
+    }
+}
+
+/// Drops, doubles or swaps a character after the first one.
+fn misspell(word: &str, random: &mut Rng) -> Option<String> {
+    if word.len() < 3 {
+        return None;
+    }
+    let mut letters = word.as_bytes().to_vec();
+    let position = random.usize(1..letters.len() - 1);
+    match random.u8(..5) {
+        0 | 1 if letters[position] != letters[position + 1] => letters.swap(position, position + 1),
+        2 => letters.insert(position, letters[position]),
+        _ => drop(letters.remove(position)),
+    }
+    String::from_utf8(letters).ok()
+}
+
+/// Lists the mistakes of each kind on each line.
+pub(super) fn list_mistakes(text: &str, random: &mut Rng) -> Vec<Mistake> {
+    let manifest = Manifest { lines: text.lines().map(Line::parse).collect() };
+    let mut mistakes = Vec::new();
+    for index in 0..manifest.lines.len() {
+        mistakes.extend(manifest.misspell_key(index, random));
+        mistakes.extend(manifest.misspell_value(index, random));
+        mistakes.extend(manifest.drop_field(index));
+        mistakes.extend(manifest.drop_brackets(index));
+        mistakes.extend(manifest.shift(index));
+    }
+    mistakes
+}

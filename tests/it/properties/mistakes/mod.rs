@@ -1,0 +1,140 @@
+//! One mistake gives one finding, which marks it. Two mistakes do not hide each other.
+//!
+//! `--nocapture` prints the figures, and each mistake that falls short.
+
+mod edits;
+mod landscape;
+
+use std::collections::BTreeMap;
+
+use fastrand::Rng;
+
+use self::edits::Kind;
+use self::landscape::{Case, Finding, Landscape};
+
+const LANDSCAPES: [&str; 5] = ["aws", "aws-legacy", "azure", "gcp-legacy", "openstack-legacy"];
+
+#[derive(Clone, Copy, Debug, Default)]
+struct Counts {
+    /// The mistakes that give any finding. The others leave a valid manifest.
+    reported: usize,
+    marked_first: usize,
+    single: usize,
+}
+
+impl Counts {
+    fn add(&mut self, case: &Case, findings: &[Finding]) {
+        self.reported += 1;
+        self.marked_first += usize::from(case.is_marked_by(&findings[0]));
+        self.single += usize::from(findings.len() == 1);
+    }
+}
+
+/// Makes every `step`th mistake.
+fn sweep_single_mistakes(step: usize) {
+    let mut random = Rng::with_seed(1);
+    let mut total = Counts::default();
+    let mut by_kind: BTreeMap<Kind, Counts> = BTreeMap::new();
+    let mut wrong_fixes = Vec::new();
+    for landscape in LANDSCAPES.map(Landscape::open) {
+        let mut cases = landscape.list_cases(&mut random);
+        random.shuffle(&mut cases);
+        for case in cases.iter().step_by(step) {
+            landscape.make(&[case]);
+            let (findings, has_fix) = landscape.read_report();
+            let Some(first) = findings.first() else {
+                continue;
+            };
+            total.add(case, &findings);
+            by_kind.entry(case.mistake.kind).or_default().add(case, &findings);
+            if findings.len() > 1 || !case.is_marked_by(first) {
+                println!("{case}: {findings:?}");
+            }
+            if has_fix {
+                let files = landscape.list_wrongly_fixed(case);
+                wrong_fixes.extend(files.iter().map(|file| format!("{case}: edits {file}")));
+            }
+        }
+    }
+    println!("{by_kind:#?}\n{total:?}");
+    assert!(wrong_fixes.is_empty(), "{}", wrong_fixes.join("\n"));
+    assert!(total.reported * step > 2_000 && by_kind.len() == 5, "{by_kind:?}");
+    assert!(total.marked_first * 100 >= total.reported * 95, "{total:?}");
+    assert!(total.single * 100 >= total.reported * 85, "{total:?}");
+}
+
+/// Whether two mistakes are in different entries, neither of which contains the other.
+fn are_apart(one: &Case, other: &Case) -> bool {
+    let entry = &one.mistake.entry;
+    let other_entry = &other.mistake.entry;
+    one.file != other.file || entry.end <= other_entry.start || other_entry.end <= entry.start
+}
+
+/// Returns a mistake with the findings that mark it and follow from no other.
+fn list_own_findings(landscape: &Landscape, case: &Case) -> Vec<Finding> {
+    landscape.make(&[case]);
+    let mut findings = landscape.list_findings();
+    findings.retain(|(finding, follows)| !follows && case.is_marked_by(finding));
+    findings.into_iter().map(|(finding, _)| finding).collect()
+}
+
+/// Makes `count` pairs of mistakes in each landscape.
+fn sweep_pairs(count: usize) {
+    let mut random = Rng::with_seed(2);
+    let mut shown = 0;
+    let mut unchecked = 0;
+    let mut hidden = Vec::new();
+    for landscape in LANDSCAPES.map(Landscape::open) {
+        let cases = landscape.list_cases(&mut random);
+        for _ in 0..count {
+            let pair = [(); 2].map(|()| &cases[random.usize(..cases.len())]);
+            if !are_apart(pair[0], pair[1]) {
+                continue;
+            }
+            let alone = pair.map(|case| list_own_findings(&landscape, case));
+            if alone.iter().any(Vec::is_empty) {
+                continue;
+            }
+            landscape.make(&pair);
+            let together = landscape.list_findings();
+            for (case, expected) in pair.into_iter().zip(alone) {
+                let is_shown = together
+                    .iter()
+                    .any(|(finding, follows)| !follows && case.is_marked_by(finding));
+                if is_shown {
+                    shown += 1;
+                } else if together.iter().any(|(finding, _)| expected.contains(finding)) {
+                    hidden.push(format!("{case}, of {} and {}", pair[0], pair[1]));
+                } else {
+                    // No rule reads it, for example because it comes after a syntax error.
+                    unchecked += 1;
+                }
+            }
+        }
+    }
+    println!("{shown} shown, {unchecked} not checked, {} hidden", hidden.len());
+    assert!(hidden.is_empty(), "{}", hidden.join("\n"));
+    assert!(shown > count * 3, "{shown} shown, {unchecked} not checked");
+}
+
+#[test]
+fn a_sample_of_mistakes_gives_one_finding_each() {
+    sweep_single_mistakes(25);
+}
+
+#[test]
+#[ignore = "slow sweep"]
+fn every_mistake_gives_one_finding() {
+    sweep_single_mistakes(1);
+}
+
+#[test]
+fn a_sample_of_pairs_shows_both_mistakes() {
+    sweep_pairs(10);
+}
+
+#[test]
+#[ignore = "slow sweep"]
+fn many_pairs_show_both_mistakes() {
+    sweep_pairs(200);
+}
