@@ -47,8 +47,12 @@ impl<'s, 'a> Spellings<'s, 'a> {
         };
         let count = self.count(name);
         let mut others = self.list_similar(name, find_suggestion(finding));
-        let completions = others.iter().filter(|other| other.first.text.starts_with(name));
-        if completions.count() > 1 || others.iter().any(|other| other.count > count) {
+        // A name that several others continue is too short, or names something else.
+        let is_completion = |other: &Spelling<'_>| other.first.text.starts_with(name);
+        if others.iter().filter(|other| is_completion(other)).count() > 1 {
+            others.retain(|other| !is_completion(other));
+        }
+        if count == 1 && others.iter().any(|other| other.count > 1) {
             return Vec::new();
         }
         others.retain(|other| {

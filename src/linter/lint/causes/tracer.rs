@@ -3,6 +3,7 @@
 use std::collections::{BTreeSet, HashMap, HashSet};
 
 use super::proposal::{Basis, Proposal};
+use super::spellings::read_name;
 use super::trial::{Identity, Relint, Trial};
 use crate::analysis::messages::group_by_key;
 use crate::base::finding::{FindingCause, Label, Severity};
@@ -322,6 +323,13 @@ impl<'a> Tracer<'a> {
             add_label(finding, proposal.site(), "a similar name, which may be the misspelled one");
         } else if finding.related.is_empty() {
             add_label(finding, correct, "spelled differently here");
+            if let Basis::MisspelledReference(_) = proposal.basis
+                && let Some(name) = read_name(correct, self.sources)
+            {
+                let otherwise = finding.help.take().map(|help| format!(" Otherwise, {help}"));
+                finding.help =
+                    Some(format!("did you mean `{name}`?{}", otherwise.unwrap_or_default()));
+            }
         }
     }
 

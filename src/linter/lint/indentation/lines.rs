@@ -6,6 +6,8 @@ use std::ops::Range;
 use crate::base::finding::Edit;
 use crate::base::source::Span;
 
+pub(super) const DASH: &str = "- ";
+
 /// A line that is neither blank nor a comment.
 #[derive(Clone, Copy)]
 pub(super) struct Line<'t> {
@@ -16,7 +18,9 @@ pub(super) struct Line<'t> {
     /// The number of spaces before `content` in the file.
     written_indent: usize,
     /// That number after the shifts so far.
-    indent: usize,
+    pub indent: usize,
+    /// Whether a dash has been added before `content`. It starts at `indent`.
+    has_added_dash: bool,
 }
 
 /// Moves consecutive lines to the right, or with negative `columns` to the left.
@@ -27,14 +31,14 @@ pub(super) struct Shift {
 }
 
 impl<'t> Line<'t> {
-    fn has_dash(&self) -> bool {
-        self.content.starts_with("- ")
+    pub(super) fn has_dash(&self) -> bool {
+        self.has_added_dash || self.content.starts_with(DASH)
     }
 
     /// The text after the dashes of list entries.
-    fn entry(&self) -> &'t str {
+    pub(super) fn entry(&self) -> &'t str {
         let mut entry = self.content;
-        while let Some(rest) = entry.strip_prefix("- ") {
+        while let Some(rest) = entry.strip_prefix(DASH) {
             entry = rest.trim_start_matches(' ');
         }
         entry
@@ -46,7 +50,8 @@ impl<'t> Line<'t> {
     }
 
     fn column(&self) -> usize {
-        self.indent + self.dash_width()
+        let added = if self.has_added_dash { DASH.len() } else { 0 };
+        self.indent + added + self.dash_width()
     }
 
     /// Returns the key of a line of the form `key: value`.
@@ -92,7 +97,13 @@ impl<'t> Lines<'t> {
             let indent = line.len() - content.len();
             let content = content.trim_end_matches([' ', '\r', '\n']);
             if !content.is_empty() && !content.starts_with('#') {
-                lines.push(Line { start, content, written_indent: indent, indent });
+                lines.push(Line {
+                    start,
+                    content,
+                    written_indent: indent,
+                    indent,
+                    has_added_dash: false,
+                });
             }
             start += line.len();
         }
@@ -122,6 +133,9 @@ impl<'t> Lines<'t> {
         let mut starts = Vec::with_capacity(self.0.len());
         for line in &self.0 {
             text.extend(std::iter::repeat_n(' ', line.indent));
+            if line.has_added_dash {
+                text.push_str(DASH);
+            }
             starts.push(text.len());
             text.push_str(line.content);
             text.push('\n');
@@ -136,6 +150,13 @@ impl<'t> Lines<'t> {
             line.indent = line.indent.checked_add_signed(shift.columns)?;
         }
         Some(shifted)
+    }
+
+    /// Writes a dash in place of the last spaces before a key.
+    pub(super) fn add_dash(&mut self, index: usize) {
+        let line = &mut self.0[index];
+        line.indent -= DASH.len();
+        line.has_added_dash = true;
     }
 
     /// Returns the edits that make a shift in the file.

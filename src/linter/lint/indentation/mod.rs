@@ -5,10 +5,12 @@
 //! problem, the finding says which line to move, and in which direction.
 
 mod lines;
+mod punctuation;
 mod search;
 mod structure;
 
 use self::lines::{Line, Lines};
+use self::punctuation::{explain_missing_dashes, explain_missing_spaces};
 use self::search::{Budget, Correction, Search};
 use crate::analysis::landscape::ParsedFile;
 use crate::analysis::messages::{group_by_key, pluralize};
@@ -95,18 +97,23 @@ fn explain_document(
     if !budget.spend(document.span.len()) {
         return;
     }
-    let lines = Lines::new(text, document.span);
+    let mut lines = Lines::new(text, document.span);
+    explain_missing_dashes(findings, &mut lines);
+    explain_missing_spaces(findings, text);
     let unexplained = findings.iter().filter(|finding| is_unexplained(finding));
     let mut targets: Vec<usize> =
         unexplained.map(|finding| lines.index_at(finding.place.span.range().start)).collect();
+    // Further to the right, a list entry without a key would only continue the text above it.
+    targets.retain(|index| lines.get(*index).and_then(Line::key).is_some());
     targets.sort_unstable();
     targets.dedup();
     let mut search = Search::new(lines, document.span.len());
     if let Some(target) = search.structure.syntax_error
         && let Some(correction) = search.correct(target, budget)
     {
-        let finding =
-            findings.iter_mut().find(|finding| Symptom::of(finding) == Some(Symptom::Syntax));
+        let finding = findings.iter_mut().find(|finding| {
+            Symptom::of(finding) == Some(Symptom::Syntax) && finding.repair.is_none()
+        });
         if let Some(finding) = finding {
             describe_syntax_error(finding, &correction, &search.lines);
         }
@@ -132,12 +139,17 @@ fn describe_syntax_error(finding: &mut Reported, correction: &Correction, lines:
     let Some(line) = lines.get(correction.shift.lines.start) else {
         return;
     };
-    if !is_in_line(finding, line) {
-        finding.related = vec![Label { place: finding.place, text: "parsing stops here".into() }];
-        finding.place.span = line.span();
-    }
+    move_to_line(finding, line);
     finding.set_message(format!("this line is {}", describe_direction(correction)));
     set_repair(finding, correction, lines);
+}
+
+fn move_to_line(syntax_error: &mut Reported, line: &Line<'_>) {
+    if !is_in_line(syntax_error, line) {
+        let label = Label { place: syntax_error.place, text: "parsing stops here".into() };
+        syntax_error.related = vec![label];
+        syntax_error.place.span = line.span();
+    }
 }
 
 /// Rewords the finding in the shifted line. Returns `false` if there is none.
