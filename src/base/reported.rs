@@ -22,8 +22,8 @@ pub(crate) struct Reported {
     pub members: Vec<String>,
     /// The edits that would remove the mistake. Unlike a fix, they may be a guess.
     pub repair: Option<Repair>,
-    /// The rule under which stored suppressions and baselines may know the finding.
-    pub former_rule: Option<&'static str>,
+    /// The rule and place under which stored suppressions and baselines may know the finding.
+    pub former: Option<(&'static str, Place)>,
     /// Its position among the unfiltered findings of its run, if it can be compared with another run.
     pub ordinal: Option<usize>,
 }
@@ -111,7 +111,7 @@ impl From<Finding> for Reported {
             missing_input: None,
             members: Vec::new(),
             repair: None,
-            former_rule: None,
+            former: None,
             ordinal: None,
         }
     }

@@ -62,7 +62,7 @@ pub(super) fn build_outcome(
     } else {
         SuppressionIndex::default()
     };
-    let mut ignored = remove_by_either_rule(&mut findings, |findings| {
+    let mut ignored = remove_in_either_form(&mut findings, |findings| {
         suppressions.remove_suppressed(findings, sources)
     });
     tracker.record_filter(&findings, FilterReason::Suppressed);
@@ -88,7 +88,7 @@ pub(super) fn build_outcome(
     tracker.recount(&findings);
     if let Some(mut baseline) = settings.baseline.clone() {
         ignored +=
-            remove_by_either_rule(&mut findings, |findings| baseline.remove_accepted(findings));
+            remove_in_either_form(&mut findings, |findings| baseline.remove_accepted(findings));
         tracker.record_filter(&findings, FilterReason::Suppressed);
         auditor.report_stale_entries(&baseline, &mut meta_findings);
         meta_findings.retain(is_selected);
@@ -141,23 +141,25 @@ pub(super) fn build_outcome(
     LintRun { findings, outcome, consequences }
 }
 
-/// Lets `remove` match the findings by their rule, and then by their former one.
-fn remove_by_either_rule(
+/// Lets `remove` match the findings as they are, and then in their former form.
+fn remove_in_either_form(
     findings: &mut Vec<Reported>,
     mut remove: impl FnMut(&mut Vec<Reported>) -> usize,
 ) -> usize {
-    let swap_rules = |findings: &mut Vec<Reported>| {
+    let swap = |findings: &mut Vec<Reported>| {
         for finding in findings {
-            if let Some(former) = finding.former_rule {
-                finding.former_rule = Some(std::mem::replace(&mut finding.rule, former));
+            if let Some((rule, place)) = finding.former {
+                finding.former = Some((finding.rule, finding.place));
+                finding.rule = rule;
+                finding.place = place;
             }
         }
     };
     let mut count = remove(findings);
-    if findings.iter().any(|finding| finding.former_rule.is_some()) {
-        swap_rules(findings);
+    if findings.iter().any(|finding| finding.former.is_some()) {
+        swap(findings);
         count += remove(findings);
-        swap_rules(findings);
+        swap(findings);
     }
     count
 }

@@ -115,7 +115,7 @@ fn explain_document(
             Symptom::of(finding) == Some(Symptom::Syntax) && finding.repair.is_none()
         });
         if let Some(finding) = finding {
-            describe_syntax_error(finding, &correction, &search.lines);
+            describe_cause(finding, &correction, &search.lines);
         }
         describe_shifted_line(findings, &correction, &search.lines);
     }
@@ -134,8 +134,8 @@ fn explain_document(
     }
 }
 
-/// Moves a syntax error to the line that causes it.
-fn describe_syntax_error(finding: &mut Reported, correction: &Correction, lines: &Lines<'_>) {
+/// Makes a syntax error or a duplicate key say which line is shifted.
+fn describe_cause(finding: &mut Reported, correction: &Correction, lines: &Lines<'_>) {
     let Some(line) = lines.get(correction.shift.lines.start) else {
         return;
     };
@@ -144,12 +144,18 @@ fn describe_syntax_error(finding: &mut Reported, correction: &Correction, lines:
     set_repair(finding, correction, lines);
 }
 
-fn move_to_line(syntax_error: &mut Reported, line: &Line<'_>) {
-    if !is_in_line(syntax_error, line) {
-        let label = Label { place: syntax_error.place, text: "parsing stops here".into() };
-        syntax_error.related = vec![label];
-        syntax_error.place.span = line.span();
+/// Moves a finding from its symptom to the line that causes it, and labels the symptom.
+fn move_to_line(finding: &mut Reported, line: &Line<'_>) {
+    if is_in_line(finding, line) {
+        return;
     }
+    let text = match Symptom::of(finding) {
+        Some(Symptom::Syntax) => "parsing stops here",
+        _ => "so this key is defined twice",
+    };
+    finding.related = vec![Label { place: finding.place, text: text.into() }];
+    finding.former = Some((finding.rule, finding.place));
+    finding.place.span = line.span();
 }
 
 /// Rewords the finding in the shifted line. Returns `false` if there is none.
@@ -174,7 +180,7 @@ fn describe_shifted_line(
     }
     finding.set_message(message);
     if Symptom::of(finding) == Some(Symptom::UnknownField) {
-        finding.former_rule = Some(finding.rule);
+        finding.former = Some((finding.rule, finding.place));
         finding.rule = misplaced_field::RULE.name;
     }
     set_repair(finding, correction, lines);
@@ -192,7 +198,13 @@ fn describe_other_line(
     else {
         return;
     };
-    if let Some(finding) = findings.iter_mut().find(|finding| is_in_line(finding, line)) {
+    let Some(finding) = findings.iter_mut().find(|finding| is_in_line(finding, line)) else {
+        return;
+    };
+    // Any other finding has a field, which its place has to match.
+    if finding.rule == duplicate_key::RULE.name {
+        describe_cause(finding, correction, lines);
+    } else {
         let place = Place { span: shifted.span(), ..finding.place };
         let text = format!("this line is {}", describe_direction(correction));
         finding.related = vec![Label { place, text }];

@@ -4,6 +4,7 @@
 //! - [`crate::gardener::shoot::admission::image::PoolAdmission::validate_image`]
 
 use crate::base::message::Message;
+use crate::base::model::spelling::differs_by_one_typo;
 use crate::linter::rules::shoot::view::ErrorView;
 use crate::linter::rules::{FindingBuilder, messages};
 
@@ -31,7 +32,11 @@ pub(crate) fn report(view: &ErrorView<'_>, compatible: &[&str]) -> Option<Findin
     if has_architecture && nearest.iter().any(|name| compatible.contains(name)) {
         nearest.retain(|name| compatible.contains(name));
     }
-    let intended = if nearest.len() == 1 { nearest.first().copied() } else { None };
+    // The names of a cloud are so alike that a larger difference is more likely another machine type.
+    let intended = match nearest.as_slice() {
+        [only] if differs_by_one_typo(view.value(), only) => Some(*only),
+        _ => None,
+    };
     let near = messages::did_you_mean(nearest);
     let message = format!(
         "{} uses machine type {}, which is not in {}",
