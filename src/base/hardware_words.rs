@@ -109,8 +109,8 @@ const UEFI_PREFERRED: &str = "uefi-preferred";
 pub(crate) const AZURE_GENERATION_KEYWORDS: [(&str, &str); 2] = [("bios", GEN1), ("uefi", GEN2)];
 
 /// The suffixes that mark a variant, but are no value of a feature above.
-const OTHER_SUFFIXES: [&str; 9] =
-    ["kvm", "xen", "hvm", "gpu", "nvidia", "cuda", "sev", "tdx", "fips"];
+const OTHER_SUFFIXES: [&str; 10] =
+    ["kvm", "xen", "hvm", "gpu", "nvidia", "cuda", "sev", "tdx", "fips", "trustedboot"];
 
 /// The suffixes of a build for in-place updates. The pool chooses such a build, not its hardware.
 pub(crate) const IN_PLACE_SUFFIXES: [&str; 2] = [IN_PLACE, "usi"];

@@ -10,6 +10,7 @@ pub(crate) mod field_evidence;
 pub mod finding;
 pub(crate) mod grouping;
 pub(crate) mod hardware_words;
+pub(crate) mod limit;
 pub(crate) mod line_diff;
 pub(crate) mod machine_catalog;
 pub(crate) mod memo;

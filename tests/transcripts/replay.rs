@@ -9,12 +9,14 @@
 //! `generate-profile FILE` writes a profile of real size, and `bad-example RULE` writes the files of
 //! the bad example on a rule's page.
 //! cpcap runs in this process, with the clock at 2026-11-27. `COLUMNS=80` sets the width of its
-//! terminal.
+//! terminal. A command that has `--expand` also runs with it.
 
 use std::fmt::Write as _;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
+
+use cpcap::cli::Exit;
 
 use crate::full_size::generate_profile;
 use crate::rule_pages::write_bad_example;
@@ -120,11 +122,31 @@ fn execute(command: &str, cwd: &mut PathBuf) -> String {
 }
 
 fn cpcap(cwd: &Path, args: &[&str], stdin: &str, env: &[(&str, &str)]) -> String {
+    let expanded = run_expanded(cwd, args, stdin, env);
     let columns = env.iter().find(|(name, _)| *name == "COLUMNS");
     let ran =
         run_unchecked(cwd, args, stdin, env, columns.map(|(_, width)| width.parse().unwrap()));
+    if let Some(exit) = expanded
+        && !args.contains(&"--write")
+        && !args.contains(&"--force")
+    {
+        assert_eq!(exit, ran.exit, "--expand changes the exit code of {args:?}");
+    }
     match ran.exit.code() {
         0 => ran.stdout + &ran.stderr,
         code => format!("{}{}[exit code {code}]\n", ran.stdout, ran.stderr),
     }
+}
+
+/// Runs a command with `--expand`, if it has that option.
+fn run_expanded(cwd: &Path, args: &[&str], stdin: &str, env: &[(&str, &str)]) -> Option<Exit> {
+    let help = run_unchecked(cwd, &[args.first()?, "--help"], "", &[], None).stdout;
+    if !help.contains("  --expand") || args.contains(&"--expand") || args.contains(&"--") {
+        return None;
+    }
+    // The command of the transcript has to find the files unchanged.
+    let mut expanded = args.to_vec();
+    expanded.retain(|arg| !["--write", "--force"].contains(arg));
+    expanded.push("--expand");
+    Some(run_unchecked(cwd, &expanded, stdin, env, None).exit)
 }

@@ -129,6 +129,7 @@ fn describe_image_fact(fact: &ImageFact) -> String {
         ImageEvidence::Publisher => " according to its release manifest".to_owned(),
         ImageEvidence::Arm => ", like every Arm image".to_owned(),
         ImageEvidence::Name => " according to its name".to_owned(),
+        ImageEvidence::SameImage => " according to a version with the same reference".to_owned(),
         ImageEvidence::Variant(keyword) => {
             format!(", because the version has a separate {keyword} variant")
         }

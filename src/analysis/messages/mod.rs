@@ -21,6 +21,7 @@ use crate::analysis::landscape::pairing::AmbiguousPairing;
 use crate::analysis::landscape::{DecodedObject, ObjectSpec};
 use crate::analysis::resolution::ambiguity::Tie;
 use crate::base::finding::Subject;
+use crate::base::limit::Limit;
 use crate::base::message::Message;
 use crate::base::model::cloudprofile::{Capabilities, Capability};
 use crate::base::model::object::qualified_name;
@@ -216,14 +217,15 @@ pub(crate) fn quoted_unique_list<'a>(names: impl IntoIterator<Item = &'a str>) -
 /// The first few names, and how many more there are: `` `a`, `b` and 7 more ``.
 pub(crate) fn quoted_short_list<'a>(
     names: impl IntoIterator<Item = &'a str>,
-    most: usize,
+    most: impl Into<Limit>,
 ) -> String {
     let names: Vec<&str> = names.into_iter().collect();
+    let (shown, omitted) = names.split_at(most.into().apply(names.len()));
     // "and 1 more" is not shorter than the name.
-    if names.len() <= most + 1 {
+    if omitted.len() <= 1 {
         return join_quoted(&names, None);
     }
-    quoted_list_with_rest(names.get(..most).unwrap_or_default(), names.len() - most)
+    quoted_list_with_rest(shown, omitted.len())
 }
 
 /// Lists names, followed by the number omitted.
@@ -255,12 +257,13 @@ pub(crate) fn join_with_commas<T: AsRef<str>>(parts: &[T]) -> String {
 /// with `prefix`. Only the kept parts are produced.
 pub(crate) fn truncate_list(
     parts: impl IntoIterator<Item = impl AsRef<str>, IntoIter: ExactSizeIterator>,
-    limit: usize,
+    limit: impl Into<Limit>,
     prefix: &str,
 ) -> Vec<String> {
     let parts = parts.into_iter();
-    let omitted = parts.len().saturating_sub(limit);
-    let kept = parts.take(limit).map(|part| part.as_ref().to_owned());
+    let shown = limit.into().apply(parts.len());
+    let omitted = parts.len() - shown;
+    let kept = parts.take(shown).map(|part| part.as_ref().to_owned());
     kept.chain(format_omitted(omitted, prefix)).collect()
 }
 
@@ -271,12 +274,12 @@ fn format_omitted(count: usize, prefix: &str) -> Option<String> {
 /// Lists the first `shown` parts as `a, b and 7 more`, or all parts if there are at most `most`.
 pub(crate) fn join_truncated(
     parts: impl IntoIterator<Item = impl AsRef<str>, IntoIter: ExactSizeIterator>,
-    shown: usize,
-    most: usize,
+    shown: impl Into<Limit>,
+    most: impl Into<Limit>,
 ) -> String {
     let parts = parts.into_iter();
-    if parts.len() <= most {
-        return truncate_list(parts, most, "").join(", ");
+    if most.into().allows(parts.len()) {
+        return truncate_list(parts, Limit::Unlimited, "").join(", ");
     }
     join_with_and(&truncate_list(parts, shown, ""))
 }

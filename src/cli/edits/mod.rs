@@ -1,9 +1,11 @@
 //! Collects edits in memory and checks them, then prints them for `--diff` or writes them for
 //! `--write`.
 
+mod checksums;
 mod outcome;
 mod patch;
 mod preview;
+mod refusals;
 mod resolution;
 mod review;
 
@@ -35,6 +37,7 @@ use crate::output::views::migrate::MigrationReport;
 
 pub(super) use outcome::{EditOutcome, NO_FILES_CHANGED};
 pub(super) use patch::{PatchedFile, print_patch};
+pub(super) use refusals::Refusals;
 use resolution::LandscapeEdits;
 pub(super) use resolution::{FileEdits, SourceEditError};
 
@@ -255,18 +258,25 @@ impl EditCommand {
         runner::run_all(request, io, |landscapes, io| {
             let mut plans = Vec::new();
             let mut worst = Exit::Success;
+            let mut refusals = Refusals::new(landscapes.len(), "landscapes");
             for (index, loaded) in landscapes.iter().enumerate() {
                 let _step = Step::enter_landscape(loaded.landscape(), index, landscapes.len());
                 let mut edits = PendingEdits::new(&loaded.sources);
-                let exit = plan(loaded, &mut edits, io).inspect_err(|_| {
-                    if let Some(name) = loaded.landscape().filter(|_| landscapes.len() > 1) {
-                        io.complain(&format!("cannot edit landscape `{name}`; {NO_FILES_CHANGED}"));
+                let exit = match plan(loaded, &mut edits, io) {
+                    Ok(exit) => exit,
+                    Err(error) => {
+                        if let Some(name) = loaded.landscape().filter(|_| landscapes.len() > 1) {
+                            io.complain(&format!("cannot edit landscape `{name}`:"));
+                        }
+                        refusals.add(error, io)?;
+                        continue;
                     }
-                })?;
+                };
                 worst = std::cmp::max_by_key(worst, exit, |exit| exit.code());
                 outcome.add_plan(&edits);
                 plans.push((loaded, edits));
             }
+            refusals.finish()?;
             Ok(if self.finish(&plans, outcome, io)? { worst } else { Exit::Failure })
         })
     }
@@ -292,8 +302,8 @@ impl EditCommand {
                 let text = |file: &FileId| (*file, edits.sources.get(*file).text().to_owned());
                 let texts = edits.descriptions.keys().map(text).collect();
                 print_diffs(&loaded.sources, &texts, color, io)?;
-                let warning = format!("warning: this diff shows rendered output: {error}");
-                print_warnings(plans, &[warning], io);
+                let describe = |error| format!("warning: this diff shows rendered output: {error}");
+                print_warnings(plans, &Vec::from_iter(error.list().iter().map(describe)), io);
                 *outcome = EditOutcome::Blocked;
                 return Ok(true);
             }
@@ -302,10 +312,7 @@ impl EditCommand {
                 if matches!(error, SourceEditError::Conflict { .. }) || self.mode.diff {
                     print_warnings(plans, &[], io);
                 }
-                io.complain(&error.to_string());
-                for line in self.advise(&error, plans, io) {
-                    io.print_detail(&line);
-                }
+                self.print_refusal("", &error, plans, io);
                 *outcome = EditOutcome::Blocked;
                 return Ok(false);
             }
@@ -323,6 +330,26 @@ impl EditCommand {
         }
         print_warnings(plans, &resolved.warnings, io);
         Ok(true)
+    }
+
+    /// Prints each reason why the source files cannot be edited, and each advice once.
+    fn print_refusal(
+        &self,
+        prefix: &str,
+        error: &SourceEditError,
+        plans: &[LandscapeEdits<'_>],
+        io: &mut Io<'_>,
+    ) {
+        let mut advice = Vec::new();
+        for error in error.list() {
+            io.complain(&format!("{prefix}{error}"));
+            advice.extend(self.advise(error, plans, io));
+        }
+        for (index, line) in advice.iter().enumerate() {
+            if !advice[..index].contains(line) {
+                io.print_detail(line);
+            }
+        }
     }
 
     /// Returns the lines that say how to get past an error. Following them must not lead back to it.
@@ -383,7 +410,7 @@ impl EditCommand {
                 "a template or patch may drop or override the field; --diff shows the intended \
                  result"
             }
-            SourceEditError::Render(_) => return Vec::new(),
+            SourceEditError::Render(_) | SourceEditError::Several(_) => return Vec::new(),
         };
         vec![format!("help: {help}")]
     }

@@ -55,8 +55,7 @@ impl EditCommand {
                 EditOutcome::PreviewedInSeveral
             }
             Err(error) => {
-                io.complain(&format!("warning: this edit cannot be written: {error}"));
-                self.advise(&error, plans, io).iter().for_each(|line| io.print_detail(line));
+                self.print_refusal("warning: this edit cannot be written: ", &error, plans, io);
                 EditOutcome::Blocked
             }
         }

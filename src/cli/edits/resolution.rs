@@ -9,6 +9,7 @@ use std::fmt;
 use serde_json::Value;
 
 use super::PendingEdits;
+use super::checksums::{differ_only_in_checksums, keep_checksums};
 use crate::analysis::messages;
 use crate::base::model::object::GROUP;
 use crate::base::progress::Step;
@@ -59,6 +60,43 @@ pub(in crate::cli) enum SourceEditError {
     SeparateSources { landscapes: Vec<String> },
     /// A landscape cannot be rendered, so the edit cannot be verified.
     Render(Box<CliError>),
+    /// More than one of the others.
+    Several(Vec<Self>),
+}
+
+impl SourceEditError {
+    /// Lists the single errors.
+    pub(super) fn list(&self) -> &[Self] {
+        match self {
+            Self::Several(errors) => errors,
+            _ => std::slice::from_ref(self),
+        }
+    }
+
+    /// Fails with all of `errors`, if there are any.
+    fn combine(errors: Vec<Self>) -> Result<(), Self> {
+        let mut singles = Vec::new();
+        for error in errors {
+            match error {
+                Self::Several(errors) => singles.extend(errors),
+                error => singles.push(error),
+            }
+        }
+        // One line of a template is one obstacle, however many profiles it renders.
+        let mut lines = BTreeSet::new();
+        singles.retain(|error| match error {
+            Self::Untraceable { location, obstacle, .. }
+                if *obstacle != TransferObstacle::Unknown =>
+            {
+                lines.insert(location.clone())
+            }
+            _ => true,
+        });
+        match singles.len() {
+            0 | 1 => singles.pop().map_or(Ok(()), Err),
+            _ => Err(Self::Several(singles)),
+        }
+    }
 }
 
 impl fmt::Display for SourceEditError {
@@ -108,6 +146,9 @@ impl fmt::Display for SourceEditError {
                 f.write_str("the landscapes do not share the edited source; select one:")
             }
             Self::Render(error) => write!(f, "cannot verify the edit: {error}"),
+            Self::Several(errors) => {
+                f.write_str(&Vec::from_iter(errors.iter().map(Self::to_string)).join("; "))
+            }
         }
     }
 }
@@ -165,11 +206,13 @@ impl FileEdits {
         let names = renderer.preview.names(io)?;
         let attempt = |unedited: &[UneditedLandscape<'_>]| {
             let mut edits = resolved.clone();
+            let mut errors = Vec::new();
             for plan in &leaders {
                 for file in plan.1.files(true) {
-                    edits.transfer(&renderer, plan, file, unedited)?;
+                    errors.extend(edits.transfer(&renderer, plan, file, unedited).err());
                 }
             }
+            SourceEditError::combine(errors)?;
             for (index, name) in names.iter().enumerate() {
                 let _step = Step::start_nth("rendering the edit", index, names.len());
                 edits.verify(&renderer, name.as_deref(), plans, &resolved.texts)?;
@@ -221,7 +264,8 @@ impl FileEdits {
         }
         let render = |texts: &FileTexts| {
             let landscape = renderer.render(loaded.landscape(), texts)?;
-            Ok::<_, CliError>(landscape.text(intended.path()).to_owned())
+            let key = landscape.find_renamed(intended.path()).unwrap_or(intended.path());
+            Ok::<_, CliError>(keep_checksums(landscape.text(key), intended.text()))
         };
         let before = self.texts.clone();
         let transfer = Transfer {
@@ -248,16 +292,18 @@ impl FileEdits {
             current = render(&self.texts)?;
         }
         let result = transfer.run(&mut self.texts, current, &mut try_render);
-        result.map_err(|change| SourceEditError::Untraceable {
-            location: match (change.origin, inputs.first()) {
-                (Some((file, line)), _) => format!("{}:{line}", sources.get(file).name()),
-                (None, Some(file)) => sources.get(*file).name().to_owned(),
-                (None, None) => "its source".to_owned(),
-            },
-            manifest,
-            field: change.path,
-            obstacle: change.obstacle,
-        })?;
+        let errors =
+            result.err().into_iter().flatten().map(|change| SourceEditError::Untraceable {
+                location: match (change.origin, inputs.first()) {
+                    (Some((file, line)), _) => format!("{}:{line}", sources.get(file).name()),
+                    (None, Some(file)) => sources.get(*file).name().to_owned(),
+                    (None, None) => "its source".to_owned(),
+                },
+                manifest: manifest.clone(),
+                field: change.path,
+                obstacle: change.obstacle,
+            });
+        SourceEditError::combine(errors.collect())?;
         let text = |texts: &FileTexts, file| {
             let text = texts.get(&file).map(String::as_str);
             text.unwrap_or(sources.get(file).text()).to_owned()
@@ -303,14 +349,15 @@ impl FileEdits {
         if intended.len() == plain.len() && !self.texts.keys().any(is_input) {
             return Ok(());
         }
-        let after = renderer.render(name, &self.texts)?;
+        let mut after = renderer.render(name, &self.texts)?;
+        after.restore_keys(&before);
         let mut repeated = None;
         let paths: BTreeSet<&String> =
             before.manifests.keys().chain(after.manifests.keys()).collect();
         for path in paths {
             let old = before.text(path);
-            let new = after.text(path);
             let expected = intended.get(path.as_str()).copied();
+            let new = &keep_checksums(after.text(path), expected.unwrap_or(old));
             let Some(field) = first_difference(new, expected.unwrap_or(old)) else {
                 continue;
             };
@@ -326,7 +373,8 @@ impl FileEdits {
                     empty => empty.insert(renderer.preview.render_uncached(name, renderer.io)?),
                 };
                 let is_random = repeated.text(path) != old && !old.contains(GROUP);
-                if is_random || intended.keys().any(is_wrapper) {
+                let is_derived = !old.contains(GROUP) && differ_only_in_checksums(old, new);
+                if is_random || is_derived || intended.keys().any(is_wrapper) {
                     continue;
                 }
             }

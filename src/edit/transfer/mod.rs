@@ -17,6 +17,7 @@ use std::fmt;
 
 use super::patch::{apply_edits, spans_conflict};
 use crate::base::finding::Edit;
+use crate::base::limit::Limit;
 use crate::base::source::{FileId, Source, Sources, Span};
 use crate::base::yaml::{self, NodeId};
 
@@ -84,33 +85,42 @@ pub(crate) struct Transfer<'a> {
 
 impl Transfer<'_> {
     /// Extends `texts` until the object is rendered as intended. `rendered` is the result of the
-    /// initial `texts`, and `render` returns the result of others unless they fail to render.
+    /// initial `texts`, and `render` returns the result of others unless they fail to render. An
+    /// error has one change for each section that cannot be edited.
     pub(crate) fn run(
         self,
         texts: &mut FileTexts,
         mut rendered: String,
         render: &mut dyn FnMut(&FileTexts) -> Option<String>,
-    ) -> Result<(), UnresolvedChange> {
+    ) -> Result<(), Vec<UnresolvedChange>> {
         let original = rendered.clone();
         // The number of origins that had no effect, by path.
         let mut failures: HashMap<String, usize> = HashMap::new();
         let mut rounds = 0..MAX_ROUNDS;
-        let mut limit = usize::MAX;
-        while let Some(path) = first_difference(&rendered, self.intended) {
+        let mut limit = Limit::Unlimited;
+        let mut unresolved = Vec::new();
+        // The changes that have no origin. The rest of their lists is skipped.
+        let mut blocked = Vec::new();
+        while let Some(path) = self.find_open_change(&rendered, &blocked) {
             let attempt = match rounds.next() {
-                Some(_) => self.attempt(texts, &rendered, &failures, limit),
+                Some(_) => self.attempt(texts, &rendered, &failures, &blocked, limit),
                 None => Err(UnresolvedChange::new(&path)),
             };
-            let (trial, mut failed) = attempt.map_err(|change| {
-                self.blame_template(&change.path, &rendered)
-                    .unwrap_or_else(|| self.locate(change.path, &original))
-            })?;
+            let (trial, mut failed) = match attempt {
+                Ok(attempt) => attempt,
+                Err(change) => {
+                    let blamed = self.blame_template(&change.path, &rendered);
+                    unresolved.push(blamed.unwrap_or_else(|| self.locate(change.path, &original)));
+                    blocked.push(path);
+                    continue;
+                }
+            };
             let result = (trial != *texts).then(|| render(&trial)).flatten();
             let remaining = result.as_ref().map(|text| changed_paths(text, self.intended));
             failed.retain(|path| remaining.as_ref().is_none_or(|paths| paths.contains(path)));
             // An error does not show which of the edits caused it.
             if result.is_none() && (2..=MAX_SEPARATED).contains(&failed.len()) {
-                limit = 1;
+                limit = Limit::AtMost(1);
                 continue;
             }
             // An edit without an effect must not stay in the file, so the others are repeated.
@@ -118,12 +128,22 @@ impl Transfer<'_> {
                 Some(result) if failed.is_empty() => {
                     *texts = trial;
                     rendered = result;
-                    limit = usize::MAX;
+                    limit = Limit::Unlimited;
                 }
                 _ => failed.into_iter().for_each(|path| *failures.entry(path).or_default() += 1),
             }
         }
-        Ok(())
+        if unresolved.is_empty() { Ok(()) } else { Err(unresolved) }
+    }
+
+    fn find_open_change(&self, rendered: &str, blocked: &[String]) -> Option<String> {
+        if rendered == self.intended {
+            return None;
+        }
+        let current = yaml::read(rendered);
+        let intended = yaml::read(self.intended);
+        let changes = skip_blocked(find_changes(&current, (self.intended, &intended)), blocked);
+        changes.into_iter().next().map(|change| change.path)
     }
 
     fn text<'t>(&'t self, texts: &'t FileTexts, file: FileId) -> &'t str {
@@ -150,11 +170,12 @@ impl Transfer<'_> {
         texts: &FileTexts,
         rendered: &str,
         failures: &HashMap<String, usize>,
-        limit: usize,
+        blocked: &[String],
+        limit: Limit,
     ) -> Result<(FileTexts, HashSet<String>), UnresolvedChange> {
         let current = yaml::read(rendered);
         let intended = yaml::read(self.intended);
-        let changes = find_changes(&current, (self.intended, &intended));
+        let changes = skip_blocked(find_changes(&current, (self.intended, &intended)), blocked);
         let masked = self.mask(texts);
         let documents = self.parse(texts, &masked);
         let mut index = OriginIndex::new(&documents);
@@ -168,7 +189,9 @@ impl Transfer<'_> {
             (matches!(change.operation, Operation::Delete(_)), change.ancestors.len())
         };
         let first = section().map(order).min();
-        for change in section().filter(|change| Some(order(change)) == first).take(limit) {
+        for change in
+            section().filter(|change| Some(order(change)) == first).take(limit.apply(changes.len()))
+        {
             let rank = failures.get(&change.path).copied().unwrap_or_default();
             let origins = index.origins(change);
             let renamed = values::list_renamed_references(change, &documents, &origins);
@@ -257,6 +280,14 @@ impl Transfer<'_> {
             && is_template(self.sources.get(document.file))
             && document.has_expression(map)
     }
+}
+
+/// Removes the changes that are in the same section as one with a `blocked` path.
+fn skip_blocked<'c>(mut changes: Vec<Change<'c>>, blocked: &[String]) -> Vec<Change<'c>> {
+    let stuck = changes.iter().filter(|change| blocked.contains(&change.path));
+    let sections: Vec<_> = stuck.map(|change| change.section.clone()).collect();
+    changes.retain(|change| !sections.contains(&change.section));
+    changes
 }
 
 /// Returns the files on disk that a manifest was rendered from, or had variables substituted in.

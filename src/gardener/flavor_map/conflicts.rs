@@ -14,8 +14,8 @@ use crate::gardener::matching::IndexedMachineType;
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
 use crate::gardener::node_setup::BootDisk;
 use crate::gardener::provider;
-use crate::gardener::provider::lookup::Artifact;
 use crate::gardener::provider::lookup::syntax::ReferenceSyntax;
+use crate::gardener::provider::lookup::{Artifact, Catalog};
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) enum HardwareConflict {
@@ -144,6 +144,7 @@ impl<'t> FlavorMap<'_, 't> {
                 .map(|(_, name)| name)
                 .collect(),
             capabilities: capabilities.chain(artifact.map(|found| &found.capabilities)).collect(),
+            shared_names: self.catalog.map(Catalog::shared_names),
         }
     }
 

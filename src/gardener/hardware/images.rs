@@ -6,12 +6,14 @@
 use std::collections::HashMap;
 
 use super::properties::{BOOT_PROPERTIES, BootProperty, CapabilityMeaning, Property};
+use super::published::find_published_generation;
 use crate::base::hardware_words::split_words;
 use crate::base::machine_catalog::CapabilityMapping;
 use crate::base::model::cloudprofile::{Capabilities, CloudProfile, MachineImageVersion};
 use crate::base::model::cursor::Spanned;
 use crate::gardener::capability::{ARCHITECTURE, declared_values};
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
+use crate::gardener::provider::lookup::shared_names::SharedNames;
 
 /// What shows a property of an image.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -24,6 +26,8 @@ pub(crate) enum ImageEvidence {
     Arm,
     /// The name of the image or version.
     Name,
+    /// Another version with the same reference states it.
+    SameImage,
     /// The profile has the same version with this value in its name.
     Variant(&'static str),
     /// Gardener selects the image by the architecture that the machine type declares.
@@ -47,6 +51,7 @@ pub(crate) struct ImageDescription<'d> {
     pub references: Vec<&'d str>,
     /// The capabilities of the flavor. The first map that has a capability counts.
     pub capabilities: Vec<&'d Capabilities<'d>>,
+    pub shared_names: Option<&'d SharedNames>,
 }
 
 /// Reads the facts about the images of one profile.
@@ -143,6 +148,12 @@ impl ImageIndex {
         if let Some(named) = self.find_named_value(row, references) {
             return Some(build(named, ImageEvidence::Reference));
         }
+        if row.property == Property::Generation
+            && let Some(known) =
+                image.references.iter().find_map(|own| find_published_generation(own))
+        {
+            return Some(build(known, ImageEvidence::Reference));
+        }
         if row.property == Property::Architecture {
             return Some(build(image.architecture?, ImageEvidence::Selection));
         }
@@ -160,6 +171,13 @@ impl ImageIndex {
             return None;
         }
         let names = list_words([image.image, image.version]);
+        let shared =
+            image.shared_names.map(|all| all.list(image.image, image.version, &image.references));
+        let shared = list_words(shared.into_iter().flatten());
+        if shared.iter().any(|word| row.read_keyword(&self.provider, word).is_some()) {
+            let named = self.find_named_value(row, &[names, shared].concat())?;
+            return Some(build(named, ImageEvidence::SameImage));
+        }
         if let Some(named) = self.find_named_value(row, &names) {
             return Some(build(named, ImageEvidence::Name));
         }

@@ -11,6 +11,7 @@ mod images;
 mod mapping;
 mod plausibility;
 mod properties;
+mod published;
 mod size_verdicts;
 mod sizes;
 

@@ -58,6 +58,11 @@ impl<'t> MachineName<'t> {
         })
     }
 
+    /// Whether the cloud has chosen the name by its documented scheme.
+    pub(crate) fn has_scheme(&self) -> bool {
+        self.scheme.is_some()
+    }
+
     fn parse_by_scheme(provider: &str, name: &'t str) -> Option<Self> {
         let scheme = super::find_spec(provider)?.naming?;
         let end = match scheme {

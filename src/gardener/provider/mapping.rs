@@ -4,6 +4,7 @@
 
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
+use crate::base::limit::Limit;
 use crate::base::model::cloudprofile::{
     Capabilities, CloudProfile, MachineImage, MachineImageVersion,
 };
@@ -478,7 +479,7 @@ impl<'a, 't> CoreVersion<'a, 't> {
             let checked = mapping
                 .architectures(&flavor.capabilities)
                 .into_iter()
-                .take(if first_only { 1 } else { usize::MAX });
+                .take(Limit::unless(!first_only, 1).to_count());
             for architecture in checked.filter(|architecture| !is_mapped(architecture)) {
                 let architecture = Spanned::new(architecture, flavor.span);
                 self.report_unmapped_architecture(architecture, &path.index(index), errors);

@@ -5,6 +5,7 @@ use std::collections::{BTreeSet, HashSet};
 use super::artifact_table::ArtifactRow;
 use crate::analysis::messages;
 use crate::analysis::resolution::image_locations::ImageReferenceField;
+use crate::base::limit::Limit;
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::version::Version;
 use crate::gardener::capability::ARCHITECTURE;
@@ -64,7 +65,7 @@ pub(super) fn describe_ignored_columns(
         warnings.push(format!("the column {} has no effect: {reason}", messages::quoted(column)));
     }
     if !unknown.is_empty() {
-        let names = messages::quoted_short_list(unknown, usize::MAX - 1);
+        let names = messages::quoted_short_list(unknown, Limit::Unlimited);
         warnings.push(format!(
             "ignored the columns that are neither an image reference nor in `machineCapabilities`: \
              {names}"

@@ -2,23 +2,37 @@
 
 use std::collections::BTreeSet;
 
+use super::build_features::BuildFeatures;
 use super::flavor_keys::FlavorKey;
 use super::release_manifest::BuildFacts;
 use crate::base::hardware_words::{BIOS, GEN1, METAL, SECURE, SECURE_BOOT, UEFI, VIRTUAL};
+use crate::base::model::schema::extensions::{alicloud, openstack};
 use crate::gardener::capability::ARCHITECTURE;
 use crate::gardener::hardware::{ImageEvidence, ImageFact, ImageIndex, Property};
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
 
 impl BuildFacts {
+    /// Only OpenStack has separate images for bare metal.
     pub(super) fn host_type(self) -> Option<&'static str> {
-        self.is_metal.map(|is_metal| if is_metal { METAL } else { VIRTUAL })
+        let is_metal = self.features.contains(BuildFeatures::BARE_METAL);
+        (self.provider == openstack::NAME).then_some(if is_metal { METAL } else { VIRTUAL })
+    }
+
+    /// Returns the `promised` features that the build is known to lack.
+    pub(super) fn list_lacking(self, promised: BuildFeatures) -> BuildFeatures {
+        let lacking = promised.without(self.features).without(self.unknown_features);
+        match self.host_type() {
+            Some(_) => lacking,
+            None => lacking.without(BuildFeatures::BARE_METAL),
+        }
     }
 
     pub(super) fn list(self) -> Vec<ImageFact> {
         let boot_modes: &[&str] = match self.generation {
             Some(GEN1) => &[BIOS],
             None if !self.requires_uefi && self.architecture == DEFAULT_ARCHITECTURE => {
-                &[UEFI, BIOS]
+                // On Alibaba Cloud, an image has one boot mode, and the publisher leaves the default.
+                if self.provider == alicloud::NAME { &[BIOS] } else { &[UEFI, BIOS] }
             }
             _ => &[UEFI],
         };
@@ -61,9 +75,9 @@ impl BuildFacts {
         {
             let mut values = values.clone();
             values.retain(|value| {
-                SECURE_BOOT
-                    .normalize(value)
-                    .is_some_and(|own| (own == SECURE) == self.has_secure_boot)
+                SECURE_BOOT.normalize(value).is_some_and(|own| {
+                    (own == SECURE) == self.features.contains(BuildFeatures::SECURE_BOOT)
+                })
             });
             if !values.is_empty() {
                 stated.insert(name.clone(), values);
@@ -74,7 +88,7 @@ impl BuildFacts {
 }
 
 /// Values such as `enabled` and `standard` could be about anything.
-fn describes_secure_boot(name: &str, values: &BTreeSet<String>) -> bool {
+pub(super) fn describes_secure_boot(name: &str, values: &BTreeSet<String>) -> bool {
     let words: String = values.iter().map(String::as_str).chain([name]).collect();
     ["secure", "boot"].iter().all(|word| words.to_ascii_lowercase().contains(word))
 }

@@ -4,15 +4,15 @@ use std::collections::{BTreeSet, HashMap, HashSet};
 use std::rc::Rc;
 
 use super::artifact_table::ArtifactRow;
+use super::build_facts::describes_secure_boot;
+use super::build_features::BuildFeatures;
 use super::copied_variant::{CopiedVariant, read_suffix, retain_copied_locations};
 use super::flavor_keys::{FlavorKey, format_values};
 use super::release_manifest::{BuildFacts, PublishedBuild};
 use super::row_flavors::FlavorResolver;
-use crate::analysis::messages::{join_truncated, join_with_and};
+use crate::analysis::messages::{join_truncated, join_with_and, quoted_list};
 use crate::analysis::resolution::image_locations::ImageReferenceField;
-use crate::base::hardware_words::{
-    GENERATION, HOST_TYPE, IN_PLACE_SUFFIXES, METAL, SECURE_BOOT, VIRTUAL, split_words,
-};
+use crate::base::hardware_words::{GENERATION, HOST_TYPE};
 use crate::gardener::capability::ARCHITECTURE;
 use crate::gardener::hardware::{ImageIndex, Property};
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
@@ -45,6 +45,15 @@ pub(super) struct SelectedBuilds {
 struct Candidate {
     build: PublishedBuild,
     values: FlavorKey,
+}
+
+impl Candidate {
+    /// Whether it serves the same machine types as `other`, with fewer features.
+    fn is_plainer_than(&self, other: &Self) -> bool {
+        self.build.facts.features.len() < other.build.facts.features.len()
+            && self.build.facts.generation == other.build.facts.generation
+            && overlap(&self.values, &other.values)
+    }
 }
 
 /// A candidate with the copied flavor that it continues. `None` stands for a new flavor.
@@ -103,13 +112,25 @@ impl BuildSelector<'_> {
             MAX_LISTED,
         );
         let CopiedVariant { like, version, .. } = self.variant;
+        let broken = self.list_broken_promises(&candidates, &assignments);
+        if assignments.is_empty() && self.listed.is_empty() && !broken.is_empty() {
+            let list = |problem| format!("{problem}; the manifests have {skipped}");
+            return Err(broken.iter().map(list).collect());
+        }
         if assignments.is_empty() && self.listed.is_empty() {
             return Err(vec![format!(
                 "no build is for {version} as a copy of {like}; the manifests have {skipped}. \
                  Pass other manifests, or add another variant"
             )]);
         }
-        let mut selected = SelectedBuilds::default();
+        let mut selected = SelectedBuilds { warnings: broken, ..SelectedBuilds::default() };
+        let unknown = self.variant.list_unknown_suffixes();
+        selected.warnings.extend((!unknown.is_empty()).then(|| {
+            format!(
+                "{} in the suffix of {version} names no known feature of a build, so it selects none",
+                quoted_list(unknown)
+            )
+        }));
         selected.notes.extend((!skipped.is_empty()).then(|| {
             format!(
                 "skipped the builds for another architecture or variant than {version}: {skipped}"
@@ -117,6 +138,7 @@ impl BuildSelector<'_> {
         }));
         for assignment in &assignments {
             self.add_rows(assignment, &assignments, &mut selected);
+            selected.warnings.extend(self.describe_doubts(assignment));
         }
         selected.warnings.dedup();
         Ok(selected)
@@ -145,14 +167,20 @@ impl BuildSelector<'_> {
         let flavors = 0..self.resolver.copied.len();
         let mut assignments = Vec::new();
         for flavor in flavors.clone().map(Some).chain([None]) {
-            let fitting = usable().filter(|own| match flavor {
+            let promised = self.list_promises(flavor);
+            let keeping =
+                || usable().filter(|own| own.build.facts.list_lacking(promised).is_empty());
+            let fitting = keeping().filter(|own| match flavor {
                 Some(index) => self.fits(own, index),
                 None => {
                     self.architectures.contains(&own.build.facts.architecture)
                         && !flavors.clone().any(|index| self.fits(own, index))
+                        && !keeping().any(|other| other.is_plainer_than(own))
                 }
             });
-            let fitting = self.narrow_to_variant(fitting.collect(), flavor);
+            let narrowed = self.narrow_to_variant(fitting.collect(), flavor);
+            let mut fitting = narrowed.clone();
+            fitting.retain(|own| !narrowed.iter().any(|other| other.is_plainer_than(own)));
             assignments
                 .extend(fitting.into_iter().map(|candidate| Assignment { candidate, flavor }));
         }
@@ -173,20 +201,99 @@ impl BuildSelector<'_> {
         assignments.iter().copied().filter(|own| !is_needed_elsewhere(own)).collect()
     }
 
-    /// Whether the profile defines values for a build, and the suffix of the new version allows it.
+    /// Whether the profile defines values for a build, and the suffix of the new version allows its hardware.
     fn is_usable(&self, candidate: &Candidate) -> bool {
         let facts = candidate.build.facts;
+        let is_allowed = |feature, own: Option<&str>| {
+            let named = read_suffix(feature, self.variant.version);
+            named.zip(own).is_none_or(|(named, own)| named == own)
+        };
         candidate.values.values().all(|values| !values.is_empty())
-            && !(facts.lacks_in_place_updates
-                && split_words(self.variant.version).any(|word| IN_PLACE_SUFFIXES.contains(&word)))
-            && (facts.has_secure_boot || read_suffix(&SECURE_BOOT, self.variant.version).is_none())
-            && [(&GENERATION, facts.generation), (&HOST_TYPE, facts.host_type())].into_iter().all(
-                |(feature, own)| {
-                    read_suffix(feature, self.variant.version)
-                        .zip(own)
-                        .is_none_or(|(named, own)| named == own)
-                },
-            )
+            && is_allowed(&GENERATION, facts.generation)
+            && is_allowed(&HOST_TYPE, facts.host_type())
+    }
+
+    /// Returns the features that the build of a copied flavor must have. A new flavor needs those that all share.
+    fn list_promises(&self, flavor: Option<usize>) -> BuildFeatures {
+        let Some(index) = flavor else {
+            let copied = (0..self.references.len()).map(|index| self.list_promises(Some(index)));
+            let common = copied.reduce(|common, own| common.intersect(own));
+            let inherited = common.unwrap_or_default().without(self.list_stated_features());
+            return self.variant.list_promises(&[]).with(inherited);
+        };
+        let stated = BuildFeatures::from_capabilities(&self.resolver.copied[index].key);
+        self.variant.list_promises(&self.references[index]).with(stated)
+    }
+
+    /// Returns the features for which the profile has a capability, so that each build can be a flavor.
+    fn list_stated_features(&self) -> BuildFeatures {
+        let mut features = BuildFeatures::NONE;
+        if self.has_capability(&Property::HostType) {
+            features = features.with(BuildFeatures::BARE_METAL);
+        }
+        if self.resolver.defined.iter().any(|(name, values)| describes_secure_boot(name, values)) {
+            features = features.with(BuildFeatures::SECURE_BOOT);
+        }
+        features
+    }
+
+    /// Describes the copied flavors that have no build, because those for their hardware lack a feature.
+    fn list_broken_promises(
+        &self,
+        candidates: &[Candidate],
+        assignments: &[Assignment<'_>],
+    ) -> Vec<String> {
+        let mut problems = Vec::new();
+        for index in (0..self.references.len()).filter(|index| !self.listed.contains(index)) {
+            let promised = self.list_promises(Some(index));
+            let nearest = candidates
+                .iter()
+                .filter(|own| self.fits(own, index))
+                .map(|own| own.build.facts.list_lacking(promised))
+                .min_by_key(|lacking| lacking.len());
+            if nearest.is_some_and(|lacking| !lacking.is_empty())
+                && assignments.iter().all(|own| own.flavor != Some(index))
+            {
+                let key = &self.resolver.copied[index].key;
+                let flavor = if key.is_empty() || assignments.is_empty() {
+                    String::new()
+                } else {
+                    format!(" for {}", format_values(key))
+                };
+                let CopiedVariant { image, like, version, .. } = self.variant;
+                problems.push(format!(
+                    "{image} {version}, as a copy of {like}, needs a build with {promised}, and \
+                     there is none{flavor}"
+                ));
+            }
+        }
+        problems.dedup();
+        problems
+    }
+
+    /// Describes where a selected build may differ from what the version promises.
+    fn describe_doubts(&self, assignment: &Assignment<'_>) -> Vec<String> {
+        let build = &assignment.candidate.build;
+        let promised = self.list_promises(assignment.flavor);
+        let mut doubts = Vec::new();
+        let unconfirmed = promised.intersect(build.facts.unknown_features);
+        if !unconfirmed.is_empty() {
+            doubts.push(format!("{} has no `modifiers`, so it may lack {unconfirmed}", build.file));
+        }
+        // A pool has to ask for in-place updates, and every build with secure boot has them.
+        let further = build
+            .facts
+            .features
+            .without(promised)
+            .without(self.list_stated_features())
+            .without(BuildFeatures::IN_PLACE_UPDATES);
+        if !further.is_empty() {
+            doubts.push(format!(
+                "{} is built for {further}, and nothing shows that {} is too",
+                build.file, self.variant.like
+            ));
+        }
+        doubts
     }
 
     fn fits(&self, candidate: &Candidate, flavor: usize) -> bool {
@@ -212,33 +319,23 @@ impl BuildSelector<'_> {
         let builds: Vec<_> = candidates.iter().map(|own| &own.build).collect();
         // Another variant, such as `-usi`, may exist only for other hardware.
         let is_continued = self.variant.has_same_suffix() && flavor.is_some();
-        let mut narrow = |wanted: &str,
-                          is_required: bool,
-                          read: fn(BuildFacts) -> Option<&'static str>| {
-            let matches = |own: &&Candidate| read(own.build.facts).is_none_or(|own| own == wanted);
-            if is_required || candidates.iter().any(matches) {
+        if !self.has_capability(&Property::Generation)
+            && let Some(wanted) = self.variant.find_generation(references, &builds, &self.index)
+        {
+            let matches =
+                |own: &&Candidate| own.build.facts.generation.is_none_or(|own| own == wanted);
+            if is_continued || candidates.iter().any(matches) {
                 candidates.retain(matches);
             }
-        };
-        if !self.has_capability(&Property::Generation)
-            && let Some(generation) = self.variant.find_generation(references, &builds, &self.index)
-        {
-            narrow(generation, is_continued, |facts| facts.generation);
         }
-        if !self.has_capability(&Property::HostType) {
-            let known = self.find_host_type();
-            narrow(
-                known.unwrap_or(VIRTUAL),
-                is_continued && known.is_some(),
-                BuildFacts::host_type,
-            );
+        if !self.has_capability(&Property::HostType)
+            && is_continued
+            && self.variant.has_bare_metal_sibling()
+            && !self.list_promises(flavor).contains(BuildFeatures::BARE_METAL)
+        {
+            candidates.retain(|own| !own.build.facts.features.contains(BuildFeatures::BARE_METAL));
         }
         candidates
-    }
-
-    fn find_host_type(&self) -> Option<&'static str> {
-        read_suffix(&HOST_TYPE, self.variant.version)
-            .or_else(|| self.variant.find_host_type(&self.references.concat()))
     }
 
     fn list_ambiguities(&self, assignments: &[Assignment<'_>]) -> Vec<String> {
@@ -359,15 +456,6 @@ impl BuildSelector<'_> {
                 });
                 selected.facts.insert(reference.value.clone(), build.facts);
             }
-        }
-        if build.facts.is_metal == Some(true)
-            && !self.has_capability(&Property::HostType)
-            && self.find_host_type() != Some(METAL)
-        {
-            selected.warnings.push(format!(
-                "{} is built for bare metal, and nothing shows that {} is too",
-                build.file, self.variant.like
-            ));
         }
     }
 }

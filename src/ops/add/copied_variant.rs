@@ -1,11 +1,10 @@
-//! What the copied version says about the images that continue it: their gallery, generation and host type.
+//! What the copied version says about the images that continue it: their gallery, generation and features.
 
-use super::release_manifest::{GALLERY_FIELD, PublishedBuild, read_former_generation};
+use super::build_features::{BuildFeatures, selects_build};
+use super::release_manifest::{GALLERY_FIELD, PublishedBuild};
 use crate::analysis::messages::quoted_list;
 use crate::analysis::resolution::image_locations::ImageReferenceField;
-use crate::base::hardware_words::{
-    Feature, GENERATION, HOST_TYPE, METAL, VIRTUAL, is_variant_suffix, split_words,
-};
+use crate::base::hardware_words::{Feature, GENERATION, is_variant_suffix, split_words};
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::version::Version;
 use crate::gardener::hardware::{ImageDescription, ImageIndex, Property};
@@ -88,23 +87,45 @@ impl<'a> CopiedVariant<'a> {
             architecture: Some(builds.first()?.facts.architecture),
             references: references.to_vec(),
             capabilities: Vec::new(),
+            shared_names: None,
         });
-        match facts.iter().find(|fact| fact.property == Property::Generation) {
-            Some(fact) => GENERATION.normalize(fact.values.first()?),
-            None => references.iter().find_map(|own| read_former_generation(own)),
-        }
+        let fact = facts.iter().find(|fact| fact.property == Property::Generation)?;
+        GENERATION.normalize(fact.values.first()?)
     }
 
-    /// Returns `None` if no name mentions bare metal.
-    pub(super) fn find_host_type(self, references: &[&str]) -> Option<&'static str> {
-        let names_metal =
-            |name: &str| split_words(name).any(|word| HOST_TYPE.read_keyword(word) == Some(METAL));
-        if references.iter().copied().chain([self.image, self.like]).any(names_metal) {
-            Some(METAL)
-        } else {
-            self.list_siblings().any(names_metal).then_some(VIRTUAL)
+    /// Returns what the new version promises by its names, its `inPlaceUpdates`, and the builds that
+    /// the copied `references` name.
+    pub(super) fn list_promises(self, references: &[&str]) -> BuildFeatures {
+        let images = self.profile.machine_images.iter().filter(|own| *own.name == self.image);
+        let mut copied = images.flat_map(|image| image.versions.iter());
+        let updates = copied
+            .find(|entry| *entry.version() == self.like)
+            .and_then(|entry| entry.in_place_updates.as_ref());
+        // A copy under another suffix is meant to be another build.
+        let mut promised = BuildFeatures::from_name(&references.join(" "))
+            .without(read_suffix_features(self.like))
+            .with(read_suffix_features(self.version))
+            .with(BuildFeatures::from_name(self.image));
+        if updates.is_some_and(|updates| *updates.supported == Some(true)) {
+            promised = promised.with(BuildFeatures::IN_PLACE_UPDATES);
         }
+        promised
     }
+
+    /// Whether bare metal has a version of its own beside the copied one.
+    pub(super) fn has_bare_metal_sibling(self) -> bool {
+        let mut siblings = self.list_siblings();
+        siblings.any(|own| read_suffix_features(own).contains(BuildFeatures::BARE_METAL))
+    }
+
+    /// Lists the words in the suffix of the new version that say nothing about its build.
+    pub(super) fn list_unknown_suffixes(self) -> Vec<&'a str> {
+        split_words(find_suffix(self.version)).filter(|word| !selects_build(word)).collect()
+    }
+}
+
+pub(super) fn read_suffix_features(version: &str) -> BuildFeatures {
+    BuildFeatures::from_name(find_suffix(version))
 }
 
 /// Returns a gallery image or a URN without its version.

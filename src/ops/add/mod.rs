@@ -6,6 +6,7 @@ mod artifact_table;
 mod artifacts;
 mod boot_warnings;
 mod build_facts;
+mod build_features;
 mod build_selection;
 mod copied_variant;
 mod copy;

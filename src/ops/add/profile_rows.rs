@@ -5,10 +5,12 @@ use std::collections::HashSet;
 use super::artifact_cells::find_other_version;
 use super::artifact_matching::{ArtifactRequest, MatchedArtifacts, match_artifacts};
 use super::artifact_table::{ArtifactError, ArtifactRow};
-use super::copied_variant::read_suffix;
+use super::build_features::BuildFeatures;
+use super::copied_variant::{read_suffix, read_suffix_features};
 use super::release_manifest::{PublishedBuild, is_published_for};
 use crate::analysis::messages::quoted;
-use crate::base::hardware_words::{GENERATION, HOST_TYPE};
+use crate::base::hardware_words::GENERATION;
+use crate::base::model::schema::extensions::openstack;
 
 impl<'a> ArtifactRequest<'a> {
     pub(super) fn run(self) -> MatchedArtifacts {
@@ -27,18 +29,26 @@ impl<'a> ArtifactRequest<'a> {
             && self.select_rows().is_empty()
     }
 
-    /// Whether the version is a variant such as `-gen2`, and the profile's builds have no such property.
+    /// Whether the version is a new variant, such as `-gen2` or `-usi`, that the release has only for
+    /// other providers.
     pub(super) fn is_variant_of_other_provider(self) -> bool {
         let rows = self.select_rows();
-        let builds = self.select_builds(&rows);
-        let is_new = |feature| {
-            read_suffix(feature, self.version).is_some()
-                && read_suffix(feature, self.like).is_none()
+        let own = self.select_builds(&rows);
+        if !self.table.has_manifests() || !rows.is_empty() {
+            return false;
+        }
+        let has_new_generation = read_suffix(&GENERATION, self.version).is_some()
+            && read_suffix(&GENERATION, self.like).is_none();
+        let features = read_suffix_features(self.version).without(read_suffix_features(self.like));
+        let has_features = |build: &PublishedBuild| {
+            build.facts.features.with(build.facts.unknown_features).contains(features)
         };
-        self.table.has_manifests()
-            && rows.is_empty()
-            && (is_new(&GENERATION) && builds.iter().all(|own| own.facts.generation.is_none())
-                || is_new(&HOST_TYPE) && builds.iter().all(|own| own.facts.is_metal.is_none()))
+        let mut all = self.table.manifests.iter().flat_map(|manifest| &manifest.builds);
+        let is_elsewhere = features.contains(BuildFeatures::BARE_METAL)
+            && self.provider != openstack::NAME
+            || !features.is_empty() && all.any(has_features);
+        has_new_generation && own.iter().all(|build| build.facts.generation.is_none())
+            || is_elsewhere && !own.iter().any(has_features)
     }
 
     /// Of several files, one without the profile's reference column is for another cloud.
@@ -62,7 +72,7 @@ impl<'a> ArtifactRequest<'a> {
             return Vec::new();
         }
         let builds = self.table.manifests.iter().flat_map(|manifest| &manifest.builds);
-        builds.filter(|build| build.provider == self.provider).cloned().collect()
+        builds.filter(|build| build.facts.provider == self.provider).cloned().collect()
     }
 
     fn find_error(self, rows: &[&ArtifactRow], builds: &[PublishedBuild]) -> Option<ArtifactError> {

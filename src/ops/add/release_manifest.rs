@@ -2,8 +2,9 @@
 
 use std::rc::Rc;
 
+use super::build_features::BuildFeatures;
 use crate::analysis::messages::quoted;
-use crate::base::hardware_words::{Feature, GEN1, GENERATION, HOST_TYPE, METAL, PROCESSOR};
+use crate::base::hardware_words::{Feature, GENERATION, HOST_TYPE, METAL, PROCESSOR};
 use crate::base::model::schema::extensions::{alicloud, aws, azure, gcp, openstack};
 use crate::base::source::Source;
 use crate::base::yaml::{NodeId, NodeKind, NodeValue, Tree};
@@ -69,19 +70,17 @@ pub(super) struct BuildFacts {
     pub architecture: &'static str,
     /// Only Azure has generations.
     pub generation: Option<&'static str>,
-    /// Only OpenStack has separate images for bare metal.
-    pub is_metal: Option<bool>,
+    pub provider: &'static str,
     pub requires_uefi: bool,
-    pub has_secure_boot: bool,
-    /// Whether its modifiers show that it is not built for in-place updates.
-    pub lacks_in_place_updates: bool,
+    pub features: BuildFeatures,
+    /// The features that the manifest says nothing about, because it has no `modifiers`.
+    pub unknown_features: BuildFeatures,
 }
 
 /// One image of a manifest, in all its regions or galleries.
 #[derive(Clone, Debug)]
 pub(super) struct PublishedBuild {
     pub file: Rc<str>,
-    pub provider: &'static str,
     pub facts: BuildFacts,
     pub references: Vec<PublishedReference>,
 }
@@ -118,11 +117,6 @@ pub(super) fn is_published_for(provider: &str) -> bool {
     PROVIDERS.contains(&provider)
 }
 
-/// Before release 2150, the Azure image without a suffix was generation 1. Later names state the build.
-pub(super) fn read_former_generation(reference: &str) -> Option<&'static str> {
-    reference.to_ascii_lowercase().contains("/images/gardenlinux-nvme/").then_some(GEN1)
-}
-
 pub(super) struct ManifestReader<'r> {
     pub source: &'r Source,
     pub tree: &'r Tree<'r>,
@@ -152,7 +146,6 @@ impl ManifestReader<'_> {
                 Some(build) => build.references.push(reference),
                 None => manifest.builds.push(PublishedBuild {
                     file: Rc::clone(&manifest.file),
-                    provider,
                     facts,
                     references: vec![reference],
                 }),
@@ -221,7 +214,7 @@ impl ManifestReader<'_> {
 
     fn read_facts(
         &self,
-        provider: &str,
+        provider: &'static str,
         platform: &str,
         entry: NodeId,
     ) -> Result<BuildFacts, ManifestError> {
@@ -232,19 +225,32 @@ impl ManifestReader<'_> {
             })
         };
         let variant = self.read_text(entry, "variant").and_then(|text| HOST_TYPE.normalize(text));
-        let has_secure_boot = self.read_flag("secureboot")?;
+        let modifiers: Option<Vec<&str>> = self
+            .find(self.root, "modifiers")
+            .map(|list| self.tree.items(list).iter().map(|item| self.tree.key(*item)).collect());
+        let mut features = BuildFeatures::from_modifiers(modifiers.as_deref().unwrap_or_default());
+        if self.read_flag("secureboot")? {
+            features = features.with(BuildFeatures::SECURE_BOOT);
+        }
+        // One manifest can list the images for both host types.
+        if platform == BARE_METAL_PLATFORM || variant == Some(METAL) {
+            features = features.with(BuildFeatures::BARE_METAL);
+        } else if variant.is_some() {
+            features = features.without(BuildFeatures::BARE_METAL);
+        }
         Ok(BuildFacts {
             architecture: read_value(self.root, "architecture", &PROCESSOR)?,
             generation: (provider == azure::NAME)
                 .then(|| read_value(entry, "hyper_v_generation", &GENERATION))
                 .transpose()?,
-            is_metal: (provider == openstack::NAME)
-                .then_some(platform == BARE_METAL_PLATFORM || variant == Some(METAL)),
-            requires_uefi: self.read_flag("require_uefi")? || has_secure_boot,
-            has_secure_boot,
-            lacks_in_place_updates: self.find(self.root, "modifiers").is_some_and(|list| {
-                self.tree.items(list).iter().all(|item| self.tree.key(*item) != "_usi")
-            }),
+            provider,
+            requires_uefi: self.read_flag("require_uefi")?
+                || features.contains(BuildFeatures::SECURE_BOOT),
+            features,
+            unknown_features: match modifiers {
+                Some(_) => BuildFeatures::NONE,
+                None => BuildFeatures::IN_PLACE_UPDATES.with(BuildFeatures::FIPS),
+            },
         })
     }
 

@@ -1,12 +1,14 @@
 //! Shared by the editing commands: selects the profiles to edit, and validates an edit.
 
 mod entries;
+mod families;
 mod review;
 mod selection;
 
 use std::collections::BTreeMap;
 
 pub(super) use entries::{EntryLocation, expiration_date, find_version, locate_entry};
+pub(crate) use families::ProfileFamilies;
 pub(crate) use review::{
     EditObstacle, ReviewRequest, ReviewStorage, find_broken_maintenance, find_rejections,
 };

@@ -11,13 +11,14 @@ use super::merge_versions::ImageSection;
 use super::steps::describe_lost_comments;
 use super::{MigrationChanges, MigrationFailure};
 use crate::analysis::landscape::DecodedObject;
-use crate::analysis::messages::{describe_object, image_version, quoted};
+use crate::analysis::messages::{describe_object, image_version, quoted, quoted_list};
 use crate::analysis::resolution::extension::ProfileExtension;
 use crate::base::model::path::FieldPath;
 use crate::base::yaml::NodeId;
 use crate::edit::{Fragment, FragmentEntry, FragmentItem, ObjectEditor, SourceLayout};
 use crate::gardener::capability::declared_values;
 use crate::gardener::provider::is_built_in;
+use crate::gardener::provider::lookup::shared_names::SharedNames;
 
 /// `original` is the profile before the migration.
 pub(super) fn label_flavors(
@@ -55,9 +56,10 @@ fn write_labels(
 ) -> Option<(String, Vec<String>)> {
     let own = item.body.profile()?;
     let root = sources.parent.unwrap_or(own);
-    let labeler = FlavorLabeler::new(item, root, own, sources);
     let extension = ProfileExtension::new(item, *root.provider_type, sources.rules);
     let part = extension.as_ref().and_then(|extension| extension.part.as_ref());
+    let shared_names = part.map(|part| SharedNames::new(&part.config)).unwrap_or_default();
+    let labeler = FlavorLabeler::new(item, root, own, sources, shared_names);
     let mut provided = SectionFlavors::new(ImageSection::Provider);
     for ((i, j), image, entry) in part.iter().flat_map(|part| part.config.entries()) {
         let flavors = entry.flavors.iter().map(|flavor| {
@@ -137,7 +139,7 @@ impl<'f> SectionFlavors<'f> {
     }
 }
 
-/// Describes the values that flavors declared, and that `--set-image` removes.
+/// Describes the values that flavors declared, and that `--set-image` removes or adds to.
 fn describe_replaced_values(
     flavors: &[WrittenFlavor<'_>],
     labels: &[DeclaredCapabilities],
@@ -147,7 +149,17 @@ fn describe_replaced_values(
         let version = image_version(flavor.build.image, flavor.build.version);
         for (name, values) in labels {
             let declared = declared_values(flavor.capabilities, name).iter().map(|own| own.value);
-            for value in declared.filter(|own| values.iter().all(|value| value != own)) {
+            let declared: Vec<&str> = declared.collect();
+            let (kept, removed): (Vec<&str>, Vec<&str>) =
+                declared.iter().partition(|own| values.iter().any(|value| value == *own));
+            if removed.is_empty() && !kept.is_empty() {
+                replaced.push(format!(
+                    "the restriction of {} to {} in {version}, because --set-image replaces it",
+                    quoted(name),
+                    quoted_list(kept)
+                ));
+            }
+            for value in removed {
                 replaced.push(format!(
                     "the value {} of {} in {version}, because --set-image replaces it",
                     quoted(value),

@@ -16,6 +16,7 @@ use crate::gardener::hardware::{
 };
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
 use crate::gardener::provider::is_built_in;
+use crate::gardener::provider::lookup::shared_names::SharedNames;
 
 /// What decides the labels, besides the profile itself.
 #[derive(Clone, Copy)]
@@ -49,6 +50,7 @@ pub(super) struct FlavorLabeler<'l> {
     sources: LabelSources<'l>,
     vocabulary: Vocabulary<'l>,
     index: ImageIndex,
+    shared_names: SharedNames,
 }
 
 /// What is known about one capability of one flavor.
@@ -67,10 +69,12 @@ impl<'l> FlavorLabeler<'l> {
         root: &'l CloudProfile<'l>,
         own: &CloudProfile<'_>,
         sources: LabelSources<'l>,
+        shared_names: SharedNames,
     ) -> Self {
         let catalogs = item.source.machine_catalogs.as_deref();
         Self {
             sources,
+            shared_names,
             vocabulary: Vocabulary::new(&root.machine_capabilities),
             index: ImageIndex::new(root, own, catalogs.map_or(&[], |catalogs| &catalogs.mappings)),
         }
@@ -152,6 +156,7 @@ impl<'l> FlavorLabeler<'l> {
             architecture,
             references,
             capabilities: Vec::new(),
+            shared_names: Some(&self.shared_names),
         })
     }
 

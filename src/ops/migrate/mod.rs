@@ -24,6 +24,7 @@ mod stages;
 mod steps;
 mod suggest;
 mod types;
+mod unsupported;
 mod verification;
 
 use std::collections::BTreeSet;
@@ -43,6 +44,7 @@ pub use stages::MigrationStage;
 pub use suggest::{CapabilitySuggestion, SuggestionSelection, VersionMerge};
 pub(crate) use types::{DetailedPlan, MigrationOptions};
 pub use types::{MigrationPlan, MigrationRequest, ProfileMigration};
+pub(crate) use unsupported::list_unsupported_profiles;
 pub(crate) use verification::exceeds_apply_limit;
 pub use verification::{MigrationVerification, VerificationRequest, prove};
 
@@ -148,12 +150,8 @@ fn migrate_profile(
         .into());
     };
     if !provider.lookup.is_by_flavor() {
-        return Err(format!(
-            "cannot migrate `providerConfig`: the {} extension does not support capability \
-             flavors",
-            provider.title
-        )
-        .into());
+        let reason = unsupported::describe_missing_flavors(provider.title);
+        return Err(format!("cannot migrate `providerConfig`: {reason}").into());
     }
     if extension
         .as_ref()

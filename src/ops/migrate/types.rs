@@ -32,6 +32,8 @@ pub(crate) struct MigrationOptions<'r> {
     pub request: MigrationRequest<'r>,
     /// The only profile to migrate, apart from its children.
     pub profile: Option<&'r str>,
+    /// The CloudProfiles to leave as they are, together with their children.
+    pub skipped: &'r [String],
     /// The capability values to assign to flavors.
     pub images: &'r [ImageAssignment],
     /// Whether the command line names a catalog.
@@ -42,10 +44,10 @@ pub(crate) struct MigrationOptions<'r> {
 
 impl MigrationOptions<'_> {
     pub(super) fn selects(self, item: &DecodedObject<'_>) -> bool {
-        self.profile.is_none_or(|name| {
-            item.is_called(name)
-                || as_namespaced(item).is_some_and(|child| *child.parent.name == name)
-        })
+        let parent = as_namespaced(item).map(|child| *child.parent.name);
+        let root = parent.unwrap_or(*item.object.meta.name);
+        self.profile.is_none_or(|name| item.is_called(name) || parent == Some(name))
+            && self.skipped.iter().all(|name| name != root)
     }
 
     /// Whether `--drop-legacy` is the only option that asks for an edit.

@@ -4,6 +4,7 @@ use std::collections::HashMap;
 use std::io::{self, Write};
 
 use crate::base::finding::{Finding, Label, Severity};
+use crate::base::limit::Limit;
 use crate::base::source::{Place, Source, Sources, Span};
 use crate::linter::lint::{Consequences, LintOutcome};
 use crate::output::excerpt::{Excerpt, ExcerptRenderer, ExcerptTitle, LONG_LINE};
@@ -32,7 +33,7 @@ pub(super) fn write(
         statistics::write(outcome, options, out)?;
         return write_summary(summary(&outcome.summary), outcome, options, out);
     }
-    let shows_all = options.max_findings == usize::MAX;
+    let shows_all = Limit::from(options.max_findings) == Limit::Unlimited;
     let folded = fold_consequences(&outcome.findings);
     let (gaps, excerpted): (Vec<_>, Vec<_>) = folded
         .iter()
@@ -81,7 +82,7 @@ fn write_excerpts(
     out: &mut dyn Write,
 ) -> io::Result<()> {
     let mut renderer = ExcerptRenderer::new(sources, options.terminal_options());
-    let shows_all = options.max_findings == usize::MAX;
+    let shows_all = Limit::from(options.max_findings) == Limit::Unlimited;
     let shown = list_shown(folded, shows_all);
     let by_address: HashMap<*const Finding, &Shown<'_>> =
         shown.iter().map(|shown| (std::ptr::from_ref(shown.finding), shown)).collect();

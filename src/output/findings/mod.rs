@@ -27,6 +27,7 @@ use std::io::{self, Write};
 
 use crate::analysis::messages::pluralize;
 use crate::base::finding::{Finding, Severity};
+use crate::base::limit::Limit;
 use crate::base::sanitize;
 use crate::base::sort::StableSort as _;
 use crate::base::source::Sources;
@@ -93,7 +94,7 @@ impl Default for FindingDisplayOptions<'_> {
         Self {
             color: false,
             width: 100,
-            max_findings: usize::MAX,
+            max_findings: Limit::Unlimited.to_count(),
             links: false,
             folded: false,
             statistics: false,

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::config::risk::RiskKind;
+use crate::base::limit::Limit;
 use crate::base::model::object::qualified_name;
 use crate::base::model::time::{SECONDS_PER_DAY, Time};
 use crate::base::sanitize::escape_line;
@@ -148,7 +149,7 @@ impl EditReview {
                 || detail >= ReviewDetail::Changes
                     && matches!(entry.section, Category::Nodes | Category::Routine)
         });
-        let extent = ReportExtent { max_impacts: usize::MAX };
+        let extent = ReportExtent { max_impacts: Limit::Unlimited.to_count() };
         report.document(extent).quiet(true)
     }
 }

@@ -1,6 +1,7 @@
 //! The list of machine types that `match --region` and `table --availability` print.
 
 use crate::analysis::messages::{join_truncated, numbered_name};
+use crate::base::limit::Limit;
 use crate::base::sanitize::escape_name;
 use crate::ops::table::MachineTypeDetails;
 use crate::output::wrap::{LongWordPolicy, wrap_text};
@@ -22,7 +23,7 @@ pub(super) fn write_machine_types(
     }
     let headings = ["Machine type", "CPU", "Memory", "GPU", "Unavailable zones"];
     let mut table = DocumentTable::new(headings, ColumnWidths::Within);
-    let limit = if expand { usize::MAX } else { MAX_ZONES };
+    let limit = Limit::unless(expand, MAX_ZONES);
     for machine in machines {
         let mut zones = Vec::new();
         for unavailable in &machine.unavailable_zones {

@@ -40,7 +40,7 @@ pub(in crate::cli) struct AddArgs {
     /// Read image references from release manifests or lists.
     ///
     /// Takes a file, a directory or a quoted glob, and can be repeated. Each profile takes its own
-    /// images from Garden Linux's release manifests.
+    /// images from Garden Linux's release manifests, of the build that the version needs.
     ///
     /// A list in CSV, YAML or JSON needs one row for each offered region of each flavor. Use a `region`
     /// column, one column per capability, and a column for the image reference, such as `ami`. Other
@@ -157,7 +157,7 @@ Exit codes:
   2  The version cannot be added or promoted, or the input is unreadable
 
 Examples:
-  cpcap add image gardenlinux 1877.3.0 --all-profiles --artifacts 'release/*_prod-*.yaml'
+  cpcap add image gardenlinux 1877.3.0 --all-profiles --artifacts release/
   cpcap add image gardenlinux 1877.3.0 -p profile.yaml --artifacts amis.csv --write
   cpcap add kubernetes 1.34.4 --all-profiles --deprecate-previous --notice 90d --write
   cpcap add kubernetes 1.34.1 --like 1.33.4 -p profile.yaml --classification preview --diff

@@ -12,7 +12,8 @@ use crate::analysis::messages;
 use crate::analysis::uses::{EntryKey, EntryKind, entry_title};
 use crate::base::model::lifecycle::Classification;
 use crate::cli::edits::{
-    EditCommand, PendingEdits, ReportFormat, expiration_date, focus_inputs, landscape_policy,
+    EditCommand, PendingEdits, Refusals, ReportFormat, expiration_date, focus_inputs,
+    landscape_policy,
 };
 use crate::cli::problems::{AnalysisCommand, check_before_editing};
 use crate::cli::shoots;
@@ -23,7 +24,7 @@ use crate::ops::add::{
     AddError, AddOptions, AddRequest, Addition, ArtifactRemarks, ArtifactTable, EditInputs,
     PreviousStage, RelatedChanges, add_version,
 };
-use crate::ops::editing::{EditError, EditTarget, list_edit_targets};
+use crate::ops::editing::{EditError, EditTarget, ProfileFamilies, list_edit_targets};
 use crate::output::json;
 use crate::output::views::add::{AddReport, describe_problems};
 use crate::output::views::diff::EditEffects;
@@ -102,8 +103,19 @@ fn add_to_landscape(
     };
     // An unreadable file may contain one of the profiles.
     edits.is_blocked = args.all_profiles && (is_incomplete || !loaded.failures.is_empty());
-    for target in select_targets(args, entry, options, loaded)? {
-        let (inputs, primary) = focus_inputs(loaded.all(), loaded.primary.len(), target.as_ref());
+    let targets = select_targets(args, entry, options, loaded)?;
+    let families = if targets.len() > 1 {
+        ProfileFamilies::new(&loaded.sources, &loaded.all(), &loaded.settings.provider_rules)
+    } else {
+        ProfileFamilies::default()
+    };
+    let mut refusals = Refusals::new(targets.len(), "profiles");
+    for target in targets {
+        let mut inputs = loaded.all();
+        if let Some(target) = &target {
+            inputs.retain(|input| families.concerns(input.file, &target.name));
+        }
+        let (inputs, primary) = focus_inputs(inputs, loaded.primary.len(), target.as_ref());
         let edit_inputs =
             EditInputs { sources: &edits.sources.clone(), inputs: &inputs, asked: primary };
         let request = AddRequest {
@@ -157,9 +169,14 @@ fn add_to_landscape(
         );
         match result {
             Ok(result) => result?,
-            Err(error) => skip_or_fail(error, target.as_ref(), loaded, io)?,
+            Err(error) => {
+                if let Err(error) = skip_or_fail(error, target.as_ref(), loaded, io) {
+                    refusals.add(error, io)?;
+                }
+            }
         }
     }
+    refusals.finish()?;
     if args.all_profiles && args.format == AddFormat::Json {
         edits.combine_json_reports();
     }

@@ -3,6 +3,7 @@
 use std::io;
 use std::path::Path;
 
+use crate::base::limit::Limit;
 use crate::base::model::time::Time;
 use crate::base::source::{Source, Sources};
 use crate::cli::commands::check::args::{CheckArgs, CheckFormat};
@@ -94,7 +95,7 @@ fn format_report(
         CheckFormat::Human => {
             let is_unlimited = args.expand || args.max_impacts == 0;
             let extent = ReportExtent {
-                max_impacts: if is_unlimited { usize::MAX } else { args.max_impacts },
+                max_impacts: Limit::unless(is_unlimited, args.max_impacts).to_count(),
             };
             let options = io.render_options(io.color(is_terminal, args.display.color));
             let mut text = report.change_report().document(extent).quiet(quiet).text(options);

@@ -4,6 +4,7 @@ use std::path::{Path, PathBuf};
 
 use clap::{Args, ValueEnum};
 
+use crate::base::limit::Limit;
 use crate::base::model::time::Time;
 use crate::compare::verdict::DeniedKind;
 use crate::input::flags::{ApplyModeArgs, ContextArgs, DisplayArgs, InputArgs, ProviderArgs};
@@ -109,12 +110,8 @@ impl DiffArgs {
     /// Returns the truncation limits of the human format.
     pub(crate) fn extent(&self) -> ReportExtent {
         let default = if self.expand { 0 } else { MAX_IMPACTS };
-        ReportExtent {
-            max_impacts: match self.max_impacts.unwrap_or(default) {
-                0 => usize::MAX,
-                limit => limit,
-            },
-        }
+        let count = self.max_impacts.unwrap_or(default);
+        ReportExtent { max_impacts: Limit::unless(count == 0, count).to_count() }
     }
 }
 

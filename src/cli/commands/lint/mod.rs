@@ -10,6 +10,7 @@ use crate::analysis::landscape::InputFile;
 use crate::analysis::messages;
 use crate::base::config::Settings;
 use crate::base::finding::Severity;
+use crate::base::limit::Limit;
 use crate::base::progress::Step;
 use crate::base::source::Sources;
 use crate::base::yaml;
@@ -346,7 +347,7 @@ fn write_findings(
     let build_options = |terminal: bool| FindingDisplayOptions {
         color: io.color(terminal, args.display.color),
         width: io.columns(),
-        max_findings: if args.max_findings == 0 { usize::MAX } else { args.max_findings },
+        max_findings: Limit::unless(args.max_findings == 0, args.max_findings).to_count(),
         links: terminal,
         folded: args.summary,
         statistics: args.statistics,

@@ -11,7 +11,7 @@ use crate::host::{CliError, CliResult, Exit, Io};
 use crate::input::runner::{InputRequest, LoadedInputs};
 use crate::ops::migrate::{
     MigrationInputs, MigrationOptions, MigrationPlan, MigrationRequest, MigrationStep,
-    SuggestionSelection, plan_with_details, review_progress,
+    SuggestionSelection, list_unsupported_profiles, plan_with_details, review_progress,
 };
 use crate::output::views::migrate as view;
 
@@ -69,8 +69,9 @@ fn migrate_landscape(
         stage: args.stage.map(MigrationStep::from),
         force: args.force,
     };
-    let options = MigrationOptions {
+    let mut options = MigrationOptions {
         request,
+        skipped: &[],
         profile: args.profile_name.as_deref(),
         images: &args.set_image,
         has_catalog_option: !args.machine_catalog.is_empty(),
@@ -78,6 +79,19 @@ fn migrate_landscape(
     };
     let mut detailed =
         plan_with_details(migration_inputs, options, settings).map_err(CliError::operation)?;
+    let mut skipped = Vec::new();
+    if !detailed.plan.refused.is_empty() && args.profile_name.is_none() {
+        for profile in list_unsupported_profiles(migration_inputs, &settings.provider_rules) {
+            let landscape = loaded.landscape().map(|name| format!("[{name}] ")).unwrap_or_default();
+            io.complain(&format!("{landscape}skipped {}: {}", profile.title, profile.reason));
+            skipped.push(profile.name);
+        }
+    }
+    if !skipped.is_empty() {
+        options.skipped = &skipped;
+        detailed =
+            plan_with_details(migration_inputs, options, settings).map_err(CliError::operation)?;
+    }
     let coverage = loaded.coverage_recorder();
     let progress =
         review_progress(&mut detailed.plan, migration_inputs, options, settings, coverage);
@@ -91,6 +105,7 @@ fn migrate_landscape(
             is_input_complete: is_complete,
             quiet: args.display.quiet,
             expand: args.expand,
+            is_forced: args.force && args.edit.write && !plan.profiles.is_empty(),
         };
         edits.migration = Some(view::MigrationReport::new(&detailed, &progress, name, options));
     } else if !failed {
@@ -100,6 +115,9 @@ fn migrate_landscape(
             "no CloudProfile or NamespacedCloudProfile found in the input"
         });
     }
+    // A run that has failed writes nothing, also in other landscapes.
+    edits.is_blocked =
+        !args.force && (!plan.refused.is_empty() || failed && !plan.profiles.is_empty());
     if plan.profiles.is_empty() && args.format != MigrateFormat::Json {
         return Ok(Exit::Failure);
     }

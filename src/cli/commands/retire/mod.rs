@@ -9,7 +9,8 @@ use crate::analysis::uses::{EntryKey, EntryKind, entry_title};
 use crate::base::model::time::Time;
 use crate::base::shell::quote_path_argument;
 use crate::cli::edits::{
-    EditCommand, PendingEdits, ReportFormat, expiration_date, focus_inputs, landscape_policy,
+    EditCommand, PendingEdits, Refusals, ReportFormat, expiration_date, focus_inputs,
+    landscape_policy,
 };
 use crate::cli::problems::{AnalysisCommand, check_before_editing};
 use crate::cli::shoots;
@@ -103,9 +104,13 @@ fn retire_in_landscape(
     // An unreadable file may contain one of the profiles.
     run.edits.is_blocked = args.all_profiles && !(is_complete && loaded.failures.is_empty());
     let request = RetireRequest { entry, profile, notice, replaces: args.notice.is_some() };
+    let mut refusals = Refusals::new(targets.len(), "profiles");
     for target in &targets {
-        run.retire_from_profile(request, target.as_ref(), io)?;
+        if let Err(error) = run.retire_from_profile(request, target.as_ref(), io) {
+            refusals.add(error, io)?;
+        }
     }
+    refusals.finish()?;
     let edits = run.edits;
     for document in run.plans.into_documents() {
         edits.reports.push(render_document(args, document, io));

@@ -182,7 +182,8 @@ impl SourceEditor<'_, '_> {
         }
         match self.transfer(target).run(&mut texts, rendered, &mut render) {
             Ok(()) => Ok((texts, last)),
-            Err(change) => {
+            Err(mut changes) => {
+                let change = changes.swap_remove(0);
                 let origin = change.origin.map(|(file, line)| (file, line as usize));
                 let failure = self.describe_failure(target, change.path, origin);
                 Err(Box::new(UnfixedField { side_effect, ..failure }))

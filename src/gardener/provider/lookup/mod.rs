@@ -11,11 +11,14 @@ pub(crate) mod cloud_syntax;
 mod offers;
 pub(crate) mod references;
 mod resolve;
+pub(crate) mod shared_names;
 mod strategy;
 pub(crate) mod syntax;
 
 use std::collections::{BTreeMap, HashSet};
+use std::sync::OnceLock;
 
+use self::shared_names::SharedNames;
 use crate::base::model::cloudprofile::{CloudProfile, MachineType};
 use crate::gardener::capability::{
     BitLayout, CapabilityRow, RowCache, Vocabulary, WorkerRequirements,
@@ -54,6 +57,7 @@ pub struct Catalog<'a, 't> {
     requirements: Option<WorkerRequirements>,
     /// Whether the lookup is for a bastion rather than a worker pool.
     is_for_bastion: bool,
+    shared_names: OnceLock<SharedNames>,
 }
 
 impl<'a, 't> Catalog<'a, 't> {
@@ -90,7 +94,12 @@ impl<'a, 't> Catalog<'a, 't> {
             machine_types,
             requirements: None,
             is_for_bastion: false,
+            shared_names: OnceLock::new(),
         }
+    }
+
+    pub(crate) fn shared_names(&self) -> &SharedNames {
+        self.shared_names.get_or_init(|| SharedNames::new(self.config))
     }
 
     #[must_use]

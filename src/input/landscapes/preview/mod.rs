@@ -60,6 +60,30 @@ impl RenderedLandscape {
             .to_owned()
     }
 
+    /// Returns the key of an embedded manifest whose wrapper has another name than in `key`, as a
+    /// Secret that is named after its contents has after each edit.
+    pub(crate) fn find_renamed(&self, key: &str) -> Option<&str> {
+        if self.manifests.contains_key(key) {
+            return None;
+        }
+        let ends = split_at_wrappers(key)?;
+        let mut similar = self.manifests.keys().filter(|own| split_at_wrappers(own) == Some(ends));
+        let only = similar.next()?;
+        similar.next().is_none().then_some(only)
+    }
+
+    /// Gives each manifest with a renamed wrapper the key that it has in `before`.
+    pub(crate) fn restore_keys(&mut self, before: &Self) {
+        for key in before.manifests.keys() {
+            if let Some(renamed) = self.find_renamed(key).map(str::to_owned)
+                && !before.manifests.contains_key(&renamed)
+                && let Some(manifest) = self.manifests.remove(&renamed)
+            {
+                self.manifests.insert(key.clone(), manifest);
+            }
+        }
+    }
+
     fn add_manifests(&mut self, landscape: &LandscapeManifests, sources: &Sources) {
         for (position, input) in landscape.new.iter().enumerate() {
             let source = sources.get(input.file);
@@ -68,6 +92,13 @@ impl RenderedLandscape {
             }
         }
     }
+}
+
+/// Returns the first and the last part of the key `FILE#WRAPPER#MANIFEST`.
+fn split_at_wrappers(key: &str) -> Option<(&str, &str)> {
+    let (file, rest) = key.split_once('#')?;
+    let (_, manifest) = rest.rsplit_once('#')?;
+    Some((file, manifest))
 }
 
 /// Everything in the repository that may read the files of an edit.

@@ -215,7 +215,7 @@ impl<'f> LocatedError<'f> {
 
     /// Returns the entries of `list` that the error is in. With `related`, its labels count too.
     fn elements(&self, list: &str, related: bool) -> Vec<SharedLocation> {
-        let by_bytes = self.locations.iter().take(if related { usize::MAX } else { 1 });
+        let by_bytes = self.locations.iter().take(if related { self.locations.len() } else { 1 });
         let by_bytes = by_bytes.filter_map(|(text, path)| {
             let path = match text {
                 SourceDocument::Own => spec_relative(path),

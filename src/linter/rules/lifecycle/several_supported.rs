@@ -1,4 +1,5 @@
 use crate::base::finding::ErrorType;
+use crate::base::limit::Limit;
 use crate::base::model::cloudprofile::ExpirableVersion;
 use crate::base::model::overlap::{OverlapReason, supported_overlaps_in};
 use crate::base::model::path::Path;
@@ -29,9 +30,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             let path = list.index(overlaps.subject);
             // `peers` holds either all overlapping versions or one representative.
             let count = overlaps.count - overlaps.peers.len();
-            let errors =
-                if release.has(Behavior::PairwiseSupportedConflicts) { usize::MAX } else { 1 };
-            for (peer, reason) in overlaps.peers.iter().take(errors) {
+            let errors = Limit::unless(release.has(Behavior::PairwiseSupportedConflicts), 1);
+            for (peer, reason) in overlaps.peers.iter().take(errors.apply(overlaps.peers.len())) {
                 if let Some(peer) = versions.get(*peer) {
                     reporter.report(report(&name, &path, subject, peer, count, *reason));
                 }

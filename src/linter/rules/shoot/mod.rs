@@ -1,5 +1,6 @@
 //! Rules that validate Shoots.
 
+mod encrypted_images;
 pub(crate) mod hazards;
 mod images;
 mod planned_updates;

@@ -5,7 +5,7 @@ use crate::base::model::shoot::Worker;
 use crate::gardener::flavor_map::{Answer, HardwareConflict};
 use crate::gardener::hardware::{BootLimits, Property};
 use crate::gardener::image_selection::PoolPlacement;
-use crate::linter::rules::shoot::images;
+use crate::linter::rules::shoot::{encrypted_images, images};
 use crate::linter::rules::{FindingBuilder, Reporter, ShootView, messages};
 
 rule! {
@@ -25,6 +25,7 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
             reporter.report(report);
         }
     }
+    encrypted_images::report_shared_images(view, reporter);
 }
 
 fn check_pool<'a>(

@@ -5,6 +5,7 @@ use crate::analysis::Snapshot;
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::{pluralize, quoted};
 use crate::base::model::cloudprofile::{CloudProfile, MachineType};
+use crate::base::model::schema::extensions::alicloud;
 use crate::gardener::capability::{ARCHITECTURE, declared_values};
 use crate::gardener::hardware::{Authority, BOOT_PROPERTIES, BootProperty, HardwareIndex};
 use crate::gardener::matching::Matcher;
@@ -41,11 +42,12 @@ impl Remark {
 
     pub(super) fn describe_in_full(&self) -> String {
         let help = self.help.as_ref().map(|help| format!("; {help}"));
+        let names = (!self.names.is_empty()).then(|| format!(": {}", self.names.join(", ")));
         format!(
-            "{}{}: {}{}",
+            "{}{}{}{}",
             self.summary,
             self.details,
-            self.names.join(", "),
+            names.unwrap_or_default(),
             help.unwrap_or_default()
         )
     }
@@ -68,6 +70,9 @@ pub(super) fn list_remarks<'a>(
             let remark = Remark::note(format!("the catalog does not describe {}", quoted(name)));
             remarks.push(remark.with_help("use --set, or the setting `catalog-capabilities`"));
         }
+    }
+    if *root.provider_type == alicloud::NAME && profile.merges_versions() {
+        remarks.push(warn_of_encrypted_disks());
     }
     if !has_catalog {
         return remarks;
@@ -102,6 +107,18 @@ pub(super) fn list_remarks<'a>(
         }
     }
     remarks
+}
+
+/// Alibaba Cloud's extension finds an encrypted image by its name and version alone.
+fn warn_of_encrypted_disks() -> Remark {
+    Remark {
+        is_open: true,
+        details: ", so one of two such pools in a Shoot can get the wrong flavor".to_owned(),
+        help: Some("keep these pools on different versions; `cpcap lint` reports them".to_owned()),
+        ..Remark::note(
+            "pools with encrypted system disks share one image for each version".to_owned(),
+        )
+    }
 }
 
 /// Describes the machine types that match `--set`, but keep other values.

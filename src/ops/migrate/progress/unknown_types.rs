@@ -42,7 +42,7 @@ impl<'p> MigratedProfile<'p> {
         }
     }
 
-    fn merges_versions(&self) -> bool {
+    pub(super) fn merges_versions(&self) -> bool {
         self.suggestions
             .iter()
             .any(|suggestion| suggestion.is_taken && !suggestion.united.is_empty())

@@ -9,6 +9,7 @@ use crate::gardener::capability::declared_values;
 use crate::gardener::capability::traits::{self, FAMILIAR, WellKnownCapability};
 use crate::gardener::hardware::{BootProperty, Property};
 use crate::gardener::provider::is_built_in;
+use crate::gardener::provider::machine_names::MachineName;
 use crate::ops::migrate::CapabilitySpec;
 
 /// The only well-known capability of which a machine type has exactly one value. Most support
@@ -216,6 +217,8 @@ impl CapabilityKeywords {
         if groups.is_empty() || (groups.len() == 1 && others.is_empty()) {
             return;
         }
+        // Where operators choose the names, the lack of a word is no evidence.
+        others.retain(|name| MachineName::parse(context.provider, name).has_scheme());
         let remaining = self.remaining_value(|value| groups.contains_key(value));
         if let Some(value) = remaining.filter(|_| self.is_exclusive && !others.is_empty()) {
             groups.entry(value).or_default().extend(others);

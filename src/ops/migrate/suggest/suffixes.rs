@@ -9,7 +9,10 @@ use crate::base::hardware_words::IN_PLACE_SUFFIXES;
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::path::FieldPath;
 use crate::base::model::version::Version;
-use crate::gardener::capability::traits;
+use crate::gardener::capability::{ARCHITECTURE, declared_values, traits};
+use crate::gardener::hardware::{BootProperty, Property};
+use crate::gardener::merge::DEFAULT_ARCHITECTURE;
+use crate::gardener::provider::config::ImageReference;
 use crate::ops::migrate::CapabilitySpec;
 
 /// The fields that a merge combines.
@@ -153,6 +156,12 @@ impl ImageVersions<'_> {
         if unsuffixed.is_none() && variants.len() < 2 {
             return;
         }
+        let is_generation = BootProperty::for_values(&keywords.capability.values)
+            .is_some_and(|row| row.property == Property::Generation);
+        let positions = variants.iter().map(|(position, _)| *position).chain(unsuffixed);
+        if is_generation && self.share_an_image(positions) {
+            return;
+        }
         let suggestion = find_or_add(suggestions, &keywords.capability);
         let image = quoted(self.name);
         let capability = &keywords.capability.name;
@@ -197,6 +206,33 @@ impl ImageVersions<'_> {
             members: variants.into_iter().map(member).collect(),
             users: Vec::new(),
         });
+    }
+
+    /// Whether two of some versions have the same amd64 images, so that they cannot differ in them.
+    fn share_an_image(&self, positions: impl Iterator<Item = usize>) -> bool {
+        let mut seen = BTreeSet::new();
+        let all = positions.map(|position| self.list_amd64_images(self.versions[position]));
+        all.filter(|images| !images.is_empty()).any(|images| !seen.insert(images))
+    }
+
+    fn list_amd64_images(&self, version: &str) -> BTreeSet<&str> {
+        let part = self.context.extension.and_then(|extension| extension.part.as_ref());
+        let mut references: Vec<&ImageReference<'_>> = Vec::new();
+        for (_, image, entry) in part.iter().flat_map(|part| part.config.entries()) {
+            if *image.name != self.name || *entry.version != version {
+                continue;
+            }
+            if entry.architecture() == DEFAULT_ARCHITECTURE {
+                references.extend(&entry.references);
+            }
+            for flavor in entry.flavors.iter() {
+                let architectures = declared_values(&flavor.capabilities, ARCHITECTURE);
+                if architectures.iter().all(|own| own.value == DEFAULT_ARCHITECTURE) {
+                    references.extend(&flavor.references);
+                }
+            }
+        }
+        references.into_iter().map(|own| *own.value).filter(|own| !own.is_empty()).collect()
     }
 
     /// Finds a field whose values prevent merging two versions.

@@ -7,6 +7,7 @@ use super::risks::describe_acceptance;
 use super::{EntryMarker, ReportEntry, ReportFinding};
 use crate::analysis::messages::{join_with_and, truncate_list};
 use crate::base::finding::{Finding, Origin, Severity};
+use crate::base::limit::Limit;
 use crate::base::message::Message;
 use crate::compare::plan::Harm;
 use crate::compare::verdict::{AssessedHazard, AssessedItem};
@@ -20,7 +21,7 @@ pub(crate) fn describe_harm(
     harm: &Harm,
     names: &BTreeSet<String>,
     max_shoots: usize,
-    max_values: usize,
+    max_values: Limit,
 ) -> String {
     let shoots = join_with_and(&truncate_list(names, max_shoots, ""));
     let list = |values: &[String]| join_with_and(&truncate_list(values, max_values, ""));
@@ -127,7 +128,7 @@ pub(super) fn describe_hazard(
     hazard: &AssessedHazard<'_>,
 ) -> ReportEntry {
     let shoots = hazard.totals().0.into_values().flatten().collect();
-    let text = describe_harm(&hazard.harm, &shoots, MAX_NAMED, usize::MAX);
+    let text = describe_harm(&hazard.harm, &shoots, MAX_NAMED, Limit::Unlimited);
     let mut entry = ReportEntry {
         location: context.location(Some(hazard.place)),
         marker: EntryMarker::Warning,

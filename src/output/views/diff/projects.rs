@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use crate::analysis::messages::{format_date, truncate_list};
+use crate::base::limit::Limit;
 use crate::compare::impact::{Change, ImpactEntryKind, ImpactKind};
 use crate::compare::plan::ProjectEffects;
 
@@ -10,7 +11,7 @@ use crate::compare::plan::ProjectEffects;
 const MAX_LISTED: usize = 4;
 
 pub(super) fn join(parts: Vec<String>, separator: &str, expand: bool) -> Option<String> {
-    let limit = if expand { usize::MAX } else { MAX_LISTED };
+    let limit = Limit::unless(expand, MAX_LISTED);
     (!parts.is_empty()).then(|| truncate_list(parts, limit, "and ").join(separator))
 }
 

@@ -14,6 +14,7 @@ use super::{EntryDetail, EntryMarker, ReportEntry, ReportFinding};
 use crate::analysis::messages::{format_date, group_by_key, pluralize};
 use crate::base::config::risk::RiskKind;
 use crate::base::finding::Finding;
+use crate::base::limit::Limit;
 use crate::base::model::natural::compare_naturally;
 use crate::base::model::time::Time;
 use crate::base::sort::StableSort as _;
@@ -231,9 +232,10 @@ fn describe_scope<'a>(
     effects: &[&RiskEffect<'a>],
     expand: bool,
 ) -> Vec<String> {
-    let limit = if expand { usize::MAX } else { 1 };
-    let changes = effects.iter().take(limit);
-    let changes = changes.flat_map(|effect| &effect.changes).take(limit);
+    let limit = Limit::unless(expand, 1);
+    let effects = &effects[..limit.apply(effects.len())];
+    let changes =
+        effects.iter().flat_map(|effect| &effect.changes[..limit.apply(effect.changes.len())]);
     let details = changes.filter(|change| match change.kind() {
         ImpactKind::NoArtifact => true,
         ImpactKind::Artifact | ImpactKind::Stuck => expand && !change.machine_types.is_empty(),

@@ -3,6 +3,7 @@
 use similar::ChangeTag;
 
 use super::{ChangeReport, EntryMarker, ReportEntry, ReportExtent, ReportStatus};
+use crate::base::limit::Limit;
 use crate::base::sort::StableSort as _;
 use crate::compare::verdict::Category;
 use crate::output::{
@@ -24,7 +25,7 @@ impl ChangeReport {
         });
         self.write_timeline(&mut out);
         for (section, entries) in sections {
-            write_section(section, &entries, extent.max_impacts, &mut out);
+            write_section(section, &entries, extent.max_impacts.into(), &mut out);
         }
         if !self.hint.is_empty() {
             out.remark(|out| {
@@ -74,7 +75,7 @@ impl ChangeReport {
     }
 }
 
-fn write_section(section: Category, entries: &[&ReportEntry], limit: usize, out: &mut Document) {
+fn write_section(section: Category, entries: &[&ReportEntry], limit: Limit, out: &mut Document) {
     let style = match section {
         Category::Error | Category::Denied => status_style(ReportStatus::Failed),
         Category::Risk | Category::Unknown | Category::NotApplied => {
@@ -84,11 +85,11 @@ fn write_section(section: Category, entries: &[&ReportEntry], limit: usize, out:
     };
     out.line([StyledText::new(section.heading(), style.bold())]);
     let mut entries = entries.to_vec();
-    if entries.len() > limit {
+    if !limit.allows(entries.len()) {
         // Additions matter least, so they are omitted first.
         entries.stable_sort_by_key(|entry| entry.marker == EntryMarker::Added);
     }
-    let (shown, omitted) = entries.split_at(limit.min(entries.len()));
+    let (shown, omitted) = entries.split_at(limit.apply(entries.len()));
     for (object, entries) in ReportEntry::group_by_object(shown) {
         let mut indent = 2;
         if !object.is_empty() {

@@ -4,6 +4,7 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use crate::analysis::profile_errors::UnknownAnswer;
+use crate::base::limit::Limit;
 use crate::base::model::time::Time;
 use crate::gardener::nodes::{NodeAction, NodeRange};
 use crate::ops::maintain::{FleetForecast, MaintainReport, NodesOnDate};
@@ -69,7 +70,7 @@ impl<'a> MaintainJson<'a> {
 }
 
 /// Writes the first `limit` dates as a section of the summary.
-pub(super) fn write_nodes(dates: &[NodesOnDate], limit: usize, out: &mut Document) {
+pub(super) fn write_nodes(dates: &[NodesOnDate], limit: Limit, out: &mut Document) {
     if dates.is_empty() {
         return;
     }
@@ -77,7 +78,7 @@ pub(super) fn write_nodes(dates: &[NodesOnDate], limit: usize, out: &mut Documen
     out.heading("Nodes");
     let headings = ["Date", "Replaced", "Updated in place", "Pools", "Shoots"];
     let mut table = DocumentTable::new(headings, ColumnWidths::Within);
-    for row in dates.iter().take(limit) {
+    for row in dates.iter().take(limit.apply(dates.len())) {
         table.row([
             describe_date(row.date),
             row.replaced.to_string(),
@@ -87,5 +88,5 @@ pub(super) fn write_nodes(dates: &[NodesOnDate], limit: usize, out: &mut Documen
         ]);
     }
     out.push(DocumentBlock::Table(table));
-    write_omitted(dates.len().saturating_sub(limit), out);
+    write_omitted(dates.len() - limit.apply(dates.len()), out);
 }

@@ -5,6 +5,7 @@ use serde::Serialize;
 
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::group_by_key;
+use crate::base::limit::Limit;
 use crate::base::model::time::Time;
 use crate::base::sort::StableSort as _;
 use crate::ops::maintain::SimulatedShoot;
@@ -59,7 +60,7 @@ pub(super) fn describe_changed_settings(
 }
 
 /// Writes the first `limit` groups of equal changes as a section of the summary.
-pub(super) fn write_settings(settings: &[ChangedSetting], limit: usize, out: &mut Document) {
+pub(super) fn write_settings(settings: &[ChangedSetting], limit: Limit, out: &mut Document) {
     // The reason for a failure has the changes of a rejected window.
     let admitted = settings.iter().filter(|setting| !setting.blocked);
     let groups = group_by_key(admitted.map(|setting| {
@@ -73,9 +74,9 @@ pub(super) fn write_settings(settings: &[ChangedSetting], limit: usize, out: &mu
     out.heading("Changed settings");
     let headings = ["Date", "Change", "Shoots", "Example Shoot"];
     let mut table = DocumentTable::new(headings, ColumnWidths::Within);
-    for ((date, change), shoots) in groups.iter().take(limit) {
+    for ((date, change), shoots) in groups.iter().take(limit.apply(groups.len())) {
         table.row([date.as_str(), change, &shoots.len().to_string(), shoots[0]]);
     }
     out.push(DocumentBlock::Table(table));
-    write_omitted(groups.len().saturating_sub(limit), out);
+    write_omitted(groups.len() - limit.apply(groups.len()), out);
 }

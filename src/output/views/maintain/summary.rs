@@ -8,6 +8,7 @@ use serde::Serialize;
 
 use crate::analysis::messages::{join_truncated, pluralize};
 use crate::analysis::profile_errors::UnknownAnswer;
+use crate::base::limit::Limit;
 use crate::base::model::time::Time;
 use crate::base::sort::StableSort as _;
 use crate::ops::maintain::{
@@ -178,7 +179,7 @@ impl<'a> MaintenanceSummary<'a> {
     /// Renders one table for each outcome, one for the changed settings and one for the nodes.
     pub(crate) fn tables(&self, abbreviate: bool) -> Document {
         let mut out = Document::default();
-        let limit = if abbreviate { MAX_ROWS } else { usize::MAX };
+        let limit = Limit::unless(!abbreviate, MAX_ROWS);
         for section in self.groups.chunk_by(|left, right| left.outcome == right.outcome) {
             out.blank();
             out.heading(match section[0].outcome {
@@ -186,7 +187,7 @@ impl<'a> MaintenanceSummary<'a> {
                 UpdateOutcome::Forced => "Forced updates",
                 UpdateOutcome::Automatic | UpdateOutcome::Stays => "Automatic updates",
             });
-            let (shown, omitted) = section.split_at(section.len().min(limit));
+            let (shown, omitted) = section.split_at(limit.apply(section.len()));
             let mut table = DocumentTable::new(
                 ["Date", "Component", "From", "To", "Shoots", "Example Shoot"],
                 ColumnWidths::Within,

@@ -37,6 +37,7 @@ pub(crate) struct MigrationReport {
     /// The last sections of the report, each with its title.
     remaining: Vec<(String, Vec<String>)>,
     quiet: bool,
+    is_forced: bool,
 }
 
 #[derive(Clone, Copy)]
@@ -45,6 +46,8 @@ pub(crate) struct ReportOptions {
     /// Whether to describe only problems.
     pub quiet: bool,
     pub expand: bool,
+    /// Whether the files are written even if the migration fails.
+    pub is_forced: bool,
 }
 
 impl MigrationReport {
@@ -53,7 +56,7 @@ impl MigrationReport {
         DetailedPlan { plan, pairs, harmed_children, variant_switches }: &DetailedPlan,
         progress: &[ProfileProgress],
         file: impl Fn(usize) -> &'a str,
-        ReportOptions { is_input_complete, quiet, expand }: ReportOptions,
+        ReportOptions { is_input_complete, quiet, expand, is_forced }: ReportOptions,
     ) -> Self {
         let profiles = plan.profiles.iter().zip(pairs).zip(progress);
         let profiles = profiles.map(|((profile, pairs), progress)| {
@@ -133,6 +136,7 @@ impl MigrationReport {
             errors: verifications.flat_map(|proof| proof.update.iter().cloned()).collect(),
             details,
             quiet,
+            is_forced,
         }
     }
 
@@ -152,13 +156,14 @@ impl MigrationReport {
             Some(switches) => format!("{verdict}; {switches}"),
             None => verdict.to_owned(),
         };
+        let failed = if self.is_forced { "✗ Forced, although" } else { "✗ Failed:" };
         let (color, verdict) = match (&self.failure, &review, &self.caveat) {
-            (Some(reason), ..) => (Color::Red, format!("✗ Failed: {reason}")),
-            (_, Some(review), _) if review.is_unsafe && review.fails => {
+            (Some(reason), ..) => (Color::Red, format!("{failed} {reason}")),
+            (_, Some(review), _) if review.is_unsafe && review.fails && !self.is_forced => {
                 (Color::Red, review.verdict.clone())
             }
             (_, Some(review), _) if review.is_unsafe => {
-                (Color::Red, "✗ Failed: the migration causes the problems below".to_owned())
+                (Color::Red, format!("{failed} the migration causes the problems below"))
             }
             _ if self.without_image.is_some() => {
                 let verdict = format!("! Passed, but {}", self.without_image.unwrap_or_default());

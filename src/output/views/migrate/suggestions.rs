@@ -5,6 +5,7 @@ use serde::Serialize;
 
 use super::MAX_NAMES;
 use crate::analysis::messages;
+use crate::base::limit::Limit;
 use crate::ops::migrate::{CapabilitySuggestion, VersionMerge};
 
 const MAX_USERS: usize = 3;
@@ -100,7 +101,7 @@ pub(super) fn describe_suggestions(
     expand: bool,
     lines: &mut Vec<String>,
 ) {
-    let limit = if expand { usize::MAX } else { MAX_NAMES };
+    let limit = Limit::unless(expand, MAX_NAMES);
     for suggestion in suggestions {
         let name = &suggestion.axis.name;
         let definition = format!("{name} [{}]", suggestion.axis.values.join(", "));

@@ -5,6 +5,7 @@ use std::mem::discriminant;
 
 use crate::analysis::messages::answers::describe_answer;
 use crate::analysis::messages::{group_by_key, join_truncated, numbered_name};
+use crate::base::limit::Limit;
 use crate::base::sanitize::{escape_line, escape_name};
 use crate::gardener::flavor_map::{Answer, Mismatch};
 use crate::gardener::matching::{Incompatibility, count_occurrence};
@@ -244,7 +245,7 @@ fn describe_exception(table: &ProfileTable<'_>, exception: &RegionalException<'_
 }
 
 fn join_names(table: &ProfileTable<'_>, names: &[&str]) -> String {
-    let limit = if table.is_expanded { usize::MAX } else { MAX_NAMES };
+    let limit = Limit::unless(table.is_expanded, MAX_NAMES);
     join_truncated(names.iter().map(|name| escape_name(name)), MAX_NAMES - 1, limit)
 }
 

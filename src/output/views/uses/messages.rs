@@ -9,6 +9,7 @@ use crate::analysis::messages::{
 use crate::analysis::uses::{
     CONTROL_PLANE, EntryKind, EntryPresence, EntryUsage, EntryUser, ProfileUses, UsageKind,
 };
+use crate::base::limit::Limit;
 use crate::output::views::uses::UsesView;
 
 /// Longer lists of names are abbreviated.
@@ -193,7 +194,7 @@ pub(super) fn list_shoots(users: &[EntryUser<'_>], view: UsesView<'_>) -> String
         if !pools.is_empty() && group.iter().any(|user| is_control_plane(user)) {
             pools.insert(0, CONTROL_PLANE);
         }
-        let limit = if expand { usize::MAX } else { NAMED };
+        let limit = Limit::unless(expand, NAMED);
         let written = group
             .iter()
             .find_map(|user| user.written)

@@ -4,6 +4,7 @@ use super::CheckOutcome;
 use super::wording::Wordings;
 use crate::analysis::messages::pluralize;
 use crate::base::config::risk::RiskKind;
+use crate::base::limit::Limit;
 use crate::base::model::object::ObjectKind;
 use crate::compare::impact::name_machine_types;
 use crate::compare::verdict::{Category, FailureKind, FailureScope};
@@ -221,7 +222,8 @@ fn describe_risk(kind: RiskKind, scope: &FailureScope, shoots: &str) -> String {
         | RiskKind::PoolOutage
         | RiskKind::ProtectionRemoved => {
             let harm = scope.hazards.0.first_key_value();
-            harm.map(|(harm, shoots)| describe_harm(harm, shoots, 3, 3)).unwrap_or_default()
+            harm.map(|(harm, shoots)| describe_harm(harm, shoots, 3, Limit::AtMost(3)))
+                .unwrap_or_default()
         }
         RiskKind::ImageRollback => format!("{shoots} would be rolled back to an older image"),
         RiskKind::DeletionRejected => {

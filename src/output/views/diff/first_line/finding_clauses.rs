@@ -8,6 +8,7 @@ use super::profile_edits::{describe_moves, list_type_wordings};
 use super::shoot_edits::describe_draining;
 use super::wording::Wordings;
 use crate::analysis::messages::{join_with_and, pluralize};
+use crate::base::limit::Limit;
 use crate::compare::impact::ReleaseEffect;
 use crate::compare::plan::{NodeTotals, SideEffect};
 use crate::compare::verdict::{FailureKind, LikelyMistake, ReleaseScope, Statement, Summary};
@@ -41,7 +42,8 @@ fn add_statement(outcome: CheckOutcome<'_>, statement: Statement, clauses: &mut 
     match statement {
         Statement::Hazards => {
             for (harm, shoots) in &summary.hazards.0 {
-                let wordings = [3, 1].map(|limit| describe_harm(harm, shoots, limit, limit));
+                let wordings =
+                    [3, 1].map(|limit| describe_harm(harm, shoots, limit, Limit::AtMost(limit)));
                 clauses.add(Topic::Hazard, [wordings.to_vec()]);
             }
         }

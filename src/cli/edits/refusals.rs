@@ -1,0 +1,36 @@
+//! Lets an edit of several profiles or landscapes report every one that it cannot edit.
+
+use super::NO_FILES_CHANGED;
+use crate::host::{CliError, CliResult, Io};
+
+pub(in crate::cli) struct Refusals {
+    /// What is edited, in the plural.
+    noun: &'static str,
+    total: usize,
+    count: usize,
+}
+
+impl Refusals {
+    pub(in crate::cli) fn new(total: usize, noun: &'static str) -> Self {
+        Self { noun, total, count: 0 }
+    }
+
+    /// Prints an error. Fails at once if no other edit follows, or if each would repeat the error.
+    pub(in crate::cli) fn add(&mut self, error: CliError, io: &mut Io<'_>) -> CliResult<()> {
+        if self.total == 1 || !matches!(error, CliError::Operation(_)) {
+            return Err(error);
+        }
+        io.complain(&error.to_string());
+        self.count += 1;
+        Ok(())
+    }
+
+    pub(in crate::cli) fn finish(self) -> CliResult<()> {
+        let Self { noun, total, count } = self;
+        if count == 0 {
+            return Ok(());
+        }
+        let message = format!("cannot edit {count} of {total} {noun}; {NO_FILES_CHANGED}");
+        Err(CliError::Operation(message.into()))
+    }
+}
