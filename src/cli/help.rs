@@ -16,9 +16,17 @@ const MIN_WIDTH: usize = 40;
 const DESCRIPTION_WIDTH: usize = 62;
 /// The number of examples in `-h`.
 const SHORT_EXAMPLES: usize = 2;
-/// With more options than this, `-h` omits the examples to stay within 60 lines, and `--help` also
+/// With more options than this, `-h` only names [`RARE_OPTIONS`] to stay within 60 lines, and `--help` also
 /// summarizes the options under [`SECONDARY_HEADINGS`].
 const MANY_OPTIONS: usize = 35;
+const RARE_OPTIONS: [&str; 6] =
+    ["allow-remote", "max-file-size", "no-config", "no-ignore", "skip-unrelated", "stdin-filename"];
+/// The options that each editing command lists first.
+const COMMON_OPTIONS: [(&str, &[&str]); 3] = [
+    ("add", &["artifacts", "deprecate-previous", "notice", "all-profiles", "diff", "write"]),
+    ("retire", &["notice", "all-profiles", "diff", "write"]),
+    ("migrate", &["suggested", "machine-catalog", "stored", "diff", "write"]),
+];
 const SECONDARY_HEADINGS: [&str; 2] = ["Output", "Rules"];
 /// `--help` summarizes an option that at least this many commands have.
 const MIN_SHARING_COMMANDS: usize = 3;
@@ -54,11 +62,29 @@ pub(super) fn lay_out(cli: Command, columns: usize, short: bool) -> Command {
     };
     wrap_footer(cli.term_width(columns).help_template(template), columns).mut_subcommands(
         |command| {
+            let command = list_common_options_first(command);
             let command =
                 if short { shorten_help(command) } else { summarize_options(command, &is_shared) };
             wrap_footer(command, columns)
         },
     )
+}
+
+fn list_common_options_first(command: Command) -> Command {
+    let Some((_, common)) = COMMON_OPTIONS.iter().find(|(name, _)| *name == command.get_name())
+    else {
+        return command;
+    };
+    command.mut_args(|option| {
+        match common.iter().position(|name| option.get_long() == Some(name)) {
+            Some(position) => option.help_heading(None::<&str>).display_order(position),
+            None if option.is_positional() => option,
+            None => {
+                let order = option.get_display_order() + common.len();
+                option.display_order(order)
+            }
+        }
+    })
 }
 
 /// Commands can give one name to different options.
@@ -148,12 +174,16 @@ fn shorten_help(command: Command) -> Command {
     let footer = command.get_after_help().map(ToString::to_string).unwrap_or_default();
     let examples = footer.lines().skip_while(|line| *line != "Examples:");
     let examples: Vec<&str> = examples.take(1 + SHORT_EXAMPLES).collect();
-    let command = if has_many_options(&command) {
-        command.after_help(None::<&'static str>)
-    } else {
-        command.after_help(examples.join("\n"))
-    };
-    command.mut_args(shorten_option)
+    let examples = examples.join("\n");
+    if !has_many_options(&command) {
+        return command.after_help(examples).mut_args(shorten_option);
+    }
+    let is_rare = |option: &Arg| option.get_long().is_some_and(|name| RARE_OPTIONS.contains(&name));
+    let rare = command.get_arguments().filter(|option| is_rare(option)).filter_map(Arg::get_long);
+    let names: Vec<String> = rare.map(|name| format!("--{name}")).collect();
+    command.after_help(format!("Also: {}\n\n{examples}", names.join(", "))).mut_args(|option| {
+        if is_rare(&option) { option.hide(true) } else { shorten_option(option) }
+    })
 }
 
 /// Hides the default value, and lists as many possible values as fit on the line.

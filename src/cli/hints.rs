@@ -83,6 +83,11 @@ fn explain_argument(error: &Error, command: &Command) -> Option<String> {
         }
         "--strict" => find_option(command, "deny")
             .map(|_| "to fail on warnings, use --deny warning".to_owned()),
+        "--values" => find_option(command, "landscape").map(|_| {
+            "to render a chart with values files, run `cpcap init`, or pipe `helm template` into \
+             `cpcap lint -`"
+                .to_owned()
+        }),
         "--filename" | "--file" | "-R" | "--recursive" => explain_input(command, "PATH"),
         "--fix" if command.get_name() == "check" => {
             Some("to fix files, run: cpcap lint --fix".to_owned())

@@ -13,6 +13,7 @@ pub(crate) mod paths;
 pub(crate) mod process;
 pub(crate) mod signals;
 pub(crate) mod status_line;
+pub(crate) mod unread_stdin;
 
 pub(crate) use error::{CliError, CliResult};
 pub(crate) use io::{Exit, Io};

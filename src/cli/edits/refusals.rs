@@ -30,7 +30,8 @@ impl Refusals {
         if count == 0 {
             return Ok(());
         }
-        let message = format!("cannot edit {count} of {total} {noun}; {NO_FILES_CHANGED}");
+        let help = if count < total { ". To edit the others, pass only their paths" } else { "" };
+        let message = format!("cannot edit {count} of {total} {noun}; {NO_FILES_CHANGED}{help}");
         Err(CliError::Operation(message.into()))
     }
 }

@@ -19,6 +19,7 @@ pub(crate) use coverage::review::find_added_suppressions;
 pub(crate) use coverage::unread_templates::warn_about_unread_templates;
 pub(crate) use deployers::DeployerKind;
 pub(crate) use error::SourceError;
+pub(crate) use files::content::contains_gardener_objects;
 pub(crate) use files::content::{
     find_syntax_error, has_nested_object, has_object_document, parse_documents,
 };

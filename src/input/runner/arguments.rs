@@ -4,6 +4,7 @@ use std::path::{Path, PathBuf};
 
 use serde_json::Value;
 
+use super::unread::is_chart_template;
 use super::{InputRequest, LoadedInputs};
 use crate::analysis::embedded::MANAGED_PROFILE;
 use crate::analysis::landscape::InputFile;
@@ -159,11 +160,7 @@ pub(super) fn skip_chart_templates(
     {
         return;
     }
-    let is_template = |path: &mut PathBuf| {
-        identify_path(&io.cwd, path).ancestors().any(|directory| {
-            directory.ends_with("templates") && directory.with_file_name(CHART_FILE).is_file()
-        })
-    };
+    let is_template = |path: &mut PathBuf| is_chart_template(&identify_path(&io.cwd, path));
     for path in paths.extract_if(.., is_template).collect::<Vec<_>>() {
         io.complain(&format!(
             "skipped the Helm template {}; `cpcap lint` without a file renders it",

@@ -23,6 +23,7 @@ use crate::input::reader::InputReader;
 use crate::input::repository::FileTree;
 use crate::input::runner::catalogs::{CatalogFile, list_catalogs, load_catalogs};
 use crate::input::runner::examples::convert_examples;
+use crate::input::runner::unread::mark_chart_templates;
 use crate::input::settings;
 
 /// The manifests of two revisions, as `check` and `diff` find them.
@@ -100,6 +101,9 @@ impl<'a> Loader<'a> {
                 let mut loaded =
                     self.read_files((&paths, &with), selection, Sources::default(), io);
                 loaded.is_partial = !paths.iter().chain(&with).any(|path| contains_cwd(path, io));
+                if self.reader.landscapes().is_empty() {
+                    mark_chart_templates(&mut loaded);
+                }
                 // Stored objects are enough, so the current directory needs no manifests.
                 if is_default && !self.reader.exports().is_empty() {
                     loaded.failures.retain(|failure| failure.path != ".");

@@ -7,6 +7,7 @@ mod examples;
 mod loader;
 mod sections;
 mod stored;
+mod unread;
 
 use std::collections::HashSet;
 use std::path::PathBuf;
@@ -353,6 +354,7 @@ pub(crate) fn run_all(
         }
     }
     let inputs = &landscapes[0];
+    unread::report_unread_input(inputs, request, io);
     if inputs.failures.is_empty() {
         return result;
     }

@@ -102,6 +102,7 @@ pub(super) fn build_outcome(
         }
         finding.severity = severity.unwrap_or(finding.severity);
     }
+    rules::yaml::unrendered_template::advise_on_charts(&mut findings, sources);
     consequences.migration_advice = advise_on_hidden_variants(&findings, &objects, settings);
     let not_shown = hide_below_level(&mut findings, settings);
     tracker.record_filter(&findings, FilterReason::NotSelected);

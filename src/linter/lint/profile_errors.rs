@@ -131,6 +131,9 @@ fn find_rejections<'a>(
             lint_object(item, None, run, &mut findings);
         }
         findings.retain(|finding| decisions::is_rejection(finding) && !finding.inherited);
+        // The value behind a placeholder is unknown, not invalid.
+        let placeholders = item.list_placeholders();
+        findings.retain(|finding| placeholders.iter().all(|value| value.place != finding.place));
         if !findings.is_empty() && replaces_version(item, run) {
             drop_errors_of_stored_entries(&mut findings, item, snapshot, run);
         }

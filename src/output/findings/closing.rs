@@ -10,6 +10,7 @@ use crate::base::reported::MissingInput;
 use crate::base::sort::StableSort as _;
 use crate::base::source::Sources;
 use crate::linter::lint::{Consequence, Consequences};
+use crate::linter::rules::yaml::unrendered_template::CHART_HELP;
 use crate::output::findings::FoldedFinding;
 use crate::output::{Color, Document, StyledText, TextStyle};
 
@@ -131,6 +132,11 @@ fn describe(
         Topic::AcceptedButSuspicious => format!("Accepted, but probably wrong: {rules}"),
         Topic::Suspicious if has_accepted => format!("Probably wrong in {}: {rules}", objects()),
         Topic::Suspicious => format!("Probably wrong: {rules}"),
+        Topic::Unrendered | Topic::Placeholder
+            if findings.iter().all(|finding| sources.get(finding.place.file).is_chart_template) =>
+        {
+            format!("Not checked: {}, in a Helm chart; {CHART_HELP} ({})", files(), rule_names())
+        }
         Topic::Unrendered => format!(
             "Not checked: the template syntax in {}; lint the rendered output, or set `exclude` in \
              .cpcap.yaml ({})",

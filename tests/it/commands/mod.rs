@@ -10,6 +10,7 @@ pub(crate) mod diff;
 mod editing;
 pub(crate) mod fix;
 pub(crate) mod help;
+mod input_ways;
 pub(crate) mod lint_formats;
 pub(crate) mod lint_summary;
 mod machine_catalog;

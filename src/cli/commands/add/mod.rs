@@ -191,9 +191,10 @@ fn skip_or_fail(
     io: &mut Io<'_>,
 ) -> CliResult<()> {
     match (&error, target) {
-        (AddError::Artifacts { errors, remarks, .. }, _) => {
+        (AddError::Artifacts { errors, remarks, profile }, _) => {
             print_remarks(remarks, io);
-            errors.iter().for_each(|error| io.complain(&error.to_string()));
+            let prefix = target.map(|_| format!("{profile}: ")).unwrap_or_default();
+            errors.iter().for_each(|error| io.complain(&format!("{prefix}{error}")));
         }
         (
             AddError::Edit(EditError::AlreadyListed { .. })

@@ -126,6 +126,7 @@ Exit codes:
 
 Examples:
   cpcap lint profile.yaml
+  helm template . | cpcap lint -
   cpcap lint --fix deploy/
   cpcap lint --format human --format sarif=findings.sarif deploy/
   cpcap lint --old deployed.yaml profile.yaml  # Validate an update

@@ -32,7 +32,7 @@ pub(in crate::cli) struct MatchArgs {
     ///
     /// Defaults to the paths in $CPCAP_PROFILE, separated by `:` (`;` on Windows). If that is
     /// unset, cpcap searches below the current directory for a profile with the requested machine
-    /// types and images. NamespacedCloudProfiles are merged with their parents.
+    /// types and images, and prefers a CloudProfile. NamespacedCloudProfiles are merged with their parents.
     #[arg(value_name = "PATH")]
     pub paths: Vec<PathBuf>,
     /// Machine type name or glob.

@@ -33,6 +33,7 @@ use answers::{MatchRun, ProfileAnswer, QueriedProfile, UnusableProfile};
 use args::{MatchArgs, MatchFormat};
 
 pub(in crate::cli) fn run(args: &MatchArgs, io: &mut Io<'_>) -> CliResult {
+    profiles::reject_version_as_path(args, io)?;
     let source = profiles::ProfileSource::new(args, io);
     let options = MatchOptions {
         query: args.query(),
@@ -241,7 +242,7 @@ fn select_profiles<'a>(
 ) -> CliResult<(Vec<ProfileObjects<'a>>, ValidatedProfiles<'a>)> {
     let settings = Settings { preview: args.preview.enabled(), ..Settings::at(io.now) };
     let decoded = (snapshot, Landscape::empty());
-    let selection = source.select(snapshot, &loaded.selection);
+    let selection = source.select(snapshot, &loaded.selection, args);
     let is_cloud_profile =
         |item: &DecodedObject<'_>| matches!(item.body, ObjectSpec::CloudProfile(_));
     if selection.is_err() && !snapshot.input.items.iter().any(is_cloud_profile) {

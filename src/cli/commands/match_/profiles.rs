@@ -7,11 +7,14 @@ use crate::analysis::landscape::{DecodedObject, Landscape};
 use crate::analysis::resolution::effective_profile::{MissingParent, ProfileObjects};
 use crate::base::model::object::ObjectKind;
 use crate::base::model::path::FieldPath;
+use crate::base::model::version::Version;
 use crate::base::sort::StableSort as _;
 use crate::cli::commands::match_::args::MatchArgs;
 use crate::gardener::matching::Matcher;
 use crate::host::{CliError, CliResult, Io};
+use crate::input::inputs::has_manifest_extension;
 use crate::input::profile_selection::ProfileSelection;
+use crate::input::values::ImageSelector;
 use crate::ops::match_::COMPATIBILITY_FIELDS;
 
 /// The environment variable that provides the default for `--profile`.
@@ -52,6 +55,30 @@ impl ProfileSource {
         &self,
         snapshot: &Snapshot<'l>,
         selection: &ProfileSelection,
+        args: &MatchArgs,
+    ) -> CliResult<(Vec<ProfileObjects<'l>>, Vec<MissingParent<'l>>)> {
+        let (profiles, orphans) = self.list(snapshot, selection, !self.is_implicit())?;
+        // An implicit search prefers CloudProfiles to the NamespacedCloudProfiles that extend them.
+        let has_children = snapshot
+            .input
+            .items
+            .iter()
+            .any(|item| item.object.kind == ObjectKind::NamespacedCloudProfile);
+        if self.is_implicit() && has_children && list_matching(&profiles, snapshot, args).is_empty()
+        {
+            let (all, _) = self.list(snapshot, selection, true)?;
+            let children = list_matching(&all, snapshot, args);
+            // Without a match, all of them have names to suggest.
+            return Ok((if children.is_empty() { all } else { children }, orphans));
+        }
+        Ok((profiles, orphans))
+    }
+
+    fn list<'l>(
+        &self,
+        snapshot: &Snapshot<'l>,
+        selection: &ProfileSelection,
+        includes_children: bool,
     ) -> CliResult<(Vec<ProfileObjects<'l>>, Vec<MissingParent<'l>>)> {
         let landscape = snapshot.input;
         // An implicit search skips templates and unnamed objects.
@@ -71,8 +98,7 @@ impl ProfileSource {
                     && (!skip_incomplete || is_complete(item))
             })
         };
-        // An implicit search prefers CloudProfiles to the NamespacedCloudProfiles that extend them.
-        let children = (!self.is_implicit() || by_kind(ObjectKind::CloudProfile).next().is_none())
+        let children = (includes_children || by_kind(ObjectKind::CloudProfile).next().is_none())
             .then(|| by_kind(ObjectKind::NamespacedCloudProfile));
         let mut profiles = Vec::new();
         let mut orphans = Vec::new();
@@ -122,15 +148,17 @@ pub(super) fn narrow_by_query<'a>(
     args: &MatchArgs,
     io: &mut Io<'_>,
 ) -> CliResult<Vec<ProfileObjects<'a>>> {
-    let query = args.query();
     let total = profiles.len();
-    let matching = snapshot.visit_profiles(&profiles, |profile| {
-        let regions = profile.regions();
-        let has_names = args.regions.iter().all(|region| regions.contains(&region.as_str()))
-            && query.look_up(&Matcher::new(&profile.profile)).missing.is_empty();
-        has_names.then(|| profile.objects())
-    });
-    let matching: Vec<_> = matching.into_iter().flatten().flatten().collect();
+    let matching = list_matching(&profiles, snapshot, args);
+    // Several projects can add the same entry, and each has its own answer.
+    let has_parents =
+        snapshot.input.items.iter().any(|item| item.object.kind == ObjectKind::CloudProfile);
+    if has_parents
+        && !matching.is_empty()
+        && matching.iter().all(|profile| profile.parent.is_some())
+    {
+        return Ok(matching);
+    }
     if matching.len() > 1 {
         let candidate = |profile: &ProfileObjects<'_>| {
             format!("{} ({})", profile.name().qualified(), profile.item.source.name())
@@ -154,4 +182,37 @@ pub(super) fn narrow_by_query<'a>(
         ));
     }
     Ok(matching)
+}
+
+/// Returns the profiles that have all of the requested names.
+fn list_matching<'a>(
+    profiles: &[ProfileObjects<'a>],
+    snapshot: &Snapshot<'a>,
+    args: &MatchArgs,
+) -> Vec<ProfileObjects<'a>> {
+    let query = args.query();
+    let matching = snapshot.visit_profiles(profiles, |profile| {
+        let regions = profile.regions();
+        let has_names = args.regions.iter().all(|region| regions.contains(&region.as_str()))
+            && query.look_up(&Matcher::new(&profile.profile)).missing.is_empty();
+        has_names.then(|| profile.objects())
+    });
+    matching.into_iter().flatten().flatten().collect()
+}
+
+/// Fails for `--image NAME VERSION`, which would be answered for another version.
+pub(super) fn reject_version_as_path(args: &MatchArgs, io: &Io<'_>) -> CliResult<()> {
+    let Some(image) = ImageSelector::names(&args.images).pop() else {
+        return Ok(());
+    };
+    for path in args.paths.iter().filter(|path| !has_manifest_extension(path)) {
+        let text = path.to_string_lossy();
+        if Version::parse(&text).is_some() && !io.cwd.join(path).exists() {
+            return Err(CliError::usage(format!(
+                "there is no file {text}; to select a version, write `--image {}:{text}`",
+                image.text()
+            )));
+        }
+    }
+    Ok(())
 }

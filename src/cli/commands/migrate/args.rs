@@ -33,8 +33,8 @@ use crate::ops::migrate::{CapabilityAssignment, CapabilitySpec, ImageAssignment,
 pub(in crate::cli) struct MigrateArgs {
     /// Files, directories, globs, or `-` for stdin.
     ///
-    /// Optional with `--write`, `--diff`, `--profile`, `--profile-name`, `--landscape` or `--render`.
-    #[arg(value_name = "PROFILE", required_unless_present_any = ["profiles", "profile_name", "landscape", "render", "write", "diff"])]
+    /// Defaults to the current directory.
+    #[arg(value_name = "PROFILE")]
     pub paths: Vec<PathBuf>,
     #[command(flatten)]
     pub profile: ProfileArgs,

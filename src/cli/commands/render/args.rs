@@ -20,7 +20,9 @@ use crate::input::settings::args::GateArgs;
 #[command(mut_arg("quiet", |arg| arg.help("Omit notes on stderr")))]
 pub(in crate::cli) struct RenderArgs {
     /// Files, directories, globs, or `-` for stdin.
-    #[arg(value_name = "PATH", required_unless_present_any = ["profiles", "landscape", "render"])]
+    ///
+    /// Defaults to the current directory.
+    #[arg(value_name = "PATH")]
     pub paths: Vec<PathBuf>,
     #[command(flatten)]
     pub profile: ProfileArgs,

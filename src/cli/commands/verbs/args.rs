@@ -18,7 +18,9 @@ use crate::output::views::verbs::RbacSubject;
 #[command(mut_arg("quiet", |arg| arg.help("Omit the note that verbs are case-sensitive")))]
 pub(in crate::cli) struct VerbsArgs {
     /// Files, directories, globs, or `-` for stdin.
-    #[arg(value_name = "PATH", required_unless_present_any = ["profiles", "landscape", "render"])]
+    ///
+    /// Defaults to the current directory.
+    #[arg(value_name = "PATH")]
     pub paths: Vec<PathBuf>,
     #[command(flatten)]
     pub profile: ProfileArgs,

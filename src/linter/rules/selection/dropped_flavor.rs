@@ -1,3 +1,4 @@
+use crate::analysis::messages::flavors::describe_incompatibility;
 use crate::base::model::lifecycle::Classification;
 use crate::gardener::capability::SelectionOutcome;
 use crate::gardener::flavor_map::succession::{
@@ -97,11 +98,16 @@ fn report<'a>(
     let (first, _) = transitions.first()?;
     let noun = if classes.matcher.vocabulary().is_empty() { "architecture" } else { "flavor" };
     let clauses = transitions.iter().map(|(transition, machine_classes)| {
-        let machines = format_with_owners(view, &classes.machines_of(machine_classes));
+        let members = classes.machines_of(machine_classes);
+        let machines = format_with_owners(view, &members);
         let from = messages::quoted(transition.from.as_deref().unwrap_or_default());
-        match &transition.to {
-            None => format!("lacks the {noun} {from}, so {machines} cannot use it"),
-            Some(to) => {
+        match (&transition.to, members.first()) {
+            (None, Some(machine)) if !classes.matcher.vocabulary().is_empty() => {
+                let reason = classes.matcher.explain_incompatibility(machine, version);
+                format!("does not run on {machines}: {}", describe_incompatibility(&reason))
+            }
+            (None, _) => format!("lacks the {noun} {from}, so {machines} cannot use it"),
+            (Some(to), _) => {
                 format!("gives {machines} the flavor {} instead of {from}", messages::quoted(to))
             }
         }

@@ -2,6 +2,7 @@
 
 use crate::base::source::Span;
 use crate::gardener::shoot::ProfileSwitchError;
+use crate::linter::rules::shoot::unknown_profile::{KIND_HELP, find_profile_of_other_kind};
 use crate::linter::rules::shoot::view::ErrorView;
 use crate::linter::rules::walk::VersionOwner;
 use crate::linter::rules::{FindingBuilder, messages};
@@ -19,6 +20,12 @@ rule! {
 pub(crate) fn report(view: &ErrorView<'_>, reason: &ProfileSwitchError<'_>) -> FindingBuilder {
     let new = view.profile_name();
     let (message, help) = match reason {
+        ProfileSwitchError::Family { .. } if find_profile_of_other_kind(view).is_some() => (
+            format!(
+                "the Shoot cannot switch to {new}, but there is a NamespacedCloudProfile of that name"
+            ),
+            KIND_HELP,
+        ),
         ProfileSwitchError::Family { kind, old } => (
             format!(
                 "the Shoot cannot switch to {new}, which is unrelated to its previous {kind} {}",

@@ -1,4 +1,5 @@
 use crate::analysis::embedded::SYNCHRONIZED_HELP;
+use crate::analysis::landscape::DecodedObject;
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::base::message::Message;
 use crate::base::model::object::ObjectKind;
@@ -58,6 +59,23 @@ fn report_partly_unreadable<'a>(
     reporter.report(report.help(help));
 }
 
+pub(super) const KIND_HELP: &str = "to use the NamespacedCloudProfile of this name, set `kind: \
+     NamespacedCloudProfile` in `spec.cloudProfile`. The default is CloudProfile";
+
+/// Returns the NamespacedCloudProfile that has the name of a CloudProfile which is not in the input.
+pub(super) fn find_profile_of_other_kind<'a>(
+    view: &ShootView<'a>,
+) -> Option<&'a DecodedObject<'a>> {
+    let ProfileLookup::Absent(reference) = view.profile else {
+        return None;
+    };
+    if reference.object_kind().is_some_and(ObjectKind::namespaced) {
+        return None;
+    }
+    let namespace = *view.item.object.meta.namespace;
+    view.referred.named(ObjectKind::NamespacedCloudProfile, *reference.name, namespace)
+}
+
 fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
     let (reference, problem) = match view.profile {
         ProfileLookup::Unread { rest: Some((profile, _)), .. } => {
@@ -85,6 +103,10 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
     if let ProfileLookup::NoParent(_, no_parent) = view.profile {
         let parent = MissingInput::Profile(ObjectKind::CloudProfile, no_parent.parent.to_owned());
         return reporter.report(report.help(pass).missing_input(parent));
+    }
+    if let Some(meant) = find_profile_of_other_kind(view) {
+        let label = "the NamespacedCloudProfile with this name";
+        return reporter.report(report.also_in(meant.name_at(), label).help(KIND_HELP));
     }
     // A NamespacedCloudProfile can be used only within its namespace.
     let namespace = *view.item.object.meta.namespace;

@@ -3,7 +3,8 @@ use crate::analysis::landscape::placeholders::PLACEHOLDER_HELP;
 use crate::analysis::messages::pluralize;
 use crate::base::finding::Severity;
 use crate::base::message::Message;
-use crate::base::reported::MissingInput;
+use crate::base::reported::{MissingInput, Reported};
+use crate::base::source::Sources;
 use crate::linter::rules::{DocumentView, FindingBuilder, Reporter};
 
 rule! {
@@ -15,6 +16,18 @@ rule! {
     verdict: Gap(Placeholder),
     check: Document(check),
     scope: Part,
+}
+
+/// The step that works for a chart that the settings do not have.
+pub(crate) const CHART_HELP: &str = "run `cpcap init` to set up its rendering";
+
+/// Replaces the advice in the templates of a chart, whose values would bypass it.
+pub(crate) fn advise_on_charts(findings: &mut [Reported], sources: &Sources) {
+    for finding in findings.iter_mut().filter(|finding| finding.missing_input.is_some()) {
+        if finding.rule == RULE.name && sources.get(finding.place.file).is_chart_template {
+            finding.help = Some(format!("this file belongs to a Helm chart; {CHART_HELP}"));
+        }
+    }
 }
 
 fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {

@@ -78,6 +78,9 @@ fn with(from: &str, to: &str) -> String {
 #[test]
 fn fixes_misspelt_names() {
     assert_eq!(fixed(PROFILE, true), PROFILE);
+    // A second Shoot confirms the spelling of the definitions.
+    let (_, shoot) = PROFILE.split_once("---\n").unwrap();
+    let other = format!("---\n{}", shoot.replace("name: cluster", "name: other"));
     for (right, wrong) in [
         ("name: example # the", "name: exampel # the"),
         ("region: europe-west1\n", "region: eurpoe-west1\n"),
@@ -103,12 +106,12 @@ fn fixes_misspelt_names() {
         ("size: 50Gi}\n      data", "size: 5Gi}\n      data"),
         ("kubeletDataVolumeName: images", "kubeletDataVolumeName: image"),
         ("zones: [europe-west1-b]", "zones: [eurpoe-west1-b]"),
-        ("unavailableMachineTypes: [graviton]", "unavailableMachineTypes: [gravitno]"),
+        ("unavailableMachineTypes: [graviton]", "unavailableMachineTypes: [gravton]"),
         ("machineImage: {name: linux, v", "machineImage: {name: linxu, v"),
         ("linux, version: 1.0.0}\n    machineType", "linux, version: v1.0.0}\n    machineType"),
         ("machineType: {name: standard}", "machineType: {name: standart}"),
     ] {
-        let text = with(right, wrong);
+        let text = with(right, wrong) + &other;
         assert_eq!(fixed(&text, false), text, "a person should look at {wrong}");
         let good = if wrong.contains("5Gi") && right.contains("50Gi") {
             with(right, &right.replace("50Gi", "20Gi"))
@@ -117,8 +120,14 @@ fn fixes_misspelt_names() {
         } else {
             PROFILE.to_owned()
         };
-        assert_eq!(fixed(&text, true), good, "{wrong}");
+        assert_eq!(fixed(&text, true), good + &other, "{wrong}");
     }
+}
+
+#[test]
+fn a_typo_that_could_be_on_either_side_has_no_fix() {
+    let text = with("[graviton]", "[gravitno]");
+    assert_eq!(fixed(&text, true), text);
 }
 
 #[test]

@@ -422,6 +422,7 @@ fn ambiguous_suffixes_are_rejected() {
 fn suggests_values_from_machine_type_names() {
     let mut profile = example_profile("aws");
     profile["spec"]["machineTypes"][0]["name"] = json!("m5.metal");
+    profile["spec"]["machineTypes"][1]["name"] = json!("m6g.large");
     let text = yaml(&profile);
     let dir = Dir::with(&[("p.yaml", &*text)]);
     let (_, findings, _) = report(&dir, &["p.yaml"]);

@@ -25,6 +25,7 @@ use crate::input::landscapes::scanning::inventory::SourceInventory;
 use crate::input::landscapes::unit_changes::deployer_gaps::suggest_listing;
 use crate::input::landscapes::unit_changes::queries::find_edit;
 use crate::input::repository::{FileTree, is_within};
+use crate::linter::rules::yaml::unrendered_template::CHART_HELP;
 
 pub(crate) const NOT_RENDERED: &str = "can affect Gardener objects, but was not rendered";
 const CONFIGURE_HELM: &str = "add the chart and its values files to the `landscapes` setting";
@@ -209,10 +210,14 @@ fn find_chart_gaps(
         }
         return;
     }
-    let help = format!(
-        "add `- helm: {{chart: {}}}` to the sources of a landscape, with the `values` files that it is deployed with",
-        search.config_path(tree, &chart.directory)
-    );
+    let help = if search.mode == LoadMode::Discovered {
+        CHART_HELP.to_owned()
+    } else {
+        format!(
+            "add `- helm: {{chart: {}}}` to the sources of a landscape, with the `values` files that it is deployed with",
+            search.config_path(tree, &chart.directory)
+        )
+    };
     let problem = "defines a chart that may produce Gardener objects, but no landscape renders it";
     loader.add_gap(&chart.file, problem, &help, !changed.is_empty());
     for path in changed.into_iter().filter(|path| **path != chart.file) {
