@@ -265,7 +265,9 @@ impl EditCommand {
                 let exit = match plan(loaded, &mut edits, io) {
                     Ok(exit) => exit,
                     Err(error) => {
-                        if let Some(name) = loaded.landscape().filter(|_| landscapes.len() > 1) {
+                        if let Some(name) = loaded.landscape()
+                            && landscapes.len() > 1
+                        {
                             io.complain(&format!("cannot edit landscape `{name}`:"));
                         }
                         refusals.add(error, io)?;

@@ -106,11 +106,10 @@ pub(super) fn describe_consequences(cause: &Finding, consequences: &[&Finding]) 
 }
 
 /// `["6 errors", "1 warning"]`.
-pub(super) fn count_by_severity<'f>(
-    findings: impl Iterator<Item = &'f Finding> + Clone,
-) -> Vec<String> {
+pub(super) fn count_by_severity<'f>(findings: impl Iterator<Item = &'f Finding>) -> Vec<String> {
+    let severities: Vec<Severity> = findings.map(|finding| finding.severity).collect();
     format_counts(&Severity::ALL.map(|severity| {
-        let count = findings.clone().filter(|finding| finding.severity == severity).count();
+        let count = severities.iter().filter(|own| **own == severity).count();
         (count, severity.as_str())
     }))
 }

@@ -178,8 +178,8 @@ impl<'t> Lines<'t> {
         let below = || self.0[index + 1..].iter();
         let in_field = below().take_while(|line| line.column() > first.column()).count();
         let in_entry = below().take_while(|line| line.indent > first.indent).count();
-        let mut blocks = vec![index..index + 1];
-        for length in [in_field, in_entry] {
+        let mut blocks = Vec::new();
+        for length in [0, in_field, in_entry] {
             let block = index..index + 1 + length;
             if !blocks.contains(&block) {
                 blocks.push(block);

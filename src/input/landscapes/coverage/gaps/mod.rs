@@ -210,16 +210,15 @@ fn find_chart_gaps(
         }
         return;
     }
-    let help = if search.mode == LoadMode::Discovered {
-        CHART_HELP.to_owned()
-    } else {
-        format!(
-            "add `- helm: {{chart: {}}}` to the sources of a landscape, with the `values` files that it is deployed with",
-            search.config_path(tree, &chart.directory)
-        )
-    };
+    let help = format!(
+        "add `- helm: {{chart: {}}}` to the sources of a landscape, with the `values` files that it is deployed with",
+        search.config_path(tree, &chart.directory)
+    );
     let problem = "defines a chart that may produce Gardener objects, but no landscape renders it";
-    loader.add_gap(&chart.file, problem, &help, !changed.is_empty());
+    let gap = loader.add_gap(&chart.file, problem, &help, !changed.is_empty());
+    if search.mode == LoadMode::Discovered {
+        CHART_HELP.clone_into(&mut gap.help);
+    }
     for path in changed.into_iter().filter(|path| **path != chart.file) {
         loader
             .cache

@@ -1,10 +1,11 @@
 //! Selects the published builds that continue the flavors of the copied version, and turns them into rows.
 
+mod promises;
+
 use std::collections::{BTreeSet, HashMap, HashSet};
 use std::rc::Rc;
 
 use super::artifact_table::ArtifactRow;
-use super::build_facts::describes_secure_boot;
 use super::build_features::BuildFeatures;
 use super::copied_variant::{CopiedVariant, read_suffix, retain_copied_locations};
 use super::flavor_keys::{FlavorKey, format_values};
@@ -211,89 +212,6 @@ impl BuildSelector<'_> {
         candidate.values.values().all(|values| !values.is_empty())
             && is_allowed(&GENERATION, facts.generation)
             && is_allowed(&HOST_TYPE, facts.host_type())
-    }
-
-    /// Returns the features that the build of a copied flavor must have. A new flavor needs those that all share.
-    fn list_promises(&self, flavor: Option<usize>) -> BuildFeatures {
-        let Some(index) = flavor else {
-            let copied = (0..self.references.len()).map(|index| self.list_promises(Some(index)));
-            let common = copied.reduce(|common, own| common.intersect(own));
-            let inherited = common.unwrap_or_default().without(self.list_stated_features());
-            return self.variant.list_promises(&[]).with(inherited);
-        };
-        let stated = BuildFeatures::from_capabilities(&self.resolver.copied[index].key);
-        self.variant.list_promises(&self.references[index]).with(stated)
-    }
-
-    /// Returns the features for which the profile has a capability, so that each build can be a flavor.
-    fn list_stated_features(&self) -> BuildFeatures {
-        let mut features = BuildFeatures::NONE;
-        if self.has_capability(&Property::HostType) {
-            features = features.with(BuildFeatures::BARE_METAL);
-        }
-        if self.resolver.defined.iter().any(|(name, values)| describes_secure_boot(name, values)) {
-            features = features.with(BuildFeatures::SECURE_BOOT);
-        }
-        features
-    }
-
-    /// Describes the copied flavors that have no build, because those for their hardware lack a feature.
-    fn list_broken_promises(
-        &self,
-        candidates: &[Candidate],
-        assignments: &[Assignment<'_>],
-    ) -> Vec<String> {
-        let mut problems = Vec::new();
-        for index in (0..self.references.len()).filter(|index| !self.listed.contains(index)) {
-            let promised = self.list_promises(Some(index));
-            let nearest = candidates
-                .iter()
-                .filter(|own| self.fits(own, index))
-                .map(|own| own.build.facts.list_lacking(promised))
-                .min_by_key(|lacking| lacking.len());
-            if nearest.is_some_and(|lacking| !lacking.is_empty())
-                && assignments.iter().all(|own| own.flavor != Some(index))
-            {
-                let key = &self.resolver.copied[index].key;
-                let flavor = if key.is_empty() || assignments.is_empty() {
-                    String::new()
-                } else {
-                    format!(" for {}", format_values(key))
-                };
-                let CopiedVariant { image, like, version, .. } = self.variant;
-                problems.push(format!(
-                    "{image} {version}, as a copy of {like}, needs a build with {promised}, and \
-                     there is none{flavor}"
-                ));
-            }
-        }
-        problems.dedup();
-        problems
-    }
-
-    /// Describes where a selected build may differ from what the version promises.
-    fn describe_doubts(&self, assignment: &Assignment<'_>) -> Vec<String> {
-        let build = &assignment.candidate.build;
-        let promised = self.list_promises(assignment.flavor);
-        let mut doubts = Vec::new();
-        let unconfirmed = promised.intersect(build.facts.unknown_features);
-        if !unconfirmed.is_empty() {
-            doubts.push(format!("{} has no `modifiers`, so it may lack {unconfirmed}", build.file));
-        }
-        // A pool has to ask for in-place updates, and every build with secure boot has them.
-        let further = build
-            .facts
-            .features
-            .without(promised)
-            .without(self.list_stated_features())
-            .without(BuildFeatures::IN_PLACE_UPDATES);
-        if !further.is_empty() {
-            doubts.push(format!(
-                "{} is built for {further}, and nothing shows that {} is too",
-                build.file, self.variant.like
-            ));
-        }
-        doubts
     }
 
     fn fits(&self, candidate: &Candidate, flavor: usize) -> bool {
