@@ -101,7 +101,7 @@ impl<'a> Loader<'a> {
                 let mut loaded =
                     self.read_files((&paths, &with), selection, Sources::default(), io);
                 loaded.is_partial = !paths.iter().chain(&with).any(|path| contains_cwd(path, io));
-                if self.reader.landscapes().is_empty() {
+                if self.reader.config().is_none() {
                     mark_chart_templates(&mut loaded);
                 }
                 // Stored objects are enough, so the current directory needs no manifests.

@@ -34,8 +34,7 @@ pub(super) fn report_unread_input(
     request: &InputRequest<'_>,
     io: &mut Io<'_>,
 ) {
-    let has_settings = !loaded.reader.landscapes().is_empty();
-    if !has_settings && !loaded.reader.renders() {
+    if loaded.reader.config().is_none() && !loaded.reader.renders() {
         let note =
             describe_chart(loaded, request).or_else(|| describe_kustomization(loaded, request, io));
         if let Some(note) = note {

@@ -4,6 +4,7 @@ mod packaged_charts;
 pub(crate) mod unlisted_patches;
 pub(crate) mod unlisted_values;
 
+use crate::base::config::file::NAME;
 use crate::base::coverage::{SUBMODULE_DIFFERS, UNREAD_EDIT};
 use crate::base::model::object::ObjectKind;
 use crate::input::inputs;
@@ -216,7 +217,9 @@ fn find_chart_gaps(
     );
     let problem = "defines a chart that may produce Gardener objects, but no landscape renders it";
     let gap = loader.add_gap(&chart.file, problem, &help, !changed.is_empty());
-    if search.mode == LoadMode::Discovered {
+    // `init` does not overwrite the settings.
+    let settings = tree.root.join(search.config_directory).join(NAME);
+    if search.mode == LoadMode::Discovered && !settings.is_file() {
         CHART_HELP.clone_into(&mut gap.help);
     }
     for path in changed.into_iter().filter(|path| **path != chart.file) {
