@@ -15,7 +15,7 @@ use crate::gardener::capability::ARCHITECTURE;
 
 /// The maximum number of values that are tried for one field.
 const MAX_VALUES: usize = 3;
-/// Stands in for a value that the input has no example of.
+/// The value for a field that the input has no example of.
 const PLACEHOLDER: &str = "example";
 
 /// A field that a finding requires, and that its object lacks.

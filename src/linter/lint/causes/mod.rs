@@ -7,6 +7,7 @@
 //!
 //! Only the findings that a run shows take part, so a hidden cause hides nothing else.
 
+mod budget;
 mod fields;
 mod invalidation;
 mod proposal;
@@ -16,6 +17,7 @@ mod trial;
 
 use std::collections::HashMap;
 
+use self::budget::Budget;
 use self::fields::{MissingField, move_field};
 use self::invalidation::Damage;
 use self::proposal::{Basis, Proposal, find_suggestion, is_structural, may_be_cause};
@@ -33,11 +35,6 @@ use crate::linter::rules::shoot::invalid_provider_config;
 
 pub(crate) use trial::apply_repairs;
 
-/// The number of bytes that the trials of one run may lint.
-const TRIAL_BYTES: usize = 16 << 20;
-/// The number of trials for a very large input, and for a small one.
-const MIN_TRIALS: usize = 3;
-const MAX_TRIALS: usize = 24;
 /// The maximum number of findings for which one stage searches the whole input.
 const MAX_SEARCHES: usize = 32;
 
@@ -66,10 +63,10 @@ pub(super) fn link_consequences<'a>(
 ) {
     let files = snapshot.input.files().iter().chain(snapshot.context.files());
     let bytes: usize = files.map(|file| file.text.len()).sum();
-    let trials = (TRIAL_BYTES / bytes.max(1)).clamp(MIN_TRIALS, MAX_TRIALS);
+    let budget = Budget::new(bytes);
     let objects = snapshot.input.items.iter();
     let mut stages = Stages {
-        tracer: Tracer::new(findings, &unfiltered.0, snapshot.sources, relint, trials),
+        tracer: Tracer::new(findings, &unfiltered.0, snapshot.sources, relint, budget),
         objects: objects
             .filter_map(|item| Some((SubjectId::new(item.known_subject()?), item)))
             .collect(),

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeSet, HashMap, HashSet};
 
+use super::budget::Budget;
 use super::proposal::{Basis, Proposal};
 use super::spellings::read_name;
 use super::trial::{Identity, Relint, Trial};
@@ -38,7 +39,7 @@ pub(super) struct Tracer<'a> {
     repairs: Vec<Repair>,
     /// The findings that those repairs uncover, by file, document and rule.
     uncovered: HashSet<(Document, &'static str)>,
-    remaining_trials: usize,
+    budget: Budget,
 }
 
 type Document = (FileId, usize);
@@ -70,7 +71,7 @@ impl<'a> Tracer<'a> {
         original: &'a [Identity],
         sources: &'a Sources,
         relint: Relint<'a>,
-        trials: usize,
+        budget: Budget,
     ) -> Self {
         Self {
             states: vec![State::Open; findings.len()],
@@ -80,7 +81,7 @@ impl<'a> Tracer<'a> {
             relint,
             repairs: Vec::new(),
             uncovered: HashSet::new(),
-            remaining_trials: trials,
+            budget,
         }
     }
 
@@ -95,7 +96,7 @@ impl<'a> Tracer<'a> {
     }
 
     pub(super) fn has_trials(&self) -> bool {
-        self.remaining_trials > 0
+        self.budget.allows_trial()
     }
 
     fn is_open(&self, index: usize) -> bool {
@@ -141,8 +142,11 @@ impl<'a> Tracer<'a> {
 
     fn try_together(&mut self, mut proposals: Vec<Proposal>) {
         proposals.retain(|proposal| self.is_open(proposal.finding));
-        self.drop_needless(&mut proposals);
         if proposals.is_empty() || !self.has_trials() {
+            return;
+        }
+        self.drop_needless(&mut proposals);
+        if proposals.is_empty() {
             return;
         }
         let proposed = proposals.iter().map(|proposal| &proposal.repair);
@@ -150,7 +154,7 @@ impl<'a> Tracer<'a> {
         let Some(trial) = Trial::run(self.original, &repairs, self.sources, self.relint) else {
             return;
         };
-        self.remaining_trials -= 1;
+        self.budget.charge(trial.findings, self.original.len());
         let uncovered: Vec<&Reported> =
             trial.uncovered.iter().filter(|finding| !self.was_uncovered(finding)).collect();
         let removed = self.assign_removed(&trial, &proposals);

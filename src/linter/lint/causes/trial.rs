@@ -47,6 +47,8 @@ pub(super) struct Trial {
     remains: Vec<bool>,
     /// The findings that only the repaired input has.
     pub uncovered: Vec<Reported>,
+    /// The number of all its findings.
+    pub findings: usize,
 }
 
 impl Trial {
@@ -93,7 +95,7 @@ impl Trial {
             after.iter().map(|identity| (false, written(identity))),
         );
         findings.retain(|_| is_known.next() == Some(false));
-        Some(Self { remains: pairing.before, uncovered: findings })
+        Some(Self { remains: pairing.before, uncovered: findings, findings: after.len() })
     }
 }
 
