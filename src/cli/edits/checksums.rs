@@ -1,37 +1,65 @@
 //! Recognizes what a chart derives from a checksum of a manifest, which every edit changes.
 
+use crate::base::source::Sources;
 use crate::base::yaml;
+use crate::edit::FileTexts;
 
 /// Charts shorten a checksum to as few as five digits.
 const MIN_LENGTH: usize = 5;
 
-/// Whether two texts differ only in words that look like checksums.
-pub(super) fn differ_only_in_checksums(old: &str, new: &str) -> bool {
-    let is_separator = |character: char| !character.is_ascii_alphanumeric();
-    let mut words = old.split(is_separator).zip(new.split(is_separator));
-    old.matches(is_separator).eq(new.matches(is_separator))
-        && words.all(|(old, new)| old == new || are_checksums(old, new))
+/// Tells a checksum from an image ID or a digest: the chart computes it, so no source file has it.
+pub(super) struct Checksums<'a> {
+    /// The edited source files, before and after the edit.
+    written: Vec<&'a str>,
 }
 
-/// Returns `rendered` with the checksums that the annotations and labels of `intended` have.
-pub(super) fn keep_checksums(rendered: &str, intended: &str) -> String {
-    let mut text = rendered.to_owned();
-    if rendered == intended {
-        return text;
-    }
-    for ((key, new), (intended_key, old)) in
-        list_checksums(rendered).iter().zip(list_checksums(intended))
-    {
-        if *key == intended_key && are_checksums(&old, new) {
-            text = text.replace(new, &old);
+impl<'a> Checksums<'a> {
+    pub(super) fn new(sources: &'a Sources, edited: &'a FileTexts) -> Self {
+        let mut written = Vec::new();
+        for (file, text) in edited {
+            written.push(sources.get(*file).text());
+            written.push(text.as_str());
         }
+        Self { written }
     }
-    text
+
+    /// Whether two texts differ only in checksums.
+    pub(super) fn explain_difference(&self, old: &str, new: &str) -> bool {
+        let is_separator = |character: char| !character.is_ascii_alphanumeric();
+        let mut words = old.split(is_separator).zip(new.split(is_separator));
+        old.matches(is_separator).eq(new.matches(is_separator))
+            && words.all(|(old, new)| old == new || self.are_checksums(old, new))
+    }
+
+    /// Returns `rendered` with the checksums that the annotations and labels of `intended` have.
+    pub(super) fn restore(&self, rendered: &str, intended: &str) -> String {
+        let mut text = rendered.to_owned();
+        if rendered == intended {
+            return text;
+        }
+        for ((key, new), (intended_key, old)) in
+            list_candidates(rendered).iter().zip(list_candidates(intended))
+        {
+            if *key == intended_key && self.are_checksums(&old, new) {
+                text = text.replace(new, &old);
+            }
+        }
+        text
+    }
+
+    /// Two numbers, such as dates, are no checksums.
+    fn are_checksums(&self, old: &str, new: &str) -> bool {
+        old.len() == new.len()
+            && is_hexadecimal(old)
+            && is_hexadecimal(new)
+            && old.chars().chain(new.chars()).any(|digit| digit.is_ascii_alphabetic())
+            && !self.written.iter().any(|text| text.contains(old) || text.contains(new))
+    }
 }
 
 /// Lists the annotations and labels whose values look like checksums, with their keys.
-fn list_checksums(manifest: &str) -> Vec<(String, String)> {
-    let mut checksums = Vec::new();
+fn list_candidates(manifest: &str) -> Vec<(String, String)> {
+    let mut candidates = Vec::new();
     for document in yaml::read(manifest) {
         let tree = &document.tree;
         let Some(metadata) = tree.root().and_then(|root| tree.get(root, "metadata")) else {
@@ -43,19 +71,11 @@ fn list_checksums(manifest: &str) -> Vec<(String, String)> {
             if let yaml::NodeValue::String(value) = tree.value(entry.value)
                 && is_hexadecimal(value)
             {
-                checksums.push((tree.key(entry.key).to_owned(), value.to_owned()));
+                candidates.push((tree.key(entry.key).to_owned(), value.to_owned()));
             }
         }
     }
-    checksums
-}
-
-/// Two numbers, such as dates, are no checksums.
-fn are_checksums(old: &str, new: &str) -> bool {
-    old.len() == new.len()
-        && is_hexadecimal(old)
-        && is_hexadecimal(new)
-        && old.chars().chain(new.chars()).any(|digit| digit.is_ascii_alphabetic())
+    candidates
 }
 
 fn is_hexadecimal(word: &str) -> bool {
@@ -64,14 +84,21 @@ fn is_hexadecimal(word: &str) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use super::{differ_only_in_checksums, keep_checksums};
+    use super::Checksums;
 
     #[test]
     fn only_checksums_may_differ() {
-        assert!(differ_only_in_checksums("name: profile-871eabb1", "name: profile-0c4f2d99"));
-        assert!(!differ_only_in_checksums("version: 20250904", "version: 20251001"));
-        assert!(!differ_only_in_checksums("name: a-871eabb1", "name: b-0c4f2d99"));
-        assert!(!differ_only_in_checksums("name: 871eabb1", "name: 0c4f2d99\nkey: value"));
+        let checksums = Checksums { written: Vec::new() };
+        assert!(checksums.explain_difference("name: profile-871eabb1", "name: profile-0c4f2d99"));
+        assert!(!checksums.explain_difference("version: 20250904", "version: 20251001"));
+        assert!(!checksums.explain_difference("name: a-871eabb1", "name: b-0c4f2d99"));
+        assert!(!checksums.explain_difference("name: 871eabb1", "name: 0c4f2d99\nkey: value"));
+    }
+
+    #[test]
+    fn a_value_from_a_source_file_is_no_checksum() {
+        let checksums = Checksums { written: vec!["ami: ami-0c4f2d99"] };
+        assert!(!checksums.explain_difference("latest: ami-871eabb1", "latest: ami-0c4f2d99"));
     }
 
     #[test]
@@ -79,7 +106,8 @@ mod tests {
         let manifest = |sum: &str, owner: &str| {
             format!("metadata:\n  annotations: {{sum: {sum}, owner: {owner}}}\n")
         };
-        let kept = keep_checksums(&manifest("0c4f2d99", "new"), &manifest("871eabb1", "old"));
+        let checksums = Checksums { written: Vec::new() };
+        let kept = checksums.restore(&manifest("0c4f2d99", "new"), &manifest("871eabb1", "old"));
         assert_eq!(kept, manifest("871eabb1", "new"));
     }
 }

@@ -9,7 +9,7 @@ use std::fmt;
 use serde_json::Value;
 
 use super::PendingEdits;
-use super::checksums::{differ_only_in_checksums, keep_checksums};
+use super::checksums::Checksums;
 use crate::analysis::messages;
 use crate::base::model::object::GROUP;
 use crate::base::progress::Step;
@@ -265,7 +265,8 @@ impl FileEdits {
         let render = |texts: &FileTexts| {
             let landscape = renderer.render(loaded.landscape(), texts)?;
             let key = landscape.find_renamed(intended.path()).unwrap_or(intended.path());
-            Ok::<_, CliError>(keep_checksums(landscape.text(key), intended.text()))
+            let checksums = Checksums::new(sources, texts);
+            Ok::<_, CliError>(checksums.restore(landscape.text(key), intended.text()))
         };
         let before = self.texts.clone();
         let transfer = Transfer {
@@ -351,13 +352,20 @@ impl FileEdits {
         }
         let mut after = renderer.render(name, &self.texts)?;
         after.restore_keys(&before);
+        let checksums = Checksums::new(sources, &self.texts);
+        let mut with_checksums = Vec::new();
         let mut repeated = None;
         let paths: BTreeSet<&String> =
             before.manifests.keys().chain(after.manifests.keys()).collect();
         for path in paths {
             let old = before.text(path);
             let expected = intended.get(path.as_str()).copied();
-            let new = &keep_checksums(after.text(path), expected.unwrap_or(old));
+            let manifest = after.manifests.get(path).or(before.manifests.get(path));
+            let manifest = manifest.map_or("", Source::name).to_owned();
+            let new = &checksums.restore(after.text(path), expected.unwrap_or(old));
+            if new != after.text(path) {
+                with_checksums.push(manifest.clone());
+            }
             let Some(field) = first_difference(new, expected.unwrap_or(old)) else {
                 continue;
             };
@@ -373,13 +381,14 @@ impl FileEdits {
                     empty => empty.insert(renderer.preview.render_uncached(name, renderer.io)?),
                 };
                 let is_random = repeated.text(path) != old && !old.contains(GROUP);
-                let is_derived = !old.contains(GROUP) && differ_only_in_checksums(old, new);
-                if is_random || is_derived || intended.keys().any(is_wrapper) {
+                if is_random || intended.keys().any(is_wrapper) {
+                    continue;
+                }
+                if !old.contains(GROUP) && checksums.explain_difference(old, new) {
+                    with_checksums.push(manifest);
                     continue;
                 }
             }
-            let manifest = after.manifests.get(path).or(before.manifests.get(path));
-            let manifest = manifest.map_or("", Source::name).to_owned();
             let location = self.describe_locations(sources);
             let unplanned = expected.map(|expected| find_unplanned_field(new, expected, plans));
             return Err(match unplanned {
@@ -393,6 +402,12 @@ impl FileEdits {
                     is_selected: plan.is_some(),
                 },
             });
+        }
+        for manifest in with_checksums {
+            let warning = format!("the edit also changes a checksum in {manifest}");
+            if !self.warnings.contains(&warning) {
+                self.warnings.push(warning);
+            }
         }
         self.verified.extend(name.map(str::to_owned));
         Ok(())
