@@ -66,9 +66,7 @@ impl<'a> Loader<'a> {
         let exports = reader.exports_mut();
         exports.take_exports(&mut with, 0, &io.cwd);
         exports.take_exports(&mut paths, request.options.max_file_size, &io.cwd);
-        let arguments = [request.paths, request.with, request.old, request.profiles];
-        let names_stdin =
-            request.reads_stdin || arguments.concat().iter().any(|path| path.as_os_str() == "-");
+        let names_stdin = request.names_stdin();
         if request.options.stdin_filename != STDIN && !names_stdin && !exports.reads_stdin() {
             io.complain(
                 "warning: --stdin-filename has no effect, because nothing reads standard input; \

@@ -311,6 +311,14 @@ pub(crate) fn run_each(
     for_each_landscape(landscapes, io, command)
 }
 
+impl InputRequest<'_> {
+    /// Whether an argument asks for manifests from standard input.
+    fn names_stdin(&self) -> bool {
+        let arguments = [self.paths, self.with, self.old, self.profiles];
+        self.reads_stdin || arguments.into_iter().flatten().any(|path| path.as_os_str() == "-")
+    }
+}
+
 /// With `--stdin-filename` and no other input, a manifest is piped. A result for the current directory
 /// would be taken for its result.
 fn require_named_stdin(request: &InputRequest<'_>) -> CliResult<()> {

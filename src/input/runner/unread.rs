@@ -42,7 +42,7 @@ pub(super) fn report_unread_input(
             io.complain(&format!("note: {note}"));
         }
     }
-    if request.paths.is_empty() && !request.reads_stdin && has_unread_input(io.stderr_terminal) {
+    if request.paths.is_empty() && !request.names_stdin() && has_unread_input(io.stderr_terminal) {
         drop(io.stdout.flush());
         io.complain("warning: standard input was not read; pass `-` as the path to read it");
     }

@@ -62,15 +62,15 @@ const STORED: &[&str] = &["--stored", "../all.yaml"];
 fn queries_of_profiles_agree() {
     assert_same_answers(&["match", "-m", "r6i.xlarge", "-i", "gardenlinux"], &[PROFILE, STORED]);
     assert_same_answers(&["table"], &[PROFILE, STORED]);
-    assert_same_answers(&["render"], &[PROFILE]);
-    assert_same_answers(&["verbs"], &[PROFILE]);
+    assert_same_answers(&["render"], &[PROFILE, STORED]);
+    assert_same_answers(&["verbs"], &[PROFILE, STORED]);
 }
 
 #[test]
 fn queries_of_shoots_agree() {
-    assert_same_answers(&["resolve"], &[]);
-    assert_same_answers(&["maintain"], &[]);
-    assert_same_answers(&["uses"], &[PROFILE]);
+    assert_same_answers(&["resolve"], &[STORED]);
+    assert_same_answers(&["maintain"], &[STORED]);
+    assert_same_answers(&["uses"], &[PROFILE, STORED]);
 }
 
 #[test]
@@ -79,6 +79,35 @@ fn findings_and_edits_agree() {
     assert_same_answers(&["migrate"], &[PROFILE]);
     assert_same_answers(&["add", "kubernetes", "1.36.0"], &[PROFILE]);
     assert_same_answers(&["retire", "kubernetes", "1.34.6"], &[PROFILE]);
+}
+
+#[test]
+fn reports_agree() {
+    let dir = Dir::new();
+    let joined = FILES.map(read).join("---\n");
+    dir.write("all.yaml", &joined);
+    for file in FILES {
+        dir.write(&format!("repo/{file}"), read(file));
+    }
+    dir.write("empty/README.md", "");
+    // The pages quote the input, so only their names and the summary are independent of it.
+    let answer = |directory: &str, input: &[&str]| {
+        let args = [&["report", "--output", "../site"], input].concat();
+        let ran = run_in(&dir.path().join(directory), &args, &joined, &[]);
+        let site = dir.path().join("site");
+        let entries = std::fs::read_dir(&site).unwrap();
+        let mut pages: Vec<_> = entries.map(|entry| entry.unwrap().file_name()).collect();
+        pages.sort();
+        std::fs::remove_dir_all(site).unwrap();
+        (pages, ran.stdout, ran.exit)
+    };
+    let expected = answer("repo", &["."]);
+    assert!(expected.0.len() > 2, "{expected:?}");
+    assert_eq!(answer("repo", &[]), expected);
+    assert_eq!(answer("repo", &FILES), expected);
+    for input in [&["../all.yaml"][..], &["-"], PROFILE] {
+        assert_eq!(answer("empty", input), expected, "{input:?}");
+    }
 }
 
 /// Returns what `lint` prints on stderr if its standard input has `text`, and stays open.

@@ -242,17 +242,14 @@ fn select_profiles<'a>(
 ) -> CliResult<(Vec<ProfileObjects<'a>>, ValidatedProfiles<'a>)> {
     let settings = Settings { preview: args.preview.enabled(), ..Settings::at(io.now) };
     let decoded = (snapshot, Landscape::empty());
-    let selection = source.select(snapshot, &loaded.selection, args);
+    let selection = source.select(snapshot, &loaded.selection, args, io);
     let is_cloud_profile =
         |item: &DecodedObject<'_>| matches!(item.body, ObjectSpec::CloudProfile(_));
     if selection.is_err() && !snapshot.input.items.iter().any(is_cloud_profile) {
         problems.explained_files =
             input_errors::print_decoding_errors(decoded, &settings, None, false, io);
     }
-    let (mut selected, orphans) = selection?;
-    if source.is_implicit() && selected.len() > 1 {
-        selected = profiles::narrow_by_query(selected, snapshot, args, io)?;
-    }
+    let (selected, orphans) = selection?;
     for orphan in &orphans {
         problems.report(&Uncertainty::MissingProfile(orphan.item));
     }

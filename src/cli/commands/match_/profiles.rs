@@ -56,22 +56,24 @@ impl ProfileSource {
         snapshot: &Snapshot<'l>,
         selection: &ProfileSelection,
         args: &MatchArgs,
+        io: &mut Io<'_>,
     ) -> CliResult<(Vec<ProfileObjects<'l>>, Vec<MissingParent<'l>>)> {
-        let (profiles, orphans) = self.list(snapshot, selection, !self.is_implicit())?;
-        // An implicit search prefers CloudProfiles to the NamespacedCloudProfiles that extend them.
-        let has_children = snapshot
-            .input
-            .items
-            .iter()
-            .any(|item| item.object.kind == ObjectKind::NamespacedCloudProfile);
-        if self.is_implicit() && has_children && list_matching(&profiles, snapshot, args).is_empty()
-        {
-            let (all, _) = self.list(snapshot, selection, true)?;
-            let children = list_matching(&all, snapshot, args);
-            // Without a match, all of them have names to suggest.
-            return Ok((if children.is_empty() { all } else { children }, orphans));
+        let (mut profiles, orphans) = self.list(snapshot, selection, !self.is_implicit())?;
+        let mut items = snapshot.input.items.iter();
+        let has_children = items.any(|item| item.object.kind == ObjectKind::NamespacedCloudProfile);
+        if !self.is_implicit() || profiles.len() <= 1 && !has_children {
+            return Ok((profiles, orphans));
         }
-        Ok((profiles, orphans))
+        // An implicit search prefers CloudProfiles to the NamespacedCloudProfiles that extend them.
+        let mut matching = list_matching(&profiles, snapshot, args);
+        if matching.is_empty() && has_children {
+            (profiles, _) = self.list(snapshot, selection, true)?;
+            matching = list_matching(&profiles, snapshot, args);
+        }
+        if profiles.len() <= 1 {
+            return Ok((profiles, orphans));
+        }
+        Ok((choose_among(profiles, matching, snapshot, args, io)?, orphans))
     }
 
     fn list<'l>(
@@ -142,14 +144,14 @@ impl ProfileSource {
 
 /// Chooses among the profiles below the current directory by the requested names. If no profile
 /// has all of them, returns every profile, so that the unknown names can be reported.
-pub(super) fn narrow_by_query<'a>(
+fn choose_among<'a>(
     profiles: Vec<ProfileObjects<'a>>,
+    matching: Vec<ProfileObjects<'a>>,
     snapshot: &Snapshot<'a>,
     args: &MatchArgs,
     io: &mut Io<'_>,
 ) -> CliResult<Vec<ProfileObjects<'a>>> {
     let total = profiles.len();
-    let matching = list_matching(&profiles, snapshot, args);
     // Several projects can add the same entry, and each has its own answer.
     let has_parents =
         snapshot.input.items.iter().any(|item| item.object.kind == ObjectKind::CloudProfile);

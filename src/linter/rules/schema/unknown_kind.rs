@@ -80,5 +80,6 @@ fn report_misspelled_key(other: &OtherDocument<'_>) -> Option<FindingBuilder> {
         .find(|key| differs_by_one_typo(tree.key(*key), "kind") && tree.key(*key) != "kind")?;
     let message = format!("this {API_VERSION} object has no kind");
     let report = FindingBuilder::new(tree.span(key), "kind", message).help("did you mean `kind`?");
-    Some(report.maybe_unsafe_fix("rename to `kind`", rename_key(tree, other.text, key, "kind")))
+    let title = format!("rename `{}` to `kind`", tree.key(key));
+    Some(report.maybe_unsafe_fix(title, rename_key(tree, other.text, key, "kind")))
 }

@@ -190,14 +190,16 @@ impl<'p, 't> TableLayout<'p, 't> {
             WrapLimits { labels: NARROW, ..compact },
             WrapLimits { names: HEADING, labels: NARROW, cells: NARROW, ..compact },
         ] {
-            if best.count_blocks() == 1 {
+            let fewest = best.count_blocks();
+            if fewest == Some(1) {
                 break;
             }
             let layout = lay_out(limits);
-            if limits.keeps_groups && (layout.count_blocks() > 1 || layout.splits_names) {
+            let count = layout.count_blocks();
+            if limits.keeps_groups && (count.is_none_or(|count| count > 1) || layout.splits_names) {
                 continue;
             }
-            if layout.count_blocks() < best.count_blocks() || best.count_blocks() == usize::MAX {
+            if fewest.is_none_or(|fewest| count.is_some_and(|count| count < fewest)) {
                 best = layout;
             }
         }
@@ -222,11 +224,11 @@ impl<'p, 't> TableLayout<'p, 't> {
         lines
     }
 
-    /// Returns the number of blocks, or `usize::MAX` if a column does not fit even on its own.
-    fn count_blocks(&self) -> usize {
+    /// Returns the number of blocks, or `None` if a column does not fit even on its own.
+    fn count_blocks(&self) -> Option<usize> {
         let fits =
             |column: &WrappedHeading| self.label_width + column.width + PADDING <= self.max_width;
-        if self.columns.iter().all(fits) { self.blocks().len() } else { usize::MAX }
+        self.columns.iter().all(fits).then(|| self.blocks().len())
     }
 
     fn with_limits(
@@ -319,7 +321,7 @@ impl<'p, 't> TableLayout<'p, 't> {
     /// Each block has as many columns as fit, and at least one.
     fn blocks(&self) -> Vec<Range<usize>> {
         let mut blocks: Vec<Range<usize>> = Vec::new();
-        let mut used = usize::MAX;
+        let mut used = 0;
         for (index, column) in self.columns.iter().enumerate() {
             let needed = column.width + PADDING;
             match blocks.last_mut() {

@@ -87,7 +87,9 @@ fn sweep_pairs(count: usize) {
     for landscape in LANDSCAPES.map(Landscape::open) {
         let cases = landscape.list_cases(&mut random);
         for _ in 0..count {
-            let pair = [(); 2].map(|()| &cases[random.usize(..cases.len())]);
+            let first = &cases[random.usize(..cases.len())];
+            let second = &cases[random.usize(..cases.len())];
+            let pair = [first, second];
             if !are_apart(pair[0], pair[1]) {
                 continue;
             }
