@@ -24,6 +24,7 @@ const usage = `usage:
   recorder maintain SEED COUNT SOURCE
                                 run the maintenance of random fleets
   recorder hashes               print whether each field of a Shoot changes the pool hash
+  recorder bindings             answer edits of bindings, and moves to a CredentialsBinding
 
 SOURCE is the directory of Gardener's Go module.`
 
@@ -47,6 +48,8 @@ func run(args []string, out *json.Encoder) error {
 		return answerAll(json.NewDecoder(os.Stdin), out)
 	case len(args) == 1 && args[0] == "hashes":
 		return probeHashes(out)
+	case len(args) == 1 && args[0] == "bindings":
+		return probeBindings(out)
 	case len(args) == 3 && args[0] == "generate", len(args) == 4 && args[0] == "maintain":
 		seed, seedErr := strconv.ParseUint(args[1], 10, 64)
 		count, countErr := strconv.Atoi(args[2])
