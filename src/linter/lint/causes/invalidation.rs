@@ -56,8 +56,8 @@ impl Damage {
         }
     }
 
-    /// Whether a finding about `item`, which is the damaged profile or uses it, reads what is unknown.
-    pub(super) fn is_read_by(&self, finding: &Reported, item: &DecodedObject<'_>) -> bool {
+    /// Whether a finding about the damaged profile, or about one of its users, reads what is unknown.
+    pub(super) fn is_read_by(&self, finding: &Reported, lookup: Option<&ErrorScope>) -> bool {
         let scope = match self {
             Self::UnreadableValue => {
                 return finding.rule == unknown_profile::RULE.name
@@ -68,7 +68,7 @@ impl Damage {
             | Self::MissingProviderImages(scope)
             | Self::InvalidName(scope) => scope,
         };
-        find_lookup(finding, item).is_some_and(|lookup| is_in_list(&lookup, scope))
+        lookup.is_some_and(|lookup| is_in_list(lookup, scope))
     }
 }
 
@@ -92,7 +92,7 @@ fn find_marked_path(finding: &Reported, item: &DecodedObject<'_>) -> FieldPath {
 }
 
 /// Returns the entries that were looked up for a finding, unless it is about its own value alone.
-fn find_lookup(finding: &Reported, item: &DecodedObject<'_>) -> Option<ErrorScope> {
+pub(super) fn find_lookup(finding: &Reported, item: &DecodedObject<'_>) -> Option<ErrorScope> {
     if is_structural(finding) || finding.origin == Origin::Static {
         return None;
     }

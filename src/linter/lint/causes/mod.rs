@@ -19,7 +19,7 @@ use std::collections::HashMap;
 
 use self::budget::Budget;
 use self::fields::{MissingField, move_field};
-use self::invalidation::Damage;
+use self::invalidation::{Damage, find_lookup};
 use self::proposal::{Basis, Proposal, find_suggestion, is_structural, may_be_cause};
 use self::spellings::{Spellings, read_name};
 use self::tracer::{State, Tracer};
@@ -147,7 +147,10 @@ impl<'a> Stages<'_, 'a> {
                 && finding.severity == Severity::Error
                 && let Some(damage) = Damage::find(finding, profile)
             {
-                damages.entry(finding.subject_id()).or_default().push((index, damage));
+                let known = damages.entry(finding.subject_id()).or_default();
+                if known.len() < MAX_SEARCHES {
+                    known.push((index, damage));
+                }
             }
         }
         for index in 0..self.tracer.findings.len() {
@@ -170,8 +173,9 @@ impl<'a> Stages<'_, 'a> {
         let profiles = self.list_profiles(item);
         let ids = profiles.iter().filter_map(|profile| profile.known_subject()).map(SubjectId::new);
         let mut candidates = ids.filter_map(|id| damages.get(&id)).flatten();
-        let Some((cause, damage)) =
-            candidates.find(|(cause, damage)| *cause != index && damage.is_read_by(finding, item))
+        let lookup = find_lookup(finding, item);
+        let Some((cause, damage)) = candidates
+            .find(|(cause, damage)| *cause != index && damage.is_read_by(finding, lookup.as_ref()))
         else {
             return;
         };
