@@ -10,6 +10,7 @@ use crate::base::machine_catalog::{
     CapabilityColumn, ColumnValue, FieldColumn, MachineCatalog, MachineFacts,
 };
 use crate::base::model::schema::extensions::{azure, gcp, openstack};
+use crate::base::secrets::mask_cell;
 use crate::base::spreadsheet::{Row, RowError, Spreadsheet};
 use crate::gardener::provider::machine_names::MachineName;
 
@@ -112,6 +113,8 @@ pub(super) fn read_rows(text: &str, collector: &mut Collector<'_>) -> io::Result
         let mut available = MachineFacts::default();
         for (column, cell) in columns.iter().zip(&cells).filter(|(_, cell)| !cell.is_empty()) {
             let target = if *column == Column::AvailableCpu { &mut available } else { &mut facts };
+            // A secret is no fact about hardware, and messages quote the cells that they cannot use.
+            let cell = &mask_cell(cell);
             column
                 .read(cell, target)
                 .map_err(|expected| fail(line, &format!("{} is not {expected}", quoted(cell))))?;

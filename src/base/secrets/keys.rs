@@ -41,18 +41,15 @@ const SECRET_WORDS: [&str; 3] = ["secret", "secretgenerator", "secrets"];
 const STRING_DATA: &str = "stringdata";
 const AUTHORIZATION: &str = "authorization";
 const WEBHOOK: &str = "webhook";
+pub(super) const SIGNATURE_PREFIX: &str = "sig";
 /// Endings that say how a credential is written, as in `passwordHash` or `client-key-data`.
 const ENCODING_WORDS: [&str; 8] = ["b", "base", "data", "hash", "json", "pem", "txt", "value"];
-/// Endings of keys that name a Secret without holding it.
-const REFERENCE_WORDS: [&str; 7] = [
-    "credentialsref",
-    "existingsecret",
-    "imagepullsecrets",
-    "keyref",
-    "secretname",
-    "secretnamespace",
-    "secretref",
-];
+/// Endings of keys that refer to a Secret without holding it.
+const REFERENCE_WORDS: [&str; 5] =
+    ["credentialsref", "existingsecret", "imagepullsecrets", "keyref", "secretref"];
+/// Like [`REFERENCE_WORDS`], for a reference that is one string.
+const NAME_WORDS: [&str; 4] =
+    ["secretname", "secretnamespace", "secretreferencename", "secretresourcename"];
 /// Endings that only resemble a credential. The last two are settings in Gardener's API.
 const LOOKALIKES: [&str; 4] = ["bypass", "compass", "etcdencryptionkey", "httptokens"];
 const PUBLIC_SECTIONS: [&str; 11] = [
@@ -76,8 +73,10 @@ pub(super) enum KeyRole {
     Credential,
     Secret,
     Reference,
+    SecretName,
     /// Identifies an object.
     Identity,
+    Metadata,
     Data,
     StringData,
     Value,
@@ -98,16 +97,18 @@ impl KeyRole {
         let stem = &key[..key.len() - encoding.len()];
         let ends_with = |words: &[&str]| find_ending(stem, words).is_some();
         match key.as_str() {
-            "apiversion" | "kind" | "metadata" | "name" | "namespace" => Self::Identity,
+            "apiversion" | "kind" | "name" | "namespace" => Self::Identity,
+            "metadata" => Self::Metadata,
             "data" => Self::Data,
             STRING_DATA => Self::StringData,
             "value" => Self::Value,
             key if PUBLIC_SECTIONS.contains(&key) => Self::PublicSection,
             _ if ends_with(&LOOKALIKES) => Self::Other,
             _ if ends_with(&REFERENCE_WORDS) => Self::Reference,
+            _ if ends_with(&NAME_WORDS) => Self::SecretName,
             _ if ends_with(&SECRET_WORDS) => Self::Secret,
             _ if ends_with(&CREDENTIAL_WORDS) => Self::Credential,
-            _ if ends_with(&[AUTHORIZATION]) => Self::Authorization,
+            _ if ends_with(&[AUTHORIZATION, "authorizationheader"]) => Self::Authorization,
             key if key.contains(WEBHOOK) => Self::Webhook,
             _ => Self::Other,
         }
@@ -123,6 +124,18 @@ fn find_ending<'w>(key: &str, words: &[&'w str]) -> Option<&'w str> {
 /// Whether the value of a key or variable with this name is secret.
 pub(super) fn names_credential(name: &str) -> bool {
     matches!(KeyRole::classify(name), KeyRole::Credential | KeyRole::Secret | KeyRole::StringData)
+}
+
+/// Whether this is the name of an HTTP header with credentials.
+pub(super) fn names_authorization(name: &str) -> bool {
+    KeyRole::classify(name) == KeyRole::Authorization
+}
+
+/// Whether this is the parameter with the signature of a URL, such as `sig` or `X-Amz-Signature`.
+pub(super) fn names_signature(parameter: &str) -> bool {
+    let parameter = parameter.to_ascii_lowercase();
+    parameter.rsplit(['_', '-']).next() == Some(SIGNATURE_PREFIX)
+        || parameter.ends_with("signature")
 }
 
 /// Lists every word with which a key can make a value secret. A file without any is not searched.

@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use super::keys::{KeyRole, names_credential};
+use super::keys::{KeyRole, names_authorization, names_credential};
 use super::text::{PRIVATE_KEY_BOUNDARY, declares_secret_kind, is_credential_comment};
 use super::{MapIdentity, Scope, Secrecy, ValueContext};
 use crate::base::sort::StableSort as _;
@@ -86,14 +86,16 @@ fn classify_lines(text: &str, lines: &[Line<'_>], is_secret: bool) -> Vec<Scanne
         }
         if let Some(key) = line.key {
             let name = find_name(lines, index);
-            context = context.enter(key, MapIdentity { is_secret, name, is_dns_config: false });
+            context = context.enter(key, MapIdentity { is_secret, name, ..MapIdentity::default() });
             enclosing.push((line.column, context));
         }
         let is_header = matches!(line.key, Some("apiVersion" | "kind"));
         let value = line.value.trim_matches(['"', '\'', ',']);
         let has_value = value.contains(|c| !"|>-+{}[]~".contains(c)) && value != "null";
-        let has_secret_value =
-            is_in_private_key || has_value && context.classify(value) == Secrecy::Secret;
+        // In flow style, the value of a name can be a map or a list.
+        let holds_secret = context.scope == Scope::SecretName && value.starts_with(['{', '['])
+            || context.classify(value) == Secrecy::Secret;
+        let has_secret_value = is_in_private_key || has_value && holds_secret;
         if value.contains(PRIVATE_KEY_BOUNDARY) {
             is_in_private_key = !text[line.range.clone()].contains("-END ");
         }
@@ -128,9 +130,13 @@ fn find_name<'t>(lines: &[Line<'t>], index: usize) -> Option<&'t str> {
     above
         .take(NAME_REACH)
         .chain(below.take(NAME_REACH))
-        .filter(|other| lines[*other].key == Some("name"))
-        .map(|other| lines[other].value)
-        .find(|name| names_credential(name))
+        .map(|other| &lines[other])
+        .find(|line| match line.key {
+            Some("name") => names_credential(line.value) || names_authorization(line.value),
+            Some("key") => names_authorization(line.value),
+            _ => false,
+        })
+        .map(|line| line.value)
 }
 
 struct Line<'t> {

@@ -41,11 +41,12 @@ impl<'s> MaskedSource<'s> {
         let indices = self.find_section(range.start)..=self.find_section(range.end);
         for section in self.sections[indices].iter_mut().filter(|own| own.secrets.is_none()) {
             let original = &self.source.text()[section.range.clone()];
-            let secrets = if self.source.may_hold_secrets() {
+            let mut secrets = if self.source.may_hold_secrets() {
                 SecretSpans::find(original, false)
             } else {
                 SecretSpans::find_only_logins(original)
             };
+            secrets.extend(self.source.substituted_secrets.find_ranges(original));
             if secrets.has_secrets() {
                 let masked = secrets.mask(&self.text[section.range.clone()]);
                 self.text.to_mut().replace_range(section.range.clone(), &masked);

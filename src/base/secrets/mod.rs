@@ -32,6 +32,9 @@ use crate::base::revisions::Revisions;
 /// What is printed instead of a secret.
 pub(crate) const HIDDEN: &str = "(hidden)";
 
+/// As the first item of a pair, it makes the second one secret.
+const AUTHORIZATION_HEADER: &str = "Authorization";
+
 /// How much of a value must be hidden.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Secrecy {
@@ -58,8 +61,12 @@ enum Scope {
     Public,
     /// A section of Gardener's API whose field `credentials` holds none.
     AboveCredentialSettings,
-    /// That field: the schedule or state of a rotation, or the name of a reference.
+    /// That field: the schedule or state of a rotation.
     CredentialSettings,
+    /// A section of the DNS extension, whose field `credentials` is the name of a reference.
+    DnsSettings,
+    /// A scalar here is the name of a Secret. A map or list may be its content, pasted by mistake.
+    SecretName,
     /// Directly below a key such as `secret`, where `name` identifies a Secret.
     NamedSecret,
     Credential,
@@ -74,6 +81,8 @@ struct MapIdentity<'t> {
     is_dns_config: bool,
     /// As in `{name: API_TOKEN, value: …}`.
     name: Option<&'t str>,
+    /// As in `{key: Authorization, value: …}`.
+    key: Option<&'t str>,
 }
 
 impl<'t> MapIdentity<'t> {
@@ -84,7 +93,12 @@ impl<'t> MapIdentity<'t> {
             is_secret: string("kind") == Some("Secret"),
             is_dns_config: group == Some("service.dns.extensions.gardener.cloud"),
             name: string("name"),
+            key: string("key").or_else(|| string("headerName")),
         }
+    }
+
+    fn is_authorization_header(self) -> bool {
+        self.name.into_iter().chain(self.key).any(keys::names_authorization)
     }
 }
 
@@ -99,7 +113,8 @@ impl ValueContext {
     pub(crate) fn locate(value: Cursor<'_>) -> Self {
         let tree = value.tree();
         let located = value.node().and_then(|node| LocatedValue::at(tree, tree.span(node)));
-        located.map(|located| located.context).unwrap_or_default()
+        let context = located.map(|located| located.context).unwrap_or_default();
+        context.for_values(Revisions::both(value))
     }
 
     /// Returns the context of the value of `key` in a map that has this context.
@@ -110,18 +125,26 @@ impl ValueContext {
             (Scope::SecretData, _) | (_, KeyRole::StringData) => Scope::SecretData,
             (_, KeyRole::Data) if map.is_secret => Scope::SecretData,
             (_, KeyRole::Value) if names_credential() => Scope::Credential,
-            (_, KeyRole::Reference) | (Scope::NamedSecret, KeyRole::Identity) => Scope::Ordinary,
+            _ if matches!(key, "value" | "values" | "headerValue")
+                && map.is_authorization_header() =>
+            {
+                Scope::Credential
+            }
+            (_, KeyRole::Reference)
+            | (Scope::NamedSecret | Scope::SecretName, KeyRole::Metadata) => Scope::Ordinary,
+            (_, KeyRole::SecretName)
+            | (Scope::NamedSecret | Scope::SecretName, KeyRole::Identity) => Scope::SecretName,
+            (_, KeyRole::Identity) if self.key == KeyRole::Reference => Scope::SecretName,
+            (Scope::DnsSettings, _) if key == "credentials" => Scope::SecretName,
             (Scope::AboveCredentialSettings, _) if key == "credentials" => {
                 Scope::CredentialSettings
             }
             (Scope::CredentialSettings, _) => Scope::CredentialSettings,
             (_, KeyRole::Secret) => Scope::NamedSecret,
-            (_, KeyRole::Credential) | (Scope::NamedSecret | Scope::Credential, _) => {
-                Scope::Credential
-            }
-            _ if matches!(key, "autoRotation" | "status") || map.is_dns_config => {
-                Scope::AboveCredentialSettings
-            }
+            (_, KeyRole::Credential)
+            | (Scope::SecretName | Scope::NamedSecret | Scope::Credential, _) => Scope::Credential,
+            _ if map.is_dns_config => Scope::DnsSettings,
+            _ if matches!(key, "autoRotation" | "status") => Scope::AboveCredentialSettings,
             (_, KeyRole::PublicSection) => Scope::Public,
             (Scope::Public, _) => Scope::Public,
             _ => Scope::Ordinary,
@@ -132,8 +155,24 @@ impl ValueContext {
     /// Returns the context of an item in a list that has this context. `previous` is the text of the
     /// item before it, which may be a flag such as `--password`.
     fn enter_item(self, previous: &str) -> Self {
-        if text::is_credential_flag(previous) {
-            Self { scope: self.scope.max(Scope::Credential), ..self }
+        if text::is_credential_flag(previous) || previous == AUTHORIZATION_HEADER {
+            self.as_credential()
+        } else if self.scope == Scope::SecretName {
+            Self { scope: Scope::NamedSecret, ..self }
+        } else {
+            self
+        }
+    }
+
+    fn as_credential(self) -> Self {
+        Self { scope: self.scope.max(Scope::Credential), ..self }
+    }
+
+    /// Returns the context for the two revisions of a value, into which a secret variable may have
+    /// been substituted.
+    pub(crate) fn for_values(self, values: Revisions<Cursor<'_>>) -> Self {
+        if values.into_iter().any(trees::has_substituted_secret) {
+            self.as_credential()
         } else {
             self
         }
@@ -152,6 +191,8 @@ impl ValueContext {
         let is_bearer_value = match self.key {
             KeyRole::Authorization => true,
             KeyRole::Webhook => text.contains("://"),
+            // The state of a rotation has a section for each credential, and never its value.
+            KeyRole::Credential | KeyRole::Secret => self.scope == Scope::CredentialSettings,
             _ => false,
         };
         if text::is_inert(text) {
@@ -168,4 +209,14 @@ impl ValueContext {
     fn holds_credentials(self) -> bool {
         matches!(self.scope, Scope::NamedSecret | Scope::Credential | Scope::SecretData)
     }
+}
+
+/// Whether reports hide the value of a variable.
+pub(crate) fn is_secret_variable(name: &str, value: &str) -> bool {
+    ValueContext::default().enter(name, MapIdentity::default()).classify(value) == Secrecy::Secret
+}
+
+/// Returns a cell of a list as a message may quote it.
+pub(crate) fn mask_cell(cell: &str) -> String {
+    ManifestText::new(ValueContext::default(), cell.to_owned()).to_string()
 }

@@ -2,7 +2,7 @@
 
 use std::sync::LazyLock;
 
-use super::keys::list_sensitive_words;
+use super::keys::{SIGNATURE_PREFIX, list_sensitive_words};
 use super::text::{BEARER_PREFIX, PRIVATE_KEY_BOUNDARY};
 use crate::base::source::Source;
 
@@ -21,7 +21,7 @@ struct WordTable {
 
 static WORDS: LazyLock<WordTable> = LazyLock::new(|| {
     let words: Vec<u64> = list_sensitive_words()
-        .chain([BEARER_PREFIX, PRIVATE_KEY_BOUNDARY])
+        .chain([BEARER_PREFIX, PRIVATE_KEY_BOUNDARY, SIGNATURE_PREFIX])
         .map(|word| word.bytes().filter(u8::is_ascii_alphabetic).fold(0, push_letter))
         .collect();
     let mut endings = vec![0; ENDING_MASK as usize + 1];
@@ -77,6 +77,7 @@ pub(super) fn may_hold_secrets(text: &str) -> bool {
 impl Source {
     /// Returns `false` only if the file has no secret, apart from logins.
     pub(crate) fn may_hold_secrets(&self) -> bool {
-        *self.has_sensitive_words.get_or_init(|| may_hold_secrets(self.text()))
+        !self.substituted_secrets.is_empty()
+            || *self.has_sensitive_words.get_or_init(|| may_hold_secrets(self.text()))
     }
 }

@@ -2,6 +2,7 @@
 
 use std::ops::Range;
 
+use super::ValueContext;
 use super::lines::{ScannedLine, scan_lines};
 use super::logins::find_logins;
 use super::prefilter::may_hold_secrets;
@@ -90,20 +91,63 @@ impl SecretSpans {
     }
 
     fn add_scalars(&mut self, text: &str, document: &YamlDocument<'_>) {
-        let root = LocatedValue::root(&document.tree);
-        for value in root.into_iter().flat_map(LocatedValue::list_secrets) {
+        let Some(root) = LocatedValue::root(&document.tree) else {
+            return;
+        };
+        root.visit(|value, key| {
+            let is_secret = value.is_secret_where_written();
             let range = document.tree.span(value.node).range();
-            let written = text.get(range.clone()).unwrap_or_default();
-            // A block of text, such as a patch, can have a secret in one line and a version in another.
-            if written.contains('\n') && !value.context.holds_credentials() {
-                let lines = scan_lines(text, range.clone());
-                if lines.iter().any(|line| line.has_secret_value) {
-                    self.add_lines(&lines, true);
-                    continue;
-                }
+            if let Some(key) = key
+                && value.context.holds_credentials()
+            {
+                let key_end = document.tree.span(key).range().end;
+                self.add_rest_of_line(text, key_end, is_secret.then_some(range.end));
             }
-            self.secret.push(range);
+            if is_secret {
+                self.add_secret_value(text, range, value.context);
+            }
+        });
+    }
+
+    fn add_secret_value(&mut self, text: &str, range: Range<usize>, context: ValueContext) {
+        let written = text.get(range.clone()).unwrap_or_default();
+        // A block of text, such as a patch, can have a secret in one line and a version in another.
+        if written.contains('\n') && !context.holds_credentials() {
+            let lines = scan_lines(text, range.clone());
+            if lines.iter().any(|line| line.has_secret_value) {
+                return self.add_lines(&lines, true);
+            }
         }
+        self.secret.push(range);
+    }
+
+    /// YAML reads a part of an unquoted password as a tag, an anchor or a comment, none of which is in
+    /// the value. `secret_end` is the end of the value, if that is secret.
+    fn add_rest_of_line(&mut self, text: &str, key_end: usize, secret_end: Option<usize>) {
+        let following = text.get(key_end..).unwrap_or_default();
+        let Some(following) = following.trim_start_matches(' ').strip_prefix(':') else {
+            return;
+        };
+        let following = following.trim_start_matches([' ', '\t']);
+        let start = text.len() - following.len();
+        let after_value = secret_end.and_then(|end| text.get(end..)).unwrap_or_default();
+        // In flow style, a comma ends the value. One that separates two entries is followed by a space.
+        let is_split = after_value
+            .strip_prefix(',')
+            .is_some_and(|rest| rest.starts_with(char::is_alphanumeric));
+        if is_split
+            || following.starts_with(['!', '&', '*', '#'])
+            || after_value.trim_start_matches([' ', '\t']).starts_with('#')
+        {
+            self.secret
+                .push(start..start + following.find(['\n', '\r']).unwrap_or(following.len()));
+        }
+    }
+
+    /// Adds secrets that only the caller knows.
+    pub(super) fn extend(&mut self, ranges: Vec<Range<usize>>) {
+        self.secret.extend(ranges);
+        self.secret = merge(std::mem::take(&mut self.secret));
     }
 
     fn add_lines(&mut self, lines: &[ScannedLine], is_confidential: bool) {

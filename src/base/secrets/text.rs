@@ -1,6 +1,6 @@
 //! Recognizes credentials within a string, such as a command line or a configuration file.
 
-use super::keys::names_credential;
+use super::keys::{names_authorization, names_credential, names_signature};
 use crate::base::short_strings::find_any;
 
 pub(super) const PRIVATE_KEY_BOUNDARY: &str = "PRIVATE KEY-----";
@@ -22,14 +22,25 @@ pub(super) fn contains_credential(text: &str) -> bool {
         return false;
     }
     let names_variable = |assignment: Assignment<'_>| {
-        assignment.key == "name" && names_credential(assignment.first_word())
+        let name = assignment.first_word();
+        assignment.key == "name" && (names_credential(name) || names_authorization(name))
     };
     text.contains(PRIVATE_KEY_BOUNDARY)
         || text.contains(BEARER_PREFIX)
         || passes_credential_flag(text)
+        || has_basic_login(text)
         || list_assignments(text).any(Assignment::is_credential)
         || list_assignments(text).any(names_variable) && has_key(text, "value")
         || declares_secret_kind(text) && has_key(text, "data")
+}
+
+/// Whether a text has a header without a separator, as in nginx's `Authorization "Basic …"`.
+fn has_basic_login(text: &str) -> bool {
+    text.match_indices("Basic ").any(|(index, _)| {
+        let before =
+            text[..index].trim_end_matches(|c| QUOTES.contains(&c) || c == ' ' || c == ',');
+        before.split_whitespace().next_back().is_some_and(names_authorization)
+    })
 }
 
 /// Whether the argument after this one is a credential.
@@ -72,6 +83,7 @@ pub(super) fn has_credential_key(text: &str) -> bool {
 #[derive(Clone, Copy)]
 struct Assignment<'t> {
     key: &'t str,
+    separator: &'t str,
     /// The rest of the text.
     value: &'t str,
 }
@@ -85,15 +97,23 @@ impl<'t> Assignment<'t> {
     }
 
     fn is_credential(self) -> bool {
-        names_credential(self.key) && !is_inert(self.first_word())
+        let is_signature = self.separator == "=" && names_signature(self.key);
+        (names_credential(self.key) || is_signature || self.is_authorization_header())
+            && !is_inert(self.first_word())
+    }
+
+    /// A section named `authorization` has a map as its value.
+    fn is_authorization_header(self) -> bool {
+        let value = self.value.trim_start_matches(' ');
+        names_authorization(self.key) && !value.starts_with(['\n', '\r', '{', '#'])
     }
 }
 
 fn list_assignments(text: &str) -> impl Iterator<Item = Assignment<'_>> {
-    text.match_indices([':', '=']).map(|(index, _)| {
+    text.match_indices([':', '=']).map(|(index, separator)| {
         let before = text[..index].trim_end_matches(|c| QUOTES.contains(&c) || c == ' ');
         let prefix = before.trim_end_matches(|c: char| c.is_alphanumeric() || "_.-".contains(c));
-        Assignment { key: &before[prefix.len()..], value: &text[index + 1..] }
+        Assignment { key: &before[prefix.len()..], separator, value: &text[index + 1..] }
     })
 }
 

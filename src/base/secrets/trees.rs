@@ -4,6 +4,7 @@ use std::collections::HashSet;
 use std::ops::Range;
 
 use super::{MapIdentity, Secrecy, ValueContext};
+use crate::base::model::cursor::Cursor;
 use crate::base::source::Span;
 use crate::base::yaml::{NodeId, NodeKind, NodeValue, Tree};
 
@@ -74,41 +75,82 @@ impl<'t> LocatedValue<'t> {
             return false;
         };
         !matches!(self.tree.value(node), NodeValue::Null | NodeValue::Bool(_))
-            && self.context.classify(text) == Secrecy::Secret
+            && (self.context.classify(text) == Secrecy::Secret
+                || self.tree.substituted_secrets.occur_in(text))
+    }
+
+    /// Whether this is a password in braces, which YAML reads as a map whose keys have no values.
+    fn is_misread_as_map(self) -> bool {
+        let NodeKind::Mapping(pairs) = self.tree.node(self.node).kind else {
+            return false;
+        };
+        self.context.holds_credentials()
+            && !pairs.is_empty()
+            && pairs.iter().all(|(_, value)| self.tree.value(*value) == NodeValue::Null)
     }
 
     /// Lists the secret scalars in this value, including those of duplicate keys.
     pub(crate) fn list_secrets(self) -> Vec<Self> {
-        let tree = self.tree;
         let mut secrets = Vec::new();
+        self.visit(|value, _| {
+            if value.is_secret_where_written() {
+                secrets.push(value);
+            }
+        });
+        secrets
+    }
+
+    pub(super) fn is_secret_where_written(self) -> bool {
+        let is_alias = matches!(self.tree.node(self.node).kind, NodeKind::Alias(_));
+        !is_alias && (self.is_secret() || self.is_misread_as_map())
+    }
+
+    /// Calls `visitor` with this value and each one in it, and with the key that it is written under.
+    pub(super) fn visit(self, mut visitor: impl FnMut(Self, Option<NodeId>)) {
+        let tree = self.tree;
         let mut followed_aliases = HashSet::new();
-        let mut pending = vec![self];
-        while let Some(value) = pending.pop() {
+        let mut pending = vec![(self, None)];
+        while let Some((value, key)) = pending.pop() {
+            visitor(value, key);
             match tree.node(value.node).kind {
                 NodeKind::Mapping(pairs) => {
                     let map = value.identify();
-                    pending.extend(pairs.iter().map(|(key, node)| Self {
-                        tree,
-                        node: *node,
-                        context: value.context.enter(tree.key(*key), map),
-                    }));
+                    for (key, node) in pairs {
+                        let context = value.context.enter(tree.key(*key), map);
+                        pending.push((Self { tree, node: *node, context }, Some(*key)));
+                    }
                 }
                 NodeKind::Sequence(items) => {
-                    pending.extend(
-                        (0..items.len()).filter_map(|index| value.enter_item(items, index)),
-                    );
+                    let items = (0..items.len()).filter_map(|index| value.enter_item(items, index));
+                    pending.extend(items.map(|item| (item, None)));
                 }
                 NodeKind::Alias(Some(node)) => {
                     if followed_aliases.insert((node, value.context)) {
-                        pending.push(Self { node, ..value });
+                        pending.push((Self { node, ..value }, None));
                     }
                 }
-                NodeKind::Scalar { .. } if value.is_secret() => secrets.push(value),
                 NodeKind::Scalar { .. } | NodeKind::Alias(None) => {}
             }
         }
-        secrets
     }
+}
+
+/// Whether a secret variable has been substituted anywhere in a value.
+pub(super) fn has_substituted_secret(value: Cursor<'_>) -> bool {
+    let tree = value.tree();
+    let Some(node) = value.node() else {
+        return false;
+    };
+    if tree.substituted_secrets.is_empty() {
+        return false;
+    }
+    let mut is_found = false;
+    LocatedValue { tree, node, context: ValueContext::default() }.visit(|value, _| {
+        if let NodeKind::Scalar { text, .. } = tree.node(value.node).kind {
+            is_found |= tree.substituted_secrets.occur_in(text);
+        }
+    });
+    is_found
 }
 
 /// Returns the position of the child in which `span` starts, or else of the one before it.

@@ -125,6 +125,14 @@ fn mask_json(context: ValueContext, value: &Value) -> Value {
         Value::Array(items) => {
             enter_items(context, items).map(|(context, item)| mask_json(context, item)).collect()
         }
+        // YAML reads a password in braces as a map whose keys have no values.
+        Value::Object(fields)
+            if context.holds_credentials()
+                && !fields.is_empty()
+                && fields.values().all(Value::is_null) =>
+        {
+            HIDDEN.into()
+        }
         Value::Object(fields) => {
             let map = identify(value);
             fields

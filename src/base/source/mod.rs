@@ -5,6 +5,7 @@ mod helm_feature;
 mod helm_origin;
 mod line_origins;
 mod revisions;
+mod substituted_secrets;
 mod substitution;
 pub(crate) mod units;
 
@@ -22,6 +23,7 @@ use crate::base::release::GardenerRelease;
 pub(crate) use helm_feature::{HelmFeature, HelmFeatureUse};
 pub(crate) use line_origins::{FilePosition, LineOrigins};
 pub(crate) use revisions::FileChange;
+pub(crate) use substituted_secrets::SubstitutedSecrets;
 pub(crate) use substitution::Substitution;
 
 /// A half-open byte range in a source file.
@@ -146,6 +148,7 @@ pub struct Source {
     /// Whether a confidential file is only used as a template of a chart, and never as values.
     pub(crate) is_chart_template: bool,
     pub(crate) substitution: Substitution,
+    pub(crate) substituted_secrets: SubstitutedSecrets,
     pub(crate) helm_feature: Option<Arc<HelmFeatureUse>>,
     stored: Option<Arc<StoredText>>,
     /// The positions in the file, if the text is an example that was converted to a manifest.
@@ -345,6 +348,7 @@ impl Source {
             is_confidential: self.is_confidential,
             is_chart_template: self.is_chart_template,
             substitution: self.substitution,
+            substituted_secrets: self.substituted_secrets.clone(),
             helm_feature: self.helm_feature.clone(),
             release: self.release,
             shoot_gates: self.shoot_gates,

@@ -7,7 +7,7 @@ use std::sync::OnceLock;
 
 use super::resolve::may_be_typed;
 use crate::base::short_strings::bytes_equal;
-use crate::base::source::{Span, Substitution};
+use crate::base::source::{Span, SubstitutedSecrets, Substitution};
 
 /// A node of one [`Tree`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -273,6 +273,7 @@ pub struct Tree<'s> {
     pub(crate) json: bool,
     /// Which placeholders stand for unknown values.
     pub(crate) substitution: Substitution,
+    pub(crate) substituted_secrets: SubstitutedSecrets,
     side_tables: Option<Box<SideTables>>,
     /// Caches [`Tree::has_null_items`].
     pub(super) null_items: OnceLock<bool>,
@@ -332,6 +333,7 @@ impl<'s> Tree<'s> {
             root: self.root,
             json: self.json,
             substitution: self.substitution,
+            substituted_secrets: self.substituted_secrets,
             side_tables: self.side_tables,
             null_items: self.null_items,
         }

@@ -159,7 +159,7 @@ impl<'a> CauseCollector<'_, 'a> {
         let is_whole =
             values.iter().any(|value| value.is_null()) && keys.iter().any(|key| *key == "kind");
         if keys.is_empty() || is_whole {
-            return self.add_difference(trigger, path, context, fields, values);
+            return self.add_difference(trigger, path, context.for_values(fields), fields, values);
         }
         for key in keys {
             self.compare_values(

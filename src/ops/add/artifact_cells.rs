@@ -8,6 +8,7 @@ use crate::analysis::resolution::image_locations::ImageReferenceField;
 use crate::base::limit::Limit;
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::version::Version;
+use crate::base::secrets::mask_cell;
 use crate::gardener::capability::ARCHITECTURE;
 use crate::gardener::provider::lookup::references::are_different_releases;
 use crate::gardener::provider::lookup::syntax::{ReferenceSyntax, find_defect, find_mismatch};
@@ -104,7 +105,7 @@ pub(super) fn describe_invalid_reference(
             find_defect(value, syntax).or_else(|| find_mismatch(value, slot.value, syntax))?;
         Some(format!(
             "{} in column `{}` cannot be an image: it {defect}",
-            messages::quoted(value),
+            messages::quoted(&mask_cell(value)),
             slot.field
         ))
     })

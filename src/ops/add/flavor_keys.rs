@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::resolution::image_locations::ImageReferenceField;
 use crate::base::model::cloudprofile::CloudProfile;
+use crate::base::secrets::mask_cell;
 use crate::base::yaml::NodeValue;
 use crate::gardener::capability::ARCHITECTURE;
 
@@ -103,7 +104,7 @@ pub(super) fn find_replaced<'k>(
 /// Returns `architecture=amd64, bootMode=uefi`.
 pub(super) fn format_values(flavor: &FlavorKey) -> String {
     let parts = flavor.iter().map(|(name, values)| {
-        format!("{name}={}", values.iter().map(String::as_str).collect::<Vec<_>>().join(" "))
+        format!("{name}={}", Vec::from_iter(values.iter().map(|value| mask_cell(value))).join(" "))
     });
     parts.collect::<Vec<_>>().join(", ")
 }

@@ -5,8 +5,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde_json::Value;
 
 use crate::analysis::embedded::string_field;
+use crate::base::secrets::is_secret_variable;
 use crate::base::sort::StableSort as _;
-use crate::base::yaml::{self, NodeValue, Tree};
+use crate::base::yaml::{self, NodeKind, NodeValue, Tree};
 use crate::input::landscapes::files::content::parse_documents;
 use crate::input::landscapes::files::hunks::first_word;
 use crate::input::landscapes::rendering::expressions::{Environment, expand};
@@ -83,6 +84,25 @@ impl Variables {
             }
         }
         result + &self.substitute_text(&text[end..])
+    }
+
+    /// Lists the values of the secret variables in a manifest, and the scalars that they become part
+    /// of. An expression such as `${TOKEN^^}` changes a value beyond recognition.
+    pub(crate) fn list_secret_values(&self, text: &str) -> Vec<String> {
+        let mut secrets = Vec::new();
+        let mut values = self.values.clone();
+        for (name, value) in &mut values {
+            if text.contains(name.as_str()) {
+                secrets.extend(value.take_if(|value| is_secret_variable(name, value)));
+            }
+        }
+        if secrets.is_empty() {
+            return secrets;
+        }
+        let withheld = Self { values, secrets: BTreeMap::new(), ..*self };
+        let public = list_scalars(&withheld.substitute(text));
+        secrets.extend(list_scalars(&self.substitute(text)).difference(&public).cloned());
+        secrets
     }
 
     /// A build drops the quotes that a string does not need, so the result can change its type.
@@ -176,6 +196,18 @@ impl Environment for Evaluation<'_> {
             ));
         }
     }
+}
+
+fn list_scalars(text: &str) -> BTreeSet<String> {
+    let mut scalars = BTreeSet::new();
+    for document in yaml::read(text) {
+        for node in document.tree.ids() {
+            if let NodeKind::Scalar { text, .. } = document.tree.node(node).kind {
+                scalars.insert(text.to_owned());
+            }
+        }
+    }
+    scalars
 }
 
 fn is_disabled(tree: &Tree<'_>) -> bool {

@@ -23,6 +23,7 @@ use crate::analysis::messages;
 use crate::analysis::resolution::image_locations::ImageReferenceField;
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::path::FieldPath;
+use crate::base::secrets::mask_cell;
 use crate::gardener::capability::{ARCHITECTURE, ARCHITECTURES};
 use crate::gardener::matching::Matcher;
 
@@ -103,8 +104,10 @@ fn find_regional_mapping(slot: &ImageReferenceField<'_>) -> Option<FieldPath> {
 }
 
 fn describe_target(region: Option<&str>, flavor: &FlavorKey) -> String {
-    let region =
-        region.map_or_else(|| "the global image".to_owned(), |name| format!("region {name}"));
+    let region = region.map_or_else(
+        || "the global image".to_owned(),
+        |name| format!("region {}", mask_cell(name)),
+    );
     if flavor.is_empty() { region } else { format!("{region}, {}", format_values(flavor)) }
 }
 
@@ -117,7 +120,10 @@ fn describe_flavor_error(error: RowFlavorError, key: &str) -> String {
             format!("ambiguous row: {key} matches {count} flavors; add their capability values")
         }
         RowFlavorError::UndefinedValue { capability, value } => {
-            format!("unknown row: `machineCapabilities` does not define {capability}={value}")
+            format!(
+                "unknown row: `machineCapabilities` does not define {capability}={}",
+                mask_cell(&value)
+            )
         }
         RowFlavorError::MissingCapability(name) => {
             format!("missing `{name}` for the new flavor in {key}")
@@ -201,7 +207,8 @@ impl<'a> ArtifactMatcher<'a> {
 
     fn note(&mut self, subject: &str, names: BTreeSet<&str>) {
         if !names.is_empty() {
-            let names = messages::quoted_short_list(names, MAX_LISTED);
+            let names: Vec<String> = names.into_iter().map(mask_cell).collect();
+            let names = messages::quoted_short_list(names.iter().map(String::as_str), MAX_LISTED);
             self.matched.remarks.notes.push(self.locate(format!("{subject}: {names}")));
         }
     }

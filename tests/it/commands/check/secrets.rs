@@ -219,7 +219,12 @@ fn no_report_has_a_secret_from_a_pool_a_label_or_the_settings() {
 #[test]
 fn reports_show_harmless_values() {
     for key in ["rack", "secretName", "tokenLifetime"] {
-        visit_edits(key, |dir, _, text| {
+        visit_edits(key, |dir, name, text| {
+            // A map in place of a Secret's name may be its content.
+            let previous = git(dir.path(), &["show", &format!("HEAD:{name}")]);
+            if [text, &previous].iter().any(|text| text.contains("secretName: {")) {
+                return assert_no_marker(dir, name, text);
+            }
             for format in ["human", "markdown", "html", "json"] {
                 let report = dir.run(&["check", "--expand", "--format", format]).stdout;
                 // JSON does not list the old value of a routine edit.
@@ -234,6 +239,35 @@ fn reports_show_harmless_values() {
 }
 
 #[test]
+fn a_secret_variable_stays_hidden_where_it_is_substituted() {
+    let settings = |revision: u8| {
+        format!(
+            "landscapes: [{{name: live, sources: [path: profile.yaml, path: shoot.yaml], variables: \
+             {{DB_PASSWORD: zq{MARKER}{revision}, HOST: host{revision}}}}}]\n"
+        )
+    };
+    let shoot = fixture("shoot.yaml").replace("type: aws", "type: example");
+    for placement in [
+        "      providerConfig:\n        auth: ${DB_PASSWORD}\n",
+        "      providerConfig:\n        logins:\n        - bot/${DB_PASSWORD^^}\n",
+        "      labels:\n        login: ${DB_PASSWORD}\n",
+        "  purpose: ${DB_PASSWORD}\n",
+    ] {
+        let extension =
+            "  extensions:\n  - type: audit\n    providerConfig:\n      host: ${HOST}\n";
+        let dir = Dir::with(&[
+            (".cpcap.yaml", &settings(1)),
+            ("profile.yaml", &fixture("profile.yaml").replace("type: aws", "type: example")),
+            ("shoot.yaml", &format!("{shoot}{placement}{extension}")),
+        ]);
+        commit(&dir);
+        assert_no_marker(&dir, ".cpcap.yaml", &settings(2));
+        let report = dir.run(&["check", "--expand"]).stdout;
+        assert!(report.contains("host1 → host2"), "{report}");
+    }
+}
+
+#[test]
 fn a_changed_address_keeps_its_host() {
     let shoot = fixture("shoot.yaml");
     let dir = plain_repository(&[]);
@@ -242,6 +276,7 @@ fn a_changed_address_keeps_its_host() {
         ("url: bot:SECRET@git.example:22", "(hidden)@git.example:22"),
         ("url: https://ci-token:SECRET@git.example/a", "https://(hidden)@git.example/a"),
         ("url: https://git.example/a?token=SECRET", "https://git.example/(hidden)"),
+        ("url: https://git.example/a?sp=r&sig=SECRET", "https://git.example/(hidden)"),
         ("webhook: https://chat.example/SECRET", "https://chat.example/(hidden)"),
         ("url: https://git.example?token=a@SECRET", "url: (hidden)"),
         ("password: https://SECRET/a", "password: (hidden)"),

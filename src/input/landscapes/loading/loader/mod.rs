@@ -284,12 +284,17 @@ impl<'a> ManifestLoader<'a> {
         }
         let path = self.head.relative_path(Path::new(source.path()));
         self.cache.substituted_paths.extend(path);
-        self.replace_text(input, variables.substitute(source.text()))
+        let mut substituted = source.with_text(variables.substitute(source.text()));
+        substituted.substituted_secrets.extend(variables.list_secret_values(source.text()));
+        self.add_modified(substituted)
     }
 
     /// Returns a manifest as a deployer modifies it.
     pub(crate) fn replace_text(&mut self, input: InputFile, text: String) -> InputFile {
-        let source = self.sources.get(input.file).with_text(text);
+        self.add_modified(self.sources.get(input.file).with_text(text))
+    }
+
+    fn add_modified(&mut self, source: Source) -> InputFile {
         self.add_generated(match source.rendered_from() {
             Some(_) => source,
             None => source.rendered(Arc::new([])),
