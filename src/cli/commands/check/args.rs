@@ -11,9 +11,10 @@ use crate::input::settings::args::SettingsArgs;
 /// Check a branch before it is merged; to compare two files, use `diff`.
 ///
 /// Lints and compares the manifests in the merge base and the work tree. Helm charts, Kustomize
-/// overlays, and Flux and Argo CD objects are rendered first. Fails if the API server would reject
-/// the change, if it adds an error, if it harms an existing Shoot, or if the result is unknown. An
-/// error that the base already has fails the check only if the change edits that object.
+/// overlays, and Flux and Argo CD objects are rendered first; run `cpcap init` once to set that up.
+/// Fails if the API server would reject the change, if it adds an error, if it harms an existing
+/// Shoot, or if the result is unknown. An error that the base already has fails the check only if
+/// the change edits that object.
 #[derive(Debug, Args)]
 #[command(disable_version_flag = true, after_help = EXAMPLES)]
 #[command(mut_arg("quiet", |arg| arg.help("Omit the verdict and the summary")))]

@@ -390,7 +390,9 @@ impl<'a> Workspace<'a> {
             let names: Vec<&str> =
                 self.landscapes.iter().map(|landscape| landscape.name.as_str()).collect();
             CliError::usage(if names.is_empty() {
-                format!("--landscape requires a `landscapes` section in {NAME}")
+                format!(
+                    "--landscape requires a `landscapes` section in {NAME}; `cpcap init` writes one"
+                )
             } else {
                 format!("unknown landscape `{name}` (available: {})", names.join(", "))
             })

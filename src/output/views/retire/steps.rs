@@ -232,6 +232,10 @@ impl RetireReport<'_> {
                 format!("{} still {verb} it", pluralize(self.user_count(), "Shoot"))
             }
             (RetirementState::Removable, _) => "it is already unavailable to new Shoots".to_owned(),
+            (_, Some(end)) if !self.knows_shoots => format!(
+                "the input contains no Shoots, so usage is unknown, and the notice period runs until {}. Pass the Shoots with --with or --stored",
+                messages::format_date(end)
+            ),
             (_, Some(end)) => {
                 format!("the notice period runs until {}", messages::format_date(end))
             }
