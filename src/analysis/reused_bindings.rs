@@ -6,13 +6,10 @@ use std::sync::Arc;
 
 use crate::analysis::Snapshot;
 use crate::analysis::neighbors::Neighbors;
-use crate::analysis::neighbors::object::{CREDENTIALS_BINDING, InputObject, SECRET, literal};
+use crate::analysis::neighbors::bindings::BoundObject;
+use crate::analysis::neighbors::object::{CREDENTIALS_BINDING, InputObject};
 use crate::analysis::neighbors::references::ShootReference;
-use crate::base::model::cursor::Cursor;
 use crate::gardener::shoot::validation::name_migrated_binding;
-
-/// The namespace and name of a Secret or a Quota.
-type BoundObject<'a> = (&'a str, &'a str);
 
 /// What two bindings must have in common to be interchangeable.
 #[derive(PartialEq, Eq, Hash)]
@@ -24,17 +21,11 @@ struct BindingKey<'a> {
 
 impl<'a> BindingKey<'a> {
     /// Returns `None` if a placeholder hides a name.
-    fn read(binding: InputObject<'a>, secret_field: &str) -> Option<Self> {
-        let read_reference = |reference: Cursor<'a>| {
-            let namespace = *reference.field("namespace").string();
-            let namespace = if namespace.is_empty() { binding.namespace } else { namespace };
-            Some((namespace, literal(reference.field("name"))?))
-        };
-        let quotas = binding.get("quotas").list(read_reference);
+    fn read(binding: InputObject<'a>) -> Option<Self> {
         Some(Self {
             namespace: binding.namespace,
-            secret: read_reference(binding.get(secret_field))?,
-            quotas: quotas.iter().copied().collect::<Option<_>>()?,
+            secret: binding.read_credentials()?,
+            quotas: binding.read_quotas()?.into_iter().collect(),
         })
     }
 }
@@ -51,7 +42,7 @@ pub(crate) fn link_reused_bindings(snapshot: &Snapshot<'_>) {
         let shoot = InputObject::from(item);
         if shoot.get(reference.path).is_set()
             && let Some(binding) = neighbors.resolve(shoot, reference)
-            && let Some(key) = BindingKey::read(binding, "secretRef")
+            && let Some(key) = BindingKey::read(binding)
             && let Some(names) = equivalents.get(&key)
             && let Some(name) =
                 names.get(name_migrated_binding(binding.name).as_str()).or_else(|| names.first())
@@ -67,9 +58,7 @@ fn group_credentials_bindings<'a>(
     let mut groups: HashMap<_, BTreeSet<_>> = HashMap::new();
     for index in [&neighbors.manifests, &neighbors.stored] {
         for binding in index.of_kind(CREDENTIALS_BINDING) {
-            if literal(binding.get("credentialsRef.kind")) == Some(SECRET)
-                && let Some(key) = BindingKey::read(*binding, "credentialsRef")
-            {
+            if let Some(key) = BindingKey::read(*binding) {
                 groups.entry(key).or_default().insert(binding.name);
             }
         }

@@ -86,6 +86,12 @@ impl<'a> ProfileEdits<'a> {
         self.is_global || self.reaches_images
     }
 
+    /// Whether a Kubernetes version may be added, removed or rescheduled.
+    pub(crate) fn may_change_kubernetes(&self) -> bool {
+        let mut edited = self.versions.iter().chain(&self.rescheduled);
+        self.is_global || edited.any(|(image, _)| image.is_empty())
+    }
+
     /// Whether an existing machine type may get another provider image for a version.
     pub(crate) fn may_change_provider_image(&self, version: ImageVersion<'_>) -> bool {
         self.is_global || self.modifies_machines || self.is_edited(version)

@@ -111,7 +111,8 @@ impl<'a> NextWindow<'_, 'a> {
             }
             _ => !before.iter().chain(&after).any(takes_effect),
         };
-        if is_same {
+        if is_same || after == Some(NextUpdate::Rejected) && self.is_rejected_for_others(component)
+        {
             return None;
         }
         let mut causes = self.window.rejections.iter().map(|error| &error.cause);
@@ -125,6 +126,24 @@ impl<'a> NextWindow<'_, 'a> {
             conflict: conflict.filter(|_| after == Some(NextUpdate::Rejected)),
             old: before,
             new: after,
+        })
+    }
+
+    /// Whether an update of Kubernetes fails only because of an image, or the other way around.
+    fn is_rejected_for_others(&self, component: Component) -> bool {
+        self.window.rejections.iter().all(|rejection| {
+            let is_about_image = match rejection.cause {
+                RejectionCause::UnknownKubernetesVersion(_)
+                | RejectionCause::InactiveVersion(("", _)) => false,
+                RejectionCause::UnknownImage(_)
+                | RejectionCause::InactiveVersion(_)
+                | RejectionCause::Incompatible(..)
+                | RejectionCause::UnsupportedRuntime(..)
+                | RejectionCause::UnsupportedInPlaceUpdate(_)
+                | RejectionCause::NoArtifact(..) => true,
+                _ => return false,
+            };
+            is_about_image != matches!(component, Component::Image(_))
         })
     }
 

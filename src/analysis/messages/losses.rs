@@ -43,6 +43,11 @@ pub(crate) fn describe_loss(loss: &Loss, machine_types: &str) -> String {
 
 pub(crate) fn explain_loss(loss: &Loss) -> Option<String> {
     let version = image_version(&loss.image, &loss.version);
+    if let Some(constraint) = &loss.unmet_constraint {
+        return Some(format!(
+            "{version} has the kubelet constraint `{constraint}`, and no Kubernetes version that is still offered meets it"
+        ));
+    }
     match &loss.kind {
         LossKind::LastImage(None) | LossKind::LastVersion(None) | LossKind::NewestVersion(None) => {
             Some(format!("nothing replaces {version} there"))
@@ -60,6 +65,9 @@ pub(crate) fn explain_loss(loss: &Loss) -> Option<String> {
 }
 
 pub(crate) fn suggest_remedy(loss: &Loss) -> &'static str {
+    if loss.unmet_constraint.is_some() {
+        return "offer a Kubernetes version that meets the constraint, or an image version without it";
+    }
     match &loss.kind {
         LossKind::LastImage(_) | LossKind::LastVersion(_) | LossKind::NewestVersion(_) => {
             "release a version that runs there, or retire the machine type with `cpcap retire machine-type`"

@@ -3,6 +3,7 @@
 //!
 //! Nothing is decoded, so that indexing a large export costs little.
 
+pub(crate) mod bindings;
 pub(crate) mod object;
 pub(crate) mod references;
 

@@ -131,6 +131,11 @@ impl ShootReference {
         },
     ];
 
+    /// Lists the fields on the path, without its subscripts.
+    pub(crate) fn list_fields(self) -> Vec<&'static str> {
+        self.path.split('.').map(|field| field.trim_end_matches("[]")).collect()
+    }
+
     /// Lists the objects that `owner` names in this field, except those that a placeholder hides.
     pub(crate) fn list_targets(self, owner: InputObject<'_>) -> Vec<ReferenceTarget<'_>> {
         if owner.kind != self.owner {

@@ -7,6 +7,7 @@ pub mod constraint;
 pub(crate) mod cron;
 pub mod cursor;
 pub mod duration;
+pub(crate) mod edit_path;
 pub mod lifecycle;
 pub mod name;
 pub mod namespaced;

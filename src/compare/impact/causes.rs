@@ -6,6 +6,7 @@ use crate::base::model::cloudprofile::{ExpirableVersion, MachineImageVersion};
 use crate::base::model::lifecycle::CurrentClassification;
 use crate::base::model::time::Time;
 use crate::base::revisions::Revisions;
+use crate::compare::impact::maps::ComparedMaps;
 use crate::compare::impact::revision::{
     attribute_listing, list_architectures, machine_key, version_key,
 };
@@ -19,6 +20,7 @@ pub(super) struct ProfileComparison<'c, 'a> {
     pub new: &'c ProfileRevision<'a>,
     pub edits: &'c ProfileEdits<'a>,
     pub vocabulary: &'c [ImpactCause],
+    pub maps: &'c ComparedMaps<'c, 'a>,
     pub now: Time,
 }
 

@@ -39,9 +39,9 @@ impl<'a> ProfileRevision<'a> {
 }
 
 /// Finds what a profile change does to each of its Shoots.
-pub(super) struct ProfileForecasts<'c, 'a> {
+pub(super) struct ProfileForecasts<'f, 'c, 'a> {
     comparison: ProfileComparison<'c, 'a>,
-    forecasters: Revisions<Forecaster<'c, 'a>>,
+    forecasters: Revisions<Forecaster<'f, 'a>>,
     shares_pools: bool,
     /// The results for unchanged Shoots, by their equivalence key.
     shared: Memo<Vec<u8>, (ForecastDifference<'a>, Vec<UpdateChange<'a>>)>,
@@ -65,11 +65,11 @@ struct EditedShootOutcome<'a> {
     updates: Vec<ShootUpdate<'a>>,
 }
 
-impl<'c, 'a> ProfileForecasts<'c, 'a> {
+impl<'f, 'c: 'f, 'a> ProfileForecasts<'f, 'c, 'a> {
     pub(crate) fn new(
         comparison: ProfileComparison<'c, 'a>,
         shoots: usize,
-        provider: Option<&'c ProviderResults>,
+        provider: Option<&'f ProviderResults>,
     ) -> Self {
         let ProfileComparison { old, new, now, .. } = comparison;
         Self {

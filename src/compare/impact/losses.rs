@@ -10,8 +10,6 @@ use crate::base::revisions::{Revisions, Side};
 use crate::base::source::Place;
 use crate::gardener::flavor_map::comparison::{EditTrust, MapComparison, MappedPair};
 use crate::gardener::flavor_map::losses::{Loss, LossKind, LossScope};
-use crate::gardener::flavor_map::{FlavorMap, MapEvidence, list_regions};
-use crate::gardener::provider::lookup::Catalog;
 use crate::gardener::shoot::ImageVersion;
 
 /// A loss with its machine types.
@@ -27,27 +25,19 @@ pub(crate) struct ProfileLoss<'a> {
 
 impl_detach!(ProfileLoss { machine_types; loss, projects, place, profile });
 
-impl ProfileLoss<'_> {
-    /// Whether `check` reports it as `change/unbootable-pair`. In an edited profile, `lint` reports a
-    /// machine type that claims too much.
-    pub(crate) fn has_rule(&self) -> bool {
-        self.loss.failure.as_ref().is_some_and(|own| !own.is_declared || !self.projects.is_empty())
-    }
-
-    /// Whether a change of compatibility or of a provider image describes it.
-    pub(crate) fn has_change(&self) -> bool {
-        self.loss.kind == LossKind::Pair && self.loss.failure.is_none()
-    }
-}
-
 pub(super) fn find_losses<'a>(
     comparison: ProfileComparison<'_, 'a>,
     trust: EditTrust,
 ) -> Vec<ProfileLoss<'a>> {
     let ProfileComparison { old, new, edits, now, .. } = comparison;
     let profiles = Revisions::new(old, new);
-    if !edits.may_change_images() || profiles.into_iter().all(|own| own.usable.inherits_all_pairs())
-    {
+    let has_constraints = profiles.into_iter().any(has_kubelet_constraints);
+    let edits_kubernetes = has_constraints && edits.may_change_kubernetes();
+    // With its own dates for Kubernetes, a child can use any image at other times than its parent.
+    let has_own_dates = has_constraints && profiles.into_iter().any(overrides_kubernetes);
+    let follows_parent =
+        !has_own_dates && profiles.into_iter().all(|profile| profile.usable.inherits_all_pairs());
+    if follows_parent || !edits.may_change_images() && !edits_kubernetes {
         return Vec::new();
     }
     let own_images = profiles
@@ -56,14 +46,19 @@ pub(super) fn find_losses<'a>(
         .map(|own| HashSet::<_>::from_iter(own.into_iter().flatten().map(|(image, _)| image)));
     let scope = LossScope {
         now,
+        edits_kubernetes,
         is_edited: &|version| edits.may_change_provider_image(version),
-        is_own_image: &|image| own_images.as_ref().is_none_or(|own| own.contains(image)),
+        is_own_image: &|image| {
+            has_own_dates || own_images.as_ref().is_none_or(|own| own.contains(image))
+        },
     };
-    let maps = build_maps(profiles);
-    let mut losses = MapComparison { maps: maps.as_ref(), trust }.list_losses(scope);
+    let mut losses = MapComparison { maps: comparison.maps(), trust }.list_losses(scope);
     // A version that cannot be read may be the one that still runs.
     if new.usable.unsettled(&["spec.machineImages"]).is_some() {
         losses.retain(|(loss, _)| loss.kind == LossKind::Pair);
+    }
+    if new.usable.unsettled(&["spec.kubernetes"]).is_some() {
+        losses.retain(|(loss, _)| loss.unmet_constraint.is_none());
     }
     let losses = losses.into_iter().map(|(loss, machine_types)| {
         let entry = version_entry((&loss.image, &loss.version));
@@ -81,10 +76,12 @@ pub(super) fn retain_losing_types<'a>(
     versions: Revisions<ImageVersion<'a>>,
 ) {
     let ProfileComparison { old, new, .. } = comparison;
-    let profiles =
-        Revisions::new(if new.versions.contains_key(&versions.old) { new } else { old }, new);
-    let maps = build_maps(profiles);
-    let maps = MapComparison { maps: maps.as_ref(), trust: EditTrust::None };
+    let (profiles, maps) = if new.versions.contains_key(&versions.old) {
+        (Revisions::both(new), Revisions::both(comparison.new_map()))
+    } else {
+        (Revisions::new(old, new), comparison.maps())
+    };
+    let maps = MapComparison { maps, trust: EditTrust::None };
     let mut by_class = HashMap::new();
     machine_types.retain(|name| {
         let pairs = Revisions::from_fn(|side| {
@@ -103,26 +100,16 @@ pub(super) fn retain_losing_types<'a>(
     });
 }
 
-/// Builds the maps for the regions that both revisions have. Provider images count only if both have them.
-pub(super) fn build_maps<'m, 'a>(
-    profiles: Revisions<&'m ProfileRevision<'a>>,
-) -> Revisions<FlavorMap<'m, 'a>> {
-    let has_config = profiles.old.usable.artifacts.as_ref().is_some_and(|own| own.is_there);
-    let catalogs =
-        profiles.map(|profile| profile.catalog.as_ref()).transpose().filter(|_| has_config);
-    let mut regions = vec![""];
-    if catalogs.into_iter().flatten().any(Catalog::is_regional) {
-        regions = list_regions(profiles.new.matcher);
-        regions.retain(|name| profiles.old.offer.region(name).is_some());
-    }
-    Revisions::from_fn(|side| {
-        let profile = profiles[side];
-        let boot_index =
-            profile.offer.boot_index(|| profile.usable.index_hardware(profile.matcher));
-        let evidence = MapEvidence {
-            boot_index: Some(boot_index),
-            ..MapEvidence::for_selection(catalogs.map(|own| own[side]))
-        };
-        FlavorMap::new(profile.matcher, evidence, regions.clone())
-    })
+fn has_kubelet_constraints(profile: &ProfileRevision<'_>) -> bool {
+    profile
+        .matcher
+        .versions()
+        .iter()
+        .any(|entry| entry.version.kubelet_version_constraint.is_some())
+}
+
+fn overrides_kubernetes(profile: &ProfileRevision<'_>) -> bool {
+    let written = profile.usable.item.body.profile();
+    profile.usable.parent.is_some()
+        && written.is_some_and(|child| !child.kubernetes_versions.is_empty())
 }

@@ -15,6 +15,7 @@ mod invalid_pools;
 mod losses;
 mod lost_properties;
 mod machine_releases;
+mod maps;
 mod merging;
 mod new_versions;
 mod outline;
@@ -436,7 +437,9 @@ pub(crate) fn profile_changes<'a>(
 ) -> ObjectImpact<'a> {
     let CompareOptions { now, trust } = options;
     let vocabulary = revision::classify_capability_changes(old, new);
-    let comparison = causes::ProfileComparison { old, new, edits, vocabulary: &vocabulary, now };
+    let maps = &maps::ComparedMaps::default();
+    let comparison =
+        causes::ProfileComparison { old, new, edits, vocabulary: &vocabulary, maps, now };
     let own_spec = SpecResults::default();
     let spec = shared.spec.unwrap_or(&own_spec);
     let images = shared.images.unwrap_or_else(|| {

@@ -33,7 +33,7 @@ pub(super) fn compare_new_versions<'a>(
     comparison: ProfileComparison<'_, 'a>,
     changes: &mut [Change<'a>],
 ) -> Vec<ReleaseImpact<'a>> {
-    let ProfileComparison { old, new, edits, vocabulary, now } = comparison;
+    let ProfileComparison { old, new, edits, vocabulary, now, .. } = comparison;
     let is_addition = |change: &Change<'_>| {
         (change.kind(), change.list()) == (ImpactKind::Added, Some(ImpactEntryKind::ImageVersion))
     };

@@ -3,7 +3,6 @@
 use std::collections::{HashMap, HashSet};
 
 use super::causes::ProfileComparison;
-use super::losses::build_maps;
 use super::{Change, ImpactKind, ReleaseImpact};
 use crate::base::revisions::Revisions;
 use crate::gardener::flavor_map::comparison::{EditTrust, MapComparison, MappedPair};
@@ -18,8 +17,8 @@ pub(super) fn mark_repairs<'a>(
         return;
     }
     let profiles = Revisions::new(comparison.old, comparison.new);
-    let maps = build_maps(profiles);
-    let comparison = MapComparison { maps: maps.as_ref(), trust };
+    let maps = comparison.maps();
+    let comparison = MapComparison { maps, trust };
     let mut known = HashMap::new();
     let mut is_repair = |machine_type: &str, version: (&'a str, &'a str)| {
         let pairs = profiles.map(|profile| {

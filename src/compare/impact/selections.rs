@@ -8,7 +8,7 @@ use super::{
 };
 use crate::analysis::messages::flavors::name_selection;
 use crate::base::model::lifecycle::Classification;
-use crate::base::revisions::Revisions;
+use crate::base::revisions::{Revisions, Side};
 use crate::gardener::capability::SelectionOutcome;
 use crate::gardener::flavor_map::succession::FlavorPairing;
 use crate::gardener::flavor_map::{FlavorMap, MapEvidence, list_regions};
@@ -17,6 +17,8 @@ use crate::gardener::matching::{
 };
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
 use crate::gardener::shoot::ImageVersion;
+
+const NO_FLAVOR: &str = "no flavor";
 
 /// A machine type and an image version in one revision.
 #[derive(Clone, Copy)]
@@ -227,10 +229,23 @@ impl<'c, 'a> EffectFinder<'c, 'a> {
         {
             names.old = matcher.name_row(row);
         }
-        Some(if is_same_build || self.keeps_provider_images(change, pairs.new) {
-            FlavorEffect::Relabeled(names)
-        } else {
+        if is_same_build || self.keeps_provider_images(change, pairs.new) {
+            return Some(FlavorEffect::Relabeled(names));
+        }
+        // The architecture names a version without flavors, and may also be the name of the other flavor.
+        for side in Side::BOTH {
+            let is_dropped = side == Side::New || !names.is_changed();
+            if is_dropped
+                && pairs[side].version.version.capability_flavors.is_empty()
+                && self.comparison.vocabulary.is_empty()
+            {
+                NO_FLAVOR.clone_into(&mut names[side]);
+            }
+        }
+        Some(if names.is_changed() {
             FlavorEffect::Moved(FlavorMove::Flavor(names))
+        } else {
+            FlavorEffect::Relabeled(names)
         })
     }
 

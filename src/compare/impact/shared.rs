@@ -4,6 +4,7 @@ use std::sync::OnceLock;
 
 use super::causes::ProfileComparison;
 use super::compatibility::{MachineTypeGroup, compare_compatibility};
+use super::maps::ComparedMaps;
 use super::revision::classify_capability_changes;
 use super::upgrade_paths::compare_image_paths;
 use super::{Change, ProfileLoss, ProfileRevision, ReleaseImpact};
@@ -26,7 +27,8 @@ impl<'a> ImageResults<'a> {
         now: Time,
     ) -> Self {
         let vocabulary = &classify_capability_changes(old, new);
-        let comparison = ProfileComparison { old, new, edits, vocabulary, now };
+        let maps = &ComparedMaps::default();
+        let comparison = ProfileComparison { old, new, edits, vocabulary, maps, now };
         Self {
             compatibility: edits.may_change_images().then(|| compare_compatibility(comparison)),
             upgrade_paths: compare_image_paths(comparison),

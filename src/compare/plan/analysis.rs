@@ -9,7 +9,7 @@ use super::gaps::{missing_shoots, open_questions, unseen_shoots};
 use super::new_pools::find_lost_variants;
 use super::node_limits::find_capped_shoots;
 use super::pairing::PairedRevisions;
-use super::pairs::losses::add_loss_entries;
+use super::pairs::loss_owners::add_loss_entries;
 use super::pairs::objects::{self, ComparedRevisions, ComparisonInputs, MatcherPair, ObjectPair};
 use super::pairs::recreated::RecreatedShoots;
 use super::pairs::stored_shoots::{SimulatedShoots, StoredShoots, index_shoots};

@@ -31,11 +31,12 @@ pub(crate) use dry_run::{
 };
 pub(crate) use gaps::missing_shoots::NO_SHOOTS;
 pub(crate) use hazards::read_purpose;
+pub(crate) use pairs::loss_owners::LossOwner;
 pub(crate) use rejections::repeated_errors::fold_shared_mistakes;
 pub use results::changed::{ChangeState, ChangedObject, DanglingReferences};
 pub(crate) use results::comparison::{ComparedObject, Comparison, ObjectDetails};
 pub(crate) use results::diagnostics::{Diagnostic, Diagnostics};
-pub(crate) use results::edited_value::{FieldEdit, remove_subscripts};
+pub(crate) use results::edited_value::FieldEdit;
 pub(crate) use results::harms::{Harm, NeighborHazard, ShootHazards};
 pub(crate) use results::merged_profiles::MergedProfiles;
 pub(crate) use results::nodes::{

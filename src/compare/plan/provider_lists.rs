@@ -173,9 +173,8 @@ fn build_hazard(shoot: &DecodedObject<'_>, role: EntryRole, place: Place) -> Nei
 
 impl EditedList<'_> {
     fn contains(&self, edit: &FieldEdit) -> bool {
-        let below = edit.path.strip_prefix(PROVIDER_CONFIG).and_then(|path| path.strip_prefix('.'));
-        let mut suffixes = self.list.paths.iter().filter_map(|path| below?.strip_prefix(path));
-        suffixes.any(|suffix| suffix.is_empty() || suffix.starts_with(['.', '[']))
+        let below = edit.path.below(PROVIDER_CONFIG);
+        below.is_some_and(|below| self.list.paths.iter().any(|path| below.is_within(path)))
     }
 
     /// The place of the first removal, or else of any edit.

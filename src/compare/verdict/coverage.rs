@@ -233,7 +233,7 @@ pub(super) fn find_gap(
             .is_empty()
             .then(|| (CoverageGap::NoShoots, GapSubject::from(&**risk.object.item.subject()))),
         ItemContent::Field(_, field) => (item.category == Category::Unanalyzed)
-            .then(|| (CoverageGap::UnanalyzedField, GapSubject::Field(field.path.clone()))),
+            .then(|| (CoverageGap::UnanalyzedField, GapSubject::Field(field.path.to_string()))),
         ItemContent::Hazard(_)
         | ItemContent::NodeRisk(_)
         | ItemContent::NodeStep(_)

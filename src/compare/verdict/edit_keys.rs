@@ -154,7 +154,7 @@ impl EditKey {
 
     pub(crate) fn for_field(field: &FieldEdit) -> Self {
         Self::Field {
-            path: field.path.clone(),
+            path: field.path.to_string(),
             values: field
                 .values
                 .iter()

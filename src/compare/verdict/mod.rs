@@ -343,7 +343,7 @@ impl<'a> Assessment<'a> {
             let subject = &**object.item.subject();
             for field in &object.details.unanalyzed {
                 // A field that is rejected or could not be checked is listed already.
-                if !reported.contains(&(subject, field.path.clone())) {
+                if !reported.contains(&(subject, field.path.to_string())) {
                     self.add(Category::Unanalyzed, ItemContent::Field(object, field));
                 }
             }

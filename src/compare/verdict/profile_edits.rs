@@ -12,7 +12,7 @@ use crate::compare::impact::{
     CapabilityEdit, Change, ChangeValue, FlavorEffect, FlavorMove, ImpactCause, ImpactEntryKind,
     ImpactKind, Lifecycle, find_unchanged_selection, list_capability_edits,
 };
-use crate::compare::plan::{ChangeState, ComparedObject, FieldEdit};
+use crate::compare::plan::{ChangeState, ComparedObject, FieldEdit, LossOwner};
 
 const PROVIDER_TYPE_FIELDS: &[&str] =
     &["spec.providerConfig.apiVersion", "spec.providerConfig.kind"];
@@ -93,7 +93,7 @@ impl EditedProfiles {
             result.add_profile(items[0].0, items.into_iter().map(|(_, content)| content));
         }
         for object in assessment.comparison.objects() {
-            for lost in object.details.losses.iter().filter(|lost| lost.has_change()) {
+            for lost in object.details.list_losses_of(&LossOwner::Change) {
                 let scope = EditScope {
                     names: vec![image_version(&lost.loss.image, &lost.loss.version)],
                     machine_types: lost
@@ -150,11 +150,11 @@ impl EditedProfiles {
                             (ProfileEdit::SelectionField(kind, unchanged.clone()), name)
                         }
                         None if field.is_reordering() => {
-                            (ProfileEdit::ReorderedList(unchanged.clone()), field.path.clone())
+                            (ProfileEdit::ReorderedList(unchanged.clone()), field.path.to_string())
                         }
                         // They come with the first entry of a child's `providerConfig`.
                         None if field.values.old.is_none()
-                            && PROVIDER_TYPE_FIELDS.contains(&field.path.as_str()) =>
+                            && PROVIDER_TYPE_FIELDS.iter().any(|path| field.path.is(path)) =>
                         {
                             continue;
                         }
@@ -219,10 +219,10 @@ impl EditedProfiles {
 /// A child that drops an inherited entry drops only its override. The entry stays.
 fn name_field(object: ComparedObject<'_>, field: &FieldEdit) -> String {
     let is_child = object.item.object.kind == ObjectKind::NamespacedCloudProfile;
-    if is_child && field.values.new.is_none() && field.path.ends_with(']') {
+    if is_child && field.values.new.is_none() && field.path.is_entry() {
         format!("the override of {}", field.path)
     } else {
-        field.path.clone()
+        field.path.to_string()
     }
 }
 

@@ -9,6 +9,7 @@ use super::GapSubject;
 use super::{Assessment, Category, ItemContent, ShootId};
 use crate::analysis::messages::group_by_key;
 use crate::base::finding::Subject;
+use crate::base::model::edit_path::EditPath;
 use crate::base::revisions::Revisions;
 use crate::base::secrets::{ManifestText, ManifestValue};
 use crate::base::source::Place;
@@ -69,7 +70,7 @@ pub(crate) enum ShootEdit {
     Wake,
     /// Neither value is set if they are not known.
     Field {
-        path: String,
+        path: EditPath,
         values: Revisions<Option<ManifestValue>>,
     },
 }
@@ -213,7 +214,7 @@ impl ShootEdit {
             (ImpactKind::Added, ImpactEntryKind::WorkerPool) => Self::AddedPool(pool),
             (_, ImpactEntryKind::Limit | ImpactEntryKind::Volume) => return None,
             (_, ImpactEntryKind::AutoUpdate) => Self::Field {
-                path: "spec.maintenance.autoUpdate".to_owned(),
+                path: EditPath::new("spec.maintenance.autoUpdate"),
                 values: Revisions::default(),
             },
             (ImpactKind::Changed, ImpactEntryKind::KubernetesVersion) => {
@@ -257,9 +258,10 @@ impl ShootEdit {
         described.unwrap_or_else(|| {
             let field = &cause.field;
             let path = if field.starts_with("spec.") || field.starts_with("metadata.") {
-                field.clone()
+                EditPath::new(field)
             } else {
-                format!("spec.provider.workers[{name}].{field}")
+                let pool = EditPath::new("spec.provider.workers").entry(name);
+                field.split('.').fold(pool, |path, name| path.field(name))
             };
             let values = match &cause.kind {
                 CauseKind::Value { before, after } => Revisions::new(before, after)

@@ -11,14 +11,18 @@ use crate::gardener::node_setup::{BootDisk, NodeField, NodeSetup};
 use crate::gardener::provider::azure::{ACCELERATED, NETWORKING};
 use crate::gardener::provider::machine_names::MachineName;
 
+/// The sizes below `xlarge`, which is the first one that takes a number.
+const SMALL_SIZES: [&str; 6] = ["nano", "micro", "tiny", "small", "medium", "large"];
+
 /// How the machine types of a group are related, most closely first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) enum Kinship {
     /// One number differs, and so do the CPUs: `Standard_D4s_v5` and `Standard_D8s_v5`.
     Sizes,
-    /// Only numbers differ, but not in the stem: `g2-standard-4` and `g2-standard-8`.
+    /// The stem is the same, and only numbers or the word for the size differ: `g2-standard-4` and
+    /// `g2-standard-8`, or `m5.large` and `m5.xlarge`.
     Generation,
-    /// The stem is the same, and so are the words for hardware: `m5.large` and `m5.xlarge`.
+    /// The stem is the same, and so are the words for hardware: `n2-standard-4` and `n2-highmem-4`.
     Series,
     /// Only numbers differ: `m5.large` and `m6.large`.
     Family,
@@ -139,7 +143,13 @@ fn list_keys(
     }
     // `m5.xlarge` is a size of `m5.2xlarge`.
     keys.push((Kinship::Sizes, name.clone()));
-    keys.push((Kinship::Generation, format!("{stem} {}", parsed.size.replace(is_digit, ""))));
+    let word = parsed.size.trim_start_matches(|character: char| character.is_ascii_punctuation());
+    let size = if SMALL_SIZES.contains(&word) {
+        parsed.size.replace(word, "xlarge")
+    } else {
+        parsed.size.to_owned()
+    };
+    keys.push((Kinship::Generation, format!("{stem} {}", size.replace(is_digit, ""))));
     let hardware = list_hardware_words(parsed, values);
     keys.push((Kinship::Series, format!("{stem} {hardware:?} {}", has_gpus(machine))));
     keys.push((Kinship::Family, name.replace(is_digit, "")));

@@ -16,6 +16,7 @@ pub(crate) mod comparison;
 mod conflict_groups;
 mod conflicts;
 pub(crate) mod families;
+pub(crate) mod kubelets;
 pub(crate) mod losses;
 mod replacements;
 pub(crate) mod shared_images;
@@ -40,6 +41,7 @@ pub(crate) use answer::{Answer, Mismatch, MissingImage, Tie};
 use availability::RegionAvailability;
 pub(crate) use conflicts::HardwareConflict;
 use conflicts::ImageKey;
+use kubelets::AllowedKubernetes;
 pub(crate) use replacements::Replacement;
 pub(crate) use slice::MapCell;
 use slice::VersionSlice;
@@ -56,6 +58,8 @@ pub(crate) struct FlavorMap<'m, 't> {
     provider_rows: Vec<OnceCell<CapabilityRow<'t>>>,
     /// By version. A map that is built for one worker pool never allocates them.
     slices: OnceCell<Vec<OnceCell<VersionSlice<'m, 't>>>>,
+    /// By version.
+    kubelets: OnceCell<Vec<AllowedKubernetes<'m, 't>>>,
     image_facts: RefCell<HashMap<ImageKey<'t>, Rc<[ImageFact]>>>,
 }
 
@@ -142,6 +146,7 @@ impl<'m, 't> FlavorMap<'m, 't> {
             availability: OnceCell::new(),
             provider_rows: vec![OnceCell::new(); matcher.machine_classes()],
             slices: OnceCell::new(),
+            kubelets: OnceCell::new(),
             image_facts: RefCell::default(),
         }
     }

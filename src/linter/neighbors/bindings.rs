@@ -72,6 +72,7 @@ pub(super) fn check_bindings(check: NeighborCheck<'_, '_>, out: &mut Vec<Reporte
         for shoot in neighbors.shoots() {
             if let Some(mismatch) = find_mismatch(check, shoot, reference)
                 && mismatch.is_in_binding
+                && !is_provider_edited(check, &mismatch)
                 && reported.insert(mismatch.binding.id())
             {
                 let report = describe_in_binding(shoot, &mismatch);
@@ -79,6 +80,13 @@ pub(super) fn check_bindings(check: NeighborCheck<'_, '_>, out: &mut Vec<Reporte
             }
         }
     }
+}
+
+/// `change/immutable-binding` reports such an edit.
+fn is_provider_edited(check: NeighborCheck<'_, '_>, mismatch: &Mismatch<'_>) -> bool {
+    let previous = check.neighbors.previous(mismatch.binding);
+    let previous_type = previous.and_then(|binding| literal(binding.get(BINDING_TYPE)));
+    previous_type.is_some() && !check.neighbors.keeps(mismatch.binding, BINDING_TYPE)
 }
 
 fn describe_in_shoot(

@@ -1,6 +1,7 @@
 //! Checks Shoots against the bindings, ConfigMaps, ControllerRegistrations and other Shoots that are
 //! in the input. An object that is not in the input is not checked.
 
+mod binding_updates;
 mod bindings;
 mod config_maps;
 mod domains;
@@ -46,6 +47,8 @@ pub(crate) fn check_neighbors<'a>(
     domains::check_primary_providers(check, &mut findings);
     subnets::check_shared_networks(check, &mut findings);
     bindings::check_bindings(check, &mut findings);
+    binding_updates::check_binding_edits(check, &mut findings);
+    binding_updates::check_binding_moves(check, &mut findings);
     extensions::check_extension_types(check, &mut findings);
     config_maps::check_config_maps(check, &mut findings);
     findings

@@ -78,7 +78,8 @@ pub(super) struct NeighborChange {
 impl NeighborChange {
     /// `is_failing` says whether the object has an error already.
     pub(super) fn add_to(mut self, assessment: &mut Assessment<'_>, is_failing: bool) {
-        let is_unanalyzed = self.gap == Some(CoverageGap::UnanalyzedField);
+        let is_unanalyzed =
+            matches!(self.gap, Some(CoverageGap::UnanalyzedField | CoverageGap::UnusedBinding));
         if is_failing && (is_unanalyzed || self.category == Category::Routine) {
             return;
         }

@@ -1,6 +1,7 @@
 //! Compares cpcap with the output of `tools/record`: that in `testdata/conformance/releases`, or
 //! the directory that `CPCAP_UPSTREAM` names.
 
+mod bindings;
 mod differences;
 mod facts;
 mod fleets;

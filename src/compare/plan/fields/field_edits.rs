@@ -7,6 +7,7 @@ use crate::analysis::messages::join_truncated;
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
 use crate::base::config::Preview;
 use crate::base::model::cursor::Cursor;
+use crate::base::model::edit_path::EditPath;
 use crate::base::model::path::{FieldPath, PathStep};
 use crate::base::pairing::{PairedMember, pair_by_key};
 use crate::base::revisions::{Revisions, Side};
@@ -146,7 +147,7 @@ fn combine_removed_regions(
     profile: &EffectiveProfile<'_>,
 ) {
     const MAX_LISTED: usize = 3;
-    let is_about_images = |edit: &FieldEdit| edit.path.starts_with(PROVIDER_IMAGES);
+    let is_about_images = |edit: &FieldEdit| edit.path.is_within(PROVIDER_IMAGES);
     let Some(first) = edits.iter().position(is_about_images) else {
         return;
     };
@@ -156,7 +157,7 @@ fn combine_removed_regions(
     };
     let mut edit = edits.remove(first);
     let regions = join_truncated(&regions, MAX_LISTED, MAX_LISTED);
-    edit.path = format!("{PROVIDER_IMAGES}[*].regions[{regions}]");
+    edit.path = EditPath::new(PROVIDER_IMAGES).entry("*").field("regions").entry(&regions);
     let removed = "provider images in regions that the profile does not offer";
     edit.values = Revisions::new(Some(removed.into()), None);
     edits.retain(|edit| !is_about_images(edit));
@@ -174,29 +175,25 @@ pub(crate) fn list_value_edits(old: &DecodedObject<'_>, new: &DecodedObject<'_>)
     finder.fields
 }
 
-/// A path as a report prints it, with what it says about the secrecy of its value.
+/// A path, with what it says about the secrecy of its value.
 #[derive(Default)]
 struct ValuePath {
-    text: String,
+    steps: EditPath,
     context: ValueContext,
 }
 
 impl ValuePath {
-    /// `text` must consist of fields of the API, which hold no secret.
-    fn new(text: &str) -> Self {
-        Self { text: text.to_owned(), context: ValueContext::default() }
+    /// `fields` must be fields of the API, which hold no secret.
+    fn new(fields: &str) -> Self {
+        Self { steps: EditPath::new(fields), context: ValueContext::default() }
     }
 
     fn field(&self, name: &str, maps: Revisions<Cursor<'_>>) -> Self {
-        let separator = if self.text.is_empty() { "" } else { "." };
-        Self {
-            text: format!("{}{separator}{name}", self.text),
-            context: self.context.enter_field(name, maps),
-        }
+        Self { steps: self.steps.field(name), context: self.context.enter_field(name, maps) }
     }
 
     fn entry(&self, name: &str) -> Self {
-        Self { text: format!("{}[{name}]", self.text), context: self.context }
+        Self { steps: self.steps.entry(name), context: self.context }
     }
 }
 
@@ -224,9 +221,10 @@ impl FieldFinder {
             }
             for (key, values) in pair_fields(Revisions::new(shared, new)) {
                 if !values.new.is_set() && values.old.is_set() {
-                    let path = format!("spec.provider.workers[{name}].sysctls.{key}");
+                    let pool = ValuePath::new("spec.provider.workers").entry(name);
+                    let path = pool.field("sysctls", pools).field(key, Revisions::new(shared, new));
                     let values = Revisions::new(values.old, new.field(key));
-                    self.add(values, "spec.provider.workers[].sysctls", &ValuePath::new(&path));
+                    self.add(values, "spec.provider.workers[].sysctls", &path);
                 }
             }
         }
@@ -234,7 +232,7 @@ impl FieldFinder {
 
     /// Marks the edits of fields that cpcap does not know, and adds those in described sections.
     fn mark_unknown_fields(&mut self, items: Revisions<&DecodedObject<'_>>) {
-        let mut edits: BTreeMap<String, FieldEdit> = BTreeMap::new();
+        let mut edits: BTreeMap<EditPath, FieldEdit> = BTreeMap::new();
         let known = std::mem::take(&mut self.fields);
         for side in Side::BOTH {
             for (field, _) in items[side].unchecked_fields(Preview::default()) {
@@ -255,11 +253,9 @@ impl FieldFinder {
         }
         for known in &mut self.fields {
             // A list without names is one edit, which includes those of its entries.
-            let entries = format!("{}[", known.path);
             let count = edits.len();
-            edits.remove(&known.path);
-            while let Some((path, _)) = edits.range(entries.clone()..).next()
-                && path.starts_with(&entries)
+            while let Some((path, _)) = edits.range(&known.path..).next()
+                && path.starts_with(&known.path)
             {
                 edits.remove(&path.clone());
             }
@@ -304,7 +300,9 @@ impl FieldFinder {
         let are = |kind| values.iter().all(|value| value.value() == kind || !value.is_set());
         if are(NodeValue::Mapping) {
             // The header of an added or removed extension config is no setting of its own.
-            let has_header = old.is_set() != new.is_set() && path.text.ends_with("Config");
+            let is_config = !path.steps.is_entry()
+                && path.steps.list_fields().last().is_some_and(|name| name.ends_with("Config"));
+            let has_header = old.is_set() != new.is_set() && is_config;
             for (name, fields) in pair_fields(values) {
                 if has_header && matches!(name, "apiVersion" | "kind") {
                     continue;
@@ -330,8 +328,8 @@ impl FieldFinder {
         self.fields.push(FieldEdit {
             is_unknown_field: false,
             section: section.to_owned(),
-            path: path.text.clone(),
-            context: path.context,
+            path: path.steps.clone(),
+            context: path.context.for_values(values),
             place: Place { file: self.file, span: values.new.at() },
             values: values.map(|value| {
                 let node = value.node().filter(|_| value.is_set())?;

@@ -33,8 +33,12 @@ const KNOWN_OPERATIONS: [&str; 16] = [
 /// Whether the effect of an edit is known. `has_profile` says whether maintenance can be forecast.
 pub(crate) fn has_known_effect(edit: &FieldEdit, has_profile: bool) -> bool {
     let Revisions { old, new } = &edit.values;
-    match edit.path.strip_prefix("metadata.annotations.") {
-        Some("gardener.cloud/operation" | "maintenance.gardener.cloud/operation") => {
+    match edit.path.list_fields()[..] {
+        [
+            "metadata",
+            "annotations",
+            "gardener.cloud/operation" | "maintenance.gardener.cloud/operation",
+        ] => {
             let mut requested = list_operations(new.as_ref());
             requested.all(|operation| {
                 let name = operation.split_once('=').map_or(operation, |(name, _)| name);
@@ -43,15 +47,13 @@ pub(crate) fn has_known_effect(edit: &FieldEdit, has_profile: bool) -> bool {
                     || list_operations(old.as_ref()).any(|known| known == operation)
             })
         }
-        Some(key) => !is_interpreted(key),
-        None => match edit.path.as_str() {
-            // An empty map is added or removed.
-            "metadata.annotations" => edit.values.iter().flatten().all(Value::is_object),
-            "spec.hibernation.enabled" => new.as_ref().is_none_or(Value::is_boolean),
-            // Turning it off releases the edits that are waiting, which are unknown.
-            "spec.maintenance.confineSpecUpdateRollout" => *old != Some(Value::Bool(true)),
-            _ => false,
-        },
+        ["metadata", "annotations", key, ..] => !is_interpreted(key),
+        // An empty map is added or removed.
+        ["metadata", "annotations"] => edit.values.iter().flatten().all(Value::is_object),
+        ["spec", "hibernation", "enabled"] => new.as_ref().is_none_or(Value::is_boolean),
+        // Turning it off releases the edits that are waiting, which are unknown.
+        ["spec", "maintenance", "confineSpecUpdateRollout"] => *old != Some(Value::Bool(true)),
+        _ => false,
     }
 }
 

@@ -17,7 +17,6 @@ use crate::compare::plan::gaps::stored_coverage::report_gap;
 use crate::compare::plan::pairs::objects::ObjectPair;
 use crate::compare::plan::pairs::recreated::RecreatedShoots;
 use crate::compare::plan::results::diagnostics::{Diagnostic, Diagnostics};
-use crate::compare::plan::results::edited_value::{is_within_any, remove_subscripts};
 
 const MAX_LISTED: usize = 3;
 
@@ -208,16 +207,16 @@ impl<'r, 'a> PlaceholderReview<'r, 'a> {
             return None;
         }
         let edits = old.map(|old| list_value_edits(old, new)).into_iter().flatten();
-        let edits = edits.map(|edit| remove_subscripts(&edit.path));
         // Labels and annotations are validated one by one.
-        let edits = edits.filter(|edit| !is_within_any(edit, &["metadata"]));
-        let mut edited: Vec<_> = edits.map(|edit| find_group(&edit)).collect();
+        let edits = edits.filter(|edit| !edit.path.is_within("metadata"));
+        let mut edited: Vec<_> = edits.map(|edit| find_group(&edit.path.list_fields())).collect();
         edited.sort_unstable();
         edited.dedup();
         let old_values = KnownValues::new(&before);
         let new_values = KnownValues::new(&own);
         let is_read = |value: &PlaceholderValue<'a>| {
-            let field = remove_subscripts(&value.path.to_string());
+            let names = value.path.steps().iter().filter_map(|step| step.name());
+            let field = Vec::from_iter(names);
             new.is_shoot() && edited.iter().any(|group| depends_on(*group, &field))
         };
         let is_edited_profile = profile.is_some_and(|profile| std::ptr::eq(profile, new));
@@ -297,12 +296,17 @@ fn describe_values(values: &[&PlaceholderValue<'_>], owner: Option<&DecodedObjec
 }
 
 /// Returns the position of a field's group in [`GROUPS`].
-fn find_group(field: &str) -> Option<usize> {
+fn find_group(field: &[&str]) -> Option<usize> {
     GROUPS.iter().position(|group| is_within_any(field, group.fields))
 }
 
 /// Whether the validity of an edit to a group of a Shoot may depend on the value of `field`.
-fn depends_on(group: Option<usize>, field: &str) -> bool {
+fn depends_on(group: Option<usize>, field: &[&str]) -> bool {
     let reads = group.map_or(POOL_SIZE, |group| GROUPS[group].reads);
     find_group(field) == group || is_within_any(field, reads)
+}
+
+/// `field` lists the names on a path, without those of list entries.
+fn is_within_any(field: &[&str], sections: &[&str]) -> bool {
+    sections.iter().any(|section| field.starts_with(&Vec::from_iter(section.split('.'))))
 }

@@ -15,9 +15,9 @@ use crate::base::model::version::Version;
 use crate::base::reported::Reported;
 use crate::base::revisions::Revisions;
 use crate::compare::impact::{
-    Change, ImpactEntryKind, ImpactKind, ProfileLoss, find_potential_risk,
-    settle_version_comparisons,
+    Change, ImpactEntryKind, ImpactKind, find_potential_risk, settle_version_comparisons,
 };
+use crate::compare::plan::LossOwner;
 use crate::compare::plan::gaps::stored_coverage::report_gap;
 use crate::compare::plan::pairs::objects::{ComparedRevisions, ObjectPair, removes_entries};
 use crate::compare::plan::results::diagnostics::{Diagnostic, Diagnostics};
@@ -127,7 +127,8 @@ pub(crate) fn select_release_impacts<'a>(
     }
     if rejections.iter().any(|error| error.subject_id() == object.item.subject_id()) {
         details.releases.clear();
-        details.losses.retain(ProfileLoss::has_rule);
+        details.losses =
+            details.list_losses_of(&LossOwner::PairRule).into_iter().cloned().collect();
     }
     let profile =
         pairs.iter().filter_map(ObjectPair::item).find(|item| object.item.is_same_object(item));

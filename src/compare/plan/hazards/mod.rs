@@ -14,7 +14,6 @@ use crate::base::reported::Reported;
 use crate::base::revisions::Revisions;
 use crate::base::source::Place;
 use crate::compare::plan::pairs::objects::{ComparedRevisions, ObjectPair};
-use crate::compare::plan::results::edited_value::is_within_any;
 use crate::compare::plan::{
     ChangedObject, FieldEdit, Harm, NodePlan, ObjectDetails, ShootHazards, ShootPlan,
 };
@@ -72,7 +71,10 @@ fn examine_update<'a>(
     };
     let roots = shoots.map(DecodedObject::cursor);
     if pools::taints_last_pool(roots) {
-        let edit = details.other_edits.iter().find(|edit| edit.path.contains("].taints"));
+        let edit = details.other_edits.iter().find(|edit| {
+            let pool = edit.path.split_entry("spec.provider.workers");
+            pool.is_some_and(|(_, field)| field.is_within("taints"))
+        });
         hazards
             .harms
             .push((Harm::AllPoolsTainted, edit.map_or(manifest.name_at(), |edit| edit.place)));
@@ -92,7 +94,7 @@ fn examine_update<'a>(
             .unanalyzed
             .iter()
             .chain(&details.other_edits)
-            .filter(move |edit| is_within_any(&edit.path, &[field]))
+            .filter(move |edit| edit.path.is_within(field))
     };
     let find_hidden = |field| list_edits(field).find(|edit| changes_placeholder(edit, manifests));
     for (harm, field) in harmful {
@@ -109,8 +111,9 @@ fn examine_update<'a>(
     {
         hazards.undetermined.push((RiskKind::ShootHibernated, edit.place));
     }
-    let is_examined =
-        |edit: &mut FieldEdit| !edit.is_unknown_field && is_within_any(&edit.path, &examined);
+    let is_examined = |edit: &mut FieldEdit| {
+        !edit.is_unknown_field && examined.iter().any(|field| edit.path.is_within(field))
+    };
     details.other_edits.extend(details.unanalyzed.extract_if(.., is_examined));
     hazards
 }

@@ -9,6 +9,7 @@ use std::collections::{HashMap, HashSet};
 use crate::analysis::Snapshot;
 use crate::analysis::landscape::DecodedObject;
 use crate::base::coverage::CoverageGap;
+use crate::base::model::edit_path::EditPath;
 use crate::base::model::object::ObjectKind;
 use crate::base::reported::Reported;
 use crate::base::source::Sources;
@@ -122,20 +123,22 @@ impl<'a> NodePlan<'a> {
 impl ShootPlan<'_> {
     /// Whether the plan shows the whole effect of the edit at `path`. That a setting replaces nodes
     /// does not tell whether the new ones work.
-    fn explains(&self, path: &str) -> bool {
-        path == "spec.maintenance.confineSpecUpdateRollout" && !self.pools.is_empty()
+    fn explains(&self, path: &EditPath) -> bool {
+        path.is("spec.maintenance.confineSpecUpdateRollout") && !self.pools.is_empty()
             || self.pools.iter().flat_map(|pool| &pool.causes).any(|cause| {
                 matches!(cause.kind, CauseKind::Operation(_) | CauseKind::SubnetPerZone)
-                    && (is_within(path, &cause.field) || is_within(&cause.field, path))
+                    && (path.is_within(&cause.field) || path.encloses(&cause.field))
             })
     }
 
     /// Whether the plan also shows the edit itself, so that listing it would repeat the plan.
-    fn states(&self, path: &str) -> bool {
+    fn states(&self, path: &EditPath) -> bool {
+        let in_pool = path.split_entry("spec.provider.workers");
         let is_stated = |pool: &PoolChange, cause: &NodeCause| {
-            let relative = path
-                .strip_prefix("spec.provider.workers[")
-                .and_then(|path| path.strip_prefix(pool.name.as_str())?.strip_prefix("]."));
+            let relative = match &in_pool {
+                Some((name, field)) if *name == pool.name => field,
+                _ => path,
+            };
             let has_value = matches!(
                 cause.kind,
                 CauseKind::Value { .. }
@@ -143,16 +146,11 @@ impl ShootPlan<'_> {
                     | CauseKind::Hibernates
                     | CauseKind::Wakes
             );
-            has_value && cause.field == relative.unwrap_or(path)
+            has_value && relative.is(&cause.field)
         };
         self.pools.iter().any(|pool| {
             let mut causes = pool.action_causes().chain(pool.size_causes());
             causes.any(|cause| is_stated(pool, cause))
         })
     }
-}
-
-fn is_within(path: &str, outer: &str) -> bool {
-    let suffix = path.strip_prefix(outer);
-    suffix.is_some_and(|suffix| suffix.is_empty() || suffix.starts_with(['.', '[']))
 }

@@ -3,6 +3,7 @@
 use std::collections::HashMap;
 
 use crate::base::model::cursor::Cursor;
+use crate::base::model::edit_path::EditPath;
 use crate::base::model::object::ObjectKind;
 use crate::base::revisions::Revisions;
 use crate::base::secrets::ValueContext;
@@ -27,7 +28,7 @@ pub(crate) fn list_extensions<'a>(
             let inherited = parent.cursor().field("spec");
             for (name, own) in child.cursor().field("spec").map(|name, own| (*name, own)).value {
                 if name != "parent" {
-                    let path = format!("spec.{name}");
+                    let path = EditPath::new("spec").field(name);
                     finder.compare(inherited.field(name), own, name, path, ValueContext::default());
                 }
             }
@@ -46,7 +47,7 @@ impl ExtensionFinder<'_> {
         inherited: Cursor<'_>,
         own: Cursor<'_>,
         name: &str,
-        path: String,
+        path: EditPath,
         context: ValueContext,
     ) {
         if !own.is_set() || own.same_as(inherited) {
@@ -57,13 +58,7 @@ impl ExtensionFinder<'_> {
                 let maps = Revisions::new(inherited, own);
                 for (name, own) in own.map(|name, own| (*name, own)).value {
                     let context = context.enter_field(name, maps);
-                    self.compare(
-                        inherited.field(name),
-                        own,
-                        name,
-                        format!("{path}.{name}"),
-                        context,
-                    );
+                    self.compare(inherited.field(name), own, name, path.field(name), context);
                 }
             }
             (NodeValue::Sequence, Some(key)) => {
@@ -73,13 +68,13 @@ impl ExtensionFinder<'_> {
                     let name = *entry.field(key).string();
                     let absent = inherited.field("");
                     let inherited = entries.get(name).copied().unwrap_or(absent);
-                    self.compare(inherited, entry, "", format!("{path}[{name}]"), context);
+                    self.compare(inherited, entry, "", path.entry(name), context);
                 }
             }
             _ => self.edits.push(FieldEdit {
                 is_unknown_field: false,
-                context,
-                section: path.clone(),
+                context: context.for_values(Revisions::new(inherited, own)),
+                section: path.to_string(),
                 path,
                 place: Place { file: self.file, span: own.at() },
                 values: Revisions::new(inherited, own).map(|value| {

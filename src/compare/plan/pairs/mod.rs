@@ -3,7 +3,8 @@
 pub(super) mod added_profiles;
 pub(super) mod deletions;
 pub(super) mod inherited;
-pub(super) mod losses;
+pub(super) mod loss_owners;
+mod losses;
 pub(super) mod objects;
 pub(super) mod projects;
 pub(super) mod recreated;

@@ -9,7 +9,6 @@ use crate::base::config::Settings;
 use crate::base::source::Sources;
 use crate::compare::plan::fields::field_edits::list_value_edits;
 use crate::compare::plan::pairs::objects::ObjectPair;
-use crate::compare::plan::results::edited_value::{is_within_any, remove_subscripts};
 use crate::compare::plan::{ChangeState, ChangedObject, FieldEdit, ObjectDetails};
 use crate::gardener::shoot::unknown_extensions::find_unknown_extensions;
 
@@ -86,12 +85,11 @@ fn list_unchecked_sections(shoot: &DecodedObject<'_>, settings: &Settings) -> Ve
 
 /// Whether an edit names another object, which need not be in the input.
 fn is_reference(edit: &FieldEdit) -> bool {
-    let field = remove_subscripts(&edit.path);
-    let mut references = ShootReference::ALL.iter();
-    references.any(|reference| is_within_any(&remove_subscripts(reference.path), &[&field]))
+    let fields = edit.path.list_fields();
+    ShootReference::ALL.iter().any(|reference| reference.list_fields().starts_with(&fields))
 }
 
 /// Whether an edit is within a section, or adds something that contains it.
 fn overlaps(edit: &FieldEdit, section: &str) -> bool {
-    is_within_any(&edit.path, &[section]) || is_within_any(section, &[&edit.path])
+    edit.path.is_within(section) || edit.path.encloses(section)
 }

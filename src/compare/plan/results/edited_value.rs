@@ -2,6 +2,7 @@
 
 use serde_json::Value;
 
+use crate::base::model::edit_path::EditPath;
 use crate::base::revisions::Revisions;
 use crate::base::secrets::{ManifestValue, ValueContext};
 use crate::base::source::Place;
@@ -13,7 +14,7 @@ pub(crate) struct FieldEdit {
     /// The outermost field that no change describes, such as `spec.provider.workers[].providerConfig`.
     pub section: String,
     /// The path of the value, such as `spec.provider.workers[main].providerConfig.volume.iops`.
-    pub path: String,
+    pub path: EditPath,
     /// The value in the new revision, or the key that enclosed a removed one.
     pub place: Place,
     /// The old and the new value. `None` if it is not set. Writers get [`Self::report_values`].
@@ -29,7 +30,7 @@ impl FieldEdit {
     pub(crate) fn without_values(path: &str, place: Place) -> Self {
         Self {
             section: path.to_owned(),
-            path: path.to_owned(),
+            path: EditPath::new(path),
             place,
             values: Revisions::default(),
             context: ValueContext::default(),
@@ -41,23 +42,19 @@ impl FieldEdit {
         self.values.clone().map(|value| Some(ManifestValue::new(self.context, value?)))
     }
 
-    /// Returns the innermost list, the name of its entry, and the path within that entry.
-    pub(crate) fn split_at_entry(&self) -> Option<(&str, &str, &str)> {
-        let (entry, suffix) = self.path.rsplit_once("].")?;
-        let (list, name) = entry.rsplit_once('[')?;
-        Some((list, name, suffix))
-    }
-
     /// Returns the machine type or image version whose capabilities the edit changes.
     pub(crate) fn find_selection_entry(&self) -> Option<(ImpactEntryKind, String)> {
-        let (list, name, field) = self.split_at_entry().filter(|_| !self.is_unknown_field)?;
-        if list == "spec.machineTypes" {
-            let is_selection = is_within_any(field, &["capabilities", "architecture"]);
+        if self.is_unknown_field {
+            return None;
+        }
+        if let Some((name, field)) = self.path.split_entry("spec.machineTypes") {
+            let is_selection = field.is_within("capabilities") || field.is_within("architecture");
             return is_selection.then(|| (ImpactEntryKind::MachineType, name.to_owned()));
         }
-        let image = list.strip_prefix("spec.machineImages[")?.strip_suffix("].versions")?;
-        is_within_any(field, &["capabilityFlavors", "architectures"])
-            .then(|| (ImpactEntryKind::ImageVersion, format!("{image} {name}")))
+        let (image, in_image) = self.path.split_entry("spec.machineImages")?;
+        let (version, field) = in_image.split_entry("versions")?;
+        let is_selection = field.is_within("capabilityFlavors") || field.is_within("architectures");
+        is_selection.then(|| (ImpactEntryKind::ImageVersion, format!("{image} {version}")))
     }
 
     /// Whether only the order of a list changes.
@@ -73,17 +70,4 @@ impl FieldEdit {
         };
         old != new && sort(old) == sort(new)
     }
-}
-
-/// Whether a dotted path is one of `fields`, or below one.
-pub(crate) fn is_within_any(path: &str, fields: &[&str]) -> bool {
-    let mut suffixes = fields.iter().filter_map(|field| path.strip_prefix(field));
-    suffixes.any(|suffix| suffix.is_empty() || suffix.starts_with('.'))
-}
-
-/// Turns `a[0].b` and `a[name].b` into `a.b`.
-pub(crate) fn remove_subscripts(path: &str) -> String {
-    let parts = path.split('[');
-    let parts = parts.map(|part| part.split_once(']').map_or(part, |(_, rest)| rest));
-    parts.collect()
 }

@@ -74,7 +74,7 @@ impl<'t> ImageHistory<'t> {
         });
         let images = group_by_key(versions).into_iter().map(|(name, mut versions)| {
             versions.stable_sort_by(|a, b| b.release.cmp(&a.release).then(a.suffix.cmp(b.suffix)));
-            let rescheduled = list_rescheduled(maps, &versions);
+            let rescheduled = list_rescheduled(maps, &versions, scope);
             Self {
                 name,
                 is_edited: !rescheduled.is_empty() || versions.iter().any(|own| own.is_edited),
@@ -88,6 +88,7 @@ impl<'t> ImageHistory<'t> {
 }
 
 impl VersionHistory<'_> {
+    /// Whether it is offered at `time`, and some Kubernetes version can use it.
     pub(super) fn is_active(
         &self,
         maps: Revisions<&FlavorMap<'_, '_>>,
@@ -95,25 +96,65 @@ impl VersionHistory<'_> {
         time: Time,
     ) -> bool {
         self.indices[side].is_some_and(|index| maps[side].matcher.current(index, time).is_active())
+            && self.has_kubelet(maps, side, time)
+    }
+
+    pub(super) fn has_kubelet(
+        &self,
+        maps: Revisions<&FlavorMap<'_, '_>>,
+        side: Side,
+        time: Time,
+    ) -> bool {
+        self.indices[side].is_some_and(|index| maps[side].has_kubelet(index, time))
+    }
+
+    /// Returns the constraint that keeps every pool from a version which the new revision offers at `time`.
+    pub(super) fn find_unmet_constraint(
+        &self,
+        map: &FlavorMap<'_, '_>,
+        time: Time,
+    ) -> Option<String> {
+        let index = self.indices.new?;
+        if map.has_kubelet(index, time) || !map.matcher.current(index, time).is_active() {
+            return None;
+        }
+        map.matcher.versions()[index].version.kubelet_version_constraint.map(str::to_owned)
+    }
+
+    /// Whether the Kubernetes versions that can use it, or their lifecycles, may differ.
+    fn may_change_kubelets(
+        &self,
+        maps: Revisions<&FlavorMap<'_, '_>>,
+        scope: LossScope<'_>,
+    ) -> bool {
+        let is_constrained = |side: Side| {
+            self.indices[side].is_some_and(|index| maps[side].allowed_kubernetes(index).is_some())
+        };
+        (self.is_edited || scope.edits_kubernetes)
+            && self.indices.old.is_some()
+            && Side::BOTH.into_iter().any(is_constrained)
     }
 }
 
-/// Returns the positions of the versions that are removed, or that may have another lifecycle.
+/// Returns the positions of the versions that are removed, or that may be usable at other times.
 fn list_rescheduled(
     maps: Revisions<&FlavorMap<'_, '_>>,
     versions: &[VersionHistory<'_>],
+    scope: LossScope<'_>,
 ) -> Vec<usize> {
     let is_rescheduled = |version: &VersionHistory<'_>| {
         let entries = Revisions::from_fn(|side| {
             Some(&maps[side].matcher.versions()[version.indices[side]?].version.expirable)
         });
-        entries.old.is_some_and(|old| {
-            entries.new.is_none_or(|new| {
-                *old.classification != *new.classification
-                    || old.expiration_date.time() != new.expiration_date.time()
-                    || version.is_edited && !(old.stages().is_empty() && new.stages().is_empty())
+        version.may_change_kubelets(maps, scope)
+            || entries.old.is_some_and(|old| {
+                entries.new.is_none_or(|new| {
+                    *old.classification != *new.classification
+                        || old.expiration_date.time() != new.expiration_date.time()
+                        || version.is_edited
+                            && !(old.stages().is_empty() && new.stages().is_empty())
+                })
             })
-        })
     };
     (0..versions.len()).filter(|position| is_rescheduled(&versions[*position])).collect()
 }
@@ -130,8 +171,12 @@ fn list_withdrawals(
     let mut dates = Vec::new();
     for side in Side::BOTH {
         for index in versions.iter().filter_map(|version| version.indices[side]) {
-            let transitions = maps[side].matcher.versions()[index].version.expirable.transitions();
-            dates.extend(transitions.into_iter().map(|(date, _)| date).filter(|date| *date >= now));
+            let image = &maps[side].matcher.versions()[index].version.expirable;
+            let kubernetes = maps[side].allowed_kubernetes(index).iter().flatten().copied();
+            for version in kubernetes.chain([image]) {
+                let transitions = version.transitions().into_iter();
+                dates.extend(transitions.map(|(date, _)| date).filter(|date| *date >= now));
+            }
         }
     }
     dates.sort_unstable();

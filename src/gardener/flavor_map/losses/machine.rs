@@ -175,9 +175,11 @@ impl<'c, 'm, 't> ComparedMachine<'c, 'm, 't> {
     }
 
     fn find_lost_pair(&self, version: &VersionHistory<'t>) -> Option<Loss> {
-        let pairs = self
-            .find_pairs(version)
-            .filter(|_| version.is_current.old && version.is_current.new)?;
+        let pairs = self.find_pairs(version)?;
+        let has_kubelet = |side| version.has_kubelet(self.comparison.maps, side, self.now);
+        if !Side::BOTH.into_iter().all(|side| version.is_current[side] && has_kubelet(side)) {
+            return None;
+        }
         let unserved = self.exclude_served(Side::New, version, &self.regions);
         let mut regions = self.select_formerly_served(version, &unserved);
         if regions.is_empty() {
@@ -210,23 +212,32 @@ impl<'c, 'm, 't> ComparedMachine<'c, 'm, 't> {
                 self.images.iter().fold(without_version.clone(), |regions, other| {
                     self.exclude_served_at(&other.versions, time, regions)
                 });
-            let is_continued = |versions: &[VersionHistory<'t>]| self.is_continued(versions, time);
-            let mut loss = if !without_image.is_empty()
-                && (date.is_none() || self.images.iter().any(|own| is_continued(&own.versions)))
+            let constraint = version.find_unmet_constraint(self.comparison.maps.new, time);
+            // Ending a release or an image for all machine types is a decision, but an unmet constraint is not.
+            let is_unintended = |versions: &[VersionHistory<'t>]| {
+                constraint.is_some() || self.is_continued(versions, time)
+            };
+            let (kind, regions) = if !without_image.is_empty()
+                && (date.is_none()
+                    || self.images.iter().any(|other| is_unintended(&other.versions)))
             {
-                self.build_loss(LossKind::LastImage(date), version, &without_image)?
-            } else if !without_version.is_empty() && is_continued(&image.versions) {
-                self.build_loss(LossKind::LastVersion(date), version, &without_version)?
-            } else if !without_later.is_empty() && is_continued(later) {
-                return self.build_loss(LossKind::NewestVersion(date), version, &without_later);
+                (LossKind::LastImage(date), without_image)
+            } else if !without_version.is_empty() && is_unintended(&image.versions) {
+                (LossKind::LastVersion(date), without_version)
+            } else if !without_later.is_empty() && is_unintended(later) {
+                (LossKind::NewestVersion(date), without_later)
             } else {
                 return None;
             };
-            if date.is_none() && loss.regions.is_empty() {
+            let mut loss = self.build_loss(kind, version, &regions)?;
+            let is_last =
+                matches!(loss.kind, LossKind::LastImage(None) | LossKind::LastVersion(None));
+            if is_last && loss.regions.is_empty() && constraint.is_none() {
                 loss.failure = self
                     .find_default(Side::New, image)
                     .and_then(|default| self.find_failure(Side::New, default));
             }
+            loss.unmet_constraint = constraint;
             Some(loss)
         })
     }

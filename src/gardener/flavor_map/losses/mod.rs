@@ -2,7 +2,8 @@
 //! types, in each region, now and after each date. Nothing else decides what a loss is.
 //!
 //! A version that expires or is removed is no loss while the machine type runs a later one. Neither is
-//! the end of a release or an image for all machine types.
+//! the end of a release or an image for all machine types. A version that no offered Kubernetes version
+//! can use does not run. That is never taken for its intended end, because Gardener still selects it.
 
 mod defaults;
 mod images;
@@ -31,6 +32,8 @@ pub(crate) struct Loss {
     pub regions: Vec<String>,
     /// Set if Gardener still admits a version, but it does not boot.
     pub failure: Option<BootFailure>,
+    /// The version's kubelet constraint, if the cause is that no offered Kubernetes version meets it.
+    pub unmet_constraint: Option<String>,
 }
 
 /// Most important first. The loss begins after its date, or else at once.
@@ -66,6 +69,8 @@ pub(crate) struct BootFailure {
 #[derive(Clone, Copy)]
 pub(crate) struct LossScope<'s> {
     pub now: Time,
+    /// Whether the Kubernetes versions may differ.
+    pub edits_kubernetes: bool,
     /// Whether an existing machine type may get another provider image for a version.
     pub is_edited: &'s dyn Fn((&str, &str)) -> bool,
     /// Whether a project changes an image. For the other images, its parent answers for the machine
@@ -81,6 +86,7 @@ impl Loss {
             version: (*entry.version.version()).to_owned(),
             regions: Vec::new(),
             failure: None,
+            unmet_constraint: None,
         }
     }
 
@@ -183,7 +189,8 @@ impl<'t> MapComparison<'_, '_, 't> {
     }
 
     /// Returns a version that Gardener admitted for a machine type, if it now admits none. This uses no
-    /// facts about hardware, so it also shows when one of those is wrong. Without a time, expired versions count.
+    /// facts about hardware, so it also shows when one of those is wrong. Without a time, expired
+    /// versions count, and kubelet constraints do not.
     pub(crate) fn find_last_admitted(
         self,
         machine: Revisions<usize>,
@@ -193,8 +200,10 @@ impl<'t> MapComparison<'_, '_, 't> {
             let map = self.maps[side];
             let machine = &map.matcher.machines()[machine[side]];
             (0..map.matcher.versions().len()).find(|version| {
-                time.is_none_or(|time| map.matcher.current(*version, time).is_active())
-                    && map.list_regions_without_image(machine, *version).is_some()
+                time.is_none_or(|time| {
+                    map.matcher.current(*version, time).is_active()
+                        && map.has_kubelet(*version, time)
+                }) && map.list_regions_without_image(machine, *version).is_some()
             })
         };
         find(Side::New).is_none().then(|| find(Side::Old))?

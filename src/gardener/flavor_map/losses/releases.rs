@@ -12,11 +12,18 @@ use crate::gardener::hardware::BOOT_PROPERTIES;
 
 impl<'t> ComparedMachine<'_, '_, 't> {
     pub(super) fn find_missed_release(&self, release: &NewRelease<'t>) -> Option<Loss> {
-        let versions = release.versions.iter();
+        let maps = self.comparison.maps;
+        let versions = release
+            .versions
+            .iter()
+            .filter(|version| version.has_kubelet(maps, Side::New, self.now));
         let unserved = versions.fold(self.regions.clone(), |regions, version| {
             self.exclude_served(Side::New, version, &regions)
         });
         release.predecessors.iter().find_map(|predecessor| {
+            if !predecessor.has_kubelet(maps, Side::Old, self.now) {
+                return None;
+            }
             let lacks_variant = !predecessor.suffix.is_empty()
                 && release.versions.iter().all(|own| own.suffix != predecessor.suffix);
             let missed = if lacks_variant && self.needs_variant(predecessor.suffix, release) {
@@ -45,6 +52,7 @@ impl<'t> ComparedMachine<'_, '_, 't> {
             if is_everywhere {
                 loss.regions.clear();
             }
+            loss.unmet_constraint = successor.find_unmet_constraint(maps.new, self.now);
             Some(loss)
         })
     }

@@ -12,6 +12,7 @@ pub(crate) mod dry_run_order;
 pub(crate) mod exported_metadata;
 pub(crate) mod field_conflict;
 mod first_migration;
+pub(crate) mod immutable_binding;
 pub(super) mod immutable_metadata;
 pub(crate) mod implicit_update;
 pub(crate) mod landscape_mismatch;
@@ -24,6 +25,7 @@ pub(crate) mod populated_field;
 pub(crate) mod rejected_on_reapply;
 pub(crate) mod removed_in_use;
 pub(crate) mod repeated_merge_key;
+pub(crate) mod replaced_credentials;
 pub(crate) mod resized_machine_type;
 pub(crate) mod scheduled_shoot;
 pub(crate) mod unbootable_pair;
@@ -41,6 +43,8 @@ const READS: FieldDependencies = FieldDependencies::Section(&["spec"]);
 rules! {
     ambiguous_object,
     immutable_metadata,
+    immutable_binding,
+    replaced_credentials,
     lowered_node_limit,
     made_unavailable,
     removed_in_use,

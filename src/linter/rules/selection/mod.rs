@@ -23,6 +23,7 @@ mod unavailable_bastion_machine_type;
 mod unexpected_selection;
 mod unreachable_flavor;
 mod unreached;
+mod version_without_kubernetes;
 mod version_without_machine_type;
 
 use crate::linter::rules::FieldDependencies;
@@ -43,6 +44,7 @@ rules! {
     machine_type_without_image,
     machine_type_without_supported_image,
     version_without_machine_type,
+    version_without_kubernetes,
     documented_tie_break_differs,
     preference_of_absent_value,
     dead_vocabulary,

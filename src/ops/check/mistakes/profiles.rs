@@ -13,6 +13,7 @@ use crate::base::model::path::FieldPath;
 use crate::base::model::time::Time;
 use crate::base::reported::Reported;
 use crate::compare::impact::{ImpactEntryKind, ImpactKind};
+use crate::compare::plan::LossOwner;
 use crate::compare::plan::MergedProfiles;
 use crate::compare::plan::{ChangeState, ComparedObject, Comparison};
 use crate::compare::verdict::{Assessment, ItemContent, LikelyMistake};
@@ -104,7 +105,7 @@ pub(super) fn find_changed_boot_disks(comparison: &Comparison<'_>) -> Vec<Report
 pub(super) fn find_unbootable_pairs(comparison: &Comparison<'_>, now: Time) -> Vec<Reported> {
     let review = |object: ComparedObject<'_>| {
         let written = object.item.body.profile().filter(|_| object.state != ChangeState::Same)?;
-        let losses = object.details.losses.iter().filter(|lost| lost.has_rule());
+        let losses = object.details.list_losses_of(&LossOwner::PairRule).into_iter();
         let reports = losses.filter_map(|lost| {
             let machine_types = lost.profile.list_machine_types(lost.machine_types.iter().copied());
             unbootable_pair::report(

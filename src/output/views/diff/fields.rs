@@ -30,13 +30,13 @@ pub(super) fn list_entries(context: ReportContext<'_>) -> Vec<ReportEntry> {
         {
             return None;
         }
-        let key = match field.split_at_entry().filter(|_| !context.expand) {
-            Some((list, _, suffix)) => Ok((
+        let key = match field.path.split_last_entry() {
+            Some((list, _, suffix)) if !context.expand => Ok((
                 list,
                 suffix,
                 field.report_values().map(|value| value.as_ref().map(ManifestValue::fingerprint)),
             )),
-            None => Err(index),
+            _ => Err(index),
         };
         Some(((item.category, object.item.name_at(), key), (object, field)))
     });
@@ -120,9 +120,9 @@ fn describe_neighbor(context: ReportContext<'_>, neighbor: &EditedNeighbor) -> R
 
 /// Returns `workers[a, b].priority` for the same field in several entries of a list.
 fn combine_paths(fields: &[&FieldEdit]) -> String {
-    let parts: Vec<_> = fields.iter().filter_map(|field| field.split_at_entry()).collect();
-    let [(list, _, suffix), _, ..] = parts[..] else {
-        return fields[0].path.clone();
+    let parts: Vec<_> = fields.iter().filter_map(|field| field.path.split_last_entry()).collect();
+    let [(list, _, suffix), _, ..] = &parts[..] else {
+        return fields[0].path.to_string();
     };
     let names: Vec<&str> = parts.iter().map(|(_, name, _)| *name).collect();
     format!("{list}[{}].{suffix}", join_truncated(&names, MAX_NAMES - 1, MAX_NAMES))

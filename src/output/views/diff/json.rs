@@ -452,7 +452,7 @@ fn convert_object<'v>(
             .map(|field| {
                 let Revisions { old: before, new: after } = field.report_values().mask();
                 UnanalyzedJson {
-                    field: field.path.clone(),
+                    field: field.path.to_string(),
                     place: convert_place(field.place, sources),
                     before,
                     after,

@@ -177,7 +177,7 @@ pub(crate) fn list_review_findings(assessment: &Assessment<'_>) -> Vec<ReportFin
         ItemContent::Field(object, field) if item.category == Category::Unanalyzed => {
             let message = format!("the effect of changing {} was not analyzed", field.path);
             let finding = Finding {
-                anchor: field.path.clone(),
+                anchor: field.path.to_string(),
                 ..object_finding("check/review", object.item, Some(field.place), message)
             };
             Some(ReportFinding {

@@ -2,7 +2,9 @@
 
 use fastrand::Rng;
 
-use super::model::{Build, Entries, Format, Garden, Machine, REGIONS, Version};
+use super::model::{
+    Build, Constraint, Entries, Format, Garden, Machine, OldKubernetes, REGIONS, Version,
+};
 
 /// No pattern abbreviates these, so a report has to name each of them.
 const NAMES: [&str; 6] = ["alpha", "bravo", "delta", "kilo", "lima", "tango"];
@@ -77,7 +79,13 @@ fn generate_release(rng: &mut Rng, format: Format, release: u32) -> Vec<Version>
     if rng.u8(..5) < 2 {
         builds.remove(rng.usize(..builds.len()));
     }
-    let version = |is_variant, builds| Version { release, is_variant, expires: None, builds };
+    let version = |is_variant, builds| Version {
+        release,
+        is_variant,
+        expires: None,
+        builds,
+        constraint: None,
+    };
     if format == Format::LegacyAzure {
         builds.into_iter().map(|build| version(build.mode == 2, vec![build])).collect()
     } else {
@@ -103,7 +111,7 @@ fn try_edit(rng: &mut Rng, garden: &mut Garden, profile: usize, release: u32) ->
     let format = garden.format;
     let mut projects = garden.profiles[1..].iter().flat_map(|project| &project.versions);
     let is_overridden = profile == 0 && projects.any(|version| version.builds.is_empty());
-    let Entries { machines, versions } = &mut garden.profiles[profile];
+    let Entries { machines, versions, .. } = &mut garden.profiles[profile];
     let index = rng.choice(0..versions.len());
     match rng.u8(..12) {
         0 | 1 => versions.extend(generate_release(rng, format, release)),
@@ -134,4 +142,53 @@ fn try_edit(rng: &mut Rng, garden: &mut Garden, profile: usize, release: u32) ->
         _ => return None,
     }
     Some(())
+}
+
+/// Adds Kubernetes 1.34, and kubelet constraints to some versions.
+pub fn add_constraints(rng: &mut Rng, garden: &mut Garden) {
+    let expires = rng.choice([None, None, Some(2025), Some(2030)]).unwrap();
+    for (index, profile) in garden.profiles.iter_mut().enumerate() {
+        if index == 0 {
+            profile.old_kubernetes = Some(OldKubernetes { expires });
+        } else if expires.is_some() && rng.bool() {
+            profile.old_kubernetes = Some(OldKubernetes { expires: Some(2032) });
+        }
+        for version in profile.versions.iter_mut().filter(|version| !version.builds.is_empty()) {
+            let choices = [
+                None,
+                None,
+                Some(Constraint::Below135),
+                Some(Constraint::Below135),
+                Some(Constraint::From135),
+            ];
+            version.constraint = rng.choice(choices).unwrap();
+        }
+    }
+}
+
+/// Edits Kubernetes 1.34 or a constraint, or else anything that [`edit_garden`] does.
+pub fn edit_kubelets(rng: &mut Rng, garden: &Garden, may_edit_projects: bool) -> Garden {
+    let mut edited = garden.clone();
+    let is_overridden = garden.profiles[1..].iter().any(|project| project.old_kubernetes.is_some());
+    let index = if may_edit_projects { rng.usize(..garden.profiles.len()) } else { 0 };
+    let profile = &mut edited.profiles[index];
+    let constraint = rng.choice([Constraint::Below135, Constraint::From135, Constraint::From136]);
+    match rng.u8(..8) {
+        0 | 1 if index > 0 || !is_overridden => profile.old_kubernetes = None,
+        0..4 if profile.old_kubernetes.is_some() => {
+            profile.old_kubernetes = Some(OldKubernetes { expires: Some(rng.u32(2028..2032)) });
+        }
+        4 | 5 => {
+            let built = profile.versions.iter_mut().filter(|version| !version.builds.is_empty());
+            if let Some(version) = rng.choice(Vec::from_iter(built)) {
+                version.constraint = constraint;
+            }
+        }
+        6 => {
+            let added = generate_release(rng, garden.format, 50).into_iter();
+            profile.versions.extend(added.map(|version| Version { constraint, ..version }));
+        }
+        _ => return edit_garden(rng, garden, may_edit_projects),
+    }
+    edited
 }

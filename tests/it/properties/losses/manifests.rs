@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::model::{Build, Entries, Format, Garden, Machine, REGIONS, Version};
+use super::model::{Build, Constraint, Entries, Format, Garden, Machine, REGIONS, Version};
 
 const BOOT_MODES: [&str; 2] = ["legacy-bios", "uefi"];
 
@@ -39,6 +39,13 @@ fn write_version(format: Format, version: &Version) -> Value {
         return entry;
     }
     let builds = version.builds.iter();
+    if let Some(constraint) = version.constraint {
+        entry["kubeletVersionConstraint"] = json!(match constraint {
+            Constraint::Below135 => "< 1.35",
+            Constraint::From135 => ">= 1.35",
+            Constraint::From136 => ">= 1.36",
+        });
+    }
     entry["cri"] = json!([{"name": "containerd"}]);
     if format == Format::MigratedAws {
         entry["capabilityFlavors"] =
@@ -105,6 +112,14 @@ fn write_spec(format: Format, entries: &Entries, second_image: &[Version]) -> Va
     spec
 }
 
+fn write_old_kubernetes(entries: &Entries) -> Option<Value> {
+    let mut entry = json!({"version": "1.34.6"});
+    if let Some(year) = entries.old_kubernetes?.expires {
+        entry["expirationDate"] = json!(format!("{year}-01-01T00:00:00Z"));
+    }
+    Some(entry)
+}
+
 fn write_object(kind: &str, metadata: &Value, spec: &Value) -> String {
     let version = "core.gardener.cloud/v1beta1";
     let object = json!({"apiVersion": version, "kind": kind, "metadata": metadata, "spec": spec});
@@ -121,11 +136,14 @@ pub fn write_parent(garden: &Garden) -> String {
         is_variant: false,
         expires: None,
         builds: modes.map(build).collect(),
+        constraint: None,
     };
     let mut spec =
         write_spec(format, &garden.profiles[0], garden.has_shoot.then_some(second).as_slice());
     spec["type"] = json!(name_provider(format));
-    spec["kubernetes"] = json!({"versions": [{"version": "1.35.2"}]});
+    let kubernetes =
+        [json!({"version": "1.35.2"})].into_iter().chain(write_old_kubernetes(&garden.profiles[0]));
+    spec["kubernetes"] = json!({"versions": Vec::from_iter(kubernetes)});
     spec["regions"] = REGIONS.iter().map(|name| json!({"name": name})).collect();
     if format == Format::MigratedAws {
         spec["machineCapabilities"] = json!([
@@ -144,6 +162,9 @@ pub fn write_parent(garden: &Garden) -> String {
 pub fn write_projects(garden: &Garden) -> String {
     let write = |(index, entries): (usize, &Entries)| {
         let mut spec = write_spec(garden.format, entries, &[]);
+        if let Some(version) = write_old_kubernetes(entries) {
+            spec["kubernetes"] = json!({"versions": [version]});
+        }
         spec["parent"] = json!({"kind": "CloudProfile", "name": "cloud"});
         let metadata = json!({"name": "team", "namespace": format!("garden-p{index}")});
         write_object("NamespacedCloudProfile", &metadata, &spec)

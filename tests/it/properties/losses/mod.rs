@@ -1,5 +1,6 @@
 //! Compares `check` with a reference model that shares no code with cpcap. A loss in the model gives
-//! `!` or `✗` and names an affected machine type, and cpcap reports no other loss.
+//! `!` or `✗` and names an affected machine type, and cpcap reports no other loss. `✗` needs a reason
+//! in the model.
 
 mod generator;
 mod manifests;
@@ -9,9 +10,9 @@ use std::collections::BTreeSet;
 
 use fastrand::Rng;
 
-use self::generator::{edit_garden, generate_garden};
+use self::generator::{add_constraints, edit_garden, edit_kubelets, generate_garden};
 use self::manifests::{write_parent, write_projects, write_shoot};
-use self::model::{Garden, list_harmed_types};
+use self::model::{Garden, list_failing_rules, list_harmed_types};
 use crate::common::Dir;
 use crate::common::recorded::count_seeds;
 
@@ -58,6 +59,16 @@ fn list_sentences(report: &str) -> Vec<String> {
     entries.chain([verdict.replace("\n  ", " ")]).collect()
 }
 
+fn find_unexplained_failure(report: &str, garden: &Garden) -> Option<String> {
+    let errors =
+        report.split("\n\n").find(|section| section.starts_with("Errors\n")).unwrap_or_default();
+    let rules: Vec<&str> =
+        errors.lines().filter_map(|line| line.trim().strip_prefix("rule: ")).collect();
+    let expected = list_failing_rules(garden);
+    let is_explained = !rules.is_empty() && rules.iter().all(|rule| expected.contains(rule));
+    (!is_explained).then(|| format!("the model has no reason to fail for {rules:?}"))
+}
+
 fn find_disagreement(report: &str, garden: &Garden, harmed: &BTreeSet<String>) -> Option<String> {
     let sentences = list_sentences(report);
     let machines = garden.profiles.iter().flat_map(|profile| &profile.machines);
@@ -69,7 +80,10 @@ fn find_disagreement(report: &str, garden: &Garden, harmed: &BTreeSet<String>) -
     if let Some(sentence) = false_alarm {
         return Some(format!("the model has no such loss: {sentence}"));
     }
-    if harmed.is_empty() || report.starts_with('✗') {
+    if report.starts_with('✗') {
+        return find_unexplained_failure(report, garden);
+    }
+    if harmed.is_empty() {
         return None;
     }
     if !report.starts_with('!') {
@@ -81,15 +95,29 @@ fn find_disagreement(report: &str, garden: &Garden, harmed: &BTreeSet<String>) -
 
 #[test]
 fn check_reports_exactly_the_losses_of_the_model() {
-    let seeds = count_seeds(120, 2000);
+    compare_with_model(count_seeds(120, 2000), RARE_SEEDS, |_, _| {}, edit_garden);
+}
+
+#[test]
+fn check_reports_exactly_the_losses_through_kubelet_constraints() {
+    compare_with_model(count_seeds(60, 2000), &[], add_constraints, edit_kubelets);
+}
+
+fn compare_with_model(
+    seeds: u64,
+    rare_seeds: &[u64],
+    prepare: fn(&mut Rng, &mut Garden),
+    edit: fn(&mut Rng, &Garden, bool) -> Garden,
+) {
     let mut failures = Vec::new();
     let mut warned = 0;
     let mut ticked = 0;
-    for seed in (0..seeds).chain(RARE_SEEDS.iter().copied().filter(|seed| *seed >= seeds)) {
+    for seed in (0..seeds).chain(rare_seeds.iter().copied().filter(|seed| *seed >= seeds)) {
         let mut rng = Rng::with_seed(seed);
-        let old = generate_garden(&mut rng);
+        let mut old = generate_garden(&mut rng);
+        prepare(&mut rng, &mut old);
         let are_projects_stored = rng.bool();
-        let new = edit_garden(&mut rng, &old, !are_projects_stored);
+        let new = edit(&mut rng, &old, !are_projects_stored);
         let harmed = list_harmed_types(&old, &new);
         let report = check_edit(&old, &new, are_projects_stored);
         if let Some(reason) = find_disagreement(&report, &new, &harmed) {

@@ -39,6 +39,21 @@ pub struct Version {
     pub is_variant: bool,
     pub expires: Option<u32>,
     pub builds: Vec<Build>,
+    pub constraint: Option<Constraint>,
+}
+
+/// Kubernetes 1.35 is always offered, and 1.36 never.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum Constraint {
+    Below135,
+    From135,
+    From136,
+}
+
+/// The entry for Kubernetes 1.34.
+#[derive(Clone, Copy, Debug)]
+pub struct OldKubernetes {
+    pub expires: Option<u32>,
 }
 
 /// The entries of the parent, or those that a project adds.
@@ -47,6 +62,8 @@ pub struct Entries {
     pub machines: Vec<Machine>,
     /// A project's version without builds overrides the date of the parent's.
     pub versions: Vec<Version>,
+    /// A project overrides the parent's date.
+    pub old_kubernetes: Option<OldKubernetes>,
 }
 
 #[derive(Clone, Debug)]
@@ -63,8 +80,25 @@ impl Version {
         self.release == other.release && self.is_variant == other.is_variant
     }
 
-    fn is_active(&self, year: u32) -> bool {
+    fn is_offered(&self, year: u32) -> bool {
         self.expires.is_none_or(|expires| year < expires)
+    }
+}
+
+impl Entries {
+    fn has_kubelet(&self, version: &Version, year: u32) -> bool {
+        match version.constraint {
+            None | Some(Constraint::From135) => true,
+            Some(Constraint::From136) => false,
+            Some(Constraint::Below135) => self
+                .old_kubernetes
+                .is_some_and(|entry| entry.expires.is_none_or(|expires| year < expires)),
+        }
+    }
+
+    /// In the year 0, nothing has expired and no constraint counts.
+    fn is_usable(&self, version: &Version, year: u32) -> bool {
+        year == 0 || version.is_offered(year) && self.has_kubelet(version, year)
     }
 }
 
@@ -72,6 +106,10 @@ impl Garden {
     fn merge(&self, profile: usize) -> Entries {
         let mut merged = self.profiles[0].clone();
         if profile > 0 {
+            if merged.old_kubernetes.is_some() {
+                merged.old_kubernetes =
+                    self.profiles[profile].old_kubernetes.or(merged.old_kubernetes);
+            }
             merged.machines.extend(self.profiles[profile].machines.clone());
             for own in &self.profiles[profile].versions {
                 match merged.versions.iter_mut().find(|version| version.is_same(own)) {
@@ -109,7 +147,7 @@ impl Cell<'_> {
     fn list_releases(&self, year: u32) -> Vec<u32> {
         let versions = self.profile.versions.iter();
         versions
-            .filter(|own| own.is_active(year) && self.runs(own))
+            .filter(|own| self.profile.is_usable(own, year) && self.runs(own))
             .map(|own| own.release)
             .collect()
     }
@@ -120,7 +158,8 @@ impl Cell<'_> {
 
     /// Whether Gardener admits some image, whether or not it boots.
     fn is_admitted(&self, year: u32) -> bool {
-        let active = self.profile.versions.iter().filter(|version| version.is_active(year));
+        let active =
+            self.profile.versions.iter().filter(|version| self.profile.is_usable(version, year));
         let mut builds = active.flat_map(|version| &version.builds);
         self.has_second_image() || builds.any(|build| self.garden.admits(self.machine, build))
     }
@@ -128,7 +167,8 @@ impl Cell<'_> {
     /// Whether any usable machine type is admitted on `release` or a later one.
     fn is_continued(&self, release: u32, year: u32) -> bool {
         let versions = self.profile.versions.iter();
-        let later = versions.filter(|own| own.release >= release && own.is_active(year));
+        let later =
+            versions.filter(|own| own.release >= release && self.profile.is_usable(own, year));
         later.flat_map(|version| &version.builds).any(|build| {
             self.profile.machines.iter().any(|own| own.is_usable && self.garden.admits(own, build))
         })
@@ -138,15 +178,15 @@ impl Cell<'_> {
 fn loses_pair(old: &Cell<'_>, new: &Cell<'_>) -> bool {
     old.profile.versions.iter().any(|before| {
         let after = new.profile.versions.iter().find(|after| after.is_same(before));
-        before.is_active(NOW)
+        old.profile.is_usable(before, NOW)
             && old.runs(before)
-            && after.is_some_and(|after| after.is_active(NOW) && !new.runs(after))
+            && after.is_some_and(|after| new.profile.is_usable(after, NOW) && !new.runs(after))
     })
 }
 
 fn misses_new_release(old: &Cell<'_>, new: &Cell<'_>) -> bool {
-    new.profile.versions.iter().filter(|added| added.is_active(NOW)).any(|added| {
-        let earlier = old.profile.versions.iter().filter(|own| own.is_active(NOW));
+    new.profile.versions.iter().filter(|added| added.is_offered(NOW)).any(|added| {
+        let earlier = old.profile.versions.iter().filter(|own| own.is_offered(NOW));
         let previous = earlier.map(|own| own.release).filter(|own| *own < added.release).max();
         old.profile.versions.iter().all(|own| own.release != added.release)
             && previous.is_some_and(|previous| old.list_releases(NOW).contains(&previous))
@@ -167,8 +207,20 @@ fn loses_newest_version(old: &Cell<'_>, new: &Cell<'_>, year: u32) -> bool {
     }
 }
 
+/// Gardener still selects a version that no Kubernetes version can use, so that is never a withdrawal.
+fn loses_kubelet(old: &Cell<'_>, new: &Cell<'_>, year: u32) -> bool {
+    old.profile.versions.iter().any(|before| {
+        let after = new.profile.versions.iter().find(|after| after.is_same(before));
+        old.profile.is_usable(before, year)
+            && old.runs(before)
+            && after.is_some_and(|after| {
+                after.is_offered(year) && !new.profile.has_kubelet(after, year)
+            })
+            && new.list_releases(year).iter().all(|release| *release < before.release)
+    })
+}
+
 fn loses_every_image(old: &Cell<'_>, new: &Cell<'_>) -> bool {
-    // In the year 0, the expired versions count too.
     [NOW, 0].into_iter().any(|year| old.is_admitted(year) && !new.is_admitted(year))
 }
 
@@ -184,7 +236,9 @@ pub fn list_harmed_types(old: &Garden, new: &Garden) -> BTreeSet<String> {
                 let is_harmed = loses_pair(&old, &new)
                     || misses_new_release(&old, &new)
                     || loses_every_image(&old, &new)
-                    || (NOW..=LAST_YEAR).any(|year| loses_newest_version(&old, &new, year));
+                    || (NOW..=LAST_YEAR).any(|year| {
+                        loses_newest_version(&old, &new, year) || loses_kubelet(&old, &new, year)
+                    });
                 if is_harmed && was.is_usable && is.is_usable {
                     harmed.insert(is.name.clone());
                 }
@@ -192,4 +246,20 @@ pub fn list_harmed_types(old: &Garden, new: &Garden) -> BTreeSet<String> {
         }
     }
     harmed
+}
+
+/// Lists the rules for which `check` may fail a change that leads to this garden.
+pub fn list_failing_rules(garden: &Garden) -> Vec<&'static str> {
+    let mut rules = Vec::new();
+    if garden.profiles[0].versions.iter().all(|version| !version.is_offered(NOW)) {
+        rules.push("lifecycle/dropped-on-create");
+    }
+    // The AWS extension requires a project's builds of one version to cover the same regions.
+    let mut project_versions = garden.profiles[1..].iter().flat_map(|project| &project.versions);
+    if project_versions
+        .any(|version| version.builds.windows(2).any(|pair| pair[0].regions != pair[1].regions))
+    {
+        rules.push("provider/missing-region");
+    }
+    rules
 }

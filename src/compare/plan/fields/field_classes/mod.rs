@@ -10,9 +10,9 @@ use std::sync::LazyLock;
 
 use serde_json::Value;
 
+use crate::base::model::edit_path::EditPath;
 use crate::base::revisions::Revisions;
 use crate::compare::plan::FieldEdit;
-use crate::compare::plan::results::edited_value::remove_subscripts;
 use conditions::Condition;
 
 /// The old and the new value of a field. `None` if it is not set.
@@ -45,12 +45,10 @@ static CLASSES: LazyLock<HashMap<String, FieldClass>> = LazyLock::new(|| {
 /// Whether the edit is harmless, or its effect is reported.
 pub(crate) fn is_routine(edit: &FieldEdit) -> bool {
     let values = edit.values.as_ref().map(Option::as_ref);
-    if let Some(entry) = edit.path.strip_prefix("spec.extensions[") {
-        return entry
-            .split_once(']')
-            .is_some_and(|(name, field)| is_routine_extension_edit(name, field, values));
+    if let Some((name, field)) = edit.path.split_entry("spec.extensions") {
+        return is_routine_extension_edit(name, &field, values);
     }
-    let path = remove_subscripts(&edit.path);
+    let path = edit.path.without_entries();
     edit.is_reordering() && table::UNORDERED_LISTS.contains(&path.as_str())
         || table::REDUCIBLE_LISTS.contains(&path.as_str()) && Condition::Reduced.is_met(values)
         || are_routine(&path, values)
@@ -60,17 +58,17 @@ impl FieldEdit {
     /// Returns what a reviewer has to verify before Gardener accepts this edit to a Shoot.
     pub(crate) fn find_prerequisite(&self) -> Option<&'static str> {
         self.values.new.as_ref()?;
-        let row = table::PREREQUISITES.iter().find(|(section, _)| self.path.starts_with(section));
+        let row = table::PREREQUISITES.iter().find(|(section, _)| self.path.is_within(section));
         row.map(|(_, prerequisite)| *prerequisite)
     }
 }
 
-fn is_routine_extension_edit(name: &str, field: &str, values: Values<'_>) -> bool {
+fn is_routine_extension_edit(name: &str, field: &EditPath, values: Values<'_>) -> bool {
     let is_additive = table::ADDITIVE_EXTENSIONS.contains(&name);
-    match remove_subscripts(field).as_str() {
-        "" => is_additive && values.new.is_some_and(|entry| entry["disabled"] != true),
-        ".disabled" => is_additive && Condition::Becomes("false").is_met(values),
-        ".providerConfig.caches" | ".providerConfig.issuers" => {
+    match field.list_fields()[..] {
+        [] => is_additive && values.new.is_some_and(|entry| entry["disabled"] != true),
+        ["disabled"] => is_additive && Condition::Becomes("false").is_met(values),
+        ["providerConfig", "caches" | "issuers"] => {
             is_additive && Condition::Extended.is_met(values)
         }
         _ => false,

@@ -104,7 +104,7 @@ fn locate_details(details: &mut ObjectDetails<'_>, reach: Reach, map: &SourceMap
         }
     }
     for field in details.unanalyzed.iter_mut().chain(&mut details.other_edits) {
-        field.place = map.locate_edit(field.place, &[&field.path], Reach::Entry);
+        field.place = map.locate_edit(field.place, &[&field.path.to_string()], Reach::Entry);
     }
 }
 

@@ -55,7 +55,7 @@ fn select_gaps(summary: &Summary) -> Vec<&RecordedGap> {
         summary.shoots.neighbors.iter().map(|neighbor| neighbor.gap.clone()).collect();
     for edit in summary.shoots.for_review.iter().flat_map(|shoot| &shoot.edits) {
         if let ShootEdit::Field { path, .. } = edit {
-            reviewed.insert(GapSubject::Field(path.clone()));
+            reviewed.insert(GapSubject::Field(path.to_string()));
         }
     }
     let unused = summary.gaps().iter().filter(|gap| gap.kind == CoverageGap::NoShoots);

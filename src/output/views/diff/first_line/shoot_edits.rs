@@ -8,11 +8,12 @@ use serde_json::Value;
 use super::wording::Wordings;
 use crate::analysis::messages::{group_by_key, join_with_and, pluralize};
 use crate::analysis::neighbors::references::ShootReference;
+use crate::base::model::edit_path::EditPath;
 use crate::base::revisions::Revisions;
 use crate::base::secrets::ManifestValue;
 use crate::base::sort::StableSort as _;
 use crate::compare::impact::{ImpactEntryKind, VersionStep};
-use crate::compare::plan::{NodeTotals, remove_subscripts};
+use crate::compare::plan::NodeTotals;
 use crate::compare::verdict::{EditedNeighbor, EditedShoot, ShootEdit};
 use crate::output::views::diff::{collect_distinct, describe_node_counts, list_shoot_names};
 
@@ -240,7 +241,7 @@ fn describe_step(verb: &'static str, mut target: String, step: VersionStep) -> P
 }
 
 fn describe_field(
-    path: &str,
+    path: &EditPath,
     values: &Revisions<Option<ManifestValue>>,
     names: FieldNames,
 ) -> Predicate {
@@ -290,33 +291,34 @@ fn format_short_value(value: &Value) -> Option<String> {
 }
 
 /// Names the reference or the extension that a field belongs to.
-fn name_setting(path: &str) -> Option<String> {
-    let extension = path.strip_prefix("spec.extensions[").and_then(|rest| rest.split_once("]."));
-    if let Some((name, _)) = extension {
+fn name_setting(path: &EditPath) -> Option<String> {
+    if let Some((name, field)) = path.split_entry("spec.extensions")
+        && !field.is_empty()
+    {
         return Some(format!("the extension {name}"));
     }
-    let field = remove_subscripts(path);
-    let is_reference = |reference: &&ShootReference| remove_subscripts(reference.path) == field;
-    ShootReference::ALL.iter().find(is_reference).map(|reference| format!("the {}", reference.role))
+    let fields = path.list_fields();
+    let reference =
+        ShootReference::ALL.iter().find(|reference| reference.list_fields() == fields)?;
+    Some(format!("the {}", reference.role))
 }
 
 /// Returns `maxSurge of pool main` or `label team`.
-fn name_field(path: &str, names: FieldNames) -> String {
-    let in_pool =
-        path.strip_prefix("spec.provider.workers[").and_then(|rest| rest.split_once("]."));
-    if let Some((pool, field)) = in_pool {
-        format!("{field} of pool {pool}")
-    } else if let Some(key) = path.strip_prefix("metadata.labels.") {
-        format!("label {key}")
-    } else if let Some(key) = path.strip_prefix("metadata.annotations.") {
-        format!("annotation {key}")
-    } else {
-        let field = path.strip_prefix("spec.").unwrap_or(path);
-        // The name of a list entry can contain dots.
-        let start = field.rmatch_indices('.').nth(1).filter(|_| !field.contains('['));
-        match (names, start) {
-            (FieldNames::Short, Some((dot, _))) => field[dot + 1..].to_owned(),
-            _ => field.to_owned(),
+fn name_field(path: &EditPath, names: FieldNames) -> String {
+    if let Some((pool, field)) = path.split_entry("spec.provider.workers")
+        && !field.is_empty()
+    {
+        return format!("{field} of pool {pool}");
+    }
+    for (map, noun) in [("metadata.labels", "label"), ("metadata.annotations", "annotation")] {
+        if let Some(key) = path.below(map).filter(|key| !key.is_empty()) {
+            return format!("{noun} {key}");
         }
+    }
+    match (&path.list_fields()[..], names) {
+        (["spec", .., section, field], FieldNames::Short) if !path.has_entries() => {
+            format!("{section}.{field}")
+        }
+        _ => path.below("spec").as_ref().unwrap_or(path).to_string(),
     }
 }

@@ -1,0 +1,61 @@
+//! Reads what a CredentialsBinding or SecretBinding refers to.
+
+use super::object::{InputObject, SECRET, SECRET_BINDING, has_placeholder, literal};
+use crate::base::model::cursor::Cursor;
+use crate::base::model::object::qualified_name;
+
+/// A Secret, WorkloadIdentity or Quota.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub(crate) struct BoundObject<'a> {
+    /// Empty for a Quota.
+    pub kind: &'a str,
+    /// Empty if neither the reference nor the binding has one.
+    pub namespace: &'a str,
+    pub name: &'a str,
+}
+
+impl BoundObject<'_> {
+    /// Whether these are certainly two objects. A deployer may supply a missing namespace.
+    pub(crate) fn differs_from(self, other: Self) -> bool {
+        let has_namespaces = !self.namespace.is_empty() && !other.namespace.is_empty();
+        self.kind != other.kind
+            || self.name != other.name
+            || has_namespaces && self.namespace != other.namespace
+    }
+
+    pub(crate) fn describe(self) -> String {
+        format!("{} `{}`", self.kind, qualified_name(self.namespace, self.name))
+    }
+}
+
+/// The accessors return `None` if a value is missing, or a placeholder hides it.
+impl<'a> InputObject<'a> {
+    pub(crate) fn credentials_field(self) -> &'static str {
+        if self.kind == SECRET_BINDING { "secretRef" } else { "credentialsRef" }
+    }
+
+    pub(crate) fn read_credentials(self) -> Option<BoundObject<'a>> {
+        let reference = self.get(self.credentials_field());
+        let kind =
+            if self.kind == SECRET_BINDING { SECRET } else { literal(reference.field("kind"))? };
+        self.read_bound_object(reference, kind)
+    }
+
+    pub(crate) fn read_quotas(self) -> Option<Vec<BoundObject<'a>>> {
+        let quotas = self.get("quotas");
+        if quotas.optional_string().is_some() {
+            return None;
+        }
+        quotas.list(|quota| self.read_bound_object(quota, "")).value.into_iter().collect()
+    }
+
+    /// The namespace defaults to that of the binding.
+    fn read_bound_object(self, reference: Cursor<'a>, kind: &'a str) -> Option<BoundObject<'a>> {
+        let written = *reference.field("namespace").string();
+        let namespace = if written.is_empty() { self.namespace } else { written };
+        if has_placeholder(reference, namespace) {
+            return None;
+        }
+        Some(BoundObject { kind, namespace, name: literal(reference.field("name"))? })
+    }
+}

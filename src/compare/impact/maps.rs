@@ -1,0 +1,49 @@
+//! The flavor maps of one comparison. Each is built when it is first needed, and keeps what it computes.
+
+use std::cell::OnceCell;
+
+use super::ProfileRevision;
+use super::causes::ProfileComparison;
+use crate::base::revisions::Revisions;
+use crate::gardener::flavor_map::{FlavorMap, MapEvidence, list_regions};
+use crate::gardener::provider::lookup::Catalog;
+
+#[derive(Default)]
+pub(super) struct ComparedMaps<'c, 'a> {
+    revisions: OnceCell<Revisions<FlavorMap<'c, 'a>>>,
+    new: OnceCell<FlavorMap<'c, 'a>>,
+}
+
+impl<'c, 'a> ProfileComparison<'c, 'a> {
+    /// The maps for the regions that both revisions have. Provider images count only if both have them.
+    pub(super) fn maps(self) -> Revisions<&'c FlavorMap<'c, 'a>> {
+        let profiles = Revisions::new(self.old, self.new);
+        self.maps.revisions.get_or_init(|| profiles.map(|side| build_map(side, profiles))).as_ref()
+    }
+
+    /// The map of the new revision on its own, in which one version is compared with another.
+    pub(super) fn new_map(self) -> &'c FlavorMap<'c, 'a> {
+        self.maps.new.get_or_init(|| build_map(self.new, Revisions::both(self.new)))
+    }
+}
+
+/// Builds the map of `profile`, which is one of the `compared` revisions.
+fn build_map<'c, 'a>(
+    profile: &'c ProfileRevision<'a>,
+    compared: Revisions<&'c ProfileRevision<'a>>,
+) -> FlavorMap<'c, 'a> {
+    let has_config = compared.old.usable.artifacts.as_ref().is_some_and(|config| config.is_there);
+    let mut catalog = None;
+    let mut regions = vec![""];
+    if has_config && let Some(catalogs) = compared.map(|side| side.catalog.as_ref()).transpose() {
+        catalog = profile.catalog.as_ref();
+        if catalogs.into_iter().any(Catalog::is_regional) {
+            regions = list_regions(compared.new.matcher);
+            regions.retain(|name| compared.old.offer.region(name).is_some());
+        }
+    }
+    let boot_index = profile.offer.boot_index(|| profile.usable.index_hardware(profile.matcher));
+    let evidence =
+        MapEvidence { boot_index: Some(boot_index), ..MapEvidence::for_selection(catalog) };
+    FlavorMap::new(profile.matcher, evidence, regions)
+}

@@ -1,0 +1,149 @@
+//! A binding cannot be edited, and a Shoot keeps its Secret when it moves to a CredentialsBinding.
+
+use super::{NeighborCheck, report_in};
+use crate::analysis::messages::quoted;
+use crate::analysis::neighbors::object::{
+    CREDENTIALS_BINDING, InputObject, SECRET_BINDING, literal,
+};
+use crate::analysis::neighbors::references::ShootReference;
+use crate::base::finding::ErrorType;
+use crate::base::message::Message;
+use crate::base::reported::Reported;
+use crate::base::revisions::Revisions;
+use crate::linter::rules::FindingBuilder;
+use crate::linter::rules::change::{immutable_binding, replaced_credentials};
+
+const PROVIDER: &str = "provider";
+const QUOTAS: &str = "quotas";
+
+pub(super) fn check_binding_edits(check: NeighborCheck<'_, '_>, out: &mut Vec<Reported>) {
+    let neighbors = check.neighbors;
+    let kinds = [CREDENTIALS_BINDING, SECRET_BINDING];
+    for &binding in kinds.iter().flat_map(|kind| neighbors.manifests.of_kind(kind)) {
+        let Some(previous) = neighbors.previous(binding) else {
+            continue;
+        };
+        if !check.is_editable(binding) || !binding.is_readable || !previous.is_readable {
+            continue;
+        }
+        let base = neighbors.in_base(binding);
+        for field in [binding.credentials_field(), PROVIDER, QUOTAS] {
+            // An apply keeps a stored field that the manifest has never had.
+            let is_edited = match base {
+                Some(base) => describe_edit(field, Revisions::new(base, binding)).is_some(),
+                None => binding.get(field).is_set(),
+            };
+            if is_edited && let Some(edit) = describe_edit(field, Revisions::new(previous, binding))
+            {
+                let report =
+                    describe_immutable_field(field, &edit, Revisions::new(previous, binding));
+                report_in(binding, &immutable_binding::RULE, report, out);
+            }
+        }
+    }
+}
+
+/// Returns `None` unless the field certainly changes.
+fn describe_edit(field: &str, bindings: Revisions<InputObject<'_>>) -> Option<String> {
+    match field {
+        PROVIDER => {
+            // A SecretBinding without a provider may get one.
+            if bindings.old.get(PROVIDER).is_set() && !bindings.new.get(PROVIDER).is_set() {
+                return Some(String::new());
+            }
+            let types =
+                bindings.map(|binding| literal(binding.get("provider.type"))).transpose()?;
+            types
+                .is_changed()
+                .then(|| format!(" from {} to {}", quoted(types.old), quoted(types.new)))
+        }
+        QUOTAS => {
+            let Revisions { old, new } = bindings.map(InputObject::read_quotas).transpose()?;
+            let is_changed = old.len() != new.len()
+                || old.iter().zip(&new).any(|(old, new)| old.differs_from(*new));
+            is_changed.then(String::new)
+        }
+        _ => {
+            let Revisions { old, new } = bindings.map(InputObject::read_credentials).transpose()?;
+            old.differs_from(new).then(|| format!(" from {} to {}", old.describe(), new.describe()))
+        }
+    }
+}
+
+fn describe_immutable_field(
+    field: &'static str,
+    edit: &str,
+    bindings: Revisions<InputObject<'_>>,
+) -> FindingBuilder {
+    let spans = bindings.map(|binding| {
+        let value = binding.get(field);
+        if value.is_set() { value.at() } else { binding.name_place().span }
+    });
+    let summary = format!("the binding's `{field}` cannot be changed");
+    let message = Message::new(format!("{summary}{edit}")).summarize(summary);
+    FindingBuilder::new(spans.new, field, message)
+        .error(ErrorType::Invalid)
+        .also_in(bindings.old.place(spans.old), "previous value")
+        .help("keep the binding, add a CredentialsBinding with the new values, and switch the Shoots to it")
+}
+
+pub(super) fn check_binding_moves(check: NeighborCheck<'_, '_>, out: &mut Vec<Reported>) {
+    let neighbors = check.neighbors;
+    let indexes = [&neighbors.manifests, &neighbors.stored];
+    if indexes.iter().all(|index| index.of_kind(CREDENTIALS_BINDING).is_empty()) {
+        return;
+    }
+    for item in check.shoots {
+        let shoot = InputObject::from(*item);
+        if let Some(bindings) = find_move(check, shoot)
+            && let Some(report) = describe_replaced_credentials(shoot, bindings)
+        {
+            replaced_credentials::RULE.object_reporter(item, out).report(report);
+        }
+    }
+}
+
+/// Returns the SecretBinding that a Shoot leaves, and the CredentialsBinding that it gets.
+fn find_move<'a>(
+    check: NeighborCheck<'_, 'a>,
+    shoot: InputObject<'a>,
+) -> Option<Revisions<InputObject<'a>>> {
+    let neighbors = check.neighbors;
+    let from = ShootReference::SECRET_BINDING;
+    let to = ShootReference::CREDENTIALS_BINDING;
+    let previous = neighbors.previous(shoot)?;
+    if previous.get(to.path).is_set() || shoot.get(from.path).is_set() {
+        return None;
+    }
+    // The change may also remove the manifest of the SecretBinding.
+    let target = from.list_targets(previous).pop()?;
+    let removed = || neighbors.base.as_ref()?.resolve(target);
+    let old = neighbors.resolve(previous, from).or_else(removed)?;
+    Some(Revisions::new(neighbors.previous(old).unwrap_or(old), neighbors.resolve(shoot, to)?))
+}
+
+fn describe_replaced_credentials(
+    shoot: InputObject<'_>,
+    bindings: Revisions<InputObject<'_>>,
+) -> Option<FindingBuilder> {
+    let Revisions { old, new } = bindings.map(InputObject::read_credentials).transpose()?;
+    if !old.differs_from(new) {
+        return None;
+    }
+    let message = Message::new(format!(
+        "the move to a CredentialsBinding must keep {}, but {} refers to {}",
+        old.describe(),
+        quoted(bindings.new.name),
+        new.describe()
+    ));
+    let places =
+        bindings.map(|binding| binding.place(binding.get(binding.credentials_field()).at()));
+    let path = ShootReference::CREDENTIALS_BINDING.path;
+    let report = FindingBuilder::new(shoot.get(path).span(), path, message)
+        .value(bindings.new.name)
+        .also_in(places.new, "the new credentials")
+        .also_in(places.old, "the credentials of the SecretBinding");
+    Some(report.help(
+        "move to a CredentialsBinding for the same Secret first, and switch to other credentials in a later change",
+    ))
+}
