@@ -192,7 +192,8 @@ fn shorten_option(option: Arg) -> Arg {
         return option;
     }
     let mut help = option.get_help().map(ToString::to_string).unwrap_or_default();
-    let values = option.get_possible_values();
+    let mut values = option.get_possible_values();
+    values.retain(|value| !value.is_hide_set());
     for (index, value) in values.iter().enumerate() {
         let separator = if index == 0 { ": " } else { ", " };
         let ellipsis = if index + 1 < values.len() { ", ..." } else { "" };

@@ -158,7 +158,7 @@ Exit codes:
 
 Examples:
   cpcap add image gardenlinux 1877.3.0 --all-profiles --artifacts release/
-  cpcap add image gardenlinux 1877.3.0 -p profile.yaml --artifacts amis.csv --write
   cpcap add kubernetes 1.34.4 --all-profiles --deprecate-previous --notice 90d --write
+  cpcap add image gardenlinux 1877.3.0 -p profile.yaml --artifacts amis.csv --write
   cpcap add kubernetes 1.34.1 --like 1.33.4 -p profile.yaml --classification preview --diff
   cpcap add image gardenlinux 1877.3.0 --classification supported --deprecate-previous --write";

@@ -381,6 +381,7 @@ fn record_edit(
     plan.lost
         .iter()
         .map(|comment| format!("the edit deletes the comment `{comment}`"))
+        .chain(report.describe_users(plan))
         .chain(report.unannounced_removal_warning())
         .chain(report.upgrade_path_warning())
         .chain(failures)

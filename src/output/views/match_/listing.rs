@@ -2,14 +2,14 @@
 //! exclusion.
 
 use crate::analysis::messages::answers::describe_answer;
-use crate::analysis::messages::{capitalize, group_by_key, pluralize};
+use crate::analysis::messages::{capitalize, group_by_key, image_version, pluralize};
 use crate::base::sort::StableSort as _;
 use crate::gardener::flavor_map::Answer;
 use crate::gardener::matching::{ImageAnswer, MachineGroup, PairVerdict};
 use crate::ops::match_::MappedResult;
 use crate::output::views::match_::printer::{MatchStatus, machine_name, write_status_line};
 use crate::output::views::match_::versions::{self, VersionList, default_index};
-use crate::output::views::match_::{MatchDisplayOptions, messages, pairs, regions};
+use crate::output::views::match_::{MatchDisplayOptions, artifacts, messages, pairs, regions};
 use crate::output::{Document, StyledText, TextStyle};
 
 /// A status, and the reason that the flavor map gives for it.
@@ -37,8 +37,37 @@ pub(super) fn write_images(
             write_status_line(out, 2, MatchStatus::No, "The profile has no images.");
         }
         pairs::write_default(view, group, None, &group.default, 2, out);
+        if let [machine] = group.machines[..]
+            && view.answers.machines.len() == 1
+        {
+            write_provider_images(view, machine, group, options, out);
+        }
     }
     write_hint(view, "--image NAME", out);
+}
+
+/// Names the provider image that one machine type gets for the default version of each image.
+fn write_provider_images(
+    view: &MappedResult<'_>,
+    machine: usize,
+    group: &MachineGroup<'_, '_, '_>,
+    options: MatchDisplayOptions,
+    out: &mut Document,
+) {
+    for image in &group.images {
+        if let Some(version) = default_index(view.matcher, &image.default)
+            && image.fitting.contains(&version)
+            && matches!(view.answer(machine, version), Answer::Runs)
+            && view.can_start(machine, version)
+        {
+            let name = image_version(
+                view.image_name(image.image),
+                *view.matcher.versions()[version].version.version(),
+            );
+            let results = artifacts::look_up_artifacts(view, machine, version);
+            artifacts::write_version(view, (machine, version), &name, results, options, out);
+        }
+    }
 }
 
 /// Lists the compatible machine types of each image.

@@ -224,6 +224,20 @@ impl RetireReport<'_> {
         (date, parts.join(" "))
     }
 
+    /// Names the affected Shoots for a run that prints no plan.
+    pub(crate) fn describe_users(&self, plan: &Retirement<'_>) -> Option<String> {
+        let names: Vec<_> =
+            self.shoots.iter().map(|user| user.maintenance.qualified_name()).collect();
+        if names.is_empty() {
+            return None;
+        }
+        let mut text = format!("{} is used by {}.", plan.entry.name, list_names(&names));
+        if let Some(until) = self.until.filter(|until| Some(*until) > self.date) {
+            text = format!("{text} {}", describe_extension(until));
+        }
+        Some(text)
+    }
+
     /// Explains why there is nothing to edit.
     pub(crate) fn explain_no_edit(&self, plan: &Retirement<'_>) -> String {
         match (self.state, plan.notice_end()) {
