@@ -34,6 +34,8 @@ pub(crate) const HIDDEN: &str = "(hidden)";
 
 /// As the first item of a pair, it makes the second one secret.
 const AUTHORIZATION_HEADER: &str = "Authorization";
+/// The keys under which a header has its value, beside its name.
+const HEADER_VALUE_KEYS: [&str; 3] = ["value", "values", "headerValue"];
 
 /// How much of a value must be hidden.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -97,6 +99,13 @@ impl<'t> MapIdentity<'t> {
         }
     }
 
+    /// Reads only what matters for the value of `key`, because each lookup scans the map.
+    fn read_for(key: &str, string: impl Fn(&str) -> Option<&'t str>) -> Self {
+        let needs_all = HEADER_VALUE_KEYS.contains(&key)
+            || matches!(KeyRole::classify(key), KeyRole::Data | KeyRole::Value);
+        Self::read(|field| if needs_all || field == "apiVersion" { string(field) } else { None })
+    }
+
     fn is_authorization_header(self) -> bool {
         self.name.into_iter().chain(self.key).any(keys::names_authorization)
     }
@@ -125,9 +134,7 @@ impl ValueContext {
             (Scope::SecretData, _) | (_, KeyRole::StringData) => Scope::SecretData,
             (_, KeyRole::Data) if map.is_secret => Scope::SecretData,
             (_, KeyRole::Value) if names_credential() => Scope::Credential,
-            _ if matches!(key, "value" | "values" | "headerValue")
-                && map.is_authorization_header() =>
-            {
+            _ if HEADER_VALUE_KEYS.contains(&key) && map.is_authorization_header() => {
                 Scope::Credential
             }
             (_, KeyRole::Reference)
@@ -180,8 +187,9 @@ impl ValueContext {
 
     /// Like [`Self::enter`], for a field of a map that has two revisions. The stricter one counts.
     pub(crate) fn enter_field(self, key: &str, maps: Revisions<Cursor<'_>>) -> Self {
-        let contexts = maps
-            .map(|map| self.enter(key, MapIdentity::read(|key| *map.field(key).optional_string())));
+        let contexts = maps.map(|map| {
+            self.enter(key, MapIdentity::read_for(key, |field| *map.field(field).optional_string()))
+        });
         contexts.old.max(contexts.new)
     }
 

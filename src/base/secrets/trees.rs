@@ -33,7 +33,9 @@ impl<'t> LocatedValue<'t> {
                         tree.span(pair.0).start..tree.span(pair.1).end
                     })?;
                     let (key, node) = &pairs[index];
-                    let context = value.context.enter(tree.key(*key), value.identify());
+                    let key = tree.key(*key);
+                    let map = MapIdentity::read_for(key, |field| value.read_string(field));
+                    let context = value.context.enter(key, map);
                     Self { tree, node: *node, context }
                 }
                 NodeKind::Sequence(items) => {
@@ -56,11 +58,11 @@ impl<'t> LocatedValue<'t> {
         Some(Self { node: *items.get(index)?, context, ..self })
     }
 
-    fn identify(self) -> MapIdentity<'t> {
-        MapIdentity::read(|key| match self.tree.value(self.tree.get(self.node, key)?.value) {
+    fn read_string(self, key: &str) -> Option<&'t str> {
+        match self.tree.value(self.tree.get(self.node, key)?.value) {
             NodeValue::String(text) => Some(text),
             _ => None,
-        })
+        }
     }
 
     pub(crate) fn is_collection(self) -> bool {
@@ -114,7 +116,7 @@ impl<'t> LocatedValue<'t> {
             visitor(value, key);
             match tree.node(value.node).kind {
                 NodeKind::Mapping(pairs) => {
-                    let map = value.identify();
+                    let map = MapIdentity::read(|field| value.read_string(field));
                     for (key, node) in pairs {
                         let context = value.context.enter(tree.key(*key), map);
                         pending.push((Self { tree, node: *node, context }, Some(*key)));

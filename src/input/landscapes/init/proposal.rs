@@ -426,7 +426,10 @@ impl<'a> Proposer<'a> {
             let source = helm(&values);
             let last = values[values.len() - 1];
             let trial = self.render(&source);
-            let is_own = is_within(last, &chart.directory) || referenced.contains(last);
+            // The values of a landscape may only repeat the defaults, so a file's name counts too.
+            let is_own = is_within(last, &chart.directory)
+                || referenced.contains(last)
+                || split_path(last).1.split(['.', '-', '_']).any(|word| word == "values");
             let is_useful = match &trial {
                 TrialOutcome::Objects(..) => is_own || trial != defaults,
                 TrialOutcome::RendererMissing => true,

@@ -45,6 +45,8 @@ fn is_correct(old: &Objects, new: Option<&Objects>, report: &Report) -> bool {
     let shows_secret = kind == "Secret" && report.text.contains("mutated");
     if name == UNUSED {
         report.is_green
+    } else if new.contains_key(name) && kind == "CredentialsBinding" {
+        report.mark == '✗' && is_named && report.text.contains("change/immutable-binding")
     } else if new.contains_key(name) {
         // Other audiences for a login are a finding. Any other edit has to be reviewed.
         let has_new_audience = new[name].to_string().contains("audiences: [mutated]");
