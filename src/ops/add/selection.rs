@@ -57,7 +57,19 @@ pub(super) fn select_template<'a>(
         return Ok(*only);
     }
     match (&candidates[..], &parents[..]) {
-        ([candidate], _) | (_, [candidate]) => Ok(*candidate),
+        ([(item, like)], _) | (_, [(item, like)]) => {
+            // A version that a project only reschedules is its parent's, which may have a nearer one.
+            let parent = snapshot.locate_profile(item).ok().and_then(|objects| objects.parent);
+            let copied = EntryKey { name: like, ..request.entry };
+            let is_inherited = parent.is_some_and(|parent| find_listed(parent, copied).is_some());
+            if is_inherited
+                && *like != request.entry.name
+                && let Some(nearest) = find_inherited_version(item, request, snapshot)
+            {
+                return Ok((item, nearest));
+            }
+            Ok((item, like))
+        }
         ([], _) => {
             // A version that is already listed needs no template.
             if let [item] = profiles[..]
