@@ -53,7 +53,7 @@ impl<'t> LocatedValue<'t> {
     fn enter_item(self, items: &[NodeId], index: usize) -> Option<Self> {
         let context = match items.get(..index)?.last().map(|node| self.tree.value(*node)) {
             Some(NodeValue::String(previous)) => self.context.enter_item(previous),
-            _ => self.context,
+            _ => self.context.enter_item(""),
         };
         Some(Self { node: *items.get(index)?, context, ..self })
     }

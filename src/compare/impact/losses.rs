@@ -52,7 +52,8 @@ pub(super) fn find_losses<'a>(
             has_own_dates || own_images.as_ref().is_none_or(|own| own.contains(image))
         },
     };
-    let mut losses = MapComparison { maps: comparison.maps(), trust }.list_losses(scope);
+    let mut losses =
+        MapComparison { maps: comparison.maps.for_revisions(profiles), trust }.list_losses(scope);
     // A version that cannot be read may be the one that still runs.
     if new.usable.unsettled(&["spec.machineImages"]).is_some() {
         losses.retain(|(loss, _)| loss.kind == LossKind::Pair);
@@ -77,9 +78,10 @@ pub(super) fn retain_losing_types<'a>(
 ) {
     let ProfileComparison { old, new, .. } = comparison;
     let (profiles, maps) = if new.versions.contains_key(&versions.old) {
-        (Revisions::both(new), Revisions::both(comparison.new_map()))
+        (Revisions::both(new), Revisions::both(comparison.maps.for_new(new)))
     } else {
-        (Revisions::new(old, new), comparison.maps())
+        let profiles = Revisions::new(old, new);
+        (profiles, comparison.maps.for_revisions(profiles))
     };
     let maps = MapComparison { maps, trust: EditTrust::None };
     let mut by_class = HashMap::new();

@@ -3,7 +3,6 @@
 use std::cell::OnceCell;
 
 use super::ProfileRevision;
-use super::causes::ProfileComparison;
 use crate::base::revisions::Revisions;
 use crate::gardener::flavor_map::{FlavorMap, MapEvidence, list_regions};
 use crate::gardener::provider::lookup::Catalog;
@@ -14,16 +13,18 @@ pub(super) struct ComparedMaps<'c, 'a> {
     new: OnceCell<FlavorMap<'c, 'a>>,
 }
 
-impl<'c, 'a> ProfileComparison<'c, 'a> {
+impl<'c, 'a> ComparedMaps<'c, 'a> {
     /// The maps for the regions that both revisions have. Provider images count only if both have them.
-    pub(super) fn maps(self) -> Revisions<&'c FlavorMap<'c, 'a>> {
-        let profiles = Revisions::new(self.old, self.new);
-        self.maps.revisions.get_or_init(|| profiles.map(|side| build_map(side, profiles))).as_ref()
+    pub(super) fn for_revisions(
+        &self,
+        profiles: Revisions<&'c ProfileRevision<'a>>,
+    ) -> Revisions<&FlavorMap<'c, 'a>> {
+        self.revisions.get_or_init(|| profiles.map(|side| build_map(side, profiles))).as_ref()
     }
 
     /// The map of the new revision on its own, in which one version is compared with another.
-    pub(super) fn new_map(self) -> &'c FlavorMap<'c, 'a> {
-        self.maps.new.get_or_init(|| build_map(self.new, Revisions::both(self.new)))
+    pub(super) fn for_new(&self, new: &'c ProfileRevision<'a>) -> &FlavorMap<'c, 'a> {
+        self.new.get_or_init(|| build_map(new, Revisions::both(new)))
     }
 }
 

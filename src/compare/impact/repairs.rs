@@ -17,7 +17,7 @@ pub(super) fn mark_repairs<'a>(
         return;
     }
     let profiles = Revisions::new(comparison.old, comparison.new);
-    let maps = comparison.maps();
+    let maps = comparison.maps.for_revisions(profiles);
     let comparison = MapComparison { maps, trust };
     let mut known = HashMap::new();
     let mut is_repair = |machine_type: &str, version: (&'a str, &'a str)| {

@@ -47,6 +47,8 @@ fn lint_diagnostics(dir: &Dir) -> Vec<DiagnosticSummary> {
     let findings = report["findings"].as_array().unwrap();
     let mut all: Vec<DiagnosticSummary> = findings
         .iter()
+        // The editor only counts the consequences of a mistake.
+        .filter(|finding| finding["follows"].is_null())
         .map(|finding| {
             let at = |side: &str, name: &str| {
                 usize::try_from(finding["span"][side][name].as_u64().unwrap()).unwrap() - 1

@@ -15,7 +15,7 @@ mod spellings;
 mod tracer;
 mod trial;
 
-use std::collections::HashMap;
+use std::collections::{HashMap, HashSet};
 
 use self::budget::Budget;
 use self::fields::{MissingField, move_field};
@@ -37,6 +37,7 @@ pub(crate) use trial::apply_repairs;
 
 /// The maximum number of findings for which one stage searches the whole input.
 const MAX_SEARCHES: usize = 32;
+const MAX_MISTAKES: usize = 500;
 
 /// The findings of a run before they are filtered.
 pub(super) struct Unfiltered(Vec<Identity>);
@@ -61,6 +62,9 @@ pub(super) fn link_consequences<'a>(
     snapshot: &Snapshot<'a>,
     relint: Relint<'_>,
 ) {
+    if has_many_mistakes(findings) {
+        return;
+    }
     let files = snapshot.input.files().iter().chain(snapshot.context.files());
     let bytes: usize = files.map(|file| file.text.len()).sum();
     let budget = Budget::new(bytes);
@@ -85,6 +89,16 @@ pub(super) fn link_consequences<'a>(
             finding.fix = None;
         }
     }
+}
+
+/// Whether so many different fields are unknown or unreadable that no repair would shorten the report.
+fn has_many_mistakes(findings: &[Reported]) -> bool {
+    if findings.len() <= MAX_MISTAKES {
+        return false;
+    }
+    let structural = findings.iter().filter(|finding| is_structural(finding));
+    let fields: HashSet<&str> = structural.map(|finding| finding.field.last_name()).collect();
+    fields.len() > MAX_MISTAKES
 }
 
 /// The kinds of mistake. An earlier kind can cause a later one, but not the other way around.

@@ -40,7 +40,7 @@ pub(super) fn write_images(
         if let [machine] = group.machines[..]
             && view.answers.machines.len() == 1
         {
-            write_provider_images(view, machine, group, options, out);
+            out.remark(|out| write_provider_images(view, machine, group, options, out));
         }
     }
     write_hint(view, "--image NAME", out);
