@@ -15,7 +15,7 @@ use crate::compare::impact::revision::{select_flavor, version_key};
 use crate::compare::impact::{
     ArtifactReplacement, Change, ImpactCause, ImpactDetail, ProfileRevision,
 };
-use crate::gardener::flavor_map::{FlavorMap, MapCell, MapEvidence};
+use crate::gardener::flavor_map::MapCell;
 use crate::gardener::matching::IndexedMachineType;
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
 use crate::gardener::node_setup::NodeField;
@@ -73,15 +73,8 @@ pub(super) fn compare_artifacts<'a>(
         return;
     };
     let regional = before.is_regional() || after.is_regional();
-    let regions: Vec<&'a str> = if regional {
-        let names = new.spec().regions.iter().map(|region| *region.name);
-        names.filter(|name| old.offer.region(name).is_some()).collect()
-    } else {
-        vec![""]
-    };
-    let maps = Revisions::new((old, before), (new, after)).map(|(revision, catalog)| {
-        FlavorMap::new(revision.matcher, MapEvidence::for_selection(Some(catalog)), regions.clone())
-    });
+    let maps = comparison.maps.for_provider_images(Revisions::new(old, new));
+    let regions = maps.new.regions();
     let mut collected = ArtifactImpacts::default();
     for (&(image, version), index) in &new.versions {
         let may_change = |_: &&usize| comparison.edits.may_change_provider_image((image, version));
@@ -116,8 +109,7 @@ pub(super) fn compare_artifacts<'a>(
             let is = list_lookups(new, b, is);
             // Selecting a different flavor also selects its provider image.
             let mut causes = None;
-            for mut change in group_regional_changes((old, &was), (new, &is), &regions, version_at)
-            {
+            for mut change in group_regional_changes((old, &was), (new, &is), regions, version_at) {
                 let causes = causes.get_or_insert_with(|| {
                     let is_other_flavor = select_flavor(old, machine.old, *previous)
                         != select_flavor(new, machine.new, *index);

@@ -1,11 +1,12 @@
 //! Compares each released version with its predecessor by machine type. That answers for the Shoots
 //! that are not in the input.
 
-use super::ProfileRevision;
 use super::causes::ProfileComparison;
 use super::compatibility::{MachineTypeGroup, is_defined_locally};
 use super::releases::{ReleaseEffectKind, ReleaseImpact, find_left_behind};
+use super::repairs::list_repaired;
 use super::unknown_users::build_typical_pool;
+use super::{Change, ProfileRevision};
 use crate::analysis::forecast::{Component, Forecaster};
 use crate::base::model::lifecycle::Classification;
 use crate::base::model::version::Version;
@@ -16,6 +17,7 @@ use crate::gardener::shoot::ImageVersion;
 pub(super) fn compare_releases<'a>(
     comparison: ProfileComparison<'_, 'a>,
     machines: &[MachineTypeGroup<'a>],
+    changes: &[Change<'a>],
 ) -> Vec<ReleaseImpact<'a>> {
     let profiles = Revisions::new(comparison.old, comparison.new);
     let forecasters = profiles.map(|profile| profile.forecaster(comparison.now));
@@ -34,8 +36,13 @@ pub(super) fn compare_releases<'a>(
         }
         for group in machines.iter().filter(|group| is_own || group.own) {
             for mut impact in releases.compare_version(version, group.new) {
-                impact.machine_types.extend(&group.names);
-                impacts.push(impact);
+                // A machine type that could not boot a version loses nothing with it.
+                let repaired = list_repaired(changes, impact.effect.image_version());
+                impact.machine_types =
+                    group.names.iter().copied().filter(|name| !repaired.contains(name)).collect();
+                if !impact.machine_types.is_empty() {
+                    impacts.push(impact);
+                }
             }
         }
     }

@@ -10,6 +10,7 @@ use crate::gardener::provider::lookup::Catalog;
 #[derive(Default)]
 pub(super) struct ComparedMaps<'c, 'a> {
     revisions: OnceCell<Revisions<FlavorMap<'c, 'a>>>,
+    first_provider_images: OnceCell<Revisions<FlavorMap<'c, 'a>>>,
     new: OnceCell<FlavorMap<'c, 'a>>,
 }
 
@@ -19,24 +20,42 @@ impl<'c, 'a> ComparedMaps<'c, 'a> {
         &self,
         profiles: Revisions<&'c ProfileRevision<'a>>,
     ) -> Revisions<&FlavorMap<'c, 'a>> {
-        self.revisions.get_or_init(|| profiles.map(|side| build_map(side, profiles))).as_ref()
+        let has_images = has_provider_config(profiles.old);
+        let build = || profiles.map(|profile| build_map(profile, profiles, has_images));
+        self.revisions.get_or_init(build).as_ref()
+    }
+
+    /// Like [`Self::for_revisions`], but with the provider images of a first `providerConfig`.
+    pub(super) fn for_provider_images(
+        &self,
+        profiles: Revisions<&'c ProfileRevision<'a>>,
+    ) -> Revisions<&FlavorMap<'c, 'a>> {
+        if has_provider_config(profiles.old) {
+            return self.for_revisions(profiles);
+        }
+        let build = || profiles.map(|profile| build_map(profile, profiles, true));
+        self.first_provider_images.get_or_init(build).as_ref()
     }
 
     /// The map of the new revision on its own, in which one version is compared with another.
     pub(super) fn for_new(&self, new: &'c ProfileRevision<'a>) -> &FlavorMap<'c, 'a> {
-        self.new.get_or_init(|| build_map(new, Revisions::both(new)))
+        self.new.get_or_init(|| build_map(new, Revisions::both(new), has_provider_config(new)))
     }
+}
+
+fn has_provider_config(profile: &ProfileRevision<'_>) -> bool {
+    profile.usable.artifacts.as_ref().is_some_and(|config| config.is_there)
 }
 
 /// Builds the map of `profile`, which is one of the `compared` revisions.
 fn build_map<'c, 'a>(
     profile: &'c ProfileRevision<'a>,
     compared: Revisions<&'c ProfileRevision<'a>>,
+    has_images: bool,
 ) -> FlavorMap<'c, 'a> {
-    let has_config = compared.old.usable.artifacts.as_ref().is_some_and(|config| config.is_there);
     let mut catalog = None;
     let mut regions = vec![""];
-    if has_config && let Some(catalogs) = compared.map(|side| side.catalog.as_ref()).transpose() {
+    if has_images && let Some(catalogs) = compared.map(|side| side.catalog.as_ref()).transpose() {
         catalog = profile.catalog.as_ref();
         if catalogs.into_iter().any(Catalog::is_regional) {
             regions = list_regions(compared.new.matcher);

@@ -22,7 +22,6 @@ mod outline;
 mod pools;
 mod profile_entries;
 mod properties;
-mod release_overlaps;
 mod released;
 mod releases;
 mod repairs;
@@ -56,7 +55,6 @@ pub(crate) use forecasts::forecast_edited_shoot;
 pub(crate) use losses::ProfileLoss;
 pub(crate) use merging::ChangeMerger;
 pub(crate) use outline::ProfileOutline;
-pub(crate) use release_overlaps::settle_version_comparisons;
 pub use released::{Impact, ImpactMerger, compare_profiles, compare_shoots};
 pub(crate) use releases::{
     DateOverride, ReleaseEffect, ReleaseEffectKind, ReleaseImpact, merge_release_impacts,
@@ -466,10 +464,10 @@ pub(crate) fn profile_changes<'a>(
         pools::compare_pools(comparison, users, shared.provider, &mut changes);
     let machines = compatibility.map_or(&[][..], |(machines, _)| machines);
     releases.extend_from_slice(
-        spec.releases.get_or_init(|| machine_releases::compare_releases(comparison, machines)),
+        spec.releases
+            .get_or_init(|| machine_releases::compare_releases(comparison, machines, &changes)),
     );
     releases.extend(versions);
-    repairs::drop_repaired(&mut releases, &changes);
     entries::report_reordering(old, new, &vocabulary, &mut changes);
     selections::mark_unchanged_selection(new, &mut changes);
     merging::merge_removals(&mut changes);

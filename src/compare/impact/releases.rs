@@ -103,8 +103,12 @@ impl ReleaseEffect {
         Self { kind, image: image.to_owned(), version: version.to_owned(), is_preview: false }
     }
 
+    pub(crate) fn image_version(&self) -> ImageVersion<'_> {
+        (&self.image, &self.version)
+    }
+
     pub(crate) fn entry(&self) -> ImpactEntry<'_> {
-        version_entry((&self.image, &self.version))
+        version_entry(self.image_version())
     }
 
     pub(crate) fn loss(&self) -> Option<&Loss> {
@@ -140,7 +144,7 @@ impl ReleaseEffect {
 
     /// Returns a clause about `users`, which names pools or machine types.
     pub(crate) fn describe(&self, users: &str) -> String {
-        let mut version = format_version((&self.image, &self.version));
+        let mut version = format_version(self.image_version());
         if self.is_preview {
             version.insert_str(0, "the preview ");
         }
@@ -256,8 +260,8 @@ impl<'a> ReleaseImpact<'a> {
         self.profile.list_machine_types(self.machine_types.iter().copied())
     }
 
-    pub(super) fn has_same_version(&self, other: &Self) -> bool {
-        self.effect.image == other.effect.image && self.effect.version == other.effect.version
+    pub(crate) fn has_same_version(&self, other: &Self) -> bool {
+        self.effect.image_version() == other.effect.image_version()
     }
 
     /// Says why a version lacks the flavor that a machine type needs.

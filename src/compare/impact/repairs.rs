@@ -3,9 +3,10 @@
 use std::collections::{HashMap, HashSet};
 
 use super::causes::ProfileComparison;
-use super::{Change, ImpactKind, ReleaseImpact};
+use super::{Change, ImpactKind};
 use crate::base::revisions::Revisions;
 use crate::gardener::flavor_map::comparison::{EditTrust, MapComparison, MappedPair};
+use crate::gardener::shoot::ImageVersion;
 
 /// Marks the repairs. A change that is one for only some of its machine types is split.
 pub(super) fn mark_repairs<'a>(
@@ -51,20 +52,18 @@ pub(super) fn mark_repairs<'a>(
     changes.append(&mut parts);
 }
 
-/// A machine type that could not boot a version loses nothing with it. Pools stay reported.
-pub(super) fn drop_repaired(releases: &mut Vec<ReleaseImpact<'_>>, changes: &[Change<'_>]) {
-    releases.retain_mut(|impact| {
-        if impact.machine_types.is_empty() || !impact.pools.is_empty() {
-            return true;
+/// Lists the machine types for which a change to `version` is a repair.
+pub(super) fn list_repaired<'a>(
+    changes: &[Change<'a>],
+    version: ImageVersion<'_>,
+) -> HashSet<&'a str> {
+    let mut repaired = HashSet::new();
+    for change in changes {
+        if change.is_repair && change.images.contains(&version) {
+            repaired.extend(&change.machine_types);
         }
-        let version = (impact.effect.image.as_str(), impact.effect.version.as_str());
-        let repairs =
-            changes.iter().filter(|change| change.is_repair && change.images.contains(&version));
-        let repaired: HashSet<&str> =
-            repairs.flat_map(|change| &change.machine_types).copied().collect();
-        impact.machine_types.retain(|name| !repaired.contains(name));
-        !impact.machine_types.is_empty()
-    });
+    }
+    repaired
 }
 
 fn may_repair(change: &Change<'_>) -> bool {

@@ -11,7 +11,6 @@ use crate::base::model::lifecycle::Classification;
 use crate::base::revisions::{Revisions, Side};
 use crate::gardener::capability::SelectionOutcome;
 use crate::gardener::flavor_map::succession::FlavorPairing;
-use crate::gardener::flavor_map::{FlavorMap, MapEvidence, list_regions};
 use crate::gardener::matching::{
     DefaultImageVersion, ImageRequest, IndexedImageVersion, IndexedMachineType, default_image,
 };
@@ -58,7 +57,6 @@ impl<'c, 'a> Pair<'c, 'a> {
 
 struct EffectFinder<'c, 'a> {
     comparison: ProfileComparison<'c, 'a>,
-    map: FlavorMap<'c, 'a>,
     /// The capabilities that are new or have lost values, so that old flavors cannot be read in them.
     redefined: Vec<usize>,
     /// The machine types whose provider image changes, by version.
@@ -149,13 +147,7 @@ impl<'c, 'a> EffectFinder<'c, 'a> {
                 }
             }
         }
-        let catalog = new.catalog.as_ref().filter(|_| old.catalog.is_some());
-        let map = FlavorMap::new(
-            new.matcher,
-            MapEvidence::for_selection(catalog),
-            list_regions(new.matcher),
-        );
-        Self { comparison, map, redefined: redefined.collect(), replaced, previous_users }
+        Self { comparison, redefined: redefined.collect(), replaced, previous_users }
     }
 
     fn is_out_of_service(&self, change: &Change<'a>) -> bool {
@@ -250,11 +242,13 @@ impl<'c, 'a> EffectFinder<'c, 'a> {
     }
 
     fn keeps_provider_images(&self, change: &Change<'a>, pair: Pair<'_, 'a>) -> bool {
+        let ProfileComparison { old, new, maps, .. } = self.comparison;
+        let map = maps.for_provider_images(Revisions::new(old, new)).new;
         change.images.iter().all(|version| {
             let is_replaced = self.replaced.get(version).is_some_and(|replaced| {
                 change.machine_types.iter().any(|name| replaced.contains(name))
             });
-            let cell = self.map.cell(pair.machine.class, pair.profile.versions[version]);
+            let cell = map.cell(pair.machine.class, pair.profile.versions[version]);
             !is_replaced
                 && cell
                     .is_some_and(|cell| cell.outcomes().any(|(_, found)| found.missing().is_none()))

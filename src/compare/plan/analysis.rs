@@ -9,7 +9,7 @@ use super::gaps::{missing_shoots, open_questions, unseen_shoots};
 use super::new_pools::find_lost_variants;
 use super::node_limits::find_capped_shoots;
 use super::pairing::PairedRevisions;
-use super::pairs::loss_owners::add_loss_entries;
+use super::pairs::loss_owners::{add_loss_entries, select_release_entries};
 use super::pairs::objects::{self, ComparedRevisions, ComparisonInputs, MatcherPair, ObjectPair};
 use super::pairs::recreated::RecreatedShoots;
 use super::pairs::stored_shoots::{SimulatedShoots, StoredShoots, index_shoots};
@@ -164,6 +164,7 @@ pub(super) fn analyze_pairs<'a>(
     gaps.notes.extend(assumptions);
     for (object, details) in objects.iter().zip(&mut details) {
         unseen_shoots::select_release_impacts(pairs, object, details, compared, &rejected);
+        select_release_entries(details);
         gaps.notes.extend(missing_shoots::add_potential_risks(object, details, after));
         add_loss_entries(details, extent == ComparisonExtent::Change);
     }

@@ -14,9 +14,7 @@ use crate::base::model::time::Time;
 use crate::base::model::version::Version;
 use crate::base::reported::Reported;
 use crate::base::revisions::Revisions;
-use crate::compare::impact::{
-    Change, ImpactEntryKind, ImpactKind, find_potential_risk, settle_version_comparisons,
-};
+use crate::compare::impact::{Change, ImpactEntryKind, ImpactKind, find_potential_risk};
 use crate::compare::plan::LossOwner;
 use crate::compare::plan::gaps::stored_coverage::report_gap;
 use crate::compare::plan::pairs::objects::{ComparedRevisions, ObjectPair, removes_entries};
@@ -138,7 +136,6 @@ pub(crate) fn select_release_impacts<'a>(
     }) {
         details.releases.retain(|release| !release.pools.is_empty() || release.baseline.is_some());
     }
-    settle_version_comparisons(&mut details.releases, &details.risks);
 }
 
 pub(crate) fn report_partial_fleet(

@@ -3,9 +3,27 @@
 use std::collections::BTreeSet;
 
 use crate::base::config::risk::RiskKind;
+use crate::base::sort::StableSort;
 use crate::compare::impact::{ProfileLoss, ReleaseEffect, ReleaseEffectKind, ReleaseImpact};
 use crate::compare::plan::ObjectDetails;
 use crate::gardener::flavor_map::losses::LossKind;
+
+/// A result of one comparison, which another may have found too.
+#[derive(Clone, Copy)]
+enum LossEvidence<'e, 'a> {
+    /// From the flavor maps of the two revisions.
+    Map(&'e ProfileLoss<'a>),
+    /// From comparing a new version with its predecessor.
+    NewVersion(&'e ReleaseImpact<'a>),
+    /// From forecasting the maintenance of a pool or a machine type.
+    Forecast(&'e ReleaseImpact<'a>),
+}
+
+impl<'e, 'a> LossEvidence<'e, 'a> {
+    fn for_release(impact: &'e ReleaseImpact<'a>) -> Self {
+        if impact.baseline.is_some() { Self::NewVersion(impact) } else { Self::Forecast(impact) }
+    }
+}
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum LossOwner<'a> {
@@ -15,50 +33,142 @@ pub(crate) enum LossOwner<'a> {
     PairRule,
     /// A lint rule about the new machine type.
     MachineRule,
-    /// A risk to a running Shoot, or the comparison of a new version with its predecessor.
+    /// A risk to a running Shoot, or the entry of another comparison.
     Impact,
-    /// An entry of its own, for the machine types that no impact names.
+    /// The forecast at this position in `releases`, which has the same effect.
+    Forecast(usize),
+    /// An entry of its own, for these machine types.
     Entry(BTreeSet<&'a str>),
 }
 
 impl<'a> ObjectDetails<'a> {
-    pub(crate) fn find_loss_owner(&self, lost: &ProfileLoss<'a>) -> LossOwner<'a> {
-        let loss = &lost.loss;
-        match (&loss.kind, &loss.failure) {
-            (LossKind::Pair, None) => LossOwner::Change,
-            // In an edited profile, `lint` reports a machine type that claims too much.
-            (_, Some(failure)) if !failure.is_declared || !lost.projects.is_empty() => {
-                LossOwner::PairRule
-            }
-            (LossKind::Default { is_new_machine_type: true }, _) => LossOwner::MachineRule,
-            (LossKind::Release { variant, .. }, _) => {
-                let effect = describe_effect(lost);
-                let mut machine_types = BTreeSet::from_iter(lost.machine_types.iter().copied());
-                let of_risks = self.risks.iter().flat_map(|risk| &risk.release);
-                for impact in self.releases.iter().chain(of_risks) {
-                    if impact.effect.lacks_flavor() && impact.effect.entry() == effect.entry() {
-                        machine_types.retain(|name| !impact.machine_types.contains(name));
+    fn find_loss_owner(&self, evidence: LossEvidence<'_, 'a>) -> LossOwner<'a> {
+        match evidence {
+            LossEvidence::Map(lost) => match (&lost.loss.kind, &lost.loss.failure) {
+                (LossKind::Pair, None) => LossOwner::Change,
+                // In an edited profile, `lint` reports a machine type that claims too much.
+                (_, Some(failure)) if !failure.is_declared || !lost.projects.is_empty() => {
+                    LossOwner::PairRule
+                }
+                (LossKind::Default { is_new_machine_type: true }, _) => LossOwner::MachineRule,
+                (LossKind::Release { variant, .. }, _) => {
+                    let machine_types = self.list_unnamed_machine_types(lost);
+                    if machine_types.is_empty() || variant.is_none() && self.has_pool_risk(lost) {
+                        LossOwner::Impact
+                    } else {
+                        LossOwner::Entry(machine_types)
                     }
                 }
-                let is_risk = self.risks.iter().any(|risk| {
-                    risk.kind == RiskKind::NoArtifact
-                        && !risk.pools.is_empty()
-                        && risk.entries.contains(&effect.entry())
-                });
-                if machine_types.is_empty() || is_risk && variant.is_none() {
-                    LossOwner::Impact
-                } else {
-                    LossOwner::Entry(machine_types)
+                _ => LossOwner::Entry(lost.machine_types.iter().copied().collect()),
+            },
+            LossEvidence::NewVersion(impact) => {
+                let mut forecasts = self.list_forecasts();
+                match forecasts.find(|(_, forecast)| forecast.effect == impact.effect) {
+                    Some((position, _)) => LossOwner::Forecast(position),
+                    None if self.is_forecast(impact) => LossOwner::Impact,
+                    None => LossOwner::Entry(impact.machine_types.clone()),
                 }
             }
-            _ => LossOwner::Entry(lost.machine_types.iter().copied().collect()),
+            LossEvidence::Forecast(impact) if self.has_flavor_comparison(impact) => {
+                LossOwner::Impact
+            }
+            LossEvidence::Forecast(impact) => LossOwner::Entry(impact.machine_types.clone()),
         }
     }
 
     /// Lists the losses that `owner` describes.
     pub(crate) fn list_losses_of(&self, owner: &LossOwner<'a>) -> Vec<&ProfileLoss<'a>> {
-        self.losses.iter().filter(|lost| self.find_loss_owner(lost) == *owner).collect()
+        let losses = self.losses.iter();
+        losses.filter(|lost| self.find_loss_owner(LossEvidence::Map(lost)) == *owner).collect()
     }
+
+    /// Lists the machine types of a loss for which no impact says that the version lacks a flavor.
+    fn list_unnamed_machine_types(&self, lost: &ProfileLoss<'a>) -> BTreeSet<&'a str> {
+        let effect = describe_effect(lost);
+        let mut machine_types = BTreeSet::from_iter(lost.machine_types.iter().copied());
+        for impact in self.releases.iter().chain(self.list_risk_causes()) {
+            if impact.effect.lacks_flavor() && impact.effect.entry() == effect.entry() {
+                machine_types.retain(|name| !impact.machine_types.contains(name));
+            }
+        }
+        machine_types
+    }
+
+    /// Whether a worker pool is at risk because the lost version has no provider image.
+    fn has_pool_risk(&self, lost: &ProfileLoss<'a>) -> bool {
+        let effect = describe_effect(lost);
+        self.risks.iter().any(|risk| {
+            risk.kind == RiskKind::NoArtifact
+                && !risk.pools.is_empty()
+                && risk.entries.contains(&effect.entry())
+        })
+    }
+
+    /// Whether the forecasts and risks name every machine type of a new version's `comparison`.
+    fn is_forecast(&self, comparison: &ReleaseImpact<'a>) -> bool {
+        let forecasts = self.list_forecasts().map(|(_, forecast)| forecast);
+        let mut named = BTreeSet::new();
+        for impact in forecasts.chain(self.list_risk_causes()) {
+            if impact.effect.kind != ReleaseEffectKind::Unavailable
+                && impact.has_same_version(comparison)
+            {
+                named.extend(&impact.machine_types);
+            }
+        }
+        !comparison.machine_types.is_empty() && comparison.machine_types.is_subset(&named)
+    }
+
+    /// Whether `forecast` only says that a flavor changes, and a comparison also names both flavors.
+    fn has_flavor_comparison(&self, forecast: &ReleaseImpact<'a>) -> bool {
+        if !matches!(forecast.effect.kind, ReleaseEffectKind::OtherFlavor(_)) {
+            return false;
+        }
+        let mut named = BTreeSet::new();
+        for impact in &self.releases {
+            if matches!(impact.effect.kind, ReleaseEffectKind::MovedFlavor { .. })
+                && impact.has_same_version(forecast)
+            {
+                named.extend(&impact.machine_types);
+            }
+        }
+        forecast.machine_types.is_subset(&named)
+    }
+
+    /// Lists the forecasts that get an entry, with their positions in `releases`.
+    fn list_forecasts(&self) -> impl Iterator<Item = (usize, &ReleaseImpact<'a>)> {
+        self.releases
+            .iter()
+            .enumerate()
+            .filter(|(_, impact)| impact.baseline.is_none() && !self.has_flavor_comparison(impact))
+    }
+
+    fn list_risk_causes(&self) -> impl Iterator<Item = &ReleaseImpact<'a>> {
+        self.risks.iter().flat_map(|risk| &risk.release)
+    }
+}
+
+/// Keeps the forecasts and the comparisons of new versions that have no other owner, in that order.
+pub(crate) fn select_release_entries(details: &mut ObjectDetails<'_>) {
+    let mut owners = Vec::new();
+    for impact in &details.releases {
+        owners.push(details.find_loss_owner(LossEvidence::for_release(impact)));
+    }
+    let mut impacts = std::mem::take(&mut details.releases);
+    for (position, owner) in owners.iter().enumerate() {
+        if let LossOwner::Forecast(forecast) = *owner {
+            let ReleaseImpact { machine_types, reason, .. } = impacts[position].clone();
+            let forecast = &mut impacts[forecast];
+            let is_reason_for_all = forecast.machine_types.is_subset(&machine_types);
+            forecast.reason = if is_reason_for_all { reason } else { None };
+            forecast.machine_types.extend(machine_types);
+        }
+    }
+    for (impact, owner) in impacts.into_iter().zip(owners) {
+        if matches!(owner, LossOwner::Entry(_)) {
+            details.releases.push(impact);
+        }
+    }
+    details.releases.stable_sort_by_key(|impact| impact.baseline.is_some());
 }
 
 /// Adds an entry for each loss that has no other owner. `runs_rules` says whether the report also has
@@ -66,7 +176,7 @@ impl<'a> ObjectDetails<'a> {
 pub(crate) fn add_loss_entries(details: &mut ObjectDetails<'_>, runs_rules: bool) {
     let mut entries = Vec::new();
     for lost in &details.losses {
-        let machine_types = match details.find_loss_owner(lost) {
+        let machine_types = match details.find_loss_owner(LossEvidence::Map(lost)) {
             LossOwner::Entry(machine_types) => machine_types,
             LossOwner::PairRule | LossOwner::MachineRule if !runs_rules => {
                 lost.machine_types.iter().copied().collect()
@@ -74,7 +184,8 @@ pub(crate) fn add_loss_entries(details: &mut ObjectDetails<'_>, runs_rules: bool
             LossOwner::Change
             | LossOwner::PairRule
             | LossOwner::MachineRule
-            | LossOwner::Impact => continue,
+            | LossOwner::Impact
+            | LossOwner::Forecast(_) => continue,
         };
         entries.push(ReleaseImpact {
             effect: describe_effect(lost),

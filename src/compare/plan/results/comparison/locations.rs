@@ -104,7 +104,9 @@ fn locate_details(details: &mut ObjectDetails<'_>, reach: Reach, map: &SourceMap
         }
     }
     for field in details.unanalyzed.iter_mut().chain(&mut details.other_edits) {
-        field.place = map.locate_edit(field.place, &[&field.path.to_string()], Reach::Entry);
+        let mut innermost_first = field.path.list_fields();
+        innermost_first.reverse();
+        field.place = map.locate_edit(field.place, &innermost_first, Reach::Entry);
     }
 }
 
