@@ -8,17 +8,22 @@ use crate::edit::FileTexts;
 const MIN_LENGTH: usize = 5;
 
 /// Tells a checksum from an image ID or a digest: the chart computes it, so no source file has it.
+///
+/// This is a guess, because a template can also assemble an ID. So every manifest in which a
+/// difference is taken for a checksum is named in a warning.
 pub(super) struct Checksums<'a> {
-    /// The edited source files, before and after the edit.
+    /// Every source file that was read, and the edited ones after the edit.
     written: Vec<&'a str>,
 }
 
 impl<'a> Checksums<'a> {
     pub(super) fn new(sources: &'a Sources, edited: &'a FileTexts) -> Self {
-        let mut written = Vec::new();
-        for (file, text) in edited {
-            written.push(sources.get(*file).text());
-            written.push(text.as_str());
+        let mut written: Vec<&str> = edited.values().map(String::as_str).collect();
+        for (_, source) in sources.iter() {
+            // An export has the checksums that were rendered before.
+            if source.rendered_from().is_none() && !source.is_stored() {
+                written.push(source.text());
+            }
         }
         Self { written }
     }
