@@ -30,11 +30,10 @@ pub(super) fn check_binding_edits(check: NeighborCheck<'_, '_>, out: &mut Vec<Re
         for field in [binding.credentials_field(), PROVIDER, QUOTAS] {
             // An apply keeps a stored field that the manifest has never had.
             let is_edited = match base {
-                Some(base) => describe_edit(field, Revisions::new(base, binding)).is_some(),
+                Some(base) => find_edit(field, Revisions::new(base, binding)).is_some(),
                 None => binding.get(field).is_set(),
             };
-            if is_edited && let Some(edit) = describe_edit(field, Revisions::new(previous, binding))
-            {
+            if is_edited && let Some(edit) = find_edit(field, Revisions::new(previous, binding)) {
                 let report =
                     describe_immutable_field(field, &edit, Revisions::new(previous, binding));
                 report_in(binding, &immutable_binding::RULE, report, out);
@@ -43,36 +42,41 @@ pub(super) fn check_binding_edits(check: NeighborCheck<'_, '_>, out: &mut Vec<Re
     }
 }
 
-/// Returns `None` unless the field certainly changes.
-fn describe_edit(field: &str, bindings: Revisions<InputObject<'_>>) -> Option<String> {
+/// A certain change of an immutable field.
+enum BindingEdit {
+    /// The field is removed, or is a list.
+    Other,
+    Replaced(Revisions<String>),
+}
+
+fn find_edit(field: &str, bindings: Revisions<InputObject<'_>>) -> Option<BindingEdit> {
     match field {
+        // A SecretBinding without a provider may get one, but not lose it.
+        PROVIDER if bindings.old.get(PROVIDER).is_set() && !bindings.new.get(PROVIDER).is_set() => {
+            Some(BindingEdit::Other)
+        }
         PROVIDER => {
-            // A SecretBinding without a provider may get one.
-            if bindings.old.get(PROVIDER).is_set() && !bindings.new.get(PROVIDER).is_set() {
-                return Some(String::new());
-            }
             let types =
                 bindings.map(|binding| literal(binding.get("provider.type"))).transpose()?;
-            types
-                .is_changed()
-                .then(|| format!(" from {} to {}", quoted(types.old), quoted(types.new)))
+            types.is_changed().then(|| BindingEdit::Replaced(types.map(quoted)))
         }
         QUOTAS => {
             let Revisions { old, new } = bindings.map(InputObject::read_quotas).transpose()?;
             let is_changed = old.len() != new.len()
                 || old.iter().zip(&new).any(|(old, new)| old.differs_from(*new));
-            is_changed.then(String::new)
+            is_changed.then_some(BindingEdit::Other)
         }
         _ => {
             let Revisions { old, new } = bindings.map(InputObject::read_credentials).transpose()?;
-            old.differs_from(new).then(|| format!(" from {} to {}", old.describe(), new.describe()))
+            old.differs_from(new)
+                .then(|| BindingEdit::Replaced(Revisions::new(old.describe(), new.describe())))
         }
     }
 }
 
 fn describe_immutable_field(
     field: &'static str,
-    edit: &str,
+    edit: &BindingEdit,
     bindings: Revisions<InputObject<'_>>,
 ) -> FindingBuilder {
     let spans = bindings.map(|binding| {
@@ -80,7 +84,11 @@ fn describe_immutable_field(
         if value.is_set() { value.at() } else { binding.name_place().span }
     });
     let summary = format!("the binding's `{field}` cannot be changed");
-    let message = Message::new(format!("{summary}{edit}")).summarize(summary);
+    let text = match edit {
+        BindingEdit::Replaced(Revisions { old, new }) => format!("{summary} from {old} to {new}"),
+        BindingEdit::Other => summary.clone(),
+    };
+    let message = Message::new(text).summarize(summary);
     FindingBuilder::new(spans.new, field, message)
         .error(ErrorType::Invalid)
         .also_in(bindings.old.place(spans.old), "previous value")
