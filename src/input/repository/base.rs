@@ -34,11 +34,7 @@ pub(crate) fn find_base(
         variable(&["GITHUB_BASE_REF", "CI_MERGE_REQUEST_TARGET_BRANCH_NAME", "CI_DEFAULT_BRANCH"])
             .or_else(|| find_queue_target(&variable(&["GITHUB_REF"])?));
     let target = match (base, &commit, &branch_name) {
-        (Some(revision), ..) => repository
-            .resolve_in("refs/heads/", revision)
-            .ok()
-            .filter(|_| repository.resolve_in("refs/remotes/", revision).is_err())
-            .map_or_else(|| repository.resolve(revision), Ok)?,
+        (Some(revision), ..) => resolve_argument(repository, revision)?,
         (None, Some(revision), _) => repository.resolve(revision)?,
         (None, None, Some(branch)) => repository.branch(branch)?,
         (None, None, None) => repository.default_branch()?,
@@ -46,16 +42,19 @@ pub(crate) fn find_base(
     let merge_base = repository.merge_base(&target, &head)?;
     // GitLab's variable names the merge base itself, so only the branch shows newer commits.
     let branch = branch_name.as_ref().and_then(|name| repository.branch(name).ok());
-    let missing_target =
-        branch_name.filter(|_| branch.is_none() && base.is_none() && merged_target.is_none());
-    let tip = branch
-        .clone()
-        .filter(|_| base.is_none() && commit.is_some())
-        .unwrap_or_else(|| target.clone());
+    let is_target_missing = branch.is_none() && base.is_none() && merged_target.is_none();
+    let missing_target = if is_target_missing { branch_name } else { None };
+    let tip = match &branch {
+        Some(branch) if base.is_none() && commit.is_some() => branch.clone(),
+        _ => target.clone(),
+    };
     // Deployers follow a branch, which a commit ID does not name.
-    let branch = branch.filter(|_| repository.find_branch_name(&tip.name).is_none());
-    let name = branch.as_ref().unwrap_or(&tip).name.clone();
-    let count = repository.count_commits(&head, &tip)?;
+    let name = match branch {
+        Some(branch) if branch.name == tip.name => branch.name,
+        Some(branch) if repository.find_branch_name(&tip.name).is_none() => branch.name,
+        _ => tip.name.clone(),
+    };
+    let count = if tip.id == merge_base.id { 0 } else { repository.count_commits(&head, &tip)? };
     let commit =
         if merge_base.id == target.id && target.label != target.id { target } else { merge_base };
     Ok(BaseRevision {
@@ -63,6 +62,16 @@ pub(crate) fn find_base(
         newer_commits: (count > 0).then_some(NewerCommits { tip, count }),
         missing_target,
     })
+}
+
+/// Prefers a local branch to a tag of the same name, but not to a remote branch.
+fn resolve_argument(repository: &Repository, revision: &str) -> Result<Commit, GitError> {
+    if let Ok(branch) = repository.resolve_in("refs/heads/", revision)
+        && repository.resolve_in("refs/remotes/", revision).is_err()
+    {
+        return Ok(branch);
+    }
+    repository.resolve(revision)
 }
 
 /// Returns the branch that a branch of GitHub's merge queue is merged into.

@@ -1,13 +1,18 @@
 //! Finds repositories and resolves revisions with the `git` program.
 
+use std::cell::OnceCell;
 use std::fmt;
 use std::path::{Path, PathBuf};
 use std::process::Command;
+use std::rc::Rc;
 use std::time::Duration;
 
 use crate::host::CliError;
 use crate::host::process::{ProcessError, ProcessLimits, capture_output};
+use crate::input::repository::batch::BatchProcesses;
+use crate::input::repository::settings::{self, GitSettings};
 
+const REMOTE_HEAD: &str = "refs/remotes/origin/HEAD";
 const LIMITS: ProcessLimits =
     ProcessLimits { timeout: Duration::from_secs(600), max_output: 1 << 30 };
 
@@ -60,30 +65,67 @@ pub(crate) struct Commit {
     pub id: String,
 }
 
-/// A git repository, or a submodule of one.
-#[derive(Clone, Debug)]
+/// A git repository, or a submodule of one. Its clones share their processes and what was read.
+#[derive(Clone)]
 pub(crate) struct Repository {
     pub root: PathBuf,
     is_submodule: bool,
+    shared: Rc<SharedState>,
+}
+
+#[derive(Default)]
+struct SharedState {
+    processes: BatchProcesses,
+    settings: OnceCell<GitSettings>,
+    /// The branch that `origin/HEAD` points to, as `origin/NAME`.
+    remote_head: OnceCell<Option<String>>,
 }
 
 impl Repository {
     pub(super) fn at(root: &Path) -> Self {
-        Self { root: root.to_owned(), is_submodule: false }
+        Self { root: root.to_owned(), is_submodule: false, shared: Rc::default() }
     }
 
     /// Finds the repository that contains `directory`.
     pub(crate) fn discover(directory: &Path) -> Result<Self, GitError> {
-        let to_root = Self::at(directory).text(&["rev-parse", "--show-cdup"])?;
-        let root = directory.ancestors().nth(to_root.matches("..").count());
-        Ok(Self::at(root.unwrap_or(directory)))
+        let (depth, remote_head) = Self::at(directory).read_position()?;
+        let repository = Self::at(directory.ancestors().nth(depth).unwrap_or(directory));
+        repository.shared.remote_head.get_or_init(|| remote_head);
+        Ok(repository)
+    }
+
+    /// Returns how many directories lead up to the root, and the branch of `origin/HEAD`.
+    fn read_position(&self) -> Result<(usize, Option<String>), GitError> {
+        // With `--revs-only`, a missing reference is no error.
+        let args = ["rev-parse", "--show-cdup", "--revs-only", "--symbolic-full-name", REMOTE_HEAD];
+        let mut depth = 0;
+        let mut remote_head = None;
+        for line in self.text(&args)?.lines() {
+            if !line.starts_with("refs/") {
+                depth = line.matches("..").count();
+            } else if line != REMOTE_HEAD {
+                remote_head = Some(line.trim_start_matches("refs/remotes/").to_owned());
+            }
+        }
+        Ok((depth, remote_head))
     }
 
     /// Returns the submodule at `path` if it is checked out.
     pub(super) fn submodule(&self, path: &str) -> Option<Self> {
         let root = self.root.join(path);
         (!root.is_symlink() && root.join(".git").exists())
-            .then_some(Self { root, is_submodule: true })
+            .then(|| Self { is_submodule: true, ..Self::at(&root) })
+    }
+
+    pub(super) fn processes(&self) -> &BatchProcesses {
+        &self.shared.processes
+    }
+
+    pub(super) fn settings(&self) -> &GitSettings {
+        self.shared.settings.get_or_init(|| {
+            let listing = self.text(&["config", "--null", "--get-regexp", settings::KEYS]);
+            GitSettings::parse(&listing.unwrap_or_default())
+        })
     }
 
     pub(crate) fn has_work_tree(&self) -> Result<bool, GitError> {
@@ -101,7 +143,13 @@ impl Repository {
 
     pub(super) fn resolve_in(&self, namespace: &str, name: &str) -> Result<Commit, GitError> {
         let commit = format!("{namespace}{name}^{{commit}}");
-        let id = self.query(&["rev-parse", "--verify", "--quiet", "--end-of-options", &commit])?;
+        let id = match self.find_object(&commit) {
+            Ok(id) => id,
+            // Only a process of its own says what is wrong.
+            Err(_) => {
+                self.query(&["rev-parse", "--verify", "--quiet", "--end-of-options", &commit])?
+            }
+        };
         Ok(Commit {
             label: name.to_owned(),
             name: name.to_owned(),
@@ -110,7 +158,11 @@ impl Repository {
     }
 
     pub(crate) fn merge_base(&self, base: &Commit, head: &Commit) -> Result<Commit, GitError> {
-        let id = self.query(&["merge-base", &base.id, &head.id])?;
+        let id = if base.id == head.id {
+            Some(base.id.clone())
+        } else {
+            self.query(&["merge-base", &base.id, &head.id])?
+        };
         let id = id.ok_or_else(|| GitError::NoMergeBase(base.label.clone(), head.label.clone()))?;
         Ok(Commit { label: id.chars().take(12).collect(), name: base.name.clone(), id })
     }
@@ -144,25 +196,18 @@ impl Repository {
 
     /// `origin/HEAD` may be missing, or point to a branch that was renamed.
     pub(crate) fn default_branch(&self) -> Result<Commit, GitError> {
-        if let Some(name) = self.query(&["symbolic-ref", "--quiet", "refs/remotes/origin/HEAD"])?
-            && let Ok(commit) = self.resolve(name.trim_start_matches("refs/remotes/"))
+        if let Some(name) = self.shared.remote_head.get_or_init(|| self.read_position().ok()?.1)
+            && let Ok(commit) = self.resolve(name)
         {
             return Ok(commit);
         }
         self.branch("main").or_else(|_| self.branch("master")).or(Err(GitError::NoDefaultBranch))
     }
 
-    /// Whether `core.autocrlf` makes git store all text files with LF.
-    pub(super) fn converts_line_endings(&self) -> bool {
-        let value = self.text(&["config", "--type=bool-or-str", "core.autocrlf"]);
-        value.is_ok_and(|value| value != "false")
-    }
-
     /// Makes a partial clone fetch the missing files of a commit in one request. If that fails, git
     /// still fetches each file when it is read.
     pub(super) fn prefetch(&self, commit: &str) {
-        let settings = r"^(remote\..*\.promisor|extensions\.partialclone)$";
-        if self.text(&["config", "--get-regexp", settings]).is_err() {
+        if !self.settings().is_partial_clone {
             return;
         }
         let objects = self.text(&["rev-list", "--objects", "--missing=print", "--no-walk", commit]);
@@ -193,22 +238,14 @@ impl Repository {
         command
     }
 
-    pub(super) fn text_with_input(
-        &self,
-        args: &[&str],
-        input: Vec<u8>,
-    ) -> Result<String, GitError> {
-        match capture_output(&mut self.command(args), input, LIMITS) {
+    pub(super) fn text(&self, args: &[&str]) -> Result<String, GitError> {
+        match capture_output(&mut self.command(args), Vec::new(), LIMITS) {
             Ok(output) => Ok(String::from_utf8_lossy(&output).trim_end().to_owned()),
             Err(ProcessError::Failed(message)) if message.contains("not a git repository") => {
                 Err(GitError::NotARepository)
             }
             Err(error) => Err(GitError::Process(error)),
         }
-    }
-
-    pub(super) fn text(&self, args: &[&str]) -> Result<String, GitError> {
-        self.text_with_input(args, Vec::new())
     }
 
     /// Runs a command that fails silently if it has no result.

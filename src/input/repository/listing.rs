@@ -6,7 +6,6 @@ use std::rc::Rc;
 
 use ignore::WalkBuilder;
 
-use crate::input::repository::blobs::BlobReader;
 use crate::input::repository::git::{Commit, GitError, Repository};
 use crate::input::repository::tree::{FileStorage, FileTree, SkipReason, TreeEntry};
 use crate::input::repository::{Origin, is_within, join_path, split_path};
@@ -14,7 +13,7 @@ use crate::input::repository::{Origin, is_within, join_path, split_path};
 const SYMLINK_MODE: &str = "120000";
 const SUBMODULE_MODE: &str = "160000";
 const MAX_LINK_LENGTH: u64 = 4096;
-/// Limits the revisions that manifests can make cpcap open, since each keeps a process of git.
+/// Limits the revisions that manifests can make cpcap open, since each needs a process of git and a listing.
 const MAX_REVISIONS: usize = 64;
 const MAX_LINK_DEPTH: usize = 16;
 /// Limits the files that links add, because nested directory links multiply them.
@@ -26,9 +25,9 @@ impl FileTree {
         commit: &Commit,
         max_file_size: u64,
     ) -> Result<Self, GitError> {
-        let mut builder = TreeBuilder::new(&repository.root, max_file_size);
+        let mut builder = TreeBuilder::new(repository, max_file_size);
         builder.tree.label = Some(commit.label.clone());
-        builder.tree.origin = Rc::new(Origin::new(&repository.root, Some(&commit.name)));
+        builder.tree.origin = Rc::new(Origin::new(repository, Some(&commit.name)));
         builder.add_commit(repository, &commit.id, "")?;
         Ok(builder.finish())
     }
@@ -40,7 +39,7 @@ impl FileTree {
         let open = || {
             let mut commit = is_allowed.then(|| self.origin.resolve(name))??;
             commit.label = name.trim_start_matches("refs/tags/").to_owned();
-            let tree = Self::from_commit(&self.origin.repository(), &commit, self.max_file_size);
+            let tree = Self::from_commit(&self.origin.repository, &commit, self.max_file_size);
             tree.ok().map(Rc::new)
         };
         revisions.entry(name.to_owned()).or_insert_with(open).clone()
@@ -52,14 +51,14 @@ impl FileTree {
         repository: &Repository,
         max_file_size: u64,
     ) -> Result<Self, GitError> {
-        let mut builder = TreeBuilder::new(&repository.root, max_file_size);
+        let mut builder = TreeBuilder::new(repository, max_file_size);
         builder.add_work_tree(repository, "")?;
         Ok(builder.finish())
     }
 
     /// Lists a directory without running git.
     pub(crate) fn from_directory(root: &Path, max_file_size: u64) -> Self {
-        let mut builder = TreeBuilder::new(root, max_file_size);
+        let mut builder = TreeBuilder::new(&Repository::at(root), max_file_size);
         let walk = WalkBuilder::new(root)
             .hidden(false)
             .filter_entry(|entry| entry.file_name() != ".git")
@@ -97,6 +96,36 @@ fn parse_records(listing: &str) -> impl Iterator<Item = (Vec<&str>, &str)> {
     records.map(|(fields, path)| (fields.split(' ').collect(), path))
 }
 
+/// The output of `git ls-files -v --stage --modified --others -z`.
+#[derive(Default)]
+struct WorkTreeListing<'a> {
+    /// The status, mode, ID and stage of each tracked file, and its path.
+    index: Vec<(Vec<&'a str>, &'a str)>,
+    modified: HashSet<&'a str>,
+    untracked: Vec<&'a str>,
+}
+
+impl<'a> WorkTreeListing<'a> {
+    fn parse(output: &'a str) -> Self {
+        let mut listing = Self::default();
+        for record in output.split_terminator('\0') {
+            if let Some(path) = record.strip_prefix("? ") {
+                listing.untracked.push(path);
+                continue;
+            }
+            for (fields, path) in parse_records(record) {
+                // A modified file is listed a second time, with this status.
+                if fields[0].eq_ignore_ascii_case("C") {
+                    listing.modified.insert(path);
+                } else {
+                    listing.index.push((fields, path));
+                }
+            }
+        }
+        listing
+    }
+}
+
 /// Returns the checkout that has `commit` of the submodule at `path`, which may have moved since.
 fn find_submodule(repository: &Repository, path: &str, commit: &str) -> Option<Repository> {
     let open =
@@ -110,15 +139,15 @@ fn find_submodule(repository: &Repository, path: &str, commit: &str) -> Option<R
 }
 
 impl TreeBuilder {
-    fn new(root: &Path, max_file_size: u64) -> Self {
+    fn new(repository: &Repository, max_file_size: u64) -> Self {
         Self {
             tree: FileTree {
-                root: root.to_owned(),
+                root: repository.root.clone(),
                 label: None,
                 max_file_size,
                 nested_checkouts: Vec::new(),
                 displaced_submodules: Vec::new(),
-                origin: Rc::new(Origin::new(root, None)),
+                origin: Rc::new(Origin::new(repository, None)),
                 revisions: Rc::default(),
                 entries: BTreeMap::new(),
             },
@@ -142,7 +171,7 @@ impl TreeBuilder {
         commit: &str,
         prefix: &str,
     ) -> Result<(), GitError> {
-        let blobs = Rc::new(BlobReader::new(repository.clone()));
+        let blobs = Rc::new(repository.clone());
         let listing = repository.text(&["ls-tree", "-r", "-z", "--full-tree", commit])?;
         repository.prefetch(commit);
         for (fields, name) in parse_records(&listing) {
@@ -159,10 +188,10 @@ impl TreeBuilder {
         self.read_attributes(repository, parse_records(&listing).map(|(_, name)| name), prefix)
     }
 
-    fn add_blob(&mut self, blobs: &Rc<BlobReader>, path: &str, mode: &str, id: &str) {
+    fn add_blob(&mut self, blobs: &Rc<Repository>, path: &str, mode: &str, id: &str) {
         if mode != SYMLINK_MODE {
             self.insert(path, FileStorage::Git(Rc::clone(blobs)), Some(id));
-        } else if let Ok(Some(target)) = blobs.read(id, MAX_LINK_LENGTH) {
+        } else if let Ok(Some(target)) = blobs.read_blob(id, MAX_LINK_LENGTH) {
             self.links.push((path.to_owned(), String::from_utf8_lossy(&target).into_owned()));
         } else {
             self.skip(path, SkipReason::UnresolvedLink, Some(id));
@@ -170,16 +199,16 @@ impl TreeBuilder {
     }
 
     fn add_work_tree(&mut self, repository: &Repository, prefix: &str) -> Result<(), GitError> {
-        let blobs = Rc::new(BlobReader::new(repository.clone()));
-        let index = repository.text(&["ls-files", "-v", "--stage", "-z"])?;
-        let modified = repository.text(&["ls-files", "--modified", "-z"])?;
-        let modified: HashSet<&str> = modified.split('\0').collect();
-        let is_sparse =
-            parse_records(&index).any(|(fields, _)| fields[0].eq_ignore_ascii_case("S"));
+        let blobs = Rc::new(repository.clone());
+        let args =
+            ["ls-files", "-v", "--stage", "--modified", "--others", "--exclude-standard", "-z"];
+        let listing = repository.text(&args)?;
+        let WorkTreeListing { index, modified, untracked } = WorkTreeListing::parse(&listing);
+        let is_sparse = index.iter().any(|(fields, _)| fields[0].eq_ignore_ascii_case("S"));
         if is_sparse {
             repository.prefetch("HEAD");
         }
-        for (fields, name) in parse_records(&index) {
+        for &(ref fields, name) in &index {
             let [status, mode, id, _] = fields[..] else {
                 continue;
             };
@@ -205,15 +234,14 @@ impl TreeBuilder {
                 self.add_blob(&blobs, &path, mode, id);
             }
         }
-        let untracked = repository.text(&["ls-files", "--others", "--exclude-standard", "-z"])?;
-        for name in untracked.split_terminator('\0') {
+        for name in &untracked {
             match name.strip_suffix('/') {
                 Some(name) => self.tree.nested_checkouts.push(format!("{prefix}{name}")),
                 None => self.add_untracked(&format!("{prefix}{name}")),
             }
         }
-        let tracked = parse_records(&index).map(|(_, name)| name);
-        self.read_attributes(repository, tracked.chain(untracked.split_terminator('\0')), prefix)
+        let tracked = index.iter().map(|(_, name)| *name);
+        self.read_attributes(repository, tracked.chain(untracked), prefix)
     }
 
     fn add_untracked(&mut self, path: &str) {
@@ -271,18 +299,14 @@ impl TreeBuilder {
         names: impl Iterator<Item = &'n str>,
         prefix: &str,
     ) -> Result<(), GitError> {
-        let names: String = names.flat_map(|name| [name, "\0"]).collect();
-        let args = ["check-attr", "--stdin", "-z", "filter", "text", "eol"];
-        let attributes = repository.text_with_input(&args, names.into_bytes())?;
-        let converts_all = repository.converts_line_endings();
-        let is_set = |value: &str| !matches!(value, "unspecified" | "unset");
-        // git prints the path, the attribute and its value for each attribute.
-        let fields: Vec<&str> = attributes.split('\0').collect();
-        for &[name, _, filter, _, _, text, _, _, eol] in fields.as_chunks().0 {
+        let names: Vec<&str> = names.collect();
+        let attributes =
+            repository.read_attributes(&names).map_err(|error| GitError::Process(error.into()))?;
+        let converts_all = repository.settings().converts_line_endings;
+        for (name, attributes) in names.into_iter().zip(attributes) {
             if let Some(entry) = self.tree.entries.get_mut(&format!("{prefix}{name}")) {
-                entry.filter_path = is_set(filter).then(|| name.to_owned());
-                entry.is_stored_with_lf =
-                    text != "unset" && (converts_all || is_set(text) || is_set(eol));
+                entry.filter_path = attributes.has_filter.then(|| name.to_owned());
+                entry.is_stored_with_lf = attributes.is_text.unwrap_or(converts_all);
             }
         }
         Ok(())

@@ -3,11 +3,12 @@
 //! Paths are relative to the root and use `/`. The root itself is the empty string.
 
 mod base;
-mod blobs;
+mod batch;
 mod confinement;
 mod git;
 mod listing;
 mod origin;
+mod settings;
 mod tracked;
 mod tree;
 

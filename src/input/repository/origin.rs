@@ -1,13 +1,12 @@
 //! Tells whether a URL and a revision name this repository and the branch that a change is for.
 
 use std::cell::OnceCell;
-use std::path::{Path, PathBuf};
 
 use crate::input::repository::git::{Commit, Repository};
 
 /// What git knows about the repository of a tree. git only runs when a question is asked.
 pub(crate) struct Origin {
-    root: PathBuf,
+    pub(super) repository: Repository,
     /// The name by which the revision was selected.
     revision: Option<String>,
     urls: OnceCell<Vec<String>>,
@@ -16,9 +15,9 @@ pub(crate) struct Origin {
 }
 
 impl Origin {
-    pub(super) fn new(root: &Path, revision: Option<&str>) -> Self {
+    pub(super) fn new(repository: &Repository, revision: Option<&str>) -> Self {
         Self {
-            root: root.to_owned(),
+            repository: repository.clone(),
             revision: revision.map(str::to_owned),
             urls: OnceCell::new(),
             target_branch: OnceCell::new(),
@@ -26,21 +25,14 @@ impl Origin {
         }
     }
 
-    pub(super) fn repository(&self) -> Repository {
-        Repository::at(&self.root)
-    }
-
     /// Returns the remotes on a server, in the form of [`normalize_url`]. Without any, a URL cannot
     /// be told from that of this repository.
     pub(crate) fn urls(&self) -> &[String] {
         self.urls.get_or_init(|| {
-            let args = ["config", "--get-regexp", r"^remote\..*\.(push)?url$"];
-            let settings = self.repository().text(&args).unwrap_or_default();
-            let urls = settings.lines().filter_map(|line| line.split_once(' '));
+            let urls = self.repository.settings().remote_urls.iter().map(String::as_str);
             let is_on_server =
                 |url: &&str| url.find(':').is_some_and(|end| end > 1) && !url.starts_with("file:");
-            let urls = urls.map(|(_, url)| url).filter(is_on_server);
-            urls.map(normalize_url).collect()
+            urls.filter(is_on_server).map(normalize_url).collect()
         })
     }
 
@@ -48,7 +40,7 @@ impl Origin {
     /// that is the default branch, and if there is none, any.
     pub(crate) fn is_target_branch(&self, branch: &str) -> bool {
         let target = self.target_branch.get_or_init(|| {
-            let repository = self.repository();
+            let repository = &self.repository;
             let named = self.revision.as_ref().filter(|name| *name != "HEAD");
             named
                 .and_then(|name| repository.find_branch_name(name))
@@ -61,7 +53,7 @@ impl Origin {
     pub(crate) fn tags(&self) -> &[String] {
         self.tags.get_or_init(|| {
             let args = ["for-each-ref", "--format=%(refname:lstrip=2)", "refs/tags"];
-            let names = self.repository().text(&args).unwrap_or_default();
+            let names = self.repository.text(&args).unwrap_or_default();
             names.lines().map(str::to_owned).collect()
         })
     }
@@ -72,7 +64,7 @@ impl Origin {
         if !name.chars().all(is_plain) || name.contains("..") {
             return None;
         }
-        let repository = self.repository();
+        let repository = &self.repository;
         let is_exact = name.starts_with("refs/") || name.bytes().all(|c| c.is_ascii_hexdigit());
         repository
             .branch(name.strip_prefix("refs/heads/").unwrap_or(name))

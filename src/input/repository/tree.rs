@@ -12,7 +12,7 @@ use std::rc::Rc;
 use crate::host::disk;
 use crate::host::paths::{identify_path, is_finder_metadata};
 use crate::host::process::ProcessError;
-use crate::input::repository::blobs::BlobReader;
+use crate::input::repository::git::Repository;
 use crate::input::repository::{Confinement, Origin, is_manifest_name, is_within, split_path};
 use crate::input::values;
 
@@ -68,7 +68,7 @@ impl From<io::Error> for SkipReason {
 #[derive(Clone)]
 pub(super) enum FileStorage {
     Disk,
-    Git(Rc<BlobReader>),
+    Git(Rc<Repository>),
     Memory(Rc<[u8]>),
     Unavailable(SkipReason),
 }
@@ -270,17 +270,17 @@ impl FileTree {
             FileStorage::Unavailable(reason) => return Err(reason.clone()),
             FileStorage::Disk => self.read_from_disk(self.real_path(path), limit)?,
             FileStorage::Memory(bytes) => bytes.to_vec(),
-            FileStorage::Git(blobs) => {
+            FileStorage::Git(repository) => {
                 let id = entry.id.as_deref().unwrap_or_default();
-                let stored = blobs.read(id, limit)?.ok_or(SkipReason::TooLarge(limit))?;
+                let stored = repository.read_blob(id, limit)?.ok_or(SkipReason::TooLarge(limit))?;
                 match &entry.filter_path {
                     None => stored,
-                    Some(path) => blobs.repository.read_filtered(id, path, limit).map_err(
-                        |error| match error {
+                    Some(path) => {
+                        repository.read_filtered(id, path, limit).map_err(|error| match error {
                             ProcessError::TooMuchOutput => SkipReason::TooLarge(limit),
                             _ => SkipReason::Filtered,
-                        },
-                    )?,
+                        })?
+                    }
                 }
             }
         };
