@@ -142,6 +142,7 @@ pub(super) fn analyze_pairs<'a>(
     recreated.add_edits(&mut objects, &mut details, settings);
     added_profiles::list_extensions(&objects, &mut details, compared);
     repeated_errors::drop_risks_of_rejected_images(&objects, &mut details, explained);
+    repeated_errors::drop_effects_of_rejected_removals(&objects, &mut details, compared, explained);
     if let Some(dry_run) = dry_run {
         dry_run.drop_refuted_risks(&objects, &mut details);
         for failure in dry_run.list_failures() {

@@ -9,9 +9,10 @@ use crate::base::finding::Severity;
 use crate::base::model::path::{FieldPath, element};
 use crate::base::reported::Reported;
 use crate::base::source::{FileId, Span};
-use crate::compare::impact::ChangeValue;
-use crate::compare::plan::{ChangedObject, ObjectDetails};
-use crate::linter::rules::change::{field_conflict, version_drift};
+use crate::compare::impact::{ChangeValue, ImpactKind};
+use crate::compare::plan::pairs::objects::ComparedRevisions;
+use crate::compare::plan::{ChangeState, ChangedObject, ObjectDetails};
+use crate::linter::rules::change::{field_conflict, removed_in_use, version_drift};
 use crate::linter::rules::lifecycle::disabled_gate;
 use crate::linter::rules::lifecycle::several_supported;
 use crate::linter::rules::provider::missing_artifact;
@@ -183,6 +184,41 @@ pub(crate) fn drop_risks_of_rejected_images(
             }
             _ => true,
         });
+    }
+}
+
+/// A project keeps an image version that its parent is not allowed to remove. So what would remain
+/// of its override, without the parent's entry, is no effect of the change.
+pub(crate) fn drop_effects_of_rejected_removals<'a>(
+    objects: &[ChangedObject<'a>],
+    details: &mut [ObjectDetails<'_>],
+    revisions: &ComparedRevisions<'a>,
+    errors: &[Reported],
+) {
+    for (position, parent) in objects.iter().enumerate() {
+        let is_rejected = errors
+            .iter()
+            .any(|error| error.rule == removed_in_use::RULE.name && parent.item.is_meant_by(error));
+        if !is_rejected {
+            continue;
+        }
+        let mut removed = HashSet::new();
+        for change in &details[position].changes {
+            if change.kind() == ImpactKind::Removed || change.what.is_removed() {
+                removed.extend(change.images.iter().copied());
+            }
+        }
+        for (child, details) in objects.iter().zip(&mut *details) {
+            let profile = revisions.referenced_profile(child.item);
+            if child.state == ChangeState::Same
+                && profile.is_some_and(|profile| profile.is_same_object(parent.item))
+            {
+                details.changes.retain(|change| {
+                    change.images.is_empty()
+                        || change.images.iter().any(|version| !removed.contains(version))
+                });
+            }
+        }
     }
 }
 
