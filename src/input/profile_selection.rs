@@ -41,15 +41,22 @@ impl ProfileSelection {
 
     /// Whether a profile in the primary files is selected. Without names, all of them are.
     pub(crate) fn includes(&self, item: &DecodedObject<'_>) -> bool {
+        self.names.is_empty() || self.names_profile(item)
+    }
+
+    /// Whether `--profile` is given, but `item` is only selected because another path has it.
+    pub(crate) fn passes_over(&self, item: &DecodedObject<'_>) -> bool {
+        !self.paths.is_empty() && !self.names_profile(item)
+    }
+
+    fn names_profile(&self, item: &DecodedObject<'_>) -> bool {
         let file = Path::new(item.source.path());
         let contains_file = |path: &PathBuf| {
             file.starts_with(path)
                 || glob::Pattern::new(&path.to_string_lossy())
                     .is_ok_and(|glob| glob.matches_path(file))
         };
-        self.names.is_empty()
-            || self.names.iter().any(|name| has_name(item, name))
-            || self.paths.iter().any(contains_file)
+        self.names.iter().any(|name| has_name(item, name)) || self.paths.iter().any(contains_file)
     }
 
     /// For commands that report on whole files: warns if that includes unselected profiles.

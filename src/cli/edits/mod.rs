@@ -311,7 +311,9 @@ impl EditCommand {
             }
             Err(error) => {
                 // They explain why the plans differ.
-                if matches!(error, SourceEditError::Conflict { .. }) || self.mode.diff {
+                let plans_differ = matches!(error, SourceEditError::Conflict { .. })
+                    || error.list().iter().any(|error| find_idle_landscape(error, plans).is_some());
+                if plans_differ || self.mode.diff {
                     print_warnings(plans, &[], io);
                 }
                 self.print_refusal("", &error, plans, io);
@@ -361,6 +363,14 @@ impl EditCommand {
         plans: &[LandscapeEdits<'_>],
         io: &Io<'_>,
     ) -> Vec<String> {
+        if let Some(name) = find_idle_landscape(error, plans)
+            && (self.edit_all || FileEdits::resolve(plans, true, io).is_err())
+        {
+            return vec![format!(
+                "help: landscape `{name}` shares the source, so the edit has to be possible there \
+                 too; resolve the reason above, or make the edit by hand"
+            )];
+        }
         let can_edit_all = || !self.edit_all && FileEdits::resolve(plans, true, io).is_ok();
         let help = match error {
             SourceEditError::SeparateSources { landscapes } => {
@@ -369,8 +379,9 @@ impl EditCommand {
                 return flags.chain(all.map(str::to_owned)).collect();
             }
             SourceEditError::SideEffect { is_selected: false, .. } => {
-                "omit --landscape, and pass a directory of each landscape that shares the source, \
-                 or no path if all do; otherwise make the edit by hand"
+                "to change only this landscape, put the edit into a patch or values file of its own; \
+                 --diff shows it. To change all that share the source, omit --landscape, and pass \
+                 their directories or no path"
             }
             SourceEditError::SideEffect { .. } if self.edit_all => {
                 "if --profile or --profile-name excludes a profile that shares the source, omit it; \
@@ -507,4 +518,16 @@ pub(super) fn write_source(source: &Source, new: &str, cwd: &Path) -> io::Result
     }
     let encoding = source.encoding();
     replace_input(&cwd.join(source.name()), &encoding.encode(source.text()), &encoding.encode(new))
+}
+
+/// Returns the landscape that an edit would change, if its own plan says why it has no edit.
+fn find_idle_landscape<'e>(
+    error: &'e SourceEditError,
+    plans: &[LandscapeEdits<'_>],
+) -> Option<&'e str> {
+    let SourceEditError::SideEffect { landscape: Some(name), .. } = error else {
+        return None;
+    };
+    let (_, edits) = plans.iter().find(|(loaded, _)| loaded.landscape() == Some(name))?;
+    (edits.descriptions.is_empty() && !edits.warnings.is_empty()).then_some(name)
 }

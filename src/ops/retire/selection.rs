@@ -6,7 +6,9 @@ use super::{EditInputs, RetireRequest, cloud_profile_spec};
 use crate::analysis::Snapshot;
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages;
-use crate::analysis::uses::{EntryKind, EntryPresence, ProfileUses, entry_title, may_list};
+use crate::analysis::uses::{
+    EntryKey, EntryKind, EntryPresence, ProfileUses, entry_title, may_list,
+};
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::ops::editing::{EditError, require_editable};
 
@@ -74,22 +76,22 @@ pub(super) fn select_profile<'u, 'a>(
                 .filter(|known| known.key.what == entry.what && known.key.image == entry.image)
                 .map(|known| known.key.name)
                 .collect();
-            let others: Vec<String> = profiles
-                .iter()
-                .filter(|candidate| candidate.listed(entry).is_some())
-                .map(|candidate| messages::describe_object(candidate.item))
-                .collect();
+            let others: Vec<&ProfileUses<'_>> =
+                profiles.iter().filter(|candidate| candidate.listed(entry).is_some()).collect();
+            for candidate in candidates() {
+                if let Some(parent) = others.iter().find(|other| is_parent_of(other, candidate)) {
+                    let reason = describe_inherited_entry(entry, candidate.item, parent.item);
+                    return Err(EditError::Unresolved { reason });
+                }
+            }
             let noun = match entry.what {
                 EntryKind::MachineType => "machine types",
                 _ => "versions",
             };
-            let hint = match others.len() {
-                0 => messages::suggest_alternatives(entry.name, noun, &known),
-                number => format!(
-                    "; {} {} it, but `retire` edits only the manifests that you pass as paths",
-                    messages::join_truncated(&others, MAX_LISTED, MAX_LISTED),
-                    if number == 1 { "lists" } else { "list" }
-                ),
+            let hint = if others.is_empty() {
+                messages::suggest_alternatives(entry.name, noun, &known)
+            } else {
+                describe_other_profiles(&others, inputs)
             };
             Err(EditError::Unlisted { kind, entry: title, hint })
         }
@@ -99,6 +101,48 @@ pub(super) fn select_profile<'u, 'a>(
             let reason = messages::ask_to_select_profile(&title, &items, inputs.sources);
             Err(EditError::Unresolved { reason })
         }
+    }
+}
+
+fn is_parent_of(parent: &ProfileUses<'_>, profile: &ProfileUses<'_>) -> bool {
+    parent.children.iter().any(|child| child.is_same_object(profile.item))
+}
+
+/// Says how to retire, or to extend, an entry that a project only inherits.
+fn describe_inherited_entry(
+    entry: EntryKey<'_>,
+    child: &DecodedObject<'_>,
+    parent: &DecodedObject<'_>,
+) -> String {
+    let reason = format!(
+        "{} inherits {} from {}; to retire it for all projects, select that profile instead",
+        messages::describe_object(child),
+        entry_title(entry),
+        messages::describe_object(parent)
+    );
+    let list = match entry.what {
+        EntryKind::KubernetesVersion => "`spec.kubernetes.versions`",
+        EntryKind::ImageVersion => "the image's `versions` in `spec.machineImages`",
+        _ => return reason,
+    };
+    format!(
+        "{reason}. To extend it only for this project, add `{{version: \"{}\", expirationDate: DATE}}` \
+         to {list} of {}",
+        entry.name,
+        child.source.name()
+    )
+}
+
+/// Names the profiles that list an entry, and says why they are not edited.
+fn describe_other_profiles(profiles: &[&ProfileUses<'_>], inputs: EditInputs<'_>) -> String {
+    let names: Vec<String> =
+        profiles.iter().map(|profile| messages::describe_object(profile.item)).collect();
+    let names = messages::join_truncated(&names, MAX_LISTED, MAX_LISTED);
+    let verb = if profiles.len() == 1 { "lists" } else { "list" };
+    if profiles.iter().any(|profile| inputs.is_primary(profile.item.file)) {
+        format!("; {names} {verb} it, but another profile is selected")
+    } else {
+        format!("; {names} {verb} it, but `retire` edits only the manifests that you pass as paths")
     }
 }
 
