@@ -91,6 +91,12 @@ impl PackedNode {
         (self.content.style() == Style::DoubleQuoted && length >= 2)
             .then(|| start + 1..start + length - 1)
     }
+
+    /// The text of a plain or double-quoted scalar without escapes.
+    #[inline]
+    fn verbatim_range(self) -> Option<Range<usize>> {
+        self.plain_range().or_else(|| self.double_quoted_range())
+    }
 }
 
 /// A landscape has millions of them.
@@ -176,6 +182,15 @@ struct ChildRange {
     first: u32,
     count: u32,
     end: u32,
+    /// For a mapping, the union of the [`key_bit`] of its keys.
+    key_bits: u32,
+}
+
+/// Most lookups are for a field that is absent. If a mapping lacks this bit, it lacks the key.
+#[inline(always)]
+fn key_bit(key: &[u8]) -> u32 {
+    let first = key.first().map_or(0, |byte| usize::from(*byte));
+    1 << ((first + 5 * key.len()) % u32::BITS as usize)
 }
 
 /// A scalar whose length or text does not fit into its node.
@@ -322,6 +337,10 @@ impl<'s> Tree<'s> {
                 own.text = None;
             }
         }
+        // Keys are scalars too.
+        for range in &mut self.ranges {
+            range.key_bits = u32::MAX;
+        }
         Tree {
             text,
             nodes: self.nodes,
@@ -448,6 +467,12 @@ impl<'s> Tree<'s> {
                 range.first = next_index(&self.pairs);
                 self.pairs.extend(pairs);
                 range.count = next_index(&self.pairs) - range.first;
+                range.key_bits = 0;
+                for key in children.iter().step_by(2) {
+                    let written = self.nodes[key.0 as usize].verbatim_range();
+                    let bytes = written.and_then(|written| self.text.as_bytes().get(written));
+                    range.key_bits |= bytes.map_or(u32::MAX, key_bit);
+                }
             }
             _ => {}
         }
@@ -586,8 +611,7 @@ impl<'s> Tree<'s> {
     /// Compares a plain or double-quoted scalar without escapes with `text`. Otherwise returns `None`.
     #[inline]
     pub(super) fn plain_scalar_equals(&self, id: NodeId, text: &str) -> Option<bool> {
-        let node = self.nodes[id.0 as usize];
-        let range = node.plain_range().or_else(|| node.double_quoted_range())?;
+        let range = self.nodes[id.0 as usize].verbatim_range()?;
         Some(
             range.len() == text.len() && bytes_equal(&self.text.as_bytes()[range], text.as_bytes()),
         )
@@ -601,6 +625,21 @@ impl<'s> Tree<'s> {
             return &[];
         }
         slice_children(&self.pairs, self.ranges.get(content.number() as usize).copied())
+    }
+
+    /// Like [`Self::written_pairs`] with an alias followed, but empty if none can have `key`.
+    #[inline(always)]
+    pub(super) fn pairs_for_key(&self, id: NodeId, key: &str) -> &[(NodeId, NodeId)] {
+        let content = self.nodes[self.target(id).0 as usize].content;
+        if content.kind_code() != PackedContent::PAIRS {
+            return &[];
+        }
+        match self.ranges.get(content.number() as usize) {
+            Some(range) if range.key_bits & key_bit(key.as_bytes()) != 0 => {
+                slice_children(&self.pairs, Some(*range))
+            }
+            _ => &[],
+        }
     }
 
     /// How many nodes there are.

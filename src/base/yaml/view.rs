@@ -219,7 +219,7 @@ impl Tree<'_> {
         if !self.is_plain() {
             return self.find_entry(mapping, key);
         }
-        for &(candidate, value) in self.written_pairs(self.target(mapping)) {
+        for &(candidate, value) in self.pairs_for_key(mapping, key) {
             match self.plain_scalar_equals(candidate, key) {
                 Some(false) => {}
                 Some(true) => {

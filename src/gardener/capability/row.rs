@@ -8,14 +8,45 @@ use std::ptr;
 use smallvec::SmallVec;
 
 use crate::base::model::cloudprofile::Capabilities;
+use crate::base::short_strings::strings_equal;
 use crate::gardener::capability::Vocabulary;
+
+/// Up to this many names are quicker to compare one by one than to look up in a tree.
+const MAX_SCANNED_NAMES: usize = 8;
+
+/// The positions of distinct names.
+#[derive(Clone, Debug, Default)]
+struct NamePositions<'t> {
+    first: Vec<(&'t str, usize)>,
+    others: BTreeMap<&'t str, usize>,
+}
+
+impl<'t> NamePositions<'t> {
+    fn insert(&mut self, name: &'t str, position: usize) {
+        if self.first.len() < MAX_SCANNED_NAMES {
+            self.first.push((name, position));
+        } else {
+            self.others.insert(name, position);
+        }
+    }
+
+    #[inline]
+    fn get(&self, name: &str) -> Option<usize> {
+        for &(known, position) in &self.first {
+            if strings_equal(known, name) {
+                return Some(position);
+            }
+        }
+        self.others.get(name).copied()
+    }
+}
 
 /// Maps each capability value to its bit position.
 #[derive(Clone, Debug, Default)]
 pub struct BitLayout<'t> {
     columns: Vec<CapabilityColumn<'t>>,
     /// The index of each capability, cached because lookups are frequent.
-    positions: BTreeMap<&'t str, usize>,
+    positions: NamePositions<'t>,
     /// A mask with the bit of every value set.
     all: Vec<u64>,
     /// The bits of a flavor that omits every capability.
@@ -28,7 +59,7 @@ struct CapabilityColumn<'t> {
     name: &'t str,
     /// The distinct values, most preferred first.
     values: Vec<&'t str>,
-    positions: BTreeMap<&'t str, usize>,
+    positions: NamePositions<'t>,
     first_bit: usize,
     /// The capability's bits as (word index, mask) pairs.
     masks: Vec<(usize, u64)>,
@@ -99,16 +130,16 @@ impl<'t> BitLayout<'t> {
     #[must_use]
     pub fn new(vocabulary: &Vocabulary<'t>) -> Self {
         let mut columns = Vec::new();
-        let mut positions = BTreeMap::new();
+        let mut positions = NamePositions::default();
         let mut bit = 0;
         for definition in vocabulary.definitions() {
             let mut values: Vec<&str> = Vec::new();
-            let mut value_positions = BTreeMap::new();
+            let mut value_positions = NamePositions::default();
             for value in &definition.values {
-                value_positions.entry(value.value).or_insert_with(|| {
+                if value_positions.get(value.value).is_none() {
+                    value_positions.insert(value.value, values.len());
                     values.push(value.value);
-                    values.len() - 1
-                });
+                }
             }
             let mut masks: Vec<(usize, u64)> = Vec::new();
             for position in bit..bit + values.len() {
@@ -193,14 +224,12 @@ impl<'t> BitLayout<'t> {
         let mut row = CapabilityRow { known: SmallVec::from_slice(defaults), unknown: Vec::new() };
         let mut seen = SmallVec::<[bool; 16]>::from_elem(false, self.columns.len());
         for written in capabilities {
-            let Some(index) = self
-                .positions
-                .get(*written.name)
-                .copied()
-                .filter(|index| !std::mem::replace(&mut seen[*index], true))
-            else {
+            let Some(index) = self.positions.get(*written.name) else {
                 continue;
             };
+            if std::mem::replace(&mut seen[index], true) {
+                continue;
+            }
             let column = &self.columns[index];
             for (word, mask) in &column.masks {
                 row.known[*word] &= !mask;
@@ -269,7 +298,7 @@ impl<'t> BitLayout<'t> {
 
     /// Returns the index of a capability.
     pub(crate) fn position(&self, name: &str) -> Option<usize> {
-        self.positions.get(name).copied()
+        self.positions.get(name)
     }
 
     /// Returns `row` with the values that `other` has for one capability.

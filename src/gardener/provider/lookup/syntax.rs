@@ -219,7 +219,8 @@ pub(super) fn is_uuid(value: &str) -> bool {
 }
 
 fn is_hexadecimal(text: &str) -> bool {
-    text.bytes().all(|byte| byte.is_ascii_hexdigit())
+    // The digits and letters of an ID alternate at random, so a branch for each would be mispredicted.
+    text.bytes().fold(true, |all, byte| all & byte.is_ascii_hexdigit())
 }
 
 /// Such as `pending`, `n/a` and `1.2E+11`.

@@ -101,12 +101,19 @@ fn find_redundant<'a, 't>(
 }
 
 fn has_all_values(vocabulary: &Vocabulary<'_>, capability: &Capability<'_>) -> bool {
-    let listed: HashSet<&str> = capability.values.iter().map(|value| value.value).collect();
+    let Some(definition) = vocabulary.get(*capability.name) else {
+        return false;
+    };
     // `design/single-value-capability` reports definitions with one value.
-    vocabulary.get(*capability.name).is_some_and(|definition| {
-        definition.values.len() > 1
-            && definition.values.iter().all(|value| listed.contains(value.value))
-    })
+    let [first, second, ..] = &definition.values[..] else {
+        return false;
+    };
+    // Most flavors list one value, which rules them out without building a set.
+    if capability.values.len() < 2 && first.value != second.value {
+        return false;
+    }
+    let listed: HashSet<&str> = capability.values.iter().map(|value| value.value).collect();
+    definition.values.iter().all(|value| listed.contains(value.value))
 }
 
 fn report(view: &ProfileView<'_>, image: &str, redundancy: RedundantLists<'_>) -> FindingBuilder {

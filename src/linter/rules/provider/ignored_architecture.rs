@@ -33,7 +33,9 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
             // Decoding drops this value, so read it from the source.
             let range = region.architecture.span.range();
             let text = view.item.text.get(range).unwrap_or_default();
-            if region.architecture.is_some() || text.trim_matches(['"', '\'']) != "ignore" {
+            if region.architecture.is_some()
+                || !matches!(text, "ignore" | "'ignore'" | "\"ignore\"")
+            {
                 continue;
             }
             let (message, help) = if mapping_position.flavor.is_some() {
