@@ -229,6 +229,8 @@ pub(crate) fn system_time() -> Time {
 /// Runs with the process's own streams, clock and environment.
 pub(crate) fn with_process_io(run: impl FnOnce(&mut Io<'_>) -> Exit) -> Exit {
     super::unread_stdin::use_process_input();
+    // The Windows console prints escape sequences as text until they are enabled.
+    anstyle_query::windows::enable_ansi_colors();
     // Not locked: the language server reads on a thread of its own.
     let mut stdout = std::io::BufWriter::new(ProcessStdout);
     let stdout_terminal = std::io::stdout().is_terminal();

@@ -63,7 +63,7 @@ fn join_paths(directory: &str, path: &str) -> String {
 }
 
 /// Normalises a path for comparison with the listed patches.
-pub(super) fn normalize_path(path: &str) -> String {
+pub(crate) fn normalize_path(path: &str) -> String {
     let (directory, base) = split_path(path);
     join_paths(directory, base)
 }
