@@ -235,10 +235,8 @@ fn compare_pairs(
     let now = requested.now;
     let machines = map.matcher.machines();
     let versions = map.matcher.versions();
-    let (inherited, own): (Vec<usize>, Vec<usize>) = requested
-        .machines
-        .iter()
-        .partition(|index| machines[**index].machine_type.name.span.is_elsewhere());
+    let (inherited, own): (Vec<usize>, Vec<usize>) =
+        requested.machines.iter().partition(|index| machines[**index].machine_type.is_inherited());
     let mut differences: Vec<_> =
         own.iter().map(|index| examine_own_type(map, *index, requested)).collect();
     let own_versions = child.list_own_versions();

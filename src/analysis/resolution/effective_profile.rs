@@ -13,13 +13,13 @@ use crate::analysis::resolution::extension::{
 };
 use crate::analysis::resolution::parents::{MergedChild, ParentIndex};
 use crate::base::config::Preview;
-use crate::base::model::cloudprofile::CloudProfile;
+use crate::base::model::cloudprofile::{CloudProfile, MachineType};
 use crate::base::model::cursor::Cursor;
 use crate::base::model::object::{ObjectKind, qualified_name};
 use crate::base::model::path::FieldPath;
 use crate::base::model::time::Time;
 use crate::base::pool::impl_detach;
-use crate::base::source::Sources;
+use crate::base::source::{Sources, Span};
 use crate::gardener::capability::worker;
 use crate::gardener::effective;
 use crate::gardener::flavor_map::MapEvidence;
@@ -51,6 +51,22 @@ pub(crate) struct ProfileObjects<'a> {
 }
 
 impl<'a> ProfileObjects<'a> {
+    /// The object whose file has the value at `span`.
+    pub(crate) fn owner_of(self, span: Span) -> &'a DecodedObject<'a> {
+        match self.parent {
+            Some(parent) if span.is_elsewhere() => parent,
+            _ => self.item,
+        }
+    }
+
+    /// The YAML of a machine type, in the file that defines it. A child replaces a machine type as
+    /// a whole, so this also gives the effective value of a field that the model lacks.
+    pub(crate) fn locate(self, machine_type: &MachineType<'_>) -> Option<Cursor<'a>> {
+        let owner = if machine_type.is_inherited() { self.parent? } else { self.item };
+        let cursor = Cursor::new(&owner.document.tree, owner.text, machine_type.node?);
+        Some(if machine_type.is_inherited() { cursor.elsewhere() } else { cursor })
+    }
+
     /// The profile, then its parent.
     pub(crate) fn iter(self) -> impl Iterator<Item = &'a DecodedObject<'a>> {
         std::iter::once(self.item).chain(self.parent)

@@ -271,6 +271,11 @@ impl<'t> CloudProfile<'t> {
 }
 
 impl<'t> ExpirableVersion<'t> {
+    /// Whether a NamespacedCloudProfile has this version from its parent, even if with another date.
+    pub(crate) fn is_inherited(&self) -> bool {
+        self.version.span.is_elsewhere()
+    }
+
     /// Reads a version with its life cycle.
     #[must_use]
     pub fn read(node: Cursor<'t>) -> Self {
@@ -357,6 +362,11 @@ impl<'t> MachineImage<'t> {
 }
 
 impl<'t> MachineImageVersion<'t> {
+    /// Whether a NamespacedCloudProfile has this version from its parent, even if with another date.
+    pub(crate) fn is_inherited(&self) -> bool {
+        self.expirable.is_inherited()
+    }
+
     fn read(node: Cursor<'t>) -> Self {
         Self {
             expirable: ExpirableVersion::read(node),
@@ -413,6 +423,11 @@ impl<'t> CapabilityDefinition<'t> {
 }
 
 impl<'t> MachineType<'t> {
+    /// Whether a NamespacedCloudProfile has this machine type only from its parent.
+    pub(crate) fn is_inherited(&self) -> bool {
+        self.name.span.is_elsewhere()
+    }
+
     #[must_use]
     pub fn read(node: Cursor<'t>) -> Self {
         Self {

@@ -75,7 +75,7 @@ fn group_machine_types<'a>(
         Revisions::new(old.machine_type(find_previous(index)), new.machine_type(index))
             .map(machine_key)
     };
-    let is_own = |index: usize| !new.machine_type(index).name.span.is_elsewhere();
+    let is_own = |index: usize| !new.machine_type(index).is_inherited();
     let kept = new.machines.iter().filter(|(name, _)| old.machines.contains_key(*name));
     let classes = new.matcher.classify_machine_types(kept.map(|(_, index)| *index), |index| {
         let name = *new.machine_type(index).name;
@@ -141,7 +141,7 @@ fn group_image_versions<'a>(
 
 /// Whether the profile defines a version itself, rather than inheriting it.
 pub(super) fn is_defined_locally(version: &MachineImageVersion<'_>) -> bool {
-    !version.version().span.is_elsewhere()
+    !version.is_inherited()
 }
 
 fn compare_pair<'a>(

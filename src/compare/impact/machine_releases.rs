@@ -63,7 +63,7 @@ impl<'a> ReleaseComparison<'_, 'a> {
     fn find_early_kubernetes(&self) -> Vec<ReleaseImpact<'a>> {
         let Revisions { old, new } = self.profiles;
         let has_unavailable = new.kubernetes.values().any(|version| {
-            !version.version.span.is_elsewhere()
+            !version.is_inherited()
                 && version.classification_at(new.offer.now) == Classification::Unavailable
         });
         if !has_unavailable {

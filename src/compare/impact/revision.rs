@@ -172,11 +172,7 @@ impl<'a> ProfileRevision<'a> {
 
 /// Attributes an added or removed version to the profile or to its parent.
 pub(super) fn attribute_listing(version: &ExpirableVersion<'_>) -> ImpactCause {
-    if version.version.span.is_elsewhere() {
-        ImpactCause::ChangedParent
-    } else {
-        ImpactCause::ChangedLists
-    }
+    if version.is_inherited() { ImpactCause::ChangedParent } else { ImpactCause::ChangedLists }
 }
 
 /// The properties of a machine type that determine compatibility.

@@ -59,7 +59,7 @@ impl BootIndex {
     pub(crate) fn extend(&self, child: &Matcher<'_, '_>, index: &HardwareIndex<'_>) -> Self {
         let images = index.index_images(child.profile(), child.profile());
         let inherited = Self { limits: self.limits.clone(), groups: self.groups.clone(), images };
-        inherited.add_machine_types(child, index, &|own| !own.machine_type.name.span.is_elsewhere())
+        inherited.add_machine_types(child, index, &|own| !own.machine_type.is_inherited())
     }
 
     fn add_machine_types(

@@ -86,8 +86,7 @@ fn examine_machine_types(
         .iter()
         .position(|own| *own.image.name == entry.image && *own.version.version() == entry.name);
     let machines = map.matcher.machines().iter().enumerate().filter(|(_, machine)| {
-        machine.is_usable()
-            && (includes_inherited || !machine.machine_type.name.span.is_elsewhere())
+        machine.is_usable() && (includes_inherited || !machine.machine_type.is_inherited())
     });
     let found = machines.filter_map(|(index, machine)| {
         let images = map.list_node_images(MappedPair { machine: index, version: version? });

@@ -149,7 +149,7 @@ pub(super) fn compare_pairs<'t>(
     let mut result = PairComparison::default();
     for succession in &successions {
         let version = &indexed.old.matcher.versions()[succession.indices.old];
-        let is_inherited = version.version.version().span.is_elsewhere();
+        let is_inherited = version.version.is_inherited();
         let is_shared = is_inherited
             && own_versions
                 .as_ref()
@@ -351,7 +351,7 @@ impl<'t> PairComparer<'_, '_, 't> {
     ) -> bool {
         let entry = self.comparison.maps.old.matcher.machines()[machine].machine_type;
         let is_legacy = self.is_child
-            && !entry.name.span.is_elsewhere()
+            && !entry.is_inherited()
             && entry.capabilities.iter().all(|capability| *capability.name == ARCHITECTURE);
         let Revisions { old: Some(before), new: Some(after) } = &regional.images else {
             return false;

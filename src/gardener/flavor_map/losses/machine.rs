@@ -261,7 +261,7 @@ impl<'t> FlavorMap<'_, 't> {
     pub(super) fn has_version_only_for_own_types(&self) -> bool {
         let usable = self.matcher.machines().iter().filter(|machine| machine.is_usable());
         let (inherited, own): (Vec<_>, Vec<_>) =
-            usable.partition(|machine| machine.machine_type.name.span.is_elsewhere());
+            usable.partition(|machine| machine.machine_type.is_inherited());
         (0..self.matcher.versions().len()).any(|version| {
             own.iter().any(|machine| self.is_admitted(machine, version))
                 && !inherited.iter().any(|machine| self.is_admitted(machine, version))

@@ -121,12 +121,11 @@ impl<'t> MapComparison<'_, '_, 't> {
         let all_images: Vec<_> = images.iter().collect();
         let includes_inherited = own_images.iter().any(|image| image.is_edited);
         let machines = new.matcher.machines();
-        let is_own = |index: usize| !machines[index].machine_type.name.span.is_elsewhere();
+        let is_own = |index: usize| !machines[index].machine_type.is_inherited();
         let previous = self.pair_machine_types();
         let was_own = |index: usize| {
-            previous[index].is_some_and(|own| {
-                !old.matcher.machines()[own].machine_type.name.span.is_elsewhere()
-            })
+            previous[index]
+                .is_some_and(|own| !old.matcher.machines()[own].machine_type.is_inherited())
         };
         let selected = (0..machines.len()).filter(|index| {
             (includes_inherited || is_own(*index) || was_own(*index))

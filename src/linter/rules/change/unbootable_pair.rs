@@ -44,7 +44,7 @@ pub(crate) fn check_new_profile<'a>(
     let indexed = IndexedProfile::new(profile);
     let map = indexed.build_map(list_regions(&indexed.matcher));
     let machines = indexed.matcher.machines().iter();
-    let own = machines.filter(|own| own.is_usable() && !own.machine_type.name.span.is_elsewhere());
+    let own = machines.filter(|own| own.is_usable() && !own.machine_type.is_inherited());
     let losses = own.flat_map(|machine| {
         let losses = map.list_unbootable_defaults(machine, now).into_iter();
         losses.map(|loss| (loss, *machine.machine_type.name))

@@ -100,7 +100,7 @@ pub(crate) fn check(
             let path = FieldPath::from("spec.machineTypes").index(position);
             let example = comparison.choose_example(&relatives, version);
             let span = example.machine_type.name.span;
-            let owner = profile.parent.filter(|_| span.is_elsewhere()).unwrap_or(profile.item);
+            let owner = profile.objects().owner_of(span);
             let report =
                 FindingBuilder::new(written.machine_types[position].name.span, path, message);
             Some(

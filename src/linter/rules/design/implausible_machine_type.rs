@@ -153,7 +153,7 @@ fn check_processor(
 
 /// An inherited machine type is reported for the parent.
 pub(super) fn is_checked(machine_type: &MachineType<'_>) -> bool {
-    !machine_type.name.span.is_elsewhere() && *machine_type.usable != Some(false)
+    !machine_type.is_inherited() && *machine_type.usable != Some(false)
 }
 
 /// Other rules report a missing, empty or negative quantity.
@@ -202,12 +202,11 @@ fn find_outliers<'a>(view: &ProfileView<'a>) -> HashMap<&'a str, Outlier<'a>> {
         let groups = families.get(&family).into_iter().flatten();
         let own = groups.clone().find(|(name, ..)| *name == architecture);
         let usual = groups.max_by_key(|(name, count, first)| {
-            let is_inherited = first.name.span.is_elsewhere();
+            let is_inherited = first.is_inherited();
             (is_inherited, *count, *name != DEFAULT_ARCHITECTURE)
         });
         if let Some(&(_, count, sibling)) = usual.filter(|(name, ..)| *name != architecture) {
-            let is_tie =
-                !sibling.name.span.is_elsewhere() && own.is_some_and(|(_, own, _)| *own == count);
+            let is_tie = !sibling.is_inherited() && own.is_some_and(|(_, own, _)| *own == count);
             outliers.insert(*machine_type.name, Outlier { sibling, is_tie });
         }
     }

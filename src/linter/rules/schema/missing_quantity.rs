@@ -1,3 +1,4 @@
+use crate::analysis::resolution::effective_profile::ProfileObjects;
 use crate::base::finding::Severity;
 use crate::base::message::Message;
 use crate::base::yaml::NodeValue;
@@ -20,17 +21,16 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     let Some(profile) = view.item.body.profile() else {
         return;
     };
+    let objects = ProfileObjects { item: view.item, parent: None };
     walk::machine_types(profile, |path, machine_type| {
-        let Some(node) = machine_type.node else {
+        let Some(entry) = objects.locate(machine_type) else {
             return;
         };
         let missing: Vec<&str> = ["cpu", "gpu", "memory"]
             .into_iter()
-            .filter(|field| {
-                tree.get(node, field).is_none_or(|entry| tree.value(entry.value) == NodeValue::Null)
-            })
+            .filter(|field| !entry.field(field).is_set())
             .collect();
-        if missing.is_empty() || tree.value(node) != NodeValue::Mapping {
+        if missing.is_empty() || entry.value() != NodeValue::Mapping {
             return;
         }
         let fields = messages::quoted_list(missing.iter().copied());
@@ -51,7 +51,9 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
         // Most machines have no GPU, so 0 is probably intended.
         let report =
             report.severity(Severity::Note).help("write `gpu: \"0\"` if the machine has no GPU");
-        let edit = insert_entry_after(tree, text, node, "cpu", "gpu", "0".into());
+        let edit = entry
+            .node()
+            .and_then(|node| insert_entry_after(tree, text, node, "cpu", "gpu", "0".into()));
         reporter.report(report.maybe_safe_fix("write `gpu: \"0\"`", edit));
     });
 }

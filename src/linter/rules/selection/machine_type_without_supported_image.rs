@@ -60,8 +60,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             });
         let machines = classes.machines_of(&machine_classes);
         // If the problem is entirely inherited, it is reported on the parent.
-        let inherited =
-            |machine: &&IndexedMachineType<'_, '_>| machine.machine_type.name.span.is_elsewhere();
+        let inherited = |machine: &&IndexedMachineType<'_, '_>| machine.machine_type.is_inherited();
         if machines.iter().any(inherited)
             && versions.iter().all(|version| state_span(version).is_elsewhere())
         {

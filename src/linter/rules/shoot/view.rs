@@ -186,11 +186,7 @@ impl<'a> ShootView<'a> {
         let span = span.into().unwrap_or_default();
         match self.profile {
             ProfileLookup::Known(profile, _) if !span.unmarked().is_empty() => {
-                let item = if span.is_elsewhere() {
-                    profile.parent.unwrap_or(profile.item)
-                } else {
-                    profile.item
-                };
+                let item = profile.objects().owner_of(span);
                 report.also_in(Place { file: item.file, span: span.unmarked() }, text)
             }
             _ => report,

@@ -161,7 +161,7 @@ fn list_contradicted<'t>(profile: &CloudProfile<'t>, index: &HardwareIndex<'_>) 
             matcher.vocabulary(),
             Authority::Catalog,
         );
-        machine.is_usable() && !entry.name.span.is_elsewhere() && !contradictions.is_empty()
+        machine.is_usable() && !entry.is_inherited() && !contradictions.is_empty()
     });
     machines.map(|machine| *machine.machine_type.name).collect()
 }
