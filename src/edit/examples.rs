@@ -36,7 +36,7 @@ impl ExampleEdits {
             let tree = &document.tree;
             let Some(root) = tree.root() else { continue };
             let object = Cursor::new(tree, text, root);
-            let header = complete_fragment(tree, text).filter(|_| reads_fragments);
+            let header = if reads_fragments { complete_fragment(tree, text) } else { None };
             let kind = ObjectKind::from_name(*object.field("kind").string());
             if header.is_some() || kind.is_some_and(|kind| kind != ObjectKind::Shoot) {
                 edits.renames.extend(rename_draft_fields(object.field("spec"), text));

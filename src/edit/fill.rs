@@ -66,7 +66,7 @@ impl PendingValues {
         let (Self::Map(entries), AnnotationStep::Key(name)) = (self, step) else {
             return None;
         };
-        if let Some((_, missing)) = entries.iter_mut().find(|(known, _)| known == name) {
+        if let Some((_, missing)) = entries.iter_mut().find(|(key, _)| key == name) {
             return missing.add(rest, value);
         }
         let mut missing = Self::Map(Vec::new());

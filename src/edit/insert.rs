@@ -17,13 +17,14 @@ impl SourceLayout<'_> {
         value: Fragment,
         (beside, instead): (&str, bool),
     ) -> Option<Edit> {
-        let own = self.own_entry(map, name);
-        if let Some(edit) = own.and_then(|own| self.update_commented_value(own, &value)) {
+        let existing = self.own_entry(map, name);
+        if let Some(edit) = existing.and_then(|entry| self.update_commented_value(entry, &value)) {
             return Some(edit);
         }
         let entry = [FragmentEntry::Named(name.to_owned(), value)];
         let neighbour = self.own_entry(map, beside);
-        let Some(old) = own.or(neighbour.filter(|_| instead)) else {
+        let replaced = if instead { existing.or(neighbour) } else { existing };
+        let Some(old) = replaced else {
             return match neighbour {
                 Some(previous) => Some(self.insert_after(map, previous, &entry)),
                 None => self.append_entries(map, &entry),
@@ -94,13 +95,14 @@ impl SourceLayout<'_> {
             );
         }
         let column = self.column(start);
+        let mut next = next_line(self.text, end);
         // The comments that are indented below the last item of a list belong to it.
-        let last_item =
-            self.tree.items(previous.1).last().filter(|_| {
-                self.tree.target(previous.1) == previous.1 && !self.is_flow(previous.1)
-            });
-        let next =
-            next_line(self.text, end).max(last_item.map_or(0, |item| self.after_item(*item)));
+        if let Some(last_item) = self.tree.items(previous.1).last()
+            && self.tree.target(previous.1) == previous.1
+            && !self.is_flow(previous.1)
+        {
+            next = next.max(self.after_item(*last_item));
+        }
         let line_end = strip_newline(self.slice(0, next)).len();
         self.insert(
             line_end,
@@ -175,9 +177,10 @@ pub(crate) fn insert_entry_after(
     value: Json,
 ) -> Option<Edit> {
     let layout = SourceLayout::for_collection(tree, text, map);
-    let previous = tree
-        .get(map, previous)
-        .filter(|_| tree.get(map, name).is_none() && tree.target(map) == map)?;
+    let previous = tree.get(map, previous)?;
+    if tree.get(map, name).is_some() || tree.target(map) != map {
+        return None;
+    }
     let raw = tree.raw(previous.value, text);
     (!raw.is_empty() && !raw.contains(LINE_BREAKS)).then(|| {
         layout.insert_after(

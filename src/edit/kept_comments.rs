@@ -186,7 +186,7 @@ impl SourceLayout<'_> {
             Fragment::List(items) | Fragment::FlowList(items) => {
                 for item in items {
                     self.forget_copied_comments(&item.value, is_block, comments);
-                    if let Some(source) = item.comment_source.filter(|_| is_block) {
+                    if is_block && let Some(source) = item.comment_source {
                         forget(comments, &(self.comments_start(source, true)..self.start(source)));
                         if self.is_flow(source) {
                             forget(comments, &(self.end(source)..self.line_end(self.end(source))));
@@ -219,12 +219,13 @@ impl SourceLayout<'_> {
                     let Some(source) = item.comment_source else { continue };
                     item.comment_source.take_if(|source| Some(*source) == replaced);
                     let range = self.item_range(source);
-                    let own = comments.iter().filter(|comment| is_within(**comment, &range));
-                    let own: Vec<String> = own.map(|comment| self.comment_text(*comment)).collect();
-                    if !own.is_empty() {
+                    let spans = comments.iter().filter(|comment| is_within(**comment, &range));
+                    let texts: Vec<String> =
+                        spans.map(|comment| self.comment_text(*comment)).collect();
+                    if !texts.is_empty() {
                         forget(comments, &range);
                         let value = std::mem::replace(&mut item.value, Fragment::List(Vec::new()));
-                        item.value = Fragment::Commented(own, Box::new(value));
+                        item.value = Fragment::Commented(texts, Box::new(value));
                     }
                 }
             }

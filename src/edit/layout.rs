@@ -267,8 +267,10 @@ impl<'a> SourceLayout<'a> {
         while from > 0 {
             let above = self.line_start(strip_newline(self.slice(0, from)).len());
             let line = self.slice(above, from).trim();
-            let comment = line.strip_prefix('-').filter(|_| lacks_dash).map(str::trim_start);
-            if comment.is_some_and(|rest| rest.is_empty() || rest.starts_with('#')) {
+            if lacks_dash
+                && let Some(rest) = line.strip_prefix('-').map(str::trim_start)
+                && (rest.is_empty() || rest.starts_with('#'))
+            {
                 lacks_dash = false;
             } else if !line.starts_with('#') {
                 break;

@@ -127,8 +127,9 @@ impl<'a> ObjectEditor<'a> {
             .iter()
             .filter_map(|name| self.layout.own_entry(map, name))
             .min_by_key(|(key, _)| layout.start(*key));
-        let Some((key, _)) = first.filter(|_| self.layout.own_entry(map, name).is_none()) else {
-            return self.set(path, map, name, value, ("", false));
+        let key = match first {
+            Some((key, _)) if self.layout.own_entry(map, name).is_none() => key,
+            _ => return self.set(path, map, name, value, ("", false)),
         };
         self.expected_at(path)?
             .as_object_mut()?

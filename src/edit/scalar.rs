@@ -42,7 +42,10 @@ pub(crate) fn is_simple_name(text: &str) -> bool {
 
 /// Replaces a scalar if `new` is a simple name.
 pub(crate) fn replace_name(text: &str, span: Span, old: &str, new: &str) -> Option<Edit> {
-    replace_scalar(text, Spanned::new(old, span), new).filter(|_| is_simple_name(new))
+    if !is_simple_name(new) {
+        return None;
+    }
+    replace_scalar(text, Spanned::new(old, span), new)
 }
 
 /// Returns the span inside a scalar's quotes, or `None` if it uses escapes, a tag or an alias.

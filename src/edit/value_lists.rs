@@ -134,9 +134,9 @@ impl SourceLayout<'_> {
         let mut lines = vec![append("[".to_owned(), general.next())];
         lines.extend(general.map(str::to_owned));
         for value in values {
-            let own = value.0.map(|index| comments[index].clone()).unwrap_or_default();
-            lines.extend(own.above.into_iter().map(str::to_owned));
-            lines.push(append(render(value) + ",", own.trailing));
+            let item_comments = value.0.map(|index| comments[index].clone()).unwrap_or_default();
+            lines.extend(item_comments.above.into_iter().map(str::to_owned));
+            lines.push(append(render(value) + ",", item_comments.trailing));
         }
         lines.extend(comments[items.len()].above.iter().map(|comment| (*comment).to_owned()));
         lines.push("]".to_owned());

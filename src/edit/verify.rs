@@ -37,23 +37,23 @@ pub fn is_kept(
             find_leaves(tree).all(|leaf| patch.inside(tree.span(leaf)).next().is_none())
         });
     }
-    old.iter().zip(&new).all(|(a, b)| {
-        if a.incomplete || !a.readable() {
+    old.iter().zip(&new).all(|(old_document, new_document)| {
+        if old_document.incomplete || !old_document.readable() {
             // An unparsable document has no reliable structure to compare.
             return true;
         }
         let comparison = TreeComparison {
             old_text,
-            old: &a.tree,
-            new: &b.tree,
+            old: &old_document.tree,
+            new: &new_document.tree,
             patch,
-            new_nodes: index_nodes(&b.tree),
-            changed: edited_collections(a, old_text, patch),
+            new_nodes: index_nodes(&new_document.tree),
+            changed: edited_collections(old_document, old_text, patch),
         };
-        a.json == b.json
-            && match (a.tree.root(), b.tree.root()) {
-                (Some(a), Some(b)) => comparison.are_equivalent(a, b),
-                (a, b) => a == b,
+        old_document.json == new_document.json
+            && match (old_document.tree.root(), new_document.tree.root()) {
+                (Some(old_root), Some(new_root)) => comparison.are_equivalent(old_root, new_root),
+                (old_root, new_root) => old_root == new_root,
             }
     })
 }

@@ -115,7 +115,7 @@ impl Transfer<'_> {
                     continue;
                 }
             };
-            let result = (trial != *texts).then(|| render(&trial)).flatten();
+            let result = if trial == *texts { None } else { render(&trial) };
             let remaining = result.as_ref().map(|text| changed_paths(text, self.intended));
             failed.retain(|path| remaining.as_ref().is_none_or(|paths| paths.contains(path)));
             // An error does not show which of the edits caused it.
@@ -203,7 +203,7 @@ impl Transfer<'_> {
                     }
                     Some((origin, rewrite::build_edit(change, document, origin.node)?))
                 }));
-            let candidate = candidates.nth(rank).filter(|_| rank < MAX_ATTEMPTS);
+            let candidate = if rank < MAX_ATTEMPTS { candidates.nth(rank) } else { None };
             let (origin, edit) = candidate.ok_or_else(|| UnresolvedChange::new(&change.path))?;
             let file_edits = edits.entry(documents[origin.document].file).or_default();
             // A change that overlaps another, or shares its origin, waits for the next round.
@@ -247,14 +247,14 @@ impl Transfer<'_> {
         // A field that moves into a new one cannot go until the template writes that.
         let is_replacement = |other: &&Change<'_>| {
             other.adds_field()
-                && other.ancestors.last().map(|own| own.1)
-                    == change.ancestors.last().map(|own| own.1)
+                && other.ancestors.last().map(|(_, parent)| *parent)
+                    == change.ancestors.last().map(|(_, parent)| *parent)
         };
-        let replacement = changes
-            .iter()
-            .find(is_replacement)
-            .filter(|_| matches!(change.operation, Operation::Remove(_)));
-        let change = replacement.unwrap_or(change);
+        let change = if matches!(change.operation, Operation::Remove(_)) {
+            changes.iter().find(is_replacement).unwrap_or(change)
+        } else {
+            change
+        };
         let template = find_template(change, self.template, self.inputs, self.sources)?;
         let obstacle = match (change.adds_field(), template.has_field) {
             (true, false) => TransferObstacle::MissingFromTemplate,

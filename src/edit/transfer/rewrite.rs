@@ -156,12 +156,14 @@ impl FragmentBuilder<'_> {
         let is_flow = self.intended.is_flow(node);
         let entries = tree.entries(node).map(|entry| {
             let name = tree.key(entry.key);
-            let mut moved = self.moved_entries.iter().filter(|_| !is_flow);
-            match moved
-                .find(|pair| self.source.tree.key(pair.0) == name && self.is_part_of(**pair, node))
+            if !is_flow
+                && let Some((key, value)) = self.moved_entries.iter().find(|pair| {
+                    self.source.tree.key(pair.0) == name && self.is_part_of(**pair, node)
+                })
             {
-                Some((key, value)) => FragmentEntry::Kept(*key, *value),
-                None => FragmentEntry::Named(name.to_owned(), self.build_item(entry.value).value),
+                FragmentEntry::Kept(*key, *value)
+            } else {
+                FragmentEntry::Named(name.to_owned(), self.build_item(entry.value).value)
             }
         });
         let value = Fragment::Map(entries.collect()).flow_if(is_flow);

@@ -54,7 +54,8 @@ pub(super) fn find_template(
         };
         // The named template may only include a helper, but never the template of another subchart.
         let is_helper = source.path().ends_with(".tpl");
-        let directory = origin.and_then(|path| path.rsplit_once('/')).map_or("", |own| own.0);
+        let directory =
+            origin.and_then(|path| path.rsplit_once('/')).map_or("", |(directory, _)| directory);
         let rank =
             (is_origin || is_helper, start.is_some(), source.path().contains(directory), is_origin);
         Some((rank, position))
