@@ -101,7 +101,8 @@ fn rebuild_details<'a>(object: &ChangedObject<'a>, lacks_shoots: bool) -> Object
     let risks = labels.filter_map(|(change, label)| match label {
         _ if object.is_removed_in_use() => None,
         Some(label) => Some(rebuild_risk(change, label)),
-        None => find_potential_risk(change).filter(|_| lacks_shoots),
+        None if lacks_shoots => find_potential_risk(change),
+        None => None,
     });
     let unanalyzed =
         object.not_judged.iter().map(|path| FieldEdit::without_values(path, object.item.name_at()));

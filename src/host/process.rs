@@ -76,7 +76,9 @@ pub(crate) fn capture_output(
     let started = Instant::now();
     command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
     let mut child = ChildGuard(command.spawn()?);
-    if let Some(mut stdin) = child.0.stdin.take().filter(|_| !input.is_empty()) {
+    if let Some(mut stdin) = child.0.stdin.take()
+        && !input.is_empty()
+    {
         // A program that stops reading explains why on standard error.
         thread::Builder::new().spawn(move || drop(stdin.write_all(&input)))?;
     }
