@@ -187,9 +187,15 @@ impl SourceFailure {
                 .and_then(|rest| rest.split(|next: char| !next.is_ascii_digit()).next());
             Some((path.as_str(), digits.and_then(|digits| digits.parse().ok()).unwrap_or(1)))
         });
-        let in_dependency = suspects.next().filter(|_| !directory.is_empty());
-        let other = in_dependency
-            .or(self.changed_inputs.first().filter(|_| !self.changed_inputs.contains(&self.file)));
-        named.unwrap_or((other.unwrap_or(&self.file), 1))
+        let fallback = if !directory.is_empty()
+            && let Some(in_dependency) = suspects.next()
+        {
+            in_dependency
+        } else if self.changed_inputs.contains(&self.file) {
+            &self.file
+        } else {
+            self.changed_inputs.first().unwrap_or(&self.file)
+        };
+        named.unwrap_or((fallback, 1))
     }
 }

@@ -32,7 +32,7 @@ pub(crate) fn select_landscapes(
     if !reader.renders() || !is_explicit && !paths.iter().all(|path| cwd.join(path).is_dir()) {
         return Ok(None);
     }
-    let config = reader.config().filter(|_| !reader.landscapes().is_empty());
+    let config = if reader.landscapes().is_empty() { None } else { reader.config() };
     let mut absolute: Vec<PathBuf> = paths.iter().map(|path| identify_path(&cwd, path)).collect();
     let elsewhere = absolute.first().filter(|path| path.is_dir() && !path.starts_with(&cwd));
     let start = config.map(|config| &config.dir).or(elsewhere).unwrap_or(&cwd);
@@ -72,7 +72,9 @@ pub(crate) fn select_landscapes(
             files = find_files(&target);
         }
         narrow_to_subchart(&mut files, path, &sources);
-        other_paths.extend(paths.get(index).filter(|_| files.is_empty()).cloned());
+        if files.is_empty() {
+            other_paths.extend(paths.get(index).cloned());
+        }
         selected.extend(files);
     }
     if selected.is_empty() && !is_explicit {

@@ -122,10 +122,10 @@ pub(crate) fn discover(
         let mut sides = roots.remove(root).unwrap_or_default();
         let deployed = list_files(&sides.new);
         for (side, shared) in [(&mut sides.old, &shared.old), (&mut sides.new, &shared.new)] {
-            let own = side.manifests.len();
+            let unshared_count = side.manifests.len();
             side.extend(shared);
             // A path that names no landscape is shared by all of them.
-            let others = side.manifests.split_off(own).into_iter().filter(|input| {
+            let others = side.manifests.split_off(unshared_count).into_iter().filter(|input| {
                 let mut parts = loader.sources.get(input.file).place().split('/');
                 let owner = parts.find(|part| clusters.values().any(|name| name == part));
                 owner.is_none_or(|owner| owner == name)
@@ -170,8 +170,11 @@ fn find_conflicting(
     loader: &ManifestLoader<'_>,
     roots: &BTreeMap<String, Revisions<LoadedSources>>,
 ) -> BTreeMap<String, String> {
+    if roots.len() < 2 {
+        return BTreeMap::new();
+    }
     let mut owners: BTreeMap<(Side, ObjectIdentity), BTreeSet<&str>> = BTreeMap::new();
-    for (root, sides) in roots.iter().filter(|_| roots.len() > 1) {
+    for (root, sides) in roots {
         for side in Side::BOTH {
             for identity in loader.identities(&sides[side].manifests) {
                 owners.entry((side, identity)).or_default().insert(root);
@@ -231,9 +234,12 @@ fn discover_manifests(
         manifests.extend(loader.render_kustomization(revision, root.directory()));
         skipped.extend(root.inputs.iter().cloned());
         // A file that was dropped from a kustomization is no longer deployed, even if it still exists.
-        let previous = inventories.get(1).filter(|_| revision.is_head);
-        let previous = previous.and_then(|base| base.kustomizations.get(root.directory()));
-        skipped.extend(previous.into_iter().flat_map(|root| root.inputs.iter().cloned()));
+        if revision.is_head
+            && let Some(base) = inventories.get(1)
+            && let Some(previous) = base.kustomizations.get(root.directory())
+        {
+            skipped.extend(previous.inputs.iter().cloned());
+        }
     }
     skipped.extend(inventory.fragments.iter().cloned());
     manifests.extend(loader.load_plain(revision, directory, &skipped));

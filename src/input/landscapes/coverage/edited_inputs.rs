@@ -293,6 +293,9 @@ fn find_origin<'d, 't>(
     if let Some(index) = deleted.iter().position(|file| file.text == text) {
         return deleted.get_mut(index);
     }
+    if !compares_parts {
+        return None;
+    }
     let parts = list_parts(text);
     let score = |file: &DeletedFile<'_>| {
         let others = &file.parts;
@@ -300,8 +303,7 @@ fn find_origin<'d, 't>(
             200 * parts.intersection(others).count() / (parts.len() + others.len()).max(1);
         (percent, split_path(file.path).1 == split_path(path).1)
     };
-    let candidates = deleted.iter_mut().filter(|_| compares_parts);
-    let scored = candidates.map(|file| (score(file), file));
+    let scored = deleted.iter_mut().map(|file| (score(file), file));
     let ((percent, _), origin) = scored.max_by_key(|(score, _)| *score)?;
     (percent >= 50).then_some(origin)
 }
@@ -352,7 +354,7 @@ fn parse_nested_data(value: &mut Value, depth: usize) {
         }
         Value::String(text) if depth < MAX_NESTING && text.contains(':') => {
             if let Some(documents) = parse_data(text, depth + 1)
-                && documents.iter().any(|item| item.is_object() || item.is_array())
+                && documents.iter().any(|document| document.is_object() || document.is_array())
             {
                 *value = documents.into();
             }

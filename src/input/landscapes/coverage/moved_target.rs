@@ -69,9 +69,10 @@ pub(crate) fn find_changed_object(
     referenced: &ReferencedNames,
     sources: &Sources,
 ) -> Option<TargetChange> {
-    let read = |own: &[InputFile], others: &[InputFile]| -> Vec<Value> {
+    let read = |inputs: &[InputFile], others: &[InputFile]| -> Vec<Value> {
         let shared: HashSet<_> = others.iter().map(|input| input.file).collect();
-        own.iter()
+        inputs
+            .iter()
             .filter(|input| !shared.contains(&input.file))
             .flat_map(|input| DocumentOutline::read_all(sources.get(input.file).text(), &|_| true))
             .filter(|document| may_affect_shoots(&document.object, referenced))

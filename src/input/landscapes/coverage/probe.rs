@@ -164,9 +164,9 @@ impl<'p, 'a> Prober<'p, 'a> {
             };
             if outcome < ProbeOutcome::Different && files.iter().any(is_read) {
                 let probed = self.load(tree.as_ref().unwrap_or(head), unit.landscape.as_ref());
-                let own = self.compare(&unit.unmodified, &probed);
-                if own > outcome {
-                    outcome = own;
+                let unit_outcome = self.compare(&unit.unmodified, &probed);
+                if unit_outcome > outcome {
+                    outcome = unit_outcome;
                     self.difference = self.find_difference(&unit.unmodified, &probed);
                 }
             }
@@ -212,9 +212,9 @@ impl<'p, 'a> Prober<'p, 'a> {
     }
 
     fn find_difference(&self, unmodified: &UnitContents, probed: &UnitContents) -> ProbeDifference {
-        let only_in = |own: &UnitContents, other: &UnitContents| -> Vec<FileId> {
+        let only_in = |contents: &UnitContents, other: &UnitContents| -> Vec<FileId> {
             let shared: HashSet<&FileId> = other.manifests.iter().collect();
-            let files = own.manifests.iter().copied();
+            let files = contents.manifests.iter().copied();
             files.filter(|file| !shared.contains(file)).collect()
         };
         let (mut unmodified, probed) = (only_in(unmodified, probed), only_in(probed, unmodified));
@@ -242,7 +242,9 @@ impl<'p, 'a> Prober<'p, 'a> {
             loader.add_embedded(&mut manifests);
         } else {
             match discover(&mut loader, &[String::new()]) {
-                Ok(found) => manifests.extend(found.into_iter().flat_map(|found| found.new)),
+                Ok(found) => {
+                    manifests.extend(found.into_iter().flat_map(|landscape| landscape.new));
+                }
                 Err(failure) => contents.errors.push(*failure.error),
             }
         }

@@ -168,10 +168,13 @@ impl PathTracer<'_, '_> {
     fn require_valid_syntax(&self, path: &str, text: &str) -> Result<(), Obstacle> {
         // The templates of a chart are not YAML, and the chart accounts for them.
         let is_yaml = is_manifest_name(path) && self.inventories.new.find_chart(path).is_none();
-        match is_yaml.then(|| find_syntax_error(text)).flatten() {
-            Some(line) if !is_tool_settings(text) => Err(Obstacle::invalid_syntax(line)),
-            _ => Ok(()),
+        if is_yaml
+            && let Some(line) = find_syntax_error(text)
+            && !is_tool_settings(text)
+        {
+            return Err(Obstacle::invalid_syntax(line));
         }
+        Ok(())
     }
 
     fn rule_out_opaque_sources(
@@ -222,13 +225,14 @@ impl PathTracer<'_, '_> {
             return None;
         }
         let names: HashSet<&str> = list_names(text).collect();
-        let charts = inventory
-            .charts
-            .iter()
-            .filter(|_| text.contains("helm"))
-            .map(|chart| chart.directory.as_str());
-        let mut sources = inventory.object_files.iter().map(String::as_str).chain(charts);
-        sources.find(|source| names.contains(split_path(source).1))
+        let is_named = |source: &&str| names.contains(split_path(source).1);
+        if let Some(file) = inventory.object_files.iter().map(String::as_str).find(is_named) {
+            return Some(file);
+        }
+        if !text.contains("helm") {
+            return None;
+        }
+        inventory.charts.iter().map(|chart| chart.directory.as_str()).find(is_named)
     }
 
     fn find_opaque_sources(&mut self) -> OpaqueSources {

@@ -172,7 +172,8 @@ fn has_gardener_kind(value: &Value, depth: usize) -> bool {
 
 /// Returns whether a kustomization file is a component, which cannot be built on its own.
 pub(crate) fn is_component(text: &str) -> bool {
-    text.contains("Component") && parse_documents(text).iter().any(|own| own["kind"] == "Component")
+    text.contains("Component")
+        && parse_documents(text).iter().any(|document| document["kind"] == "Component")
 }
 
 /// Returns whether a script or the template of another tool, which cannot be parsed or rendered, has

@@ -46,11 +46,11 @@ fn apply(
     patches: &HashMap<usize, Vec<&NodePatch>>,
     is_touched: &mut bool,
 ) -> Option<DataNode> {
-    let own = patches.get(&node.id).map_or(&[][..], Vec::as_slice);
-    let mut is_modified = !own.is_empty();
+    let node_patches = patches.get(&node.id).map_or(&[][..], Vec::as_slice);
+    let mut is_modified = !node_patches.is_empty();
     *is_touched |= is_modified;
     let mut inserted = Vec::new();
-    for patch in own {
+    for patch in node_patches {
         match patch {
             NodePatch::Replace(_, other) => {
                 return Some(DataNode { key: node.key.clone(), ..other.clone() });

@@ -55,7 +55,8 @@ fn find_delimiter(line: &str) -> Option<&str> {
 
 /// Returns whether the shell would only replace variables, and neither run commands nor unescape.
 fn has_only_variables(text: &str) -> bool {
-    let in_placeholders: usize =
-        yaml::scan_placeholders(text).map(|found| text[found.range].matches('$').count()).sum();
+    let in_placeholders: usize = yaml::scan_placeholders(text)
+        .map(|placeholder| text[placeholder.range].matches('$').count())
+        .sum();
     in_placeholders == text.matches('$').count() && !text.contains(['`', '\\'])
 }

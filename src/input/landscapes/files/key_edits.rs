@@ -84,9 +84,13 @@ impl NodeContext {
         is_skipped: &dyn Fn(&str) -> bool,
     ) -> Vec<Leaf<'n>> {
         let Some(value) = node.leaf_value() else {
+            if node.text().is_some_and(is_skipped) {
+                return Vec::new();
+            }
             let inner = self.enter(node, false);
-            let children = node.children.iter().filter(|_| !node.text().is_some_and(is_skipped));
-            return children.flat_map(|child| inner.list_leaves(child, is_skipped)).collect();
+            let leaves =
+                node.children.iter().flat_map(|child| inner.list_leaves(child, is_skipped));
+            return leaves.collect();
         };
         let role = match (node.name(), self.operation) {
             (Some("apiVersion" | "kind"), _) | (_, Some(false)) => LeafRole::Selector,
@@ -147,7 +151,10 @@ impl DataChange {
     pub(crate) fn apply(&self, patches: &[&NodePatch]) -> String {
         let text = write_patched(&self.new, patches);
         let patched = DataNode::parse(&text).unwrap_or_else(|| DataNode::split_lines(&text));
-        self.old.text().filter(|_| patched.digest == self.old.digest).map_or(text, str::to_owned)
+        match self.old.text() {
+            Some(old_text) if patched.digest == self.old.digest => old_text.to_owned(),
+            _ => text,
+        }
     }
 
     /// Returns the patches that replace or remove a node of the newer revision, at each alias too.

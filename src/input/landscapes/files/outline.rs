@@ -88,7 +88,10 @@ impl DocumentOutline {
     /// Returns the identity of a CloudProfile, NamespacedCloudProfile or Shoot.
     pub(crate) fn gardener_key(&self) -> Option<OwnedObjectKey> {
         let [group, kind, namespace, name] = self.identity()?;
-        let kind = ObjectKind::from_name(kind).filter(|_| group == GROUP)?;
+        if group != GROUP {
+            return None;
+        }
+        let kind = ObjectKind::from_name(kind)?;
         let namespace = match kind {
             ObjectKind::CloudProfile => "",
             _ => namespace,

@@ -41,9 +41,9 @@ impl<'l> ValueLine<'l> {
 
     pub(crate) fn with_value(&self, value: &Value) -> String {
         let is_assignment = self.prefix.trim_end().ends_with('=');
-        match value.as_str().filter(|_| is_assignment) {
-            Some(text) => format!("{}{text}\n", self.prefix),
-            None => format!("{}{value}\n", self.prefix),
+        match value.as_str() {
+            Some(text) if is_assignment => format!("{}{text}\n", self.prefix),
+            _ => format!("{}{value}\n", self.prefix),
         }
     }
 }

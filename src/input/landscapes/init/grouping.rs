@@ -192,11 +192,11 @@ pub(crate) fn abbreviate_sources(
                 continue;
             }
             let mut matches = expand_source(loader, loader.head, "", &pattern).unwrap_or_default();
-            matches.retain(|found| own_path(found).is_none_or(|path| !untried.contains(path)));
+            matches.retain(|source| own_path(source).is_none_or(|path| !untried.contains(path)));
             let remaining = &sources[index..];
             if matches.len() > 1
                 && matches.contains(&sources[index])
-                && matches.iter().all(|found| remaining.contains(found))
+                && matches.iter().all(|source| remaining.contains(source))
             {
                 sources[index] = pattern;
                 sources.retain(|source| !matches.contains(source));

@@ -183,7 +183,7 @@ pub(crate) fn propose_landscapes(directory: &Path, io: &Io<'_>) -> Proposal {
         let sources = std::mem::take(&mut landscape.sources);
         landscape.sources = abbreviate_sources(&loader, sources, &untried);
     }
-    let mut names: Vec<&str> = landscapes.iter().map(|found| found.name.as_str()).collect();
+    let mut names: Vec<&str> = landscapes.iter().map(|landscape| landscape.name.as_str()).collect();
     if names.is_empty() && is_one_landscape(&manifests, loader.sources) {
         names.push(UNNAMED);
     }
@@ -199,7 +199,7 @@ pub(crate) fn propose_landscapes(directory: &Path, io: &Io<'_>) -> Proposal {
             || plain_objects.iter().any(|object| object.0 == kind)
     };
     // A source that was not rendered may have the other half.
-    let missing = remarks.is_empty().then(|| name_missing_kinds(&has)).flatten();
+    let missing = if remarks.is_empty() { name_missing_kinds(&has) } else { None };
     remarks.splice(0..0, describe_undeployed(&left_out));
     remarks.extend(tried_values.into_values().flatten());
     if let Some(remark) = describe_unassigned(&exports, &stored) {

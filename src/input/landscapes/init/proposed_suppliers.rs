@@ -73,9 +73,15 @@ fn list_candidates(loader: &mut ManifestLoader<'_>) -> Vec<Candidate> {
     let inventory = loader.inventory(loader.head_revision(), "");
     let mut candidates = Vec::new();
     for root in find_roots(loader.head, &inventory, &BTreeSet::new()).into_values() {
-        for entry in root.entries.into_iter().filter(|_| !root.deployer.has_destinations()) {
-            let file =
-                inventory.kustomizations.get(&entry).map_or(&entry, |found| &found.file).clone();
+        if root.deployer.has_destinations() {
+            continue;
+        }
+        for entry in root.entries {
+            let file = inventory
+                .kustomizations
+                .get(&entry)
+                .map_or(&entry, |kustomization| &kustomization.file)
+                .clone();
             candidates
                 .extend(root.deployer.to_source(entry).map(|source| Candidate { file, source }));
         }
@@ -85,7 +91,11 @@ fn list_candidates(loader: &mut ManifestLoader<'_>) -> Vec<Candidate> {
         candidates.push(Candidate { file: root.file.clone(), source });
     }
     for file in inventory.neighbors.iter().map(|object| &object.file) {
-        if !inventory.kustomizations.values().any(|found| found.inputs.contains(file)) {
+        if !inventory
+            .kustomizations
+            .values()
+            .any(|kustomization| kustomization.inputs.contains(file))
+        {
             candidates
                 .push(Candidate { file: file.clone(), source: ManifestSource::Path(file.clone()) });
         }

@@ -27,7 +27,7 @@ pub(crate) fn load_applications(
 ) -> LoadedSources {
     let withdrawn = find_withdrawn(loader, revision);
     let mut roots = find_roots(revision.tree, &loader.inventory(revision, ""), &withdrawn);
-    roots.retain(|root, found| is_within(root, path) && found.deployer.has_destinations());
+    roots.retain(|directory, root| is_within(directory, path) && root.deployer.has_destinations());
     let mut entries: Vec<String> = roots.into_values().flat_map(|root| root.entries).collect();
     if entries.is_empty() && !path.is_empty() {
         entries.push(path.to_owned());
@@ -39,7 +39,7 @@ pub(crate) fn load_applications(
     for (destination, mut loaded) in parts {
         let unit = list_object_units(&loaded).next();
         let is_selected =
-            selected.zip(destination.as_deref()).is_none_or(|(name, own)| name == own);
+            selected.zip(destination.as_deref()).is_none_or(|(selected, name)| selected == name);
         let Some((destination, unit)) = destination.zip(unit) else {
             // A ConfigMap in another cluster is not the one that a Shoot refers to.
             let has_neighbors = loaded.units.iter().any(|unit| !unit.apply.neighbors.is_empty());
@@ -110,8 +110,8 @@ pub(crate) fn propose_applications(
     for root in roots.keys() {
         // The whole repository, so that a new Application is found wherever it is.
         let path = if is_split { root.as_str() } else { "" };
-        let own = outputs.iter().filter(|output| output.root == *root);
-        let used = own.filter(|output| list_object_units(&output.loaded).next().is_some());
+        let root_outputs = outputs.iter().filter(|output| output.root == *root);
+        let used = root_outputs.filter(|output| list_object_units(&output.loaded).next().is_some());
         let names = used.filter_map(|output| output.destination.as_deref());
         destinations.entry(path).or_default().extend(names);
     }
@@ -124,10 +124,11 @@ pub(crate) fn propose_applications(
         let is_taken = sources.contains_key(&landscape_name(split_path(path).1));
         let label = if is_taken { path } else { split_path(path).1 };
         if names.len() > 1 {
-            let name = |name| landscape_name(&format!("{label}-{name}"));
-            sources.extend(names.iter().map(|own| (name(own), source(Some(own)))));
+            for name in names {
+                sources.insert(landscape_name(&format!("{label}-{name}")), source(Some(name)));
+            }
         } else {
-            let only = names.first().copied().filter(|_| !is_split);
+            let only = if is_split { None } else { names.first().copied() };
             sources.insert(landscape_name(only.unwrap_or(label)), source(None));
         }
     }

@@ -41,7 +41,10 @@ impl<'p> SourcePattern<'p> {
         let parts = path.split_inclusive('/');
         let length: usize = parts.take_while(|part| !is_pattern(part)).map(str::len).sum();
         let (prefix, rest) = path.split_at(length);
-        let rest = Pattern::new(rest.trim_end_matches('/')).ok().filter(|_| !rest.is_empty())?;
+        if rest.is_empty() {
+            return None;
+        }
+        let rest = Pattern::new(rest.trim_end_matches('/')).ok()?;
         Some(Self { prefix, rest })
     }
 

@@ -86,7 +86,9 @@ pub(crate) fn classify_markers(
         let evident: Vec<&str> = markers.iter().copied().filter(is_evident).collect();
         if is_old && !evident.is_empty() {
             templates.insert(source.path());
-            moved.extend(evident.iter().copied().filter(|_| !current.contains(source.path())));
+            if !current.contains(source.path()) {
+                moved.extend(evident.iter().copied());
+            }
         }
         let is_replaced = templates.contains(source.path())
             || evident.iter().any(|marker| moved.contains(marker))

@@ -139,10 +139,11 @@ impl ProbeMonitor {
             }
             return;
         }
+        let Some(known) = self.targets.get_mut(target) else { return };
         // The substitution of variables can still remove a difference.
-        let Some(known) = self.targets.get_mut(target).filter(|_| !output.contains("${")) else {
+        if output.contains("${") {
             return;
-        };
+        }
         if known.texts.contains(output) {
             return;
         }

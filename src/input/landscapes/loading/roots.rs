@@ -47,9 +47,10 @@ pub(crate) fn find_roots(
         roots.extend([whole(chart, ARGO_CD)]);
     }
     // A chart that contains its own Application has only one meaning if it has no other values.
-    for definition in
-        inventory.deployers.iter().filter(|found| found.kind.deployer().has_destinations())
-    {
+    for definition in &inventory.deployers {
+        if !definition.kind.deployer().has_destinations() {
+            continue;
+        }
         if let Some(chart) = inventory.find_chart(&definition.file)
             && !definition.is_from_chart
             && definition.values_files.iter().all(|file| split_path(file) == (chart, "values.yaml"))

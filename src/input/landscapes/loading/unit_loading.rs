@@ -107,7 +107,7 @@ fn list_unfetched(
         path: file.to_owned(),
         reason: format!("{} reads {other}", definition.describe()),
     };
-    let is_read = |file: &&str| unit.definitions.iter().any(|own| own == file);
+    let is_read = |file: &&str| unit.definitions.iter().any(|definition| definition == file);
     files.filter(|file| !is_read(file)).map(describe).collect()
 }
 

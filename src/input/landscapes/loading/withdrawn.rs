@@ -22,8 +22,9 @@ pub(crate) fn find_withdrawn(
     loader: &mut ManifestLoader<'_>,
     revision: Revision<'_>,
 ) -> BTreeSet<String> {
-    let Some(base) = loader.base_revision().filter(|_| revision.is_head) else {
-        return BTreeSet::new();
+    let base = match loader.base_revision() {
+        Some(base) if revision.is_head => base,
+        _ => return BTreeSet::new(),
     };
     let old = loader.inventory(base, "");
     let new = loader.inventory(revision, "");
@@ -31,7 +32,7 @@ pub(crate) fn find_withdrawn(
     let after = list_nestings(revision.tree, &new);
     let was_loose = list_loose(&old, &before);
     let is_loose = list_loose(&new, &after);
-    let was_loose: HashSet<&String> = was_loose.iter().map(|found| &found.file).collect();
+    let was_loose: HashSet<&String> = was_loose.iter().map(|definition| &definition.file).collect();
     let is_lost = |nesting: &Nesting<'_>| {
         let is_same = |other: &Nesting<'_>| {
             other.parent.file == nesting.parent.file && is_namesake(other.child, nesting.child)
@@ -44,7 +45,7 @@ pub(crate) fn find_withdrawn(
                 .iter()
                 .any(|nesting| is_namesake(nesting.child, definition) && is_lost(nesting))
     });
-    let files: BTreeSet<String> = withdrawn.map(|found| found.file.clone()).collect();
+    let files: BTreeSet<String> = withdrawn.map(|definition| definition.file.clone()).collect();
     loader.cache.deployer_paths.extend(files.iter().cloned());
     files
 }
@@ -59,7 +60,7 @@ fn list_nestings<'i>(tree: &'i FileTree, inventory: &'i SourceInventory) -> Vec<
         by_file.entry(&definition.file).or_default().push(definition);
     }
     let mut nestings = Vec::new();
-    for parent in inventory.deployers.iter().filter(|found| found.kind.is_rendered()) {
+    for parent in inventory.deployers.iter().filter(|definition| definition.kind.is_rendered()) {
         for target in &parent.targets {
             let files = list_target_inputs(tree, inventory, parent, target);
             let children = files.iter().filter_map(|file| by_file.get(file)).flatten();
@@ -71,10 +72,10 @@ fn list_nestings<'i>(tree: &'i FileTree, inventory: &'i SourceInventory) -> Vec<
 
 /// Lists the definitions that no other deploys.
 fn list_loose<'i>(inventory: &'i SourceInventory, nestings: &[Nesting<'_>]) -> Vec<&'i Definition> {
-    let deployed: HashSet<&String> = nestings.iter().map(|found| &found.child.file).collect();
+    let deployed: HashSet<&String> = nestings.iter().map(|nesting| &nesting.child.file).collect();
     let mut definitions: Vec<&Definition> = inventory.deployers.iter().collect();
-    definitions.retain(|found| {
-        !deployed.contains(&found.file) && !inventory.fragments.contains(&found.file)
+    definitions.retain(|definition| {
+        !deployed.contains(&definition.file) && !inventory.fragments.contains(&definition.file)
     });
     definitions
 }
@@ -84,6 +85,6 @@ fn still_syncs(parent: &Definition, tree: &FileTree, inventory: &SourceInventory
     let text = tree.read_lossy(&parent.file);
     let definitions = Definition::find_all(&parent.file, &text, &parse_with_implied_objects(&text));
     let key = (parent.kind, parent.name.clone(), parent.file.clone());
-    definitions.iter().any(|found| is_namesake(found, parent))
+    definitions.iter().any(|definition| is_namesake(definition, parent))
         && !inventory.missing_targets.contains_key(&key)
 }

@@ -67,7 +67,8 @@ impl RenderedLandscape {
             return None;
         }
         let ends = split_at_wrappers(key)?;
-        let mut similar = self.manifests.keys().filter(|own| split_at_wrappers(own) == Some(ends));
+        let mut similar =
+            self.manifests.keys().filter(|other| split_at_wrappers(other) == Some(ends));
         let only = similar.next()?;
         similar.next().is_none().then_some(only)
     }
@@ -141,7 +142,7 @@ impl FileUsers {
         self.landscapes
             .iter()
             .flat_map(|(_, landscape)| &landscape.destinations)
-            .any(|own| own == name)
+            .any(|destination| destination == name)
     }
 }
 
@@ -168,7 +169,7 @@ impl<'a> LandscapePreview<'a> {
         manifest: &Source,
         cwd: &Path,
     ) -> CliResult<Self> {
-        let config = reader.config().filter(|_| !reader.landscapes().is_empty());
+        let config = if reader.landscapes().is_empty() { None } else { reader.config() };
         let directory = manifest.search_root().map(Path::new);
         let elsewhere =
             directory.or(Path::new(manifest.path()).parent()).filter(|path| !path.starts_with(cwd));
@@ -250,9 +251,11 @@ impl<'a> LandscapePreview<'a> {
             focus: self.focus.clone(),
             jobs: Vec::new(),
         });
-        let landscapes = match name.filter(|_| !reader.landscapes().is_empty()) {
-            Some(name) => workspace.load_named(name).map(|landscape| vec![landscape]),
-            None => workspace.load_rendered(&[String::new()]),
+        let landscapes = match name {
+            Some(name) if !reader.landscapes().is_empty() => {
+                workspace.load_named(name).map(|landscape| vec![landscape])
+            }
+            _ => workspace.load_rendered(&[String::new()]),
         };
         let mut cache = std::mem::take(&mut workspace.loader.cache);
         self.outputs.replace(std::mem::take(&mut cache.outputs));

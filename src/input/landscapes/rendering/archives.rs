@@ -42,7 +42,10 @@ pub(crate) fn unpack(tree: &FileTree, path: &str, destination: &str) -> Option<V
             files.push(ChartFile { path, text: String::from_utf8_lossy(&contents).into_owned() });
             continue;
         };
-        let members = read_members(&contents, &mut remaining).ok().filter(|_| depth < MAX_DEPTH)?;
+        if depth >= MAX_DEPTH {
+            return None;
+        }
+        let members = read_members(&contents, &mut remaining).ok()?;
         for Member { path, contents } in members {
             pending.push((format!("{directory}/{path}"), contents, depth + 1));
         }

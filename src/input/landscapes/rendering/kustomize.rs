@@ -188,14 +188,11 @@ impl ReferenceScanner<'_> {
                     for node in select_nodes(tree, object, field) {
                         if let NodeValue::String(text) = tree.value(node) {
                             // Generators accept `key=path`.
-                            let keyed =
-                                text.split_once('=').filter(|_| field.ends_with(&["files"]));
-                            self.follow(
-                                keyed.map_or(text, |(_, path)| path),
-                                source,
-                                directory,
-                                *role,
-                            );
+                            let path = match text.split_once('=') {
+                                Some((_, path)) if field.ends_with(&["files"]) => path,
+                                _ => text,
+                            };
+                            self.follow(path, source, directory, *role);
                         }
                     }
                 }

@@ -630,11 +630,12 @@ impl RenderJob {
         }
         let mut files: Vec<(String, String)> = self.generated.clone().into_iter().collect();
         for RenderInput { path, destination } in &self.inputs {
-            match is_archive(path).then(|| unpack(tree, path, destination)).flatten() {
-                Some(members) => {
-                    files.extend(members.into_iter().map(|file| (file.path, file.text)));
-                }
-                None => files.push((destination.clone(), tree.read_lossy(path))),
+            if is_archive(path)
+                && let Some(members) = unpack(tree, path, destination)
+            {
+                files.extend(members.into_iter().map(|file| (file.path, file.text)));
+            } else {
+                files.push((destination.clone(), tree.read_lossy(path)));
             }
         }
         for (path, text) in files {

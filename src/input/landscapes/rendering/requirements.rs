@@ -47,7 +47,10 @@ impl Dependency {
     /// Returns the directory of a `file://` dependency of `chart`, if it is in the repository.
     pub(super) fn locate(&self, chart: &str) -> Option<String> {
         let path = self.repository.strip_prefix(LOCAL_SCHEME)?;
-        self.resolve_directory(chart).ok().filter(|_| !path.contains(['\\', ':']))
+        if path.contains(['\\', ':']) {
+            return None;
+        }
+        self.resolve_directory(chart).ok()
     }
 
     /// Like [`Self::locate`], for a dependency that is known to be local.
@@ -134,18 +137,23 @@ impl Requirements {
 
 /// Returns the directories of the `file://` dependencies of a chart.
 pub(crate) fn list_local_dependencies(tree: &FileTree, chart: &str) -> Vec<String> {
-    let wanted = Requirements::read(tree, chart).into_iter().flat_map(|found| found.wanted);
+    let wanted =
+        Requirements::read(tree, chart).into_iter().flat_map(|requirements| requirements.wanted);
     wanted.filter_map(|dependency| dependency.locate(chart)).collect()
 }
 
 /// Fails if the name of the chart's archive would be a path. Old releases of Helm write it there.
 pub(super) fn verify_archive_name(tree: &FileTree, chart: &str) -> Result<(), RenderError> {
     let metadata = read_metadata(tree, &resolve_path(chart, CHART_FILE)?);
-    let mut parts = metadata.as_object().into_iter().flatten().filter_map(|(key, value)| {
-        value.as_str().filter(|_| matches!(&*key.to_uppercase(), "NAME" | "VERSION"))
-    });
-    let path = parts.find(|part| part.contains(['/', '\\']));
-    path.map_or(Ok(()), |path| Err(RenderError::OutsideRepository(path.to_owned())))
+    for (key, value) in metadata.as_object().into_iter().flatten() {
+        if let Some(part) = value.as_str()
+            && matches!(&*key.to_uppercase(), "NAME" | "VERSION")
+            && part.contains(['/', '\\'])
+        {
+            return Err(RenderError::OutsideRepository(part.to_owned()));
+        }
+    }
+    Ok(())
 }
 
 /// Returns whether Helm reads a file as cpcap does. Helm ignores the case of keys.

@@ -39,7 +39,7 @@ pub(super) fn plan_verification(tree: &FileTree, chart: &str) -> Option<(Depende
         sources,
         entries,
         lock: requirements.lock.clone(),
-        own_files: lists_all.then(|| requirements.read_local_files(tree)).flatten(),
+        own_files: if lists_all { requirements.read_local_files(tree) } else { None },
         allows_missing_versions: false,
         ignores_archives: false,
         outdated_archives: Vec::new(),
@@ -50,7 +50,10 @@ pub(super) fn plan_verification(tree: &FileTree, chart: &str) -> Option<(Depende
 
 /// A render finds a subchart by the name in its `Chart.yaml`, whatever its directory is called.
 fn find_unpacked(tree: &FileTree, charts: &str, dependency: &Dependency) -> Option<String> {
-    let expected = join_path(charts, &dependency.name).filter(|_| dependency.has_plain_name())?;
+    if !dependency.has_plain_name() {
+        return None;
+    }
+    let expected = join_path(charts, &dependency.name)?;
     if tree.has_files_in(&expected) {
         return Some(expected);
     }

@@ -129,7 +129,10 @@ impl Variables {
     /// Finds what the values of a manifest need and do not get. Comments are dropped by the build.
     pub(crate) fn find_problems(&self, text: &str) -> VariableProblems {
         let mut evaluation = Evaluation::new(self);
-        for document in text.contains("${").then(|| yaml::read(text)).into_iter().flatten() {
+        if !text.contains("${") {
+            return evaluation.problems;
+        }
+        for document in yaml::read(text) {
             let tree = &document.tree;
             if !document.readable() {
                 let lines = text[document.span.range()].lines();

@@ -29,21 +29,23 @@ impl ListedReleases {
         head: &SourceInventory,
     ) -> bool {
         let Revisions { old, new } = &self.0;
-        let is_in = |listed: &[HelmRelease], own: &HelmRelease| {
-            listed.iter().any(|other| is_mirror(other, own))
+        let is_in = |listed: &[HelmRelease], release: &HelmRelease| {
+            listed.iter().any(|other| is_mirror(other, release))
         };
-        let is_deployed = |own: &HelmRelease| {
+        let is_deployed = |release: &HelmRelease| {
             let mut releases = head.deployers.iter().flat_map(|other| &other.releases);
-            releases.any(|other| other == own || is_in(new, other) && has_same_files(other, own))
+            releases.any(|other| {
+                other == release || is_in(new, other) && has_same_files(other, release)
+            })
         };
         !definition.releases.is_empty()
             && definition
                 .targets
                 .iter()
-                .all(|path| definition.releases.iter().any(|own| own.chart == *path))
-            && definition.releases.iter().all(|own| match side {
-                Side::New => is_in(new, own),
-                Side::Old => is_in(old, own) && (!is_in(new, own) || is_deployed(own)),
+                .all(|path| definition.releases.iter().any(|release| release.chart == *path))
+            && definition.releases.iter().all(|release| match side {
+                Side::New => is_in(new, release),
+                Side::Old => is_in(old, release) && (!is_in(new, release) || is_deployed(release)),
             })
     }
 }

@@ -122,7 +122,10 @@ impl ObjectFilter {
 fn list_value_objects(deployer: &Definition) -> impl Iterator<Item = (String, String)> + use<> {
     let references =
         deployer.kind.deployer().list_references(&deployer.object, &ObjectStore::default());
-    references.into_iter().filter(ObjectReference::is_value_object).map(|own| (own.kind, own.name))
+    references
+        .into_iter()
+        .filter(ObjectReference::is_value_object)
+        .map(|reference| (reference.kind, reference.name))
 }
 
 fn find_differences(first: &Value, second: &Value, pointer: &str, found: &mut Vec<String>) {

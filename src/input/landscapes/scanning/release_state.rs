@@ -190,8 +190,9 @@ fn is_included(
 ) -> bool {
     let mut has_guard = false;
     for (path, text) in &mut job.generated {
-        let name = name_isolated_template(&job.target, path, text);
-        if let Some(name) = name.filter(|_| !expression.find_all(text).is_empty()) {
+        if let Some(name) = name_isolated_template(&job.target, path, text)
+            && !expression.find_all(text).is_empty()
+        {
             *text = format!(
                 r#"{{{{ if ne (base .Template.Name) {name:?} }}}}{{{{ fail "" }}}}{{{{ end }}}}"#
             );

@@ -31,7 +31,7 @@ impl ValuesFile {
         for document in documents.iter().filter_map(YamlDocument::to_json) {
             match document {
                 Value::Null => {}
-                Value::Object(own) if !is_kubernetes_object(&own) => entries.extend(own),
+                Value::Object(map) if !is_kubernetes_object(&map) => entries.extend(map),
                 _ => return None,
             }
         }

@@ -106,7 +106,10 @@ impl<'t> ValuesTrials<'t> {
 
     /// Returns the Gardener and deployer objects of a job with additional values, unless it fails.
     fn render(&self, job: &RenderJob, values: Option<&Value>) -> Option<Vec<Value>> {
-        let renderer = self.renderer.filter(|_| job.problem.is_none())?;
+        if job.problem.is_some() {
+            return None;
+        }
+        let renderer = self.renderer?;
         let mut job = job.duplicate();
         job.skip_validation();
         if let Some(values) = values {

@@ -30,12 +30,11 @@ pub(crate) fn find_deployer_gaps(
         let other = revisions[revision.side().other()];
         let other = other.map(|(other, inventory)| (other.tree, inventory));
         for deployer in &inventory.deployers {
+            let read_paths = &loader.cache.deployer_paths;
             // One template yields other objects with other values.
-            let values =
-                deployer.source_files.iter().filter(|_| deployer.is_application_from_chart());
-            let is_read = values
-                .chain([&deployer.file])
-                .all(|file| loader.cache.deployer_paths.contains(file));
+            let is_read = read_paths.contains(&deployer.file)
+                && (!deployer.is_application_from_chart()
+                    || deployer.source_files.iter().all(|file| read_paths.contains(file)));
             let has_inputs = |target: &String| {
                 has_file_in(&loader.cache.loaded_paths, target)
                     || has_file_in(&loader.cache.rendered_paths, target)
@@ -63,7 +62,9 @@ pub(crate) fn find_deployer_gaps(
             mark_unread_inputs(loader, deployer);
         }
     }
-    if let Some((base, inventory)) = revisions.old.filter(|_| search.mode != LoadMode::Selected) {
+    if let Some((base, inventory)) = revisions.old
+        && search.mode != LoadMode::Selected
+    {
         find_unreadable_definitions(loader, base.tree, &head_inventory, search);
         find_undetermined_charts(loader, &head_inventory, search);
         note_obstacles(loader, Revisions::new(inventory, &*head_inventory), search);
@@ -221,9 +222,15 @@ fn add_deployer_gaps(
     search: GapSearch<'_>,
 ) {
     let subject = deployer.describe();
-    let help = suggest_listing(loader, inventory, &deployer.file)
-        .filter(|_| is_head && deployer.kind.is_rendered() && !deployer.targets.is_empty())
-        .unwrap_or_else(|| format_help(deployer, tree, inventory, search));
+    let help = if is_head
+        && deployer.kind.is_rendered()
+        && !deployer.targets.is_empty()
+        && let Some(help) = suggest_listing(loader, inventory, &deployer.file)
+    {
+        help
+    } else {
+        format_help(deployer, tree, inventory, search)
+    };
     let is_chart =
         deployer.targets.iter().any(|target| inventory.chart_directories.contains(target));
     let modifies = !deployer.overrides.is_null() || deployer.targets.is_empty();
@@ -297,7 +304,9 @@ fn format_help(
                 or render it yourself and use `cpcap check --rendered`"
             .to_owned();
     };
-    if let Some(url) = deployer.upstream.as_ref().filter(|_| search.mode != LoadMode::Plain) {
+    if let Some(url) = &deployer.upstream
+        && search.mode != LoadMode::Plain
+    {
         return format!(
             "its `repoURL` is `{url}`, which is not a git remote. In a fork or mirror, add it with \
              `git remote add upstream URL`; otherwise use `cpcap check --rendered`"

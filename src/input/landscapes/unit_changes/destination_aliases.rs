@@ -93,7 +93,7 @@ fn report_alias(
 }
 
 fn find_destination(landscape: &LandscapeManifests) -> Option<&Destination> {
-    std::iter::once(&landscape.units.new)
-        .chain(&landscape.units.old)
-        .find_map(|units| units.memberships().find_map(|found| found.unit.destination.as_ref()))
+    std::iter::once(&landscape.units.new).chain(&landscape.units.old).find_map(|units| {
+        units.memberships().find_map(|membership| membership.unit.destination.as_ref())
+    })
 }

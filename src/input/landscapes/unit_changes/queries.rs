@@ -12,7 +12,7 @@ use crate::input::landscapes::loading::loaded::LoadedUnit;
 use crate::input::landscapes::loading::loader::ManifestLoader;
 
 pub(crate) fn has_gap(unit: &LoadedUnit, gap: &UnitGap) -> bool {
-    unit.gaps.iter().any(|own| own.cause == gap.cause)
+    unit.gaps.iter().any(|other| other.cause == gap.cause)
 }
 
 pub(crate) fn has_other_objects(
@@ -20,18 +20,18 @@ pub(crate) fn has_other_objects(
     unit: &LoadedUnit,
     other: &LoadedUnit,
 ) -> bool {
-    let list_own = |own: &LoadedUnit, other: &LoadedUnit| {
+    let list_unshared = |unit: &LoadedUnit, other: &LoadedUnit| {
         let shared: HashSet<_> = other.manifests.iter().map(|input| input.file).collect();
-        let files = own.manifests.iter().filter(|input| !shared.contains(&input.file));
+        let files = unit.manifests.iter().filter(|input| !shared.contains(&input.file));
         let documents =
             files.flat_map(|input| parse_documents(loader.sources.get(input.file).text()));
         let mut objects: Vec<String> = documents.map(|object| object.to_string()).collect();
         objects.retain(|text| contains_gardener_objects(text));
-        objects.extend(own.children.iter().map(Value::to_string));
+        objects.extend(unit.children.iter().map(Value::to_string));
         objects.sort_unstable();
         objects
     };
-    list_own(unit, other) != list_own(other, unit)
+    list_unshared(unit, other) != list_unshared(other, unit)
 }
 
 /// Returns an edited file in one of `paths`.

@@ -55,8 +55,8 @@ fn list_stalled(
         DeployerKind::named(kind).is_some_and(|kind| {
             let key = (kind, name.clone(), unit.file.clone());
             // The unit of a rendered object has the file of its parent.
-            let is_rendered = |found: &Definition| {
-                found.is_from_chart && found.kind == kind && found.name == *name
+            let is_rendered = |definition: &Definition| {
+                definition.is_from_chart && definition.kind == kind && definition.name == *name
             };
             inventory.missing_targets.contains_key(&key)
                 || inventory.obstructed.iter().any(is_rendered)

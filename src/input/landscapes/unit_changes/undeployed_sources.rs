@@ -204,14 +204,15 @@ fn note_possible_users(
 
 /// Returns whether Flux deploys its own Kustomizations from here, and every deployer was rendered.
 fn is_followed_from_bootstrap(inventory: &SourceInventory, loaded: &LoadedSources) -> bool {
-    let is_flux = |found: &Definition| found.kind.deployer().apply_mode() == Some(ApplyMode::Flux);
-    let is_bootstrap =
-        |found: &Definition| found.targets.iter().any(|target| is_within(&found.file, target));
+    let is_flux =
+        |definition: &Definition| definition.kind.deployer().apply_mode() == Some(ApplyMode::Flux);
+    let is_bootstrap = |definition: &Definition| {
+        definition.targets.iter().any(|target| is_within(&definition.file, target))
+    };
     inventory.deployers.iter().any(is_bootstrap)
-        && inventory
-            .deployers
-            .iter()
-            .all(|found| is_flux(found) && loaded.deployer_paths.contains(&found.file))
+        && inventory.deployers.iter().all(|definition| {
+            is_flux(definition) && loaded.deployer_paths.contains(&definition.file)
+        })
         && !loaded
             .units
             .iter()

@@ -57,9 +57,10 @@ pub(crate) fn report_broken_dependencies(
     old: UnitGraph<'_>,
     new: UnitGraph<'_>,
 ) {
-    let Some(base) = loader.base.filter(|_| loader.cache.probe.is_none()) else {
+    let Some(base) = loader.base else { return };
+    if loader.cache.probe.is_some() {
         return;
-    };
+    }
     let head = loader.head;
     let needed = new.list_needed();
     // The units that lead to no Gardener object may be in directories that were not loaded.

@@ -138,7 +138,10 @@ impl<'a> Workspace<'a> {
             base_config: base
                 .zip(base_file.as_ref().or(config_file.as_ref()))
                 .map(|(base, path)| parse_config(base.read_lossy(path))),
-            config_files: Revisions::new(base_file, config_file.filter(|_| config.is_some())),
+            config_files: Revisions::new(
+                base_file,
+                if config.is_some() { config_file } else { None },
+            ),
             renames: Vec::new(),
             unselected: BTreeSet::new(),
             deployed: Revisions::default(),
@@ -203,10 +206,10 @@ impl<'a> Workspace<'a> {
         find_destination_aliases(&mut self.loader, &loaded);
         // A file outside the landscapes may hide a user in any of them.
         for gap in self.loader.take_gaps() {
-            for landscape in
-                loaded.iter_mut().skip(1).filter(|_| gap.effect == GapEffect::MayHideUsers)
-            {
-                landscape.gaps.push(InputGap { is_repeated: true, ..gap.clone() });
+            if gap.effect == GapEffect::MayHideUsers {
+                for landscape in loaded.iter_mut().skip(1) {
+                    landscape.gaps.push(InputGap { is_repeated: true, ..gap.clone() });
+                }
             }
             loaded[0].gaps.push(gap);
         }
@@ -239,17 +242,22 @@ impl<'a> Workspace<'a> {
         }));
         let selected = self.args.landscapes.landscape.as_deref();
         let mut deleted = Vec::new();
-        for landscape in self.removed_landscapes().iter().filter(|_| selected.is_none()) {
-            let manifests = self.load_removed(landscape, landscapes);
-            let effect = match manifests {
-                Some(_) => "together with objects that it defined",
-                None => "and its objects are not compared",
-            };
-            policy_changes.push(PolicyChange {
-                file: file.clone(),
-                description: format!("the landscape `{}` was removed, {effect}", landscape.name),
-            });
-            deleted.extend(manifests);
+        if selected.is_none() {
+            for landscape in &self.removed_landscapes() {
+                let manifests = self.load_removed(landscape, landscapes);
+                let effect = match manifests {
+                    Some(_) => "together with objects that it defined",
+                    None => "and its objects are not compared",
+                };
+                policy_changes.push(PolicyChange {
+                    file: file.clone(),
+                    description: format!(
+                        "the landscape `{}` was removed, {effect}",
+                        landscape.name
+                    ),
+                });
+                deleted.extend(manifests);
+            }
         }
         landscapes.append(&mut deleted);
         let mut seen = HashSet::new();
@@ -296,7 +304,7 @@ impl<'a> Workspace<'a> {
         let selected = self.args.landscapes.landscape.as_deref();
         let scope = CheckScope {
             directory: if self.landscapes.is_empty() { "" } else { &self.config_directory },
-            selected: selected.filter(|_| self.landscapes.len() > 1),
+            selected: if self.landscapes.len() > 1 { selected } else { None },
             allows_templates,
         };
         trace_changed_paths(&mut self.loader, landscapes, scope)
@@ -313,7 +321,7 @@ impl<'a> Workspace<'a> {
                 || other
                     .stored
                     .iter()
-                    .any(|path| landscape.stored.iter().any(|own| own.value == path.value))
+                    .any(|path| landscape.stored.iter().any(|export| export.value == path.value))
         };
         let remaining: Vec<_> = loaded
             .iter()

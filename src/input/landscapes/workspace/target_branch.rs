@@ -54,10 +54,9 @@ impl Workspace<'_> {
         let loader = &self.loader;
         let referenced = self.list_references(landscapes);
         let is_needed = !list_edited_sources(loader, loader).is_empty()
-            || landscapes
-                .iter()
-                .chain([context])
-                .any(|own| find_changed_object(own, &referenced, loader.sources).is_some());
+            || landscapes.iter().chain([context]).any(|landscape| {
+                find_changed_object(landscape, &referenced, loader.sources).is_some()
+            });
         let code = if is_needed { TARGET_NEEDED } else { TARGET_MISSING };
         let message =
             format!("the clone lacks the target branch {branch}, which may have newer commits");
@@ -83,8 +82,10 @@ impl Workspace<'_> {
     ) -> Option<TargetChange> {
         let loader = &self.loader;
         let edited_sources = list_edited_sources(loader, loader);
-        let mut own = landscapes.iter().chain([context]);
-        if edited_sources.is_empty() && own.clone().all(|own| own.old == own.new) {
+        let mut loaded = landscapes.iter().chain([context]);
+        if edited_sources.is_empty()
+            && loaded.clone().all(|landscape| landscape.old == landscape.new)
+        {
             return None;
         }
         let Ok(tip) =
@@ -103,7 +104,9 @@ impl Workspace<'_> {
         let mut workspace = self.fork(&tip, config.as_ref(), &mut sources);
 
         let referenced = self.list_references(landscapes);
-        if own.any(|own| find_changed_object(own, &referenced, loader.sources).is_some()) {
+        if loaded
+            .any(|landscape| find_changed_object(landscape, &referenced, loader.sources).is_some())
+        {
             if config.as_ref().is_some_and(|config| self.reads_other_files(config)) {
                 return Some(TargetChange::Unknown);
             }
@@ -126,8 +129,10 @@ impl Workspace<'_> {
                 .exclude
                 .iter()
                 .all(|pattern| new.exclude.iter().any(|kept| kept.value == pattern.value));
-            let has_known_context =
-                new.with.iter().all(|path| old.with.iter().any(|known| known.value == path.value));
+            let has_known_context = new
+                .with
+                .iter()
+                .all(|path| old.with.iter().any(|old_path| old_path.value == path.value));
             !keeps_exclusions || !has_known_context
         })
     }

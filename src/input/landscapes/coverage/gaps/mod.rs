@@ -48,8 +48,10 @@ pub(crate) fn find_gaps(
     for chart in &inventory.charts {
         find_chart_gaps(loader, tree, chart, search);
     }
-    for chart in inventory.charts.iter().filter(|_| revision.is_head) {
-        note_stale_dependencies(loader, &inventory.all_charts, chart);
+    if revision.is_head {
+        for chart in &inventory.charts {
+            note_stale_dependencies(loader, &inventory.all_charts, chart);
+        }
     }
     find_values_gaps(loader, revision, search, &|_| true);
     note_unrendered_sources(loader, &inventory, search);
@@ -142,13 +144,15 @@ fn find_kustomize_gaps(
     let is_new = search.mode == LoadMode::Configured
         && loader.base.is_some_and(|base| !base.contains(&kustomization.file))
         && loader.is_unrendered(&kustomization.file);
-    for path in kustomization.inputs.iter().filter(|_| is_new) {
-        if loader.is_unrendered(path)
-            && loader.is_changed(path)
-            && !loader.cache.loaded_paths.contains(path)
-        {
-            let reason = "is part of a kustomization that no landscape builds";
-            loader.cache.unchecked.insert(path.clone(), reason.to_owned());
+    if is_new {
+        for path in &kustomization.inputs {
+            if loader.is_unrendered(path)
+                && loader.is_changed(path)
+                && !loader.cache.loaded_paths.contains(path)
+            {
+                let reason = "is part of a kustomization that no landscape builds";
+                loader.cache.unchecked.insert(path.clone(), reason.to_owned());
+            }
         }
     }
     for path in kustomization.fragments() {

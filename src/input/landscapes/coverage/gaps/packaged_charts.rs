@@ -55,10 +55,10 @@ pub(super) fn note_stale_dependencies(
     let mut visited = HashSet::from([chart.directory.clone()]);
     while let Some(owner) = pending.pop() {
         for directory in list_local_dependencies(tree, &owner.directory) {
-            let Some(source) = charts.get(&directory).filter(|_| visited.insert(directory.clone()))
-            else {
+            let Some(source) = charts.get(&directory) else { continue };
+            if !visited.insert(directory.clone()) {
                 continue;
-            };
+            }
             pending.push(source);
             let changed = list_unrendered_edits(loader, source);
             if !changed.is_empty()
@@ -97,7 +97,7 @@ pub(super) fn compare_with_archives<'p>(
         archives.iter().filter(|(_, packaged)| packaged["version"] == metadata["version"]);
     // What the base deploys does not depend on whether its archive was current.
     let is_compared = loader.base.is_some() && std::ptr::eq(tree, loader.head);
-    let edit = is_compared.then(|| find_edit(loader, chart, changed)).flatten();
+    let edit = if is_compared { find_edit(loader, chart, changed) } else { None };
     let is_current = |archive: &str| {
         edit.is_none() || loader.is_changed(archive) && renders_like(loader, archive, chart)
     };

@@ -29,7 +29,8 @@ pub(crate) fn note_unlisted_patches(loader: &mut ManifestLoader<'_>) {
     let Some(base) = loader.base else { return };
     let head = loader.head;
     let inventory = loader.inventory(loader.head_revision(), "");
-    let builds = |item: &Kustomization| inventory.builds_gardener_objects(head, item);
+    let builds =
+        |kustomization: &Kustomization| inventory.builds_gardener_objects(head, kustomization);
     for path in head.changed_files(base) {
         if !is_manifest_name(path)
             || !head.contains(path)
@@ -75,12 +76,12 @@ pub(crate) fn suggest_patching(
         return None;
     }
     let text = loader.head.read_lossy(path);
-    let own = object_identities(&text);
+    let identities = object_identities(&text);
     let mut built =
         owner.resources.iter().flat_map(|file| object_identities(&loader.head.read_lossy(file)));
     let is_patch = parse_documents(&text).iter().any(is_partial_object)
         || built.any(|built| {
-            own.iter().any(|(kind, namespace, name)| {
+            identities.iter().any(|(kind, namespace, name)| {
                 (*kind, name) == (built.0, &built.2)
                     && (*namespace == built.1 || namespace.is_empty() || built.1.is_empty())
             })

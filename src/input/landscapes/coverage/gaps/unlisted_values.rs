@@ -107,7 +107,7 @@ pub(super) fn find_values_gaps(
             }
         }
         if chart.is_some() || is_suggestive {
-            let namesake = inventory.find_namesake_chart(&file).filter(|_| !is_suggestive);
+            let namesake = if is_suggestive { None } else { inventory.find_namesake_chart(&file) };
             found.push((path, chart, namesake, is_suggestive || effect == ValuesEffect::Likely));
         }
     }
@@ -116,7 +116,10 @@ pub(super) fn find_values_gaps(
             note_ambiguous_values(loader, path, chart, namesake);
             continue;
         }
-        if let Some(chart) = chart.filter(|_| !is_likely && loader.base.is_some()) {
+        if let Some(chart) = chart
+            && !is_likely
+            && loader.base.is_some()
+        {
             let problem = format!(
                 "could change the objects of `{}` as a values file",
                 loader.display_name(&chart.directory)
@@ -178,8 +181,9 @@ fn format_help(
     path: &str,
     chart: Option<&Chart>,
 ) -> String {
-    let Some(chart) = chart.filter(|_| search.mode != LoadMode::Plain) else {
-        return CONFIGURE_HELM.to_owned();
+    let chart = match chart {
+        Some(chart) if search.mode != LoadMode::Plain => chart,
+        _ => return CONFIGURE_HELM.to_owned(),
     };
     let is_listed = search.mode == LoadMode::Configured
         && !loader.is_unrendered(&chart.file)

@@ -76,7 +76,7 @@ pub(crate) fn add_template_values_gap(
     let mut templates = list_unread_templates(loader, directory);
     templates.append(&mut list_unfilled_templates(loader, &manifests));
     let count_shared = |template: &&String| {
-        template.split('/').zip(path.split('/')).take_while(|(own, other)| own == other).count()
+        template.split('/').zip(path.split('/')).take_while(|(part, other)| part == other).count()
     };
     let Some(nearest) = templates.iter().max_by_key(count_shared) else {
         return false;

@@ -76,16 +76,16 @@ impl EditAnalysis<'_, '_> {
     /// Returns whether an edit without effect sets the variable of another workload, or only spells
     /// out values that the objects already have.
     pub(super) fn is_harmless(&mut self, edit: &Edit<'_>) -> bool {
-        let EditScope::Key(change, own) = &edit.scope else {
+        let EditScope::Key(change, key_edit) = &edit.scope else {
             return false;
         };
-        let new = select_values(own.list_new_leaves());
-        let old = select_values(own.list_old_leaves());
+        let new = select_values(key_edit.list_new_leaves());
+        let old = select_values(key_edit.list_old_leaves());
         // What an edit changes inside `${…}` is unused, although the variable's value is not.
         let edits_variable = old.iter().any(has_variable) && new.iter().any(has_variable);
         let mut all = old.iter().chain(&new).peekable();
         all.peek().is_some() && all.all(|leaf| self.is_foreign(edit.input, leaf))
-            || !own.is_removal()
+            || !key_edit.is_removal()
                 && !new.is_empty()
                 && !edits_variable
                 && new.iter().all(|leaf| {
@@ -99,7 +99,7 @@ impl EditAnalysis<'_, '_> {
         let find = || {
             let tree = self.loader.head;
             let mut foreign = HashSet::new();
-            let mut own = HashSet::new();
+            let mut used_by_objects = HashSet::new();
             for path in tree.manifests_in("") {
                 let text = tree.read_lossy(path);
                 let uses = text.split("${").skip(1);
@@ -109,10 +109,10 @@ impl EditAnalysis<'_, '_> {
                 } else if !self.prober.reads(path) && !self.inventory.is_relevant(path) {
                     foreign.extend(names);
                 } else if is_object_input(self.loader, path, self.inventory) {
-                    own.extend(names);
+                    used_by_objects.extend(names);
                 }
             }
-            foreign.retain(|name| !own.contains(name));
+            foreign.retain(|name| !used_by_objects.contains(name));
             foreign
         };
         self.loader.cache.deployer_paths.contains(&self.inputs[input].path)
@@ -158,16 +158,17 @@ impl EditAnalysis<'_, '_> {
     /// Tests the leaves of an edit with an effect, unless undoing it removes their values.
     pub(super) fn classify_leaves<'i>(&mut self, edit: &Edit<'i>) -> ClassifiedEdits<'i> {
         let mut parts = ClassifiedEdits::default();
-        let EditScope::Key(change, own) = &edit.scope else {
+        let EditScope::Key(change, key_edit) = &edit.scope else {
             return parts;
         };
-        let Some(new) = own.new.as_ref().filter(|new| !new.children.is_empty()) else {
+        let Some(new) = key_edit.new.as_ref().filter(|new| !new.children.is_empty()) else {
             return parts;
         };
         // The output of this probe is cached.
         self.revert(&[edit]);
         let lost = self.prober.list_lost_values();
-        let mut leaves = select_values(own.context.list_leaves(new, &|text| lost.has_text(text)));
+        let mut leaves =
+            select_values(key_edit.context.list_leaves(new, &|text| lost.has_text(text)));
         let written = count_values(&leaves);
         // What was only moved, or is in a renamed section, is not an edit.
         let moved = count_values(

@@ -174,9 +174,9 @@ impl<'p> EditAnalysis<'p, '_> {
     }
 
     /// Undoes each of the edits to one input.
-    fn classify<'i>(&mut self, own: Vec<Edit<'i>>, edits: &mut ClassifiedEdits<'i>) {
+    fn classify<'i>(&mut self, input_edits: Vec<Edit<'i>>, edits: &mut ClassifiedEdits<'i>) {
         let mut required = Vec::new();
-        for edit in own {
+        for edit in input_edits {
             match self.revert(&[&edit]) {
                 ProbeOutcome::Different | ProbeOutcome::Reformatted => edits.effective.push(edit),
                 ProbeOutcome::Broken => required.push(edit),
@@ -207,9 +207,10 @@ impl<'p> EditAnalysis<'p, '_> {
             EditScope::Lines(change, hunks) => {
                 hunks.iter().all(|hunk| self.rewrites_used_lines(edit.input, change, hunk))
             }
-            EditScope::Key(_, own) => {
-                own.is_removal()
-                    && (self.removes_redundant_values(edit.input, own) || self.was_read(edit, all))
+            EditScope::Key(_, key_edit) => {
+                key_edit.is_removal()
+                    && (self.removes_redundant_values(edit.input, key_edit)
+                        || self.was_read(edit, all))
             }
         }
     }

@@ -23,8 +23,8 @@ impl EditAnalysis<'_, '_> {
         let mut numbers = Vec::new();
         for edit in &edits {
             let first = markers.count();
-            if let EditScope::Key(change, own) = &edit.scope {
-                for mut leaf in list_traceable_leaves(&self.inputs[edit.input].path, own) {
+            if let EditScope::Key(change, key_edit) = &edit.scope {
+                for mut leaf in list_traceable_leaves(&self.inputs[edit.input].path, key_edit) {
                     markers.mark(&mut leaf.value);
                     let marked = change.rewrite(leaf.node, Some(leaf.value));
                     patches
@@ -33,15 +33,15 @@ impl EditAnalysis<'_, '_> {
             }
             numbers.push(first..markers.count());
         }
-        let count = numbers.iter().filter(|own| !own.is_empty()).count();
+        let count = numbers.iter().filter(|range| !range.is_empty()).count();
         if count < MIN_EDITS {
             return edits;
         }
         // Beyond one render per edit, undoing them one by one is cheaper.
         let seen = self.prober.trace(&self.apply_patches(&patches), markers, count);
         let mut others = Vec::new();
-        for (edit, mut own) in edits.into_iter().zip(numbers) {
-            if !own.is_empty() && own.all(|number| seen.contains(&number)) {
+        for (edit, mut range) in edits.into_iter().zip(numbers) {
+            if !range.is_empty() && range.all(|number| seen.contains(&number)) {
                 confirmed.push(edit);
             } else {
                 others.push(edit);

@@ -122,7 +122,8 @@ fn generate(set: &Value, context: &SourceContext<'_>) -> Result<Vec<Application>
         for (ParameterSet { parameters, files }, copy) in sets.into_iter().zip(copies) {
             let mut filler = TemplateFiller::new(syntax, &parameters);
             filler.fill(&spec["template"]["metadata"]);
-            let missing = filler.unknown.filter(|why| matches!(why, Unknown::MissingParameter(_)));
+            let missing =
+                filler.unknown.filter(|unknown| matches!(unknown, Unknown::MissingParameter(_)));
             let patch = &copy.value[1];
             applications.push(Application {
                 object: complete(&copy.value[0], set),

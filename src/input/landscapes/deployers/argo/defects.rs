@@ -82,7 +82,8 @@ pub(super) fn check_source(
             "remove one of them",
         ));
     }
-    let is_mistyped = |item: &&Value| item["value"].is_number() || item["value"].is_boolean();
+    let is_mistyped =
+        |parameter: &&Value| parameter["value"].is_number() || parameter["value"].is_boolean();
     if let Some(parameter) = list_at(spec, "/helm/parameters").iter().find(is_mistyped) {
         let name = string_at(parameter, "/name").escape_debug();
         return Some(Defect::new(
@@ -90,17 +91,17 @@ pub(super) fn check_source(
             "quote its value",
         ));
     }
-    let own = source.location();
+    let location = source.location();
     let parameters =
-        list_at(spec, "/helm/fileParameters").iter().map(|item| string_at(item, "/path"));
+        list_at(spec, "/helm/fileParameters").iter().map(|parameter| string_at(parameter, "/path"));
     let other = strings_in(&spec["helm"]["valueFiles"])
         .into_iter()
         .chain(parameters)
         .filter_map(|file| source.resolve_file(file)?.source.map(locate))
-        .filter(|other| normalize_url(other.url) == normalize_url(own.url))
+        .filter(|other| normalize_url(other.url) == normalize_url(location.url))
         .find(|other| other.open(context).is_ok_and(|other| !is_same_revision(revision, &other)))?;
     let [chart, values] =
-        [own.revision, other.revision].map(|name| if name.is_empty() { "HEAD" } else { name });
+        [location.revision, other.revision].map(|name| if name.is_empty() { "HEAD" } else { name });
     let reason = format!(
         "it reads one repository at two revisions: the chart at `{chart}` and the values at `{values}`"
     );

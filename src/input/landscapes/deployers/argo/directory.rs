@@ -74,9 +74,11 @@ impl DirectoryFiles {
     fn add(&mut self, file: &str, tree: &FileTree, namespace: Option<&str>) {
         let text = tree.read_lossy(file);
         self.defects.extend(check_manifest(file, &text));
-        let content = match namespace.filter(|_| lacks_namespace(&text)) {
-            Some(namespace) => PartContent::Job(Box::new(RenderJob::copy(file, namespace))),
-            None => PartContent::Files(vec![file.to_owned()]),
+        let content = match namespace {
+            Some(namespace) if lacks_namespace(&text) => {
+                PartContent::Job(Box::new(RenderJob::copy(file, namespace)))
+            }
+            _ => PartContent::Files(vec![file.to_owned()]),
         };
         self.contents.push(content);
     }

@@ -256,7 +256,7 @@ impl<'r> GeneratorRunner<'r> {
             for mut inner in inner_sets {
                 self.budget.spend(measure_map(&outer.parameters))?;
                 let conflicts = |(key, value): (&String, &Value)| {
-                    inner.parameters.get(key).is_some_and(|own| own != value)
+                    inner.parameters.get(key).is_some_and(|inner_value| inner_value != value)
                 };
                 if self.syntax == TemplateSyntax::Flat && outer.parameters.iter().any(conflicts) {
                     return Err(Unknown::Invalid(
@@ -281,7 +281,7 @@ impl<'r> GeneratorRunner<'r> {
     ) -> Result<Vec<FilledTemplate>, Unknown> {
         let is_exact = self.unknown.is_none();
         let syntax = if is_exact { self.syntax } else { self.syntax.strict() };
-        let renderer = self.context.renderer.filter(|_| is_exact && !self.is_nested);
+        let renderer = if is_exact && !self.is_nested { self.context.renderer } else { None };
         let sets: Vec<&Parameters> = sets.iter().map(|set| &set.parameters).collect();
         fill_all(
             template,

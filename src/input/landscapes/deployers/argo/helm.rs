@@ -34,9 +34,11 @@ impl<'a> ApplicationSource<'a> {
         } else {
             self.path.as_deref()?
         };
-        let path = join_path(directory, text.trim_start_matches('/'));
+        if text.contains("://") {
+            return None;
+        }
         Some(FileReference {
-            path: path.filter(|_| !text.contains("://"))?,
+            path: join_path(directory, text.trim_start_matches('/'))?,
             source: referenced.map(|(source, _)| source),
         })
     }

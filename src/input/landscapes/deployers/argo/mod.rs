@@ -82,7 +82,8 @@ impl Deployer for ArgoCd {
 
     fn classify_template(&self, _file: &str, text: &str) -> Option<DeployerKind> {
         let find = |name| self.kinds().iter().find(|kind| kind.name == name).copied();
-        kinds_in(text).find_map(find).filter(|_| text.contains("argoproj.io/"))
+        let kind = kinds_in(text).find_map(find)?;
+        text.contains("argoproj.io/").then_some(kind)
     }
 
     fn resolve(&self, definition: &mut Definition, context: &SourceContext<'_>) {

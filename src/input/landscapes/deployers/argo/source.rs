@@ -38,7 +38,7 @@ impl<'a> ApplicationSource<'a> {
         Self {
             application,
             spec: spec.clone(),
-            path: join_path("", path.trim_start_matches('/')).filter(|_| has_files),
+            path: if has_files { join_path("", path.trim_start_matches('/')) } else { None },
             override_files: Vec::new(),
         }
     }
@@ -69,8 +69,8 @@ impl<'a> ApplicationSource<'a> {
     /// Applies the `.argocd-source*.yaml` files in the directory.
     pub(crate) fn read_overrides(&mut self, tree: &FileTree) {
         let Some(directory) = &self.path else { return };
-        let own = format!(".argocd-source-{}.yaml", self.application.name());
-        for name in [".argocd-source.yaml", &own] {
+        let application_file = format!(".argocd-source-{}.yaml", self.application.name());
+        for name in [".argocd-source.yaml", &application_file] {
             let Some(file) = join_path(directory, name).filter(|file| tree.contains(file)) else {
                 continue;
             };

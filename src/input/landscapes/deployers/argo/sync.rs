@@ -93,12 +93,13 @@ impl SyncPolicy {
         if let Some(option) = options.find(is_unknown) {
             return Some(Unknown::SyncOption(option.to_owned()));
         }
-        match HOOK_ANNOTATIONS.into_iter().find(|name| !annotation(object, name).is_empty()) {
-            Some(name) => Some(Unknown::Hook(name)),
-            None => IgnoredFields::read(&self.application, key)
-                .unknown
-                .filter(|_| self.keeps_ignored_fields()),
+        if let Some(name) =
+            HOOK_ANNOTATIONS.into_iter().find(|name| !annotation(object, name).is_empty())
+        {
+            return Some(Unknown::Hook(name));
         }
+        let unknown = IgnoredFields::read(&self.application, key).unknown?;
+        self.keeps_ignored_fields().then_some(unknown)
     }
 
     fn keeps_ignored_fields(&self) -> bool {

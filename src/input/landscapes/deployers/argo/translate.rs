@@ -47,19 +47,21 @@ pub(super) fn translate(
     };
     let mut is_relevant = false;
     for spec in application.sources() {
-        let mut own = Definition::new(owner.kind, &owner.file, application.name());
-        definition::add_source(&mut own, application, spec, &context.source);
+        let mut deployed = Definition::new(owner.kind, &owner.file, application.name());
+        definition::add_source(&mut deployed, application, spec, &context.source);
         let is_unplaced = application.unknown.is_some()
             && string_at(spec, "/path").starts_with("{{")
-            && owner.settings.as_array().is_some_and(|all| all.len() == 1);
+            && owner.settings.as_array().is_some_and(|settings| settings.len() == 1);
         if is_unplaced {
-            own.targets.clone_from(&owner.targets);
+            deployed.targets.clone_from(&owner.targets);
         }
-        if own.targets.iter().any(|path| (context.is_needed)(path)) || (context.is_relevant)(&own) {
+        if deployed.targets.iter().any(|path| (context.is_needed)(path))
+            || (context.is_relevant)(&deployed)
+        {
             is_relevant = true;
             let mut source = ApplicationSource::new(application, spec);
             if let Err(unknown) = builder.add_source(&mut source) {
-                builder.add_unrendered(&source, &own, &unknown);
+                builder.add_unrendered(&source, &deployed, &unknown);
             }
         }
     }
@@ -122,11 +124,16 @@ impl UnitBuilder<'_> {
         Ok(())
     }
 
-    /// `own` has what this source deploys.
-    fn add_unrendered(&mut self, source: &ApplicationSource<'_>, own: &Definition, why: &Unknown) {
+    /// `deployed` has what this source deploys.
+    fn add_unrendered(
+        &mut self,
+        source: &ApplicationSource<'_>,
+        deployed: &Definition,
+        why: &Unknown,
+    ) {
         let tree = self.context.source.tree;
-        let is_unmodified = own.overrides.is_null()
-            && !own.targets.is_empty()
+        let is_unmodified = deployed.overrides.is_null()
+            && !deployed.targets.is_empty()
             && !matches!(why, Unknown::Field(_) | Unknown::MissingRevision(_))
             && matches!(source.find_type(tree), SourceType::Directory | SourceType::Kustomize);
         let mut paths = source.list_helm_files();
@@ -138,7 +145,7 @@ impl UnitBuilder<'_> {
         }
         paths.retain(|path| !path.is_empty());
         if !matches!(why, Unknown::OtherRepository(_)) {
-            paths.extend_from_slice(&own.targets);
+            paths.extend_from_slice(&deployed.targets);
         }
         let scope = if !is_unmodified {
             GapScope::Unrendered(paths)
@@ -180,8 +187,9 @@ impl UnitBuilder<'_> {
             is_address: string_at(&application.object, "/spec/destination/name").is_empty(),
             file: file.clone(),
         });
-        let own = defects::check_application(application, self.owner.kind == APPLICATION_SET);
-        for defect in own.into_iter().chain(self.defects) {
+        let application_defects =
+            defects::check_application(application, self.owner.kind == APPLICATION_SET);
+        for defect in application_defects.into_iter().chain(self.defects) {
             unit.gaps.push(defect.into_gap(application, self.owner));
         }
         if !unit.parts.is_empty() {

@@ -130,17 +130,19 @@ impl<'t> Artifact<'t> {
         let mut problem = None;
         job.inputs.retain(|input| {
             let path = &input.path;
-            let omission = self.find_omission(path).filter(|_| self.tree.contains(path));
+            let Some(reason) = self.find_omission(path) else { return true };
+            if !self.tree.contains(path) {
+                return true;
+            }
             // A chart consists of whichever of its files are there.
             let is_required = job.renderer == Renderer::Kustomize
                 || job.values_files.contains(path)
                 || split_path(path) == (&job.target, CHART_FILE)
                 || *path == job.target;
-            match omission {
-                Some(_) if job.generated.contains_key(path) || !is_required => return false,
-                Some(reason) => problem = Some(RenderError::NotDeployed(path.clone(), reason)),
-                None => {}
+            if job.generated.contains_key(path) || !is_required {
+                return false;
             }
+            problem = Some(RenderError::NotDeployed(path.clone(), reason));
             true
         });
         job.problem = job.problem.take().or(problem);

@@ -189,7 +189,7 @@ impl Build<'_> {
         let has_only_objects = |file: &&str| {
             let text = self.artifact.tree.read_lossy(file);
             let documents = DocumentOutline::read_all(&text, &|_| false);
-            !documents.is_empty() && documents.iter().all(|item| item.identity().is_some())
+            !documents.is_empty() && documents.iter().all(|document| document.identity().is_some())
         };
         // The others are read as they are, so that their problems are reported with a position.
         let files = self.resources.files.iter().copied();

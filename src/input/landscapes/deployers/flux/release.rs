@@ -172,7 +172,7 @@ pub(super) fn build_written_job(
     let object = &*definition.object;
     let reference = ObjectReference::read(&object["spec"]["chartRef"], object);
     let found = context.objects.find_near(&reference, &definition.file);
-    let chart = found.map_or(&object["spec"]["chart"], |found| &found.object);
+    let chart = found.map_or(&object["spec"]["chart"], |helm_chart| &helm_chart.object);
     let mut job = render_chart(object, &chart["spec"], &Artifact::new(context.tree, &Value::Null));
     let mut unit = DeploymentUnit::new(describe_release(object), ReleasePolicy);
     if add_values(object, definition, values, &mut job, &mut unit)
@@ -214,13 +214,13 @@ fn name_release(object: &Value) -> String {
         (None, Some(namespace)) => format!("{namespace}-{name}"),
         (None, None) => name.to_owned(),
     };
-    match name.get(..40).filter(|_| name.len() > MAX_RELEASE_NAME) {
-        Some(start) => {
+    match name.get(..40) {
+        Some(start) if name.len() > MAX_RELEASE_NAME => {
             let hash = Sha256::digest(&name);
             let digits: Vec<String> = hash[..6].iter().map(|byte| format!("{byte:02x}")).collect();
             format!("{start}-{}", digits.concat())
         }
-        None => name,
+        _ => name,
     }
 }
 

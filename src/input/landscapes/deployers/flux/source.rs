@@ -54,7 +54,7 @@ pub(super) fn list_references(object: &Value, objects: &ObjectStore) -> Vec<Obje
     let mut references = read(object);
     // A HelmChart leads to a GitRepository, and that to those which it includes.
     for _ in 0..2 {
-        let found = references.iter().filter_map(|known| objects.find(known));
+        let found = references.iter().filter_map(|reference| objects.find(reference));
         let mut next: Vec<_> = found.flat_map(|source| read(&source.object)).collect();
         next.retain(|reference| !references.contains(reference));
         references.append(&mut next);
@@ -78,14 +78,14 @@ struct Include {
 }
 
 fn list_includes(source: &Value) -> impl Iterator<Item = Include> {
-    list_at(source, "/spec/include").iter().filter_map(|item| {
+    list_at(source, "/spec/include").iter().filter_map(|include| {
         let repository = ObjectReference {
             kind: GIT_REPOSITORY.to_owned(),
-            ..ObjectReference::read(&item["repository"], source)
+            ..ObjectReference::read(&include["repository"], source)
         };
         Some(Include {
-            from: artifact_path(string_at(item, "/fromPath"))?,
-            to: artifact_path(item["toPath"].as_str().unwrap_or(&repository.name))?,
+            from: artifact_path(string_at(include, "/fromPath"))?,
+            to: artifact_path(include["toPath"].as_str().unwrap_or(&repository.name))?,
             repository,
         })
     })
@@ -106,8 +106,10 @@ impl<'c> SourceFinder<'c> {
         let url = normalize_url(string_at(source, "/spec/url"));
         let bootstrap = self.find(&own_source());
         let mut own_urls = self.context.origin.urls().to_vec();
-        own_urls.extend(bootstrap.map(|own| normalize_url(string_at(&own.object, "/spec/url"))));
-        let has_same_name = |own: &String| split_path(own).1 == split_path(&url).1;
+        own_urls.extend(
+            bootstrap.map(|bootstrap| normalize_url(string_at(&bootstrap.object, "/spec/url"))),
+        );
+        let has_same_name = |own_url: &String| split_path(own_url).1 == split_path(&url).1;
         if source["metadata"]["name"] == OWN_SOURCE || own_urls.contains(&url) {
             Identity::Own
         } else if source["kind"] != GIT_REPOSITORY || own_urls.is_empty() || url.contains("${") {
@@ -122,7 +124,7 @@ impl<'c> SourceFinder<'c> {
     /// Returns whether a source moves together with the Flux objects of this repository.
     fn follows_change(&self, source: &Value) -> bool {
         let revision = name_revision(source);
-        let is_bootstrap = |own: &ClusterObject| name_revision(&own.object) == revision;
+        let is_bootstrap = |bootstrap: &ClusterObject| name_revision(&bootstrap.object) == revision;
         source["kind"] != GIT_REPOSITORY
             || source["metadata"]["name"] == OWN_SOURCE
             || self.find(&own_source()).is_some_and(is_bootstrap)

@@ -60,7 +60,7 @@ impl Assignment {
     /// is written to both, and wins.
     pub(crate) fn apply_all(assignments: &[Self], values: &mut Value, inline: &mut Value) {
         let shared: Vec<&Self> =
-            assignments.iter().filter(|own| own.is_shared(values, inline)).collect();
+            assignments.iter().filter(|assignment| assignment.is_shared(values, inline)).collect();
         merge(values, inline);
         assignments.iter().for_each(|assignment| assignment.set(values));
         shared.iter().for_each(|assignment| assignment.set(inline));

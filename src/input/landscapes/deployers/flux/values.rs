@@ -99,7 +99,8 @@ pub(super) fn add_variables(
         };
         unit.definitions.extend_from_slice(&found.files);
         for key in list_keys(&found.object) {
-            let value = read_key(&found.object, key).filter(|_| reference.kind != "Secret");
+            let value =
+                if reference.kind == "Secret" { None } else { read_key(&found.object, key) };
             if value.is_none() {
                 let secret = SecretVariable {
                     file: found.files.first().unwrap_or(&definition.file).clone(),
@@ -151,13 +152,13 @@ pub(super) fn add_values(
     let mut inline = inline.cloned().unwrap_or_else(|| json!({}));
     for (reference, item) in list_references(object) {
         let found = objects.find(&reference);
-        let files = found.map_or(&[][..], |found| &found.files);
+        let files = found.map_or(&[][..], |source| &source.files);
         unit.definitions.extend_from_slice(files);
         job.has_secret_values |= found.is_some() && reference.kind == "Secret";
         let key = item["valuesKey"].as_str().unwrap_or("values.yaml");
         let subject = format!("the key `{key}` of the {} `{}`", reference.kind, reference.name);
-        let has_key = found.map(|found| list_keys(&found.object).any(|own| own == key));
-        let text = found.and_then(|found| read_key(&found.object, key));
+        let has_key = found.map(|source| list_keys(&source.object).any(|name| name == key));
+        let text = found.and_then(|source| read_key(&source.object, key));
         match (text, string_at(item, "/targetPath")) {
             (Some(text), "") => match parse_values(&text) {
                 Some(parsed) => merge(&mut values, &parsed),

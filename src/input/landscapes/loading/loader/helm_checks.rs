@@ -40,9 +40,11 @@ impl ManifestLoader<'_> {
             let problem = self
                 .find_lock_problem(base, job, chart, build, rejections.get(&charts))
                 .or_else(|| find_outdated_archive(build?))
-                .or_else(|| find_lost_archives(build.filter(|_| !job.skips_build)?))
+                .or_else(|| if job.skips_build { None } else { find_lost_archives(build?) })
                 .or_else(|| {
-                    let base = Some(base).filter(|_| *destination == job.target)?;
+                    if *destination != job.target {
+                        return None;
+                    }
                     self.find_new_nested_build(base, job, chart)
                         .or_else(|| self.find_new_unpacked_rejection(base, job))
                 });

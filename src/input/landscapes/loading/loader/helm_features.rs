@@ -64,9 +64,10 @@ impl ManifestLoader<'_> {
         let mut noted = HashSet::new();
         for &InputFile { file, .. } in manifests.new.iter().chain(manifests.old) {
             let source = self.sources.get(file);
-            let Some(found) = source.helm_feature.clone().filter(|_| seen.insert(file)) else {
+            let Some(found) = source.helm_feature.clone() else { continue };
+            if !seen.insert(file) {
                 continue;
-            };
+            }
             let change = self.sources.change_of(file);
             let (is_affected, problem, help) = match found.feature {
                 HelmFeature::Hook => (

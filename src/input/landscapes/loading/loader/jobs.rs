@@ -41,10 +41,12 @@ impl ManifestLoader<'_> {
         let Revision { tree, is_head } = revision;
         let mut paths: Vec<String> = job.inputs.iter().map(|input| input.path.clone()).collect();
         let is_pinned = self.is_pinned(revision);
-        for path in paths.iter().filter(|_| !is_pinned) {
-            for path in [path.as_str(), tree.real_path(path)] {
-                self.cache.rendered_paths.insert(path.to_owned());
-                self.cache.consumers.insert(path.to_owned(), job.target.clone());
+        if !is_pinned {
+            for path in &paths {
+                for path in [path.as_str(), tree.real_path(path)] {
+                    self.cache.rendered_paths.insert(path.to_owned());
+                    self.cache.consumers.insert(path.to_owned(), job.target.clone());
+                }
             }
         }
         if job.renderer == Renderer::Helm {
@@ -156,7 +158,7 @@ impl ManifestLoader<'_> {
             source.is_confidential = job.has_secret_values;
             // Several units can substitute their own variables into one build.
             let has_variables = !is_helm && source.text().contains("${");
-            let definition = job.definitions.first().filter(|_| has_variables);
+            let definition = if has_variables { job.definitions.first() } else { None };
             manifests
                 .push(self.add_generated_from(source.rendered(Arc::clone(&files)), definition));
         }
@@ -165,11 +167,18 @@ impl ManifestLoader<'_> {
     }
 
     fn find_output(&self, key: &OutputKey, job: &RenderJob, tree: &FileTree) -> Option<Rc<str>> {
+        if job.problem.is_some() {
+            return None;
+        }
         let cache = &self.cache;
+        if let Some(output) = cache.outputs.get(key) {
+            return Some(Rc::clone(output));
+        }
         // Probes and previews drop an output in order to render it again.
-        let renderer = self.renderer().filter(|_| cache.probe.is_none() && cache.preview.is_none());
-        let output = cache.outputs.get(key).cloned().or_else(|| renderer?.recall(job, tree));
-        output.filter(|_| job.problem.is_none())
+        if cache.probe.is_some() || cache.preview.is_some() {
+            return None;
+        }
+        self.renderer()?.recall(job, tree)
     }
 
     fn identify_output(&self, tree: &FileTree, job: &RenderJob) -> OutputKey {

@@ -56,7 +56,7 @@ pub(crate) struct Revision<'a> {
 impl<'a> Revision<'a> {
     /// The prefix of displayed file names. The head has none.
     fn label(self) -> Option<&'a str> {
-        self.tree.label.as_deref().filter(|_| !self.is_head)
+        if self.is_head { None } else { self.tree.label.as_deref() }
     }
 
     pub(crate) fn side(self) -> Side {
@@ -120,8 +120,10 @@ impl<'a> ManifestLoader<'a> {
 
     /// Returns the head or the base itself, even if a deployer reads another tree in its place.
     fn unpin(&self, revision: Revision<'_>) -> Revision<'a> {
-        let base = self.base_revision().filter(|_| !revision.is_head);
-        base.unwrap_or(self.head_revision())
+        match self.base_revision() {
+            Some(base) if !revision.is_head => base,
+            _ => self.head_revision(),
+        }
     }
 
     fn is_pinned(&self, revision: Revision<'_>) -> bool {

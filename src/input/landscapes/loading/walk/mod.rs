@@ -248,7 +248,8 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
         }
         for mut unit in units {
             self.landscape = unit.landscape.clone().or_else(|| pending.landscape.clone());
-            if let Some(name) = self.landscape.as_ref().filter(|_| self.loader.cache.is_discovering)
+            if let Some(name) = &self.landscape
+                && self.loader.cache.is_discovering
             {
                 self.loader.cache.landscape = landscape_name(name);
             }
@@ -262,9 +263,13 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
     fn list_origins(&self, pending: &PendingObject) -> Vec<String> {
         let sources = &self.loader.sources;
         let head = self.loader.head;
-        let files = sources.get(pending.place.file).rendered_from();
-        let files = files.filter(|_| pending.definition.kind.deployer().has_destinations());
-        let paths = files.into_iter().flatten().map(|file| sources.get(*file).path());
+        let Some(files) = sources.get(pending.place.file).rendered_from() else {
+            return Vec::new();
+        };
+        if !pending.definition.kind.deployer().has_destinations() {
+            return Vec::new();
+        }
+        let paths = files.iter().map(|file| sources.get(*file).path());
         let mut paths: Vec<String> =
             paths.filter_map(|path| head.relative_path(Path::new(path))).collect();
         paths.retain(|path| {
@@ -309,15 +314,15 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
         let Batch { manifests, children } = self.collect(output.manifests, &inputs);
         let mut outlines = manifests.iter().map(|manifest| self.loader.outline(*manifest));
         unit.apply.prunes &=
-            unit.policy.prunes_everything() || outlines.any(|found| !found.is_empty());
+            unit.policy.prunes_everything() || outlines.any(|outline| !outline.is_empty());
         for manifest in &manifests {
             let text = self.loader.sources.get(manifest.file).text();
-            let secrets = output.withheld.get(&manifest.file).filter(|_| {
-                contains_gardener_objects(text)
+            if let Some(names) = output.withheld.get(&manifest.file)
+                && let Some(variables) = &unit.variables
+                && (contains_gardener_objects(text)
                     || !children.is_empty()
-                        && parse_documents(text).iter().any(|object| children.contains(object))
-            });
-            if let Some((names, variables)) = secrets.zip(unit.variables.as_ref()) {
+                        && parse_documents(text).iter().any(|object| children.contains(object)))
+            {
                 unit.gaps.extend(list_secret_gaps(names, variables));
             }
             for document in self.loader.outline(*manifest).iter() {
@@ -387,8 +392,8 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
         let tree = self.revision.tree;
         let inventory = self.inventory;
         self.store(object, inputs);
-        let mut definition =
-            Definition::from_object("", object).filter(|found| found.kind.is_rendered())?;
+        let mut definition = Definition::from_object("", object)
+            .filter(|definition| definition.kind.is_rendered())?;
         let suppliers =
             inventory.suppliers.deployers.iter().filter(|written| {
                 written.kind == definition.kind && written.name == definition.name

@@ -405,12 +405,14 @@ impl SourceInventory {
 
     /// Returns an unrelated chart that a file is named after, and that names all of its keys.
     pub(crate) fn find_namesake_chart(&self, file: &ValuesFile) -> Option<&Chart> {
+        if self.find_chart(&file.path).is_some() {
+            return None;
+        }
         let words = file.path.split(['/', '.']);
         let words: Vec<&str> = words
             .map(|word| word.trim_end_matches("-values").trim_start_matches("values-"))
             .collect();
-        let charts = self.all_charts.values().filter(|_| self.find_chart(&file.path).is_none());
-        charts.map(Rc::as_ref).find(|chart| {
+        self.all_charts.values().map(Rc::as_ref).find(|chart| {
             let name = split_path(&chart.directory).1;
             words.contains(&name)
                 && !self.gardener_chart_names.contains(name)

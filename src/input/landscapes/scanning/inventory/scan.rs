@@ -129,7 +129,9 @@ impl Scanner<'_> {
             let written = summary.deployers.iter();
             definitions.extend(
                 written
-                    .filter(|own| !(is_template && own.kind.deployer().has_destinations()))
+                    .filter(|definition| {
+                        !(is_template && definition.kind.deployer().has_destinations())
+                    })
                     .cloned(),
             );
             sources.extend(summary.sources.iter().map(|source| (file, source.clone())));
@@ -166,7 +168,7 @@ impl Scanner<'_> {
         let inventory = &mut part.inventory;
         for mut definition in definitions {
             let is_missing = definition.targets.iter().all(|path| !tree.has_files_in(path));
-            let missing = definition.targets.first().filter(|_| is_missing).cloned();
+            let missing = if is_missing { definition.targets.first().cloned() } else { None };
             definition.resolve(&inventory.create_context(tree, self.origin, self.renderer));
             if definition.obstacle.is_some() {
                 inventory.obstructed.push(definition.clone());
@@ -174,7 +176,9 @@ impl Scanner<'_> {
             for target in &definition.foreign_targets {
                 inventory.foreign_targets.insert(target.clone(), definition.describe());
             }
-            if let Some(target) = missing.filter(|_| definition.targets.is_empty()) {
+            if let Some(target) = missing
+                && definition.targets.is_empty()
+            {
                 let key = (definition.kind, definition.name.clone(), definition.file.clone());
                 inventory.missing_targets.insert(key, target);
             }
@@ -240,10 +244,13 @@ fn complete_patches(
             patch.targets.extend_from_slice(&other.targets);
             patch.remotes.extend_from_slice(&other.remotes);
         }
-        let owner = kustomizations.get(split_path(&patch.file).0).filter(|_| patch.name.is_empty());
-        for file in owner.iter().flat_map(|owner| &owner.resources) {
-            for other in by_file.get(&(patch.kind, file.clone())).into_iter().flatten() {
-                patch.targets.extend_from_slice(&other.targets);
+        if patch.name.is_empty()
+            && let Some(owner) = kustomizations.get(split_path(&patch.file).0)
+        {
+            for file in &owner.resources {
+                for other in by_file.get(&(patch.kind, file.clone())).into_iter().flatten() {
+                    patch.targets.extend_from_slice(&other.targets);
+                }
             }
         }
     }

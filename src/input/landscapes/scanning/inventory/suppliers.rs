@@ -2,6 +2,8 @@
 
 use std::collections::BTreeSet;
 
+use serde_json::Value;
+
 use super::SourceInventory;
 use super::survey::list_values;
 use crate::analysis::landscape::{InputFile, parse_files};
@@ -87,19 +89,22 @@ impl SourceInventory {
         let names = &followed.names;
         let mut files = followed.suppliers.files.clone();
         for deployer in &self.other_deployers {
-            let is_same = |known: &Definition| {
-                known.kind == deployer.kind
-                    && known.name == deployer.name
-                    && known.file == deployer.file
+            let is_same = |supplier: &Definition| {
+                supplier.kind == deployer.kind
+                    && supplier.name == deployer.name
+                    && supplier.file == deployer.file
             };
             if followed
                 .suppliers
                 .deployers
                 .iter()
-                .any(|known| is_same(known) && known.targets != deployer.targets)
+                .any(|supplier| is_same(supplier) && supplier.targets != deployer.targets)
             {
                 files.extend(deployer.targets.iter().map(|target| {
-                    self.kustomizations.get(target).map_or(target, |found| &found.file).clone()
+                    self.kustomizations
+                        .get(target)
+                        .map_or(target, |kustomization| &kustomization.file)
+                        .clone()
                 }));
             }
         }
@@ -161,6 +166,9 @@ impl SourceInventory {
         releases: impl Iterator<Item = &'d Definition>,
         names: &ReferencedNames,
     ) -> Vec<String> {
+        if names.is_empty() {
+            return Vec::new();
+        }
         let seen: BTreeSet<&String> = self
             .rendered_neighbors
             .iter()
@@ -168,7 +176,7 @@ impl SourceInventory {
             .map(|object| &object.file)
             .collect();
         let mut files = Vec::new();
-        for release in releases.filter(|_| !names.is_empty()) {
+        for release in releases {
             for chart in release.targets.iter().filter_map(|target| self.all_charts.get(target)) {
                 if !self.relevant.contains(&chart.file)
                     && !self.is_relevant(&chart.directory)
@@ -203,17 +211,7 @@ impl SourceInventory {
         if candidates.is_empty() {
             return false;
         }
-        let render = || {
-            let renderer = context.renderer.filter(|_| !release.is_fragment())?;
-            let mut objects = Vec::new();
-            for mut job in self.list_chart_jobs(release, chart, context)? {
-                job.omit_missing_dependencies(context.tree);
-                objects
-                    .extend(parse_documents(renderer.run(&mut job, context.tree).as_deref().ok()?));
-            }
-            Some(objects)
-        };
-        match render() {
+        match self.render_release_objects(context, chart, release) {
             Some(objects) => objects.iter().any(|object| {
                 is_wanted(string_at(object, "/kind"), string_at(object, "/metadata/name"), names)
             }),
@@ -221,6 +219,24 @@ impl SourceInventory {
                 .iter()
                 .any(|(_, name)| has(name) || may_be_deployed_as(&release.name, name)),
         }
+    }
+
+    fn render_release_objects(
+        &self,
+        context: &SourceContext<'_>,
+        chart: &Chart,
+        release: &Definition,
+    ) -> Option<Vec<Value>> {
+        if release.is_fragment() {
+            return None;
+        }
+        let renderer = context.renderer?;
+        let mut objects = Vec::new();
+        for mut job in self.list_chart_jobs(release, chart, context)? {
+            job.omit_missing_dependencies(context.tree);
+            objects.extend(parse_documents(renderer.run(&mut job, context.tree).as_deref().ok()?));
+        }
+        Some(objects)
     }
 }
 

@@ -39,9 +39,10 @@ impl Survey<'_> {
                 Mentions::read_groups(&tree.read_lossy(path)).has_gardener_group
             }
         });
-        let Some(renderer) = self.context.renderer.filter(|_| is_changed || has_group) else {
+        if !is_changed && !has_group {
             return;
-        };
+        }
+        let Some(renderer) = self.context.renderer else { return };
         let directory = kustomization.directory();
         let mut job =
             RenderJob::kustomize_offline(tree, directory, BTreeMap::new(), renderer.options);
@@ -52,8 +53,11 @@ impl Survey<'_> {
                     self.findings.producers.builds.insert(file.clone());
                 }
                 let mut objects = parse_with_implied_objects(&output);
-                objects.retain(|object| !self.definitions.iter().any(|own| *own.object == *object));
-                let patched = objects.iter().filter_map(|own| Definition::from_object(&file, own));
+                objects.retain(|object| {
+                    !self.definitions.iter().any(|definition| *definition.object == *object)
+                });
+                let patched =
+                    objects.iter().filter_map(|object| Definition::from_object(&file, object));
                 self.add_definitions(patched.collect());
             }
             Err(reason) if is_changed && has_group => {

@@ -144,7 +144,7 @@ impl ChartOutput {
     }
 
     fn has_applications(&self) -> bool {
-        self.definitions.iter().any(|found| found.kind.deployer().has_destinations())
+        self.definitions.iter().any(|definition| definition.kind.deployer().has_destinations())
     }
 
     /// Whether other values may yield Applications.

@@ -35,7 +35,7 @@ pub(super) fn follow_releases(surveys: &mut [Survey<'_>], mut includes_written: 
             for definition in written.iter().chain(&pending) {
                 survey.list_releases(definition, &mut releases);
             }
-            survey.findings.jobs.extend(releases.iter().map(|found| found.fingerprint.clone()));
+            survey.findings.jobs.extend(releases.iter().map(|release| release.fingerprint.clone()));
             batches.push(releases);
         }
         for (index, releases) in batches.into_iter().enumerate() {
@@ -148,8 +148,9 @@ impl Survey<'_> {
         {
             findings.deployer_charts.undetermined.insert(directory.clone());
         }
-        if let Some(reason) =
-            output.failure.take().filter(|_| is_changed && mentions.may_lead_to_objects())
+        if let Some(reason) = output.failure.take()
+            && is_changed
+            && mentions.may_lead_to_objects()
         {
             if is_new {
                 inputs.extend(definition.source_files.iter().chain([&definition.file]).cloned());

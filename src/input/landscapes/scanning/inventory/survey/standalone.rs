@@ -184,17 +184,20 @@ impl Survey<'_> {
         });
         let mut failure = defaults.failure.clone();
         let mut found = Vec::new();
-        for LooseValues { file, mentions: own } in files.iter().take(MAX_TRIALS).copied() {
-            if is_producer && !is_application_chart && !own.has_deployer_group {
+        for LooseValues { file, mentions: file_mentions } in files.iter().take(MAX_TRIALS).copied()
+        {
+            if is_producer && !is_application_chart && !file_mentions.has_deployer_group {
                 continue;
             }
             let mut output =
                 self.render_chart(chart, chart.create_job(tree, vec![file.path.clone()]));
             is_producer |= output.has_gardener_objects;
-            failure = failure.filter(|_| output.failure.is_some());
-            output
-                .definitions
-                .retain(|other| defaults.definitions.iter().all(|own| own.object != other.object));
+            if output.failure.is_none() {
+                failure = None;
+            }
+            output.definitions.retain(|other| {
+                defaults.definitions.iter().all(|default| default.object != other.object)
+            });
             found.append(&mut output.definitions);
         }
         let findings = &mut self.findings;
@@ -209,7 +212,10 @@ impl Survey<'_> {
         {
             findings.deployer_charts.undetermined.insert(directory.clone());
         }
-        if let Some(reason) = failure.filter(|_| is_changed && mentions.may_lead_to_objects()) {
+        if let Some(reason) = failure
+            && is_changed
+            && mentions.may_lead_to_objects()
+        {
             let inputs = chart.inputs.clone();
             findings.unrendered.push(UnrenderedSource { file: chart.file.clone(), inputs, reason });
         }
