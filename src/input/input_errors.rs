@@ -116,8 +116,10 @@ pub(crate) fn explain_unusable(
     errors: &ProfileErrors,
     sources: &Sources,
 ) -> Option<String> {
-    let (item, path) =
-        profile.find_unreadable(SHOOT_RELEVANT_FIELDS).filter(|_| !errors.is_complete)?;
+    if errors.is_complete {
+        return None;
+    }
+    let (item, path) = profile.find_unreadable(SHOOT_RELEVANT_FIELDS)?;
     Some(describe_uncertainty(&Uncertainty::UnreadableField(item, path), sources))
 }
 

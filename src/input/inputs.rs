@@ -124,7 +124,8 @@ pub(crate) fn find_files(
     let mut search = FileSearch {
         is_wanted: |root, path| {
             let mut names = path.strip_prefix(root).unwrap_or(path).iter();
-            let is_git = |name: &std::ffi::OsStr| GIT_FILES.iter().any(|own| name == *own);
+            let is_git =
+                |name: &std::ffi::OsStr| GIT_FILES.iter().any(|git_file| name == *git_file);
             (path.is_symlink() || !path.is_dir()) && !names.any(is_git)
         },
         ..FileSearch::new(true, &exclude)

@@ -22,7 +22,7 @@ pub(crate) fn list_saved_reports(tree: &FileTree, base: &FileTree) -> Vec<String
 
 pub(crate) fn is_saved_report(path: &Path, max_size: u64) -> bool {
     let is_readable = path.metadata().is_ok_and(|file| file.is_file() && file.len() <= max_size);
-    let bytes = is_readable.then(|| fs::read(path).ok()).flatten();
+    let bytes = if is_readable { fs::read(path).ok() } else { None };
     let Some(text) = bytes.and_then(|bytes| decode_text(bytes).ok()) else {
         return false;
     };

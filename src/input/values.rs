@@ -342,7 +342,8 @@ impl ImageSelector {
     pub(crate) fn versions(images: &[Self], shared: &[VersionPattern]) -> Vec<VersionPattern> {
         let mut versions = shared.to_vec();
         if images.iter().any(|image| image.version.is_some()) {
-            let any_version = VersionPattern::parse("*").ok().filter(|_| shared.is_empty());
+            let any_version =
+                if shared.is_empty() { VersionPattern::parse("*").ok() } else { None };
             versions.extend(images.iter().filter_map(|image| {
                 let version = image.version.as_ref().or(any_version.as_ref())?;
                 Some(version.clone().for_image(image.name.clone()))

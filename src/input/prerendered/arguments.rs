@@ -25,8 +25,8 @@ pub(crate) fn parse_rendered_paths(
     let mut outputs = pairs.collect::<CliResult<Vec<_>>>()?;
     let selected = reader.options().landscapes.landscape.as_ref();
     let configured: Vec<String> =
-        reader.landscapes().iter().map(|item| item.name.clone()).collect();
-    let only = configured.first().filter(|_| configured.len() == 1);
+        reader.landscapes().iter().map(|landscape| landscape.name.clone()).collect();
+    let only = if configured.len() == 1 { configured.first() } else { None };
     let is_name_needed =
         !configured.is_empty() || outputs.iter().any(|paths| paths.landscape.is_some());
     for paths in outputs.iter_mut().filter(|paths| paths.landscape.is_none()) {

@@ -49,7 +49,7 @@ impl OutputListing {
     }
 
     fn add_by_contents(&mut self, name: String, path: &Path, limit: u64) {
-        let bytes = path.is_file().then(|| inputs::read_path(path, limit).ok()).flatten();
+        let bytes = if path.is_file() { inputs::read_path(path, limit).ok() } else { None };
         match bytes.clone().and_then(|bytes| yaml::decode_text(bytes).ok()) {
             Some(text) if !text.contains(GROUP) && !text.contains('\0') => {}
             // A file with another extension may be a log or a script that only quotes an object.
@@ -64,7 +64,7 @@ impl OutputListing {
     /// Lists the skipped files whose contents the `other` side does not have.
     pub(super) fn list_unread_changes(&self, other: &Self) -> Vec<ChangedFile> {
         let is_changed = |file: &&SkippedFile| {
-            file.bytes.is_none() || other.skipped.iter().all(|known| known.bytes != file.bytes)
+            file.bytes.is_none() || other.skipped.iter().all(|skipped| skipped.bytes != file.bytes)
         };
         let describe = |file: &SkippedFile| {
             let problem = "may contain Gardener objects, but cannot be read as YAML or JSON";

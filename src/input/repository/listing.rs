@@ -128,8 +128,9 @@ impl<'a> WorkTreeListing<'a> {
 
 /// Returns the checkout that has `commit` of the submodule at `path`, which may have moved since.
 fn find_submodule(repository: &Repository, path: &str, commit: &str) -> Option<Repository> {
-    let open =
-        |path: &str| repository.submodule(path).filter(|found| found.resolve(commit).is_ok());
+    let open = |path: &str| {
+        repository.submodule(path).filter(|submodule| submodule.resolve(commit).is_ok())
+    };
     open(path).or_else(|| {
         let index = repository.text(&["ls-files", "--stage", "-z"]).ok()?;
         let mut submodules =

@@ -61,7 +61,10 @@ pub(super) fn load_catalogs(
 ) -> CliResult<()> {
     let is_required = request.machine_catalogs.is_some();
     let is_wanted = !files.is_empty() && (is_required || request.consults_catalogs);
-    let Some(first) = landscapes.first().filter(|_| is_wanted) else {
+    if !is_wanted {
+        return Ok(());
+    }
+    let Some(first) = landscapes.first() else {
         return Ok(());
     };
     let catalogs = match read_catalogs(files, first, io) {

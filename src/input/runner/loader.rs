@@ -212,8 +212,10 @@ impl<'a> Loader<'a> {
             memory::ensure_available(sizes.sum(), request.memory_factor)
                 .map_err(CliError::operation)?;
         }
-        for loaded in landscapes.iter_mut().filter(|_| request.reads_examples) {
-            convert_examples(loaded, io);
+        if request.reads_examples {
+            for loaded in &mut landscapes {
+                convert_examples(loaded, io);
+            }
         }
         if let Some(loaded) = landscapes.first() {
             review_named_files(loaded, request, io)?;
@@ -238,7 +240,9 @@ impl<'a> Loader<'a> {
                 .err();
             error.is_none()
         });
-        if let Some(error) = error.filter(|_| landscapes.is_empty()) {
+        if let Some(error) = error
+            && landscapes.is_empty()
+        {
             return Err(error);
         }
         if !request.old.is_empty() {

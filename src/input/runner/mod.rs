@@ -180,7 +180,9 @@ impl LoadedInputs<'_> {
     fn imply_apply_mode(&mut self, manifests: &LandscapeManifests) {
         self.sources.units = Arc::clone(&manifests.units);
         let deployment = self.sources.deployment_mut();
-        if let Some(mode) = manifests.apply_mode.filter(|_| deployment.is_apply_mode_assumed) {
+        if let Some(mode) = manifests.apply_mode
+            && deployment.is_apply_mode_assumed
+        {
             deployment.apply_mode = mode;
             deployment.is_apply_mode_assumed = false;
         }
@@ -356,7 +358,9 @@ pub(crate) fn run_all(
         landscapes[0].print_catalog_warnings(&catalogs, io);
         if request.reports_coverage {
             landscapes.iter().for_each(|loaded| loaded.report_coverage(request, io));
-            if let Some(line) = catalogs.coverage.filter(|_| request.rules.is_some()) {
+            if let Some(line) = catalogs.coverage
+                && request.rules.is_some()
+            {
                 io.complain(&line);
             }
         }

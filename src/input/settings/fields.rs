@@ -17,13 +17,13 @@ pub(crate) fn configure_fields(
     let mut declared = Vec::new();
     if let Some(config) = config {
         declared.clone_from(&config.file.extra_fields);
-        if let Some(own) =
-            config.file.landscapes.iter().find(|own| landscape == Some(own.name.as_str()))
+        if let Some(entry) =
+            config.file.landscapes.iter().find(|entry| landscape == Some(entry.name.as_str()))
         {
-            declared.extend_from_slice(&own.extra_fields);
+            declared.extend_from_slice(&entry.extra_fields);
         }
     }
-    let context = context.iter().filter(|_| !old.is_empty());
+    let context: &[InputFile] = if old.is_empty() { &[] } else { context };
     let base: Vec<_> = old.iter().chain(context).map(|input| input.file).collect();
     sources.set_field_evidence(declared, &base, scan_text);
 }

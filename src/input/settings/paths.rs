@@ -21,15 +21,7 @@ impl LoadedConfig {
     ) -> CliResult<()> {
         let mut file = self.file.clone();
         let cwd = io.cwd.clone();
-        let confine = |paths: &mut Vec<Spanned<String>>, is_overridden: bool| {
-            let is_outside = |path: &mut Spanned<String>| self.require_inside(path, &cwd).is_err();
-            let outside: Vec<_> = paths.extract_if(.., is_outside).collect();
-            if let Some(path) = outside.first().filter(|_| !is_overridden) {
-                self.require_inside(path, &cwd)?;
-            }
-            Ok::<_, CliError>(outside)
-        };
-        for path in confine(&mut file.general.with, !with.is_empty())? {
+        for path in self.remove_outside(&mut file.general.with, !with.is_empty(), &cwd)? {
             let absolute = identify_path(&cwd, self.dir.join(&path.value));
             if !with.iter().any(|flag| identify_path(&cwd, flag) == absolute) {
                 io.complain(&format!(
@@ -39,25 +31,34 @@ impl LoadedConfig {
                 ));
             }
         }
-        let names: Vec<String> = file.landscapes.iter().map(|item| item.name.clone()).collect();
-        let is_overridden = |landscape: &String| {
-            let applies = |flag: &PathBuf| {
-                let binding = flag.to_str().and_then(|flag| flag.split_once('='));
-                binding
-                    .is_none_or(|(name, _)| name == landscape || !names.iter().any(|n| n == name))
-            };
-            let selected = args.landscapes.landscape.as_ref();
-            args.stored.live
-                || args.stored.stored.iter().any(applies)
-                || selected.is_some_and(|selected| selected != landscape)
-        };
+        let names: Vec<String> =
+            file.landscapes.iter().map(|landscape| landscape.name.clone()).collect();
         let has_flag = args.stored.live || !args.stored.stored.is_empty();
-        confine(&mut file.stored, has_flag && names.iter().all(is_overridden))?;
+        let is_overridden =
+            has_flag && names.iter().all(|name| overrides_stored(args, name, &names));
+        self.remove_outside(&mut file.stored, is_overridden, &cwd)?;
         for landscape in &mut file.landscapes {
-            confine(&mut landscape.stored, is_overridden(&landscape.name))?;
+            let is_overridden = overrides_stored(args, &landscape.name, &names);
+            self.remove_outside(&mut landscape.stored, is_overridden, &cwd)?;
         }
         self.file = file;
         Ok(())
+    }
+
+    /// Removes and returns the paths outside the repository. Fails if there is one, unless a flag
+    /// overrides the setting.
+    fn remove_outside(
+        &self,
+        paths: &mut Vec<Spanned<String>>,
+        is_overridden: bool,
+        cwd: &Path,
+    ) -> CliResult<Vec<Spanned<String>>> {
+        let outside: Vec<_> =
+            paths.extract_if(.., |path| self.require_inside(path, cwd).is_err()).collect();
+        if !is_overridden && let Some(path) = outside.first() {
+            self.require_inside(path, cwd)?;
+        }
+        Ok(outside)
     }
 
     /// Fails if the `baseline` setting names a path outside the repository.
@@ -97,4 +98,19 @@ impl LoadedConfig {
             CliError::Config(format!("{name}: cannot read `{}`: {error}", path.value))
         })
     }
+}
+
+/// Returns whether the flags replace the `stored` setting of `landscape`, or select another
+/// landscape. `names` lists all configured landscapes.
+fn overrides_stored(args: &InputArgs, landscape: &str, names: &[String]) -> bool {
+    let applies = |flag: &PathBuf| {
+        let binding = flag.to_str().and_then(|flag| flag.split_once('='));
+        binding.is_none_or(|(name, _)| {
+            name == landscape || !names.iter().any(|configured| configured == name)
+        })
+    };
+    let selected = args.landscapes.landscape.as_deref();
+    args.stored.live
+        || args.stored.stored.iter().any(applies)
+        || selected.is_some_and(|selected| selected != landscape)
 }

@@ -41,8 +41,10 @@ pub(super) fn load_stored_objects(
     named: NamedPaths,
     io: &mut Io<'_>,
 ) -> CliResult<()> {
-    for loaded in landscapes.iter().filter(|_| command.needs_shoots) {
-        reject_failure_status(loaded, command.validates_files)?;
+    if command.needs_shoots {
+        for loaded in &*landscapes {
+            reject_failure_status(loaded, command.validates_files)?;
+        }
     }
     let requests = &reader.exports().requests;
     let finds_export =

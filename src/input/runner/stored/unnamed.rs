@@ -11,8 +11,8 @@ pub(super) fn reject_failure_status(
     loaded: &LoadedInputs<'_>,
     validates_files: bool,
 ) -> CliResult<()> {
-    let primary = loaded.primary.iter().filter(|_| !validates_files);
-    for input in primary.chain(&loaded.context) {
+    let primary = if validates_files { &[][..] } else { &loaded.primary[..] };
+    for input in primary.iter().chain(&loaded.context) {
         let source = loaded.sources.get(input.file);
         let mut text = source.text().as_bytes();
         if memchr::memmem::find(text, b"Failure").is_none() {
