@@ -11,6 +11,10 @@ on:
 
 permissions: {}
 
+env:
+  # Each build starts cold, where incremental compilation only costs time.
+  CARGO_INCREMENTAL: "0"
+
 concurrency:
   # Avoid `github.workflow`: in a called workflow it is the caller's name, so a release would wait for itself.
   group: ci-${{ github.ref }}
