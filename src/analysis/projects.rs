@@ -49,7 +49,10 @@ impl Projects {
         let type_field = |name| string_field(tree, node, name).or(string_field(tree, root, name));
         let is_project = matches!(type_field("kind"), Some("Project" | "ProjectList"))
             && type_field("apiVersion").is_some_and(|version| version.starts_with(GROUP));
-        let Some(name) = string_at(tree, node, &["metadata", "name"]).filter(|_| is_project) else {
+        if !is_project {
+            return;
+        }
+        let Some(name) = string_at(tree, node, &["metadata", "name"]) else {
             return;
         };
         let namespace = string_at(tree, node, &["spec", "namespace"])

@@ -258,15 +258,20 @@ fn is_equal(old: Cursor<'_>, new: Cursor<'_>) -> bool {
             let before = old_tree.items(old_node);
             let after = new_tree.items(new_node);
             before.len() == after.len()
-                && before.iter().zip(after).all(|(a, b)| is_equal(old.item(*a), new.item(*b)))
+                && before.iter().zip(after).all(|(old_child, new_child)| {
+                    is_equal(old.item(*old_child), new.item(*new_child))
+                })
         }
         (NodeValue::Mapping, NodeValue::Mapping) => {
             let before = old_tree.entries(old_node);
             let after = new_tree.entries(new_node);
             before.len() == after.len()
-                && before.zip(after).all(|(a, b)| {
-                    old_tree.key(a.key) == new_tree.key(b.key)
-                        && is_equal(old.entry(a.key, a.value), new.entry(b.key, b.value))
+                && before.zip(after).all(|(old_child, new_child)| {
+                    old_tree.key(old_child.key) == new_tree.key(new_child.key)
+                        && is_equal(
+                            old.entry(old_child.key, old_child.value),
+                            new.entry(new_child.key, new_child.value),
+                        )
                 })
         }
         // An unquoted version is read as it is spelled.

@@ -220,18 +220,18 @@ impl<'a> PoolComparison<'_, 'a> {
         if self.old.images.get(self.previous)?.iter().any(|known| known.fields() == Some(fields)) {
             return None;
         }
-        let own = self.new.cluster.pools.get(self.pool)?.architecture;
+        let pool_architecture = self.new.cluster.pools.get(self.pool)?.architecture;
         let named = fields.iter().find_map(|(_, reference)| find_named_architecture(reference));
         let architecture = match named {
-            Some(name) if name == own => return None,
+            Some(name) if name == pool_architecture => return None,
             Some(name) => ImageArchitecture::Known(name),
             None => {
                 let mapped = self.forecasters.new.list_architectures(fields);
-                let other = mapped.into_iter().find(|name| *name != own)?;
+                let other = mapped.into_iter().find(|name| *name != pool_architecture)?;
                 let known = self.forecasters.old.list_architectures(fields);
                 if known.is_empty() {
                     ImageArchitecture::Shared(other)
-                } else if known.iter().any(|name| *name != own) {
+                } else if known.iter().any(|name| *name != pool_architecture) {
                     ImageArchitecture::Known(other)
                 } else {
                     // An image that was in use for this architecture alone is right for it.

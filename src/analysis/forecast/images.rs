@@ -57,7 +57,7 @@ impl<'a> SelectedImage<'a> {
 
     /// Whether both are known to have the same provider image and networking.
     pub(crate) fn has_same_build(&self, other: &SelectedImage<'_>) -> bool {
-        self.setup().zip(other.setup()).is_some_and(|(own, other)| own.has_same_build(other))
+        self.setup().zip(other.setup()).is_some_and(|(setup, other)| setup.has_same_build(other))
     }
 
     /// Why there is no provider image, if that is certain.

@@ -9,7 +9,7 @@ use super::steps::{Component, UpdateStep};
 use super::{Forecast, Forecaster};
 use crate::base::model::time::Time;
 use crate::base::pool::impl_detach;
-use crate::gardener::maintenance::{Cluster, UpdateCause};
+use crate::gardener::maintenance::Cluster;
 use crate::gardener::shoot::ImageVersion;
 
 /// How a change alters the forecast of a Shoot.
@@ -67,9 +67,12 @@ impl<'a> Forecast<'a> {
     fn list_updates(&self, component: Component) -> Vec<ScheduledUpdate<'a>> {
         let mut updates: Vec<ScheduledUpdate<'a>> = Vec::new();
         for step in self.list_steps(component) {
-            let Some(to) = step.target().filter(|_| !step.fails()) else {
+            let Some(to) = step.target() else {
                 continue;
             };
+            if step.fails() {
+                continue;
+            }
             let date = step.window.simulated.date;
             match updates.last_mut().filter(|last| last.date == date) {
                 Some(last) => {
@@ -193,6 +196,6 @@ impl<'a> Forecaster<'_, 'a> {
             rejections: Vec::new(),
         };
         let step = UpdateStep::find(&window, component)?;
-        step.target().filter(|_| step.outcome.cause().is_some_and(UpdateCause::forces))
+        if step.is_forced() { step.target() } else { None }
     }
 }

@@ -123,7 +123,7 @@ impl<'a> NextWindow<'_, 'a> {
         Some(UpdateChange {
             component,
             from: component.find_version(&self.window.simulated.cluster)?,
-            conflict: conflict.filter(|_| after == Some(NextUpdate::Rejected)),
+            conflict: if after == Some(NextUpdate::Rejected) { conflict } else { None },
             old: before,
             new: after,
         })

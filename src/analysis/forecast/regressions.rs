@@ -41,7 +41,7 @@ impl<'f, 'a> ForecastComparison<'f, 'a> {
             let version = component.find_version(cluster);
             let is_covered =
                 component.pool().is_some() && version == Some(("", cluster.kubernetes));
-            if let Some(previous) = self.find_previous(component).filter(|_| !is_covered) {
+            if !is_covered && let Some(previous) = self.find_previous(component) {
                 let steps =
                     Revisions::new(self.old.list_steps(previous), self.new.list_steps(component));
                 self.compare_failures(component, &steps);
@@ -251,7 +251,8 @@ impl<'f, 'a> ForecastComparison<'f, 'a> {
             let date = step.window.simulated.date;
             let earlier = || old.iter().filter(|known| known.time() <= step.time());
             if let Some(&first) = position.checked_sub(1).and_then(|previous| new.get(previous))
-                && let Some(target) = step.target().filter(|_| is_consecutive(first, step))
+                && let Some(target) = step.target()
+                && is_consecutive(first, step)
                 && !old.windows(2).any(|pair| {
                     is_consecutive(pair[0], pair[1]) && pair[1].reached_minor() == minor
                 })

@@ -90,7 +90,10 @@ impl<'t> Landscape<'t> {
             let item = &self.items[*position];
             others().any(|other| other.is_equivalent(item))
         });
-        let only = copies.next().filter(|_| copies.next().is_none())?;
+        let only = copies.next()?;
+        if copies.next().is_some() {
+            return None;
+        }
         let source = self.items[only].source;
         let is_separate = others().any(|other| source.is_searched_with(other.source));
         let is_elsewhere = || {

@@ -75,10 +75,10 @@ fn mentions_group(text: &str, top_level_only: bool) -> bool {
     let mut checked = 0;
     let mut first = false;
     memmem::find_iter(text.as_bytes(), GROUP).any(|offset| {
-        let own = !text[..offset].ends_with(|before: char| {
+        let starts_word = !text[..offset].ends_with(|before: char| {
             before.is_ascii_alphanumeric() || matches!(before, '.' | '-')
         });
-        if !own || !text[offset + GROUP.len()..].starts_with("/v") {
+        if !starts_word || !text[offset + GROUP.len()..].starts_with("/v") {
             return false;
         }
         // Check each line once, to stay linear when it mentions the group many times.
@@ -100,7 +100,7 @@ fn is_supported_kind(kind: &str) -> bool {
 fn mentions_kind(text: &str, top_level_only: bool, is_match: impl Fn(&str) -> bool) -> bool {
     memmem::find_iter(text.as_bytes(), "kind").any(|offset| {
         let before = text[..offset].trim_end_matches(['"', '\'', '{']);
-        let own = !before.ends_with(|before: char| before.is_ascii_alphanumeric());
+        let starts_word = !before.ends_with(|before: char| before.is_ascii_alphanumeric());
         let first = before.is_empty() || before.ends_with(['\n', '\r']);
         let blank = [' ', '\t'];
         let rest =
@@ -111,7 +111,9 @@ fn mentions_kind(text: &str, top_level_only: bool, is_match: impl Fn(&str) -> bo
         let value = value.trim_start_matches(blank).trim_start_matches(['"', '\'']);
         let word =
             &value[..value.find(|c: char| !c.is_ascii_alphanumeric()).unwrap_or(value.len())];
-        own && (first || !top_level_only) && is_match(word.strip_suffix("List").unwrap_or(word))
+        starts_word
+            && (first || !top_level_only)
+            && is_match(word.strip_suffix("List").unwrap_or(word))
     })
 }
 

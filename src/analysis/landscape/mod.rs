@@ -345,7 +345,10 @@ pub fn parse_files<'s>(sources: &'s Sources, inputs: &[InputFile]) -> Vec<Parsed
         let listed = kustomize::listed_patches(file.source.path(), file.text, &file.documents);
         patches.extend(listed.into_iter().map(|patch| (patch, file.source.name())));
     }
-    for file in files.iter_mut().filter(|_| !patches.is_empty()) {
+    if patches.is_empty() {
+        return files;
+    }
+    for file in &mut files {
         if let Some(by) = patches.get(&kustomize::normalize_path(file.source.path())) {
             file.patch_of = Some((*by).to_owned());
         }
@@ -605,7 +608,7 @@ impl<'t> Landscape<'t> {
         };
         let is_single_file =
             self.items.first().map(|item| item.file) == self.items.last().map(|item| item.file);
-        self.items.get(*only).filter(|_| is_single_file)
+        if is_single_file { self.items.get(*only) } else { None }
     }
 }
 

@@ -47,7 +47,10 @@ fn find_manifest_key(text: &str, from: usize, to: usize, column_at_most: usize) 
                 .is_some_and(|rest| rest.trim_start_matches(['"', '\'', ' ']).starts_with(':'))
         });
         let offset = start + indent + before;
-        if let Some(name) = name_in_line.filter(|_| indent <= column_at_most && offset >= from) {
+        if let Some(name) = name_in_line
+            && indent <= column_at_most
+            && offset >= from
+        {
             return Some(Span::new(offset, offset + name.len()));
         }
         start += line.len();

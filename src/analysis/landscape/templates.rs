@@ -123,15 +123,16 @@ pub(super) fn find_template(
         broken,
         more: 0,
     };
-    let own = || documents.iter().filter(|document| !foreign_documents.contains(&document.index));
-    let mut broken = own()
+    let candidates =
+        || documents.iter().filter(|document| !foreign_documents.contains(&document.index));
+    let mut broken = candidates()
         .filter(|document| is_broken(document))
         .filter_map(|document| Some(marked(find_marker(text, document)?, document, true)));
     if let Some(first) = broken.next() {
         let more = broken.count();
         return Some(UnrenderedTemplate { more, ..first });
     }
-    let objects = own().filter(|document| may_be_gardener_object(document, text));
+    let objects = candidates().filter(|document| may_be_gardener_object(document, text));
     let mut lines = objects.flat_map(|document| {
         list_markers(text, document).into_iter().map(move |marker| marked(marker, document, false))
     });

@@ -158,7 +158,8 @@ fn read_cpus(cell: &str) -> Option<Vec<u64>> {
     let measurement = Measurement::parse(cell)?;
     match measurement.unit {
         "m" => scale(&measurement, 1.0),
-        unit => scale(&measurement, 1000.0).filter(|_| is_count_of(unit, &Column::Cpu)),
+        unit if is_count_of(unit, &Column::Cpu) => scale(&measurement, 1000.0),
+        _ => None,
     }
 }
 

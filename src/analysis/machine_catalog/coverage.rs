@@ -75,12 +75,15 @@ pub(crate) fn index_hardware<'a>(
     item: &'a DecodedObject<'a>,
     snapshot: &Snapshot<'a>,
 ) -> Option<(&'a CloudProfile<'a>, HardwareIndex<'a>)> {
-    let own = item.body.profile()?;
+    let profile = item.body.profile()?;
     let Ok(parent) = snapshot.parent_of(item) else {
-        return Some((own, item.hardware(own))).filter(|_| !own.provider_type.is_empty());
+        if profile.provider_type.is_empty() {
+            return None;
+        }
+        return Some((profile, item.hardware(profile)));
     };
     let root = parent.item.body.profile()?;
-    Some((root, HardwareIndex::for_child(root, own, item.source.machine_catalogs.as_deref())))
+    Some((root, HardwareIndex::for_child(root, profile, item.source.machine_catalogs.as_deref())))
 }
 
 fn has_unreadable_fields(item: &DecodedObject<'_>) -> bool {
@@ -95,8 +98,8 @@ impl CatalogCoverage {
         let inputs = snapshot.input.items.len();
         self.is_uncertain |= snapshot.input.hides_objects;
         for (position, item) in snapshot.objects().iter().enumerate() {
-            if let Some(own) = item.body.profile() {
-                self.usage.add_definitions(own);
+            if let Some(profile) = item.body.profile() {
+                self.usage.add_definitions(profile);
             }
             if has_unreadable_fields(item)
                 || item.body.profile().is_some()
@@ -108,7 +111,9 @@ impl CatalogCoverage {
                 self.unreadable.extend((position < inputs).then(|| item.object.qualified()));
                 continue;
             }
-            let Some(own) = item.body.profile().filter(|own| !own.machine_types.is_empty()) else {
+            let Some(profile) =
+                item.body.profile().filter(|profile| !profile.machine_types.is_empty())
+            else {
                 continue;
             };
             self.has_profiles = true;
@@ -131,13 +136,13 @@ impl CatalogCoverage {
                 self.uncovered.insert(item.object.qualified());
                 continue;
             };
-            self.ignored_facts.add_profile(&index, &own.machine_types);
+            self.ignored_facts.add_profile(&index, &profile.machine_types);
             if !selection.shows(self.rule, item.file) {
                 self.disabled.insert(item.object.qualified());
                 continue;
             }
             for machine_type in
-                own.machine_types.iter().filter(|machine| *machine.usable != Some(false))
+                profile.machine_types.iter().filter(|machine| *machine.usable != Some(false))
             {
                 self.add_machine_type(machine_type, root, &index);
             }
@@ -176,7 +181,7 @@ impl CatalogCoverage {
                 let unmapped = definition
                     .values
                     .iter()
-                    .filter(|value| mapping.values.iter().all(|(own, _)| own != value.value));
+                    .filter(|value| mapping.values.iter().all(|(mapped, _)| mapped != value.value));
                 gaps.extend(unmapped.map(|value| format!("{name}={}", value.value)));
             }
         }

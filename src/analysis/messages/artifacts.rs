@@ -131,7 +131,10 @@ pub fn unreadable_lookup_field(profile: &EffectiveProfile<'_>) -> Option<FieldPa
         Some(artifacts) => artifacts.provider.lookup.is_known(),
         None => profile.profile.provider_type.is_empty(),
     };
-    let (_, path) = profile.unsettled(IMAGE_REFERENCE_FIELDS).filter(|_| supports_lookup)?;
+    if !supports_lookup {
+        return None;
+    }
+    let (_, path) = profile.unsettled(IMAGE_REFERENCE_FIELDS)?;
     Some(path)
 }
 

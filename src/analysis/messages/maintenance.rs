@@ -65,8 +65,9 @@ pub(crate) fn explain_missing_upgrade_path(
     excluded: Option<&ExcludedTargets<'_>>,
     names: QuoteStyle,
 ) -> String {
-    let Some(excluded) = excluded.filter(|_| problem != UpdateFailure::NotAVersion) else {
-        return describe_missing_upgrade_path(problem, names);
+    let excluded = match excluded {
+        Some(excluded) if problem != UpdateFailure::NotAVersion => excluded,
+        _ => return describe_missing_upgrade_path(problem, names),
     };
     let reasons = excluded.versions.iter();
     let reasons = reasons.map(|target| ((&target.exclusion, &target.unmet), target.version));
@@ -192,16 +193,16 @@ impl PoolContext<'_, '_> {
     }
 
     /// Explains why maintenance skips a version, as a predicate whose subject is the version. Set
-    /// `own` for the entry that the pool uses.
+    /// `is_in_use` for the entry that the pool uses.
     pub(crate) fn describe_exclusion(
         &self,
         removed: &CandidateExclusion<'_>,
-        own: bool,
+        is_in_use: bool,
         strategy: Strategy,
     ) -> String {
         match removed {
             CandidateExclusion::By(filter) => self.describe_filter(filter),
-            CandidateExclusion::Aside(CandidateSkipReason::Current) if own => {
+            CandidateExclusion::Aside(CandidateSkipReason::Current) if is_in_use => {
                 "is in use".to_owned()
             }
             CandidateExclusion::Aside(CandidateSkipReason::Current) => {

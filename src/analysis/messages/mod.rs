@@ -323,10 +323,11 @@ pub(crate) fn ask_to_select_profile(
     profiles: &[&DecodedObject<'_>],
     sources: &Sources,
 ) -> String {
-    let is_other = |a: &DecodedObject<'_>, b: &DecodedObject<'_>| {
-        a.object_id() != b.object_id() && a.key() == b.key()
+    let is_other = |first: &DecodedObject<'_>, second: &DecodedObject<'_>| {
+        first.object_id() != second.object_id() && first.key() == second.key()
     };
-    let pairs = || profiles.iter().flat_map(|a| profiles.iter().map(move |b| (*a, *b)));
+    let pairs =
+        || profiles.iter().flat_map(|first| profiles.iter().map(move |second| (*first, *second)));
     let is_duplicated_in_file = |item: &DecodedObject<'_>| {
         profiles.iter().any(|other| is_other(item, other) && other.file == item.file)
     };
@@ -342,7 +343,7 @@ pub(crate) fn ask_to_select_profile(
     let names: Vec<String> = profiles.iter().map(name).collect();
     let advice = if profiles.iter().any(|item| is_duplicated_in_file(item)) {
         "remove the duplicate profiles from the file"
-    } else if pairs().any(|(a, b)| is_other(a, b)) {
+    } else if pairs().any(|(first, second)| is_other(first, second)) {
         "pass only one of the files with --profile"
     } else if profiles.iter().any(|item| matches!(item.body, ObjectSpec::CloudProfile(_))) {
         "use --all-profiles, or select one with --profile-name"

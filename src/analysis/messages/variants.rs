@@ -13,7 +13,10 @@ pub(crate) fn is_hardware_variant(version: &str) -> bool {
     version.contains('-')
         && Version::parse(version).is_some_and(|parsed| {
             words(parsed.pre).any(|word| {
-                FAMILIAR.iter().flat_map(|own| own.words).any(|(known, _)| *known == word)
+                FAMILIAR
+                    .iter()
+                    .flat_map(|capability| capability.words)
+                    .any(|(known, _)| *known == word)
             })
         })
 }
@@ -26,8 +29,8 @@ pub(crate) fn suggest_migration(profile: &CloudProfile<'_>) -> Option<String> {
         return None;
     }
     profile.machine_images.iter().find_map(|image| {
-        let version =
-            image.versions.iter().map(|own| *own.version()).find(|own| is_hardware_variant(own))?;
+        let mut versions = image.versions.iter().map(|entry| *entry.version());
+        let version = versions.find(|version| is_hardware_variant(version))?;
         Some(format!(
             "`cpcap migrate --suggested FILE` turns a variant such as {} {version} into a flavor",
             *image.name

@@ -59,13 +59,13 @@ pub(crate) struct InputObject<'a> {
 
 /// Lists the objects of a file, including the items of Lists. A patch is no object.
 pub(crate) fn list_objects<'a>(file: &'a ParsedFile<'a>) -> impl Iterator<Item = InputObject<'a>> {
-    let documents = file.documents.iter().filter(|_| file.patch_of.is_none());
-    let roots = documents.filter_map(|document| Some((document, document.tree.root()?)));
+    let documents = if file.patch_of.is_none() { file.documents.as_slice() } else { &[] };
+    let roots = documents.iter().filter_map(|document| Some((document, document.tree.root()?)));
     roots.flat_map(move |(document, root)| {
         let tree = &document.tree;
         let cursor = move |node| Cursor::new(tree, file.text, node);
         let item_kind = cursor(root).field("kind").string().value.strip_suffix("List");
-        let items = item_kind.and_then(|_| tree.get(root, "items"));
+        let items = if item_kind.is_some() { tree.get(root, "items") } else { None };
         let items = items.map_or(&[][..], |entry| tree.items(entry.value));
         let nodes = items.iter().copied().chain(item_kind.is_none().then_some(root));
         nodes.filter_map(move |node| {
@@ -218,7 +218,7 @@ impl<'a> InputObject<'a> {
     pub(crate) fn provides_namespace(self, namespace: &str) -> bool {
         match (self.kind, literal(self.get("spec.namespace"))) {
             ("Namespace", _) => self.name == namespace,
-            (PROJECT, Some(own)) => own == namespace,
+            (PROJECT, Some(provided)) => provided == namespace,
             (PROJECT, None) => namespace.strip_prefix("garden-") == Some(self.name),
             _ => false,
         }
@@ -226,10 +226,10 @@ impl<'a> InputObject<'a> {
 
     /// Whether both are plain files in one directory.
     pub(crate) fn shares_directory(self, other: InputObject<'_>) -> bool {
-        let own = self.source.path();
+        let this = self.source.path();
         let other = other.source.path();
-        [own, other].into_iter().all(|path| strip_object_label(path) == path)
-            && Path::new(own).parent() == Path::new(other).parent()
+        [this, other].into_iter().all(|path| strip_object_label(path) == path)
+            && Path::new(this).parent() == Path::new(other).parent()
     }
 
     /// Whether both are in one file, or in the output of one chart or kustomization.

@@ -170,9 +170,11 @@ impl ShootReference {
             kinds => kinds.iter().find(|kind| **kind == *parent.field("kind").string())?,
         };
         // Only a binding can refer to another namespace.
-        let namespace = literal(parent.field("namespace"))
-            .filter(|_| owner.kind != SHOOT)
-            .unwrap_or(owner.namespace);
+        let namespace = if owner.kind == SHOOT {
+            owner.namespace
+        } else {
+            literal(parent.field("namespace")).unwrap_or(owner.namespace)
+        };
         Some(ReferenceTarget {
             owner,
             reference: self,

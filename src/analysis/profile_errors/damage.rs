@@ -40,8 +40,10 @@ pub(crate) fn list_split_fields(object: Cursor<'_>, path: &FieldPath) -> Vec<Fie
             continue;
         }
         for adjacent in position.checked_sub(1).into_iter().chain([position + 1]) {
-            let own = items.get(adjacent).map(|item| list_keys(tree, *item)).unwrap_or_default();
-            if own.contains(&name) && !keys.iter().any(|key| own.contains(key)) {
+            let adjacent_keys =
+                items.get(adjacent).map(|item| list_keys(tree, *item)).unwrap_or_default();
+            if adjacent_keys.contains(&name) && !keys.iter().any(|key| adjacent_keys.contains(key))
+            {
                 fields.extend(keys.iter().map(|key| list.clone().index(adjacent).field(key)));
             }
         }

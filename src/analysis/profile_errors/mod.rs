@@ -156,16 +156,16 @@ impl ProfileErrors {
     }
 
     pub(crate) fn for_machine_type(&self, name: &str) -> Option<&ProfileError> {
-        self.find(|scope| matches!(scope, ErrorScope::MachineType(own) if own.matches(name)))
+        self.find(|scope| matches!(scope, ErrorScope::MachineType(entry) if entry.matches(name)))
     }
 
     pub(crate) fn for_region(&self, name: &str) -> Option<&ProfileError> {
-        self.find(|scope| matches!(scope, ErrorScope::Region(own) if own.matches(name)))
+        self.find(|scope| matches!(scope, ErrorScope::Region(entry) if entry.matches(name)))
     }
 
     /// Returns an error in the flavors, provider images or classification of a version.
     pub(crate) fn for_version(&self, image: &str, version: &str) -> Option<&ProfileError> {
-        self.find(|scope| scope.version_of(image).is_some_and(|own| own.matches(version)))
+        self.find(|scope| scope.version_of(image).is_some_and(|entry| entry.matches(version)))
     }
 
     /// Returns an error in a version that the users of `version` may be updated to. `image` is
@@ -175,13 +175,14 @@ impl ProfileErrors {
         image: Option<&str>,
         version: &str,
     ) -> Option<&ProfileError> {
-        let may_follow = |own: &EntryName| {
-            *own != EntryName::Exact(version.to_owned()) && shoots::may_follow(own, version)
+        let may_follow = |successor: &EntryName| {
+            *successor != EntryName::Exact(version.to_owned())
+                && shoots::may_follow(successor, version)
         };
         self.find(|scope| match (scope, image) {
-            (ErrorScope::KubernetesVersion(own), None) => may_follow(own),
-            (ErrorScope::Image(name, own, part), Some(image)) => {
-                name.matches(image) && *part != ImagePart::Runtimes && may_follow(own)
+            (ErrorScope::KubernetesVersion(successor), None) => may_follow(successor),
+            (ErrorScope::Image(name, successor, part), Some(image)) => {
+                name.matches(image) && *part != ImagePart::Runtimes && may_follow(successor)
             }
             _ => false,
         })

@@ -34,8 +34,8 @@ impl ProfileErrors {
             }
             AnswerKind::Image => profile.machine_images.value.retain(|image| {
                 let error = self.find(|scope| {
-                    matches!(scope, ErrorScope::Image(own, _, part)
-                        if own.matches(*image.name) && *part != ImagePart::Runtimes)
+                    matches!(scope, ErrorScope::Image(image_name, _, part)
+                        if image_name.matches(*image.name) && *part != ImagePart::Runtimes)
                 });
                 let error = error.or_else(|| self.for_runtimes(image, None, |_| true));
                 keep(Some(*image.name), None, error)
@@ -53,7 +53,7 @@ impl ProfileErrors {
                 .retain(|region| keep(Some(*region.name), None, self.for_region(*region.name))),
             AnswerKind::VolumeType => profile.volume_types.value.retain(|volume| {
                 let error = self.find(|scope| {
-                    matches!(scope, ErrorScope::VolumeType(own) if own.matches(*volume.name))
+                    matches!(scope, ErrorScope::VolumeType(type_name) if type_name.matches(*volume.name))
                 });
                 keep(Some(*volume.name), None, error)
             }),

@@ -42,7 +42,7 @@ pub(crate) enum EntryName {
 impl EntryName {
     pub(crate) fn matches(&self, name: &str) -> bool {
         match self {
-            Self::Exact(own) | Self::Invalid(own) => own == name,
+            Self::Exact(written) | Self::Invalid(written) => written == name,
             Self::Any => true,
         }
     }
@@ -162,7 +162,9 @@ impl ErrorScope {
     /// Returns the versions of `image` whose compatibility is unreliable.
     pub(super) fn version_of(&self, image: &str) -> Option<&EntryName> {
         match self {
-            Self::Image(own, version, ImagePart::Selection) if own.matches(image) => Some(version),
+            Self::Image(name, version, ImagePart::Selection) if name.matches(image) => {
+                Some(version)
+            }
             _ => None,
         }
     }

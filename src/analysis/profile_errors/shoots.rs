@@ -58,22 +58,25 @@ impl ProfileErrors {
         let Some(image) = images.iter().find(|image| Some(*image.name) == name) else {
             let name = name.unwrap_or_default();
             return self.find(|scope| match scope {
-                ErrorScope::Image(own, ..) => own.may_be_meant(name, false),
+                ErrorScope::Image(image_name, ..) => image_name.may_be_meant(name, false),
                 _ => false,
             });
         };
         let version = stored.image.and_then(|image| image.version.value).unwrap_or_default();
         let is_listed = image.versions.iter().any(|entry| *entry.version() == version);
         let is_maintenance = question == ShootQuestion::Maintenance;
-        let is_read = |own: &EntryName| {
-            own.may_be_meant(version, is_listed) || is_maintenance && may_follow(own, version)
+        let is_read = |version_name: &EntryName| {
+            version_name.may_be_meant(version, is_listed)
+                || is_maintenance && may_follow(version_name, version)
         };
         let error = self.find(|scope| match scope {
-            ErrorScope::Image(own, version, part) if own.matches(*image.name) => match part {
-                ImagePart::Selection | ImagePart::PoolConstraints => is_read(version),
-                ImagePart::UpdateStrategy => is_maintenance,
-                ImagePart::Runtimes => false,
-            },
+            ErrorScope::Image(image_name, version, part) if image_name.matches(*image.name) => {
+                match part {
+                    ImagePart::Selection | ImagePart::PoolConstraints => is_read(version),
+                    ImagePart::UpdateStrategy => is_maintenance,
+                    ImagePart::Runtimes => false,
+                }
+            }
             _ => false,
         });
         let error = error.or_else(|| self.for_runtimes(image, stored.cri.as_ref(), is_read));
@@ -108,8 +111,8 @@ impl ProfileErrors {
         };
         self.iter().find(|error| {
             error.scopes.iter().any(|scope| match scope {
-                ErrorScope::Image(own, version, ImagePart::Runtimes) => {
-                    own.matches(*image.name)
+                ErrorScope::Image(image_name, version, ImagePart::Runtimes) => {
+                    image_name.matches(*image.name)
                         && is_read(version)
                         && (error.value.as_deref() == Some(name) || lacks_runtime(version))
                 }
@@ -131,29 +134,31 @@ fn is_read_by(
     let mut pools = shoot.workers.iter();
     match scope {
         ErrorScope::Profile => true,
-        ErrorScope::MachineType(own) => pools.any(|pool| {
-            own.may_be_meant(
+        ErrorScope::MachineType(type_name) => pools.any(|pool| {
+            type_name.may_be_meant(
                 *pool.machine_type,
                 profile.offer.machine(*pool.machine_type).is_some(),
             )
         }),
-        ErrorScope::KubernetesVersion(own) => {
+        ErrorScope::KubernetesVersion(version_name) => {
             let versions =
                 pools.filter_map(Worker::kubernetes_version).map(|version| version.value);
             versions.chain([*shoot.kubernetes_version]).any(|version| {
                 let is_listed =
                     spec.kubernetes_versions.iter().any(|entry| *entry.version == version);
-                own.matches(version) || !(is_listed && is_admission) && may_follow(own, version)
+                version_name.matches(version)
+                    || !(is_listed && is_admission) && may_follow(version_name, version)
             })
         }
-        ErrorScope::Region(own) => {
+        ErrorScope::Region(region_name) => {
             let is_listed = spec.regions.iter().any(|region| *region.name == *shoot.region);
-            own.may_be_meant(*shoot.region, is_listed)
+            region_name.may_be_meant(*shoot.region, is_listed)
         }
-        ErrorScope::VolumeType(own) if is_admission => {
+        ErrorScope::VolumeType(type_name) if is_admission => {
             let volumes = pools.flat_map(|pool| pool.volume.iter().chain(pool.data_volumes.iter()));
             volumes.filter_map(|volume| volume.volume_type.value).any(|name| {
-                own.may_be_meant(name, spec.volume_types.iter().any(|entry| *entry.name == name))
+                type_name
+                    .may_be_meant(name, spec.volume_types.iter().any(|entry| *entry.name == name))
             })
         }
         ErrorScope::Limits => is_admission,

@@ -44,14 +44,14 @@ impl<'a> ProfileAmbiguities<'a> {
         if !index.has_duplicate_names() {
             return Self::default();
         }
-        let same_spec = |one: usize, other: usize| items[one].has_the_spec_of(items[other]);
-        let differ = |one: usize, other: usize| {
-            let parents = [one, other].map(|position| index.referred_by(items[position]));
+        let same_spec = |first: usize, second: usize| items[first].has_the_spec_of(items[second]);
+        let differ = |first: usize, second: usize| {
+            let parents = [first, second].map(|position| index.referred_by(items[position]));
             let same_parent = match parents {
-                [Some(one), Some(other)] => one == other || same_spec(one, other),
+                [Some(first), Some(second)] => first == second || same_spec(first, second),
                 parents => parents == [None, None],
             };
-            !(same_parent && same_spec(one, other))
+            !(same_parent && same_spec(first, second))
         };
         // Many Shoots share a set of candidates, so compare each set only once.
         let mut known: HashMap<Vec<usize>, bool> = HashMap::new();

@@ -218,8 +218,10 @@ impl<'a> EffectiveProfile<'a> {
 
     /// Returns a field of the CloudProfile that stands for such entries among the images.
     pub(crate) fn find_synchronized_images(&self) -> Option<&'a FieldPath> {
-        let unread = self.parent.unwrap_or(self.item).unread.values();
-        let mut unread = unread.filter(|_| self.lacks_synchronized_entries());
+        if !self.lacks_synchronized_entries() {
+            return None;
+        }
+        let mut unread = self.parent.unwrap_or(self.item).unread.values();
         unread.find(|path| path.after(["spec", "machineImages"]).is_some())
     }
 
@@ -338,15 +340,21 @@ impl<'a> EffectiveProfile<'a> {
 
     /// The image references, if all fields that determine them are readable.
     fn read_artifacts(&self) -> Option<&ProfileImageReferences<'a>> {
-        let artifacts = self.artifacts.as_ref();
-        artifacts.filter(|_| self.unsettled(IMAGE_REFERENCE_FIELDS).is_none())
+        let artifacts = self.artifacts.as_ref()?;
+        if self.unsettled(IMAGE_REFERENCE_FIELDS).is_some() {
+            return None;
+        }
+        Some(artifacts)
     }
 
     /// The image lookup index, if `providerConfig` is readable and the extension can decode it.
     #[must_use]
     pub fn decoded_catalog(&self) -> Option<Catalog<'_, 'a>> {
-        let known = self.artifacts.as_ref().filter(|_| self.has_decoded_artifacts())?;
-        Some(known.catalog(&self.profile))
+        let artifacts = self.artifacts.as_ref()?;
+        if !self.has_decoded_artifacts() {
+            return None;
+        }
+        Some(artifacts.catalog(&self.profile))
     }
 
     pub(crate) fn has_decoded_artifacts(&self) -> bool {
@@ -389,7 +397,7 @@ impl<'a> EffectiveProfile<'a> {
         let artifacts = self.artifacts.as_ref()?;
         let is_known =
             artifacts.undecodable.is_none() && self.unread(&["spec.providerConfig"]).is_none();
-        let part = artifacts.part.filter(|_| is_known);
+        let part = if is_known { artifacts.part } else { None };
         Some(WebhookProfile {
             provider: artifacts.provider,
             profile: &self.profile,

@@ -39,9 +39,11 @@ impl<'a> EqualChildren<'a> {
             && item.unread.is_empty()
             && item.document.problems.is_empty()
             && !item.object.meta.is_deleted();
-        let Some(nearest) = as_namespaced(item)
-            .filter(|_| is_regular)
-            .and_then(|child| parents.find(item, child, sources))
+        if !is_regular {
+            return item;
+        }
+        let Some(nearest) =
+            as_namespaced(item).and_then(|child| parents.find(item, child, sources))
         else {
             return item;
         };

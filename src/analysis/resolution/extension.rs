@@ -68,7 +68,7 @@ impl<'a> ProfileExtension<'a> {
     pub fn decoded(&self, item: &DecodedObject<'_>) -> Option<&ProviderConfigSection<'a>> {
         let accepted =
             self.in_deletion && matches!(item.body, ObjectSpec::NamespacedCloudProfile(_));
-        self.part.as_ref().filter(|_| !accepted)
+        if accepted { None } else { self.part.as_ref() }
     }
 
     /// The error that a webhook gets when decoding `providerConfig`, if any.
@@ -92,7 +92,7 @@ impl<'a> ProfileExtension<'a> {
             && !self.in_deletion
             && matches!(&item.body, ObjectSpec::CloudProfile(profile)
                 if !profile.machine_capabilities.is_empty());
-        let mutator = self.undecodable(Webhook::Mutator).filter(|_| mutates);
+        let mutator = if mutates { self.undecodable(Webhook::Mutator) } else { None };
         match self.provider.checks.judge {
             ValidatingComponent::Controller | ValidatingComponent::Nobody => None,
             ValidatingComponent::Webhook | ValidatingComponent::WebhookInWords => {
@@ -241,7 +241,7 @@ impl<'a> ProfileImageReferences<'a> {
     ) -> Self {
         let inherited = Self::for_profile(parent, profile);
         // The parent's `providerConfig` applies unchanged unless both have one.
-        let own = own.and_then(|own| own.part.as_ref());
+        let own = own.and_then(|extension| extension.part.as_ref());
         let (Some(part), Some(_)) = (own, &parent.part) else {
             return inherited;
         };

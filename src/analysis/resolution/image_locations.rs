@@ -56,9 +56,9 @@ pub(crate) fn find_version_lists<'t>(
     let mut lists = Vec::new();
     for (path, node, region) in places {
         for (path, entry) in list_items(tree, &path, node, "machineImages") {
-            let versions = tree.get(entry, "versions");
-            let is_target = string_field(tree, entry, "name") == Some(image);
-            if let Some(versions) = versions.filter(|_| is_target) {
+            if string_field(tree, entry, "name") == Some(image)
+                && let Some(versions) = tree.get(entry, "versions")
+            {
                 lists.push(ProviderVersionList {
                     versions: list_items(tree, &path, entry, "versions")
                         .map(|(path, node)| ProviderVersionNode {
@@ -111,14 +111,17 @@ fn find_reference_fields<'t>(
         for field in fields.references {
             add(&path, node, field, region, flavor.clone());
         }
-        let Some(field) = fields.in_region.filter(|_| region.is_none()) else {
+        if region.is_some() {
+            continue;
+        }
+        let Some(field) = fields.in_region else {
             continue;
         };
         for (path, node) in list_items(tree, &path, node, "regions") {
-            let own = flavor
+            let regional_flavor = flavor
                 .clone()
                 .or_else(|| read_architecture(tree, fields, ArchitectureAt::Region, node));
-            add(&path, node, field, string_field(tree, node, "name"), own);
+            add(&path, node, field, string_field(tree, node, "name"), regional_flavor);
         }
     }
     references

@@ -10,13 +10,13 @@ impl<'a> EffectiveProfile<'a> {
     /// `None` if any version can differ, and for a CloudProfile.
     pub(crate) fn list_own_versions(&self) -> Option<HashSet<(&'a str, &'a str)>> {
         let written =
-            self.parent.and(self.item.body.profile()).filter(|own| own.regions.is_empty())?;
+            self.parent.and(self.item.body.profile()).filter(|child| child.regions.is_empty())?;
         let mut own = HashSet::new();
         for image in written.machine_images.iter() {
             own.extend(image.versions.iter().map(|entry| (*image.name, *entry.version())));
         }
         let has_config = self.item.cursor().field("spec").field("providerConfig").is_set();
-        if let Some(artifacts) = self.artifacts.as_ref().filter(|_| has_config) {
+        if has_config && let Some(artifacts) = &self.artifacts {
             // Such an extension keeps only one of the legacy entries of a version.
             if artifacts.provider.fields.architecture == ArchitectureAt::Version {
                 return None;
@@ -30,7 +30,7 @@ impl<'a> EffectiveProfile<'a> {
 
     /// Whether this is a child in which every machine type runs what it runs in the parent.
     pub(crate) fn inherits_all_pairs(&self) -> bool {
-        self.item.body.profile().is_some_and(|own| own.machine_types.is_empty())
-            && self.list_own_versions().is_some_and(|own| own.is_empty())
+        self.item.body.profile().is_some_and(|child| child.machine_types.is_empty())
+            && self.list_own_versions().is_some_and(|versions| versions.is_empty())
     }
 }

@@ -173,9 +173,9 @@ pub(super) fn find_nearest<'c, T>(
         let as_near = Vec::new();
         return Some(NearestCandidates { best: nearest, tied: as_near });
     }
-    let own = sources.get(from);
+    let referrer = sources.get(from);
     let rank = |candidate: &T| {
-        let nearness = own.nearness(sources.get(file(candidate)));
+        let nearness = referrer.nearness(sources.get(file(candidate)));
         (nearness, file(candidate) == from)
     };
     let ranks: Vec<_> = candidates.iter().map(rank).collect();
@@ -183,7 +183,7 @@ pub(super) fn find_nearest<'c, T>(
     let position = ranks.iter().position(|rank| rank == best)?;
     let nearest = &candidates[position];
     // Depth alone is only a guess, unless the candidate's directory contains `from`.
-    let is_guess = !own.is_below_directory_of(sources.get(file(nearest)));
+    let is_guess = !referrer.is_below_directory_of(sources.get(file(nearest)));
     let ((common, below_root, _), _) = *best;
     let is_tied = |index: &usize| {
         let ((other_common, other_below_root, _), _) = ranks[*index];
@@ -233,11 +233,10 @@ impl<'a> DefaultedChild<'a> {
         old: Option<&CloudProfile<'a>>,
         settings: &Settings,
     ) -> (Self, Option<CloudProfile<'a>>) {
-        let old =
-            old.filter(|_| settings.operation == Operation::Update).cloned().map(|mut old| {
-                merge::apply_defaults(&mut old);
-                old
-            });
+        let mut old = if settings.operation == Operation::Update { old.cloned() } else { None };
+        if let Some(old) = &mut old {
+            merge::apply_defaults(old);
+        }
         let before = match (settings.operation, &old) {
             (Operation::Create, _) => PreviousState::Nothing,
             (Operation::Update, Some(old)) => PreviousState::Stored(old),

@@ -83,7 +83,8 @@ impl<'a> ProfileIndex<'a> {
         item: &DecodedObject<'a>,
     ) -> impl Iterator<Item = usize> {
         let candidates = self.candidates(item);
-        candidates.iter().map(|candidate| candidate.position).filter(|_| candidates.len() > 1)
+        let namesakes = if candidates.len() > 1 { candidates } else { &[] };
+        namesakes.iter().map(|candidate| candidate.position)
     }
 
     fn candidates(&self, item: &DecodedObject<'a>) -> &[IndexedProfile] {

@@ -59,10 +59,10 @@ impl SourceMap<'_> {
         let documents = self.files.documents(place.file);
         let number =
             |start: u32| documents.partition_point(|document| document.span.start <= start);
-        let own = number(place.span.start);
+        let finding_document = number(place.span.start);
         let lines = self.files.lines(place.file);
         let span = lines.lines().min_by_key(|line| {
-            (number(line.start) != own, line.start.abs_diff(place.span.start))
+            (number(line.start) != finding_document, line.start.abs_diff(place.span.start))
         })?;
         Some(Place { span, ..place })
     }
@@ -72,7 +72,10 @@ impl SourceMap<'_> {
         let is_source = |file: FileId| self.sources.get(file).rendered_from().is_none();
         let changes = self.sources.changes();
         let mut files = changes.filter(|(file, change)| !change.is_in_base() && is_source(*file));
-        let (file, _) = files.next().filter(|_| files.next().is_none())?;
+        let (file, _) = files.next()?;
+        if files.next().is_some() {
+            return None;
+        }
         let span = self.files.lines(file).lines().next()?;
         Some(Place { file, span })
     }

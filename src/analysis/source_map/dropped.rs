@@ -52,15 +52,15 @@ impl SourceMap<'_> {
     /// listing its overlay.
     pub(super) fn find_dropped_overlay(&self, old: Place) -> Option<Place> {
         let inputs = self.sources.get(old.file).rendered_from()?;
-        let own = self.search(old, old.file, |_, path| {
+        let overlay_files = self.search(old, old.file, |_, path| {
             Some(self.files.list_own_files(inputs, path.last()?))
         })?;
-        let directories: Vec<_> = own
+        let directories: Vec<_> = overlay_files
             .iter()
             .filter_map(|file| find_directory(self.sources.get(*file)))
             .map(Path::new)
             .collect();
-        own.iter().find_map(|&file| {
+        overlay_files.iter().find_map(|&file| {
             let FileChange::Before { new } = self.sources.change_of(file)? else {
                 return None;
             };

@@ -16,7 +16,9 @@ pub(super) fn explain_empty_data(
     find_template: impl FnOnce() -> Option<FileId>,
     sources: &Sources,
 ) -> Option<String> {
-    finding.field.after(["data"]).filter(|_| finding.subject.kind() == CONFIG_MAP)?;
+    if finding.field.after(["data"]).is_none() || finding.subject.kind() != CONFIG_MAP {
+        return None;
+    }
     let file = find_template()?;
     let key = finding.field.last_name();
     if !is_empty(sources.get(finding.place.file).text(), key) {
@@ -71,7 +73,7 @@ fn find_entries(template: &Source, key: &str) -> Vec<Range<usize>> {
         let indentation = span.len() - code.len();
         let is_continued = key_indentation
             .is_some_and(|outer| indentation > outer || code.is_empty() || code.starts_with("{{"));
-        if let Some(entry) = entries.last_mut().filter(|_| is_continued) {
+        if is_continued && let Some(entry) = entries.last_mut() {
             entry.end = span.range().end;
         } else if code
             .split_once(':')

@@ -111,10 +111,10 @@ impl<'s> FileCache<'s> {
         value: &RenderedValue<'_>,
     ) -> Vec<FileId> {
         let mut selected = self.select_by_name(inputs, value);
-        let own = self.list_own_files(inputs, value);
-        if !own.is_empty() {
+        let overlay_files = self.list_own_files(inputs, value);
+        if !overlay_files.is_empty() {
             let overlays = self.overlays(inputs);
-            selected.retain(|file| own.contains(file) || !overlays.is_listed(*file));
+            selected.retain(|file| overlay_files.contains(file) || !overlays.is_listed(*file));
         }
         selected
     }
@@ -125,9 +125,9 @@ impl<'s> FileCache<'s> {
         inputs: &[FileId],
         value: &RenderedValue<'_>,
     ) -> Rc<BTreeSet<FileId>> {
-        let Some(shoot) = value.shoot.filter(|_| inputs.len() > 1 && self.sources.has_revisions())
-        else {
-            return Rc::default();
+        let shoot = match value.shoot {
+            Some(shoot) if inputs.len() > 1 && self.sources.has_revisions() => shoot,
+            _ => return Rc::default(),
         };
         let key = (inputs.as_ptr().addr(), value.object_name, shoot.namespace.map(Word::new));
         self.own_files.get(key, || {

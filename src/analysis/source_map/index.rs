@@ -236,9 +236,9 @@ impl IndexBuilder<'_> {
         let kind = string_field(tree, root, "kind").filter(|kind| {
             metadata.is_some() && !CARRIER_KINDS.contains(kind) && !kind.ends_with("List")
         });
-        match name.filter(|_| kind.is_some()) {
-            Some(name) => self.index.object_names.push(name),
-            None => self.index.has_shared_values = true,
+        match name {
+            Some(name) if kind.is_some() => self.index.object_names.push(name),
+            _ => self.index.has_shared_values = true,
         }
         let naming = kind.map_or(ScopeKind::Named, |_| ScopeKind::Object);
         self.within(ScopeKind::Kind, kind.map(Word::new), |builder| {
@@ -288,8 +288,12 @@ impl IndexBuilder<'_> {
                     let label = Word::new(tree.key(key));
                     let outer = self.key.replace(label);
                     self.add_scalar(tree, key, true);
-                    let name = tree.get(value, "name").filter(|_| tree.key(key) != "metadata");
-                    let name = name.and_then(|name| self.read_label(tree, name.value));
+                    let name = match tree.get(value, "name") {
+                        Some(name) if tree.key(key) != "metadata" => {
+                            self.read_label(tree, name.value)
+                        }
+                        _ => None,
+                    };
                     self.within(ScopeKind::Key, Some(label), |builder| {
                         builder.within(ScopeKind::Named, name, |builder| {
                             builder.add_node(tree, value);

@@ -86,7 +86,9 @@ impl<'s> SourceMap<'s> {
         {
             finding.help = Some(help);
         }
-        finding.fix.take_if(|_| inputs.is_some());
+        if inputs.is_some() {
+            finding.fix = None;
+        }
         match origin {
             Some(origin) => finding.place = origin,
             None => finding.related.extend(self.find_entry_file(place).map(|file| Label {
@@ -155,12 +157,15 @@ impl<'s> SourceMap<'s> {
             == FileChange::Before { new: place.file }
             && !self.is_edited(place)
             && self.is_edited(old);
-        self.locate_removal(Some(old).filter(|_| is_removed)?)
+        if is_removed { self.locate_removal(old) } else { None }
     }
 
     fn find_edit(&self, place: Place, fields: &[&str], reach: Reach) -> Option<Place> {
         let place = self.unwrap_inline(place).unwrap_or(place);
-        let old_file = match self.sources.change_of(place.file).filter(|_| self.uses_diff)? {
+        if !self.uses_diff {
+            return None;
+        }
+        let old_file = match self.sources.change_of(place.file)? {
             FileChange::After { old } => old,
             FileChange::Before { .. } | FileChange::Removed => return self.locate_removal(place),
             FileChange::Added => return None,
@@ -229,7 +234,8 @@ impl<'s> SourceMap<'s> {
         self.search(place, place.file, |search, path| {
             let origin = search.find_likely(path.last()?, is_edited);
             let is_confirmed = origin.is_some_and(|origin| origin.is_edited);
-            let edit = match self.sources.change_of(place.file).filter(|_| is_edited) {
+            let change = if is_edited { self.sources.change_of(place.file) } else { None };
+            let edit = match change {
                 Some(FileChange::After { old }) if !is_confirmed => self
                     .find_removed_override(place, old)
                     .or_else(|| search.guess_edit(path.last()?)),
@@ -276,6 +282,9 @@ impl<'s> SourceMap<'s> {
 
     /// Returns the file that has a manifest in a string. Its input is only an empty copy of that.
     fn find_plain_wrapper(&self, embedded: FileId) -> Option<FileId> {
+        if !self.uses_diff {
+            return None;
+        }
         let source = self.sources.get(embedded);
         let (Some(Embedding::Text), Some([copy])) = (source.embedding, source.rendered_from())
         else {
@@ -284,7 +293,7 @@ impl<'s> SourceMap<'s> {
         let name = self.sources.get(*copy).name();
         let wrapper =
             self.sources.iter().find(|(_, other)| other.name() == name && !other.text().is_empty());
-        wrapper.map(|(file, _)| file).filter(|_| self.uses_diff)
+        wrapper.map(|(file, _)| file)
     }
 
     /// Returns the template that produces a rendered object, or else the entry file of its job.

@@ -64,15 +64,13 @@ impl<'c, 's> OriginSearch<'c, 's> {
             // A subchart does not see the values of its siblings.
             let is_sibling = |other: &str| {
                 other != chart
-                    && Path::new(other).parent().is_some_and(|own| {
-                        own.ends_with("charts") && Some(own) == Path::new(chart).parent()
+                    && Path::new(other).parent().is_some_and(|parent| {
+                        parent.ends_with("charts") && Some(parent) == Path::new(chart).parent()
                     })
             };
-            if files
-                .sources
-                .find_helm_origin(rendered)
-                .is_some_and(|own| own.starts_with("/charts/") && path(template).ends_with(own))
-            {
+            if files.sources.find_helm_origin(rendered).is_some_and(|origin| {
+                origin.starts_with("/charts/") && path(template).ends_with(origin)
+            }) {
                 inputs.retain(|file| {
                     !path(*file).strip_suffix("/values.yaml").is_some_and(is_sibling)
                 });

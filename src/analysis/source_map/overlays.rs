@@ -105,7 +105,10 @@ impl<'n> OverlaySearch<'_, 'n> {
     fn visit(&mut self, file: FileId, object: OutputName<'n>, depth: usize) -> bool {
         let graph = self.graph;
         let Some(kustomization) = graph.kustomizations.get(&file) else { return false };
-        let Some(inner) = kustomization.undo_renaming(object).filter(|_| depth < MAX_DEPTH) else {
+        if depth >= MAX_DEPTH {
+            return false;
+        }
+        let Some(inner) = kustomization.undo_renaming(object) else {
             return false;
         };
         if let Some(produces) = self.visited.get(&(file, object)) {

@@ -47,7 +47,10 @@ pub(super) fn explain_quotes(
         return Some(advice);
     }
     // `toYaml` and literals keep the quotes as they are written.
-    let expression = template.slice(expression.filter(|_| !is_literal)?);
+    if is_literal {
+        return None;
+    }
+    let expression = template.slice(expression?);
     let adds_quotes = expression.starts_with(QUOTES) || expression.contains("quote");
     let keeps_type = expression.contains("toYaml") || expression.contains("toJson");
     if keeps_type || adds_quotes == needs_quotes {
@@ -68,5 +71,9 @@ fn find_expression(template: &Source, key: &str) -> Option<Span> {
         let end = span.end as usize;
         value.contains("{{").then(|| Span::new(end - value.len(), end))
     });
-    expressions.next().filter(|_| expressions.next().is_none())
+    let first = expressions.next()?;
+    if expressions.next().is_some() {
+        return None;
+    }
+    Some(first)
 }

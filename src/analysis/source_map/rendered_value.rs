@@ -58,10 +58,12 @@ impl<'t> RenderedValue<'t> {
                 TreeStep::Key(key) => {
                     value.key = tree.key(key);
                     path.push(value.with_text(value.key, true));
-                    let entry = tree.get(node, value.key);
-                    let Some(entry) = entry.filter(|_| offset >= tree.span(key).end) else {
+                    let Some(entry) = tree.get(node, value.key) else {
                         return path;
                     };
+                    if offset < tree.span(key).end {
+                        return path;
+                    }
                     value.keys.push(Word::new(value.key));
                     node = entry.value;
                     let name = tree.get(node, "name");
@@ -161,7 +163,7 @@ pub(super) fn list_enclosures(tree: &Tree<'_>, offset: u32) -> Vec<Enclosure> {
                     is_item: true,
                     is_named: [Some(item), first_key, find_identity(tree, item)]
                         .into_iter()
-                        .any(|name| name.is_some_and(|n| tree.span(n).start == offset)),
+                        .any(|name| name.is_some_and(|name| tree.span(name).start == offset)),
                 });
             }
         }

@@ -177,7 +177,9 @@ impl TreeComparer<'_, '_> {
         for (_, index) in pairing.removed {
             self.add(key, Some(Extent::of_node(old, old_items[index])), None, parent);
         }
-        if let Some(item) = first_moved.filter(|_| self.edits.len() == known) {
+        if let Some(item) = first_moved
+            && self.edits.len() == known
+        {
             let focus = new.span(find_focus(new, item));
             self.add(key, None, Some(Extent { whole: focus, focus }), parent);
         }

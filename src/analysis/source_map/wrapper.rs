@@ -35,7 +35,10 @@ pub(super) fn locate_in_wrapper(
                     entry = tree.get(entry?.value, "cloudProfile");
                 }
                 nearest_key = entry.map_or(nearest_key, |entry| tree.span(entry.key));
-                entry.map(|entry| entry.value).filter(|_| extracted.span(key).start != span.start)
+                if extracted.span(key).start == span.start {
+                    return Some(nearest_key);
+                }
+                entry.map(|entry| entry.value)
             }
         };
         let Some(next) = next else {

@@ -202,8 +202,8 @@ impl<'s, 'a> UsageCollector<'s, 'a> {
                 profile.children.push(item);
                 record_overrides(profile, item, child);
             }
-            if let Some(own) = self.profile_indexes.get(&index) {
-                self.parents.insert(*own, parents);
+            if let Some(child_index) = self.profile_indexes.get(&index) {
+                self.parents.insert(*child_index, parents);
             }
         }
     }
@@ -255,8 +255,8 @@ impl<'s, 'a> UsageCollector<'s, 'a> {
         for index in self.find_nearest_profiles(manifest) {
             self.count_shoot(stored, index);
             // A Shoot that moves to another child of its profile still uses the same parent.
-            let is_related = |own: &usize| {
-                let family = self.with_parents(*own);
+            let is_related = |current_index: &usize| {
+                let family = self.with_parents(*current_index);
                 self.with_parents(index).into_iter().any(|other| family.contains(&other))
             };
             let keys = if current.iter().any(is_related) {
@@ -264,10 +264,10 @@ impl<'s, 'a> UsageCollector<'s, 'a> {
             } else {
                 shoot_keys(manifest, &applied)
             };
-            let (shared, own) =
+            let (shared, added) =
                 keys.into_iter().partition(|(key, ..)| used.iter().any(|(other, ..)| other == key));
             self.record_keys(stored, shared, index);
-            self.record_keys(manifest, own, index);
+            self.record_keys(manifest, added, index);
         }
     }
 
@@ -306,8 +306,10 @@ impl<'s, 'a> UsageCollector<'s, 'a> {
             // A child's machine or volume type shadows the parent's, so the parent's is not used.
             let shadowed =
                 in_own && matches!(key.what, EntryKind::MachineType | EntryKind::VolumeType);
-            for parent in in_parents.iter().filter(|_| !shadowed) {
-                self.record(*parent, key, user(true));
+            if !shadowed {
+                for parent in &in_parents {
+                    self.record(*parent, key, user(true));
+                }
             }
             if in_own || in_parents.is_empty() {
                 self.record(index, key, user(false));
@@ -387,10 +389,10 @@ impl<'s, 'a> UsageCollector<'s, 'a> {
                 if RequiredFields::of(kind).first_of(item).is_none() {
                     continue;
                 }
-                let own = self.find_nearest_profiles(item);
-                let parents = own.iter().filter_map(|own| self.parents.get(own));
+                let nearest = self.find_nearest_profiles(item);
+                let parents = nearest.iter().filter_map(|index| self.parents.get(index));
                 let parents: Vec<usize> = parents.flatten().copied().collect();
-                for index in own.into_iter().chain(parents) {
+                for index in nearest.into_iter().chain(parents) {
                     for entry in &mut self.profiles[index].entries {
                         entry.is_hidden |= entry.key.what == kind;
                     }

@@ -321,8 +321,9 @@ pub fn has_full_versions(shoot: &Shoot<'_>) -> bool {
     };
     !is_completed(*shoot.kubernetes_version)
         && shoot.workers.iter().all(|worker| {
-            let own = worker.kubernetes_version();
-            has_image(worker) && own.is_none_or(|own| own.is_empty() || !is_completed(*own))
+            let kubelet = worker.kubernetes_version();
+            has_image(worker)
+                && kubelet.is_none_or(|version| version.is_empty() || !is_completed(*version))
         })
 }
 
@@ -359,10 +360,11 @@ impl<'a> EntryChanges<'a> {
             } else {
                 BTreeMap::new()
             },
-            limit: limit
-                .value
-                .filter(|_| limit.value != old.max_nodes_total.value)
-                .map(|nodes| (nodes, limit.span)),
+            limit: if limit.value == old.max_nodes_total.value {
+                None
+            } else {
+                limit.value.map(|nodes| (nodes, limit.span))
+            },
         }
     }
 
@@ -377,7 +379,9 @@ impl<'a> EntryChanges<'a> {
         for (item, child) in children {
             let mut seen = HashSet::new();
             let mut add = |change: ConflictingChange<'a>, at: Option<&Span>, used_at| {
-                if let Some(at) = at.filter(|_| seen.insert(change.clone())) {
+                if let Some(at) = at
+                    && seen.insert(change.clone())
+                {
                     conflicts.push(UsageConflict::new(change, *at, item, used_at));
                 }
             };

@@ -37,9 +37,10 @@ pub fn find_orphaned_shoots<'a>(
 
 /// Whether a CloudProfile, and so its children, may have this provider type. Empty means unknown.
 fn may_have_type(profile: &DecodedObject<'_>, provider_type: &str) -> bool {
-    let own = profile.body.profile().map_or("", |spec| *spec.provider_type);
-    let is_known = profile.unread.is_empty() && !own.is_empty() && !provider_type.is_empty();
-    !is_known || own == provider_type
+    let profile_type = profile.body.profile().map_or("", |spec| *spec.provider_type);
+    let is_known =
+        profile.unread.is_empty() && !profile_type.is_empty() && !provider_type.is_empty();
+    !is_known || profile_type == provider_type
 }
 
 /// A Shoot's provider type, or an empty string if it is unknown.

@@ -251,10 +251,10 @@ pub fn unreadable_user_field<'a>(
     if let Some(path) = unreadable_reference(user) {
         return Some(path);
     }
-    let own = profile_of(user)?;
+    let referenced = profile_of(user)?;
     let matches = |item: &DecodedObject<'a>| item.object_id() == profile.object_id();
-    let uses = matches(own) || profile_of(own).is_some_and(matches);
-    uses.then(|| required.first_of(user)).flatten()
+    let uses = matches(referenced) || profile_of(referenced).is_some_and(matches);
+    if uses { required.first_of(user) } else { None }
 }
 
 /// The first relevant field that is unreadable and differs from the other revision. An unchanged
@@ -317,9 +317,9 @@ pub fn field_label(item: &DecodedObject<'_>, path: &FieldPath) -> String {
 pub fn field_location(item: &DecodedObject<'_>, path: &FieldPath) -> Place {
     let problems = &item.document.problems;
     let broken = problems.iter().find(|problem| problem.kind.rejects());
-    let span = match broken.filter(|_| is_truncated(item, path)) {
-        Some(problem) => problem.span,
-        None => item.document.tree.span(node_at(item, path)),
+    let span = match broken {
+        Some(problem) if is_truncated(item, path) => problem.span,
+        _ => item.document.tree.span(node_at(item, path)),
     };
     Place { file: item.file, span }
 }

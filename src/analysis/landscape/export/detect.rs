@@ -50,7 +50,8 @@ fn inspect(mut head: &[u8]) -> FirstObject {
                 [DocumentContent::Foreign(other)] => other.kind.is_none() && other.looks_like_ours,
                 _ => false,
             };
-            let Some(root) = tree.root().filter(|_| is_ours) else {
+            let root = if is_ours { tree.root() } else { None };
+            let Some(root) = root else {
                 if kind == PartKind::Item || text == EMPTY_ARRAY {
                     continue;
                 }

@@ -172,9 +172,11 @@ impl<'a> ObjectCollector<'a> {
         let items = list.field("items");
         // `jq` makes up `"items": null` for an input that is no List.
         if items.is_set() || source.document.json && !kind.is_set() {
-            let sequence = items.node().filter(|_| items.value() == NodeValue::Sequence);
             let line = line_of(items);
-            self.add_node(source, sequence.ok_or(ExportError::NotAnObject { line })?)?;
+            let (Some(sequence), NodeValue::Sequence) = (items.node(), items.value()) else {
+                return Err(ExportError::NotAnObject { line });
+            };
+            self.add_node(source, sequence)?;
         }
         let item_kind = item_kind.filter(|kind| !kind.is_empty());
         self.end_list(api_version.optional_string().value.zip(item_kind))
@@ -214,7 +216,8 @@ impl<'a> ObjectCollector<'a> {
         let blank: Vec<_> = ["apiVersion", "kind"].into_iter().filter(is_blank).collect();
         let is_whole_text = document.tree.root() == Some(node)
             && (is_typed || blank.is_empty() && document.tree.span(node).start == 0);
-        let text = match source.origins.filter(|_| is_whole_text) {
+        let origins = if is_whole_text { source.origins } else { None };
+        let text = match origins {
             Some(origins) if keeps_all_fields => {
                 ObjectText::verbatim(text, origins, &[], document.json)
             }
@@ -281,9 +284,11 @@ impl<'a> ObjectCollector<'a> {
                 return Err(ExportError::UnsupportedType { line });
             }
             None if kind == "ConfigMap" => {
-                related.filter(|_| group.is_none() && CONFIG_MAP_MARKERS.iter().any(has_marker))
+                let is_relevant = group.is_none() && CONFIG_MAP_MARKERS.iter().any(has_marker);
+                if is_relevant { related } else { None }
             }
-            _ => related.filter(|_| is_gardener),
+            _ if is_gardener => related,
+            _ => None,
         };
         match kind {
             Some(kind) => self.objects.push(StoredObject {
