@@ -86,7 +86,8 @@ impl FieldEvidence {
         let mut declared = self.0.iter().flat_map(|inputs| &inputs.declared);
         declared.any(|declared| {
             let mut expected = declared.names.iter();
-            let mut matches = |name| expected.next().is_some_and(|own| own == name || own == "*");
+            let mut matches =
+                |name| expected.next().is_some_and(|pattern| pattern == name || pattern == "*");
             declared.kind == kind && names.clone().all(&mut matches)
         })
     }

@@ -120,14 +120,17 @@ pub(crate) const IN_PLACE: &str = "inplace";
 pub(crate) fn is_variant_suffix(word: &str) -> bool {
     OTHER_SUFFIXES.contains(&word)
         || IN_PLACE_SUFFIXES.contains(&word)
-        || FEATURES.into_iter().chain([&SECURE_BOOT]).any(|own| own.read_suffix(word).is_some())
+        || FEATURES
+            .into_iter()
+            .chain([&SECURE_BOOT])
+            .any(|feature| feature.read_suffix(word).is_some())
 }
 
 /// Whether a cloud's word for what an image supports includes a `value`, however that is spelled.
 pub(crate) fn includes_value(word: &str, value: &str) -> bool {
     word.eq_ignore_ascii_case(UEFI_PREFERRED) && BOOT_MODE.normalize(value).is_some()
         || FEATURES.iter().any(|feature| {
-            feature.normalize(word).is_some_and(|own| feature.normalize(value) == Some(own))
+            feature.normalize(word).is_some_and(|meaning| feature.normalize(value) == Some(meaning))
         })
 }
 
@@ -169,7 +172,7 @@ impl Feature {
 }
 
 fn contains(words: &[&str], word: &str) -> bool {
-    words.iter().any(|own| own.eq_ignore_ascii_case(word))
+    words.iter().any(|candidate| candidate.eq_ignore_ascii_case(word))
 }
 
 const fn value(name: &'static str) -> FeatureValue {

@@ -78,10 +78,10 @@ fn diff_directly<'a>(old: &[&'a str], new: &[&'a str], lines: &mut Vec<DiffLine<
     }
 }
 
-/// Returns the lines of `own` that `other` has too, and their indices.
-fn list_shared_lines<'a>(own: &[&'a str], other: &[&str]) -> (Vec<usize>, Vec<&'a str>) {
+/// Returns the `lines` that `other` has too, and their indices.
+fn list_shared_lines<'a>(lines: &[&'a str], other: &[&str]) -> (Vec<usize>, Vec<&'a str>) {
     let other: HashSet<&str> = other.iter().copied().collect();
-    own.iter().copied().enumerate().filter(|(_, line)| other.contains(line)).unzip()
+    lines.iter().copied().enumerate().filter(|(_, line)| other.contains(line)).unzip()
 }
 
 /// Returns the indices of the longest common subsequence of lines that are unique on both sides.

@@ -85,10 +85,10 @@ impl MachineFacts {
     pub(crate) fn merge(&mut self, other: &Self) {
         /// Keeps contradictory records from taking unbounded time and memory.
         const MAX_VALUES: usize = 64;
-        fn unite<T: Clone + PartialEq>(own: &mut Vec<T>, other: &[T]) {
+        fn unite<T: Clone + PartialEq>(values: &mut Vec<T>, other: &[T]) {
             for value in other {
-                if own.len() < MAX_VALUES && !own.contains(value) {
-                    own.push(value.clone());
+                if values.len() < MAX_VALUES && !values.contains(value) {
+                    values.push(value.clone());
                 }
             }
         }

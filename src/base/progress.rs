@@ -78,8 +78,9 @@ impl Step {
 
     /// Attributes the following steps to the landscape at `index`, if there are several.
     pub(crate) fn enter_landscape(name: Option<&str>, index: usize, total: usize) -> Self {
-        let Some(name) = name.filter(|_| total > 1) else {
-            return Self { index: None };
+        let name = match name {
+            Some(name) if total > 1 => name,
+            _ => return Self { index: None },
         };
         let step = Self::record(&name, true);
         step.set_count(Count::Of(index + 1, total));

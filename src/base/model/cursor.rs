@@ -141,8 +141,11 @@ impl<'t> Cursor<'t> {
     /// each rare field.
     #[must_use]
     pub fn beside(self, usual: &[&str]) -> Self {
-        let node = self.node.filter(|_| self.has_others(usual));
-        Self { node, ..self }
+        if self.node.is_some() && self.has_others(usual) {
+            self
+        } else {
+            Self { node: None, ..self }
+        }
     }
 
     /// Whether the map has any field not in `names`.
@@ -277,8 +280,9 @@ impl<'t> Cursor<'t> {
     /// A list that may be absent.
     #[must_use]
     pub fn optional_list<T>(self, mut read: impl FnMut(Self) -> T) -> Spanned<Option<Vec<T>>> {
-        let Some(node) = self.node.filter(|_| self.value() == NodeValue::Sequence) else {
-            return Spanned::new(None, self.at);
+        let node = match self.node {
+            Some(node) if self.value() == NodeValue::Sequence => node,
+            _ => return Spanned::new(None, self.at),
         };
         let items = self.tree.items(node).iter().map(|item| read(self.item(*item)));
         Spanned::new(Some(items.collect()), self.at)
@@ -287,8 +291,9 @@ impl<'t> Cursor<'t> {
     /// The entries of a map with free keys. The span is that of the key.
     #[must_use]
     pub fn map<T>(self, mut read: impl FnMut(Spanned<&'t str>, Self) -> T) -> Spanned<Vec<T>> {
-        let Some(node) = self.node.filter(|_| self.value() == NodeValue::Mapping) else {
-            return Spanned::new(Vec::new(), self.at);
+        let node = match self.node {
+            Some(node) if self.value() == NodeValue::Mapping => node,
+            _ => return Spanned::new(Vec::new(), self.at),
         };
         let entries = self.tree.entries(node).map(|entry| {
             let value = self.entry(entry.key, entry.value);

@@ -453,9 +453,12 @@ fn is_flag((_, value): (u8, &[u8])) -> bool {
 }
 
 fn is_name_constraints(mut value: DerReader<'_>) -> bool {
-    let Some(mut lists) = value.list(SEQUENCE).filter(|_| value.0.is_empty()) else {
+    let Some(mut lists) = value.list(SEQUENCE) else {
         return false;
     };
+    if !value.0.is_empty() {
+        return false;
+    }
     let mut has_subtrees = false;
     for tag in [CONSTRUCTED, CONSTRUCTED + 1] {
         if lists.has(tag) {

@@ -23,7 +23,10 @@ pub(super) fn mask_address(context: ValueContext, text: &str) -> Option<String> 
         return Some(without_login.into_owned());
     }
     // Without a path, only the host can be the secret.
-    let separator = path.get(..1).filter(|_| path.len() > 1)?;
+    if path.len() <= 1 {
+        return None;
+    }
+    let separator = path.get(..1)?;
     let origin = hide_logins(text.strip_suffix(path)?);
     Some(format!("{origin}{separator}{HIDDEN}"))
 }

@@ -80,7 +80,9 @@ fn classify_lines(text: &str, lines: &[Line<'_>], is_secret: bool) -> Vec<Scanne
             enclosing.truncate(depth);
         }
         let mut context = enclosing.last().map(|(_, context)| *context).unwrap_or_default();
-        if let Some(previous) = lines[..index].last().filter(|_| line.starts_item) {
+        if line.starts_item
+            && let Some(previous) = lines[..index].last()
+        {
             let item = text[previous.range.clone()].trim_start().strip_prefix("- ");
             context = context.enter_item(item.unwrap_or_default());
         }
@@ -114,14 +116,14 @@ fn classify_lines(text: &str, lines: &[Line<'_>], is_secret: bool) -> Vec<Scanne
 
 /// Finds the `name` of a credential next to a `value`, in the same list item.
 fn find_name<'t>(lines: &[Line<'t>], index: usize) -> Option<&'t str> {
-    let own = &lines[index];
-    if !own.key?.eq_ignore_ascii_case("value") {
+    let value_line = &lines[index];
+    if !value_line.key?.eq_ignore_ascii_case("value") {
         return None;
     }
     // The indentation of an adjacent line may be what is damaged.
     let is_sibling = |other: usize| {
         let line = &lines[other];
-        other.abs_diff(index) == 1 || line.column >= own.column || !line.has_indentation()
+        other.abs_diff(index) == 1 || line.column >= value_line.column || !line.has_indentation()
     };
     let above =
         (0..index).rev().take_while(|other| !lines[other + 1].starts_item && is_sibling(*other));

@@ -45,7 +45,10 @@ fn find_login_end(url: &str) -> Option<usize> {
     // A colon without a port starts a password that has an unescaped slash.
     let has_password = !authority.starts_with('[')
         && authority.split_once(':').is_some_and(|(_, port)| port.parse::<u16>().is_err());
-    authority.rfind('@').or_else(|| url.find('@').filter(|_| has_password))
+    match authority.rfind('@') {
+        None if has_password => url.find('@'),
+        end => end,
+    }
 }
 
 /// Finds `user:password` in a word such as `user:password@host`, which lacks a scheme.

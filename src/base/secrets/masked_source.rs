@@ -39,7 +39,8 @@ impl<'s> MaskedSource<'s> {
     /// Overwrites the secrets in a range of bytes with asterisks.
     pub(crate) fn mask(&mut self, range: Range<usize>) {
         let indices = self.find_section(range.start)..=self.find_section(range.end);
-        for section in self.sections[indices].iter_mut().filter(|own| own.secrets.is_none()) {
+        for section in self.sections[indices].iter_mut().filter(|section| section.secrets.is_none())
+        {
             let original = &self.source.text()[section.range.clone()];
             let mut secrets = if self.source.may_hold_secrets() {
                 SecretSpans::find(original, false)

@@ -172,10 +172,13 @@ impl SecretSpans {
 
     /// Adds the lines around a syntax error, if they may belong to a secret nearby.
     fn add_damaged_lines(&mut self, lines: &[ScannedLine], document: &YamlDocument<'_>) {
+        if !document.incomplete {
+            return;
+        }
         let around = |index: usize| {
             index.saturating_sub(DAMAGE_REACH)..lines.len().min(index + DAMAGE_REACH + 1)
         };
-        for problem in document.problems.iter().filter(|_| document.incomplete) {
+        for problem in &document.problems {
             let index = lines.partition_point(|line| line.range.end < problem.span.start as usize);
             for nearby in around(index) {
                 // A secret never starts above its key.

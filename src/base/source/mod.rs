@@ -45,7 +45,7 @@ impl Span {
     /// Creates a span. Offsets saturate at [`LONGEST`]; callers reject larger files.
     #[must_use]
     pub fn new(start: usize, end: usize) -> Self {
-        let clamp = |n: usize| u32::try_from(n).unwrap_or(LONGEST).min(LONGEST);
+        let clamp = |offset: usize| u32::try_from(offset).unwrap_or(LONGEST).min(LONGEST);
         Self { start: clamp(start), end: clamp(end) }
     }
 
@@ -732,7 +732,10 @@ impl Sources {
 
     /// All files with their IDs, in insertion order.
     pub fn iter(&self) -> impl Iterator<Item = (FileId, &Source)> {
-        self.files.iter().enumerate().map(|(n, source)| (FileId(Span::at(n).start), &**source))
+        self.files
+            .iter()
+            .enumerate()
+            .map(|(index, source)| (FileId(Span::at(index).start), &**source))
     }
 
     /// The number of files.

@@ -244,7 +244,9 @@ impl RevisionUnits {
         let mut seen = HashSet::new();
         let mut pending: Vec<&UnitId> = unit.after.iter().rev().collect();
         while let Some(id) = pending.pop() {
-            if let Some(dependency) = self.get(id).filter(|_| seen.insert(id)) {
+            if let Some(dependency) = self.get(id)
+                && seen.insert(id)
+            {
                 found.push(dependency);
                 pending.extend(dependency.after.iter().rev());
             }

@@ -25,7 +25,10 @@ impl<'c> Measurement<'c> {
         let exponent = unit.strip_prefix(['e', 'E']).and_then(|digits| digits.parse::<i32>().ok());
         let fraction = number.rsplit_once(MARKS).and_then(|(whole, fraction)| {
             let mark = char::from(number.as_bytes()[whole.len()]);
-            let whole = remove_grouping(whole).filter(|_| !whole.contains(mark))?;
+            if whole.contains(mark) {
+                return None;
+            }
+            let whole = remove_grouping(whole)?;
             format!("{whole}.{fraction}").parse::<f64>().ok()
         });
         let integer = remove_grouping(number).and_then(|digits| digits.parse::<f64>().ok());
@@ -47,7 +50,8 @@ fn remove_grouping(number: &str) -> Option<String> {
         return Some(number.to_owned());
     };
     let (first, rest) = number.split_once(separator)?;
-    let is_group = |group: &str| group.len() == 3 && group.bytes().all(|b| b.is_ascii_digit());
+    let is_group =
+        |group: &str| group.len() == 3 && group.bytes().all(|byte| byte.is_ascii_digit());
     let is_grouped = (1..=3).contains(&first.len())
         && !first.starts_with('0')
         && rest.split(separator).all(is_group);

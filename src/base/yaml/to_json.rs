@@ -35,20 +35,21 @@ impl Tree<'_> {
 
     /// Whether two nodes have the same JSON value. Only scalars and reordered mappings are converted.
     pub(crate) fn has_same_json(&self, id: NodeId, other: &Tree<'_>, other_id: NodeId) -> bool {
-        let is_same = |own: NodeId, theirs: NodeId| self.has_same_json(own, other, theirs);
+        let is_same = |left: NodeId, right: NodeId| self.has_same_json(left, other, right);
         match (self.value(id), other.value(other_id)) {
-            (NodeValue::String(own), NodeValue::String(theirs)) => own == theirs,
+            (NodeValue::String(left), NodeValue::String(right)) => left == right,
             (NodeValue::Sequence, NodeValue::Sequence) => {
-                let own = self.items(id);
-                let theirs = other.items(other_id);
-                own.len() == theirs.len() && own.iter().zip(theirs).all(|(a, b)| is_same(*a, *b))
+                let left = self.items(id);
+                let right = other.items(other_id);
+                left.len() == right.len()
+                    && left.iter().zip(right).all(|(left, right)| is_same(*left, *right))
             }
             (NodeValue::Mapping, NodeValue::Mapping) if self.keys(id).eq(other.keys(other_id)) => {
                 let mut entries = self.entries(id).zip(other.entries(other_id)).enumerate();
                 // Of duplicate keys, the last one counts.
-                entries.all(|(index, (own, theirs))| {
-                    is_same(own.value, theirs.value)
-                        || self.keys(id).skip(index + 1).any(|key| key == self.key(own.key))
+                entries.all(|(index, (left, right))| {
+                    is_same(left.value, right.value)
+                        || self.keys(id).skip(index + 1).any(|key| key == self.key(left.key))
                 })
             }
             _ => self.to_json(id) == other.to_json(other_id),

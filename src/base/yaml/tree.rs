@@ -331,10 +331,10 @@ impl<'s> Tree<'s> {
     ) -> Tree<'t> {
         for node in &self.nodes {
             if node.content.kind_code() == PackedContent::OWNED
-                && let Some(own) = self.owned_scalars.get_mut(node.content.number() as usize)
-                && differs(Span { start: node.start, end: own.end })
+                && let Some(scalar) = self.owned_scalars.get_mut(node.content.number() as usize)
+                && differs(Span { start: node.start, end: scalar.end })
             {
-                own.text = None;
+                scalar.text = None;
             }
         }
         // Keys are scalars too.
@@ -516,9 +516,9 @@ impl<'s> Tree<'s> {
     }
 
     fn own_scalar(&self, content: PackedContent, span: Span) -> NodeKind<'_> {
-        let own = self.owned_scalars.get(content.number() as usize);
-        let style = own.map_or(Style::Plain, |own| own.style);
-        let text = match own.and_then(|own| own.text.as_deref()) {
+        let scalar = self.owned_scalars.get(content.number() as usize);
+        let style = scalar.map_or(Style::Plain, |scalar| scalar.style);
+        let text = match scalar.and_then(|scalar| scalar.text.as_deref()) {
             Some(text) => text,
             None => self.inside(span, style),
         };
@@ -601,7 +601,7 @@ impl<'s> Tree<'s> {
         let index = content.number() as usize;
         let end = match content.kind_code() {
             PackedContent::SOURCE => Some(start + content.length()),
-            PackedContent::OWNED => self.owned_scalars.get(index).map(|own| own.end),
+            PackedContent::OWNED => self.owned_scalars.get(index).map(|scalar| scalar.end),
             PackedContent::ALIAS => self.aliases.get(index).map(|alias| alias.end),
             _ => self.ranges.get(index).map(|range| range.end),
         };

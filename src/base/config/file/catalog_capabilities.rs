@@ -37,16 +37,20 @@ impl ConfigParser<'_, '_> {
                         .map(|value| (entry.key, entry.span, value.value)),
                 );
             }
-            let mapping = FEATURES.iter().filter(|_| !written.is_empty()).find_map(|feature| {
-                let values = written.iter().map(|(own, _, value)| {
-                    Some(((*own).to_owned(), feature.normalize(value)?.to_owned()))
-                });
-                Some(CapabilityMapping {
-                    capability: capability.key.to_owned(),
-                    feature: feature.name.to_owned(),
-                    values: values.collect::<Option<_>>()?,
+            let mapping = if written.is_empty() {
+                None
+            } else {
+                FEATURES.iter().find_map(|feature| {
+                    let values = written.iter().map(|(key, _, value)| {
+                        Some(((*key).to_owned(), feature.normalize(value)?.to_owned()))
+                    });
+                    Some(CapabilityMapping {
+                        capability: capability.key.to_owned(),
+                        feature: feature.name.to_owned(),
+                        values: values.collect::<Option<_>>()?,
+                    })
                 })
-            });
+            };
             if mapping.is_none() {
                 let pairs = FEATURES.map(|feature| feature.list_values().join(" and "));
                 let help = format!("map them to one of these pairs: {}", pairs.join("; "));

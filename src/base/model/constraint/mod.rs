@@ -144,10 +144,9 @@ impl Constraint {
 
     /// The constraint `operator bound`. Skips the parser if `bound` is just three numbers.
     pub(super) fn comparison(operator: Operator, bound: &str) -> Option<Self> {
-        let Some(version) =
-            Version::parse_plain(bound).filter(|_| bound.len() <= MAX_VERSION_BYTES)
-        else {
-            return Self::parse(&format!("{operator} {bound}")).ok();
+        let version = match Version::parse_plain(bound) {
+            Some(version) if bound.len() <= MAX_VERSION_BYTES => version,
+            _ => return Self::parse(&format!("{operator} {bound}")).ok(),
         };
         let term = ConstraintTerm {
             operator,
@@ -294,9 +293,9 @@ impl<'a> ConstraintText<'a> {
             };
             let mut push = |piece: &str, origin: usize, moves: bool| {
                 text.push_str(piece);
-                source
-                    .origins
-                    .extend((0..piece.len()).map(|i| if moves { origin + i } else { origin }));
+                source.origins.extend(
+                    (0..piece.len()).map(|offset| if moves { origin + offset } else { origin }),
+                );
             };
             push(&original[copied..offset], copied, true);
             push(">= ", range.low.start, false);

@@ -214,7 +214,10 @@ fn read_foreign<'t>(
             && gardener_fields.iter().any(|field| spec.field(field).is_set());
     let no_text = ["apiVersion", "kind"].into_iter().find_map(|name| {
         let field = cursor.field(name);
-        let node = field.node().filter(|_| field.is_set() && field.optional_string().is_none())?;
+        let node = field.node()?;
+        if !field.is_set() || field.optional_string().is_some() {
+            return None;
+        }
         let is_readable = cursor.tree().value(node) != NodeValue::Invalid;
         Some((name, is_readable.then(|| field.span())))
     });

@@ -200,7 +200,7 @@ impl TimeParser<'_> {
         let bytes = rest.as_bytes();
         let shape = bytes.len() >= 6
             && bytes[3] == b':'
-            && [1, 2, 4, 5].iter().all(|i| bytes[*i].is_ascii_digit());
+            && [1, 2, 4, 5].iter().all(|index| bytes[*index].is_ascii_digit());
         if !shape {
             return Err(bad_zone(range));
         }

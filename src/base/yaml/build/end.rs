@@ -57,7 +57,7 @@ impl<'s> TreeBuilder<'s> {
         let raw = &text[span.range()];
         let reaches_error =
             text.get(span.end as usize..offset).is_some_and(|between| between.trim().is_empty());
-        if let Some((first, _)) = raw.split_once(['\n', '\r']).filter(|_| reaches_error) {
+        if reaches_error && let Some((first, _)) = raw.split_once(['\n', '\r']) {
             let start = span.start as usize;
             let length = first.trim_end().len();
             self.tree.cut_last(Span::new(start, start + length));

@@ -388,7 +388,7 @@ impl<'s> TreeBuilder<'s> {
                 related: anchor.map(|anchor| anchor.span),
             });
         }
-        let target = target.filter(|_| inside.is_none());
+        let target = if inside.is_some() { None } else { target };
         let id = self.tree.push_alias(target, span);
         self.push(id);
         self.last_end = self.last_end.max(span.end as usize);
