@@ -11,7 +11,8 @@ use crate::compare::changed_files::{ChangedFile, Evidence, Reach};
 use crate::compare::verdict::{Category, EditKey, RecordedGap, Summary, Verdict};
 use crate::linter::rules::shoot::unknown_profile;
 use crate::output::views::diff::{
-    ChangeReport, CheckOutcome, ReportStatus, TimelineTable, describe_gaps, merge_entries,
+    ChangeReport, CheckOutcome, ReportEntry, ReportStatus, TimelineTable, describe_gaps,
+    merge_entries,
 };
 
 const COMMAND: &str = "cpcap check";
@@ -36,7 +37,7 @@ impl CheckReport {
             };
         }
         let names = self.landscape_names();
-        let mut entries =
+        let entries =
             merge_entries(self.entries.clone(), &self.summary.timeline, &names, self.expand);
         let outcome = CheckOutcome {
             summary: &self.summary,
@@ -55,14 +56,19 @@ impl CheckReport {
         };
         let status = outcome.status();
         let headline = outcome.describe("Passed", "Failed");
-        let mut report = ChangeReport {
+        let allowed_gaps = self.describe_allowed_gaps();
+        let mut coverage = self.describe_coverage(status);
+        coverage.extend(allowed_gaps.clone());
+        coverage.extend(self.describe_unneeded_profiles(&entries));
+        ChangeReport {
             command: COMMAND,
             status,
             headline,
             landscapes: self.results.clone(),
             timeline: TimelineTable::new(&self.summary.timeline, &names),
-            coverage: self.describe_shoots(),
-            summary: self.totals(),
+            entries: self.select_entries(entries, status, allowed_gaps.is_some()),
+            coverage,
+            summary: self.totals(status),
             plan: self.describe_plan().unwrap_or_default(),
             hint: self.hint().unwrap_or_default(),
             title: match names.as_slice() {
@@ -70,68 +76,80 @@ impl CheckReport {
                 names => format!("Changes in {} since {}", join_with_and(names), self.base),
             },
             matrices: self.matrices.clone(),
-            ..ChangeReport::default()
-        };
-        // The state of the repository is no concern of a change that touches no Gardener object.
-        if status == ReportStatus::Passed && self.summary.changed_objects == 0 && !self.expand {
-            entries.retain(|entry| entry.section != Category::Existing);
-            if let count @ 1.. = self.summary.count(Category::Existing) {
-                let errors = pluralize(count, "existing problem");
-                report.summary += &format!("; {errors} (use --expand)");
-            }
         }
-        report.coverage.extend(self.catalog_coverage.as_deref().map(capitalize));
-        if status != ReportStatus::Failed && self.summary.changed_objects == 0 && !self.expand {
-            report.coverage.clear();
+    }
+
+    /// Returns the entries to list. Without `--expand`, the footer stands for the others.
+    fn select_entries(
+        &self,
+        entries: Vec<ReportEntry>,
+        status: ReportStatus,
+        states_allowed_gaps: bool,
+    ) -> Vec<ReportEntry> {
+        if self.expand {
+            return entries;
+        }
+        let omits_existing = self.omits_existing_problems(status);
+        // The entry for a missing profile is the same in every pull request.
+        let omits_unknown = states_allowed_gaps && self.lacks_only_profiles();
+        let is_listed = |entry: &ReportEntry| match entry.section {
+            Category::Existing => !omits_existing,
+            Category::Unknown => !omits_unknown,
+            _ => !is_unneeded_profile(entry),
+        };
+        entries.into_iter().filter(is_listed).collect()
+    }
+
+    /// The state of the repository is no concern of a change that touches no Gardener object.
+    fn omits_existing_problems(&self, status: ReportStatus) -> bool {
+        status == ReportStatus::Passed && self.summary.changed_objects == 0 && !self.expand
+    }
+
+    fn lacks_profile(&self) -> bool {
+        self.summary.gaps().iter().any(|gap| gap.kind == CoverageGap::MissingProfile)
+    }
+
+    /// Whether nothing unknown fails the check, and all allowed gaps are missing profiles.
+    fn lacks_only_profiles(&self) -> bool {
+        let gaps = self.summary.gaps();
+        self.summary.failing(Category::Unknown) == 0
+            && gaps.iter().all(|gap| !gap.is_allowed || gap.kind == CoverageGap::MissingProfile)
+    }
+
+    /// Says in the footer what was considered.
+    fn describe_coverage(&self, status: ReportStatus) -> Vec<String> {
+        let mut lines = Vec::new();
+        if status == ReportStatus::Failed || self.summary.changed_objects > 0 || self.expand {
+            lines.extend(self.describe_shoots());
+            lines.extend(self.catalog_coverage.as_deref().map(capitalize));
         }
         if self.rendered.is_some() {
-            report.coverage.push(SOURCES_NOT_SEEN.to_owned());
+            lines.push(SOURCES_NOT_SEEN.to_owned());
         }
-        let dry_run = self.dry_run.as_deref();
-        report.coverage.extend(dry_run.map(describe_dry_run));
-        report.entries = entries;
-        self.move_allowed_gaps(&mut report);
-        self.move_unneeded_profiles(&mut report);
-        report
+        lines.extend(self.dry_run.as_deref().map(describe_dry_run));
+        lines
     }
 
     /// States the gaps that the settings accept in the footer.
-    fn move_allowed_gaps(&self, report: &mut ChangeReport) {
+    fn describe_allowed_gaps(&self) -> Option<String> {
         let summary = &self.summary;
         let gaps = describe_gaps(summary, |gap| belongs_in_footer(summary, gap));
         if gaps.is_empty() {
-            return;
+            return None;
         }
         let mut line = format!("Allowed by `check.allow-missing`: {}", gaps.join("; "));
-        if summary.gaps().iter().any(|gap| gap.kind == CoverageGap::MissingProfile) {
+        if self.lacks_profile() {
             line += " (use --with or --live)";
         }
-        report.coverage.push(line);
-        // The entry for a missing profile is the same in every pull request.
-        let lacks_only_profiles = summary.failing(Category::Unknown) == 0
-            && summary
-                .gaps()
-                .iter()
-                .all(|gap| !gap.is_allowed || gap.kind == CoverageGap::MissingProfile);
-        if lacks_only_profiles && !self.expand {
-            report.entries.retain(|entry| entry.section != Category::Unknown);
-        }
+        Some(line)
     }
 
     /// States in the footer that a profile is missing, if no edit depends on it.
-    fn move_unneeded_profiles(&self, report: &mut ChangeReport) {
-        let has_gap = self.summary.gaps().iter().any(|gap| gap.kind == CoverageGap::MissingProfile);
-        if self.expand {
-            return;
+    fn describe_unneeded_profiles(&self, entries: &[ReportEntry]) -> Option<String> {
+        if self.expand || self.lacks_profile() || !entries.iter().any(is_unneeded_profile) {
+            return None;
         }
-        let notes = report.entries.extract_if(.., |entry| {
-            entry.section == Category::Note
-                && entry.edits.first().and_then(EditKey::rule) == Some(unknown_profile::RULE.name)
-        });
-        if notes.count() > 0 && !has_gap {
-            let note = "A Shoot's profile is not in the input, but no edited field depends on it";
-            report.coverage.push(note.to_owned());
-        }
+        Some("A Shoot's profile is not in the input, but no edited field depends on it".to_owned())
     }
 
     fn describe_plan(&self) -> Option<String> {
@@ -212,7 +230,7 @@ impl CheckReport {
         })
     }
 
-    fn totals(&self) -> String {
+    fn totals(&self, status: ReportStatus) -> String {
         let summary = &self.summary;
         let names = self.landscape_names();
         let mut line = format!("{} checked", pluralize(summary.linted_objects, "object"));
@@ -226,8 +244,19 @@ impl CheckReport {
                 pluralize(summary.unlisted_findings, "other finding")
             );
         }
+        if self.omits_existing_problems(status)
+            && let count @ 1.. = summary.count(Category::Existing)
+        {
+            line += &format!("; {} (use --expand)", pluralize(count, "existing problem"));
+        }
         line
     }
+}
+
+/// Whether an entry only notes that the profile of a Shoot is missing.
+fn is_unneeded_profile(entry: &ReportEntry) -> bool {
+    entry.section == Category::Note
+        && entry.edits.first().and_then(EditKey::rule) == Some(unknown_profile::RULE.name)
 }
 
 /// Whether a gap is left to the footer: the settings accept it, and the report is about Shoots.
