@@ -143,7 +143,9 @@ impl<'a> ExcerptRenderer<'a> {
             .render_report(out, &diagnostic)
             .map_err(|_| io::Error::other("an excerpt could not be drawn"))?;
         // Remove miette's blank line after the title, to keep long reports compact.
-        if let Some(blank) = out[start..].find("\n\n").filter(|_| excerpt.title.is_some()) {
+        if excerpt.title.is_some()
+            && let Some(blank) = out[start..].find("\n\n")
+        {
             out.remove(start + blank);
         }
         let drawn = escape_runner_commands(out.split_off(start));
@@ -315,8 +317,8 @@ impl SourceCode for IndexedSource<'_> {
         let mut start = if before == 0 { from } else { bounds(above).start };
         let mut end = bounds(below.unwrap_or(last)).end;
         // A line that is too long is shown as a window around the span.
-        if let Some(cut) =
-            crop_start(source, Span::new(from, to), self.window).filter(|_| before > 0)
+        if before > 0
+            && let Some(cut) = crop_start(source, Span::new(from, to), self.window)
         {
             start = cut;
             line = first;

@@ -51,7 +51,9 @@ impl Grid {
             columns = Some(self.compute_layout(&without_names, options.width))
                 .filter(|columns| columns.fits);
         }
-        if let Some(columns) = columns.as_ref().filter(|_| self.cells().next().is_some()) {
+        if let Some(columns) = &columns
+            && self.cells().next().is_some()
+        {
             let heading: Vec<_> = self.heading.iter().copied().map(Into::into).collect();
             self.write_row(columns, &heading, options, out);
         }

@@ -209,12 +209,12 @@ fn write_stacked(table: &DocumentTable, options: TerminalOptions, out: &mut Stri
             for (line_index, text) in
                 texts(cell, options.width.saturating_sub(offset)).iter().enumerate()
             {
-                match table.header.get(index).filter(|_| index > 0) {
-                    Some(heading) => {
+                match table.header.get(index) {
+                    Some(heading) if index > 0 => {
                         let label = if line_index == 0 { heading.lines.as_str() } else { "" };
                         write_line(first, &(pad_to_width(label, rest) + text), out);
                     }
-                    None => write_line(offset, text, out),
+                    _ => write_line(offset, text, out),
                 }
             }
         }

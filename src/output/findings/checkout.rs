@@ -41,7 +41,10 @@ impl Checkout {
 
     /// Strips the root from an absolute path.
     fn strip_root<'n>(&self, name: &'n str) -> Option<&'n str> {
-        name.strip_prefix(self.root.as_str())?.strip_prefix('/').filter(|_| is_absolute(name))
+        if !is_absolute(name) {
+            return None;
+        }
+        name.strip_prefix(self.root.as_str())?.strip_prefix('/')
     }
 }
 

@@ -109,7 +109,7 @@ pub(super) fn describe_consequences(cause: &Finding, consequences: &[&Finding]) 
 pub(super) fn count_by_severity<'f>(findings: impl Iterator<Item = &'f Finding>) -> Vec<String> {
     let severities: Vec<Severity> = findings.map(|finding| finding.severity).collect();
     format_counts(&Severity::ALL.map(|severity| {
-        let count = severities.iter().filter(|own| **own == severity).count();
+        let count = severities.iter().filter(|other| **other == severity).count();
         (count, severity.as_str())
     }))
 }

@@ -9,7 +9,7 @@ use crate::base::source::{Place, Source, Sources, Span};
 use crate::linter::lint::{Consequences, LintOutcome};
 use crate::output::excerpt::{Excerpt, ExcerptRenderer, ExcerptTitle, LONG_LINE};
 use crate::output::findings::folding::{FoldedFinding, describe_consequences, fold_consequences};
-use crate::output::findings::shoot_groups::group_across_shoots;
+use crate::output::findings::shoot_groups::{ShootFindingGroup, group_across_shoots};
 use crate::output::findings::similar::{SimilarFindings, group_by_cause};
 use crate::output::findings::{
     FindingDisplayOptions, select_most_severe, statistics, summarize_folded, summary,
@@ -43,7 +43,9 @@ pub(super) fn write(
     let is_summarized = !options.quiet && outcome.findings.len() > 1;
     let summarized = if is_summarized { folded.iter().collect() } else { gaps };
     options.print(&closing::build(&summarized, &outcome.findings, consequences, sources), out)?;
-    if let Some(advice) = consequences.migration_advice.as_ref().filter(|_| !options.quiet) {
+    if !options.quiet
+        && let Some(advice) = &consequences.migration_advice
+    {
         options.print(&Document::from_line([format!("help: {advice}")]), out)?;
     }
     write_summary(summarize_folded(&outcome.summary, &folded), outcome, options, out)
@@ -74,6 +76,45 @@ fn list_shown<'f>(findings: Vec<&'f FoldedFinding<'f>>, shows_all: bool) -> Vec<
     shown
 }
 
+/// Finds what is shown with a finding, by the finding's address.
+struct ShownIndex<'s>(HashMap<*const Finding, &'s Shown<'s>>);
+
+impl<'s> ShownIndex<'s> {
+    fn new(shown: &'s [Shown<'s>]) -> Self {
+        Self(shown.iter().map(|entry| (std::ptr::from_ref(entry.finding), entry)).collect())
+    }
+
+    fn get(&self, finding: &Finding) -> &'s Shown<'s> {
+        self.0[&std::ptr::from_ref(finding)]
+    }
+
+    /// Lists the findings that are only counted below a group.
+    fn list_consequences(&self, group: &SimilarFindings<'_>) -> Vec<&'s Finding> {
+        let mut consequences = self.get(group.first).consequences.to_vec();
+        for other in &group.others {
+            consequences.extend_from_slice(self.get(other).consequences);
+        }
+        consequences
+    }
+
+    /// The highest severity in a group, including its consequences.
+    fn highest_severity(&self, group: &SimilarFindings<'_>) -> Severity {
+        let mut severity = group.first.severity;
+        for consequence in self.list_consequences(group) {
+            severity = severity.max(consequence.severity);
+        }
+        severity
+    }
+}
+
+/// Returns the group at `index`, unless it has only one finding.
+fn find_shoot_group<'g, 'f>(
+    groups: &'g [ShootFindingGroup<'f>],
+    index: usize,
+) -> Option<&'g ShootFindingGroup<'f>> {
+    groups.get(index).filter(|group| group.count > 1)
+}
+
 fn write_excerpts(
     folded: Vec<&FoldedFinding<'_>>,
     outcome: &LintOutcome,
@@ -84,45 +125,39 @@ fn write_excerpts(
     let mut renderer = ExcerptRenderer::new(sources, options.terminal_options());
     let shows_all = Limit::from(options.max_findings) == Limit::Unlimited;
     let shown = list_shown(folded, shows_all);
-    let by_address: HashMap<*const Finding, &Shown<'_>> =
-        shown.iter().map(|shown| (std::ptr::from_ref(shown.finding), shown)).collect();
-    let look_up = |finding: &Finding| by_address[&std::ptr::from_ref(finding)];
-    let mut findings: Vec<&Finding> = shown.iter().map(|shown| shown.finding).collect();
-    let groups = options.folded.then(|| group_across_shoots(findings.iter().copied()));
-    match &groups {
-        Some(groups) => findings = groups.iter().map(|group| group.first).collect(),
+    let shown_index = ShownIndex::new(&shown);
+    let mut findings: Vec<&Finding> = shown.iter().map(|entry| entry.finding).collect();
+    let mut shoot_groups = Vec::new();
+    if options.folded {
+        shoot_groups = group_across_shoots(findings.iter().copied());
+        findings = shoot_groups.iter().map(|group| group.first).collect();
+    } else {
         // The API server reports some errors twice on update. Show them once.
-        None => findings.dedup(),
+        findings.dedup();
     }
-    let across_shoots = |index: usize| groups.as_ref()?.get(index).filter(|group| group.count > 1);
-    let similar = group_by_cause(&findings, |index| shows_all || across_shoots(index).is_some());
-    let list_consequences = |group: &SimilarFindings<'_>| -> Vec<&Finding> {
-        let members = std::iter::once(&group.first).chain(&group.others);
-        members.flat_map(|member| look_up(member).consequences).copied().collect()
-    };
-    // When truncating, keep the most severe findings in their original order.
-    let severities = similar.iter().map(|group| {
-        let caused = list_consequences(group).into_iter().map(|finding| finding.severity);
-        caused.fold(group.first.severity, Severity::max)
+    let similar = group_by_cause(&findings, |index| {
+        shows_all || find_shoot_group(&shoot_groups, index).is_some()
     });
+    // When truncating, keep the most severe findings in their original order.
+    let severities = similar.iter().map(|group| shown_index.highest_severity(group));
     let selected = select_most_severe(severities, options.max_findings);
     let mut text = String::new();
     let mut hidden = 0;
     let mut hint = " (--max-findings 0 shows all)";
     for (group, is_selected) in similar.iter().zip(selected) {
-        let caused = list_consequences(group);
+        let caused = shown_index.list_consequences(group);
         if !is_selected {
             hidden += 1 + group.others.len() + caused.len();
             continue;
         }
-        if let Some(group) = across_shoots(group.index) {
-            compact::write_group(group, sources, options, out)?;
+        if let Some(shoot_group) = find_shoot_group(&shoot_groups, group.index) {
+            compact::write_group(shoot_group, sources, options, out)?;
         } else {
             text.clear();
             let owner = object_prefix(group.first, outcome);
             draw_finding(group.first, &owner, sources, options, &mut renderer, &mut text)?;
             out.write_all(text.as_bytes())?;
-            let cause = look_up(group.first).cause;
+            let cause = shown_index.get(group.first).cause;
             options.print(&build_notes(group, cause, &caused, &mut hint, sources), out)?;
         }
         writeln!(out)?;

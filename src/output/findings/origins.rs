@@ -22,8 +22,8 @@ pub(super) fn locate_in_repository<'f>(
             let moved = &mut located.to_mut()[index];
             map.relocate(moved);
             // A template or a base serves several objects, so the new location does not name one.
-            if let Some(kind) =
-                finding.subject.kind.as_ref().filter(|_| moved.place != finding.place)
+            if let Some(kind) = &finding.subject.kind
+                && moved.place != finding.place
             {
                 moved.message += &format!(" (in {kind} {})", finding.subject.qualified());
             }
@@ -61,7 +61,9 @@ pub(crate) fn move_to_existing_files(
             Some(FileChange::Before { new }) => Some(new).filter(|new| is_file(*new)),
             _ => None,
         };
-        if let Some(other) = successor.or(fallback).filter(|_| !is_file(file)) {
+        if let Some(other) = successor.or(fallback)
+            && !is_file(file)
+        {
             // A note about the whole run has only a placeholder for its file.
             if !sources.get(file).text().is_empty() {
                 located.message += &format!(" (at {})", sources.place_of(located.place));

@@ -66,15 +66,19 @@ pub(super) fn group_by_cause<'a>(
     // Syntax errors have no field, and only their help tells them apart.
     let key = |finding: &'a Finding| {
         let is_syntax = finding.field.is_root() && finding.subject.kind.is_none();
-        (SimilarityKey::new(finding), finding.help.as_deref().filter(|_| is_syntax))
+        let help = if is_syntax { finding.help.as_deref() } else { None };
+        (SimilarityKey::new(finding), help)
     };
     let groups = group(findings, &is_separate, key, 1);
     // Several fields can have the same wrong value, such as a misspelled region.
     let by_counterpart = groups.into_iter().map(|group| {
         let Finding { rule, severity, value, related, .. } = group.first;
         let counterpart = related.first().map(|label| (label.place.file, label.place.span));
-        let cause = value.as_ref().zip(counterpart).filter(|_| !is_separate(group.index));
-        ((rule, severity, cause.ok_or(group.index)), group)
+        let cause = match value.as_ref().zip(counterpart) {
+            Some(cause) if !is_separate(group.index) => Ok(cause),
+            _ => Err(group.index),
+        };
+        ((rule, severity, cause), group)
     });
     let merge = |mut group: SimilarFindings<'a>, other: SimilarFindings<'a>| {
         group.others.push(other.first);
@@ -143,11 +147,15 @@ impl SimilarFindings<'_> {
         {
             return Vec::new();
         }
-        let describe = |other: &&Finding| {
-            let help = other.help.as_ref().filter(|_| other.help != self.first.help)?;
-            Some(format!("at {}: {help}", sources.place_of(other.place)))
-        };
-        self.others.iter().filter_map(describe).collect()
+        let mut helps = Vec::new();
+        for other in &self.others {
+            if let Some(help) = &other.help
+                && other.help != self.first.help
+            {
+                helps.push(format!("at {}: {help}", sources.place_of(other.place)));
+            }
+        }
+        helps
     }
 
     /// `, in lines 25, 31, 37, 43, 49, 55, …`

@@ -109,8 +109,10 @@ fn calendar_sections(
 ) -> Vec<PageSection> {
     let size = |[old, new]: &[VersionCalendar<'_>; 2]| old.timelines.len() + new.timelines.len();
     let complete = calendars.iter().map(size).sum::<usize>() <= MAX_DRAWN_VERSIONS;
-    for calendar in calendars.iter_mut().flatten().filter(|_| !complete) {
-        calendar.retain_versions(|timeline| timeline.difference.is_some());
+    if !complete {
+        for calendar in calendars.iter_mut().flatten() {
+            calendar.retain_versions(|timeline| timeline.difference.is_some());
+        }
     }
     let mut budget = MAX_DRAWN_VERSIONS;
     let mut drawn = 0;

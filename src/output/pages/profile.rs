@@ -90,8 +90,12 @@ impl<'t> ProfilePage<'t> {
             _ => &[TableKind::MachineTypes, TableKind::Regions],
         };
         let table = |kind: TableKind| (kind, options.build_table(profile, errors, subject, kind));
-        let explained = first.as_ref().ok().filter(|_| has_explanations(options.kind));
-        let reasons = explained.map(|first| explain_cells(profile, written, first));
+        let reasons = match &first {
+            Ok(first) if has_explanations(options.kind) => {
+                Some(explain_cells(profile, written, first))
+            }
+            _ => None,
+        };
         let mut tables = vec![(options.kind, first)];
         tables.extend(kinds.iter().map(|kind| table(*kind)));
         let place = format_document(subject.file, subject.document);

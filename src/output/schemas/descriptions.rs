@@ -18,8 +18,8 @@ pub(crate) fn describe_kind(kind: &str) -> &'static str {
 }
 
 pub(crate) fn describe_field(api_type: &Type, field: &str) -> Option<&'static str> {
-    let own = api_type.documentation(field).map(|field| field.description);
-    own.filter(|text| !text.is_empty()).or_else(|| describe_common_field(field))
+    let description = api_type.documentation(field).map(|field| field.description);
+    description.filter(|text| !text.is_empty()).or_else(|| describe_common_field(field))
 }
 
 /// Describes the fields that mean the same in every type.

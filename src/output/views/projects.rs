@@ -29,15 +29,17 @@ impl ProjectStatus {
 /// Appends a section for each parent.
 pub(crate) fn write_projects(mut projects: Vec<ProjectSummary>, ascii: bool, out: &mut Document) {
     projects.stable_sort_by(|a, b| natural_all([&*a.parent, &*a.name], [&*b.parent, &*b.name]));
-    for (parent, family) in group_by_key(projects.iter().map(|own| (&own.parent, own))) {
+    for (parent, family) in group_by_key(projects.iter().map(|project| (&project.parent, project)))
+    {
         out.separate();
         out.heading(format!(
             "{} of {parent}; --expand shows each in full",
             pluralize(family.len(), "NamespacedCloudProfile")
         ));
         let (equal, different): (Vec<&ProjectSummary>, Vec<_>) =
-            family.iter().partition(|own| own.differences.is_empty());
-        let mut groups = group_by_key(different.iter().map(|own| (&own.differences, &own.name)));
+            family.iter().partition(|project| project.differences.is_empty());
+        let mut groups =
+            group_by_key(different.iter().map(|project| (&project.differences, &project.name)));
         groups.stable_sort_by_key(|(differences, names)| {
             (ProjectStatus::new(differences), Reverse(names.len()))
         });
@@ -51,9 +53,11 @@ pub(crate) fn write_projects(mut projects: Vec<ProjectSummary>, ascii: bool, out
             entries
                 .push(DefinitionEntry::symbol(ProjectStatus::new(differences).symbol(ascii), text));
         }
-        for (status, counts) in
-            group_by_key(omitted.iter().map(|(own, names)| (ProjectStatus::new(own), names.len())))
-        {
+        for (status, counts) in group_by_key(
+            omitted
+                .iter()
+                .map(|(differences, names)| (ProjectStatus::new(differences), names.len())),
+        ) {
             let subject = if status == ProjectStatus::Runs {
                 "other differences"
             } else {
@@ -63,7 +67,8 @@ pub(crate) fn write_projects(mut projects: Vec<ProjectSummary>, ascii: bool, out
             entries.push(DefinitionEntry::symbol(status.symbol(ascii), text));
         }
         if !equal.is_empty() {
-            let names = join_truncated(equal.iter().map(|own| &own.name), MAX_NAMES, MAX_NAMES);
+            let names =
+                join_truncated(equal.iter().map(|project| &project.name), MAX_NAMES, MAX_NAMES);
             entries.push(DefinitionEntry::symbol(
                 "=",
                 format!("{names}: the same answer as the parent"),
@@ -118,8 +123,10 @@ fn name_machine_types(preposition: &str, machine_types: &MachineTypes) -> String
 }
 
 fn describe_schedule(schedule: &Schedule) -> String {
-    match schedule.expires.filter(|_| schedule.classification != Classification::Expired.as_str()) {
-        Some(date) => format!("{} until {}", schedule.classification, format_date(date)),
-        None => schedule.classification.clone(),
+    match schedule.expires {
+        Some(date) if schedule.classification != Classification::Expired.as_str() => {
+            format!("{} until {}", schedule.classification, format_date(date))
+        }
+        _ => schedule.classification.clone(),
     }
 }

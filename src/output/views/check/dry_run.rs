@@ -51,7 +51,7 @@ impl CheckReport {
 pub(super) fn describe_dry_run(results: &[DryRunJson]) -> String {
     let count = |outcome, label: &str| {
         let matching = || results.iter().filter(|result| result.outcome == outcome);
-        let remark = match matching().filter(|one| !one.overruled.is_empty()).count() {
+        let remark = match matching().filter(|result| !result.overruled.is_empty()).count() {
             0 => String::new(),
             count => format!(" ({count} against cpcap's prediction)"),
         };

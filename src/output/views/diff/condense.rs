@@ -28,8 +28,11 @@ pub(super) fn condense_entries(entries: Vec<ReportEntry>, timeline: &Timeline) -
 fn fold_repeated_errors(entries: Vec<ReportEntry>) -> Vec<ReportEntry> {
     let keyed = entries.into_iter().enumerate().map(|(index, entry)| {
         let is_profile = entry.subject.as_ref().is_some_and(|subject| !subject.is_shoot());
-        let error = entry.edits.first().filter(|_| is_profile && entry.section == Category::Error);
-        let error = error.and_then(EditKey::rejected_value);
+        let error = if is_profile && entry.section == Category::Error {
+            entry.edits.first().and_then(EditKey::rejected_value)
+        } else {
+            None
+        };
         ((entry.object.clone(), error.ok_or(index)), entry)
     });
     group_by_key(keyed)
@@ -92,8 +95,10 @@ fn attach_to_failures(entries: &mut Vec<ReportEntry>) {
     }
     let find_failure = |entry: &ReportEntry| {
         let rule = entry.edits.first()?.rule()?;
-        let is_single = entry.section == Category::Warning && entry.similar.is_empty();
-        Some((*failures.get(&entry.location).filter(|_| is_single)?, rule))
+        if entry.section != Category::Warning || !entry.similar.is_empty() {
+            return None;
+        }
+        Some((*failures.get(&entry.location)?, rule))
     };
     for (index, rules) in group_by_key(entries.iter().filter_map(find_failure)) {
         let rules = collect_distinct(rules.into_iter()).join(", ");

@@ -51,8 +51,9 @@ pub(super) fn list_entries(context: ReportContext<'_>) -> Vec<ReportEntry> {
                 edits
             } else if let Some(values) = describe_values(first, object.is_shoot()) {
                 format!("{path}{values}")
-            } else if let Some(lengths) =
-                count_lines(first).filter(|_| category == Category::Routine && !context.expand)
+            } else if category == Category::Routine
+                && !context.expand
+                && let Some(lengths) = count_lines(first)
             {
                 format!("{path}: {} → {} (use --expand)", lengths.old, lengths.new)
             } else {
@@ -70,8 +71,12 @@ pub(super) fn list_entries(context: ReportContext<'_>) -> Vec<ReportEntry> {
                 entry.add_detail("not checked", first.find_prerequisite().map(str::to_owned));
             }
             // A reviewer has to see every value whose effect is unknown.
-            let field = key.ok().filter(|_| category == Category::Routine && !object.is_shoot());
-            ((place, field.map(|(list, suffix, _)| (list, suffix)).ok_or(index)), entry)
+            let can_fold = category == Category::Routine && !object.is_shoot();
+            let field = match key {
+                Ok((list, suffix, _)) if can_fold => Ok((list, suffix)),
+                _ => Err(index),
+            };
+            ((place, field), entry)
         },
     );
     group_by_key(entries)

@@ -175,7 +175,9 @@ impl ReportFinding {
             && line != finding.place
         {
             finding.message += &format!(" (at {})", sources.place_of(finding.place));
-            finding.fix.take_if(|_| line.file != finding.place.file);
+            if line.file != finding.place.file {
+                finding.fix = None;
+            }
             finding.place = line;
         }
         finding.message.extend(self.landscape.iter().map(|name| format!(" [{name}]")));

@@ -228,10 +228,12 @@ impl<'a> ChangeDescription<'a> {
                 format!("maintenance will update Shoots from {subject} to {target}")
             }
         };
-        match change.before.as_ref().filter(|_| change.before != change.after) {
-            Some(ChangeValue::Fails) => text += " (previously failing)",
-            Some(target) => text += &format!(" (previous target: {target})"),
-            None => {}
+        if change.before != change.after {
+            match &change.before {
+                Some(ChangeValue::Fails) => text += " (previously failing)",
+                Some(target) => text += &format!(" (previous target: {target})"),
+                None => {}
+            }
         }
         if change.missing().is_some() {
             text += &format!(", which has no provider image{}", self.in_regions());
@@ -281,8 +283,8 @@ impl<'a> ChangeDescription<'a> {
         let mut changes = Vec::new();
         for ((image, before, after), regions) in &groups[..shown] {
             let mut scope = Vec::new();
-            if let Some((image, version)) =
-                change.images.get(*image).filter(|_| change.images.len() > 1)
+            if change.images.len() > 1
+                && let Some((image, version)) = change.images.get(*image)
             {
                 scope.push(messages::image_version(image, version));
             }
@@ -514,8 +516,11 @@ impl<'a> ChangeDescription<'a> {
         }
         let [before, after] = [before, after].map(|value| value.as_ref().map(describe_lifecycle));
         let mut text = format_transition(before, after);
-        let date = self.change.past_expiration.filter(|_| self.entries == 1);
-        text.extend(date.map(|date| format!(", because {} is in the past", date.date())));
+        if self.entries == 1
+            && let Some(date) = self.change.past_expiration
+        {
+            text += &format!(", because {} is in the past", date.date());
+        }
         text
     }
 

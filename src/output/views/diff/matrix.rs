@@ -38,9 +38,12 @@ impl ChangeMatrix {
             |impact: &&Change<'_>| !matches!(impact.flavor, Some(FlavorEffect::Relabeled(_)));
         for impact in impacts.iter().filter(is_shown) {
             let kind = impact.kind();
-            let Some(label) = cell_label(kind).filter(|_| !impact.machine_types.is_empty()) else {
+            let Some(label) = cell_label(kind) else {
                 continue;
             };
+            if impact.machine_types.is_empty() {
+                continue;
+            }
             let mut cells = Vec::new();
             for (&(image, version), values) in impact.images.iter().zip(values_by_image(impact)) {
                 if version.is_empty() {

@@ -50,8 +50,10 @@ fn merge_group(mut entries: Vec<ReportEntry>, landscapes: &[String]) -> ReportEn
         for similar in &mut entry.similar {
             similar.object = describe_scope(std::slice::from_ref(similar), landscapes);
         }
-        for shoot in entry.affected.iter_mut().filter(|_| spans_landscapes) {
-            shoot.landscape.clone_from(&entry.landscape);
+        if spans_landscapes {
+            for shoot in &mut entry.affected {
+                shoot.landscape.clone_from(&entry.landscape);
+            }
         }
     }
     let others = entries.split_off(1);
@@ -68,7 +70,9 @@ fn absorb_entries(merged: &mut ReportEntry, others: Vec<ReportEntry>) {
     // The flavors of an addition are worth keeping if all profiles agree on them.
     let keeps_text = matches!(merged.edits.first(), Some(EditKey::Change(_)))
         && others.iter().all(|other| other.text == merged.text);
-    if let Some(text) = merged.merged_text.take().filter(|_| !keeps_text) {
+    if let Some(text) = merged.merged_text.take()
+        && !keeps_text
+    {
         merged.text = text;
     }
     let mut locations = vec![merged.location.clone()];
@@ -142,7 +146,8 @@ fn unite_shoots(shoots: Vec<AffectedShoot>) -> Vec<AffectedShoot> {
 fn describe_scope(entries: &[ReportEntry], landscapes: &[String]) -> String {
     let by_landscape = entries.iter().map(|entry| {
         let is_named = landscapes.len() > 1 && !entry.is_about_file;
-        (entry.landscape.as_deref().filter(|_| is_named), entry)
+        let landscape = if is_named { entry.landscape.as_deref() } else { None };
+        (landscape, entry)
     });
     // The affected Shoots already say in which landscapes it matters.
     let all_objects = (entries[0].is_problem() || entries[0].section == Category::Nodes)

@@ -40,8 +40,12 @@ pub(super) fn describe_overrides(
     for entry in edits.filter_map(|change| change.entry.as_ref()) {
         let image = if entry.list == ImpactEntryKind::ImageVersion { entry.of } else { "" };
         let version = if changes.len() > 1 { format!("{} ", entry.name) } else { String::new() };
-        for own in projects.overrides.get(&(image, &*entry.name)).into_iter().flatten() {
-            parts.push(format!("{version}expires {} in {}", format_date(own.date), own.profile));
+        for expiration in projects.overrides.get(&(image, &*entry.name)).into_iter().flatten() {
+            parts.push(format!(
+                "{version}expires {} in {}",
+                format_date(expiration.date),
+                expiration.profile
+            ));
         }
     }
     join(parts, "; ", expand)

@@ -70,9 +70,10 @@ pub(super) fn describe_impact(
         entry.add_detail("machine types", Some(names.join(", ")));
     }
     let owners = match &impact.effect.kind {
-        ReleaseEffectKind::Loss(_, projects) => {
-            join(projects.clone(), ", ", context.expand).filter(|_| projects.len() > 1)
+        ReleaseEffectKind::Loss(_, projects) if projects.len() > 1 => {
+            join(projects.clone(), ", ", context.expand)
         }
+        ReleaseEffectKind::Loss(..) => None,
         _ => describe_owners(&object.details.projects, &impact.machine_types, context.expand),
     };
     entry.add_detail("projects", owners);

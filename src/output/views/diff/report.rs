@@ -194,42 +194,53 @@ pub(crate) fn list_review_findings(assessment: &Assessment<'_>) -> Vec<ReportFin
 impl<'a> ReportContext<'a> {
     /// Lists the findings of rules. Those that repeat one mistake share an entry.
     fn finding_entries(self) -> Vec<ReportEntry> {
-        let neighbors = &self.assessment.summary.shoots.neighbors;
-        let shown_as_diff: HashSet<_> =
-            neighbors.iter().map(|neighbor| (&neighbor.subject, neighbor.place)).collect();
-        let findings = self.items().filter_map(|item| match &item.content {
-            ItemContent::Finding(finding)
-                if item.category == Category::Gap
-                    && shown_as_diff.contains(&(&finding.subject, finding.place)) =>
-            {
-                None
-            }
-            ItemContent::Finding(finding) => {
-                // The findings of different profiles are merged later, if they have the same cause.
-                let is_shoot = finding.subject.kind() == ObjectKind::Shoot.as_str();
-                let profile = (!is_shoot).then(|| finding.subject.qualified());
-                Some(((item.section(), profile), &***finding))
-            }
-            _ => None,
-        });
         let mut entries = Vec::new();
-        for ((category, _), findings) in group_by_key(findings) {
-            let describe = |finding| self.finding_entry(category, finding);
-            let (unrendered, findings): (Vec<_>, Vec<_>) =
-                findings.into_iter().partition(|finding| {
-                    finding.rule == UNRENDERED_EDIT.name && finding.help.is_some() && !self.expand
-                });
-            let by_help = unrendered.into_iter().map(|finding| (&finding.help, finding));
-            for (_, group) in group_by_key(by_help) {
+        for (category, findings) in self.group_findings() {
+            let mut unrendered = Vec::new();
+            let mut remaining = Vec::new();
+            for finding in findings {
+                if finding.rule == UNRENDERED_EDIT.name && finding.help.is_some() && !self.expand {
+                    unrendered.push((&finding.help, finding));
+                } else {
+                    remaining.push(finding);
+                }
+            }
+            for (_, group) in group_by_key(unrendered) {
                 entries.push(self.repeated_entry(category, &group));
             }
-            for group in group_similar(&findings, |_| self.expand) {
-                let mut entry = describe(group.first);
-                entry.add_similar(group.others.into_iter().map(describe).collect());
+            for group in group_similar(&remaining, |_| self.expand) {
+                let mut entry = self.finding_entry(category, group.first);
+                let similar = group.others.iter().map(|other| self.finding_entry(category, other));
+                entry.add_similar(similar.collect());
                 entries.push(entry);
             }
         }
         entries
+    }
+
+    /// Groups the findings that get an entry by their section and profile.
+    fn group_findings(self) -> Vec<(Category, Vec<&'a Finding>)> {
+        let neighbors = &self.assessment.summary.shoots.neighbors;
+        let shown_as_diff: HashSet<_> =
+            neighbors.iter().map(|neighbor| (&neighbor.subject, neighbor.place)).collect();
+        let mut keyed = Vec::new();
+        for item in self.items() {
+            let ItemContent::Finding(reported) = &item.content else {
+                continue;
+            };
+            let finding: &Finding = reported;
+            if item.category == Category::Gap
+                && shown_as_diff.contains(&(&finding.subject, finding.place))
+            {
+                continue;
+            }
+            // The findings of different profiles are merged later, if they have the same cause.
+            let is_shoot = finding.subject.kind() == ObjectKind::Shoot.as_str();
+            let profile = if is_shoot { None } else { Some(finding.subject.qualified()) };
+            keyed.push(((item.section(), profile), finding));
+        }
+        let groups = group_by_key(keyed).into_iter();
+        groups.map(|((category, _), findings)| (category, findings)).collect()
     }
 
     /// Describes the same finding about several files. `findings` is not empty.

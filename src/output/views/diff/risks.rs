@@ -115,7 +115,8 @@ fn describe_risks<'a>(
     add_explanation(context, &mut entry, first, risks);
     let lines = effects.iter().map(|effect| {
         let ShootRisk { kind, date, effect: text, .. } = effect.risk;
-        match deadlines.describe(effect).filter(|_| *date != first.risk.date) {
+        let deadline = if *date == first.risk.date { None } else { deadlines.describe(effect) };
+        match deadline {
             Some(date) => ((*kind, deadlines.is_postponed(effect)), format!("{text} ({date})")),
             None => ((*kind, false), text.clone()),
         }
@@ -270,7 +271,9 @@ fn add_explanation<'a>(
 ) {
     let object = risks[0].object;
     let change = first.changes.first().copied();
-    if let Some(change) = change.filter(|_| first.risk.reason.is_none()) {
+    if let Some(change) = change
+        && first.risk.reason.is_none()
+    {
         let change = CombinedChange::new(&[change]);
         let description = ChangeDescription::new(object, &change, context.expand);
         entry.add_detail("effect", description.effect());

@@ -63,8 +63,8 @@ impl<'a> SiblingKey<'a> {
         Some(Self {
             kind: change.kind(),
             list,
-            values: Revisions::new(before, change.after.as_ref().filter(|_| !is_property)),
-            property: change.property.filter(|_| is_property),
+            values: Revisions::new(before, if is_property { None } else { change.after.as_ref() }),
+            property: if is_property { change.property } else { None },
             cause: change.causes.first().copied(),
             rejection_scope: change.rejection_scope(),
             missing: change.missing().map(|missing| missing.why.code()),
@@ -121,7 +121,10 @@ impl<'a> CombinedChange<'a> {
 /// Counts the entries in which one property changes, unless all have the same values.
 fn describe_property_edits(siblings: &[&Change<'_>]) -> Option<String> {
     let first = siblings[0];
-    let property = first.property.filter(|_| first.kind() == ImpactKind::Changed)?;
+    let property = first.property?;
+    if first.kind() != ImpactKind::Changed {
+        return None;
+    }
     let is_same =
         |other: &&Change<'_>| (&other.before, &other.after) == (&first.before, &first.after);
     if siblings.iter().all(is_same) {

@@ -99,7 +99,7 @@ impl TimelineTable {
             what: describe_event(*event),
             flavors: describe_flavors(*event),
             node_count: count_drained(*event),
-            nodes: event.update().and_then(|_| describe_drained(event.nodes())),
+            nodes: if event.update().is_some() { describe_drained(event.nodes()) } else { None },
             shoots: count_shoots(event),
             shoots_by_landscape: list_counts(event),
             names: event.scope.shoots.keys().map(name_shoot).collect(),

@@ -296,9 +296,12 @@ impl VersionForecast<'_> {
 
     /// Lists the image's versions, grouped by the reason that rules them out.
     fn list_candidates(&self, when: &str, explain: bool, out: &mut Document) {
-        let Some(pool) = self.pool.filter(|_| !self.candidates.is_empty()) else {
+        let Some(pool) = self.pool else {
             return;
         };
+        if self.candidates.is_empty() {
+            return;
+        }
         let versions = messages::pluralize(self.candidates.len(), "version");
         out.blank();
         out.wrapped(
@@ -334,7 +337,7 @@ impl VersionDetails<'_> {
     /// A CSV field with the index of the selected flavor, or `tie` if ambiguous.
     pub(super) fn flavor_cell(&self) -> String {
         let tie = if self.tied_flavors.is_empty() { "" } else { "tie" };
-        self.flavor.map_or_else(|| tie.to_owned(), |one| one.to_string())
+        self.flavor.map_or_else(|| tie.to_owned(), |flavor| flavor.to_string())
     }
 
     /// The image reference, or why there is none.

@@ -71,15 +71,21 @@ pub(super) fn describe_profile(
         1 => changed.push("1 entry in `providerConfig`".to_owned()),
         entries => changed.push(format!("{entries} entries in `providerConfig`")),
     }
-    lines.extend((!changed.is_empty()).then(|| format!("changed: {}", changed.join(", "))));
+    if !changed.is_empty() {
+        lines.push(format!("changed: {}", changed.join(", ")));
+    }
     lines.extend(details.progress.capabilities.iter().filter_map(describe_progress));
     suggestions::describe_suggestions(&migration.suggestions, details.expand, &mut lines);
     let shown = if details.expand { changes.lost.len() } else { MAX_LISTED };
     lines.extend(changes.lost.iter().take(shown).map(|lost| format!("dropped: {lost}")));
-    lines.extend(describe_omitted(changes.lost.len()).filter(|_| !details.expand));
-    let optional = changes.optional.iter().filter(|_| details.expand);
-    lines.extend(optional.map(|fields| format!("optional: {fields}")));
-    add_pairs(proof, details, &mut lines);
+    if details.expand {
+        lines.extend(changes.optional.iter().map(|fields| format!("optional: {fields}")));
+    } else {
+        lines.extend(describe_omitted(changes.lost.len()));
+    }
+    add_pair_counts(proof, details.pairs, &mut lines);
+    add_pair_notes(details, &mut lines);
+    add_differences(&proof.differences, details.expand, &mut lines);
     add_verification(migration, proof, details, &mut lines);
     lines
 }
@@ -97,34 +103,48 @@ fn describe_progress(progress: &CapabilityProgress) -> Option<String> {
     (!parts.is_empty()).then(|| format!("{}: {}", progress.name, parts.join(", and ")))
 }
 
-/// Counts the pairs by their effect, and lists the differences that fail the verification.
-fn add_pairs(proof: &MigrationVerification, details: ProfileDetails<'_>, lines: &mut Vec<String>) {
-    let counts = &details.pairs.counts;
-    let switched = &details.pairs.switched;
-    let describe_row = |(effect, count): (&PairEffect, &usize)| {
-        let example = details.pairs.list_groups(*effect).next().filter(|_| effect.is_repair());
-        let example = example.map(|group| {
-            let lead = if *count > 1 { "such as those of " } else { "" };
-            format!(" ({lead}{})", group.machine_types[0])
-        });
-        Some((*count, format!("{}{}", describe_effect(*effect)?, example.unwrap_or_default())))
-    };
-    let rows: Vec<_> = counts.iter().filter_map(describe_row).collect();
-    if counts.keys().all(|effect| *effect >= PairEffect::Neutral) {
+/// Counts the pairs by their effect.
+fn add_pair_counts(proof: &MigrationVerification, pairs: &PairSummary, lines: &mut Vec<String>) {
+    if pairs.counts.keys().all(|effect| *effect >= PairEffect::Neutral) {
+        let result = match pairs.differences {
+            0 if pairs.switched.is_empty() => "all unchanged".to_owned(),
+            0 => "unchanged in the versions that stay".to_owned(),
+            count => format!("{count} changed"),
+        };
         lines.push(format!(
-            "images: compared {} of machine type, image version and region; {}",
-            pluralize(proof.compared, "combination"),
-            match details.pairs.differences {
-                0 if switched.is_empty() => "all unchanged".to_owned(),
-                0 => "unchanged in the versions that stay".to_owned(),
-                count => format!("{count} changed"),
-            }
+            "images: compared {} of machine type, image version and region; {result}",
+            pluralize(proof.compared, "combination")
         ));
-    } else {
-        lines.push("pairs of machine type and image version:".to_owned());
-        let width = rows.iter().map(|(count, _)| count.to_string().len()).max().unwrap_or_default();
-        lines.extend(rows.iter().map(|(count, effect)| format!("  {count:width$} {effect}")));
+        return;
     }
+    let mut rows = Vec::new();
+    for (&effect, &count) in &pairs.counts {
+        if let Some(text) = describe_pairs(pairs, effect, count) {
+            rows.push((count, text));
+        }
+    }
+    let width = rows.iter().map(|(count, _)| count.to_string().len()).max().unwrap_or_default();
+    lines.push("pairs of machine type and image version:".to_owned());
+    for (count, text) in rows {
+        lines.push(format!("  {count:width$} {text}"));
+    }
+}
+
+/// Describes the `count` pairs that have an effect. A repair gets a machine type as an example.
+fn describe_pairs(pairs: &PairSummary, effect: PairEffect, count: usize) -> Option<String> {
+    let mut text = describe_effect(effect)?.to_owned();
+    if effect.is_repair()
+        && let Some(group) = pairs.list_groups(effect).next()
+    {
+        let lead = if count > 1 { "such as those of " } else { "" };
+        text += &format!(" ({lead}{})", group.machine_types[0]);
+    }
+    Some(text)
+}
+
+/// Mentions the images that merged versions switch, and the networking that is restored.
+fn add_pair_notes(details: ProfileDetails<'_>, lines: &mut Vec<String>) {
+    let switched = &details.pairs.switched;
     if let Some((machine_type, version)) = switched.first() {
         lines.push(format!(
             "merged versions: the preferred flavor is another image for {}, such as {machine_type} \
@@ -140,13 +160,18 @@ fn add_pairs(proof: &MigrationVerification, details: ProfileDetails<'_>, lines: 
             quoted_short_list(restored.iter().map(String::as_str), shown)
         ));
     }
-    let is_listed = |difference: &&ArtifactDifference| details.expand || !difference.is_harmless();
-    let mut listed: Vec<_> = proof.differences.iter().filter(is_listed).collect();
-    listed.stable_sort_by_key(|difference| (difference.is_harmless(), difference.after.is_some()));
-    let shown = if details.expand { listed.len() } else { MAX_LISTED };
-    if !listed.is_empty() {
-        lines.push("differences:".to_owned());
+}
+
+/// Lists the differences that fail the verification. With `expand`, also the harmless ones.
+fn add_differences(differences: &[ArtifactDifference], expand: bool, lines: &mut Vec<String>) {
+    let mut listed: Vec<_> =
+        differences.iter().filter(|difference| expand || !difference.is_harmless()).collect();
+    if listed.is_empty() {
+        return;
     }
+    listed.stable_sort_by_key(|difference| (difference.is_harmless(), difference.after.is_some()));
+    let shown = if expand { listed.len() } else { MAX_LISTED };
+    lines.push("differences:".to_owned());
     for difference in listed.iter().take(shown) {
         let change = describe_difference(difference);
         lines.push(if difference.cause.is_networking() {
@@ -155,8 +180,13 @@ fn add_pairs(proof: &MigrationVerification, details: ProfileDetails<'_>, lines: 
             format!("  {change}; {}", difference.cause.words())
         });
     }
-    lines.extend(describe_omitted(listed.len()).filter(|_| !details.expand));
-    if listed.iter().any(|own| own.cause == DifferenceCause::United && !own.is_harmless()) {
+    if !expand {
+        lines.extend(describe_omitted(listed.len()));
+    }
+    let has_harmful_merge = listed
+        .iter()
+        .any(|difference| difference.cause == DifferenceCause::United && !difference.is_harmless());
+    if has_harmful_merge {
         lines.push(
             "help: a merged version keeps its image only if its value comes first in the capability. To \
              keep the versions separate, use --capability without --suggested".to_owned(),

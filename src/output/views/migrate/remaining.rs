@@ -122,11 +122,12 @@ pub(super) fn summarize_unverified_switches(
 /// Describes the pools that get another image if they leave a suffixed version.
 pub(super) fn describe_variant_switches(switches: &[VariantSwitch], expand: bool) -> Vec<String> {
     let shown = if expand { switches.len() } else { MAX_NAMES };
-    let keyed =
-        switches.iter().map(|own| ((&own.capability, &own.values.old, &own.values.new), own));
+    let keyed = switches
+        .iter()
+        .map(|switch| ((&switch.capability, &switch.values.old, &switch.values.new), switch));
     let mut lines = Vec::new();
     for ((capability, old, new), group) in group_by_key(keyed) {
-        let pools = join_truncated(group.iter().map(|own| &own.pool), shown, shown);
+        let pools = join_truncated(group.iter().map(|switch| &switch.pool), shown, shown);
         lines.push(format!(
             "note: leaving the suffixed version would move {pools} from {old} to {new}"
         ));
@@ -143,8 +144,11 @@ fn suggest_next_step(
     migration: &ProfileMigration,
     details: ProfileDetails<'_>,
 ) -> String {
-    let is_defined =
-        details.progress.capabilities.iter().any(|own| Some(&own.property) == property);
+    let is_defined = details
+        .progress
+        .capabilities
+        .iter()
+        .any(|capability| Some(&capability.property) == property);
     let row = BOOT_PROPERTIES.iter().find(|row| Some(&row.property) == property);
     let Some(row) = row.filter(|row| !is_defined && row.is_advised) else {
         return match property {

@@ -65,9 +65,9 @@ impl MigrationReport {
         let name =
             |profile: &ProfileMigration| format!("{} ({})", profile.title, file(profile.input));
         let mut details = Document::default();
-        for (profile, own) in profiles.clone() {
+        for (profile, profile_details) in profiles.clone() {
             let title = format!("Machine types that lose an image in {}", name(profile));
-            write_section(&title, describe_losses(own.pairs), &mut details);
+            write_section(&title, describe_losses(profile_details.pairs), &mut details);
         }
         for (index, (input, rejection)) in plan.refused.iter().enumerate() {
             // The verdict states the first reason.
@@ -83,16 +83,21 @@ impl MigrationReport {
             let lines = harmed_children.iter().map(|harm| format!("! {harm}"));
             remaining.push(("Left to do in projects".to_owned(), lines.collect()));
         }
-        for (profile, own) in profiles {
-            let mut unfinished = describe_unfinished(profile, own);
-            unfinished.extend(describe_types_without_image(own.pairs));
-            let (todo, notes): (Vec<_>, Vec<_>) =
-                unfinished.iter().chain(&own.progress.remarks).partition(|remark| remark.is_open);
-            let mut lines =
-                if quiet && profile.holds() { Vec::new() } else { describe_profile(profile, own) };
-            lines.extend(
-                notes.into_iter().filter(|_| !quiet).flat_map(|note| describe_remark(note, expand)),
-            );
+        for (profile, profile_details) in profiles {
+            let mut unfinished = describe_unfinished(profile, profile_details);
+            unfinished.extend(describe_types_without_image(profile_details.pairs));
+            let (todo, notes): (Vec<_>, Vec<_>) = unfinished
+                .iter()
+                .chain(&profile_details.progress.remarks)
+                .partition(|remark| remark.is_open);
+            let mut lines = if quiet && profile.holds() {
+                Vec::new()
+            } else {
+                describe_profile(profile, profile_details)
+            };
+            if !quiet {
+                lines.extend(notes.into_iter().flat_map(|note| describe_remark(note, expand)));
+            }
             write_section(&name(profile), lines, &mut details);
             let lines = todo.iter().flat_map(|remark| describe_remark(remark, expand));
             remaining.push((format!("Left to do in {}", name(profile)), lines.collect()));
@@ -126,7 +131,7 @@ impl MigrationReport {
         let verifications = plan.profiles.iter().filter_map(|profile| profile.proof.as_ref());
         Self {
             caveat: open.into_iter().next().or_else(|| caveat.clone()),
-            missing_shoots: caveat.filter(|_| plan.pools.is_none()),
+            missing_shoots: if plan.pools.is_none() { caveat } else { None },
             repairs: describe_repairs(pairs),
             without_image: summarize_types_without_image(pairs),
             unverified_switches: summarize_unverified_switches(pairs, progress),
@@ -186,9 +191,9 @@ impl MigrationReport {
         out.line([StyledText::new(verdict, TextStyle::new(color).bold())]);
         out.append(self.details);
         // A review that fails names the missing Shoots itself.
-        let missing_shoots =
-            self.missing_shoots.filter(|_| review.as_ref().is_none_or(|review| !review.fails));
-        write_section("Shoots", Vec::from_iter(missing_shoots), &mut out);
+        if review.as_ref().is_none_or(|review| !review.fails) {
+            write_section("Shoots", Vec::from_iter(self.missing_shoots), &mut out);
+        }
         if let Some(mut review) = review {
             // The profile's advice covers server-side apply.
             review.omit_errors(|text| {
@@ -253,10 +258,15 @@ fn describe_success(plan: &MigrationPlan) -> String {
 }
 
 fn describe_failure(profile: &ProfileMigration) -> Option<String> {
-    let proof = profile.proof.as_ref().filter(|_| !profile.holds())?;
+    let proof = profile.proof.as_ref()?;
+    if profile.holds() {
+        return None;
+    }
     let title = &profile.title;
     let changed = proof.differences.iter().find(|difference| !difference.is_harmless());
-    if let Some(difference) = changed.filter(|_| proof.update.is_empty()) {
+    if let Some(difference) = changed
+        && proof.update.is_empty()
+    {
         let change = describe_difference(difference);
         let subject = if difference.cause.is_networking() { "networking" } else { "image" };
         return Some(format!("migrating {title} changes the {subject} of {change}"));

@@ -45,9 +45,9 @@ pub(super) fn format_value(value: DefaultedValue<'_>) -> String {
 
 /// Explains the defaulted cells of a pool, if it has any.
 pub(super) fn describe_pool_defaults(pool: &ResolvedPool<'_>) -> Option<String> {
-    let own = pool.kubernetes.rule.filter(|_| pool.own_kubernetes);
+    let kubernetes_rule = if pool.own_kubernetes { pool.kubernetes.rule } else { None };
     let rules = [
-        (own, "Kubernetes"),
+        (kubernetes_rule, "Kubernetes"),
         (pool.architecture.rule, "architecture"),
         (pool.image.rule, "image"),
         (pool.version.rule, "version"),

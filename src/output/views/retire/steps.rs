@@ -211,12 +211,14 @@ impl RetireReport<'_> {
                 if manual.len() == 1 { "it" } else { "them" },
             ));
         }
-        let date = self.until.filter(|_| later && parts.is_empty());
-        if let Some(until) = self.until.filter(|_| later) {
-            parts.push(match date {
-                Some(_) => format!("Then: {}", describe_extension(until)),
-                None => describe_extension(until),
-            });
+        let mut date = None;
+        if later && let Some(until) = self.until {
+            if parts.is_empty() {
+                date = Some(until);
+                parts.push(format!("Then: {}", describe_extension(until)));
+            } else {
+                parts.push(describe_extension(until));
+            }
         }
         if parts.is_empty() {
             parts.push("Now: review the Shoots whose maintenance cannot be simulated.".to_owned());

@@ -97,12 +97,11 @@ impl TableTexts {
         let mut footnotes = list_footnotes(table, notation);
         footnotes.extend(list_expired(table));
         let members = list_members(table, notation, density);
+        let shows_row_labels =
+            density != Density::NoFlavorColumn || table.rows.iter().all(|row| row.flavor.is_none());
         Self {
             cells,
-            row_labels: list_row_labels(table).filter(|_| {
-                density != Density::NoFlavorColumn
-                    || table.rows.iter().all(|row| row.flavor.is_none())
-            }),
+            row_labels: if shows_row_labels { list_row_labels(table) } else { None },
             members,
             exceptions,
             legend: notation.legend(table).into_iter().chain(list_heading_legend(table)).collect(),
@@ -217,7 +216,7 @@ fn list_members(
     density: Density,
 ) -> Vec<DefinitionEntry> {
     let describe = |row: &TableRow<'_>| {
-        let flavor = row.flavor.as_ref().filter(|_| density == Density::NoFlavorColumn);
+        let flavor = if density == Density::NoFlavorColumn { row.flavor.as_ref() } else { None };
         let flavor = flavor.map(|name| format!("flavor {}", escape_line(name)));
         let Some(hardware) = &row.hardware else {
             return Some(DefinitionEntry::name(notation.short_row(row), flavor?));

@@ -136,13 +136,14 @@ impl TableNotation {
 
     /// Returns the labels of a row, from the most detailed to the shortest.
     pub(super) fn list_row_labels(&self, row: &TableRow<'_>) -> impl Iterator<Item = String> {
-        let abbreviated = (1..=2 * NAMES).rev().map(|limit| self.abbreviate_names(row, limit));
         let may_abbreviate = row.names.len() > MAX_UNABBREVIATED
             || (1..row.names.len()).contains(&row.patterns.len());
         let complete = Self::describe_hardware(row).or_else(|| self.list_all_names(row));
         let may_abbreviate =
             complete.is_none() || may_abbreviate && row.listed.is_none() && row.hardware.is_none();
-        let lists = complete.into_iter().chain(abbreviated.filter(move |_| may_abbreviate));
+        let max_names = if may_abbreviate { 2 * NAMES } else { 0 };
+        let abbreviated = (1..=max_names).rev().map(|limit| self.abbreviate_names(row, limit));
+        let lists = complete.into_iter().chain(abbreviated);
         lists.map(|names| Self::add_note(row, &names))
     }
 
@@ -449,7 +450,8 @@ pub(crate) fn cell_tone_at(
     row: &TableRow<'_>,
     column: &TableColumn<'_>,
 ) -> CellTone {
-    let listed = row.listed.as_ref().filter(|_| !row.is_mixed).map(|listed| listed.classification);
+    let listed =
+        if row.is_mixed { None } else { row.listed.as_ref().map(|listed| listed.classification) };
     let expired = Some(CurrentClassification::Known(Classification::Expired));
     let details = table.details.get(table.cell_index(row, column));
     let is_exception = |details: &CellDetails<'_>| {

@@ -415,7 +415,9 @@ impl<'p, 't> TableLayout<'p, 't> {
         lines: &mut Vec<String>,
     ) {
         let mut text = wrap_text(&escape_name(group), available - PADDING);
-        if let Some(last) = text.last_mut().filter(|_| columns > 1) {
+        if columns > 1
+            && let Some(last) = text.last_mut()
+        {
             // A rule shows which columns the name spans.
             let left = (available - PADDING).saturating_sub(display_width(last) + 1);
             if left > 0 {
@@ -440,7 +442,7 @@ fn measure_group(columns: &[TableColumn<'_>], is_whole: bool) -> usize {
     let name = escape_name(columns[0].group);
     let longest_word = name.split_inclusive(['-', '.', '/', '_', ' ']).map(display_width).max();
     let share = (display_width(&name) + PADDING).div_ceil(columns.len()).saturating_sub(PADDING);
-    share.max(longest_word.filter(|_| !is_whole).unwrap_or(0))
+    if is_whole { share } else { share.max(longest_word.unwrap_or(0)) }
 }
 
 /// Lays out a column heading.

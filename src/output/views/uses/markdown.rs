@@ -13,7 +13,8 @@ pub(super) fn build_document(view: UsesView<'_>) -> Document {
             ColumnWidths::Natural,
         );
         for entry in view.entries(profile) {
-            let uncertainty = messages::uncertainty_note(entry).filter(|_| entry.users.is_empty());
+            let uncertainty =
+                if entry.users.is_empty() { messages::uncertainty_note(entry) } else { None };
             let note = messages::presence_note(entry.presence)
                 .or(uncertainty)
                 .map(|note| format!(" ({note})"))

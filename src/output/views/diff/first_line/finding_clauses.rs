@@ -30,7 +30,8 @@ pub(super) fn list_clauses(outcome: CheckOutcome<'_>) -> Clauses {
         add_statement(outcome, *statement, &mut clauses);
     }
     let first = clauses.split_first().map(|(first, _)| first.topic.kind());
-    if statements.first().is_some_and(|own| own.is_finding()) && first != Some(ClauseKind::Finding)
+    if statements.first().is_some_and(|statement| statement.is_finding())
+        && first != Some(ClauseKind::Finding)
     {
         clauses.add(Topic::Effect, ["the change affects running Shoots".to_owned()]);
     }
@@ -139,8 +140,11 @@ fn word_release(effect: &ReleaseEffect, scope: &ReleaseScope) -> Wordings {
             .or(effect.describe(&shoots));
     }
     let types = list_type_wordings(&scope.machine_types);
-    for types in types.iter().filter(|_| !scope.shoots.is_empty()) {
-        wordings = wordings.or(format!("{}, which leaves {shoots} behind", effect.describe(types)));
+    if !scope.shoots.is_empty() {
+        for types in &types {
+            wordings =
+                wordings.or(format!("{}, which leaves {shoots} behind", effect.describe(types)));
+        }
     }
     types.iter().fold(wordings, |wordings, types| wordings.or(effect.describe(types)))
 }

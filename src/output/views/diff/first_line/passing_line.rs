@@ -71,7 +71,8 @@ fn count_others(outcome: CheckOutcome<'_>, first: &Clause, others: &[Clause]) ->
     let full = counts.into_iter().filter(|(count, ..)| *count > 0);
     let full = full.map(|(count, noun, suffix)| pluralize(count, noun) + suffix).collect();
     let brief = Vec::from_iter((total > 0).then(|| format!("{total} more")));
-    let scope = outcome.only_landscape.filter(|_| outcome.status() == ReportStatus::Passed);
+    let scope =
+        if outcome.status() == ReportStatus::Passed { outcome.only_landscape } else { None };
     let format = |mut parts: Vec<String>| {
         parts.extend(scope.map(|name| format!("only {name} was checked")));
         if parts.is_empty() { String::new() } else { format!(" ({})", parts.join(", ")) }

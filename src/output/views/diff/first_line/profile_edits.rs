@@ -122,7 +122,7 @@ fn describe_properties(edits: &[(&ProfileEdit, &EditScope)]) -> Vec<Wordings> {
         let suffix = if names.len() > 1 { "" } else { "s" };
         let subjects = [Naming::Listed, Naming::Counted].map(|how| name_entries(kind, &names, how));
         let mut texts = Vec::new();
-        if edits.iter().all(|(.., own)| own.len() == names.len()) {
+        if edits.iter().all(|(.., edited)| edited.len() == names.len()) {
             let values = edits.iter().map(|(_, Revisions { old, new }, _)| {
                 format_transition(old.as_ref(), new.as_ref())
             });
@@ -175,10 +175,11 @@ fn describe_edit(edit: &ProfileEdit, scope: &EditScope, naming: Naming) -> Optio
                 _ if is_plural => "previews",
                 _ => "a preview",
             };
-            let flavors = flavors
-                .as_ref()
-                .filter(|_| naming == Naming::Listed)
-                .and_then(describe_flavor_effect);
+            let flavors = if naming == Naming::Listed {
+                flavors.as_ref().and_then(describe_flavor_effect)
+            } else {
+                None
+            };
             let flavors = flavors.map(|flavors| format!(", {flavors}")).unwrap_or_default();
             format!("{names} {is} added as {state}{flavors}")
         }

@@ -148,8 +148,11 @@ pub(super) fn describe_draining(shoots: &[EditedShoot]) -> Option<(NodeTotals, W
 /// Describes the edits to review, except where the clause about `draining` asks for that already.
 pub(super) fn describe_reviews(shoots: &[EditedShoot], draining: &[EditedShoot]) -> Vec<Wordings> {
     let is_reviewed = !draining.iter().any(|shoot| shoot.nodes.drains());
-    let draining = draining.iter().filter(|_| is_reviewed);
-    let draining: BTreeMap<_, _> = draining.map(|shoot| (&shoot.id, &shoot.edits)).collect();
+    let draining: BTreeMap<_, _> = if is_reviewed {
+        draining.iter().map(|shoot| (&shoot.id, &shoot.edits)).collect()
+    } else {
+        BTreeMap::new()
+    };
     let is_named = |shoot: &EditedShoot| {
         let named = draining.get(&shoot.id);
         named.is_some_and(|named| shoot.edits.iter().all(|edit| named.contains(edit)))
@@ -275,7 +278,7 @@ fn describe_extra_items(longer: &[Value], shorter: &[Value]) -> Option<String> {
     if extra.is_empty() || remaining.peek().is_some() {
         return None;
     }
-    let only = format_short_value(extra[0]).filter(|_| extra.len() == 1);
+    let only = if extra.len() == 1 { format_short_value(extra[0]) } else { None };
     Some(only.unwrap_or_else(|| pluralize(extra.len(), "item")))
 }
 

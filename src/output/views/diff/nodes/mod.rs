@@ -152,10 +152,10 @@ fn describe_pool<'a>(
     let text = format!("pool {}: {predicate}", pool.change.name);
     NodeEntry {
         // The name of a deleted pool is only in the old revision, which cannot be annotated.
-        place: causes
-            .first()
-            .filter(|_| pool.change.action != NodeAction::Delete)
-            .map_or(pool.shoot.place, |cause| cause.place),
+        place: match causes.first() {
+            Some(cause) if pool.change.action != NodeAction::Delete => cause.place,
+            _ => pool.shoot.place,
+        },
         entry: ReportEntry {
             marker,
             details: list_causes(context, causes.into_iter().map(|cause| (cause, pool))),
