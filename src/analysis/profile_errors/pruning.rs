@@ -53,7 +53,7 @@ impl ProfileErrors {
                 .retain(|region| keep(Some(*region.name), None, self.for_region(*region.name))),
             AnswerKind::VolumeType => profile.volume_types.value.retain(|volume| {
                 let error = self.find(|scope| {
-                    matches!(scope, ErrorScope::VolumeType(type_name) if type_name.matches(*volume.name))
+                    matches!(scope, ErrorScope::VolumeType(name) if name.matches(*volume.name))
                 });
                 keep(Some(*volume.name), None, error)
             }),
