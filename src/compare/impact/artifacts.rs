@@ -9,7 +9,7 @@ use crate::analysis::messages::artifacts::format_fields;
 use crate::base::revisions::Revisions;
 use crate::base::source::{Place, Span};
 use crate::compare::impact::causes::{ProfileComparison, selection_causes};
-use crate::compare::impact::compatibility::{MachineTypeGroup, is_defined_locally};
+use crate::compare::impact::compatibility::MachineTypeGroup;
 use crate::compare::impact::flavor_effect::{FlavorEffect, FlavorMove};
 use crate::compare::impact::revision::{select_flavor, version_key};
 use crate::compare::impact::{
@@ -77,13 +77,15 @@ pub(super) fn compare_artifacts<'a>(
     let regions = maps.new.regions();
     let mut collected = ArtifactImpacts::default();
     for (&(image, version), index) in &new.versions {
-        let may_change = |_: &&usize| comparison.edits.may_change_provider_image((image, version));
-        let Some(previous) = old.versions.get(&(image, version)).filter(may_change) else {
+        let Some(previous) = old.versions.get(&(image, version)) else {
             continue;
         };
+        if !comparison.edits.may_change_provider_image((image, version)) {
+            continue;
+        }
         let entry = new.image_version(*index);
         let is_edited = version_key(entry) != version_key(old.image_version(*previous));
-        let own = is_defined_locally(entry);
+        let is_own = !entry.is_inherited();
         let version_at = new.place(entry.version().span);
         // Groups machine types with the same `providerConfig` change.
         let mut by_replacement: HashMap<
@@ -91,22 +93,23 @@ pub(super) fn compare_artifacts<'a>(
             usize,
         > = HashMap::new();
         for (position, machine) in machines.iter().enumerate() {
-            let a = &old.matcher.machines()[machine.old];
-            let b = &new.matcher.machines()[machine.new];
+            let old_machine = &old.matcher.machines()[machine.old];
+            let new_machine = &new.matcher.machines()[machine.new];
             let compatible = |revision: &ProfileRevision<'a>, machine, index: usize| {
                 revision.matcher.is_compatible(machine, &revision.matcher.versions()[index])
             };
             // Compatibility changes are reported separately.
-            if !compatible(old, a, *previous) || !compatible(new, b, *index) {
+            if !compatible(old, old_machine, *previous) || !compatible(new, new_machine, *index) {
                 continue;
             }
-            let (Some(was), Some(is)) =
-                (maps.old.cell(a.class, *previous), maps.new.cell(b.class, *index))
-            else {
+            let (Some(was), Some(is)) = (
+                maps.old.cell(old_machine.class, *previous),
+                maps.new.cell(new_machine.class, *index),
+            ) else {
                 continue;
             };
-            let was = list_lookups(old, a, was);
-            let is = list_lookups(new, b, is);
+            let was = list_lookups(old, old_machine, was);
+            let is = list_lookups(new, new_machine, is);
             // Selecting a different flavor also selects its provider image.
             let mut causes = None;
             for mut change in group_regional_changes((old, &was), (new, &is), regions, version_at) {
@@ -125,12 +128,14 @@ pub(super) fn compare_artifacts<'a>(
                 }
                 let key = (change.moves.clone(), change.code(), machine.own);
                 if change.networking.is_some() && machine.changed {
-                    change.places =
-                        (old.place(a.machine_type.name.span), new.place(b.machine_type.name.span));
+                    change.places = (
+                        old.place(old_machine.machine_type.name.span),
+                        new.place(new_machine.machine_type.name.span),
+                    );
                 }
                 if !causes.is_empty() {
                     collected.add_flavor_change(
-                        (position, own, change.code(), causes, change.networking),
+                        (position, is_own, change.code(), causes, change.networking),
                         machine,
                         (image, version),
                         change,
@@ -142,7 +147,7 @@ pub(super) fn compare_artifacts<'a>(
                 } else {
                     by_replacement.insert(key, collected.by_provider_config.len());
                     collected.by_provider_config.push(build_artifact_change(
-                        vec![find_lookup_cause(a.architecture, b.architecture)],
+                        vec![find_lookup_cause(old_machine.architecture, new_machine.architecture)],
                         machine,
                         (image, version),
                         change,
@@ -242,24 +247,34 @@ fn group_regional_changes<'a>(
                         .map(|(reason, catalog)| MissingArtifact::new(reason, catalog.provider())),
                 }
             });
-        let text = |lookup: &RegionalLookup<'a>| {
-            Some(format_fields(&lookup.as_ref().ok()?.0.list_fields()))
-        };
         change.moves.push(ArtifactReplacement {
             image: 0,
             region,
-            before: text(was),
-            after: text(is),
+            before: format_lookup(was),
+            after: format_lookup(is),
         });
         // Keep the first known location.
-        let place = |revision: &ProfileRevision<'a>, lookup: &RegionalLookup<'a>| {
-            revision.place(lookup.as_ref().map_or_else(NoArtifact::place, |lookup| Some(lookup.1))?)
-        };
-        let place_in_new = place(new, is).or(version.filter(|_| missing.is_some()));
+        let mut place_in_new = locate_lookup(new, is);
+        if missing.is_some() {
+            place_in_new = place_in_new.or(version);
+        }
         change.places =
-            (change.places.0.or_else(|| place(old, was)), change.places.1.or(place_in_new));
+            (change.places.0.or_else(|| locate_lookup(old, was)), change.places.1.or(place_in_new));
     }
     changes.into_values().collect()
+}
+
+fn format_lookup(lookup: &RegionalLookup<'_>) -> Option<String> {
+    let (setup, _) = lookup.as_ref().ok()?;
+    Some(format_fields(&setup.list_fields()))
+}
+
+fn locate_lookup(revision: &ProfileRevision<'_>, lookup: &RegionalLookup<'_>) -> Option<Place> {
+    let span = match lookup {
+        Ok((_, span)) => *span,
+        Err(reason) => reason.place()?,
+    };
+    revision.place(span)
 }
 
 /// Lists the provider image in each region.

@@ -29,22 +29,13 @@ pub(crate) fn list_capability_edits(change: &Change<'_>) -> Vec<CapabilityEdit> 
     else {
         return Vec::new();
     };
-    let find = |definitions: &[Definition], name: &str| {
-        definitions.iter().position(|(own, _)| own == name)
-    };
     let mut removed: Vec<usize> =
-        (0..old.len()).filter(|index| find(new, &old[*index].0).is_none()).collect();
+        (0..old.len()).filter(|index| find_definition(new, &old[*index].0).is_none()).collect();
     let mut edits = Vec::new();
     let mut kept = Vec::new();
     for (name, values) in new {
-        let renamed = || {
-            let count_lost = |index: &usize| subtract(&old[*index].1, values).len();
-            let keeps_most = |index: &usize| 2 * count_lost(index) < old[*index].1.len();
-            let keeps_all = removed.iter().position(|index| count_lost(index) == 0);
-            let position = keeps_all.or_else(|| removed.iter().position(keeps_most))?;
-            Some(removed.remove(position))
-        };
-        let Some(index) = find(old, name).or_else(renamed) else {
+        let index = find_definition(old, name).or_else(|| take_renamed(old, &mut removed, values));
+        let Some(index) = index else {
             edits.push(CapabilityEdit::Added(name.clone(), values.clone()));
             continue;
         };
@@ -60,8 +51,23 @@ pub(crate) fn list_capability_edits(change: &Change<'_>) -> Vec<CapabilityEdit> 
     before.sort_unstable();
     let moved = before.into_iter().zip(kept).filter(|(old, new)| old != new);
     let (old, new): (Vec<_>, Vec<_>) = moved.map(|((_, old), (_, new))| (old, new)).unzip();
-    edits.extend((!old.is_empty()).then(|| CapabilityEdit::Reordered(Revisions::new(old, new))));
+    if !old.is_empty() {
+        edits.push(CapabilityEdit::Reordered(Revisions::new(old, new)));
+    }
     edits
+}
+
+fn find_definition(definitions: &[Definition], name: &str) -> Option<usize> {
+    definitions.iter().position(|(capability, _)| capability == name)
+}
+
+/// Takes the index of an old capability out of `removed` if `values` has all or most of its values.
+fn take_renamed(old: &[Definition], removed: &mut Vec<usize>, values: &[String]) -> Option<usize> {
+    let count_lost = |index: &usize| subtract(&old[*index].1, values).len();
+    let keeps_most = |index: &usize| 2 * count_lost(index) < old[*index].1.len();
+    let keeps_all = removed.iter().position(|index| count_lost(index) == 0);
+    let position = keeps_all.or_else(|| removed.iter().position(keeps_most))?;
+    Some(removed.remove(position))
 }
 
 fn compare_values(name: &str, values: Revisions<&Vec<String>>) -> Vec<CapabilityEdit> {

@@ -97,11 +97,13 @@ fn group_machine_types<'a>(
 
 /// The machine types that Azure's `providerConfig` marks, which counts only without capabilities.
 fn list_accelerated_types<'a>(revision: &ProfileRevision<'a>) -> HashSet<&'a str> {
+    if !revision.spec().machine_capabilities.is_empty() {
+        return HashSet::new();
+    }
     revision
         .usable
         .artifacts
         .iter()
-        .filter(|_| revision.spec().machine_capabilities.is_empty())
         .flat_map(|artifacts| artifacts.config.machine_types.iter())
         .filter(|entry| *entry.accelerated_networking == Some(true))
         .map(|entry| *entry.name)
@@ -125,7 +127,7 @@ fn group_image_versions<'a>(
     });
     let classes = new.matcher.classify_versions(kept.map(|(_, index)| *index), |index| {
         let previous = &old.matcher.versions()[old.versions[&name(index)]];
-        (previous.class, list_keys(index), is_defined_locally(new.image_version(index)))
+        (previous.class, list_keys(index), !new.image_version(index).is_inherited())
     });
     let groups = classes.iter().map(|class| {
         let index = class.indices[0];
@@ -137,11 +139,6 @@ fn group_image_versions<'a>(
         }
     });
     groups.collect()
-}
-
-/// Whether the profile defines a version itself, rather than inheriting it.
-pub(super) fn is_defined_locally(version: &MachineImageVersion<'_>) -> bool {
-    !version.is_inherited()
 }
 
 fn compare_pair<'a>(

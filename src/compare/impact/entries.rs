@@ -135,8 +135,9 @@ fn index_entries<'p, 'a>(
 /// in its own file.
 fn locate_dates(version_at: Span, version: &ExpirableVersion<'_>) -> Span {
     let date = &version.expiration_date;
-    let own = version_at.is_elsewhere() && date.time().is_some() && !date.span.is_elsewhere();
-    if own { date.span } else { version_at }
+    let is_overridden =
+        version_at.is_elsewhere() && date.time().is_some() && !date.span.is_elsewhere();
+    if is_overridden { date.span } else { version_at }
 }
 
 fn describe_lifecycle(version: &ExpirableVersion<'_>, now: Time) -> ChangeValue {

@@ -1,7 +1,6 @@
 //! Names the flavors that an edit adds to an existing image version, or removes from it.
 
 use super::causes::ProfileComparison;
-use super::compatibility::is_defined_locally;
 use crate::base::pool::impl_detach;
 use crate::gardener::flavor_map::succession::FlavorPairing;
 use crate::gardener::shoot::ImageVersion;
@@ -20,15 +19,18 @@ impl_detach!(FlavorEdit { version, edited; added, removed });
 /// Returns nothing if `machineCapabilities` changes, because that edit accounts for the flavors.
 pub(super) fn list_flavor_edits<'a>(comparison: ProfileComparison<'_, 'a>) -> Vec<FlavorEdit<'a>> {
     let ProfileComparison { old, new, edits, vocabulary, .. } = comparison;
+    if !vocabulary.is_empty() {
+        return Vec::new();
+    }
     let layout = new.matcher.layout();
     let mut result = Vec::new();
-    for (&version, &index) in new.versions.iter().filter(|_| vocabulary.is_empty()) {
+    for (&version, &index) in &new.versions {
         let later = &new.matcher.versions()[index];
         let Some(earlier) = old.versions.get(&version).map(|index| &old.matcher.versions()[*index])
         else {
             continue;
         };
-        if !is_defined_locally(later.version) || !edits.is_edited(version) {
+        if later.version.is_inherited() || !edits.is_edited(version) {
             continue;
         }
         let pairing = FlavorPairing::new(new.matcher, earlier, later, &[]);

@@ -40,16 +40,16 @@ pub(super) fn find_losses<'a>(
     if follows_parent || !edits.may_change_images() && !edits_kubernetes {
         return Vec::new();
     }
-    let own_images = profiles
-        .map(|own| own.usable.list_own_versions())
-        .transpose()
-        .map(|own| HashSet::<_>::from_iter(own.into_iter().flatten().map(|(image, _)| image)));
+    let own_images =
+        profiles.map(|profile| profile.usable.list_own_versions()).transpose().map(|versions| {
+            HashSet::<_>::from_iter(versions.into_iter().flatten().map(|(image, _)| image))
+        });
     let scope = LossScope {
         now,
         edits_kubernetes,
         is_edited: &|version| edits.may_change_provider_image(version),
         is_own_image: &|image| {
-            has_own_dates || own_images.as_ref().is_none_or(|own| own.contains(image))
+            has_own_dates || own_images.as_ref().is_none_or(|images| images.contains(image))
         },
     };
     let mut losses =

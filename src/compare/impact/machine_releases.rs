@@ -2,7 +2,7 @@
 //! that are not in the input.
 
 use super::causes::ProfileComparison;
-use super::compatibility::{MachineTypeGroup, is_defined_locally};
+use super::compatibility::MachineTypeGroup;
 use super::releases::{ReleaseEffectKind, ReleaseImpact, find_left_behind};
 use super::repairs::list_repaired;
 use super::unknown_users::build_typical_pool;
@@ -26,7 +26,7 @@ pub(super) fn compare_releases<'a>(
     let has_own_types = machines.iter().any(|group| group.own);
     for (&version, &index) in &profiles.new.versions {
         // The parent answers for the pairs that a child only inherits.
-        let is_own = is_defined_locally(profiles.new.image_version(index));
+        let is_own = !profiles.new.image_version(index).is_inherited();
         if !is_own && !has_own_types
             || !comparison.edits.affects_image(version.0)
             || !is_released(profiles.new, version)
@@ -84,7 +84,10 @@ impl<'a> ReleaseComparison<'_, 'a> {
             let cluster = Cluster { kubernetes, auto_update, pools: Vec::from_iter(pool.cloned()) };
             forecaster.find_unavailable_target(cluster, component)
         });
-        let target = targets.new.filter(|_| targets.is_changed())?;
+        if !targets.is_changed() {
+            return None;
+        }
+        let target = targets.new?;
         Some(ReleaseImpact::new(ReleaseEffectKind::Unavailable, target, self.profiles.new))
     }
 
@@ -100,9 +103,10 @@ impl<'a> ReleaseComparison<'_, 'a> {
             .forecasters
             .as_ref()
             .map(|forecaster| forecaster.compare_version_flavors(&pool, versions));
-        let known = old.filter(|_| is_released(self.profiles.old, version));
+        let was_released = is_released(self.profiles.old, version);
+        let known = if was_released { old } else { None };
         // A migration only labels the images that the machine types got before.
-        let is_labelled = is_released(self.profiles.old, version)
+        let is_labelled = was_released
             && self.profiles.old.spec().machine_capabilities.len()
                 < profile.spec().machine_capabilities.len();
         let flavor = new
@@ -129,9 +133,10 @@ impl<'a> ReleaseComparison<'_, 'a> {
         let mut predecessor = None;
         let versions = new.versions.range((image, "")..).take_while(|(key, _)| key.0 == image);
         for (&key, &index) in versions {
-            let number =
-                Version::parse(key.1).filter(|_| new.maintenance.has_flavor_for(index, pool));
-            let Some(number) = number else { continue };
+            let Some(number) = Version::parse(key.1) else { continue };
+            if !new.maintenance.has_flavor_for(index, pool) {
+                continue;
+            }
             let is_same_minor = number.major == target.major && number.minor == target.minor;
             if number > target && is_same_minor && is_released(new, key) {
                 return None;

@@ -87,12 +87,12 @@ impl<'a> ChangeMerger<'a> {
             let Some(change) = self.add_if(change, is_per_pool) else {
                 continue;
             };
-            let own = own(&change);
-            if own && change.causes.contains(&ImpactCause::ReorderedVocabulary) {
+            let is_own = own(&change);
+            if is_own && change.causes.contains(&ImpactCause::ReorderedVocabulary) {
                 self.machine_types.extend(change.machine_types.iter().copied());
                 self.images.extend(change.images.iter().copied());
             }
-            if own || !change.pools.is_empty() {
+            if is_own || !change.pools.is_empty() {
                 child.push(change);
             }
         }

@@ -5,7 +5,6 @@ use std::cell::LazyCell;
 use std::collections::{HashMap, HashSet};
 
 use super::causes::ProfileComparison;
-use super::compatibility::is_defined_locally;
 use super::losses::retain_losing_types;
 use super::lost_properties::list_lost_properties;
 use super::releases::{ReleaseEffectKind, ReleaseImpact};
@@ -52,7 +51,7 @@ pub(super) fn compare_new_versions<'a>(
     indices.sort_unstable();
     let has_own_types = has_own_types(new);
     indices.retain(|index| {
-        (has_own_types || is_defined_locally(new.image_version(*index)))
+        (has_own_types || !new.image_version(*index).is_inherited())
             && new.matcher.current(*index, now) != Classification::Expired
     });
     let mut impacts = compare_releases(comparison, changes);
@@ -68,7 +67,7 @@ pub(super) fn compare_new_versions<'a>(
     let mut effects = HashMap::new();
     for version in indices.into_iter().map(|index| &new.matcher.versions()[index]) {
         let name = name_version(version);
-        let is_own = is_defined_locally(version.version);
+        let is_own = !version.version.is_inherited();
         if is_own && changed.contains(&name) {
             impacts.extend(find_reused_image(comparison, name));
         }
@@ -123,7 +122,7 @@ fn compare_releases<'a>(
         .filter_map(|name| new.versions.get(name))
         .filter(|index| new.matcher.current(**index, now) == Classification::Supported)
         .map(|index| &new.matcher.versions()[*index])
-        .filter(|version| is_defined_locally(version.version) || has_own_types(new))
+        .filter(|version| !version.version.is_inherited() || has_own_types(new))
         .collect();
     if releases.is_empty() {
         return Vec::new();
@@ -145,7 +144,7 @@ fn compare_releases<'a>(
 
 /// Whether the profile defines machine types itself. The parent answers for those that a child inherits.
 fn has_own_types(profile: &ProfileRevision<'_>) -> bool {
-    profile.usable.item.body.profile().is_some_and(|own| !own.machine_types.is_empty())
+    profile.usable.item.body.profile().is_some_and(|spec| !spec.machine_types.is_empty())
 }
 
 fn name_version<'a>(version: &IndexedImageVersion<'_, 'a>) -> ImageVersion<'a> {
@@ -169,7 +168,7 @@ fn compare_versions<'a>(
 ) -> Vec<ReleaseImpact<'a>> {
     let profile = comparison.new;
     let mut impacts = compare_flavors(comparison, predecessor, version);
-    if !is_defined_locally(version.version) {
+    if version.version.is_inherited() {
         return impacts;
     }
     for property in list_lost_properties(predecessor.version, version.version) {
@@ -187,7 +186,7 @@ fn compare_flavors<'a>(
 ) -> Vec<ReleaseImpact<'a>> {
     let ProfileComparison { old, new, .. } = comparison;
     let name = name_version(version);
-    let is_own = is_defined_locally(version.version);
+    let is_own = !version.version.is_inherited();
     let mut impacts = Vec::new();
     for (transition, classes) in compare_with_predecessor(new.matcher, predecessor, version) {
         let machines = new.matcher.list_usable_members(&classes).into_iter();

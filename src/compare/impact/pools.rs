@@ -317,8 +317,8 @@ fn apply_defaults<'a>(
     let apply = |item: &'a DecodedObject<'a>, revision: &ProfileRevision<'a>| {
         Some(default_shoot(&item.shoot()?, ProfileAvailability::Offer(&revision.offer)).shoot)
     };
-    let changed = user.changed.then(|| apply(user.new, new));
-    Some((apply(user.old, old)?, changed.flatten()))
+    let changed = if user.changed { apply(user.new, new) } else { None };
+    Some((apply(user.old, old)?, changed))
 }
 
 /// Adds the pools that maintenance first updates to a version without an upgrade path.
@@ -336,13 +336,12 @@ fn add_later_dead_ends<'a>(regressions: &[PoolRegression<'a>], changes: &mut [Ch
         let (Some(dead_end), Some(entry)) = (change.missing_upgrade_path(), &change.entry) else {
             continue;
         };
-        let is_affected = |located: &&&PoolRegression<'a>| {
-            located.pool().filter(|_| entry.list == ImpactEntryKind::ImageVersion).is_none_or(
-                |pool| {
-                    change.machine_types.contains(&pool.machine_type)
-                        && (pool.in_place || !dead_end.in_place)
-                },
-            )
+        let is_affected = |located: &&&PoolRegression<'a>| match located.pool() {
+            Some(pool) if entry.list == ImpactEntryKind::ImageVersion => {
+                change.machine_types.contains(&pool.machine_type)
+                    && (pool.in_place || !dead_end.in_place)
+            }
+            _ => true,
         };
         let affected_pools = arrivals.get(entry).into_iter().flatten().filter(is_affected);
         let pools: Vec<_> = affected_pools.map(|located| located.affected).collect();

@@ -87,9 +87,12 @@ pub(super) fn compare_properties<'a>(
     let mut seen = HashSet::new();
     for after in new.spec().volume_types.iter() {
         let name = *after.name;
-        let Some(before) = old.offer.volume_type(name).filter(|_| seen.insert(name)) else {
+        let Some(before) = old.offer.volume_type(name) else {
             continue;
         };
+        if !seen.insert(name) {
+            continue;
+        }
         for property in compare_volume_types(Revisions::new(before, after)) {
             let entry = ImpactEntry::new(ImpactEntryKind::VolumeType, name);
             let mut change = property.into_change(profiles, entry);

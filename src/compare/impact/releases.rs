@@ -300,7 +300,9 @@ impl<'a> ReleaseImpact<'a> {
     }
 
     pub(super) fn merge(&mut self, other: Self) {
-        self.reason.take_if(|reason| other.reason.as_ref() != Some(reason));
+        if self.reason != other.reason {
+            self.reason = None;
+        }
         self.machine_types.extend(other.machine_types);
         self.pools.extend(other.pools);
     }

@@ -53,7 +53,7 @@ fn list_uses<'a>(profile: &ProfileRevision<'a>, image: &str) -> Vec<(&'a str, Re
     let Some(artifacts) = &profile.usable.artifacts else {
         return uses;
     };
-    for (_, _, entry) in artifacts.config.entries().filter(|(_, own, _)| *own.name == image) {
+    for (_, _, entry) in artifacts.config.entries().filter(|(_, listed, _)| *listed.name == image) {
         let references =
             list_references(&artifacts.provider.fields, profile.matcher.vocabulary(), entry);
         uses.extend(references.into_iter().map(|usage| (*entry.version, usage)));

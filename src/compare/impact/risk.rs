@@ -99,7 +99,9 @@ pub(crate) fn merge_risks<'a>(
             merged.pools.extend(risk.pools);
             // A release explains the risk only if it does so for every pool.
             match (&mut merged.release, risk.release) {
-                (Some(own), Some(other)) if own.effect == other.effect => own.merge(other),
+                (Some(release), Some(other)) if release.effect == other.effect => {
+                    release.merge(other);
+                }
                 (release, _) => *release = None,
             }
             merged

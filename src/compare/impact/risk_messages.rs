@@ -100,8 +100,8 @@ fn describe_effect<'a>(
             format!("{} has no provider image", describe_target(*update))
         }
         Harm::WrongArchitecture(update, ..) => {
-            let own = located.pool().map_or("", |pool| pool.architecture);
-            format!("{} may not boot on {own}", describe_target(*update))
+            let architecture = located.pool().map_or("", |pool| pool.architecture);
+            format!("{} may not boot on {architecture}", describe_target(*update))
         }
         Harm::WindowRejected(updates, rejections) => {
             let update = updates.first().copied().map(describe_update);

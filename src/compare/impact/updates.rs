@@ -31,7 +31,7 @@ impl<'a> PoolUpdate<'a> {
         Self {
             change,
             affected: AffectedPool { pool: pool.map_or("", |pool| pool.name), ..shoot },
-            machine_type: pool.filter(|_| is_image).map(|pool| pool.machine_type),
+            machine_type: if is_image { pool.map(|pool| pool.machine_type) } else { None },
         }
     }
 
@@ -116,8 +116,9 @@ fn explain_update<'a>(
         let versions: Vec<_> = versions.map(|version| (image, version)).collect();
         comparison.maintenance_causes(image, machine_type, &versions)
     };
-    let conflict = update.conflict.filter(|_| image.is_empty());
-    change.images.extend(conflict);
+    if image.is_empty() {
+        change.images.extend(update.conflict);
+    }
     // A missing machine type breaks maintenance, regardless of the image version.
     if let Some(name) = machine_type
         && comparison.old.machines.contains_key(name)

@@ -40,6 +40,18 @@ impl<'a> DeadEnd<'a> {
         let indexes = 0..self.pools.len();
         indexes.filter(|index| matches_version(&self.pools[*index])).collect()
     }
+
+    /// When the dead end begins. `None` for an image version that affects no machine type.
+    fn find_date(
+        &self,
+        list: ImpactEntryKind,
+        machine_types: &BTreeSet<&str>,
+    ) -> Option<ChangeValue> {
+        if list != ImpactEntryKind::KubernetesVersion && machine_types.is_empty() {
+            return None;
+        }
+        Some(ChangeValue::Expiration(self.date.unwrap_or(Time::MIN)))
+    }
 }
 
 /// Kubernetes versions (empty means all), with the indexes of their old and new pool selectors.
@@ -132,14 +144,8 @@ fn compare_dead_ends<'a>(
         for (kubernetes, pools) in group_kubernetes_versions(&shared, Revisions::new(was, is)) {
             let types_before = machines(was, &pools.old);
             let types = machines(is, &pools.new);
-            let date = |dead_end: Option<&DeadEnd<'a>>, types: &BTreeSet<&'a str>| {
-                let applies = list == ImpactEntryKind::KubernetesVersion || !types.is_empty();
-                dead_end
-                    .filter(|_| applies)
-                    .map(|dead_end| ChangeValue::Expiration(dead_end.date.unwrap_or(Time::MIN)))
-            };
-            let date_before = date(was, &types_before);
-            let date_after = date(is, &types);
+            let date_before = was.and_then(|dead_end| dead_end.find_date(list, &types_before));
+            let date_after = is.and_then(|dead_end| dead_end.find_date(list, &types));
             if (&date_before, &types_before) == (&date_after, &types) {
                 continue;
             }

@@ -311,16 +311,19 @@ impl<'a> ShootComparison<'_, 'a> {
             non_empty(&zones.join(", "))
         });
         let is_sized = workers.iter().any(|worker| self.has_minimum_volume_size(worker));
-        let sizes =
-            workers.map(|worker| non_empty(*worker.volume.as_ref().filter(|_| is_sized)?.size));
+        let sizes = if is_sized {
+            workers.map(|worker| non_empty(*worker.volume.as_ref()?.size))
+        } else {
+            Revisions::default()
+        };
         let machine_types = workers.map(|worker| non_empty(*worker.machine_type));
         let architectures = workers.map(|worker| worker.architecture.and_then(non_empty));
         // A pool inherits the control plane's version. If it does so in both revisions, only the
         // control plane's change is reported.
         let kubernetes = match workers.map(Worker::kubernetes_version) {
             Revisions { old: None, new: None } => Revisions::default(),
-            own => Revisions::from_fn(|side| {
-                non_empty(*own[side].unwrap_or(self.shoots[side].kubernetes_version))
+            versions => Revisions::from_fn(|side| {
+                non_empty(*versions[side].unwrap_or(self.shoots[side].kubernetes_version))
             }),
         };
         let volume_types = workers.map(|worker| non_empty(*worker.volume_type()?));
