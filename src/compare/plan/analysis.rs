@@ -102,7 +102,7 @@ pub(super) fn analyze_pairs<'a>(
 
     let snapshots = Revisions::new(old, new)
         .map(|side| Snapshot::new(side, shared, sources, &settings.provider_rules));
-    let removed = pairs.iter().filter_map(|pair| pair.old.filter(|_| pair.new.is_none()));
+    let removed = pairs.iter().filter(|pair| pair.new.is_none()).filter_map(|pair| pair.old);
     let undeleted_shoots =
         deletions::find_remaining_users(removed, exports, &snapshots, settings.now);
     let compared = &*storage.compared.insert(ComparedRevisions {

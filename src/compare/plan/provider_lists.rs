@@ -119,17 +119,25 @@ fn find_edited_lists<'a>(
     object: &ChangedObject<'a>,
     details: &ObjectDetails<'a>,
 ) -> Vec<(EditedList<'a>, Extent)> {
-    let Some(old) = details.previous.filter(|_| object.state == ChangeState::Changed) else {
+    if object.state != ChangeState::Changed {
+        return Vec::new();
+    }
+    let Some(old) = details.previous else {
         return Vec::new();
     };
     let read = details.with_profiles(object, |profiles| {
         let profiles = profiles.transpose()?;
         let providers = profiles.map(|profile| {
-            let artifacts =
-                profile.artifacts.as_ref().filter(|_| profile.has_readable_provider_config());
-            artifacts.map(|artifacts| artifacts.provider.name)
+            let artifacts = profile.artifacts.as_ref()?;
+            if !profile.has_readable_provider_config() {
+                return None;
+            }
+            Some(artifacts.provider.name)
         });
-        let provider = providers.new.filter(|_| !providers.is_changed())?;
+        if providers.is_changed() {
+            return None;
+        }
+        let provider = providers.new?;
         Some((provider, !profiles.new.profile.machine_capabilities.is_empty()))
     });
     let Some((provider, has_capabilities)) = read else {

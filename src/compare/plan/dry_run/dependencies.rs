@@ -88,10 +88,10 @@ impl<'d, 'a> Dependencies<'d, 'a> {
     }
 
     fn find_former_user(&self, key: (ObjectKind, &str, &str)) -> Option<&'d ObjectEdit<'a>> {
-        self.edits
-            .iter()
-            .find(|other| other.simulated.is_some_and(|user| user.item.key() == key))
-            .filter(|_| !self.resolved.is_empty())
+        if self.resolved.is_empty() {
+            return None;
+        }
+        self.edits.iter().find(|other| other.simulated.is_some_and(|user| user.item.key() == key))
     }
 
     fn resolves(&self, other: &ObjectEdit<'a>, reason: &Reason<'_>) -> bool {
@@ -185,8 +185,8 @@ fn find_profile_key<'a>(item: &'a DecodedObject<'a>) -> Option<(ObjectKind, &'a 
         ObjectSpec::NamespacedCloudProfile(child) => (ObjectKind::CloudProfile, *child.parent.name),
         ObjectSpec::Shoot(None) | ObjectSpec::CloudProfile(_) => return None,
     };
-    let namespace = Some(item.object.namespace()).filter(|_| kind.namespaced());
-    Some((kind, namespace.unwrap_or_default(), name))
+    let namespace = if kind.namespaced() { item.object.namespace() } else { "" };
+    Some((kind, namespace, name))
 }
 
 /// Whether the Shoot's Project newly allows the rejected toleration.

@@ -103,7 +103,10 @@ impl<'a> ObjectEdit<'a> {
 pub(super) fn list_edits<'a>(paired: &PairedRevisions<'a>) -> Vec<ObjectEdit<'a>> {
     let mut edits = Vec::new();
     for (id, pair) in paired.pairs.iter().enumerate() {
-        let Some(item) = pair.item().filter(|_| pair.is_selected_change()) else {
+        if !pair.is_selected_change() {
+            continue;
+        }
+        let Some(item) = pair.item() else {
             continue;
         };
         let stored = paired.exports.iter().find(|other| other.key() == item.key());

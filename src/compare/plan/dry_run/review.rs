@@ -171,10 +171,10 @@ impl<'r, 'a> ObjectReview<'r, 'a> {
     /// Whether a rejection by a neighbor involves no other changed object.
     fn is_about_stored(&self, finding: &Reported) -> bool {
         let object = self.edit.object;
-        let own = object.cursor().span();
+        let object_span = object.cursor().span();
         let is_changed = |place: Place| {
-            let is_own = place.file == object.file && own.to(place.span) == own;
-            !is_own && self.context.paired.new.files.iter().any(|file| file.file == place.file)
+            let is_inside = place.file == object.file && object_span.to(place.span) == object_span;
+            !is_inside && self.context.paired.new.files.iter().any(|file| file.file == place.file)
         };
         self.context.by_neighbors.iter().any(|error| is_same_error(error, finding))
             && !finding.related.iter().any(|label| is_changed(label.place))
@@ -251,14 +251,16 @@ impl<'r, 'a> ObjectReview<'r, 'a> {
         if self.confirm_prediction(reason, is_same) {
             return;
         }
-        let help = if self.context.edits.len() > 1 {
+        let help = if !self.list_predicted().is_empty() {
+            None
+        } else if self.context.edits.len() > 1 {
             Some("if another part of this change resolves the error, merge that part first")
+        } else if self.edit.simulated.is_some() {
+            Some("cpcap's simulation accepts this object, but the API server's answer counts")
         } else {
-            self.edit.simulated.map(
-                |_| "cpcap's simulation accepts this object, but the API server's answer counts",
-            )
+            None
         };
-        let help = help.filter(|_| self.list_predicted().is_empty()).map(str::to_owned);
+        let help = help.map(str::to_owned);
         let message = format!("the API server rejected the dry run: {reason}");
         self.add_error(REJECTED, self.locate(reason), message, help);
     }

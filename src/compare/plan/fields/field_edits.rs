@@ -332,7 +332,10 @@ impl FieldFinder {
             context: path.context.for_values(values),
             place: Place { file: self.file, span: values.new.at() },
             values: values.map(|value| {
-                let node = value.node().filter(|_| value.is_set())?;
+                if !value.is_set() {
+                    return None;
+                }
+                let node = value.node()?;
                 Some(value.tree().to_json(node))
             }),
         });

@@ -200,10 +200,10 @@ impl<'r, 'a> PlaceholderReview<'r, 'a> {
         new: &'a DecodedObject<'a>,
         profile: Option<&'a DecodedObject<'a>>,
     ) -> Option<Diagnostic> {
-        let own = new.list_placeholders();
+        let after = new.list_placeholders();
         let old = self.find_previous(pair);
         let before = old.map(DecodedObject::list_placeholders).unwrap_or_default();
-        if own.is_empty() && before.is_empty() && profile.is_none() {
+        if after.is_empty() && before.is_empty() && profile.is_none() {
             return None;
         }
         let edits = old.map(|old| list_value_edits(old, new)).into_iter().flatten();
@@ -213,14 +213,14 @@ impl<'r, 'a> PlaceholderReview<'r, 'a> {
         edited.sort_unstable();
         edited.dedup();
         let old_values = KnownValues::new(&before);
-        let new_values = KnownValues::new(&own);
+        let new_values = KnownValues::new(&after);
         let is_read = |value: &PlaceholderValue<'a>| {
             let names = value.path.steps().iter().filter_map(|step| step.name());
             let field = Vec::from_iter(names);
             new.is_shoot() && edited.iter().any(|group| depends_on(*group, &field))
         };
         let is_edited_profile = profile.is_some_and(|profile| std::ptr::eq(profile, new));
-        let mut relevant: Vec<_> = own.iter().collect();
+        let mut relevant: Vec<_> = after.iter().collect();
         relevant.retain(|value| {
             !is_annotation(value)
                 && (is_edited_profile || old_values.lacks(value) || is_read(value))
@@ -235,7 +235,9 @@ impl<'r, 'a> PlaceholderReview<'r, 'a> {
                 if relevant.len() == 1 { "its value" } else { "their values" }
             );
             (message, first.place)
-        } else if let Some(profile) = profile.filter(|_| !is_edited_profile) {
+        } else if let Some(profile) = profile
+            && !is_edited_profile
+        {
             let values = profile.list_placeholders();
             let message = format!(
                 "{}, so the change was checked only against the rest of that profile",
@@ -251,8 +253,8 @@ impl<'r, 'a> PlaceholderReview<'r, 'a> {
             );
             (message, new.name_at())
         } else {
-            let place = own.first()?.place;
-            let values = describe_values(&Vec::from_iter(&own), None);
+            let place = after.first()?.place;
+            let values = describe_values(&Vec::from_iter(&after), None);
             let message = format!("{values}, which the change does not depend on");
             return Some(Diagnostic::remark(report(UNCHANGED_PLACEHOLDER, message, place)));
         };

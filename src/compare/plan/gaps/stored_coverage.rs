@@ -136,7 +136,9 @@ pub(crate) fn report_outdated_exports(
     let changed = pairs.iter().filter(|pair| pair.is_selected_change());
     let changed: HashMap<_, _> =
         changed.filter_map(ObjectPair::item).map(|item| (item.key(), item)).collect();
-    if let Some(&first) = outdated.outdated.first().filter(|_| !changed.is_empty()) {
+    if let Some(&first) = outdated.outdated.first()
+        && !changed.is_empty()
+    {
         let names = outdated.outdated.iter().map(|position| describe_object(&exports[*position]));
         let message = format!(
             "the live objects lack edits that the base has made to {}; cpcap assumed that they \

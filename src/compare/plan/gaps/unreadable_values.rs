@@ -54,19 +54,20 @@ pub(crate) fn find_unreadable_values<'a>(
                 (Some(old), Some(new)) => required_fields::needs_revalidation(old, new),
                 (old, _) => old.is_none(),
             };
-            let profile = profile_of(item).filter(|_| is_validated);
+            let profile = if is_validated { profile_of(item) } else { None };
             let profiles = profile.into_iter().chain(profile.and_then(profile_of));
             values.extend(
                 profiles.filter_map(|profile| Some((profile, first_unreadable_field(profile)?))),
             );
         } else {
             let is_new = pair.old.is_none();
-            let parent = profile_of(item).filter(|_| pair.new.is_some());
-            values.extend(parent.and_then(|parent| {
+            if pair.new.is_some()
+                && let Some(parent) = profile_of(item)
+            {
                 let path =
                     if is_new { first_unreadable_field(parent) } else { required.first_of(parent) };
-                Some((parent, path?))
-            }));
+                values.extend(path.map(|path| (parent, path)));
+            }
             if let Some(old) = pair.old {
                 users.extend(after.unreadable_users(item, &required));
                 users.extend(
@@ -124,7 +125,10 @@ fn leave_placeholders_to<'a>(
     pair: &ObjectPair<'a>,
     values: &mut Vec<UnreadableValue<'a>>,
 ) {
-    let Some(new) = pair.new.filter(|_| !values.is_empty()) else {
+    if values.is_empty() {
+        return;
+    }
+    let Some(new) = pair.new else {
         return;
     };
     let is_changed = pair.old.is_none_or(|old| {
@@ -170,19 +174,20 @@ fn own_unreadable_values<'a>(
     if pair.old.is_none() && pair.new.is_some_and(has_only_synchronized_values) {
         return Vec::new();
     }
-    // The content of a removed object is irrelevant. Only references to it matter.
-    let before = pair.old.filter(|_| pair.new.is_some());
     let mut values: Vec<UnreadableValue<'a>> = value(pair.new, pair.old).into_iter().collect();
-    values.extend(value(before, pair.new));
+    // The content of a removed object is irrelevant. Only references to it matter.
+    if pair.new.is_some() {
+        values.extend(value(pair.old, pair.new));
+    }
     if let (Some(old), Some(new)) = (pair.old, pair.new)
         && values.is_empty()
     {
-        let path = if matches!(new.body, ObjectSpec::Shoot(_)) {
-            required_fields::needs_revalidation(old, new)
-                .then(|| required_fields::unreadable_update_field(new))
-                .flatten()
-        } else {
+        let path = if !matches!(new.body, ObjectSpec::Shoot(_)) {
             required.first_of(new)
+        } else if required_fields::needs_revalidation(old, new) {
+            required_fields::unreadable_update_field(new)
+        } else {
+            None
         };
         values.extend(path.map(|path| (new, path)));
     }

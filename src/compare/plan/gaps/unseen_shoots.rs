@@ -81,7 +81,10 @@ pub(crate) fn find_unseen_users<'a>(
             // With `--live`, the namespace of this NamespacedCloudProfile was read.
             let is_read =
                 sources.deployment().exports.iter().any(|export| export.namespaces.is_some());
-            if let Some(rollout) = rollout.filter(|_| !is_read && !has_users(item, revisions)) {
+            if let Some(rollout) = rollout
+                && !is_read
+                && !has_users(item, revisions)
+            {
                 let message = format!("{rollout}; the input has no Shoots of this profile");
                 let help = "to see which Shoots, use `--stored FILE` or `--live`";
                 gaps.notes.push(report_partial_fleet(item, message, help));

@@ -46,8 +46,10 @@ pub(super) fn add_hazards<'a>(
         let id = object.item.object_id();
         let Some(&manifests) = updates.get(&id) else { continue };
         // A placeholder can be compared with the old manifest, but not with a stored value.
-        let stored = revisions.stored_shoots.get(&id).filter(|_| manifests.new.unread.is_empty());
-        let shoots = stored.copied().unwrap_or(manifests);
+        let shoots = match revisions.stored_shoots.get(&id) {
+            Some(&stored) if manifests.new.unread.is_empty() => stored,
+            _ => manifests,
+        };
         details.hazards = Some(examine_update(manifests, shoots, plans.get(&id).copied(), details));
     }
 }
@@ -71,51 +73,78 @@ fn examine_update<'a>(
     };
     let roots = shoots.map(DecodedObject::cursor);
     if pools::taints_last_pool(roots) {
-        let edit = details.other_edits.iter().find(|edit| {
-            let pool = edit.path.split_entry("spec.provider.workers");
-            pool.is_some_and(|(_, field)| field.is_within("taints"))
-        });
-        hazards
-            .harms
-            .push((Harm::AllPoolsTainted, edit.map_or(manifest.name_at(), |edit| edit.place)));
+        let place = find_taint_edit(details).map_or(manifest.name_at(), |edit| edit.place);
+        hazards.harms.push((Harm::AllPoolsTainted, place));
     }
+    let mut examined = list_granting_fields(roots);
+    for (harm, field) in list_harmful_edits(roots, hazards.purposes) {
+        if let Some(edit) = find_placeholder_edit(details, field, manifests) {
+            hazards.undetermined.extend(harm.risk().map(|risk| (risk, edit.place)));
+        } else {
+            let edit = list_edits_within(details, field).next();
+            hazards.harms.push((harm, edit.map_or(manifest.name_at(), |edit| edit.place)));
+            examined.push(field);
+        }
+    }
+    if let Some(edit) = find_placeholder_edit(details, "spec.hibernation.enabled", manifests)
+        && edit.values.new.as_ref().is_some_and(serde_json::Value::is_string)
+    {
+        hazards.undetermined.push((RiskKind::ShootHibernated, edit.place));
+    }
+    mark_examined(details, &examined);
+    hazards
+}
+
+/// Lists the edits that affect access to a Shoot, or its monitoring.
+fn list_harmful_edits(roots: Revisions<Cursor<'_>>, purposes: Revisions<&str>) -> Vec<HarmfulEdit> {
     let mut harmful = Vec::from_iter(acl::find_lockout(roots));
     harmful.extend(acl::find_exposure(roots));
     harmful.extend(logins::find_removed_login(roots));
     harmful.extend(logins::find_changed_audience(roots));
     harmful.extend(logins::find_dropped_issuers(roots));
-    if hazards.purposes.is_changed() && hazards.purposes.new == "testing" {
+    if purposes.is_changed() && purposes.new == "testing" {
         harmful.push((Harm::MonitoringRemoved, PURPOSE));
     }
-    let mut examined = Vec::from_iter(acl::find_grant(roots));
-    examined.extend(logins::find_grant(roots));
-    let list_edits = |field: &'static str| {
-        details
-            .unanalyzed
-            .iter()
-            .chain(&details.other_edits)
-            .filter(move |edit| edit.path.is_within(field))
-    };
-    let find_hidden = |field| list_edits(field).find(|edit| changes_placeholder(edit, manifests));
-    for (harm, field) in harmful {
-        if let Some(edit) = find_hidden(field) {
-            hazards.undetermined.extend(harm.risk().map(|risk| (risk, edit.place)));
-        } else {
-            let place = list_edits(field).next().map_or(manifest.name_at(), |edit| edit.place);
-            hazards.harms.push((harm, place));
-            examined.push(field);
-        }
-    }
-    if let Some(edit) = find_hidden("spec.hibernation.enabled")
-        && edit.values.new.as_ref().is_some_and(serde_json::Value::is_string)
-    {
-        hazards.undetermined.push((RiskKind::ShootHibernated, edit.place));
-    }
+    harmful
+}
+
+/// Lists the fields whose edits take no access away.
+fn list_granting_fields(roots: Revisions<Cursor<'_>>) -> Vec<&'static str> {
+    let mut fields = Vec::from_iter(acl::find_grant(roots));
+    fields.extend(logins::find_grant(roots));
+    fields
+}
+
+fn find_taint_edit<'d>(details: &'d ObjectDetails<'_>) -> Option<&'d FieldEdit> {
+    details.other_edits.iter().find(|edit| {
+        let pool = edit.path.split_entry("spec.provider.workers");
+        pool.is_some_and(|(_, field)| field.is_within("taints"))
+    })
+}
+
+fn list_edits_within<'d>(
+    details: &'d ObjectDetails<'_>,
+    field: &'static str,
+) -> impl Iterator<Item = &'d FieldEdit> {
+    let edits = details.unanalyzed.iter().chain(&details.other_edits);
+    edits.filter(move |edit| edit.path.is_within(field))
+}
+
+/// Finds an edit within `field` whose effect depends on the value of a placeholder.
+fn find_placeholder_edit<'d>(
+    details: &'d ObjectDetails<'_>,
+    field: &'static str,
+    manifests: Revisions<&DecodedObject<'_>>,
+) -> Option<&'d FieldEdit> {
+    list_edits_within(details, field).find(|edit| changes_placeholder(edit, manifests))
+}
+
+/// Moves the edits within the `examined` fields out of the unanalyzed ones.
+fn mark_examined(details: &mut ObjectDetails<'_>, examined: &[&str]) {
     let is_examined = |edit: &mut FieldEdit| {
         !edit.is_unknown_field && examined.iter().any(|field| edit.path.is_within(field))
     };
     details.other_edits.extend(details.unanalyzed.extract_if(.., is_examined));
-    hazards
 }
 
 /// Returns `spec.purpose`, or its default.

@@ -42,7 +42,8 @@ fn index_pools<'p, 'a>(pools: &'p [PoolState<'a>]) -> HashMap<&'a str, &'p PoolS
 
 fn is_older(pool: &PoolState<'_>, other: &PoolState<'_>) -> bool {
     let versions = Version::parse(pool.image_version).zip(Version::parse(other.image_version));
-    pool.image_name == other.image_name && versions.is_some_and(|(own, other)| own < other)
+    pool.image_name == other.image_name
+        && versions.is_some_and(|(version, other_version)| version < other_version)
 }
 
 /// Whether an earlier manifest set the running version. The export then predates a deliberate

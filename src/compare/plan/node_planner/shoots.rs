@@ -127,10 +127,11 @@ fn build_candidate<'a>(
     scope: ComparisonScope,
     revisions: &'a ComparedRevisions<'a>,
 ) -> Candidate<'a> {
-    let stored = manifests.new.and_then(|new| revisions.stored_shoots.get(&new.object_id()));
+    let mut stored = manifests.new.and_then(|new| revisions.stored_shoots.get(&new.object_id()));
     // A placeholder can be compared with the old manifest, but not with a stored value.
-    let stored =
-        stored.filter(|_| manifests.old.is_none() || first_unreadable_field(item).is_none());
+    if stored.is_some() && manifests.old.is_some() && first_unreadable_field(item).is_some() {
+        stored = None;
+    }
     let Revisions { old, new } = Revisions::from_fn(|side| {
         let content = stored.map(|stored| stored[side]).or(manifests[side])?;
         let profile = revisions.snapshots[side].locate_profile(manifests[side].unwrap_or(content));

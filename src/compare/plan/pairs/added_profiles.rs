@@ -26,7 +26,8 @@ pub(crate) fn list_extensions<'a>(
         {
             let mut finder = ExtensionFinder { file: child.file, edits: &mut details.other_edits };
             let inherited = parent.cursor().field("spec");
-            for (name, own) in child.cursor().field("spec").map(|name, own| (*name, own)).value {
+            for (name, own) in child.cursor().field("spec").map(|name, field| (*name, field)).value
+            {
                 if name != "parent" {
                     let path = EditPath::new("spec").field(name);
                     finder.compare(inherited.field(name), own, name, path, ValueContext::default());
@@ -56,7 +57,7 @@ impl ExtensionFinder<'_> {
         match (own.value(), merge_key(name)) {
             (NodeValue::Mapping, _) if inherited.is_set() => {
                 let maps = Revisions::new(inherited, own);
-                for (name, own) in own.map(|name, own| (*name, own)).value {
+                for (name, own) in own.map(|name, field| (*name, field)).value {
                     let context = context.enter_field(name, maps);
                     self.compare(inherited.field(name), own, name, path.field(name), context);
                 }
@@ -78,7 +79,10 @@ impl ExtensionFinder<'_> {
                 path,
                 place: Place { file: self.file, span: own.at() },
                 values: Revisions::new(inherited, own).map(|value| {
-                    let node = value.node().filter(|_| value.is_set())?;
+                    if !value.is_set() {
+                        return None;
+                    }
+                    let node = value.node()?;
                     Some(value.tree().to_json(node))
                 }),
             }),

@@ -7,17 +7,19 @@ use crate::compare::impact::ProfileLoss;
 
 /// Keeps the losses of a child that its `parent` does not have.
 pub(super) fn remove_inherited(losses: &mut Vec<ProfileLoss<'_>>, parent: &[ProfileLoss<'_>]) {
-    losses.retain_mut(|own| {
-        let same = parent.iter().filter(|other| other.loss == own.loss);
+    losses.retain_mut(|child| {
+        let same = parent.iter().filter(|other| other.loss == child.loss);
         let known: HashSet<&str> = same.flat_map(|other| &other.machine_types).copied().collect();
-        own.machine_types.retain(|name| !known.contains(name));
-        !own.machine_types.is_empty()
+        child.machine_types.retain(|name| !known.contains(name));
+        !child.machine_types.is_empty()
     });
 }
 
 /// Unites the equal losses of several projects.
 pub(super) fn merge_project_losses(losses: Vec<ProfileLoss<'_>>) -> Vec<ProfileLoss<'_>> {
-    let groups = group_by_key(losses.into_iter().map(|own| (own.loss.clone(), own)));
+    let groups = group_by_key(
+        losses.into_iter().map(|profile_loss| (profile_loss.loss.clone(), profile_loss)),
+    );
     let merged = groups.into_iter().filter_map(|(_, group)| {
         let mut merged = group.into_iter().reduce(|mut merged, other| {
             merged.machine_types.extend(other.machine_types);

@@ -61,6 +61,11 @@ impl<'a> ObjectPair<'a> {
         self.is_selected && self.state != ChangeState::Same
     }
 
+    /// Whether the object is selected, and no longer exists under its old name.
+    fn is_selected_removal(&self) -> bool {
+        self.is_selected && matches!(self.state, ChangeState::Removed | ChangeState::Renamed)
+    }
+
     /// The old and the new revision, if the object is selected and is modified under the same name.
     pub(crate) fn selected_update(&self) -> Option<Revisions<&'a DecodedObject<'a>>> {
         (self.is_selected && self.state == ChangeState::Changed)
@@ -216,6 +221,42 @@ impl<'a> ComparedRevisions<'a> {
         })
     }
 
+    /// Both revisions of a Shoot, unless it is new or references another profile than before.
+    fn pair_user(
+        &self,
+        shoot: &'a DecodedObject<'a>,
+        pairs_by_id: &HashMap<ObjectId<'a>, &ObjectPair<'a>>,
+    ) -> Option<ReferencingShoot<'a>> {
+        // A first manifest does not make a stored Shoot new. Behind a create-only one, the stored
+        // Shoot is a user of its own.
+        let stored = self.stored_shoots.get(&shoot.object_id());
+        let is_stored = stored.is_some() && !shoot.is_create_only(self.sources);
+        let pair = pairs_by_id.get(&shoot.object_id());
+        let user = referencing_shoot(shoot, pair.filter(|pair| pair.old.is_some() || !is_stored))?;
+        Some(match stored {
+            Some(&Revisions { old, new }) => ReferencingShoot { old, new, ..user },
+            None => user,
+        })
+    }
+
+    /// The Shoots that reference a profile directly in both revisions.
+    fn list_users(
+        &self,
+        pair: ObjectPair<'a>,
+        pairs_by_id: &HashMap<ObjectId<'a>, &ObjectPair<'a>>,
+        uses_by_id: &HashMap<ObjectId<'a>, &ProfileUses<'a>>,
+    ) -> Vec<ReferencingShoot<'a>> {
+        let uses = pair.item().and_then(|item| uses_by_id.get(&item.object_id()));
+        let shoots = uses
+            .into_iter()
+            .flat_map(|uses| &uses.shoots)
+            .filter(|shoot| shoot.through.is_none() && pair.state != ChangeState::Renamed);
+        shoots
+            .filter_map(|shoot| self.pair_user(shoot.item, pairs_by_id))
+            .chain(self.undeleted_users(pair))
+            .collect()
+    }
+
     /// Prepares the comparison of each changed object, and of each child of a changed profile.
     pub(crate) fn prepare_comparisons(&'a self, pairs: &[ObjectPair<'a>]) -> ComparisonInputs<'a> {
         let uses = self.snapshots.new.index_references();
@@ -223,48 +264,21 @@ impl<'a> ComparedRevisions<'a> {
             uses.profiles.iter().map(|uses| (uses.item.object_id(), uses)).collect();
         let pairs_by_id: HashMap<ObjectId<'a>, &ObjectPair<'a>> =
             pairs.iter().filter_map(|pair| Some((pair.item()?.object_id(), pair))).collect();
-        let is_removed = |pair: &ObjectPair<'_>| {
-            matches!(pair.state, ChangeState::Removed | ChangeState::Renamed) && pair.is_selected
-        };
         let before = pairs
             .iter()
-            .any(is_removed)
+            .any(ObjectPair::is_selected_removal)
             .then(|| OldReferences::new(self.snapshots.old.index_references(), pairs));
         let same_name: HashSet<ObjectKey<'a>> = [self.old, self.new]
             .into_iter()
             .flat_map(|side| find_duplicate_keys(side.items.iter().chain(&self.context.items)))
             .collect();
         let children = self.list_affected_children(pairs, &pairs_by_id, &uses_by_id);
-        let as_user = |shoot: &'a DecodedObject<'a>| {
-            // A first manifest does not make a stored Shoot new. Behind a create-only one, the stored
-            // Shoot is a user of its own.
-            let is_stored = self.stored_shoots.contains_key(&shoot.object_id())
-                && !shoot.is_create_only(self.sources);
-            let pair = pairs_by_id.get(&shoot.object_id());
-            let user =
-                referencing_shoot(shoot, pair.filter(|pair| pair.old.is_some() || !is_stored))?;
-            Some(match self.stored_shoots.get(&shoot.object_id()) {
-                Some(&Revisions { old, new }) => ReferencingShoot { old, new, ..user },
-                None => user,
-            })
-        };
-        let list_users = |pair: ObjectPair<'a>| -> Vec<ReferencingShoot<'a>> {
-            let uses = pair.item().and_then(|item| uses_by_id.get(&item.object_id()));
-            let shoots = uses
-                .into_iter()
-                .flat_map(|uses| &uses.shoots)
-                .filter(|shoot| shoot.through.is_none() && pair.state != ChangeState::Renamed);
-            shoots
-                .filter_map(|shoot| as_user(shoot.item))
-                .chain(self.undeleted_users(pair))
-                .collect()
-        };
         let mut edits = ProfileEditsCache::default();
         let children = children.into_iter().filter_map(|pair| {
             let items = Revisions::new(pair.old?, pair.new?);
             Some(UnchangedChild {
                 items,
-                users: list_users(pair),
+                users: self.list_users(pair, &pairs_by_id, &uses_by_id),
                 has_namesake: same_name.contains(&items.new.key()),
             })
         });
@@ -278,25 +292,34 @@ impl<'a> ComparedRevisions<'a> {
             let orphans = may_harm_orphans.then(|| self.snapshots.new.orphaned_shoots(item));
             let items = Revisions::new(pair.old, pair.new).transpose();
             let located = items.and_then(|items| self.locate_profiles(items));
-            let profiles = items
-                .filter(|_| item.object.kind == ObjectKind::CloudProfile)
-                .and_then(|items| merge_profiles(items, &self.snapshots));
-            let removed = pair.old.filter(|_| is_removed(&pair)).zip(before.as_ref());
-            let referrers =
-                removed.map(|(old, before)| before.find_dangling(old, &uses)).unwrap_or_default();
+            let profiles = if item.object.kind == ObjectKind::CloudProfile {
+                items.and_then(|items| merge_profiles(items, &self.snapshots))
+            } else {
+                None
+            };
+            let referrers = match (pair.old, &before) {
+                (Some(old), Some(before)) if pair.is_selected_removal() => {
+                    before.find_dangling(old, &uses)
+                }
+                _ => DanglingReferences::default(),
+            };
             Some(ObjectComparison {
                 pair,
                 item,
-                users: list_users(pair),
-                orphans: orphans.into_iter().flatten().filter_map(as_user).collect(),
+                users: self.list_users(pair, &pairs_by_id, &uses_by_id),
+                orphans: orphans
+                    .into_iter()
+                    .flatten()
+                    .filter_map(|shoot| self.pair_user(shoot, &pairs_by_id))
+                    .collect(),
                 stored_shoot: self.stored_shoots.get(&item.object_id()).copied(),
                 referrers,
                 has_namesake: same_name.contains(&item.key()),
                 edits: located
                     .map(|located| {
                         edits.compare_objects(
-                            located.map(|own| own.item),
-                            located.map(|own| own.parent),
+                            located.map(|profile| profile.item),
+                            located.map(|profile| profile.parent),
                         )
                     })
                     .unwrap_or_default(),
@@ -534,7 +557,7 @@ fn describe_object<'m>(
     let is_renamed = job.pair.state == ChangeState::Renamed;
     let object = ChangedObject {
         profiles: job.profiles.as_deref().map(|Revisions { old, new }| [old, new]),
-        other: job.pair.old.filter(|_| is_renamed),
+        other: if is_renamed { job.pair.old } else { None },
         lost: job.referrers.clone(),
         ..ChangedObject::new(job.item, job.pair.state, job.has_namesake)
     };

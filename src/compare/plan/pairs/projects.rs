@@ -102,8 +102,11 @@ fn list_claims<'a>(
     snapshot: &'a Snapshot<'a>,
 ) -> Vec<ImplicitClaim> {
     let widened: BTreeSet<&str> = changes.iter().flat_map(list_widened_capabilities).collect();
+    if widened.is_empty() {
+        return Vec::new();
+    }
     let mut claims = Vec::new();
-    for child in children.iter().filter(|_| !widened.is_empty()) {
+    for child in children {
         let Some(written) = as_namespaced(child.item) else { continue };
         let extension = snapshot.parents().provided(child.item, snapshot.sources);
         let spec =
@@ -159,18 +162,22 @@ fn add_overrides<'a>(details: &mut ObjectDetails<'a>, children: &[Child<'a>]) {
     let edits = details.changes.iter().filter(|change| change.kind() == ImpactKind::Classification);
     for change in edits {
         let dates = Revisions::new(&change.before, &change.after).map(find_expiration);
-        let Some(entry) = change.entry.as_ref().filter(|_| dates.is_changed()) else { continue };
+        let Some(entry) = &change.entry else { continue };
+        if !dates.is_changed() {
+            continue;
+        }
         let image = if entry.list == ImpactEntryKind::ImageVersion { entry.of } else { "" };
         let mut overrides: Vec<_> =
             children.iter().filter_map(|child| child.find_override(image, &entry.name)).collect();
-        overrides.stable_sort_by_key(|(_, own, _)| own.date);
+        overrides.stable_sort_by_key(|(_, expiration, _)| expiration.date);
         let Some(&(name, ..)) = overrides.first() else { continue };
-        let is_passed = |own: Time| {
-            dates.new.is_none_or(|new| own < new) && dates.old.is_some_and(|old| old <= own)
+        let is_passed = |date: Time| {
+            dates.new.is_none_or(|new| date < new) && dates.old.is_some_and(|old| old <= date)
         };
-        let passed: Vec<_> = overrides.iter().filter(|(_, own, _)| is_passed(own.date)).collect();
+        let passed: Vec<_> =
+            overrides.iter().filter(|(_, expiration, _)| is_passed(expiration.date)).collect();
         if let Some(((_, _, place), profile)) = passed.first().zip(details.profile.clone()) {
-            let earlier = passed.iter().map(|(_, own, _)| own.clone()).collect();
+            let earlier = passed.iter().map(|(_, expiration, _)| expiration.clone()).collect();
             let kind = ReleaseEffectKind::EarlierOverrides(earlier);
             details.releases.push(ReleaseImpact {
                 effect: ReleaseEffect::new(kind, (image, name)),
@@ -182,8 +189,8 @@ fn add_overrides<'a>(details: &mut ObjectDetails<'a>, children: &[Child<'a>]) {
                 pools: Vec::new(),
             });
         }
-        let others = overrides.into_iter().map(|(_, own, _)| own);
-        let others = others.filter(|own| Some(own.date) != dates.new);
+        let others = overrides.into_iter().map(|(_, expiration, _)| expiration);
+        let others = others.filter(|expiration| Some(expiration.date) != dates.new);
         details.projects.overrides.insert((image, name), others.collect());
     }
 }
@@ -207,12 +214,12 @@ impl<'a> Child<'a> {
         let entry = if image.is_empty() {
             self.spec.kubernetes_versions.iter().find(is_named)?
         } else {
-            let image = self.spec.machine_images.iter().find(|own| *own.name == image)?;
-            image.versions.iter().map(|own| &own.expirable).find(is_named)?
+            let image = self.spec.machine_images.iter().find(|listed| *listed.name == image)?;
+            image.versions.iter().map(|entry| &entry.expirable).find(is_named)?
         };
         let mut transitions = entry.transitions().into_iter();
         let (date, _) = transitions.find(|(_, stage)| *stage == Classification::Expired)?;
-        let own = DateOverride { date, profile: self.item.object.qualified() };
-        Some((*entry.version, own, Place { file: self.item.file, span: entry.version.span }))
+        let expiration = DateOverride { date, profile: self.item.object.qualified() };
+        Some((*entry.version, expiration, Place { file: self.item.file, span: entry.version.span }))
     }
 }

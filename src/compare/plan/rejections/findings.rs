@@ -54,7 +54,7 @@ pub(crate) fn list_changes<'a>(
 ) -> Vec<ObjectChange<'a>> {
     let paired = pairs.iter().map(|pair| ObjectChange {
         // To the API server, an object with a different name is a new object.
-        old: pair.old.filter(|_| pair.state != ChangeState::Renamed),
+        old: if pair.state == ChangeState::Renamed { None } else { pair.old },
         new: pair.new,
         is_changed: pair.state != ChangeState::Same,
         is_selected: pair.is_selected,

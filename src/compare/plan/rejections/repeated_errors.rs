@@ -171,9 +171,9 @@ pub(crate) fn drop_risks_of_rejected_images(
     let errors = errors.iter().filter(|error| missing_images.contains(&error.rule));
     let errors: Vec<_> = errors.collect();
     for (object, details) in objects.iter().zip(details) {
-        let own = errors.iter().filter(|error| object.item.is_meant_by(error));
+        let object_errors = errors.iter().filter(|error| object.item.is_meant_by(error));
         let rejected: HashSet<_> =
-            own.filter_map(|error| find_image_version(object.item, error)).collect();
+            object_errors.filter_map(|error| find_image_version(object.item, error)).collect();
         details.risks.retain(|risk| {
             risk.kind != RiskKind::NoArtifact
                 || !risk.entries.iter().any(|entry| rejected.contains(&(entry.of, &*entry.name)))

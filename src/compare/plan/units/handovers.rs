@@ -54,7 +54,10 @@ fn list_handovers(units: &LandscapeUnits) -> Vec<Handover<'_>> {
 
 /// Returns what the API server does with the deletion of a Shoot, or `None` for a profile.
 fn predict_deletion(handover: Handover<'_>, forms: ObjectForms<'_, '_>) -> Option<DeletionOutcome> {
-    let old = forms.old.filter(|_| handover.from.member.key.is_shoot())?;
+    let old = forms.old?;
+    if !handover.from.member.key.is_shoot() {
+        return None;
+    }
     Some(decide_deletion(old, forms.export))
 }
 
@@ -65,8 +68,8 @@ fn is_still_written(old: &DecodedObject<'_>, sources: &Sources) -> bool {
         return false;
     }
     let (kind, _, name) = old.key();
-    let own = [old.file];
-    let files = old.source.rendered_from().unwrap_or(&own).iter().filter(|file| {
+    let manifest_file = [old.file];
+    let files = old.source.rendered_from().unwrap_or(&manifest_file).iter().filter(|file| {
         sources.change_of(**file).is_none() && sources.get(**file).text().contains(name)
     });
     let inputs: Vec<_> = files.map(|&file| InputFile { file, fault: None }).collect();
@@ -120,7 +123,10 @@ pub(super) fn report_changes(index: &ObjectIndex<'_, '_>, units: &LandscapeUnits
         let forms = index.get(&handover.from.member.key)?;
         let outcome = predict_deletion(handover, forms);
         let is_open = matches!(outcome, None | Some(DeletionOutcome::Unconfirmed));
-        let item = forms.new.filter(|_| is_open && forms.old.is_some())?;
+        if !is_open || forms.old.is_none() {
+            return None;
+        }
+        let item = forms.new?;
         Some((handover.name(handover.from.unit), (handover, item)))
     });
     for (unit, objects) in group_by_key(deleted) {
@@ -142,7 +148,10 @@ pub(super) fn report_changes(index: &ObjectIndex<'_, '_>, units: &LandscapeUnits
     let resumed = units.new.memberships().filter_map(|found| {
         let key = &found.member.key;
         let was_updated = units.old.as_ref()?.find(key)?.is_updated();
-        let item = index.get(key)?.new.filter(|_| found.is_updated() && !was_updated)?;
+        if was_updated || !found.is_updated() {
+            return None;
+        }
+        let item = index.get(key)?.new?;
         Some((&found.unit.id, (found.unit, item)))
     });
     for (name, objects) in group_by_key(resumed) {

@@ -131,12 +131,17 @@ impl<'a> UnitEffects<'a> {
         let old_members = units.old.iter().flat_map(RevisionUnits::memberships);
         let mut seen = HashSet::new();
         for key in units.new.memberships().chain(old_members).map(|found| &found.member.key) {
-            let Some(forms) = index.get(key).filter(|_| seen.insert(key)) else {
+            let Some(forms) = index.get(key) else {
                 continue;
             };
+            if !seen.insert(key) {
+                continue;
+            }
             if let Some((new, found)) = forms.new.zip(units.new.find(key)) {
                 effects.add_manifest(new, forms, found, units);
-            } else if let Some(old) = forms.old.filter(|_| forms.new.is_none()) {
+            } else if let Some(old) = forms.old
+                && forms.new.is_none()
+            {
                 let (kind, namespace, name) = old.key();
                 let is_gone = match forms.export {
                     Some(export) => export.object.meta.is_deleted(),
@@ -216,10 +221,12 @@ impl<'a> UnitEffects<'a> {
             self.add_notes(NOT_APPLIED, [report(NOT_APPLIED, new, suspended, message)]);
         }
         let kept = KeptFields::new(&member.kept_fields);
-        let is_readable = |old: &&DecodedObject<'a>| old.is_decoded() && new.is_decoded();
-        let Some(old) = forms.old.filter(|_| !kept.is_empty()).filter(is_readable) else {
+        let Some(old) = forms.old else {
             return;
         };
+        if kept.is_empty() || !old.is_decoded() || !new.is_decoded() {
+            return;
+        }
         let mut overlay = FieldOverlay::default();
         let mut paths = kept.restore(&mut overlay, old.cursor(), new.cursor());
         if paths.is_empty() {
@@ -260,8 +267,10 @@ impl<'a> UnitEffects<'a> {
         let key = old.object.owned_key();
         let owners = units.old.iter().flat_map(|old| old.find_all(&key));
         let owners: Vec<_> = owners.collect();
-        let is_deleted = owners.iter().any(|owner| units.deletes(*owner));
-        let Some(owner) = owners.first().filter(|_| !is_deleted) else {
+        if owners.iter().any(|owner| units.deletes(*owner)) {
+            return;
+        }
+        let Some(owner) = owners.first() else {
             return;
         };
         let successor = units.new.get(&owner.unit.id);

@@ -35,7 +35,8 @@ impl<'a> UnitEffects<'a> {
             for removal in &removals {
                 overlay.set(removal.path.clone(), removal.value.clone());
             }
-            let reduced = self.reduced.get(&key).and_then(|own| Some((own, own.tree.root()?)));
+            let reduced =
+                self.reduced.get(&key).and_then(|document| Some((document, document.tree.root()?)));
             let (document, root) = reduced.unwrap_or((new.document, new.object.node));
             self.reduced.insert(key, overlay.apply_to(document, new.text, root));
             let (ignored, partial): (Vec<_>, Vec<_>) =

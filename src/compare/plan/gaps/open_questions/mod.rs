@@ -108,11 +108,8 @@ fn find_duplicate_shoots<'a>(
     let is_one_landscape = revisions.sources.deployment().is_one_landscape;
     let shoots = changed.values().filter(|item| matches!(item.body, ObjectSpec::Shoot(_)));
     let by_key: HashMap<_, _> = shoots.map(|item| (item.key(), *item)).collect();
-    let others = revisions
-        .context
-        .items
-        .iter()
-        .chain(revisions.new.items.iter().filter(|_| is_one_landscape));
+    let compared = if is_one_landscape { &revisions.new.items[..] } else { &[] };
+    let others = revisions.context.items.iter().chain(compared);
     let mut reported = HashSet::new();
     let duplicates = others.filter_map(|other| {
         let item = *by_key.get(&other.key())?;

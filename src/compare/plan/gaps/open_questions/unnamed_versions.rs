@@ -48,8 +48,8 @@ pub(super) fn find_unnamed_versions<'a>(
         // Every apply resolves a prefix again, so the old profile tells which version it runs.
         let mut prefixes = ResolvedPrefixes::default();
         for group in shoots.chunk_by(|a, b| a.profile.object_id() == b.profile.object_id()) {
-            let own = Some(group[0].profile).filter(|own| own.object_id() != item.object_id());
-            let old = own.unwrap_or(old);
+            let referenced = group[0].profile;
+            let old = if referenced.object_id() == item.object_id() { old } else { referenced };
             if let Some(Ok(profile)) =
                 EffectiveProfile::new(old, revisions.snapshots.old.parents(), sources)
             {
@@ -98,13 +98,13 @@ fn index_unresolved_shoots<'a>(
         let Some(spec) = shoot.shoot().filter(|spec| !in_use::has_full_versions(spec)) else {
             continue;
         };
-        let Some(own) = revisions.referenced_profile(shoot) else {
+        let Some(referenced) = revisions.referenced_profile(shoot) else {
             continue;
         };
-        let parent = revisions.referenced_profile(own);
-        for profile in std::iter::once(own).chain(parent) {
+        let parent = revisions.referenced_profile(referenced);
+        for profile in std::iter::once(referenced).chain(parent) {
             let unresolved =
-                UnresolvedShoot { item: shoot, spec: spec.clone(), profile: own, parent };
+                UnresolvedShoot { item: shoot, spec: spec.clone(), profile: referenced, parent };
             by_profile.entry(profile.object_id()).or_default().push(unresolved);
         }
     }

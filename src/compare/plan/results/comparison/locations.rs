@@ -26,7 +26,10 @@ impl Comparison<'_> {
                 object.item.is_shoot() && is_stored(place, sources) && !is_stored(manifest, sources)
             };
             removals.extend(details.changes.iter().map(|change| {
-                let removed = change.old.filter(|_| change.new.is_none())?;
+                if change.new.is_some() {
+                    return None;
+                }
+                let removed = change.old?;
                 map.locate_removal(removed)
                     .or_else(|| map.locate_dropped_entry(manifest, removed))
                     .or_else(|| is_exported(removed).then_some(name))

@@ -184,8 +184,13 @@ impl<'a> NodePlan<'a> {
         let mut groups = Vec::<Vec<_>>::new();
         let mut positions = HashMap::new();
         for pool in self.pools().filter(|pool| pool.change.has_action()) {
-            let profile = pool.shoot.changed_profile.filter(|_| pool.is_caused_by_profile());
-            let causes = pool.change.action_causes().filter(|_| profile.is_none());
+            let profile =
+                if pool.is_caused_by_profile() { pool.shoot.changed_profile } else { None };
+            let causes: Vec<_> = if profile.is_some() {
+                Vec::new()
+            } else {
+                pool.change.action_causes().map(|cause| (&cause.field, &cause.kind)).collect()
+            };
             let key = (
                 (
                     pool.change.action,
@@ -198,7 +203,7 @@ impl<'a> NodePlan<'a> {
                     _ => None,
                 },
                 profile.map(DecodedObject::object_id),
-                causes.map(|cause| (&cause.field, &cause.kind)).collect::<Vec<_>>(),
+                causes,
             );
             let position = *positions.entry(key).or_insert(groups.len());
             groups.resize_with(groups.len().max(position + 1), Vec::new);
