@@ -61,9 +61,12 @@ struct Duplicate<'a> {
 impl Duplicates {
     /// A second definition is an error. It only rules out a green verdict if the base has it too,
     /// if it may belong to another garden, or if it is identical and there is no export.
-    pub(crate) fn find(own: LandscapeDefinitions<'_>, all: &[LandscapeDefinitions<'_>]) -> Self {
-        let definitions = own.definitions;
-        let sources = own.sources;
+    pub(crate) fn find(
+        landscape: LandscapeDefinitions<'_>,
+        all: &[LandscapeDefinitions<'_>],
+    ) -> Self {
+        let definitions = landscape.definitions;
+        let sources = landscape.sources;
         let mut duplicates = Self::default();
         for repeated in &definitions.repeated {
             duplicates.add_repeated(*repeated, sources);
@@ -85,17 +88,19 @@ impl Duplicates {
             duplicates.find_exported_copy(&objects, &new, sources);
         }
         let mut neighbors = all.to_vec();
-        neighbors.retain(|other| other.name != own.name && !own.shared_exports(*other).is_empty());
+        neighbors.retain(|other| {
+            other.name != landscape.name && !landscape.shared_exports(*other).is_empty()
+        });
         if new.values().all(|items| items.len() == 1) && neighbors.is_empty() {
             return duplicates;
         }
         let old = parse_mentioning(&definitions.old, &names, sources);
         let old = Landscape::new(&old);
         let old = group_definitions(&old, sources);
-        duplicates.compare_within(own, &old, &new, &in_base);
+        duplicates.compare_within(landscape, &old, &new, &in_base);
         new.retain(|key, _| key.0 == ObjectKind::Shoot && !old.contains_key(key));
         for other in neighbors {
-            duplicates.compare_across(own, other, &mut new);
+            duplicates.compare_across(landscape, other, &mut new);
         }
         duplicates
     }
@@ -132,12 +137,12 @@ impl Duplicates {
 
     fn compare_within(
         &mut self,
-        own: LandscapeDefinitions<'_>,
+        landscape: LandscapeDefinitions<'_>,
         old: &DefinitionsByKey<'_>,
         new: &DefinitionsByKey<'_>,
         in_base: &HashSet<FileId>,
     ) {
-        let has_export = !own.sources.deployment().exports.is_empty();
+        let has_export = !landscape.sources.deployment().exports.is_empty();
         // An export is of one garden, so all Shoots go there, unless others are defined twice too.
         let is_one_garden = has_export
             && old.values().all(|items| items.len() == 1)
@@ -163,7 +168,7 @@ impl Duplicates {
                 continue;
             };
             let is_together = |other: &DecodedObject<'_>| {
-                let together = &own.definitions.deployed_together;
+                let together = &landscape.definitions.deployed_together;
                 other.file == item.file
                     || has_namespace
                         && (together.contains(&item.file) && together.contains(&other.file)
@@ -172,7 +177,7 @@ impl Duplicates {
             let mut others = items.iter().filter(|other| {
                 other.object_id() != item.object_id()
                     && (is_identical || !other.is_equivalent(item))
-                    && !is_read_twice(item, other, own.sources)
+                    && !is_read_twice(item, other, landscape.sources)
             });
             let (other, fails, help) = match others.clone().find(|other| is_together(other)) {
                 Some(other) if is_identical => (other, has_export, IDENTICAL_HELP),
@@ -197,18 +202,18 @@ impl Duplicates {
                 fails,
             };
             self.reject(&duplicate);
-            self.add(&duplicate, own.sources);
+            self.add(&duplicate, landscape.sources);
         }
     }
 
     /// Reports and removes the `added` Shoots that `other` defines too, and that an export of both has.
     fn compare_across(
         &mut self,
-        own: LandscapeDefinitions<'_>,
+        landscape: LandscapeDefinitions<'_>,
         other: LandscapeDefinitions<'_>,
         added: &mut DefinitionsByKey<'_>,
     ) {
-        let sources = own.sources;
+        let sources = landscape.sources;
         let names: BTreeSet<&str> = added.keys().map(|key| key.2).collect();
         let theirs = parse_mentioning(&other.definitions.new, &names, sources);
         let theirs = Landscape::new(&theirs);
@@ -216,20 +221,24 @@ impl Duplicates {
         if !added.keys().any(|key| theirs.contains_key(key)) {
             return;
         }
-        let exports = own.shared_exports(other);
+        let exports = landscape.shared_exports(other);
         let detail =
             format!("here and in the landscape `{}`, which has the same export", other.name);
         added.retain(|key, items| {
             let item = items[0];
+            let Some(originals) = theirs.get(key) else {
+                return true;
+            };
+            if !exports.iter().any(|export| export.has_manifest(|| item.object.owned_key())) {
+                return true;
+            }
             let is_separate = |original: &&&DecodedObject<'_>| {
                 let has_same_inputs =
                     list_inputs(item.source, sources) == list_inputs(original.source, sources);
                 !(has_same_inputs && original.is_equivalent(item)
                     || is_read_twice(item, original, sources))
             };
-            let is_stored = |export: &&Source| export.has_manifest(|| item.object.owned_key());
-            let originals = theirs.get(key).filter(|_| exports.iter().any(is_stored));
-            let Some(original) = originals.into_iter().flatten().find(is_separate) else {
+            let Some(original) = originals.iter().find(is_separate) else {
                 return true;
             };
             let duplicate = Duplicate {
@@ -310,7 +319,9 @@ impl<'a> LandscapeDefinitions<'a> {
     }
 
     fn shared_exports(self, other: LandscapeDefinitions<'_>) -> Vec<&'a Source> {
-        let is_shared = |own: &&Source| other.exports().any(|export| export.name() == own.name());
+        let is_shared = |export: &&Source| {
+            other.exports().any(|other_export| other_export.name() == export.name())
+        };
         self.exports().filter(is_shared).collect()
     }
 }

@@ -29,7 +29,7 @@ impl Assessment<'_> {
         content: &ItemContent<'_>,
     ) -> bool {
         let allowed = self.policy.policy.allow_missing;
-        self.list_missing_inputs(gap, content).any(|input| match input {
+        self.list_missing_inputs(gap, content).into_iter().any(|input| match input {
             MissingInput::Profiles => allowed.profiles,
             MissingInput::Shoots => allowed.shoots,
             MissingInput::Templates => allowed.templates,
@@ -41,7 +41,10 @@ impl Assessment<'_> {
         &self,
         gap: Option<CoverageGap>,
         content: &ItemContent<'_>,
-    ) -> impl Iterator<Item = MissingInput> {
+    ) -> Vec<MissingInput> {
+        if !matches!(self.exit, ExitPolicy::Gate) {
+            return Vec::new();
+        }
         let objects = match (content, gap) {
             (ItemContent::Finding(_), Some(CoverageGap::MissingProfile)) => {
                 Some(MissingInput::Profiles)
@@ -59,9 +62,7 @@ impl Assessment<'_> {
         let is_template = matches!(content, ItemContent::Finding(finding)
             if self.template_gaps.contains(&finding.place.file)
                 || finding.rule == unrendered_template::RULE.name);
-        let is_gate = matches!(self.exit, ExitPolicy::Gate);
-        let inputs = objects.into_iter().chain(is_template.then_some(MissingInput::Templates));
-        inputs.filter(move |_| is_gate)
+        objects.into_iter().chain(is_template.then_some(MissingInput::Templates)).collect()
     }
 
     /// Names the setting with which a failing unknown passes.
@@ -74,7 +75,8 @@ impl Assessment<'_> {
         if !item.fails || item.category != Category::Unknown || has_export || has_candidate {
             return None;
         }
-        let (objects, value) = match self.list_missing_inputs(item.gap, &item.content).next()? {
+        let input = *self.list_missing_inputs(item.gap, &item.content).first()?;
+        let (objects, value) = match input {
             MissingInput::Profiles => ("profiles", "profiles"),
             MissingInput::Shoots => ("Shoots", "shoots"),
             // The help of a template names its setting.

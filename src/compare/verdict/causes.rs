@@ -57,7 +57,9 @@ impl<'a> CauseFinder<'a> {
         for (position, change) in object.details.changes.iter().enumerate() {
             if matches!(change.kind(), ImpactKind::Format | ImpactKind::Vocabulary) {
                 capabilities.get_or_insert(position);
-            } else if let Some(entry) = change.entry.as_ref().filter(|_| is_edit(change)) {
+            } else if let Some(entry) = &change.entry
+                && is_edit(change)
+            {
                 edits.entry(entry).or_insert(position);
             }
         }
@@ -69,8 +71,10 @@ impl<'a> CauseFinder<'a> {
         let kind = effect.risk.kind;
         let cause = change.and_then(|change| change.causes.first().copied());
         let entries = list_suspected_entries(effect);
-        let pool = effect.risk.pools.first().filter(|_| self.object.is_shoot());
-        let pool = pool.map_or("", |pool| pool.pool);
+        let pool = match effect.risk.pools.first() {
+            Some(affected) if self.object.is_shoot() => affected.pool,
+            _ => "",
+        };
         let edit = match change {
             _ if self.object.is_shoot() => self.only_edit(|edit| {
                 let edited = edit.pools.first().map_or("", |pool| pool.pool);

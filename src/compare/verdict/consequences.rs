@@ -93,8 +93,8 @@ impl<'a> Assessment<'a> {
     /// Lists the category of each item that follows from a finding.
     pub(crate) fn list_consequences(&self, cause: &Finding) -> Vec<Category> {
         let follows = |item: &&AssessedItem<'_>| {
-            item.follows.as_ref().is_some_and(|own| {
-                own.key() == cause.key() && own.subject.as_ref() == Some(&cause.subject)
+            item.follows.as_ref().is_some_and(|followed| {
+                followed.key() == cause.key() && followed.subject.as_ref() == Some(&cause.subject)
             })
         };
         self.items.iter().filter(follows).map(|item| item.category).collect()

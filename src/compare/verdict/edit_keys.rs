@@ -124,7 +124,10 @@ impl ChangeKey {
             let images = change.moves().iter().flat_map(|moved| [&moved.before, &moved.after]);
             scope.extend(images.flatten().cloned());
         }
-        let pool = change.pools.first().filter(|_| object.is_shoot());
+        let pool = match change.pools.first() {
+            Some(affected) if object.is_shoot() => affected.pool,
+            _ => "",
+        };
         Box::new(Self {
             kind: change.kind(),
             cause: change.causes.first().copied(),
@@ -132,7 +135,7 @@ impl ChangeKey {
             before: change.before.clone(),
             after: change.after.clone(),
             version_step: change.version_step,
-            pool: pool.map_or("", |pool| pool.pool).to_owned(),
+            pool: pool.to_owned(),
             scope,
         })
     }
@@ -266,8 +269,10 @@ impl EditKey {
         let Self::Change(change) = self else {
             return None;
         };
-        let is_removal = is_in_use || change.kind == ImpactKind::Removed;
-        change.entry.clone().filter(|_| is_removal).map(Self::Removal)
+        if !is_in_use && change.kind != ImpactKind::Removed {
+            return None;
+        }
+        change.entry.clone().map(Self::Removal)
     }
 
     pub(crate) fn for_resize(change: &PoolChange) -> Self {

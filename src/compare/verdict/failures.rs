@@ -154,10 +154,10 @@ impl Failures {
             .map(|error| (error.rule, error.place))
             .collect();
         // An error in a merged profile follows from another one, which is the better cause.
-        let (derived, own): (Vec<_>, Vec<_>) = assessment.list_shown(false).partition(|item| {
+        let (derived, direct): (Vec<_>, Vec<_>) = assessment.list_shown(false).partition(|item| {
             matches!(&item.content, ItemContent::Finding(error) if error.field.after(["status"]).is_some())
         });
-        for item in own.into_iter().chain(derived) {
+        for item in direct.into_iter().chain(derived) {
             let consequences = match &item.content {
                 _ if item.fails => &mut failures.failing,
                 ItemContent::Risk(risk) if risk.pools.is_empty() => &mut failures.potential,
@@ -196,13 +196,13 @@ impl Failures {
 
     /// Adds the failures of another landscape.
     pub(crate) fn merge(&mut self, other: Self) {
-        for (own, added) in [
+        for (consequences, added) in [
             (&mut self.failing, other.failing),
             (&mut self.accepted, other.accepted),
             (&mut self.potential, other.potential),
         ] {
             for (kind, scope) in added {
-                add_scope(own, kind, scope);
+                add_scope(consequences, kind, scope);
             }
         }
     }
@@ -280,7 +280,8 @@ fn classify_error<'a>(
     rejections: &Rejections,
 ) -> (FailureKind, &'a [AffectedPool<'a>]) {
     if let Some(removal) = assessment.rejected_removal(error)
-        && let Some(entry) = removal.entry.as_ref().filter(|_| !removal.pools.is_empty())
+        && let Some(entry) = &removal.entry
+        && !removal.pools.is_empty()
     {
         return (FailureKind::RemovedInUse(EntryName::new(entry)), &removal.pools);
     }

@@ -119,10 +119,12 @@ impl EditedProfiles {
         let mut routine: Scopes<'a, ProfileEdit> = BTreeMap::new();
         let redefines_capabilities = object.details.redefines_capabilities();
         let profile = object.details.profile.as_ref();
-        let unchanged =
-            profile.filter(|_| !object.details.projects.changes_selection).and_then(|profile| {
+        let unchanged = match profile {
+            Some(profile) if !object.details.projects.changes_selection => {
                 find_unchanged_selection(&object.details.changes, profile.are_images_known)
-            });
+            }
+            _ => None,
+        };
         for content in items {
             match content {
                 ItemContent::Change(_, change) => match &change.flavor {

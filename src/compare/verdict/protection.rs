@@ -84,11 +84,13 @@ fn may_match(text: &str, glob: &str) -> bool {
     const WILDCARDS: [char; 4] = ['*', '?', '[', ']'];
     let placeholders = find_placeholders(text, Substitution::AmbiguousMarkers);
     let masked = replace_placeholders(text, &placeholders, "*");
-    let is_literal =
-        |(own, other): &(char, char)| !WILDCARDS.contains(own) && !WILDCARDS.contains(other);
+    let is_literal = |(in_text, in_glob): &(char, char)| {
+        !WILDCARDS.contains(in_text) && !WILDCARDS.contains(in_glob)
+    };
     let prefixes = masked.chars().zip(glob.chars()).take_while(is_literal);
     let suffixes = masked.chars().rev().zip(glob.chars().rev()).take_while(is_literal);
-    !placeholders.is_empty() && prefixes.chain(suffixes).all(|(own, other)| own == other)
+    !placeholders.is_empty()
+        && prefixes.chain(suffixes).all(|(in_text, in_glob)| in_text == in_glob)
 }
 
 impl Assessment<'_> {
@@ -108,7 +110,9 @@ impl Assessment<'_> {
                 (RiskKind::ShootHibernated, hibernation.map(|change| change.place)),
             ];
             for (kind, place) in effects {
-                if let Some(place) = place.filter(|_| !self.policy.gates(kind, plan)) {
+                if let Some(place) = place
+                    && !self.policy.gates(kind, plan)
+                {
                     self.add_undecided_risk(kind, ShootName::new(plan.item), place);
                 }
             }

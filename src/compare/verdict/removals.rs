@@ -67,8 +67,10 @@ impl RejectedRemovals {
         let in_base = definitions.iter().find(|(place, _)| Some(*place) == change.old);
         // If the profile is in an export, the error points there.
         let (definition, _) = in_base.or_else(|| {
-            let mut definitions = definitions.iter().filter(|_| !change.pools.is_empty());
-            definitions.find(|(_, name)| name.as_deref() == Some(&*entry.name))
+            if change.pools.is_empty() {
+                return None;
+            }
+            definitions.iter().find(|(_, name)| name.as_deref() == Some(&*entry.name))
         })?;
         Some(RemovalId { profile, definition: *definition })
     }

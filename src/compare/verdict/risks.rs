@@ -41,7 +41,8 @@ impl AssessedRisk<'_> {
 
     /// The line of a changed flavor or provider image is more precise than that of its version.
     pub(crate) fn locate_effect(&self, effect: &RiskEffect<'_>) -> Option<Place> {
-        let change = effect.changes.first().filter(|_| effect.risk.causing_release().is_none());
+        let change =
+            if effect.risk.causing_release().is_some() { None } else { effect.changes.first() };
         let place = change.and_then(|change| change.new).or(effect.risk.place)?;
         // The edit of an override is not in the file of the parent's version.
         let item = self.object.item;

@@ -115,15 +115,15 @@ impl ShootEdits {
                 ChangeState::Changed => result.changed += 1,
             }
             let plan = plans.remove(&object.item.object_id());
-            let (by_profile, own): (Vec<_>, Vec<_>) = plan
+            let (by_profile, by_shoot): (Vec<_>, Vec<_>) = plan
                 .into_iter()
                 .flat_map(ShootPlan::planned_pools)
                 .filter(|pool| pool.keeps_nodes())
                 .partition(|pool| pool.is_caused_by_profile());
             result.other_nodes.merge(&NodeTotals::from_iter(by_profile));
             let edits: Vec<_> =
-                own.iter().flat_map(|pool| list_draining_edits(object, *pool)).collect();
-            let nodes = NodeTotals::from_iter(own);
+                by_shoot.iter().flat_map(|pool| list_draining_edits(object, *pool)).collect();
+            let nodes = NodeTotals::from_iter(by_shoot);
             if edits.is_empty() {
                 result.other_nodes.merge(&nodes);
                 let edits = list_routine_edits(object, plan);
@@ -195,8 +195,8 @@ fn list_routine_edits(object: ComparedObject<'_>, plan: Option<&ShootPlan<'_>>) 
             CauseKind::Operation(_) | CauseKind::Wakes => true,
             _ => false,
         });
-        let own = causes.filter(|cause| !cause.is_in_profile);
-        edits.extend(own.map(|cause| ShootEdit::from_cause(object, pool, cause)));
+        let in_shoot = causes.filter(|cause| !cause.is_in_profile);
+        edits.extend(in_shoot.map(|cause| ShootEdit::from_cause(object, pool, cause)));
     }
     edits.extend(object.details.other_edits.iter().map(ShootEdit::from_field));
     edits
@@ -238,7 +238,7 @@ impl ShootEdit {
                 .changes
                 .iter()
                 .filter(|change| change.list() == Some(kind))
-                .filter(|change| change.pools.first().is_some_and(|own| own.pool == pool))
+                .filter(|change| change.pools.first().is_some_and(|affected| affected.pool == pool))
                 .find_map(Self::from_change)
         };
         let described = match (&cause.kind, cause.field.as_str()) {

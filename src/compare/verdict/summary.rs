@@ -203,11 +203,11 @@ impl Summary {
         } else if self.failing(Category::Unknown) > 0 || self.is_unusable {
             Verdict::Incomplete
         } else {
-            let coverage = self.complete_coverage().filter(|_| self.count(Category::Unknown) == 0);
             match self.list_statements().first() {
                 Some(statement) if statement.is_finding() => Verdict::Risky,
                 Some(_) => Verdict::Unchecked,
-                None => coverage.map_or(Verdict::Unchecked, Verdict::Passed),
+                None if self.count(Category::Unknown) > 0 => Verdict::Unchecked,
+                None => self.complete_coverage().map_or(Verdict::Unchecked, Verdict::Passed),
             }
         }
     }
