@@ -79,11 +79,11 @@ pub(super) fn explain_dependencies<'a>(results: &mut [SimulatedObject<'a>], stor
                 );
                 let slot =
                     |item: &DecodedObject<'_>| Slot::new(&item.object.owned_key(), store.sources);
-                let own = slot(result.request.manifest);
+                let profile_slot = slot(result.request.manifest);
                 let mut users = waiting.iter().filter(|(dependent, ..)| *dependent > kind);
                 circular_dependency::report(
                     result.request.manifest,
-                    users.any(|(.., user)| own.shares_dry_run(slot(user.base))),
+                    users.any(|(.., user)| profile_slot.shares_dry_run(slot(user.base))),
                     &mut result.findings,
                 );
             }

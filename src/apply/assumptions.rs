@@ -28,8 +28,10 @@ pub(super) fn assume_stored_shoots<'a>(
 ) -> HashMap<usize, Vec<Reported>> {
     let mut findings = HashMap::new();
     for request in requests.iter().filter(|request| request.kind() == ObjectKind::Shoot) {
-        let is_assumed = store.export(request.id).is_none();
-        let Some(mut stored) = store.get(request.id).filter(|_| is_assumed).cloned() else {
+        if store.export(request.id).is_some() {
+            continue;
+        }
+        let Some(mut stored) = store.get(request.id).cloned() else {
             continue;
         };
         let old = stored.base;

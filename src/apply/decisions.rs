@@ -62,7 +62,8 @@ pub(crate) fn list_decisions<'a>(
         .map(|profile| object_name(profile.request.manifest))
         .collect();
     for (id, change) in changes.iter().enumerate() {
-        if let Some(manifest) = change.new.filter(|_| !change.is_changed)
+        if let Some(manifest) = change.new
+            && !change.is_changed
             && manifest.object.kind == ObjectKind::NamespacedCloudProfile
             && (ApplyRequest { id, manifest }).refers_to_any(&kept)
         {

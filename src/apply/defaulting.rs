@@ -92,7 +92,10 @@ pub(super) fn find_readable_profile<'a>(
     snapshot: &Snapshot<'a>,
     item: &'a DecodedObject<'a>,
 ) -> Option<&'a DecodedObject<'a>> {
-    let profile = snapshot.locate_shoot_profile(item).ok().filter(|_| item.is_shoot())?;
+    if !item.is_shoot() {
+        return None;
+    }
+    let profile = snapshot.locate_shoot_profile(item).ok()?;
     profile.find_unreadable(SHOOT_RELEVANT_FIELDS).is_none().then_some(profile.item)
 }
 

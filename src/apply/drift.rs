@@ -98,8 +98,9 @@ pub(super) fn report_version_changes<'a>(
                         &mut result.findings,
                     );
                 }
-            } else if let Some(export) =
-                export.filter(|_| field.is_complete() && *field.version != *stored.version)
+            } else if let Some(export) = export
+                && field.is_complete()
+                && *field.version != *stored.version
             {
                 drifted.insert(manifest, field, SideEffect::VersionDrift);
                 version_drift::report_actual(

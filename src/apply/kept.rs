@@ -114,7 +114,9 @@ impl KeptValue<'_> {
                 Some(key) => stored_items.iter().find(|item| item[key] == written[key]),
                 None => stored_items.get(index),
             };
-            if let Some(stored) = stored.filter(|_| selects_item(segment, index)) {
+            if let Some(stored) = stored
+                && selects_item(segment, index)
+            {
                 let item = Self { path: self.path.clone().index(index), stored, written };
                 item.collect(rest, values);
             }

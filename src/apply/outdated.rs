@@ -164,7 +164,7 @@ fn compare_with_base(
         stored: export.cursor(),
         recorded,
         base: base.cursor(),
-        changed: change.new.filter(|_| change.is_changed).map(DecodedObject::cursor),
+        changed: if change.is_changed { change.new.map(DecodedObject::cursor) } else { None },
     };
     let mut edits = find_pending_edits(forms, export.object.kind == ObjectKind::Shoot);
     let kept = KeptFields::for_object(base, sources);

@@ -69,9 +69,12 @@ fn list_first_references<'a>(
     let is_new = |object: &InputObject<'_>| {
         find_referenced_kind(object.kind).is_some() && neighbors.previous(*object).is_none()
     };
-    let Some(base) = neighbors.base.as_ref().filter(|_| manifests.all().iter().any(is_new)) else {
+    let Some(base) = neighbors.base.as_ref() else {
         return Vec::new();
     };
+    if !manifests.all().iter().any(is_new) {
+        return Vec::new();
+    }
     // An object that is already in use exists, even if it had no manifest.
     let in_use: HashSet<_> = base
         .all()

@@ -61,11 +61,12 @@ pub(super) fn merge_fields<'a>(
             let current = ShootVersions::read(previous.cursor());
             for wanted in &ShootVersions::read(manifest.cursor()).fields {
                 let path = wanted.managed_path();
-                let Some(current) =
-                    current.get(wanted).filter(|_| stored.foreign_fields.contains(&path))
-                else {
+                let Some(current) = current.get(wanted) else {
                     continue;
                 };
+                if !stored.foreign_fields.contains(&path) {
+                    continue;
+                }
                 if wanted.version.is_empty() || *wanted.version == *current.version {
                     // The other manager keeps the field, even if the manifest stops setting it.
                     if wanted.image != Some("") {
@@ -80,7 +81,9 @@ pub(super) fn merge_fields<'a>(
         if mode == ApplyMode::Server {
             field_conflict::report_owned_fields(manifest, previous.cursor(), &mut conflicts);
         }
-        if let Some(last_applied) = last_applied.filter(|_| request.kind() == ObjectKind::Shoot) {
+        if let Some(last_applied) = last_applied
+            && request.kind() == ObjectKind::Shoot
+        {
             let shoots = [previous.cursor(), last_applied];
             findings = repopulate_fields(&mut overlay, manifest, shoots, mode);
         }
@@ -111,7 +114,10 @@ fn repopulate_fields(
         let is_removed = field.value_in(last_applied).is_set()
             && !written.is_set()
             && !manifest.unread.hides(&field.path.into());
-        let Some(node) = value.node().filter(|_| is_removed && value.is_set()) else {
+        if !is_removed || !value.is_set() {
+            continue;
+        }
+        let Some(node) = value.node() else {
             continue;
         };
         let json = value.tree().to_json(node);

@@ -161,7 +161,7 @@ fn list_attempts(fields: &[StaleField], error: &FieldPath) -> Vec<Vec<StaleField
     let mut fields = fields.to_vec();
     fields.stable_sort_by_key(|field| {
         let steps = field.path.steps().iter().zip(error.steps());
-        let shared = steps.take_while(|(a, b)| a == b).count();
+        let shared = steps.take_while(|(step, error_step)| step == error_step).count();
         (std::cmp::Reverse(shared), field.default.is_null())
     });
     let single = fields.iter().take(MAX_ATTEMPTS);

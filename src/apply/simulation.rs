@@ -82,9 +82,11 @@ impl<'a> Simulation<'a> {
         let merge = |request: &ApplyRequest<'a>| {
             let stored = self.before.get(request.id);
             let (merged, _) = self.before.merge(*request);
-            match stored.filter(|_| self.drifted.contains(&request.id)) {
-                Some(stored) => with_stored_versions(merged.object, stored).content(),
-                None => merged.content,
+            match stored {
+                Some(stored) if self.drifted.contains(&request.id) => {
+                    with_stored_versions(merged.object, stored).content()
+                }
+                _ => merged.content,
             }
         };
         MaterializedObjects(requests.iter().map(merge).collect())
@@ -138,9 +140,7 @@ pub(super) fn simulate<'a>(
     is_existing: &dyn Fn(&SimulatedObject<'a>) -> bool,
 ) -> Simulation<'a> {
     let mut findings = Vec::new();
-    for (id, change) in changes.iter().enumerate() {
-        store.set(id, change.old.map(StoredObject::from_manifest));
-    }
+    load_old_manifests(&mut store, changes);
     load_exports(&mut store, changes, exports, &mut findings);
     let requests = effective_requests(&store, changes);
     let is_merging = store.mode != ApplyMode::Replace;
@@ -149,23 +149,8 @@ pub(super) fn simulate<'a>(
         default_existing(&mut store, &requests);
         assumed = assumptions::assume_stored_shoots(&mut store, &requests);
     }
-    // References are now resolved from where the new manifests are. Removed objects are pruned.
-    for (id, change) in changes.iter().enumerate() {
-        if let Some(pruned) = store.get(id).filter(|_| change.new.is_none())
-            && pruned.kind() == ObjectKind::NamespacedCloudProfile
-        {
-            store.terminating.push(pruned.clone());
-        }
-        let mut stored = store.get(id).cloned().zip(change.new);
-        if let Some((stored, manifest)) = &mut stored {
-            stored.lookup_file = manifest.home;
-            // Findings about an unchanged object point to its current file.
-            if !change.is_changed && store.export(id).is_none() {
-                stored.base = manifest;
-            }
-        }
-        store.set(id, stored.map(|(stored, _)| stored));
-    }
+    prune_removed_objects(&mut store, changes);
+    relocate_stored_objects(&mut store, changes);
 
     let mut before = store;
     let AppliedRevision { results: mut objects, store: after, possible_users } =
@@ -174,21 +159,9 @@ pub(super) fn simulate<'a>(
     let mut drifted_versions = drift::DriftedVersions::default();
     if is_merging {
         explain_results(&mut objects, &before, &after, &edited, is_existing, &mut findings);
-        let settled = drift::reapply_shoots(&mut objects, &after);
-        drifted_versions = drift::report_version_changes(&mut objects, &before, &settled);
-        drift::report_likely_drift(&mut objects, &before, &mut drifted_versions);
+        drifted_versions = report_drift(&mut objects, &before, &after);
         assumptions::add_findings(&mut objects, assumed);
-        for object in objects.iter_mut().filter(|object| before.export(object.request.id).is_none())
-        {
-            if let Some(old) = changes[object.request.id].old {
-                unknown_stored_state::downgrade_expired_overrides(
-                    old,
-                    object.request.manifest,
-                    before.settings.now,
-                    &mut object.findings,
-                );
-            }
-        }
+        downgrade_expired_overrides(&mut objects, changes, &before);
     } else if !objects.iter().any(SimulatedObject::is_rejected) {
         order::require_order(&mut objects, &before, &edited);
     }
@@ -241,6 +214,44 @@ fn explain_results<'a>(
     dry_run::resend_unchanged(objects, before, after);
 }
 
+/// Reports the Shoots whose stored versions differ, or may differ, from their manifests.
+fn report_drift<'a>(
+    objects: &mut [SimulatedObject<'a>],
+    before: &Store<'a>,
+    after: &Store<'a>,
+) -> drift::DriftedVersions {
+    let settled = drift::reapply_shoots(objects, after);
+    let mut drifted_versions = drift::report_version_changes(objects, before, &settled);
+    drift::report_likely_drift(objects, before, &mut drifted_versions);
+    drifted_versions
+}
+
+/// Downgrades the findings about expired overrides in the objects that have no export.
+fn downgrade_expired_overrides<'a>(
+    objects: &mut [SimulatedObject<'a>],
+    changes: &[ObjectChange<'a>],
+    before: &Store<'a>,
+) {
+    for object in objects {
+        if before.export(object.request.id).is_none()
+            && let Some(old) = changes[object.request.id].old
+        {
+            unknown_stored_state::downgrade_expired_overrides(
+                old,
+                object.request.manifest,
+                before.settings.now,
+                &mut object.findings,
+            );
+        }
+    }
+}
+
+fn load_old_manifests<'a>(store: &mut Store<'a>, changes: &[ObjectChange<'a>]) {
+    for (id, change) in changes.iter().enumerate() {
+        store.set(id, change.old.map(StoredObject::from_manifest));
+    }
+}
+
 fn load_exports<'a>(
     store: &mut Store<'a>,
     changes: &[ObjectChange<'a>],
@@ -277,6 +288,35 @@ fn load_exports<'a>(
             foreign_fields: foreign_fields(export, last_applied),
             ..StoredObject::from_manifest(export)
         };
+        store.set(id, Some(stored));
+    }
+}
+
+/// Deletes the objects that have no new manifest. A NamespacedCloudProfile is kept as terminating.
+fn prune_removed_objects<'a>(store: &mut Store<'a>, changes: &[ObjectChange<'a>]) {
+    for (id, change) in changes.iter().enumerate() {
+        if change.new.is_some() {
+            continue;
+        }
+        if let Some(pruned) = store.get(id)
+            && pruned.kind() == ObjectKind::NamespacedCloudProfile
+        {
+            store.terminating.push(pruned.clone());
+        }
+        store.set(id, None);
+    }
+}
+
+/// Makes stored objects resolve their references from where their new manifests are.
+fn relocate_stored_objects<'a>(store: &mut Store<'a>, changes: &[ObjectChange<'a>]) {
+    for (id, change) in changes.iter().enumerate() {
+        let Some(manifest) = change.new else { continue };
+        let Some(mut stored) = store.get(id).cloned() else { continue };
+        stored.lookup_file = manifest.home;
+        // Findings about an unchanged object point to its current file.
+        if !change.is_changed && store.export(id).is_none() {
+            stored.base = manifest;
+        }
         store.set(id, Some(stored));
     }
 }

@@ -75,12 +75,14 @@ impl<'a> DeploymentPath<'a> {
     pub(crate) fn includes(&self, rejection: &Reported) -> bool {
         let subject = &rejection.subject;
         let kind = ObjectKind::from_name(subject.kind());
-        let namespace = subject.namespace.clone();
+        let namespace = if kind.is_some_and(ObjectKind::namespaced) {
+            subject.namespace.clone().unwrap_or_default()
+        } else {
+            String::new()
+        };
         let key = OwnedObjectKey {
             kind: kind.map_or("", ObjectKind::as_str),
-            namespace: namespace
-                .filter(|_| kind.is_some_and(ObjectKind::namespaced))
-                .unwrap_or_default(),
+            namespace,
             name: subject.name.clone().unwrap_or_default(),
         };
         let slot = Slot::new(&key, self.sources);
