@@ -304,8 +304,10 @@ impl LoadedFolder {
         let plan =
             plan_migration(migration_inputs, MigrationRequest::default(), &self.settings_at(now))
                 .ok()?;
-        let is_sound = plan.refused.is_empty() && plan.holds();
-        let text = plan.texts.into_iter().next().filter(|_| is_sound)?;
+        if !plan.refused.is_empty() || !plan.holds() {
+            return None;
+        }
+        let text = plan.texts.into_iter().next()?;
         (text != self.sources.get(file).text()).then_some(text)
     }
 
@@ -318,9 +320,9 @@ impl LoadedFolder {
         now: Time,
         consume: impl FnOnce(&DocumentAnalysis<'_>) -> T,
     ) -> Option<T> {
-        let own = [InputFile { file, fault: None }];
+        let single_file = [InputFile { file, fault: None }];
         let inputs: [&[InputFile]; 2] =
-            if whole { [&self.inputs, &self.context_inputs] } else { [&own, &[]] };
+            if whole { [&self.inputs, &self.context_inputs] } else { [&single_file, &[]] };
         let settings = self.settings_at(now);
         analyze_document(&self.sources, inputs, file, encoding, &settings, consume)
     }

@@ -82,7 +82,7 @@ pub(super) fn read_frame(reader: &mut impl BufRead) -> io::Result<Option<Incomin
     }
     let message = serde_json::from_slice(&body).and_then(|body: Value| {
         // A request with an invalid ID would otherwise parse as a notification and get no response.
-        let id = body.get("id").filter(|_| body.get("method").is_some());
+        let id = if body.get("method").is_some() { body.get("id") } else { None };
         let id = id.map(RequestId::deserialize).transpose();
         id.and_then(|_| serde_json::from_value(body))
     });

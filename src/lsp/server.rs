@@ -253,9 +253,9 @@ impl<'a> LanguageServer<'a> {
             (ServerPhase::Running, requests::ExecuteCommand::METHOD) => {
                 let params: ExecuteCommandParams = parse_params(request.params)?;
                 let rule = params.arguments.first().and_then(Json::as_str);
-                match rule.filter(|_| params.command == features::SHOW_PAGE) {
-                    Some(rule) => self.show_page(rule),
-                    None => return Err((ErrorCode::InvalidParams, NO_COMMAND.to_owned())),
+                match rule {
+                    Some(rule) if params.command == features::SHOW_PAGE => self.show_page(rule),
+                    _ => return Err((ErrorCode::InvalidParams, NO_COMMAND.to_owned())),
                 }
                 Ok(Json::Null)
             }

@@ -66,8 +66,10 @@ pub fn actions(
     let build_edit = |edits| build_workspace_edit(request.names, vec![(file.file, edits)]);
     let span = positions.span(request.range);
     let is_here = |(finding, diagnostic): &&(&Finding, Diagnostic)| {
-        let own = finding.place.span;
-        own.start <= span.end && span.start <= own.end && request.covers_diagnostic(diagnostic)
+        let finding_span = finding.place.span;
+        finding_span.start <= span.end
+            && span.start <= finding_span.end
+            && request.covers_diagnostic(diagnostic)
     };
     let selected: Vec<&(&Finding, Diagnostic)> = if request.wants(&CodeActionKind::QUICKFIX) {
         findings.iter().filter(is_here).take(MAX_FINDINGS).collect()
@@ -200,9 +202,9 @@ fn build_expiration_rewrites(analysis: &DocumentAnalysis<'_>, span: Span) -> Vec
             image.versions.iter().map(move |version| (key, &version.expirable))
         });
         for ((kind, image), version) in kubernetes.chain(images) {
-            let own = version.node.map(|node| item.document.tree.span(node));
+            let entry_span = version.node.map(|node| item.document.tree.span(node));
             let key = EntryKey { what: kind, image, name: *version.version };
-            if own.is_some_and(|own| touches_cursor(own, span.start))
+            if entry_span.is_some_and(|entry_span| touches_cursor(entry_span, span.start))
                 && let Some(text) = with_expiration_date(item, key, date, texts, analysis.settings)
             {
                 let title = format!(
@@ -255,9 +257,9 @@ impl ActionRequest<'_> {
         let is_ours = |other: &&Diagnostic| other.source == finding.source;
         let mut shown = self.shown.iter().filter(is_ours).peekable();
         let is_same = |other: &Diagnostic| {
-            let a = other.range;
-            let b = finding.range;
-            other.code == finding.code && a.start <= b.end && b.start <= a.end
+            other.code == finding.code
+                && other.range.start <= finding.range.end
+                && finding.range.start <= other.range.end
         };
         shown.peek().is_none() || shown.any(is_same)
     }
@@ -266,8 +268,8 @@ impl ActionRequest<'_> {
 /// A single edit that replaces everything between the common prefix and suffix.
 fn minimal_edit(positions: PositionConverter<'_>, new: &str) -> Vec<TextEdit> {
     let old = positions.source().text();
-    let same = |(a, b): &(char, char)| a == b;
-    let size = |(a, _): (char, char)| a.len_utf8();
+    let same = |(old_char, new_char): &(char, char)| old_char == new_char;
+    let size = |(old_char, _): (char, char)| old_char.len_utf8();
     let start: usize = old.chars().zip(new.chars()).take_while(same).map(size).sum();
     let left = &old[start..];
     let right = &new[start..];

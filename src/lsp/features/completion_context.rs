@@ -139,9 +139,9 @@ pub(super) fn flow_context<'t>(
     }
     let is_here = |span: Span| (start + open + 1) as u32 <= span.end && span.start <= byte;
     let is_map = matches!(tree.node(level.node).kind, NodeKind::Mapping(_));
-    let (key, prefix) = match split_entry(written).filter(|_| is_map) {
-        Some((key, value)) => (Some(key), value),
-        None => (None, written),
+    let (key, prefix) = match split_entry(written) {
+        Some((key, value)) if is_map => (Some(key), value),
+        _ => (None, written),
     };
     let prefix = prefix.trim_start().trim_start_matches(['"', '\'']);
     let (behind, is_key) = word_suffix(file.text, byte, prefix, true)?;
@@ -163,8 +163,8 @@ pub(super) fn flow_context<'t>(
     }
     let around = levels.get(..depth)?.to_vec();
     let is_texts = matches!(level.shape, Some(Shape::List(Shape::String)));
-    let shape = around.last().and_then(|around| around.shape);
-    let mut context = CompletionContext::new(shape.filter(|_| is_texts), BTreeSet::new(), around);
+    let shape = if is_texts { around.last().and_then(|level| level.shape) } else { None };
+    let mut context = CompletionContext::new(shape, BTreeSet::new(), around);
     if is_texts {
         context.list = level.key.map(|key| tree.key(key));
         context.others = list_strings(tree, level, |span| !is_here(span));
@@ -194,18 +194,18 @@ fn last_flow_item(text: &str) -> Option<(usize, &str)> {
     let mut depth = 0_usize;
     let mut quote = None;
     let mut last = ' ';
-    for (index, c) in text.char_indices() {
-        match (quote, c) {
-            (Some(open), c) if open == c => quote = None,
+    for (index, character) in text.char_indices() {
+        match (quote, character) {
+            (Some(open), _) if open == character => quote = None,
             (Some(_), _) => {}
             // A quote in the middle of a word is an ordinary character.
-            (None, '"' | '\'') if !last.is_alphanumeric() => quote = Some(c),
+            (None, '"' | '\'') if !last.is_alphanumeric() => quote = Some(character),
             (None, '{' | '[') => depth += 1,
             (None, '}' | ']') => depth = depth.checked_sub(1)?,
             (None, ',') if depth == 0 => start = index + 1,
             _ => {}
         }
-        last = c;
+        last = character;
     }
     (depth == 0).then(|| (start, &text[start..]))
 }

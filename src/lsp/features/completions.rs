@@ -86,8 +86,11 @@ pub fn completions(
         }
         None => {
             let mut items = Vec::new();
-            let new = build_snippet(analysis, item, &line, &context).filter(|_| !line.is_key);
-            items.extend(new.map(|snippet| snippet_item(snippet, with_placeholders, complete)));
+            if !line.is_key
+                && let Some(snippet) = build_snippet(analysis, item, &line, &context)
+            {
+                items.push(snippet_item(snippet, with_placeholders, complete));
+            }
             let fields = context
                 .owner
                 .into_iter()

@@ -96,43 +96,20 @@ fn shoot_hints<'v>(
     };
     let hints = analysis.with_profile(item, |profile| {
         pools::with_resolved_shoot(analysis, item, profile, false, |resolved| {
-            default_hints(&shoot, resolved, options)
+            resolved_shoot_hints(&shoot, resolved, options)
         })
     });
     hints.flatten().unwrap_or_default()
 }
 
-fn default_hints(
+fn resolved_shoot_hints(
     shoot: &Shoot<'_>,
     resolved: &ResolvedShoot<'_>,
     options: HintOptions,
 ) -> Vec<PendingHint> {
     let mut hints = Vec::new();
-    let mut fill = |written: &str, span: Span, label: &str, value: ResolvedValue<'_>| {
-        let filled = describe_default(value).filter(|_| options.defaults);
-        hints.extend(filled.map(|filled| PendingHint {
-            offset: span.end,
-            label: match written {
-                "" => format!("{label} {}", value.value),
-                _ => format!("→ {}", value.value),
-            },
-            tooltip: Some(filled),
-        }));
-    };
-    let control_plane = &shoot.kubernetes_version;
-    fill(**control_plane, control_plane.span, "Kubernetes", resolved.kubernetes);
-    for (worker, pool) in shoot.workers.iter().zip(&resolved.pools) {
-        let own = worker.kubernetes.as_ref().map(|own| &own.version);
-        if let (Some(own), true) = (own, pool.own_kubernetes) {
-            fill(own.value.unwrap_or_default(), own.span, "Kubernetes", pool.kubernetes);
-        }
-        let span = find_image_span(worker);
-        let image = worker.image.as_ref();
-        if image.is_none_or(|image| image.name.is_empty()) {
-            fill("", span, "image", pool.image);
-        }
-        let version = image.and_then(|image| image.version.value);
-        fill(version.unwrap_or_default(), span, "version", pool.version);
+    if options.defaults {
+        add_default_hints(shoot, resolved, &mut hints);
     }
     if options.flavors {
         let workers = shoot.workers.iter().enumerate();
@@ -143,6 +120,47 @@ fn default_hints(
         );
     }
     hints
+}
+
+/// Adds a hint for each version and image that the API server fills in.
+fn add_default_hints(
+    shoot: &Shoot<'_>,
+    resolved: &ResolvedShoot<'_>,
+    hints: &mut Vec<PendingHint>,
+) {
+    let version = &shoot.kubernetes_version;
+    hints.extend(build_default_hint(**version, version.span, "Kubernetes", resolved.kubernetes));
+    for (worker, pool) in shoot.workers.iter().zip(&resolved.pools) {
+        if let Some(kubernetes) = worker.kubernetes.as_ref()
+            && pool.own_kubernetes
+        {
+            let version = &kubernetes.version;
+            let written = version.value.unwrap_or_default();
+            hints.extend(build_default_hint(written, version.span, "Kubernetes", pool.kubernetes));
+        }
+        let span = find_image_span(worker);
+        let image = worker.image.as_ref();
+        if image.is_none_or(|image| image.name.is_empty()) {
+            hints.extend(build_default_hint("", span, "image", pool.image));
+        }
+        let written = image.and_then(|image| image.version.value).unwrap_or_default();
+        hints.extend(build_default_hint(written, span, "version", pool.version));
+    }
+}
+
+/// Returns `None` unless the value is a default.
+fn build_default_hint(
+    written: &str,
+    span: Span,
+    label: &str,
+    value: ResolvedValue<'_>,
+) -> Option<PendingHint> {
+    let tooltip = describe_default(value)?;
+    let label = match written {
+        "" => format!("{label} {}", value.value),
+        _ => format!("→ {}", value.value),
+    };
+    Some(PendingHint { offset: span.end, label, tooltip: Some(tooltip) })
 }
 
 /// The value that image hints attach to: the version, else the image name, else the machine type.

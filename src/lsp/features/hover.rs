@@ -64,16 +64,16 @@ fn hover_in_object<'v>(
         return Some((escape_paragraph(&describe_uncertainty(&reason, analysis.sources)), span));
     }
     let symbol = occurrence.as_ref().map(|occurrence| occurrence.symbol);
-    let pool_value = || {
-        let (index, _) = pool.filter(|_| symbol.is_none_or(belongs_to_pool))?;
-        describe_pool(analysis, item, index, symbol.is_none())
-    };
-    let symbol_text = || {
-        let descriptions: Vec<String> = describe_symbol(analysis, item, occurrence.as_ref()?);
-        (!descriptions.is_empty()).then(|| descriptions.join("\n\n"))
-    };
-    let paragraphs = [pool_value(), symbol_text(), flavor()];
-    let paragraphs: Vec<String> = paragraphs.into_iter().flatten().collect();
+    let mut paragraphs: Vec<String> = Vec::new();
+    if let Some((index, _)) = pool
+        && symbol.is_none_or(belongs_to_pool)
+    {
+        paragraphs.extend(describe_pool(analysis, item, index, symbol.is_none()));
+    }
+    if let Some(occurrence) = &occurrence {
+        paragraphs.extend(describe_symbol(analysis, item, occurrence));
+    }
+    paragraphs.extend(flavor());
     (!paragraphs.is_empty()).then(|| (paragraphs.join("\n\n"), span))
 }
 
@@ -97,8 +97,11 @@ fn describe_pool<'v>(
     reasons: bool,
 ) -> Option<String> {
     let manifest = item.shoot()?;
-    let worker =
-        manifest.workers.get(index).filter(|_| analysis.settings.preview.worker_capabilities);
+    let worker = if analysis.settings.preview.worker_capabilities {
+        manifest.workers.get(index)
+    } else {
+        None
+    };
     let context = PoolQuery {
         region: Shoot::region_of(item.cursor()),
         requirements: worker
@@ -110,7 +113,7 @@ fn describe_pool<'v>(
         }
         pools::with_resolved_shoot(analysis, item, profile, true, |shoot| {
             let mut text = format_code_block(&resolve_view::render_pool(shoot, index));
-            if let Some(pool) = shoot.pools.get(index).filter(|_| reasons) {
+            if reasons && let Some(pool) = shoot.pools.get(index) {
                 let machine = pool.machine_type;
                 let image = pool.image.value;
                 let versions = [pool.version.value];
@@ -177,8 +180,8 @@ fn describe_symbol<'v>(
             (ErrorScope::Profile, _) | (ErrorScope::MachineType(_), ProfileSymbol::Value(..)) => {
                 true
             }
-            (ErrorScope::KubernetesVersion(own), ProfileSymbol::KubernetesVersion(version)) => {
-                own.matches(version)
+            (ErrorScope::KubernetesVersion(invalid), ProfileSymbol::KubernetesVersion(version)) => {
+                invalid.matches(version)
             }
             _ => false,
         });
@@ -214,8 +217,12 @@ fn describe_symbol<'v>(
                     listed.map(|listed| table::describe_lifecycle(listed, analysis.settings.now));
                 let written = occurrence.symbol.name();
                 let is_filled = timeline.is_none() || written != version;
-                let filled = is_filled.then(|| describe_prefix(analysis, item, profile, written));
-                let paragraphs = filled.flatten().into_iter().chain(timeline);
+                let filled = if is_filled {
+                    describe_prefix(analysis, item, profile, written)
+                } else {
+                    None
+                };
+                let paragraphs = filled.into_iter().chain(timeline);
                 paragraphs.map(|text| escape_paragraph(&text)).collect()
             }
             ProfileSymbol::Capability(name) => describe(name, None).into_iter().collect(),
@@ -348,8 +355,10 @@ fn describe_capability(
         return Some(text);
     };
     let has = |capabilities: &crate::base::model::cloudprofile::Capabilities<'_>| {
-        let own = capabilities.iter().find(|capability| *capability.name == name);
-        own.is_none_or(|own| own.values.iter().any(|supported| supported.value == value))
+        let declared = capabilities.iter().find(|capability| *capability.name == name);
+        declared.is_none_or(|capability| {
+            capability.values.iter().any(|supported| supported.value == value)
+        })
     };
     let types: Vec<&str> = profile
         .machine_types

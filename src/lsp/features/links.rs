@@ -32,9 +32,9 @@ pub fn links(analysis: &DocumentAnalysis<'_>, uris: &dyn DocumentUris) -> Vec<Do
     let items = analysis.items.iter().copied();
     let suppressions =
         SuppressionIndex::new(std::iter::once(analysis.file), items, analysis.sources);
-    let own =
+    let in_file =
         suppressions.all.iter().filter(|suppression| suppression.place.file == analysis.file.file);
-    for selector in own.flat_map(|suppression| &suppression.selectors) {
+    for selector in in_file.flat_map(|suppression| &suppression.selectors) {
         let Some(rule) = rules::find(&selector.text) else {
             continue;
         };

@@ -92,13 +92,13 @@ fn build_symbol(
     name: &str,
     detail: Option<&str>,
     kind: SymbolKind,
-    (whole, own): (Span, Span),
+    (whole, name_span): (Span, Span),
     children: Vec<DocumentSymbol>,
     positions: PositionConverter<'_>,
 ) -> DocumentSymbol {
     // With an alias, the name can be outside the entry's range, which the protocol forbids.
-    let own = if whole.start <= own.start && own.end <= whole.end {
-        own
+    let selection = if whole.start <= name_span.start && name_span.end <= whole.end {
+        name_span
     } else {
         first_line(whole, positions)
     };
@@ -110,7 +110,7 @@ fn build_symbol(
         tags: None,
         deprecated: None,
         range: positions.range(whole),
-        selection_range: positions.range(own),
+        selection_range: positions.range(selection),
         children: (!children.is_empty()).then_some(children),
     }
 }

@@ -250,7 +250,8 @@ fn list_image_versions<'v>(
     let boot_index = profile.index_hardware(&matcher);
     // Without a `providerConfig`, the provider images set no version apart.
     let has_config = profile.artifacts.as_ref().is_some_and(|artifacts| artifacts.is_there);
-    let evidence = profile.evidence(prepared.catalog.as_ref().filter(|_| has_config), &boot_index);
+    let provider_images = if has_config { prepared.catalog.as_ref() } else { None };
+    let evidence = profile.evidence(provider_images, &boot_index);
     let map = FlavorMap::new(&matcher, evidence, Vec::new());
     let pool = PoolPlacement::for_worker(&stored, worker);
     let machine = catalog.find_machine(*worker.machine_type);

@@ -49,8 +49,8 @@ pub fn analyze_document<T>(
     consume: impl FnOnce(&DocumentAnalysis<'_>) -> T,
 ) -> Option<T> {
     let files = parse_files(sources, &inputs.concat());
-    let (own, context) = files.split_at(inputs[0].len());
-    let manifests = Manifests::with_preview(own, context, settings.preview);
+    let (folder_files, context) = files.split_at(inputs[0].len());
+    let manifests = Manifests::with_preview(folder_files, context, settings.preview);
     let snapshot = manifests.snapshot(sources, &settings.provider_rules);
     let analysis = DocumentAnalysis {
         file: files.iter().find(|parsed| parsed.file == file)?,
