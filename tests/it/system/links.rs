@@ -135,7 +135,8 @@ fn comments_refer_to_existing_pages() {
     assert!(count > 100 && dead.is_empty(), "{count} pages; dead: {dead:#?}");
 }
 
-/// The files, rules, conformance areas and tests that the Gardener reference cites must exist.
+/// The files, rules, conformance areas and tests that the Gardener reference and its evidence page
+/// cite must exist.
 #[test]
 fn evidence_in_the_reference_exists() {
     let tests = texts("tests", ".rs");
@@ -164,19 +165,24 @@ fn evidence_in_the_reference_exists() {
             || tests[Path::new("tests/it/conformance.rs")].contains(&format!("\"{area}\""))
             || names.iter().any(|name| name.contains(&format!("_{}_", word.trim_matches('_'))))
     };
-    let mut missing = Vec::new();
+    let evidence = std::fs::read_to_string(root().join("docs/development/evidence.md")).unwrap();
+    let cited: Vec<&str> = prose(&evidence)
+        .filter(|line| line.starts_with("| ["))
+        .flat_map(|line| pieces(line, 1))
+        .collect();
+    assert!(cited.len() > 200, "{}", cited.len());
+    let mut missing: Vec<String> = cited
+        .into_iter()
+        .filter(|word| !exists(word))
+        .map(|word| format!("docs/development/evidence.md: {word}"))
+        .collect();
     for (file, text) in texts("docs/gardener", ".md") {
         for paragraph in prose(&text).collect::<Vec<_>>().split(|line| line.is_empty()) {
-            let shown = paragraph
-                .iter()
-                .skip_while(|line| !line.starts_with("Shown by: "))
-                .flat_map(|line| pieces(line, 1));
             let rows = paragraph
                 .iter()
                 .filter_map(|line| line.strip_prefix("| `").and_then(|_| line.split('|').nth(1)));
             let rules = paragraph.iter().flat_map(|line| pieces(line, 1)).filter(is_rule);
-            let named =
-                shown.chain(rows.flat_map(|cell| pieces(cell, 1)).filter(is_name)).chain(rules);
+            let named = rows.flat_map(|cell| pieces(cell, 1)).filter(is_name).chain(rules);
             missing.extend(
                 named
                     .filter(|word| !exists(word))
