@@ -83,6 +83,7 @@ nav:
   - Reference:
       - settings.md
       - cli.md
+      - edit-reference.md
       - rules.md
       - codes.md
       - output-formats.md
@@ -132,6 +133,7 @@ nav:
           - development/decisions.md
           - development/testing.md
           - development/guarantee-tests.md
+          - development/evidence.md
           - development/benchmarks.md
           - development/manual.md
           - development/dependencies.md
