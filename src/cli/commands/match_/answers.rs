@@ -1,36 +1,39 @@
-//! Answers the query for one profile, in a form that outlives its merge.
+//! Answers the query for each profile, in a form that outlives its merge.
 
-use super::args::{MatchArgs, MatchFormat};
+use super::args::MatchFormat;
+use super::output::OutputOptions;
 use crate::analysis::messages::artifacts;
 use crate::analysis::profile_errors::{ProfileError, UnknownAnswer};
 use crate::analysis::resolution::effective_profile::{EffectiveProfile, ProfileObjects};
 use crate::analysis::{Snapshot, Uncertainty};
 use crate::base::model::path::FieldPath;
 use crate::base::model::time::Time;
+use crate::cli::problems::ProblemReporter;
 use crate::gardener::matching::{QueriedKind, ResolvedQuery};
 use crate::linter::lint::ValidatedProfiles;
 use crate::ops::match_::{
-    MatchOptions, MatchResult, MatchVerdict, NameLookup, ProfileMatch, find_fatal_error,
-    find_unreadable_field,
+    MappedResult, MatchOptions, MatchResult, MatchVerdict, NameLookup, ProfileMatch,
+    find_fatal_error, find_unreadable_field,
 };
 use crate::ops::projects::{
     ProjectSummary, RequestedEntries, ShownParents, summarize_bastion, summarize_project,
 };
 use crate::output::Document;
-use crate::output::views::match_::{self as view, MatchDisplayOptions, QuietLines};
+use crate::output::views::match_::{self as view, MatchDisplayOptions, ProfileViews, QuietLines};
 
 /// The query for one landscape.
 pub(super) struct MatchRun<'r, 'a> {
-    pub args: &'r MatchArgs,
     pub options: &'r MatchOptions<'r>,
-    pub display: MatchDisplayOptions,
+    pub output: OutputOptions,
+    pub view_options: MatchDisplayOptions,
     pub snapshot: &'r Snapshot<'a>,
+    pub selected: &'r [ProfileObjects<'a>],
     pub validated: &'r ValidatedProfiles<'a>,
     pub now: Time,
 }
 
 /// Why a profile cannot be queried.
-pub(super) enum UnusableProfile<'r> {
+enum UnusableProfile<'r> {
     Uncertain(Uncertainty<'r>),
     Rejected(Box<ProfileError>),
 }
@@ -55,10 +58,39 @@ pub(super) struct ProfileAnswer {
     pub project: Option<ProjectSummary>,
     /// Set for `--quiet`.
     pub quiet: Option<QuietLines>,
+    /// The whole JSON output, if this is the only selected profile.
+    pub json_report: Option<Vec<u8>>,
 }
 
 impl<'r, 'a> MatchRun<'r, 'a> {
-    pub(super) fn query(
+    /// Queries the selected profiles, and reports those that are unusable.
+    pub(super) fn query_profiles(
+        &self,
+        problems: &mut ProblemReporter<'_>,
+    ) -> Vec<QueriedProfile<'a>> {
+        let summarizes_projects =
+            self.output.summarizes_projects() && self.options.requirements.is_none();
+        let candidates = if summarizes_projects { self.selected } else { &[] };
+        let parents = ShownParents::new(candidates, self.snapshot, &|parent| {
+            self.options.query.look_up(parent).missing.is_empty()
+        });
+        let results =
+            self.snapshot.visit_profiles(self.selected, |profile| self.query(profile, &parents));
+        let mut queried = Vec::new();
+        for (profile, result) in self.selected.iter().zip(results) {
+            match result {
+                Some(Ok(result)) => queried.push(result),
+                Some(Err(UnusableProfile::Uncertain(reason))) => problems.report(&reason),
+                Some(Err(UnusableProfile::Rejected(error))) => {
+                    problems.reject_profile(profile.item, &error);
+                }
+                None => problems.report(&Uncertainty::MissingProfile(profile.item)),
+            }
+        }
+        queried
+    }
+
+    fn query(
         &self,
         profile: &EffectiveProfile<'a>,
         parents: &ShownParents<'_>,
@@ -79,21 +111,25 @@ impl<'r, 'a> MatchRun<'r, 'a> {
     fn suggest_replacement(&self, matched: &ProfileMatch<'_, 'a>) -> Option<String> {
         let query = &self.options.query;
         let missing = &matched.entries.missing;
-        let absent = missing.first().filter(|name| name.what == QueriedKind::Version)?;
-        let names = matched.matcher.names(QueriedKind::Image);
-        let is_requested = |name: &str| query.images.iter().any(|pattern| pattern.matches(name));
-        let images: Vec<usize> =
-            (0..names.len()).filter(|index| is_requested(names[*index])).collect();
-        let is_certain = missing.len() == 1
+        let absent = missing.first()?;
+        let is_certain = absent.what == QueriedKind::Version
+            && missing.len() == 1
             && query.names_one_machine_type()
             && self.validated.errors_of(matched.profile.item).is_empty();
-        match (&matched.entries.machines[..], &images[..]) {
-            (&[machine], &[image]) if is_certain => {
-                let result = self.answer(matched);
-                view::describe_replacement(&result.to_mapped(), machine, image, &absent.text)
-            }
-            _ => None,
+        if !is_certain {
+            return None;
         }
+        let mut images = Vec::new();
+        for (index, name) in matched.matcher.names(QueriedKind::Image).into_iter().enumerate() {
+            if query.images.iter().any(|pattern| pattern.matches(name)) {
+                images.push(index);
+            }
+        }
+        let (&[machine], &[image]) = (&matched.entries.machines[..], &images[..]) else {
+            return None;
+        };
+        let result = self.answer(matched);
+        view::describe_replacement(&result.to_mapped(), machine, image, &absent.text)
     }
 
     /// A profile with a syntax error is still usable if the relevant lists end before the error.
@@ -101,9 +137,10 @@ impl<'r, 'a> MatchRun<'r, 'a> {
         let Self { options, snapshot, .. } = *self;
         let errors = self.validated.errors_of(profile.item);
         let is_regional = options.bastion || !options.regions.is_empty();
-        let unreadable = (is_regional || !errors.is_complete)
-            .then(|| find_unreadable_field(profile, options, snapshot.parents(), snapshot.sources));
-        if let Some((item, path)) = unreadable.flatten() {
+        if (is_regional || !errors.is_complete)
+            && let Some((item, path)) =
+                find_unreadable_field(profile, options, snapshot.parents(), snapshot.sources)
+        {
             return Err(UnusableProfile::Uncertain(Uncertainty::UnreadableField(item, path)));
         }
         snapshot.require_unambiguous(profile.item).map_err(UnusableProfile::Uncertain)?;
@@ -126,29 +163,54 @@ impl<'r, 'a> MatchRun<'r, 'a> {
             text: Document::default(),
             project: None,
             quiet: None,
+            json_report: None,
         };
-        if let Some(parent) = parents.find(matched.profile).filter(|_| result.unknown.is_empty()) {
-            let ResolvedQuery { machines, versions, .. } = &matched.entries;
-            let requested =
-                RequestedEntries { machines, versions, includes_kubernetes: false, now: self.now };
-            answer.project = match &mapped.bastion {
-                Some(bastion) => summarize_bastion(parent, matched.profile, &mapped.map, self.now)
-                    .filter(|own| own.differences.is_empty() || mapped.can_start_bastion(bastion)),
-                None => Some(summarize_project(parent, matched.profile, &mapped.map, &requested)),
-            };
-            if answer.project.is_some() {
-                return answer;
-            }
+        if result.unknown.is_empty() {
+            answer.project = self.summarize_child(matched, mapped, parents);
         }
-        match self.args.format {
-            MatchFormat::Human if self.args.display.quiet => {
+        if answer.project.is_some() {
+            return answer;
+        }
+        match self.output.format {
+            MatchFormat::Human if self.output.display.quiet => {
                 let names_machine_type = !self.options.query.names_one_machine_type();
                 answer.quiet = Some(QuietLines::new(mapped, names_machine_type));
             }
-            MatchFormat::Human => answer.text = view::render_text(mapped, self.display),
-            // It can be much larger than the profile, so it is written in a second pass.
+            MatchFormat::Human => answer.text = view::render_text(mapped, self.view_options),
+            MatchFormat::Json if self.selected.len() == 1 => {
+                answer.json_report = self.render_json(mapped, result.verdict);
+            }
+            // The answers of several profiles are too large to keep.
             MatchFormat::Json => {}
         }
         answer
+    }
+
+    /// Says how a child differs from its parent. Returns `None` if the profile needs a full answer.
+    fn summarize_child(
+        &self,
+        matched: &ProfileMatch<'_, 'a>,
+        mapped: &MappedResult<'_>,
+        parents: &ShownParents<'_>,
+    ) -> Option<ProjectSummary> {
+        let parent = parents.find(matched.profile)?;
+        if let Some(bastion) = &mapped.bastion {
+            return summarize_bastion(parent, matched.profile, &mapped.map, self.now).filter(
+                |summary| summary.differences.is_empty() || mapped.can_start_bastion(bastion),
+            );
+        }
+        let ResolvedQuery { machines, versions, .. } = &matched.entries;
+        let requested =
+            RequestedEntries { machines, versions, includes_kubernetes: false, now: self.now };
+        Some(summarize_project(parent, matched.profile, &mapped.map, &requested))
+    }
+
+    /// Renders a report that has only this profile. A failure recurs, and is reported, on printing.
+    fn render_json(&self, mapped: &MappedResult<'_>, verdict: MatchVerdict) -> Option<Vec<u8>> {
+        let views: ProfileViews<'_> = &|write| write(mapped);
+        let is_compatible = verdict == MatchVerdict::Compatible;
+        let mut report = Vec::new();
+        view::write_json(views, is_compatible, self.now, self.view_options, &mut report).ok()?;
+        Some(report)
     }
 }

@@ -2,23 +2,69 @@
 
 use std::path::PathBuf;
 
-use crate::analysis::Snapshot;
-use crate::analysis::landscape::{DecodedObject, Landscape};
+use super::MatchCommand;
+use super::args::MatchArgs;
+use crate::analysis::landscape::{DecodedObject, Landscape, ObjectSpec};
 use crate::analysis::resolution::effective_profile::{MissingParent, ProfileObjects};
+use crate::analysis::{Snapshot, Uncertainty};
+use crate::base::config::Settings;
 use crate::base::model::object::ObjectKind;
 use crate::base::model::path::FieldPath;
 use crate::base::model::version::Version;
 use crate::base::sort::StableSort as _;
-use crate::cli::commands::match_::args::MatchArgs;
+use crate::base::source::FileId;
+use crate::cli::problems::ProblemReporter;
 use crate::gardener::matching::Matcher;
 use crate::host::{CliError, CliResult, Io};
+use crate::input::input_errors;
 use crate::input::inputs::has_manifest_extension;
 use crate::input::profile_selection::ProfileSelection;
+use crate::input::runner::LoadedInputs;
 use crate::input::values::ImageSelector;
-use crate::ops::match_::COMPATIBILITY_FIELDS;
+use crate::linter::lint::ValidatedProfiles;
+use crate::ops::match_::{COMPATIBILITY_FIELDS, MatchOptions};
 
 /// The environment variable that provides the default for `--profile`.
 const PROFILE_VARIABLE: &str = "CPCAP_PROFILE";
+
+/// Selects and validates the profiles to query, and reports those that lack their parent.
+pub(super) fn select_and_validate<'a>(
+    command: &MatchCommand<'_>,
+    loaded: &LoadedInputs<'_>,
+    snapshot: &Snapshot<'a>,
+    problems: &mut ProblemReporter<'_>,
+    io: &mut Io<'_>,
+) -> CliResult<(Vec<ProfileObjects<'a>>, ValidatedProfiles<'a>)> {
+    let is_quiet = command.output.display.quiet;
+    let selection =
+        command.source.select(snapshot, &loaded.selection, &command.options, is_quiet, io);
+    let mut items = snapshot.input.items.iter();
+    if selection.is_err() && !items.any(|item| matches!(item.body, ObjectSpec::CloudProfile(_))) {
+        print_decoding_errors(snapshot, None, false, problems, io);
+    }
+    let (selected, orphans) = selection?;
+    for orphan in &orphans {
+        problems.report(&Uncertainty::MissingProfile(orphan.item));
+    }
+    let objects = selected.iter().flat_map(|profile| profile.iter());
+    let objects = objects.chain(orphans.iter().map(|orphan| orphan.item));
+    let validated = problems.validate(snapshot, objects, &loaded.settings);
+    Ok((selected, validated))
+}
+
+/// Prints the decoding errors in `files`, or else in all files.
+fn print_decoding_errors(
+    snapshot: &Snapshot<'_>,
+    files: Option<&[FileId]>,
+    has_result: bool,
+    problems: &mut ProblemReporter<'_>,
+    io: &mut Io<'_>,
+) {
+    let settings = Settings { preview: snapshot.preview, ..Settings::at(io.now) };
+    let decoded = (snapshot, Landscape::empty());
+    problems.explained_files =
+        input_errors::print_decoding_errors(decoded, &settings, files, has_result, io);
+}
 
 /// The profiles that the user specified.
 pub(super) struct ProfileSource {
@@ -50,12 +96,37 @@ impl ProfileSource {
         self.paths.is_empty()
     }
 
+    /// Prints the decoding errors in the files of the `selected` profiles.
+    pub(super) fn report_unreadable_files(
+        &self,
+        snapshot: &Snapshot<'_>,
+        selected: &[ProfileObjects<'_>],
+        has_result: bool,
+        problems: &mut ProblemReporter<'_>,
+        io: &mut Io<'_>,
+    ) {
+        let objects = selected.iter().flat_map(|profile| profile.iter());
+        let files: Vec<FileId> = objects.map(|item| item.file).collect();
+        let mut unreadable =
+            input_errors::files_with_syntax_problems(&[snapshot.input, snapshot.context]);
+        unreadable.retain(|file| files.contains(file));
+        print_decoding_errors(snapshot, Some(&unreadable), has_result, problems, io);
+        // The user did not ask about the other files that an implicit search finds.
+        if self.is_implicit() {
+            problems
+                .input
+                .retain(|problem| problem.place().is_some_and(|place| files.contains(&place.file)));
+        }
+        problems.required_files = Some(files);
+    }
+
     /// Returns the usable profiles, and the NamespacedCloudProfiles whose parent is missing.
-    pub(crate) fn select<'l>(
+    fn select<'l>(
         &self,
         snapshot: &Snapshot<'l>,
         selection: &ProfileSelection,
-        args: &MatchArgs,
+        options: &MatchOptions<'_>,
+        is_quiet: bool,
         io: &mut Io<'_>,
     ) -> CliResult<(Vec<ProfileObjects<'l>>, Vec<MissingParent<'l>>)> {
         let (mut profiles, orphans) = self.list(snapshot, selection, !self.is_implicit())?;
@@ -65,15 +136,15 @@ impl ProfileSource {
             return Ok((profiles, orphans));
         }
         // An implicit search prefers CloudProfiles to the NamespacedCloudProfiles that extend them.
-        let mut matching = list_matching(&profiles, snapshot, args);
+        let mut matching = list_matching(&profiles, snapshot, options);
         if matching.is_empty() && has_children {
             (profiles, _) = self.list(snapshot, selection, true)?;
-            matching = list_matching(&profiles, snapshot, args);
+            matching = list_matching(&profiles, snapshot, options);
         }
         if profiles.len() <= 1 {
             return Ok((profiles, orphans));
         }
-        Ok((choose_among(profiles, matching, snapshot, args, io)?, orphans))
+        Ok((choose_among(profiles, matching, snapshot, is_quiet, io)?, orphans))
     }
 
     fn list<'l>(
@@ -84,27 +155,20 @@ impl ProfileSource {
     ) -> CliResult<(Vec<ProfileObjects<'l>>, Vec<MissingParent<'l>>)> {
         let landscape = snapshot.input;
         // An implicit search skips templates and unnamed objects.
-        let is_complete = |item: &&DecodedObject<'_>| {
-            !item.object.meta.name.is_empty()
-                && !item.unread.hides(&"metadata.name".into())
-                && !item.unread.hides_any(COMPATIBILITY_FIELDS.iter().copied().map(FieldPath::from))
-        };
-        let is_candidate = |item: &DecodedObject<'_>| {
-            item.object.kind == ObjectKind::CloudProfile && is_complete(&item)
-        };
-        let skip_incomplete = self.is_implicit() && landscape.items.iter().any(is_candidate);
-        let by_kind = |kind: ObjectKind| {
-            landscape.items.iter().filter(move |item| {
-                item.object.kind == kind
-                    && selection.includes(item)
-                    && (!skip_incomplete || is_complete(item))
-            })
-        };
-        let children = (includes_children || by_kind(ObjectKind::CloudProfile).next().is_none())
-            .then(|| by_kind(ObjectKind::NamespacedCloudProfile));
+        let skips_incomplete = self.is_implicit()
+            && landscape
+                .items
+                .iter()
+                .any(|item| item.object.kind == ObjectKind::CloudProfile && is_complete(item));
+        let mut items =
+            list_objects(snapshot, ObjectKind::CloudProfile, selection, skips_incomplete);
+        if includes_children || items.is_empty() {
+            let kind = ObjectKind::NamespacedCloudProfile;
+            items.extend(list_objects(snapshot, kind, selection, skips_incomplete));
+        }
         let mut profiles = Vec::new();
         let mut orphans = Vec::new();
-        for item in by_kind(ObjectKind::CloudProfile).chain(children.into_iter().flatten()) {
+        for item in items {
             match snapshot.nearest_profile(item) {
                 Some(Ok(profile)) => profiles.push(profile),
                 Some(Err(orphan)) => orphans.push(orphan),
@@ -142,13 +206,37 @@ impl ProfileSource {
     }
 }
 
+fn list_objects<'a>(
+    snapshot: &Snapshot<'a>,
+    kind: ObjectKind,
+    selection: &ProfileSelection,
+    skips_incomplete: bool,
+) -> Vec<&'a DecodedObject<'a>> {
+    let items = snapshot.input.items.iter();
+    items
+        .filter(|item| item.object.kind == kind && selection.includes(item))
+        .filter(|item| !skips_incomplete || is_complete(item))
+        .collect()
+}
+
+/// Whether an object has a name, and readable fields for matching.
+fn is_complete(item: &DecodedObject<'_>) -> bool {
+    !item.object.meta.name.is_empty()
+        && !item.unread.hides(&"metadata.name".into())
+        && !item.unread.hides_any(COMPATIBILITY_FIELDS.iter().copied().map(FieldPath::from))
+}
+
+fn describe_candidate(profile: &ProfileObjects<'_>) -> String {
+    format!("{} ({})", profile.name().qualified(), profile.item.source.name())
+}
+
 /// Chooses among the profiles below the current directory by the requested names. If no profile
 /// has all of them, returns every profile, so that the unknown names can be reported.
 fn choose_among<'a>(
     profiles: Vec<ProfileObjects<'a>>,
     matching: Vec<ProfileObjects<'a>>,
     snapshot: &Snapshot<'a>,
-    args: &MatchArgs,
+    is_quiet: bool,
     io: &mut Io<'_>,
 ) -> CliResult<Vec<ProfileObjects<'a>>> {
     let total = profiles.len();
@@ -162,21 +250,18 @@ fn choose_among<'a>(
         return Ok(matching);
     }
     if matching.len() > 1 {
-        let candidate = |profile: &ProfileObjects<'_>| {
-            format!("{} ({})", profile.name().qualified(), profile.item.source.name())
-        };
         return Err(CliError::Ambiguous {
             message: format!(
                 "{} profiles match; select one by name or path with --profile or {PROFILE_VARIABLE}:",
                 matching.len()
             ),
-            candidates: matching.iter().map(candidate).collect(),
+            candidates: matching.iter().map(describe_candidate).collect(),
         });
     }
     let Some(profile) = matching.first() else {
         return Ok(profiles);
     };
-    if !args.display.quiet {
+    if !is_quiet {
         io.complain(&format!(
             "using `{}` ({}), the only one of {total} profiles with the requested names",
             profile.name().qualified(),
@@ -190,13 +275,12 @@ fn choose_among<'a>(
 fn list_matching<'a>(
     profiles: &[ProfileObjects<'a>],
     snapshot: &Snapshot<'a>,
-    args: &MatchArgs,
+    options: &MatchOptions<'_>,
 ) -> Vec<ProfileObjects<'a>> {
-    let query = args.query();
     let matching = snapshot.visit_profiles(profiles, |profile| {
         let regions = profile.regions();
-        let has_names = args.regions.iter().all(|region| regions.contains(&region.as_str()))
-            && query.look_up(&Matcher::new(&profile.profile)).missing.is_empty();
+        let has_names = options.regions.iter().all(|region| regions.contains(&region.as_str()))
+            && options.query.look_up(&Matcher::new(&profile.profile)).missing.is_empty();
         has_names.then(|| profile.objects())
     });
     matching.into_iter().flatten().flatten().collect()
