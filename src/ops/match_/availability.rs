@@ -71,15 +71,17 @@ impl<'v> MappedResult<'v> {
             return false;
         }
         let without_type = self.regions_without_type(machine);
-        let available = |regions: &[&str]| {
-            regions.is_empty() || regions.iter().any(|region| !without_type.contains(region))
-        };
         match self.artifacts {
             Some(lookup) if lookup.undecodable.is_some() => false,
-            Some(_) if !results.is_empty() => {
-                results.iter().any(|(regions, may_exist)| *may_exist && available(regions))
-            }
-            _ => available(self.regions),
+            Some(_) if !results.is_empty() => results
+                .iter()
+                .any(|(regions, may_exist)| *may_exist && offers_type(regions, &without_type)),
+            _ => offers_type(self.regions, &without_type),
         }
     }
+}
+
+/// Whether one of `regions` offers a machine type that the regions in `without_type` lack.
+fn offers_type(regions: &[&str], without_type: &[&str]) -> bool {
+    regions.is_empty() || regions.iter().any(|region| !without_type.contains(region))
 }

@@ -46,10 +46,7 @@ impl QueryResult<'_, '_, '_> {
         drop(map);
         for mut group in groups {
             for image in group.images.iter_mut().filter(|image| split.includes(image)) {
-                for VersionGroup { versions, verdict } in std::mem::take(&mut image.groups) {
-                    let parts = version_numbers.split(&versions);
-                    image.groups.extend(parts.map(|versions| VersionGroup { versions, verdict }));
-                }
+                version_numbers.split_versions(image);
             }
             for machines in machine_numbers.split(&group.machines) {
                 self.answers.machines.push(MachineGroup { machines, ..group.clone() });
@@ -67,6 +64,13 @@ impl GroupNumbers {
         indices.dedup();
         let numbers = compute(&indices);
         Self(indices.into_iter().zip(numbers).collect())
+    }
+
+    fn split_versions(&self, image: &mut ImageAnswer<'_, '_, '_>) {
+        for VersionGroup { versions, verdict } in std::mem::take(&mut image.groups) {
+            let parts = self.split(&versions);
+            image.groups.extend(parts.map(|versions| VersionGroup { versions, verdict }));
+        }
     }
 
     fn split(&self, indices: &[usize]) -> impl Iterator<Item = Vec<usize>> {

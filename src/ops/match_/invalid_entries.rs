@@ -4,6 +4,7 @@ use super::MatchOptions;
 use crate::analysis::profile_errors::{
     AnswerKind, ErrorScope, ProfileError, ProfileErrors, UnknownAnswer,
 };
+use crate::base::model::time::Time;
 use crate::gardener::matching::{DefaultFault, DefaultImageVersion, MatchResults, Matcher};
 
 /// Finds an error on which every answer to the query depends.
@@ -11,12 +12,13 @@ pub(crate) fn find_fatal_error<'e>(
     errors: &'e ProfileErrors,
     options: &MatchOptions<'_>,
 ) -> Option<&'e ProfileError> {
-    let for_bastion =
-        || errors.find(|scope| *scope == ErrorScope::Bastion).or_else(|| errors.for_any_pair());
-    errors
+    let error = errors
         .for_whole_matrix()
-        .or_else(|| options.regions.iter().find_map(|region| errors.for_region(region)))
-        .or_else(|| options.bastion.then(for_bastion).flatten())
+        .or_else(|| options.regions.iter().find_map(|region| errors.for_region(region)));
+    if error.is_some() || !options.bastion {
+        return error;
+    }
+    errors.find(|scope| *scope == ErrorScope::Bastion).or_else(|| errors.for_any_pair())
 }
 
 /// Removes the machine types, versions and defaults that depend on an error, and returns them.
@@ -31,6 +33,24 @@ pub(super) fn withhold_answers(
     if errors.is_empty() {
         return unknown;
     }
+    withhold_machine_types(results, matcher, errors, &mut unknown);
+    withhold_versions(results, matcher, errors, &mut unknown);
+    let defaults = DefaultCheck { matcher, requested, errors, now: results.now };
+    for group in &mut results.machines {
+        for image in &mut group.images {
+            defaults.withhold(&mut image.default, Some(image.image), &mut unknown);
+        }
+        defaults.withhold(&mut group.default, None, &mut unknown);
+    }
+    unknown
+}
+
+fn withhold_machine_types(
+    results: &mut MatchResults<'_, '_, '_>,
+    matcher: &Matcher<'_, '_>,
+    errors: &ProfileErrors,
+    unknown: &mut Vec<UnknownAnswer>,
+) {
     results.machines.retain_mut(|group| {
         group.machines.retain(|index| {
             let name = *matcher.machines()[*index].machine_type.name;
@@ -42,43 +62,6 @@ pub(super) fn withhold_answers(
         });
         !group.machines.is_empty()
     });
-    withhold_versions(results, matcher, errors, &mut unknown);
-    let images = &matcher.profile().machine_images;
-    let now = results.now;
-    let mut withhold_default = |default: &mut Result<_, DefaultFault>, image: Option<usize>| {
-        let chosen = match default {
-            Ok(DefaultImageVersion::Kept) => return,
-            Ok(DefaultImageVersion::Chosen { version, .. }) => Some(*version),
-            Err(_) => None,
-        };
-        let entry = image.or(chosen.map(|chosen| chosen.image_index)).map(|index| &images[index]);
-        let name = entry.map(|entry| *entry.name);
-        let version = chosen.map(|chosen| *chosen.version.version());
-        let error =
-            entry.and_then(|entry| errors.for_default_version(entry, requested, version, now));
-        let answer = match image {
-            Some(_) => {
-                error.map(|error| UnknownAnswer::new(AnswerKind::DefaultVersion, name, error))
-            }
-            None => error
-                .or_else(|| errors.for_skipped_images(images, name))
-                .map(|error| UnknownAnswer::new(AnswerKind::DefaultImage, None, error)),
-        };
-        if let Some(answer) = answer {
-            // The views say nothing about a version that is kept.
-            *default = Ok(DefaultImageVersion::Kept);
-            if !unknown.iter().any(|other| other.is_about(answer.kind, answer.name.as_deref())) {
-                unknown.push(answer);
-            }
-        }
-    };
-    for group in &mut results.machines {
-        for image in &mut group.images {
-            withhold_default(&mut image.default, Some(image.image));
-        }
-        withhold_default(&mut group.default, None);
-    }
-    unknown
 }
 
 fn withhold_versions(
@@ -113,5 +96,57 @@ fn withhold_versions(
             group.versions.retain(|index| !is_invalid[*index]);
             !group.versions.is_empty()
         });
+    }
+}
+
+/// Finds the defaults that could differ once an error is corrected.
+struct DefaultCheck<'c, 'a, 't> {
+    matcher: &'c Matcher<'a, 't>,
+    /// The version or prefix of the query.
+    requested: Option<&'c str>,
+    errors: &'c ProfileErrors,
+    now: Time,
+}
+
+impl DefaultCheck<'_, '_, '_> {
+    /// `image` is the index of the image that the worker pool specifies.
+    fn withhold(
+        &self,
+        default: &mut Result<DefaultImageVersion<'_, '_, '_>, DefaultFault>,
+        image: Option<usize>,
+        unknown: &mut Vec<UnknownAnswer>,
+    ) {
+        let Some(answer) = self.find_unknown(default, image) else {
+            return;
+        };
+        // The views say nothing about a version that is kept.
+        *default = Ok(DefaultImageVersion::Kept);
+        if !unknown.iter().any(|other| other.is_about(answer.kind, answer.name.as_deref())) {
+            unknown.push(answer);
+        }
+    }
+
+    fn find_unknown(
+        &self,
+        default: &Result<DefaultImageVersion<'_, '_, '_>, DefaultFault>,
+        image: Option<usize>,
+    ) -> Option<UnknownAnswer> {
+        let chosen = match default {
+            Ok(DefaultImageVersion::Kept) => return None,
+            Ok(DefaultImageVersion::Chosen { version, .. }) => Some(*version),
+            Err(_) => None,
+        };
+        let images = &self.matcher.profile().machine_images;
+        let entry = image.or(chosen.map(|chosen| chosen.image_index)).map(|index| &images[index]);
+        let name = entry.map(|entry| *entry.name);
+        let version = chosen.map(|chosen| *chosen.version.version());
+        let error = entry.and_then(|entry| {
+            self.errors.for_default_version(entry, self.requested, version, self.now)
+        });
+        if image.is_some() {
+            return Some(UnknownAnswer::new(AnswerKind::DefaultVersion, name, error?));
+        }
+        let error = error.or_else(|| self.errors.for_skipped_images(images, name))?;
+        Some(UnknownAnswer::new(AnswerKind::DefaultImage, None, error))
     }
 }

@@ -50,11 +50,9 @@ impl<'v> MappedResult<'v> {
     /// Whether a new worker pool with a machine type gets working machines from a version.
     pub(crate) fn runs(&self, machine: usize, version: usize) -> bool {
         let entry = &self.matcher.versions()[version];
-        let error = |errors: &'v ProfileErrors| {
-            errors.for_version(*entry.image.name, *entry.version.version())
-        };
+        let (image, name) = (*entry.image.name, *entry.version.version());
         self.matcher.current(version, self.answers.now).is_active()
-            && self.errors.and_then(error).is_none()
+            && self.errors.is_none_or(|errors| errors.for_version(image, name).is_none())
             && self.map.answer_if_compatible(&self.matcher.machines()[machine], version)
                 == Some(Answer::Runs)
             && self.can_start(machine, version)
@@ -69,9 +67,10 @@ impl<'v> MappedResult<'v> {
         requested: &str,
     ) -> Option<Replacement> {
         let versions = self.matcher.range_of(image).collect();
-        let own = Some(&self.matcher.machines()[machine]);
-        let ranked = self.map.rank_replacements(own, versions, requested, self.answers.now);
-        ranked.into_iter().find(|other| self.runs(machine, other.version))
+        let machine_type = Some(&self.matcher.machines()[machine]);
+        let ranked =
+            self.map.rank_replacements(machine_type, versions, requested, self.answers.now);
+        ranked.into_iter().find(|replacement| self.runs(machine, replacement.version))
     }
 
     /// Whether a requested version of the image at an index was left out.

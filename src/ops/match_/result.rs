@@ -37,9 +37,6 @@ impl<'m> MatchResult<'m> {
     ) -> Self {
         let unknown = withhold_answers(&mut known.answers, known.matcher, known.version, &errors);
         known.split_by_hardware(&boot_index, split);
-        let is_default = |answer: &UnknownAnswer| {
-            matches!(answer.kind, AnswerKind::DefaultImage | AnswerKind::DefaultVersion)
-        };
         let verdict = if known.any_compatible() {
             MatchVerdict::Compatible
         } else if unknown.iter().all(is_default) {
@@ -55,4 +52,8 @@ impl<'m> MatchResult<'m> {
         MappedResult::new(&self.known, Some(&self.boot_index))
             .with_unknown(&self.unknown, &self.errors)
     }
+}
+
+fn is_default(answer: &UnknownAnswer) -> bool {
+    matches!(answer.kind, AnswerKind::DefaultImage | AnswerKind::DefaultVersion)
 }

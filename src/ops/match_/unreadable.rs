@@ -22,19 +22,26 @@ pub(crate) fn find_unreadable_field<'a>(
     parents: &ParentIndex<'a>,
     sources: &Sources,
 ) -> Option<(&'a DecodedObject<'a>, FieldPath)> {
-    let unreadable_in = |item: &'a DecodedObject<'a>| {
+    for item in std::iter::once(profile.item).chain(profile.parent) {
         let provided = parents.provided(item, sources);
         let unread = extension::unreadable_profile_fields(item, provided.as_ref());
-        Some((item, first_incomplete_field(item, &unread, COMPATIBILITY_FIELDS)?))
-    };
-    // Even without image references, `spec.regions` determines machine type availability.
-    let in_regions = || {
-        let by_artifact = artifacts::unreadable_lookup_field(profile).is_some();
-        profile.unsettled(if by_artifact { IMAGE_REFERENCE_FIELDS } else { &["spec.regions"] })
-    };
-    std::iter::once(profile.item)
-        .chain(profile.parent)
-        .find_map(unreadable_in)
-        .or_else(|| (options.bastion || !options.regions.is_empty()).then(in_regions).flatten())
-        .or_else(|| options.bastion.then(|| profile.unsettled(&["spec.bastion"])).flatten())
+        if let Some(path) = first_incomplete_field(item, &unread, COMPATIBILITY_FIELDS) {
+            return Some((item, path));
+        }
+    }
+    if options.bastion {
+        find_unreadable_regional_field(profile).or_else(|| profile.unsettled(&["spec.bastion"]))
+    } else if options.regions.is_empty() {
+        None
+    } else {
+        find_unreadable_regional_field(profile)
+    }
+}
+
+/// Even without image references, `spec.regions` determines machine type availability.
+fn find_unreadable_regional_field<'a>(
+    profile: &EffectiveProfile<'a>,
+) -> Option<(&'a DecodedObject<'a>, FieldPath)> {
+    let by_artifact = artifacts::unreadable_lookup_field(profile).is_some();
+    profile.unsettled(if by_artifact { IMAGE_REFERENCE_FIELDS } else { &["spec.regions"] })
 }

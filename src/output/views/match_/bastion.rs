@@ -178,7 +178,7 @@ fn write_candidates(view: &MappedResult<'_>, bastion: &BastionSelection<'_>, out
         }
         let name = version_name(matcher, version);
         // Gardener can select a version that does not run.
-        let machine = bastion.machine.filter(|_| exclusion.is_none());
+        let machine = if exclusion.is_none() { bastion.machine } else { None };
         match machine.map(|machine| view.answer(machine.index, version)) {
             Some(Answer::Runs) | None => {
                 write_candidate(&name, exclusion.map(describe::describe_skipped_version), out);
@@ -226,8 +226,8 @@ pub(super) fn write_quiet(
     bastion: &BastionSelection<'_>,
     out: &mut String,
 ) {
-    if let Some(resolved) =
-        view.resolve_bastion(bastion).filter(|_| view.can_start_bastion(bastion))
+    if let Some(resolved) = view.resolve_bastion(bastion)
+        && view.can_start_bastion(bastion)
     {
         let machine = *view.matcher.machines()[resolved.machine].machine_type.name;
         *out += &format!(
