@@ -171,27 +171,15 @@ impl FileEdits {
     ) -> Result<Self, SourceEditError> {
         let changed = plans.iter().filter(|(_, edits)| !edits.descriptions.is_empty());
         let leaders: Vec<_> = changed.take(if edit_all { plans.len() } else { 1 }).collect();
-        let mut resolved = Self::default();
-        for (_, edits) in &leaders {
-            for file in edits.files(false) {
-                resolved.texts.insert(file, edits.sources.get(file).text().to_owned());
-                resolved.describe(&edits.descriptions[&file]);
-            }
-        }
-        let is_as_planned = |(loaded, edits): &LandscapeEdits<'_>| {
-            let files = loaded.all().into_iter().map(|input| input.file);
-            let mut shared = files.filter(|file| resolved.texts.contains_key(file));
-            edits.files(false).all(|file| resolved.texts.contains_key(&file))
-                && shared.all(|file| resolved.texts[&file] == edits.sources.get(file).text())
-        };
-        if !plans.iter().all(is_as_planned) {
+        let plain = Self::for_plain_manifests(&leaders);
+        if !plans.iter().all(|plan| plain.agrees_with(plan)) {
             return Err(separate_sources(plans));
         }
         let mut rendered = plans
             .iter()
             .flat_map(|(loaded, edits)| edits.files(true).map(move |file| (*loaded, file)));
         let Some((loaded, file)) = rendered.next() else {
-            return Ok(resolved);
+            return Ok(plain);
         };
         let source = loaded.sources.get(file);
         if source.embedding.is_some() && !loaded.reader.renders() {
@@ -203,36 +191,71 @@ impl FileEdits {
             sources: &loaded.sources,
             io,
         };
-        let names = renderer.preview.names(io)?;
-        let attempt = |unedited: &[UneditedLandscape<'_>]| {
-            let mut edits = resolved.clone();
-            let mut errors = Vec::new();
-            for plan in &leaders {
-                for file in plan.1.files(true) {
-                    errors.extend(edits.transfer(&renderer, plan, file, unedited).err());
-                }
+        plain.add_source_edits(&renderer, plans, &leaders)
+    }
+
+    /// Collects the edits of the manifests that are not rendered.
+    fn for_plain_manifests(leaders: &[&LandscapeEdits<'_>]) -> Self {
+        let mut plain = Self::default();
+        for (_, edits) in leaders {
+            for file in edits.files(false) {
+                plain.texts.insert(file, edits.sources.get(file).text().to_owned());
+                plain.describe(&edits.descriptions[&file]);
             }
-            SourceEditError::combine(errors)?;
-            for (index, name) in names.iter().enumerate() {
-                let _step = Step::start_nth("rendering the edit", index, names.len());
-                edits.verify(&renderer, name.as_deref(), plans, &resolved.texts)?;
-            }
-            Ok(edits)
-        };
-        match attempt(&[]) {
+        }
+        plain
+    }
+
+    /// Whether the plain manifests of a landscape get exactly the edits that it planned.
+    fn agrees_with(&self, (loaded, edits): &LandscapeEdits<'_>) -> bool {
+        let files = loaded.all().into_iter().map(|input| input.file);
+        let mut shared = files.filter(|file| self.texts.contains_key(file));
+        edits.files(false).all(|file| self.texts.contains_key(&file))
+            && shared.all(|file| self.texts[&file] == edits.sources.get(file).text())
+    }
+
+    /// Returns these edits of plain manifests, with those that produce the `leaders`' rendered ones.
+    fn add_source_edits(
+        &self,
+        renderer: &Renderer<'_, '_>,
+        plans: &[LandscapeEdits<'_>],
+        leaders: &[&LandscapeEdits<'_>],
+    ) -> Result<Self, SourceEditError> {
+        let names = renderer.preview.names(renderer.io)?;
+        match self.transfer_and_verify(renderer, plans, leaders, &names, &[]) {
             // A new section that does not suit all landscapes may fit into their own files.
             Err(
                 error @ (SourceEditError::SideEffect { .. } | SourceEditError::Conflict { .. }),
             ) if names.len() > 1 && leaders.iter().copied().any(adds_sections) => {
-                let mut unedited = Vec::new();
-                for name in names.iter().map(Option::as_deref) {
-                    let rendered = renderer.render(name, &FileTexts::new())?;
-                    unedited.push(UneditedLandscape { name, rendered });
-                }
-                attempt(&unedited).or(Err(error))
+                let unedited = renderer.render_unedited(&names)?;
+                self.transfer_and_verify(renderer, plans, leaders, &names, &unedited).or(Err(error))
             }
             result => result,
         }
+    }
+
+    /// Makes one attempt at [`Self::add_source_edits`]. `names` are those of all landscapes.
+    fn transfer_and_verify(
+        &self,
+        renderer: &Renderer<'_, '_>,
+        plans: &[LandscapeEdits<'_>],
+        leaders: &[&LandscapeEdits<'_>],
+        names: &[Option<String>],
+        unedited: &[UneditedLandscape<'_>],
+    ) -> Result<Self, SourceEditError> {
+        let mut edits = self.clone();
+        let mut errors = Vec::new();
+        for plan in leaders {
+            for file in plan.1.files(true) {
+                errors.extend(edits.transfer(renderer, plan, file, unedited).err());
+            }
+        }
+        SourceEditError::combine(errors)?;
+        for (index, name) in names.iter().enumerate() {
+            let _step = Step::start_nth("rendering the edit", index, names.len());
+            edits.verify(renderer, name.as_deref(), plans, &self.texts)?;
+        }
+        Ok(edits)
     }
 
     fn describe(&mut self, descriptions: &[String]) {
@@ -243,8 +266,7 @@ impl FileEdits {
         }
     }
 
-    /// Edits the source files of the rendered `file`. A new section avoids the files that another
-    /// of the `unedited` landscapes reads.
+    /// Edits the source files of the rendered `file`, and records the descriptions and warnings.
     fn transfer(
         &mut self,
         renderer: &Renderer<'_, '_>,
@@ -254,79 +276,84 @@ impl FileEdits {
     ) -> Result<(), SourceEditError> {
         let sources = renderer.sources;
         let intended = edits.sources.get(file);
-        let manifest = intended.name().to_owned();
         let inputs = input_files(intended, sources);
         // Unless a chart builds it from values, the manifest is part of a text that may be secret.
         if matches!(intended.embedding, Some(Embedding::Text))
             && !inputs.iter().any(|file| is_template(sources.get(*file)))
         {
-            return Err(SourceEditError::Embedded { manifest });
+            return Err(SourceEditError::Embedded { manifest: intended.name().to_owned() });
         }
-        let render = |texts: &FileTexts| {
-            let landscape = renderer.render(loaded.landscape(), texts)?;
-            let key = landscape.find_renamed(intended.path()).unwrap_or(intended.path());
-            let checksums = Checksums::new(sources, texts);
-            Ok::<_, CliError>(checksums.restore(landscape.text(key), intended.text()))
-        };
         let before = self.texts.clone();
-        let transfer = Transfer {
-            sources,
-            inputs: &inputs,
-            intended: intended.text(),
-            template: sources.find_helm_origin(intended),
-        };
-        let mut try_render = |texts: &FileTexts| render(texts).ok().filter(|text| !text.is_empty());
-        let mut own_inputs = inputs.clone();
-        own_inputs.retain(|input| {
-            !unedited.iter().any(|other| {
-                other.name != loaded.landscape()
-                    && renderer.preview.is_input(&other.rendered, sources.get(*input))
-            })
-        });
-        let mut current = render(&before)?;
-        if own_inputs != inputs
-            && let Some(sections) = add_new_sections(&current, intended.text())
-        {
-            let partial = Transfer { inputs: &own_inputs, intended: &sections, ..transfer };
-            // What does not fit into the landscape's own files is left for the shared ones.
-            drop(partial.run(&mut self.texts, current, &mut try_render));
-            current = render(&self.texts)?;
-        }
-        let result = transfer.run(&mut self.texts, current, &mut try_render);
-        let errors =
-            result.err().into_iter().flatten().map(|change| SourceEditError::Untraceable {
-                location: match (change.origin, inputs.first()) {
-                    (Some((file, line)), _) => format!("{}:{line}", sources.get(file).name()),
-                    (None, Some(file)) => sources.get(*file).name().to_owned(),
-                    (None, None) => "its source".to_owned(),
-                },
-                manifest: manifest.clone(),
-                field: change.path,
-                obstacle: change.obstacle,
-            });
-        SourceEditError::combine(errors.collect())?;
-        let text = |texts: &FileTexts, file| {
-            let text = texts.get(&file).map(String::as_str);
-            text.unwrap_or(sources.get(file).text()).to_owned()
-        };
-        // If an earlier edit already produced this one, the two share their source.
-        let mut changed: Vec<FileId> = self.texts.keys().copied().collect();
-        changed.retain(|file| {
-            if before == self.texts {
-                inputs.contains(file)
-            } else {
-                before.get(file) != self.texts.get(file)
-            }
-        });
+        self.edit_inputs(renderer, loaded.landscape(), intended, &inputs, unedited)?;
+        let changed = self.list_changed_files(&before, &inputs);
         if !changed.is_empty() {
             self.describe(&edits.descriptions[&file]);
         }
         for source in changed {
-            let lost = find_dropped_comments(&text(&before, source), &text(&self.texts, source));
-            let warning = |comment| format!("the edit deletes the comment `{comment}`");
-            self.warnings.extend(lost.iter().map(warning));
+            self.warn_about_dropped_comments(source, &before, sources);
         }
         Ok(())
+    }
+
+    /// Edits `inputs` until a manifest of the landscape `name` is rendered as `intended`. A new section
+    /// avoids the files that another of the `unedited` landscapes reads.
+    fn edit_inputs(
+        &mut self,
+        renderer: &Renderer<'_, '_>,
+        name: Option<&str>,
+        intended: &Source,
+        inputs: &[FileId],
+        unedited: &[UneditedLandscape<'_>],
+    ) -> Result<(), SourceEditError> {
+        let sources = renderer.sources;
+        let transfer = Transfer {
+            sources,
+            inputs,
+            intended: intended.text(),
+            template: sources.find_helm_origin(intended),
+        };
+        let mut try_render = |texts: &FileTexts| {
+            renderer.render_manifest(name, intended, texts).ok().filter(|text| !text.is_empty())
+        };
+        let unshared = renderer.list_unshared_inputs(name, inputs, unedited);
+        let mut current = renderer.render_manifest(name, intended, &self.texts)?;
+        if unshared != inputs
+            && let Some(sections) = add_new_sections(&current, intended.text())
+        {
+            let partial = Transfer { inputs: &unshared, intended: &sections, ..transfer };
+            // What does not fit into the landscape's own files is left for the shared ones.
+            drop(partial.run(&mut self.texts, current, &mut try_render));
+            current = renderer.render_manifest(name, intended, &self.texts)?;
+        }
+        let result = transfer.run(&mut self.texts, current, &mut try_render);
+        let errors =
+            result.err().into_iter().flatten().map(|change| SourceEditError::Untraceable {
+                location: describe_origin(change.origin, inputs, sources),
+                manifest: intended.name().to_owned(),
+                field: change.path,
+                obstacle: change.obstacle,
+            });
+        SourceEditError::combine(errors.collect())
+    }
+
+    /// Returns the files that hold the latest edit, which started from the texts `before`.
+    fn list_changed_files(&self, before: &FileTexts, inputs: &[FileId]) -> Vec<FileId> {
+        let files = self.texts.keys().copied();
+        // If an earlier edit already produced this one, the two share their source.
+        if *before == self.texts {
+            files.filter(|file| inputs.contains(file)).collect()
+        } else {
+            files.filter(|file| before.get(file) != self.texts.get(file)).collect()
+        }
+    }
+
+    fn warn_about_dropped_comments(&mut self, file: FileId, before: &FileTexts, sources: &Sources) {
+        let unedited = sources.get(file).text();
+        let old = before.get(&file).map_or(unedited, String::as_str);
+        let new = self.texts.get(&file).map_or(unedited, String::as_str);
+        for comment in find_dropped_comments(old, new) {
+            self.warnings.push(format!("the edit deletes the comment `{comment}`"));
+        }
     }
 
     /// Compares a landscape before and after the edit. `plain` holds the edits of plain manifests.
@@ -339,12 +366,7 @@ impl FileEdits {
     ) -> Result<(), SourceEditError> {
         let sources = renderer.sources;
         let plan = plans.iter().find(|(loaded, _)| loaded.landscape() == name);
-        let mut intended: BTreeMap<&str, &str> =
-            plain.iter().map(|(file, text)| (sources.get(*file).path(), text.as_str())).collect();
-        if let Some((_, edits)) = plan {
-            let edited = edits.files(true).map(|file| edits.sources.get(file));
-            intended.extend(edited.map(|source| (source.path(), source.text())));
-        }
+        let intended = list_intended_texts(plan, plain, sources);
         let before = renderer.render(name, &FileTexts::new())?;
         let is_input = |file: &FileId| renderer.preview.is_input(&before, sources.get(*file));
         if intended.len() == plain.len() && !self.texts.keys().any(is_input) {
@@ -352,58 +374,19 @@ impl FileEdits {
         }
         let mut after = renderer.render(name, &self.texts)?;
         after.restore_keys(&before);
-        let checksums = Checksums::new(sources, &self.texts);
-        let mut with_checksums = Vec::new();
-        let mut repeated = None;
-        let paths: BTreeSet<&String> =
-            before.manifests.keys().chain(after.manifests.keys()).collect();
-        for path in paths {
-            let old = before.text(path);
-            let expected = intended.get(path.as_str()).copied();
-            let manifest = after.manifests.get(path).or(before.manifests.get(path));
-            let manifest = manifest.map_or("", Source::name).to_owned();
-            let new = &checksums.restore(after.text(path), expected.unwrap_or(old));
-            if new != after.text(path) {
-                with_checksums.push(manifest.clone());
-            }
-            let Some(field) = first_difference(new, expected.unwrap_or(old)) else {
-                continue;
-            };
-            let is_wrapper = |edited: &&str| {
-                edited.strip_prefix(path.as_str()).is_some_and(|rest| rest.starts_with('#'))
-            };
-            if expected.is_some() && old == new {
-                return Err(separate_sources(plans));
-            } else if expected.is_none() {
-                // A chart may generate passwords or certificates, which differ in every run.
-                let repeated: &RenderedLandscape = match &mut repeated {
-                    Some(repeated) => repeated,
-                    empty => empty.insert(renderer.preview.render_uncached(name, renderer.io)?),
-                };
-                let is_random = repeated.text(path) != old && !old.contains(GROUP);
-                if is_random || intended.keys().any(is_wrapper) {
-                    continue;
-                }
-                if !old.contains(GROUP) && checksums.explain_difference(old, new) {
-                    with_checksums.push(manifest);
-                    continue;
-                }
-            }
-            let location = self.describe_locations(sources);
-            let unplanned = expected.map(|expected| find_unplanned_field(new, expected, plans));
-            return Err(match unplanned {
-                Some(Some(field)) => SourceEditError::UnplannedChange { location, manifest, field },
-                Some(None) => SourceEditError::Conflict { location, manifest, field },
-                None => SourceEditError::SideEffect {
-                    location,
-                    manifest,
-                    field,
-                    landscape: name.map(str::to_owned),
-                    is_selected: plan.is_some(),
-                },
-            });
+        let mut comparison = LandscapeComparison {
+            name,
+            before: &before,
+            after: &after,
+            intended,
+            checksums: Checksums::new(sources, &self.texts),
+            repeated: None,
+            with_checksums: Vec::new(),
+        };
+        if let Some(difference) = comparison.find_difference(renderer)? {
+            return Err(difference.into_error(self.describe_locations(sources), name, plans));
         }
-        for manifest in with_checksums {
+        for manifest in comparison.with_checksums {
             let warning = format!("the edit also changes a checksum in {manifest}");
             if !self.warnings.contains(&warning) {
                 self.warnings.push(warning);
@@ -425,6 +408,121 @@ impl FileEdits {
     }
 }
 
+/// Compares the manifests of a landscape after the edit with what they should be.
+struct LandscapeComparison<'a> {
+    name: Option<&'a str>,
+    before: &'a RenderedLandscape,
+    after: &'a RenderedLandscape,
+    /// The texts of the edited manifests, by path.
+    intended: BTreeMap<&'a str, &'a str>,
+    checksums: Checksums<'a>,
+    /// A second rendering without the edit, made on demand.
+    repeated: Option<RenderedLandscape>,
+    /// The compared manifests in which a checksum changes.
+    with_checksums: Vec<String>,
+}
+
+impl<'a> LandscapeComparison<'a> {
+    fn find_difference(
+        &mut self,
+        renderer: &Renderer<'_, '_>,
+    ) -> Result<Option<ManifestDifference<'a>>, CliError> {
+        let (before, after) = (self.before, self.after);
+        let paths: BTreeSet<&String> =
+            before.manifests.keys().chain(after.manifests.keys()).collect();
+        for path in paths {
+            if let Some(difference) = self.compare_manifest(path, renderer)? {
+                return Ok(Some(difference));
+            }
+        }
+        Ok(None)
+    }
+
+    fn compare_manifest(
+        &mut self,
+        path: &str,
+        renderer: &Renderer<'_, '_>,
+    ) -> Result<Option<ManifestDifference<'a>>, CliError> {
+        let (before, after) = (self.before, self.after);
+        let old = before.text(path);
+        let expected = self.intended.get(path).copied();
+        let manifest = after.manifests.get(path).or(before.manifests.get(path));
+        let manifest = manifest.map_or("", Source::name).to_owned();
+        let new = self.checksums.restore(after.text(path), expected.unwrap_or(old));
+        if new != after.text(path) {
+            self.with_checksums.push(manifest.clone());
+        }
+        let Some(field) = first_difference(&new, expected.unwrap_or(old)) else {
+            return Ok(None);
+        };
+        if expected.is_none() {
+            if self.is_random(path, renderer)? || self.wraps_edited_manifest(path) {
+                return Ok(None);
+            }
+            if !old.contains(GROUP) && self.checksums.explain_difference(old, &new) {
+                self.with_checksums.push(manifest);
+                return Ok(None);
+            }
+        }
+        Ok(Some(ManifestDifference { manifest, field, old, new, expected }))
+    }
+
+    /// A chart may generate passwords or certificates, which differ in every run.
+    fn is_random(&mut self, path: &str, renderer: &Renderer<'_, '_>) -> Result<bool, CliError> {
+        let old = self.before.text(path);
+        let repeated: &RenderedLandscape = match &mut self.repeated {
+            Some(repeated) => repeated,
+            empty => empty.insert(renderer.preview.render_uncached(self.name, renderer.io)?),
+        };
+        Ok(repeated.text(path) != old && !old.contains(GROUP))
+    }
+
+    fn wraps_edited_manifest(&self, path: &str) -> bool {
+        self.intended
+            .keys()
+            .any(|edited| edited.strip_prefix(path).is_some_and(|rest| rest.starts_with('#')))
+    }
+}
+
+/// A manifest that is not rendered as it should be.
+struct ManifestDifference<'a> {
+    manifest: String,
+    /// The first field that differs.
+    field: String,
+    old: &'a str,
+    new: String,
+    /// `None` if no edit of the manifest is planned.
+    expected: Option<&'a str>,
+}
+
+impl ManifestDifference<'_> {
+    /// `location` names the edited lines, and `name` the manifest's landscape.
+    fn into_error(
+        self,
+        location: String,
+        name: Option<&str>,
+        plans: &[LandscapeEdits<'_>],
+    ) -> SourceEditError {
+        let Self { manifest, field, old, new, expected } = self;
+        let Some(expected) = expected else {
+            return SourceEditError::SideEffect {
+                location,
+                manifest,
+                field,
+                landscape: name.map(str::to_owned),
+                is_selected: plans.iter().any(|(loaded, _)| loaded.landscape() == name),
+            };
+        };
+        if old == new {
+            return separate_sources(plans);
+        }
+        match find_unplanned_field(&new, expected, plans) {
+            Some(field) => SourceEditError::UnplannedChange { location, manifest, field },
+            None => SourceEditError::Conflict { location, manifest, field },
+        }
+    }
+}
+
 struct UneditedLandscape<'a> {
     name: Option<&'a str>,
     rendered: RenderedLandscape,
@@ -440,6 +538,72 @@ impl Renderer<'_, '_> {
     fn render(&self, name: Option<&str>, texts: &FileTexts) -> Result<RenderedLandscape, CliError> {
         let edited = texts.iter().map(|(file, text)| (self.sources.get(*file), text.as_str()));
         self.preview.render(name, edited, self.io)
+    }
+
+    /// Renders one manifest, with the checksums that the `intended` one has.
+    fn render_manifest(
+        &self,
+        name: Option<&str>,
+        intended: &Source,
+        texts: &FileTexts,
+    ) -> Result<String, CliError> {
+        let landscape = self.render(name, texts)?;
+        let key = landscape.find_renamed(intended.path()).unwrap_or(intended.path());
+        let checksums = Checksums::new(self.sources, texts);
+        Ok(checksums.restore(landscape.text(key), intended.text()))
+    }
+
+    fn render_unedited<'n>(
+        &self,
+        names: &'n [Option<String>],
+    ) -> Result<Vec<UneditedLandscape<'n>>, CliError> {
+        let mut unedited = Vec::new();
+        for name in names.iter().map(Option::as_deref) {
+            let rendered = self.render(name, &FileTexts::new())?;
+            unedited.push(UneditedLandscape { name, rendered });
+        }
+        Ok(unedited)
+    }
+
+    /// Returns the `inputs` of the landscape `name` that no other of the `unedited` ones reads.
+    fn list_unshared_inputs(
+        &self,
+        name: Option<&str>,
+        inputs: &[FileId],
+        unedited: &[UneditedLandscape<'_>],
+    ) -> Vec<FileId> {
+        let mut unshared = inputs.to_vec();
+        unshared.retain(|input| {
+            !unedited.iter().any(|other| {
+                other.name != name
+                    && self.preview.is_input(&other.rendered, self.sources.get(*input))
+            })
+        });
+        unshared
+    }
+}
+
+/// Returns the texts that the edited manifests of a landscape should have, by path.
+fn list_intended_texts<'a>(
+    plan: Option<&'a LandscapeEdits<'_>>,
+    plain: &'a FileTexts,
+    sources: &'a Sources,
+) -> BTreeMap<&'a str, &'a str> {
+    let mut intended: BTreeMap<&str, &str> =
+        plain.iter().map(|(file, text)| (sources.get(*file).path(), text.as_str())).collect();
+    if let Some((_, edits)) = plan {
+        let edited = edits.files(true).map(|file| edits.sources.get(file));
+        intended.extend(edited.map(|source| (source.path(), source.text())));
+    }
+    intended
+}
+
+/// Names the line that a change most likely comes from, or else the first of the `inputs`.
+fn describe_origin(origin: Option<(FileId, u32)>, inputs: &[FileId], sources: &Sources) -> String {
+    match (origin, inputs.first()) {
+        (Some((file, line)), _) => format!("{}:{line}", sources.get(file).name()),
+        (None, Some(file)) => sources.get(*file).name().to_owned(),
+        (None, None) => "its source".to_owned(),
     }
 }
 
@@ -469,7 +633,7 @@ fn add_new_sections(current: &str, intended: &str) -> Option<String> {
             is_changed = true;
         }
     }
-    yaml::write(&object).ok().filter(|_| is_changed)
+    if is_changed { yaml::write(&object).ok() } else { None }
 }
 
 /// Returns a field in which `rendered` differs from `expected`, although no plan changes it.
