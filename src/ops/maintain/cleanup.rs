@@ -40,9 +40,10 @@ impl SettingChange {
             PathStep::Name(name) => Some(parent.field(name)),
             PathStep::Index(index) => parent.list(|item| item).get(*index).copied(),
         });
-        let name = old
-            .filter(|_| path.is_element())
-            .and_then(|item| *item.field("name").optional_string());
+        let name = match old {
+            Some(element) if path.is_element() => *element.field("name").optional_string(),
+            _ => None,
+        };
         let addons = shoot.field("spec").field("addons");
         let addons_path = FieldPath::from("spec.addons");
         let is_uninstalled = |&(key, _): &(&'static str, &str)| {

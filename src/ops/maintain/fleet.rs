@@ -112,27 +112,27 @@ fn simulate_group<'v, 'a>(
         .map(|(profile, matcher)| PreparedProfile::new(profile, matcher, options.start));
     let mut simulator = FleetSimulator::new(options, snapshot.sources);
     let mut names = FlavorNames::default();
-    let mut simulate = |(item, own): &LocatedShoot<'a, 'v>| {
-        let own = match own {
-            Ok(own) => *own,
+    let mut simulate = |(item, objects): &LocatedShoot<'a, 'v>| {
+        let objects = match objects {
+            Ok(objects) => *objects,
             Err(reason) => return ShootResult::Unanswered(reason.clone()),
         };
         let Some((profile, written)) = prepared.as_ref().zip(item.shoot()) else {
             return ShootResult::Unanswered(UnresolvedShoot::NoProfile(item));
         };
-        let errors = validated.errors_of(own.item);
+        let errors = validated.errors_of(objects.item);
         if let Some(answer) = errors.for_shoot(item, profile, ShootQuestion::Maintenance) {
             return ShootResult::Unknown(answer);
         }
-        if let Some((object, path)) = own.find_unreadable(SHOOT_RELEVANT_FIELDS) {
+        if let Some((object, path)) = objects.find_unreadable(SHOOT_RELEVANT_FIELDS) {
             return ShootResult::Unanswered(UnresolvedShoot::Unread(object, path));
         }
         let admitted = profile.stored(&written);
         let (forecast, unsuitable) =
             simulator.forecast_with_remarks(item, &admitted.shoot, profile);
         let forecast = ShootForecast {
-            profile: own.name(),
-            profile_place: DocumentLocation::of(own.item, snapshot.sources),
+            profile: objects.name(),
+            profile_place: DocumentLocation::of(objects.item, snapshot.sources),
             ..forecast.detach(&snapshot.text)
         };
         names.add(&forecast, profile.offer.matcher);

@@ -26,8 +26,8 @@ use crate::base::model::time::Time;
 use crate::base::pool::impl_detach;
 use crate::base::source::Sources;
 use crate::gardener::maintenance::{
-    Absence, ImageFilter, ImagesFault, NoUpdateReason, Outcome, Transition, UpdateCause,
-    UpdateFailure, UpdateMethod,
+    Absence, CandidateSkipReason, ImageFilter, ImagesFault, NoUpdateReason, Outcome, Strategy,
+    Transition, UpdateCause, UpdateFailure, UpdateMethod,
 };
 
 pub(crate) use admission::UPDATE_REJECTED;
@@ -200,7 +200,7 @@ pub struct VersionForecast<'a> {
     pub image: Option<&'a str>,
     /// The image's update strategy.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schemars(extend("enum" = ["patch", "minor", "major"]))]
+    #[schemars(extend("enum" = list_strategy_codes()))]
     pub strategy: Option<&'static str>,
     /// Before the window.
     pub before: VersionDetails<'a>,
@@ -212,7 +212,7 @@ pub struct VersionForecast<'a> {
     pub outcome: UpdateOutcome,
     /// Why it is unchanged.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schemars(with = "Option<String>", extend("enum" = ["autoUpdateOff", "upToDate"]))]
+    #[schemars(with = "Option<String>", extend("enum" = list_no_update_codes()))]
     pub stays: Option<NoUpdateReason>,
     /// What triggers the update.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -228,9 +228,7 @@ pub struct VersionForecast<'a> {
     /// Why the update fails. `unknownMachineType` and `unknownImage` in any pool block the image
     /// updates of all pools. `updateRejected` means that the API server rejects the updated Shoot.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schemars(extend("enum" = [
-        "noHigherMinor", "noHigherMajor", "cannotForce", "noNextMinor", "notAVersion", "unknownMachineType", "unknownImage", "updateRejected"
-    ]))]
+    #[schemars(extend("enum" = list_fault_codes()))]
     pub fault: Option<&'static str>,
     /// An explanation of the result.
     pub reason: String,
@@ -252,6 +250,21 @@ impl_detach!(VersionForecast {
     pool, image, before, after, cause, missing, candidates, becomes;
     what, strategy, outcome, stays, chosen, fault, reason, moves_to_nothing, nth
 });
+
+fn list_strategy_codes() -> [&'static str; 3] {
+    [Strategy::Patch, Strategy::Minor, Strategy::Major].map(Strategy::as_str)
+}
+
+/// Omits `NoUpdateReason::Nothing`, which never appears in output.
+fn list_no_update_codes() -> [&'static str; 2] {
+    [NoUpdateReason::NotAsked.code(), NoUpdateReason::UpToDate.code()]
+}
+
+fn list_fault_codes() -> Vec<&'static str> {
+    let mut codes = [UpdateFailure::CODES, ImagesFault::CODES].concat();
+    codes.push(UPDATE_REJECTED);
+    codes
+}
 
 /// A version before or after a window.
 #[derive(Debug, Serialize, JsonSchema)]
@@ -324,10 +337,7 @@ pub struct UpdateCandidate<'a> {
     /// Its classification at that time.
     pub classification: &'a str,
     /// The filter or reason that excludes it, or `candidate` if it is eligible.
-    #[schemars(extend("enum" = [
-        "candidate", "architecture", "capabilities", "cri", "containerRuntimes", "kubelet", "inPlace", "current", "lower", "preview",
-        "expired", "beyondStrategy"
-    ]))]
+    #[schemars(extend("enum" = list_candidate_codes()))]
     pub removed_by: &'a str,
     /// The values relevant to the filter.
     #[serde(skip_serializing_if = "Vec::is_empty")]
@@ -338,6 +348,16 @@ pub struct UpdateCandidate<'a> {
 }
 
 impl_detach!(UpdateCandidate { version, classification, removed_by, values; message });
+
+/// The value of [`UpdateCandidate::removed_by`] for a version that nothing excludes.
+const CANDIDATE: &str = "candidate";
+
+fn list_candidate_codes() -> Vec<&'static str> {
+    let mut codes = vec![CANDIDATE];
+    codes.extend_from_slice(ImageFilter::CODES);
+    codes.extend_from_slice(CandidateSkipReason::CODES);
+    codes
+}
 
 /// The version lifecycle of a profile.
 #[derive(Debug, Serialize, JsonSchema)]

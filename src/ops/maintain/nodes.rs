@@ -21,9 +21,12 @@ pub(super) fn list_node_actions(
     version: &VersionForecast<'_>,
     pools: &[PoolState<'_>],
 ) -> Vec<(usize, NodeAction)> {
-    let Some(after) = version.after.as_ref().filter(|_| !version.moves_to_nothing) else {
+    let Some(after) = &version.after else {
         return Vec::new();
     };
+    if version.moves_to_nothing {
+        return Vec::new();
+    }
     // A pool without its own Kubernetes version follows the control plane.
     let pinned: HashSet<&str> = window
         .versions

@@ -20,9 +20,9 @@ use crate::gardener::maintenance::{
 };
 use crate::gardener::provider::lookup;
 use crate::ops::maintain::{
-    AutoUpdateReport, DocumentLocation, FilterReport, MissingVersionReport, ShootForecast,
-    UpdateCandidate, UpdateOutcome, VersionComponent, VersionDetails, VersionForecast,
-    WindowForecast, find_pool_reference, select_pool_image,
+    AutoUpdateReport, CANDIDATE, DocumentLocation, FilterReport, MissingVersionReport,
+    ShootForecast, UpdateCandidate, UpdateOutcome, VersionComponent, VersionDetails,
+    VersionForecast, WindowForecast, find_pool_reference, select_pool_image,
 };
 
 /// Selects the maintenance windows to simulate.
@@ -216,7 +216,10 @@ impl<'v> WindowReporter<'_, 'v> {
         row: &VersionRow<'_, '_>,
         index: Option<usize>,
     ) -> Option<SelectionOutcome> {
-        let (pool, _) = row.pool.filter(|_| row.component != ShootComponent::Kubernetes)?;
+        if row.component == ShootComponent::Kubernetes {
+            return None;
+        }
+        let (pool, _) = row.pool?;
         let worker = self.shoot.workers.get(pool)?;
         Some(select_pool_image(self.profile, self.shoot, worker, index?)?.flavor)
     }
@@ -227,7 +230,10 @@ impl<'v> WindowReporter<'_, 'v> {
         row: &VersionRow<'_, '_>,
         index: Option<usize>,
     ) -> Option<Result<String, lookup::MissingArtifact>> {
-        let (pool, _) = row.pool.filter(|_| row.component != ShootComponent::Kubernetes)?;
+        if row.component == ShootComponent::Kubernetes {
+            return None;
+        }
+        let (pool, _) = row.pool?;
         let worker = self.shoot.workers.get(pool)?;
         find_pool_reference(self.profile, self.shoot, worker, index?)
     }
@@ -243,8 +249,8 @@ impl<'v> WindowReporter<'_, 'v> {
         let candidate = |(index, removed): (usize, Option<CandidateExclusion<'v>>)| {
             let version = &self.maintenance.matcher().versions()[index].version;
             let (removed_by, values, message) = match &removed {
-                None if moves => ("candidate", Vec::new(), "is eligible".to_owned()),
-                None => ("candidate", Vec::new(), "passes every filter".to_owned()),
+                None if moves => (CANDIDATE, Vec::new(), "is eligible".to_owned()),
+                None => (CANDIDATE, Vec::new(), "passes every filter".to_owned()),
                 Some(removed) => {
                     let message = pool_context(self.maintenance, row, Some(index))
                         .describe_exclusion(removed, row.index == Some(index), strategy);
@@ -455,7 +461,7 @@ fn pool_context<'w, 'v>(
     version: Option<usize>,
 ) -> PoolContext<'w, 'v> {
     let pool = row.pool.map(|(_, pool)| pool);
-    let image = version.filter(|_| matches!(row.component, ShootComponent::Image(..)));
+    let image = if matches!(row.component, ShootComponent::Image(..)) { version } else { None };
     PoolContext {
         pool,
         unmet: pool.zip(image).map_or_else(Vec::new, |(pool, version)| {
