@@ -134,11 +134,16 @@ impl<'a> ShownParents<'a> {
         has_answer: &dyn Fn(&Matcher<'_, '_>) -> bool,
     ) -> Self {
         let has_child = |item: &DecodedObject<'_>| {
-            selected.iter().filter_map(|own| own.parent).any(|parent| parent.is_same_object(item))
+            selected
+                .iter()
+                .filter_map(|profile| profile.parent)
+                .any(|parent| parent.is_same_object(item))
         };
-        let parents = selected.iter().filter(|own| own.parent.is_none() && has_child(own.item));
-        let parents = parents
-            .filter_map(|own| Some(IndexedProfile::new(snapshot.profile_for(own.item).ok()?)));
+        let parents =
+            selected.iter().filter(|profile| profile.parent.is_none() && has_child(profile.item));
+        let parents = parents.filter_map(|profile| {
+            Some(IndexedProfile::new(snapshot.profile_for(profile.item).ok()?))
+        });
         Self(parents.filter(|parent| has_answer(&parent.matcher)).collect())
     }
 
@@ -148,7 +153,8 @@ impl<'a> ShownParents<'a> {
         let parent = self.0.iter().find(|parent| parent.profile.item.is_same_object(item))?;
         let inherited = &parent.profile.profile.machine_types;
         let mut own = child.item.body.profile()?.machine_types.iter();
-        own.all(|own| inherited.iter().all(|other| *other.name != *own.name)).then_some(parent)
+        own.all(|machine_type| inherited.iter().all(|other| *other.name != *machine_type.name))
+            .then_some(parent)
     }
 }
 
@@ -162,13 +168,13 @@ pub(crate) fn summarize_project(
     let mut differences = Vec::new();
     if !child.inherits_all_pairs() {
         let mut regions = parent.profile.regions();
-        regions.retain(|region| map.regions().iter().any(|own| own == region));
+        regions.retain(|region| map.regions().iter().any(|requested| requested == region));
         differences = compare_pairs(&parent.build_map(regions), child, map, requested);
     }
     if requested.includes_kubernetes {
         let inherited = &parent.profile.profile.kubernetes_versions;
         for entry in child.profile.kubernetes_versions.iter() {
-            let same = inherited.iter().find(|own| *own.version == *entry.version);
+            let same = inherited.iter().find(|version| *version.version == *entry.version);
             differences.extend(compare_schedules(same, entry, "Kubernetes", requested.now));
         }
     }
@@ -242,20 +248,25 @@ fn compare_pairs(
     let own_versions = child.list_own_versions();
     let mut edited = requested.versions.to_vec();
     edited.retain(|index| {
-        own_versions.as_ref().is_none_or(|own| own.contains(&name_version(&versions[*index])))
+        own_versions.as_ref().is_none_or(|names| names.contains(&name_version(&versions[*index])))
     });
     if edited.is_empty() {
         return differences;
     }
     let parent_versions: HashMap<_, usize> =
         parent.matcher.versions().iter().map(name_version).zip(0..).collect();
-    let parent_machines: HashMap<_, usize> =
-        parent.matcher.machines().iter().map(|own| *own.machine_type.name).zip(0..).collect();
+    let parent_machines: HashMap<_, usize> = parent
+        .matcher
+        .machines()
+        .iter()
+        .map(|machine| *machine.machine_type.name)
+        .zip(0..)
+        .collect();
     let find_in_parent =
         |index: usize| parent_versions.get(&name_version(&versions[index])).copied();
     for &index in &edited {
-        let same =
-            find_in_parent(index).map(|own| &parent.matcher.versions()[own].version.expirable);
+        let same = find_in_parent(index)
+            .map(|position| &parent.matcher.versions()[position].version.expirable);
         differences.extend(compare_schedules(
             same,
             &versions[index].version.expirable,
@@ -326,9 +337,9 @@ fn examine_own_type(
 ) -> Difference {
     let entry = &map.matcher.machines()[machine];
     let name = (*entry.machine_type.name).to_owned();
-    let is_active = |own: &usize| map.matcher.current(*own, requested.now).is_active();
+    let is_active = |version: &usize| map.matcher.current(*version, requested.now).is_active();
     let mut running = requested.versions.to_vec();
-    running.retain(|own| map.answer_if_compatible(entry, *own) == Some(Answer::Runs));
+    running.retain(|version| map.answer_if_compatible(entry, *version) == Some(Answer::Runs));
     let has_only_expired =
         !running.iter().any(is_active) && requested.versions.iter().any(is_active);
     if running.is_empty() || has_only_expired {
@@ -364,7 +375,11 @@ fn list_references<'t>(map: &FlavorMap<'_, 't>, pair: MappedPair) -> Option<Vec<
         let images = map.list_node_images(pair).into_iter();
         images
             .map(|image| {
-                image.iter().flat_map(|own| own.artifact.names()).map(|(_, name)| name).collect()
+                image
+                    .iter()
+                    .flat_map(|found| found.artifact.names())
+                    .map(|(_, name)| name)
+                    .collect()
             })
             .collect()
     })

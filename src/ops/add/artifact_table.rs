@@ -136,8 +136,10 @@ impl ArtifactTable {
 
     /// Fails if a manifest belongs to another release. The manifest of `1877.3.0-gen2` says `1877.3`.
     pub(crate) fn require_release(&self, version: &str) -> Result<(), ArtifactError> {
-        let parse = |text| Version::parse(text).map(|own| (own.major, own.minor, own.patch));
-        let other = self.manifests.iter().find(|own| parse(&own.version) != parse(version));
+        let parse =
+            |text| Version::parse(text).map(|parsed| (parsed.major, parsed.minor, parsed.patch));
+        let other =
+            self.manifests.iter().find(|manifest| parse(&manifest.version) != parse(version));
         other.map_or(Ok(()), |manifest| {
             Err(ArtifactError {
                 file: Rc::clone(&manifest.file),

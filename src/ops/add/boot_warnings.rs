@@ -39,12 +39,12 @@ pub(super) fn list_boot_warnings(
         !published.is_empty()
             && snapshot
                 .locate_profile(item)
-                .is_ok_and(|own| own.iter().any(|own| own.is_same_object(profile)))
+                .is_ok_and(|objects| objects.iter().any(|object| object.is_same_object(profile)))
     });
     let mut found = Vec::new();
     for item in family.clone() {
         let is_edited = item.is_same_object(profile);
-        if (is_edited || item.body.profile().is_some_and(|own| !own.machine_types.is_empty()))
+        if (is_edited || item.body.profile().is_some_and(|spec| !spec.machine_types.is_empty()))
             && let Some(Ok(effective)) =
                 EffectiveProfile::new(item, snapshot.parents(), snapshot.sources)
         {
@@ -80,11 +80,9 @@ fn examine_machine_types(
     let indexed = IndexedProfile::new(profile);
     let map = indexed.build_map(profile.regions());
     let hardware = profile.item.hardware(&profile.profile);
-    let version = map
-        .matcher
-        .versions()
-        .iter()
-        .position(|own| *own.image.name == entry.image && *own.version.version() == entry.name);
+    let version = map.matcher.versions().iter().position(|indexed| {
+        *indexed.image.name == entry.image && *indexed.version.version() == entry.name
+    });
     let machines = map.matcher.machines().iter().enumerate().filter(|(_, machine)| {
         machine.is_usable() && (includes_inherited || !machine.machine_type.is_inherited())
     });
@@ -113,8 +111,9 @@ fn knows_firmware(
             let meaning = boot_index.images.find_meaning(property);
             hardware.listed_values(feature).is_some()
                 || boot_index.limits(machine).facts.iter().any(|fact| fact.property == *property)
-                || meaning.is_some_and(|own| {
-                    !declared_values(&machine.machine_type.capabilities, &own.capability).is_empty()
+                || meaning.is_some_and(|meaning| {
+                    !declared_values(&machine.machine_type.capabilities, &meaning.capability)
+                        .is_empty()
                 })
         },
     )

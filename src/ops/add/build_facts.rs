@@ -62,7 +62,7 @@ impl BuildFacts {
         for fact in self.list() {
             if let Some(meaning) = index
                 .find_meaning(&fact.property)
-                .filter(|own| defined.contains_key(&own.capability))
+                .filter(|meaning| defined.contains_key(&meaning.capability))
             {
                 stated.insert(
                     meaning.capability.clone(),
@@ -75,8 +75,8 @@ impl BuildFacts {
         {
             let mut values = values.clone();
             values.retain(|value| {
-                SECURE_BOOT.normalize(value).is_some_and(|own| {
-                    (own == SECURE) == self.features.contains(BuildFeatures::SECURE_BOOT)
+                SECURE_BOOT.normalize(value).is_some_and(|normalized| {
+                    (normalized == SECURE) == self.features.contains(BuildFeatures::SECURE_BOOT)
                 })
             });
             if !values.is_empty() {

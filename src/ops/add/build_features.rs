@@ -112,7 +112,7 @@ impl fmt::Display for BuildFeatures {
 
 impl FeatureRow {
     fn has_word(&self, word: &str) -> bool {
-        self.words.iter().any(|own| own.eq_ignore_ascii_case(word))
+        self.words.iter().any(|known| known.eq_ignore_ascii_case(word))
     }
 
     /// Whether a capability has a name such as `secureBoot` or `inPlaceUpdates`.

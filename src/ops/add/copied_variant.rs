@@ -31,14 +31,16 @@ pub(super) fn read_suffix(feature: &Feature, version: &str) -> Option<&'static s
 
 impl<'a> CopiedVariant<'a> {
     fn list_versions(self) -> impl Iterator<Item = &'a str> {
-        let images = self.profile.machine_images.iter().filter(move |own| *own.name == self.image);
+        let images =
+            self.profile.machine_images.iter().filter(move |image| *image.name == self.image);
         images.flat_map(|image| image.versions.iter()).map(|entry| *entry.version())
     }
 
     /// Returns the versions that differ from the copied one only in their suffix.
     fn list_siblings(self) -> impl Iterator<Item = &'a str> {
-        self.list_versions()
-            .filter(move |own| *own != self.like && !are_different_releases(own, self.like))
+        self.list_versions().filter(move |version| {
+            *version != self.like && !are_different_releases(version, self.like)
+        })
     }
 
     /// Returns the names that the variants of the copied version would have in the new release, unless it has them.
@@ -49,13 +51,15 @@ impl<'a> CopiedVariant<'a> {
                 .all(|word| is_variant_suffix(&word.to_ascii_lowercase()))
         };
         let siblings =
-            self.list_siblings().filter(|own| is_variant(own) && is_variant(&self.version));
-        let names = siblings.map(|own| match find_suffix(own) {
+            self.list_siblings().filter(|sibling| is_variant(sibling) && is_variant(&self.version));
+        let names = siblings.map(|sibling| match find_suffix(sibling) {
             "" => number.to_owned(),
             suffix => format!("{number}-{suffix}"),
         });
         names
-            .filter(|name| self.list_versions().chain([self.version]).all(|own| own != name))
+            .filter(|name| {
+                self.list_versions().chain([self.version]).all(|version| version != name)
+            })
             .collect()
     }
 
@@ -72,10 +76,10 @@ impl<'a> CopiedVariant<'a> {
         index: &ImageIndex,
     ) -> Option<&'static str> {
         let is_same_image = |build: &&&PublishedBuild| {
-            build.references.iter().any(|own| {
-                references
-                    .iter()
-                    .any(|old| strip_version(old).eq_ignore_ascii_case(strip_version(&own.value)))
+            build.references.iter().any(|reference| {
+                references.iter().any(|old| {
+                    strip_version(old).eq_ignore_ascii_case(strip_version(&reference.value))
+                })
             })
         };
         if let Some(build) = builds.iter().find(is_same_image) {
@@ -96,7 +100,7 @@ impl<'a> CopiedVariant<'a> {
     /// Returns what the new version promises by its names, its `inPlaceUpdates`, and the builds that
     /// the copied `references` name.
     pub(super) fn list_promises(self, references: &[&str]) -> BuildFeatures {
-        let images = self.profile.machine_images.iter().filter(|own| *own.name == self.image);
+        let images = self.profile.machine_images.iter().filter(|image| *image.name == self.image);
         let mut copied = images.flat_map(|image| image.versions.iter());
         let updates = copied
             .find(|entry| *entry.version() == self.like)
@@ -115,7 +119,7 @@ impl<'a> CopiedVariant<'a> {
     /// Whether bare metal has a version of its own beside the copied one.
     pub(super) fn has_bare_metal_sibling(self) -> bool {
         let mut siblings = self.list_siblings();
-        siblings.any(|own| read_suffix_features(own).contains(BuildFeatures::BARE_METAL))
+        siblings.any(|sibling| read_suffix_features(sibling).contains(BuildFeatures::BARE_METAL))
     }
 
     /// Lists the words in the suffix of the new version that say nothing about its build.
@@ -135,9 +139,11 @@ fn strip_version(reference: &str) -> &str {
 
 /// Says where an image is found: in a gallery, or else by this field.
 fn name_location(field: &str, reference: &str) -> String {
-    match reference.split('/').nth(2).filter(|_| field == GALLERY_FIELD) {
-        Some(gallery) => format!("{field}: /CommunityGalleries/{}/…", gallery.to_ascii_lowercase()),
-        None => field.to_owned(),
+    match reference.split('/').nth(2) {
+        Some(gallery) if field == GALLERY_FIELD => {
+            format!("{field}: /CommunityGalleries/{}/…", gallery.to_ascii_lowercase())
+        }
+        _ => field.to_owned(),
     }
 }
 
@@ -153,8 +159,8 @@ pub(super) fn retain_copied_locations(
         .collect();
     let mut published = BTreeSet::new();
     builds.retain_mut(|build| {
-        build.references.retain(|own| {
-            let location = name_location(own.field, &own.value);
+        build.references.retain(|reference| {
+            let location = name_location(reference.field, &reference.value);
             let is_copied = copied.contains(&location);
             published.insert(location);
             is_copied

@@ -72,9 +72,9 @@ pub(super) fn find_undefined<'k>(
 
 /// Returns the capabilities of which a flavor lacks a `stated` value. One that it omits has them all.
 pub(super) fn list_conflicts<'k>(flavor: &FlavorKey, stated: &'k FlavorKey) -> Vec<&'k str> {
-    let conflicts = stated
-        .iter()
-        .filter(|(name, values)| flavor.get(*name).is_some_and(|own| !values.is_subset(own)));
+    let conflicts = stated.iter().filter(|(name, values)| {
+        flavor.get(*name).is_some_and(|supported| !values.is_subset(supported))
+    });
     conflicts.map(|(name, _)| name.as_str()).collect()
 }
 

@@ -81,7 +81,9 @@ pub(super) fn describe_added_flavors(
     };
     let entries = effective.artifacts.iter().flat_map(|artifacts| artifacts.config.entries());
     let mapped = entries
-        .filter(|(_, own, mapped)| *own.name == image && names.contains(&*mapped.version))
+        .filter(|(_, mapped_image, mapped)| {
+            *mapped_image.name == image && names.contains(&*mapped.version)
+        })
         .flat_map(|(_, _, mapped)| mapped.flavors.iter().map(|flavor| &flavor.capabilities.value));
     let declared = matcher.versions()[new].version.capability_flavors.iter();
     let flavors: Vec<_> = declared.map(|flavor| &flavor.capabilities).chain(mapped).collect();

@@ -365,7 +365,8 @@ fn copy_version<'a, T>(
     let fields = extension.as_ref().map(|extension| &extension.provider.fields);
     let slots = find_reference_slots(template, fields, entry.image, like);
     let mut matched = new_references(new, &slots, snapshot)?;
-    if let Some(stage) = options.previous_stage.filter(|_| !is_inherited) {
+    let previous_stage = if is_inherited { None } else { options.previous_stage };
+    if let Some(stage) = previous_stage {
         stage.fill_in(item, &snapshot.input.all(), fields, request, &mut matched);
     }
     let copier_for = |classification: Option<Classification>, deprecate: bool| {
@@ -429,10 +430,7 @@ fn copy_version<'a, T>(
     let related = RelatedChanges {
         stays_in_preview: request.classification.is_none()
             && copier.classification == Classification::Preview,
-        source_landscape: options
-            .previous_stage
-            .filter(|_| !is_inherited)
-            .map(|stage| stage.name.to_owned()),
+        source_landscape: previous_stage.map(|stage| stage.name.to_owned()),
         deprecated: copier.deprecations.versions.clone(),
         expiration: options.expiration,
         deprecation_helps: resolves_errors(request.classification, true),

@@ -41,7 +41,7 @@ impl<'a> PreviousStage<'a> {
         };
         let image = request.entry.image;
         let slots = find_reference_slots(item, fields, image, request.like);
-        let own = index_references(item, &slots);
+        let current = index_references(item, &slots);
         let released_slots = find_reference_slots(source, fields, image, request.entry.name);
         let released = index_references(source, &released_slots);
         let before =
@@ -49,7 +49,7 @@ impl<'a> PreviousStage<'a> {
         if released.is_empty() {
             return;
         }
-        if own.iter().any(|(key, value)| before.get(key).is_some_and(|other| other != value)) {
+        if current.iter().any(|(key, value)| before.get(key).is_some_and(|other| other != value)) {
             matched.remarks.notes.push(format!(
                 "no image references were copied to `{}`, because landscape `{}` uses different \
                  images for {}",
@@ -64,7 +64,7 @@ impl<'a> PreviousStage<'a> {
         }
         // A flavor that only the other landscape had before is a deliberate difference.
         let known: HashSet<&FlavorKey> =
-            own.keys().chain(before.keys()).map(|(flavor, ..)| flavor).collect();
+            current.keys().chain(before.keys()).map(|(flavor, ..)| flavor).collect();
         let accepts_flavors = has_flavors(&slots);
         let defined = read_definitions(profile);
         // The release has replaced or dropped these flavors.

@@ -33,7 +33,7 @@ impl<'a> ArtifactRequest<'a> {
     /// other providers.
     pub(super) fn is_variant_of_other_provider(self) -> bool {
         let rows = self.select_rows();
-        let own = self.select_builds(&rows);
+        let selected_builds = self.select_builds(&rows);
         if !self.table.has_manifests() || !rows.is_empty() {
             return false;
         }
@@ -47,8 +47,8 @@ impl<'a> ArtifactRequest<'a> {
         let is_elsewhere = features.contains(BuildFeatures::BARE_METAL)
             && self.provider != openstack::NAME
             || !features.is_empty() && all.any(has_features);
-        has_new_generation && own.iter().all(|build| build.facts.generation.is_none())
-            || is_elsewhere && !own.iter().any(has_features)
+        has_new_generation && selected_builds.iter().all(|build| build.facts.generation.is_none())
+            || is_elsewhere && !selected_builds.iter().any(has_features)
     }
 
     /// Of several files, one without the profile's reference column is for another cloud.

@@ -31,7 +31,7 @@ impl RegionEdits {
     /// Returns `false` if the flavor has already gained the region.
     pub(super) fn add(&mut self, new: AddedRegion) -> bool {
         let is_new =
-            self.added.iter().all(|own| own.model != new.model || own.region != new.region);
+            self.added.iter().all(|added| added.model != new.model || added.region != new.region);
         self.added.extend(is_new.then_some(new));
         is_new
     }

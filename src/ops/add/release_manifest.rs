@@ -135,7 +135,7 @@ impl ManifestReader<'_> {
         let provider = match platform {
             "ali" => Some(alicloud::NAME),
             BARE_METAL_PLATFORM => Some(openstack::NAME),
-            _ => PROVIDERS.into_iter().find(|own| *own == platform),
+            _ => PROVIDERS.into_iter().find(|provider| *provider == platform),
         };
         let Some((provider, images)) = provider.zip(self.find(self.root, IMAGES)) else {
             return Ok(manifest);
@@ -204,9 +204,11 @@ impl ManifestReader<'_> {
                     list.field,
                     self.require(entry, list.reference)?,
                 ));
-                let name =
-                    self.read_text(entry, "image_name").filter(|_| provider == openstack::NAME);
-                references.extend(name.map(|name| build(entry, None, "image", name)));
+                if provider == openstack::NAME
+                    && let Some(name) = self.read_text(entry, "image_name")
+                {
+                    references.push(build(entry, None, "image", name));
+                }
             }
         }
         Ok(references)

@@ -57,8 +57,8 @@ impl FlavorResolver {
             let name = self.find_capability(column)?;
             let respell = |value: &str| {
                 let defined = self.defined.get(name).into_iter().flatten().map(String::as_str);
-                let known =
-                    defined.chain(ARCHITECTURES.into_iter().filter(|_| name == ARCHITECTURE));
+                let built_in: &[&str] = if name == ARCHITECTURE { &ARCHITECTURES } else { &[] };
+                let known = defined.chain(built_in.iter().copied());
                 let matching = match known.clone().find(|known| known.eq_ignore_ascii_case(value)) {
                     Some(same) => vec![same.to_owned()],
                     None => known
@@ -80,7 +80,7 @@ impl FlavorResolver {
         self.copied.iter().any(|flavor| {
             let values = flavor.key.get(ARCHITECTURE).or_else(|| self.defined.get(ARCHITECTURE));
             values.is_none_or(|values| {
-                values.iter().any(|own| own.eq_ignore_ascii_case(architecture))
+                values.iter().any(|value| value.eq_ignore_ascii_case(architecture))
             })
         })
     }
@@ -96,7 +96,7 @@ impl FlavorResolver {
             })
             .collect();
         let is_listed = |index| {
-            matches.iter().any(|(_, found)| matches!(found, Ok(Some(own)) if *own == index))
+            matches.iter().any(|(_, found)| matches!(found, Ok(Some(origin)) if *origin == index))
         };
         let unlisted: Vec<&FlavorKey> = (0..self.copied.len())
             .filter(|index| !is_listed(*index))
@@ -121,7 +121,7 @@ impl FlavorResolver {
             return Ok(None);
         };
         candidates.retain(|index| {
-            self.copied[*index].regions.iter().any(|own| own.is_some() == region.is_some())
+            self.copied[*index].regions.iter().any(|mapped| mapped.is_some() == region.is_some())
         });
         if let Some(best) = self.find_best_match(&candidates, stated) {
             return Ok(Some(best));
@@ -140,7 +140,8 @@ impl FlavorResolver {
         let rank = |index: &usize| {
             let key = &self.copied[*index].key;
             let shared = key.keys().filter(|name| stated.contains_key(*name)).count();
-            let equal = key.iter().filter(|(name, own)| stated.get(*name) == Some(own)).count();
+            let equal =
+                key.iter().filter(|(name, values)| stated.get(*name) == Some(values)).count();
             (shared, Reverse(key.len()), equal)
         };
         let best = candidates.iter().copied().max_by_key(rank)?;

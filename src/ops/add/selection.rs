@@ -113,8 +113,10 @@ fn find_inherited_version<'a>(
     snapshot: &Snapshot<'a>,
 ) -> Option<&'a str> {
     let parent = snapshot.locate_profile(item).ok()?.parent?;
+    if request.entry.what != EntryKind::ImageVersion {
+        return None;
+    }
     template_version(parent.body.profile()?, request)
-        .filter(|_| request.entry.what == EntryKind::ImageVersion)
 }
 
 /// Returns the profile that defines the version to copy. A child that only overrides its date does not.
@@ -127,7 +129,8 @@ pub(super) fn find_template_profile<'a>(
     let images = item.body.profile().into_iter().flat_map(|spec| spec.machine_images.iter());
     let mut versions =
         images.filter(|image| *image.name == entry.image).flat_map(|image| image.versions.iter());
-    let is_own = versions.any(|own| *own.version() == request.like && says_more_than_a_date(own));
+    let is_own = versions
+        .any(|version| *version.version() == request.like && says_more_than_a_date(version));
     let parent = snapshot.locate_profile(item).ok().and_then(|objects| objects.parent);
     let parent = parent.filter(|parent| {
         !is_own

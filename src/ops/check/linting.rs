@@ -166,7 +166,7 @@ fn take_release_findings(
 
 /// Counts the documents that were not linted because they are templates, unless they are `skipped`.
 fn count_unread_templates(files: &[&ParsedFile<'_>], skipped: &[SkippedDocument]) -> usize {
-    let skipped: HashSet<_> = skipped.iter().map(|one| (one.file, one.document)).collect();
+    let skipped: HashSet<_> = skipped.iter().map(|entry| (entry.file, entry.document)).collect();
     let count = |file: &ParsedFile<'_>| {
         let unread = file.documents.iter().filter(|document| file.is_broken_template(document));
         unread.filter(|document| !skipped.contains(&(file.file, document.index))).count()

@@ -233,8 +233,8 @@ fn find_unplaced<'a>(
         unplaced => unplaced.iter().copied().find(|new| {
             base.counterpart(*new).is_none_or(|old| !new.list_effective_edits(old).is_empty())
         }),
-    };
-    changed.filter(|_| manifests.candidates(target).is_empty())
+    }?;
+    if manifests.candidates(target).is_empty() { Some(changed) } else { None }
 }
 
 /// Finds the changed Projects and registrations.
@@ -468,7 +468,10 @@ fn select_fields(object: InputObject<'_>, paths: &[String]) -> Value {
     let mut fields = Map::new();
     for path in paths {
         let field = path.splitn(2, '.').fold(object.cursor(), Cursor::field);
-        let Some(node) = field.node().filter(|_| field.is_set()) else { continue };
+        if !field.is_set() {
+            continue;
+        }
+        let Some(node) = field.node() else { continue };
         let value = field.tree().to_json(node);
         if let Some((section, key)) = path.split_once('.') {
             if let Value::Object(section) = fields.entry(section).or_insert(Map::new().into()) {

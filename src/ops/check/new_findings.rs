@@ -123,8 +123,9 @@ impl LintComparison {
         policy: LandscapePolicy<'a>,
     ) -> Assessment<'a> {
         let mut assessment = Assessment::new(comparison, sources, policy, ExitPolicy::Gate);
-        assessment
-            .remove_notes(|note| self.warnings.iter().any(|own| is_same_collision(note, own)));
+        assessment.remove_notes(|note| {
+            self.warnings.iter().any(|warning| is_same_collision(note, warning))
+        });
         assessment.add_harmful_settings(&self.warnings, sources);
         assessment.add_findings(Category::Error, self.errors);
         assessment.add_findings(Category::Warning, self.warnings);

@@ -18,7 +18,7 @@ pub(crate) struct UnreadContent {
 
 impl UnreadContent {
     fn has_type(&self, key: &str, start: &str) -> bool {
-        self.types.iter().any(|(own, value)| *own == key && value.starts_with(start))
+        self.types.iter().any(|(name, value)| *name == key && value.starts_with(start))
     }
 
     fn has_marker(&self, reference: ShootReference) -> bool {

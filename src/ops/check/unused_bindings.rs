@@ -40,9 +40,9 @@ pub(super) fn find_unused_bindings<'a>(
                 edits.push((new, "changes its metadata".to_owned(), false));
             }
         }
-        for &old in base.of_kind(kind).iter().filter(|_| !manifests.hides_names(kind)) {
+        for &old in base.of_kind(kind) {
             // An object whose last users move to another one is expected to go.
-            if manifests.namesakes(old).is_empty() {
+            if !manifests.hides_names(kind) && manifests.namesakes(old).is_empty() {
                 edits.push((old, "is removed".to_owned(), !had_users(base, old)));
             }
         }

@@ -39,10 +39,10 @@ pub(super) fn add_fragment_findings(outcome: &mut LintOutcome, job: &LintJob<'_>
             };
             let document = outcome.findings[position].subject.document;
             // A fragment is expected to lack whole sections, which is reported at `spec`.
-            let own = findings.iter().filter(|finding| {
+            let in_fragment = findings.iter().filter(|finding| {
                 finding.subject.document == document && finding.place.span.start > header.span.start
             });
-            outcome.findings.splice(position + 1..=position, own.cloned());
+            outcome.findings.splice(position + 1..=position, in_fragment.cloned());
             let count = outcome.skipped.len();
             outcome.skipped.retain(|other| (other.file, other.document) != (input.file, document));
             outcome.summary.skipped -= count - outcome.skipped.len();

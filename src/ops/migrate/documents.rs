@@ -132,8 +132,8 @@ impl SplitDocuments {
         let tail = &text[items[items.len() - 1].end..];
         let mut end = 0;
         for (index, item) in items.iter().enumerate() {
-            let own = [head, &text[item.clone()], tail].concat();
-            let unit = self.add_source(&source, &own, &format!("{}.{index}", list.document));
+            let item_text = [head, &text[item.clone()], tail].concat();
+            let unit = self.add_source(&source, &item_text, &format!("{}.{index}", list.document));
             let origin = DocumentOrigin {
                 before: text[end..item.start].to_owned(),
                 after: if index + 1 == items.len() { tail.to_owned() } else { String::new() },
@@ -206,7 +206,10 @@ fn split_documents<'s>(
 ) -> Option<Vec<DocumentPart<'s>>> {
     let whole = |document: &YamlDocument<'_>| {
         let is_sound = !document.incomplete && !document.json && document.problems.is_empty();
-        Some(document.tree.to_json(document.tree.root().filter(|_| is_sound)?))
+        if !is_sound {
+            return None;
+        }
+        Some(document.tree.to_json(document.tree.root()?))
     };
     if documents.len() < 2 {
         return None;

@@ -86,7 +86,7 @@ pub(super) fn has_unmigrated_entries(
 }
 
 fn has_version(profile: &CloudProfile<'_>, image: &str, version: &str) -> bool {
-    let images = profile.machine_images.iter().filter(|own| *own.name == image);
+    let images = profile.machine_images.iter().filter(|entry| *entry.name == image);
     images.flat_map(|image| image.versions.iter()).any(|entry| *entry.version() == version)
 }
 

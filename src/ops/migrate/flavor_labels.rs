@@ -30,7 +30,7 @@ pub(super) fn label_flavors(
     let root = sources.parent.or(original.body.profile());
     let defined = root.into_iter().flat_map(|root| root.machine_capabilities.iter());
     let added = changes.vocabulary.iter().map(|(name, _)| name.as_str());
-    let has_versions = original.body.profile().is_some_and(|own| !own.machine_images.is_empty());
+    let has_versions = original.body.profile().is_some_and(|spec| !spec.machine_images.is_empty());
     let mut names = defined.map(|definition| *definition.name).chain(added);
     if !has_versions || names.all(is_built_in) && sources.assignments.is_empty() {
         return Ok(changes);
@@ -148,10 +148,11 @@ fn describe_replaced_values(
     for (flavor, labels) in flavors.iter().zip(labels) {
         let version = image_version(flavor.build.image, flavor.build.version);
         for (name, values) in labels {
-            let declared = declared_values(flavor.capabilities, name).iter().map(|own| own.value);
+            let declared =
+                declared_values(flavor.capabilities, name).iter().map(|value| value.value);
             let declared: Vec<&str> = declared.collect();
             let (kept, removed): (Vec<&str>, Vec<&str>) =
-                declared.iter().partition(|own| values.iter().any(|value| value == *own));
+                declared.iter().partition(|declared| values.iter().any(|value| value == *declared));
             if removed.is_empty() && !kept.is_empty() {
                 replaced.push(format!(
                     "the restriction of {} to {} in {version}, because --set-image replaces it",

@@ -168,8 +168,9 @@ impl<'l> FlavorLabeler<'l> {
     ) -> Option<&'l ImageAssignment> {
         let assignment =
             find_image_assignment(self.sources.assignments, &meaning.capability, build)?;
-        let is_fixed = build.architecture.is_some_and(|own| own != DEFAULT_ARCHITECTURE)
-            && meaning.find_row().is_some_and(|row| row.of_arm.is_some());
+        let is_fixed =
+            build.architecture.is_some_and(|architecture| architecture != DEFAULT_ARCHITECTURE)
+                && meaning.find_row().is_some_and(|row| row.of_arm.is_some());
         (!is_fixed || assignment.architecture.is_some()).then_some(assignment)
     }
 
@@ -182,39 +183,39 @@ impl<'l> FlavorLabeler<'l> {
         meaning: &CapabilityMeaning,
         evidence: &mut [Evidence<'_, 'l>],
     ) {
-        let is_matched = |own: &&mut Evidence<'_, 'l>| {
-            own.stated.is_some_and(|stated| std::ptr::eq(stated, assignment))
+        let is_matched = |entry: &&mut Evidence<'_, 'l>| {
+            entry.stated.is_some_and(|stated| std::ptr::eq(stated, assignment))
         };
         let matched: Vec<_> = evidence.iter_mut().filter(is_matched).collect();
-        let identify = |own: &Evidence<'_, 'l>| {
-            let mut identity = self.identify(own.flavor, Some(&meaning.capability));
-            if let Some(merge) = own.merge {
+        let identify = |entry: &Evidence<'_, 'l>| {
+            let mut identity = self.identify(entry.flavor, Some(&meaning.capability));
+            if let Some(merge) = entry.merge {
                 identity.build.version = &merge.version;
             }
             identity
         };
         let mut counts: HashMap<_, usize> = HashMap::new();
-        for own in &matched {
-            *counts.entry(identify(own)).or_default() += 1;
+        for entry in &matched {
+            *counts.entry(identify(entry)).or_default() += 1;
         }
-        let has_contrary_name = |own: &Evidence<'_, 'l>| {
-            own.fact.is_some_and(|fact| {
+        let has_contrary_name = |entry: &Evidence<'_, 'l>| {
+            entry.fact.is_some_and(|fact| {
                 fact.evidence != ImageEvidence::Arm
                     && meaning.list_values(&fact.values) != assignment.values
             })
         };
-        let is_broad = !matched.iter().all(|own| has_contrary_name(own));
-        for own in matched {
-            if counts[&identify(own)] > 1 || is_broad && has_contrary_name(own) {
-                own.stated = None;
+        let is_broad = !matched.iter().all(|entry| has_contrary_name(entry));
+        for entry in matched {
+            if counts[&identify(entry)] > 1 || is_broad && has_contrary_name(entry) {
+                entry.stated = None;
             }
         }
     }
 
     fn find_merge(&self, capability: &str, build: ImageBuild<'_>) -> Option<&'l VersionMerge> {
         let mut suggestions = self.sources.selected.applied();
-        let suggestion =
-            suggestions.find(|own| own.axis.name == capability && !is_built_in(capability))?;
+        let suggestion = suggestions
+            .find(|suggestion| suggestion.axis.name == capability && !is_built_in(capability))?;
         suggestion.united.iter().find(|merge| merge.contains(build.image, build.version))
     }
 }

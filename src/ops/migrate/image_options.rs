@@ -65,7 +65,7 @@ impl ImageAssignment {
     pub(super) fn matches(&self, build: ImageBuild<'_>) -> bool {
         self.image.matches(build.image)
             && self.version.as_ref().is_none_or(|pattern| pattern.matches(build.version))
-            && self.architecture.is_none_or(|own| build.architecture == Some(own))
+            && self.architecture.is_none_or(|architecture| build.architecture == Some(architecture))
     }
 
     /// Whether it names one version.
@@ -86,7 +86,9 @@ pub(super) fn find_image_assignment<'a>(
     capability: &str,
     build: ImageBuild<'_>,
 ) -> Option<&'a ImageAssignment> {
-    assignments.iter().find(|own| own.capability == capability && own.matches(build))
+    assignments
+        .iter()
+        .find(|assignment| assignment.capability == capability && assignment.matches(build))
 }
 
 /// Checks that each assignment refers to a `known` capability, and applies to a version in the input.
@@ -138,6 +140,6 @@ fn list_builds<'b>(image: &'b str, entry: &MachineImageVersion<'b>) -> Vec<Image
     let version = *entry.version();
     architectures
         .into_iter()
-        .map(|own| ImageBuild { image, version, architecture: Some(own) })
+        .map(|architecture| ImageBuild { image, version, architecture: Some(architecture) })
         .collect()
 }

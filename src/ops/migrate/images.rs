@@ -247,16 +247,17 @@ impl FlavorBuilder<'_, '_, '_> {
         {
             let mut entries =
                 keep_entries(tree, node, |name| is_reference_field(name) && name != "regions");
-            let own = mappings.iter().filter(|(name, _)| name == architecture);
-            let own: Vec<NodeId> = own.map(|(_, node)| *node).collect();
+            let matching = mappings.iter().filter(|(name, _)| name == architecture);
+            let matching: Vec<NodeId> = matching.map(|(_, node)| *node).collect();
             match regions {
                 Some(regions)
-                    if own.len() == mappings.len() && !own.iter().any(has_architecture) =>
+                    if matching.len() == mappings.len()
+                        && !matching.iter().any(has_architecture) =>
                 {
                     entries.push(FragmentEntry::Kept(regions.key, regions.value));
                 }
-                Some(_) if !own.is_empty() => {
-                    let items = own.into_iter().map(without_architecture).collect();
+                Some(_) if !matching.is_empty() => {
+                    let items = matching.into_iter().map(without_architecture).collect();
                     entries.push(FragmentEntry::New("regions", Fragment::List(items)));
                 }
                 _ => {}

@@ -24,10 +24,10 @@ pub(super) fn split_list(text: &str, document: &YamlDocument<'_>) -> Option<Vec<
     let tail = &text[ranges.last()?.end..];
     let is_unchanged = |(range, item): (&Range<usize>, &NodeId)| {
         let alone = [head, &text[range.clone()], tail].concat();
-        let [own] = &yaml::read(&alone)[..] else {
+        let [reparsed] = &yaml::read(&alone)[..] else {
             return false;
         };
-        matches!(read_items(own), Some([only]) if own.tree.has_same_json(*only, tree, *item))
+        matches!(read_items(reparsed), Some([only]) if reparsed.tree.has_same_json(*only, tree, *item))
     };
     ranges.iter().zip(items).all(is_unchanged).then_some(ranges)
 }
@@ -35,7 +35,10 @@ pub(super) fn split_list(text: &str, document: &YamlDocument<'_>) -> Option<Vec<
 /// Returns the items of a list, unless it has a problem.
 fn read_items<'d>(document: &'d YamlDocument<'_>) -> Option<&'d [NodeId]> {
     let tree = &document.tree;
-    let root = tree.root().filter(|_| !document.incomplete && document.problems.is_empty())?;
+    if document.incomplete || !document.problems.is_empty() {
+        return None;
+    }
+    let root = tree.root()?;
     Some(tree.items(tree.get(root, "items")?.value))
 }
 

@@ -19,7 +19,9 @@ impl ValueSources<'_> {
     ) -> Vec<String> {
         let current = declared_values(&machine.capabilities, &capability.name);
         let mut kept = capability.values.clone();
-        kept.retain(|value| current.is_empty() || current.iter().any(|own| own.value == value));
+        kept.retain(|value| {
+            current.is_empty() || current.iter().any(|declared| declared.value == value)
+        });
         let assignment = self.options.find_explicit(&capability.name, *machine.name);
         if assignment.is_none()
             && let Some(mut supported) = self.list_supported(capability, *machine.name)

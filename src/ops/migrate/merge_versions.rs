@@ -92,15 +92,16 @@ fn merge_in_section(
             continue;
         };
         let items = tree.items(versions);
-        let is_member = |j: &usize| {
-            scalar(items[*j], "version")
+        let is_member = |index: &usize| {
+            scalar(items[*index], "version")
                 .is_some_and(|version| merge.contains(&merge.image, &version))
         };
         let variants: Vec<usize> = (0..items.len()).filter(is_member).collect();
-        let is_base = |j: &usize| scalar(items[*j], "version").as_ref() == Some(&merge.version);
+        let is_base =
+            |index: &usize| scalar(items[*index], "version").as_ref() == Some(&merge.version);
         let positions = || variants.iter().copied();
         let is_supported =
-            |j: &usize| scalar(items[*j], "classification").as_deref() == Some("supported");
+            |index: &usize| scalar(items[*index], "classification").as_deref() == Some("supported");
         let base = positions().find(is_base).or_else(|| positions().find(is_supported));
         let Some(base) = base.or_else(|| positions().next()) else {
             continue;
@@ -113,9 +114,9 @@ fn merge_in_section(
         let mut architectures: Vec<Json> = Vec::new();
         let mut all_list_architectures = true;
         let mut ordered = variants.clone();
-        ordered.stable_sort_by_key(|j| *j != base);
-        for j in &ordered {
-            let list = tree.get(items[*j], "capabilityFlavors")?.value;
+        ordered.stable_sort_by_key(|index| *index != base);
+        for index in &ordered {
+            let list = tree.get(items[*index], "capabilityFlavors")?.value;
             sources.push(list);
             for flavor in tree.items(list) {
                 let capabilities = match section {
@@ -129,7 +130,7 @@ fn merge_in_section(
                     if tree.to_json(*kept) != tree.to_json(*flavor) && !merge.keeps_variants() {
                         lost.push(format!(
                             "a provider image of {} {}, because {} has a flavor with the same capabilities",
-                            merge.image, scalar(items[*j], "version")?, merge.version
+                            merge.image, scalar(items[*index], "version")?, merge.version
                         ));
                     }
                 } else {
@@ -142,7 +143,7 @@ fn merge_in_section(
                     flavors.push(FragmentItem { comment_source: Some(*flavor), value });
                 }
             }
-            match tree.get(items[*j], "architectures") {
+            match tree.get(items[*index], "architectures") {
                 Some(entry) => {
                     for value in tree.items(entry.value) {
                         let value = tree.to_json(*value);
@@ -176,9 +177,9 @@ fn merge_in_section(
                 editor.remove_keeping_comments(&path, node, "architectures")?;
             }
         }
-        for j in positions().filter(|j| *j != base && !merge.keeps_variants()) {
-            lost.extend(describe_lost_lifecycle(tree, items[j], node, merge));
-            editor.remove_item(versions, items[j])?;
+        for index in positions().filter(|index| *index != base && !merge.keeps_variants()) {
+            lost.extend(describe_lost_lifecycle(tree, items[index], node, merge));
+            editor.remove_item(versions, items[index])?;
         }
     }
     Some(lost)

@@ -138,6 +138,7 @@ pub(super) fn compare_pairs<'t>(
     };
     let accelerated = list_accelerated_types(profiles.old);
     let name = |index: usize| machines.old[index].machine_type.name;
+    let is_inherited_type = |index: usize| machines.old[index].machine_type.is_inherited();
     let groups = group_by_key((0..machines.old.len()).map(|index| {
         let key = Revisions::from_fn(|side| {
             let machine = &machines[side][index];
@@ -151,15 +152,15 @@ pub(super) fn compare_pairs<'t>(
         let version = &indexed.old.matcher.versions()[succession.indices.old];
         let is_inherited = version.version.is_inherited();
         let is_shared = is_inherited
-            && own_versions
-                .as_ref()
-                .is_some_and(|own| own.iter().all(|own| !own.contains(&succession.name)));
+            && own_versions.as_ref().is_some_and(|sides| {
+                sides.iter().all(|versions| !versions.contains(&succession.name))
+            });
         let first_group = result.summary.groups.len();
         let mut differences = Vec::new();
         for ((_, _, is_accelerated), members) in &groups {
             let compare = || comparer.compare(members[0], succession);
             let first = name(members[0]);
-            let pair = if is_shared && first.span.is_elsewhere() {
+            let pair = if is_shared && is_inherited_type(members[0]) {
                 inherited.get_or_compare(*first, *is_accelerated, succession.name, compare)
             } else {
                 Arc::new(compare())
@@ -167,8 +168,10 @@ pub(super) fn compare_pairs<'t>(
             result.compared += regions.len() * members.len();
             result.summary.differences += pair.differences.len() * members.len();
             result.with_artifact += pair.with_artifact * members.len();
-            for difference in
-                pair.differences.iter().filter(|own| !options.omits_harmless || !own.is_harmless())
+            for difference in pair
+                .differences
+                .iter()
+                .filter(|difference| !options.omits_harmless || !difference.is_harmless())
             {
                 differences.extend(members.iter().map(|member| {
                     let machine_type = (*name(*member)).to_owned();
@@ -176,9 +179,10 @@ pub(super) fn compare_pairs<'t>(
                 }));
             }
             // The report of the parent covers the rest.
-            let own = members.iter().map(|member| name(*member));
-            for machine in own.filter(|machine| !is_inherited || !machine.span.is_elsewhere()) {
-                result.summary.add(&pair, *machine, succession.name, first_group);
+            for member in members {
+                if !is_inherited || !is_inherited_type(*member) {
+                    result.summary.add(&pair, *name(*member), succession.name, first_group);
+                }
             }
         }
         differences.stable_sort_by_key(|(member, _)| *member);
@@ -186,9 +190,9 @@ pub(super) fn compare_pairs<'t>(
     }
     for (_, members) in &groups {
         let machine = Revisions::both(members[0]);
-        let own = members.iter().filter(|member| {
-            machines.new[**member].is_usable() && !name(**member).span.is_elsewhere()
-        });
+        let own = members
+            .iter()
+            .filter(|member| machines.new[**member].is_usable() && !is_inherited_type(**member));
         if own.clone().next().is_some()
             && comparer.comparison.find_last_admitted(machine, Some(now)).is_some()
         {
@@ -232,7 +236,7 @@ impl PairSummary {
         if pair.is_switched {
             self.switched.push((name.to_owned(), image_version(version.0, version.1)));
         }
-        if pair.restores_networking && !self.restored_networking.iter().any(|own| own == name) {
+        if pair.restores_networking && !self.restored_networking.iter().any(|known| known == name) {
             self.restored_networking.push(name.to_owned());
         }
         if pair.effect >= PairEffect::Neutral {
@@ -334,7 +338,9 @@ impl<'t> PairComparer<'_, '_, 't> {
         let (image, version) = succession.name;
         let build = ImageBuild { image, version, architecture: machine.architecture };
         let remaining = map.list_node_images(MappedPair { version: merged, ..pairs.new });
-        if remaining[region].is_some() || self.images.iter().any(|own| own.matches(build)) {
+        if remaining[region].is_some()
+            || self.images.iter().any(|assignment| assignment.matches(build))
+        {
             return false;
         }
         let untrusted = MapComparison { trust: EditTrust::None, ..self.comparison };

@@ -118,8 +118,8 @@ pub(super) fn verify_pools(
     applied: &[&CapabilitySuggestion],
     settings: &Settings,
 ) -> Option<(PoolVerification, Vec<VariantSwitch>)> {
-    let own = |input: &InputFile| texts.sources.get(input.file).text();
-    if texts.inputs.iter().zip(after).all(|(input, text)| own(input) == text) {
+    let original_text = |input: &InputFile| texts.sources.get(input.file).text();
+    if texts.inputs.iter().zip(after).all(|(input, text)| original_text(input) == text) {
         return None;
     }
     let context = parse_files(texts.sources, texts.context);
@@ -201,7 +201,10 @@ fn resolve_shoots<'f>(
     });
     let shoots: Vec<_> = shoots.collect();
     let find_readable_profile = |item| {
-        let profile = snapshot.locate_profile(item).ok().filter(|_| item.unread.is_empty())?;
+        let profile = snapshot.locate_profile(item).ok()?;
+        if !item.unread.is_empty() {
+            return None;
+        }
         profile.find_unreadable(SHOOT_RELEVANT_FIELDS).is_none().then_some(profile.item)
     };
     let resolved = visit_merged(
@@ -264,9 +267,9 @@ fn find_switch<'v>(
         .united
         .iter()
         .find(|merge| merge.version != version && merge.contains(image, version))?;
-    let images = profile.usable.profile.machine_images.iter().filter(|own| *own.name == image);
-    let mut listed = images.flat_map(|own| own.versions.iter()).map(|entry| *entry.version());
-    let versions = Revisions::new(version, listed.find(|own| *own == merge.version)?);
+    let images = profile.usable.profile.machine_images.iter().filter(|entry| *entry.name == image);
+    let mut listed = images.flat_map(|image| image.versions.iter()).map(|entry| *entry.version());
+    let versions = Revisions::new(version, listed.find(|name| *name == merge.version)?);
     let artifacts = versions
         .map(|version| find_pool_artifact(profile, shoot, worker, (image, version))?.ok())
         .transpose()?;

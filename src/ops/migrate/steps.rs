@@ -465,12 +465,16 @@ impl<'a> ProfileMigrator<'a> {
     fn find_architecture<'m>(&'m self, machine: &MachineType<'m>) -> &'m str {
         // The API server defaults the legacy field. With several capability values, it has no default.
         let had_default = self.parent.map_or(self.is_legacy, |parent| parent.origin.is_legacy);
-        let known =
-            || self.values.hardware.look_up(*machine.name).architecture().filter(|_| !had_default);
         match (machine.architecture.value, self.architectures.as_slice()) {
             (Some(legacy), _) if !legacy.is_empty() => legacy,
             (_, [only]) if !had_default => only,
-            _ => known().unwrap_or(DEFAULT_ARCHITECTURE),
+            _ if had_default => DEFAULT_ARCHITECTURE,
+            _ => self
+                .values
+                .hardware
+                .look_up(*machine.name)
+                .architecture()
+                .unwrap_or(DEFAULT_ARCHITECTURE),
         }
     }
 
@@ -550,7 +554,7 @@ impl<'a> ProfileMigrator<'a> {
                 let current = declared_values(&machine.capabilities, name);
                 let values = self.values.decide(capability_spec, machine);
                 let is_same = current.len() == values.len()
-                    && current.iter().all(|own| values.iter().any(|value| value == own.value));
+                    && current.iter().all(|entry| values.iter().any(|value| value == entry.value));
                 let is_explicit = self.values.options.find_explicit(name, *machine.name).is_some();
                 if !is_same && (is_explicit || declared.iter().all(|(other, _)| other != name)) {
                     declared.retain(|(other, _)| other != name);
@@ -606,7 +610,7 @@ fn contradicts_name(
         let declared = declared_values(&machine.capabilities, capability);
         hardware.look_up(*machine.name).capability(capability).is_some_and(|actual| {
             let claims = |value: &&str| {
-                declared.is_empty() || declared.iter().any(|own| own.value == *value)
+                declared.is_empty() || declared.iter().any(|entry| entry.value == *value)
             };
             !actual.supported.is_empty() && actual.lacking.iter().any(claims)
         })

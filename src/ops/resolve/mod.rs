@@ -207,9 +207,9 @@ pub struct ShootRejection {
 impl ShootRejection {
     /// Converts a finding. `prefix` is the object's path within a `List`.
     fn new(finding: &Finding, prefix: &FieldPath) -> Self {
-        let own = FieldPath::of(finding.field.below(prefix).unwrap_or_default());
+        let path = FieldPath::of(finding.field.below(prefix).unwrap_or_default());
         let pool =
-            own.after(["spec", "provider", "workers"]).and_then(|below| below.first()?.position());
+            path.after(["spec", "provider", "workers"]).and_then(|below| below.first()?.position());
         Self {
             pool,
             rule: finding.rule,
@@ -235,7 +235,7 @@ impl<'v> ResolvedPool<'v> {
             let (image, version) = worker
                 .image
                 .map_or(("", ""), |image| (*image.name, image.version.unwrap_or_default()));
-            let own = worker.kubernetes_version();
+            let pool_kubernetes = worker.kubernetes_version();
             let index = catalog.version(image, version);
             let machine = catalog.machine(*worker.machine_type);
             let flavor = machine.zip(index).and_then(|(machine, version)| {
@@ -249,11 +249,11 @@ impl<'v> ResolvedPool<'v> {
             let pool_value = |field, value| rules.annotate(Some(position), field, value);
             Self {
                 name: *worker.name,
-                kubernetes: own.map_or_else(
+                kubernetes: pool_kubernetes.map_or_else(
                     || rules.annotate(None, KUBERNETES, *stored.kubernetes_version),
-                    |own| pool_value(KUBERNETES, *own),
+                    |kubernetes| pool_value(KUBERNETES, *kubernetes),
                 ),
-                own_kubernetes: own.is_some(),
+                own_kubernetes: pool_kubernetes.is_some(),
                 machine_type: *worker.machine_type,
                 architecture: pool_value(
                     "machine.architecture",
@@ -263,9 +263,12 @@ impl<'v> ResolvedPool<'v> {
                 version: pool_value("machine.image.version", version),
                 classification: index.map(|index| catalog.matcher.current(index, catalog.now)),
                 flavor,
-                artifact: index
-                    .filter(|_| knows_region)
-                    .and_then(|index| find_pool_reference(profile, stored, worker, index)),
+                artifact: match index {
+                    Some(index) if knows_region => {
+                        find_pool_reference(profile, stored, worker, index)
+                    }
+                    _ => None,
+                },
                 admitted: AdmissionResult::for_pool(position, admitted, rejections),
             }
         };

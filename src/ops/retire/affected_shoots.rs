@@ -120,7 +120,10 @@ fn find_readable_profile<'a>(
     shoot: &'a DecodedObject<'a>,
     snapshot: &Snapshot<'a>,
 ) -> Option<&'a DecodedObject<'a>> {
-    let profile = snapshot.nearest_profile(shoot)?.ok().filter(|_| shoot.is_shoot())?;
+    if !shoot.is_shoot() {
+        return None;
+    }
+    let profile = snapshot.nearest_profile(shoot)?.ok()?;
     let is_readable =
         shoot.unread.is_empty() && profile.find_unreadable(SHOOT_RELEVANT_FIELDS).is_none();
     is_readable.then_some(profile.item)

@@ -30,7 +30,10 @@ pub fn with_expiration_date(
     (sources, files): (&Sources, &[ParsedFile<'_>]),
     settings: &Settings,
 ) -> Option<String> {
-    let spec = cloud_profile_spec(item).filter(|_| item.is_decoded())?;
+    let spec = cloud_profile_spec(item)?;
+    if !item.is_decoded() {
+        return None;
+    }
     let version = find_version(spec, entry)?;
     let now = settings.now;
     if expiration_date(version).is_some()

@@ -151,7 +151,7 @@ impl Retirement<'_> {
 
     /// The end of the notice period, unless it has passed.
     pub(crate) fn notice_end(&self) -> Option<Time> {
-        self.until.or(self.date.filter(|_| self.is_before_expiration()))
+        if self.is_before_expiration() { self.until.or(self.date) } else { self.until }
     }
 }
 

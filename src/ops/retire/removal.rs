@@ -80,9 +80,12 @@ fn prepare_removal<'i>(
     let EntryLocation { list, index, .. } = locate_entry(item.body.profile()?, entry)?;
     let mut editor = ObjectEditor::new(item)?;
     remove_items(&mut editor, item, &list, &[index], is_inherited)?;
-    let in_part = provider.filter(|_| entry.what == EntryKind::ImageVersion);
-    let lists = in_part
-        .map_or_else(Vec::new, |provider| find_version_lists(item, &provider.fields, entry.image));
+    let lists = match provider {
+        Some(provider) if entry.what == EntryKind::ImageVersion => {
+            find_version_lists(item, &provider.fields, entry.image)
+        }
+        _ => Vec::new(),
+    };
     for list in lists {
         let versions = list.versions.iter().enumerate();
         let indices: Vec<usize> = versions
@@ -119,7 +122,9 @@ fn remove_items(
     let keeps_image = list.last_name() == "versions"
         && tree.get(item.find_node(&map)?, "updateStrategy").is_some()
         && is_inherited;
-    if let Some(index) = map.steps().last()?.position().filter(|_| !keeps_image) {
+    if let Some(index) = map.steps().last()?.position()
+        && !keeps_image
+    {
         return remove_items(editor, item, &map.parent()?, &[index], false);
     }
     let is_alone = tree.entries(item.find_node(&map)?).len() == 1;

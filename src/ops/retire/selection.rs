@@ -24,12 +24,12 @@ pub(super) fn require_unambiguous<'a>(
     require_editable(item, snapshot)?;
     let ties = snapshot.ties();
     // A profile in the primary files takes precedence over one of the same name in the context.
-    let own = ties.of(item).filter(|tie| {
+    let profile_tie = ties.of(item).filter(|tie| {
         tie.profiles
             .iter()
             .any(|other| inputs.is_primary(other.file) && other.object_id() != item.object_id())
     });
-    match own.or_else(|| profile.children.iter().find_map(|child| ties.of(child))) {
+    match profile_tie.or_else(|| profile.children.iter().find_map(|child| ties.of(child))) {
         Some(tie) => Err(EditError::Unresolved {
             reason: messages::describe_ambiguous_profile(tie, snapshot.sources),
         }),

@@ -166,9 +166,12 @@ impl<'r, 't> TableRequest<'r, 't> {
     ) -> Result<ProfileTable<'t>, EmptyTable> {
         let Self { subject, filters, options, style, .. } = self;
         let matcher = &Matcher::new(profile);
-        let for_people =
-            effective.filter(|_| style != TableStyle::Data && options.kind.is_compatibility());
-        let boot_index = for_people.map(|profile| profile.index_hardware(matcher));
+        let boot_index = match effective {
+            Some(profile) if style != TableStyle::Data && options.kind.is_compatibility() => {
+                Some(profile.index_hardware(matcher))
+            }
+            _ => None,
+        };
         let decode_error = effective.and_then(EffectiveProfile::decode_error);
         let evidence = MapEvidence { catalog, decode_error, boot_index: boot_index.as_ref() };
         let map = FlavorMap::new(matcher, evidence, list_regions(matcher));
@@ -221,6 +224,8 @@ fn index_for_answers<'c, 't>(
     profile: &'c EffectiveProfile<'t>,
     core: &'c CloudProfile<'t>,
 ) -> Option<Catalog<'c, 't>> {
-    let is_known = artifacts::describe_unavailable_lookup(profile).is_none();
-    Some(profile.artifacts.as_ref().filter(|_| is_known)?.catalog(core))
+    if artifacts::describe_unavailable_lookup(profile).is_some() {
+        return None;
+    }
+    Some(profile.artifacts.as_ref()?.catalog(core))
 }

@@ -109,13 +109,15 @@ impl<'m, 't> CellBuilder<'m, 't> {
             _ => None,
         };
         let mut exceptions = Vec::new();
-        for (outcome, regions) in outcomes.iter().filter(|_| outcomes.len() > 1) {
-            let fallback = match outcome {
-                RegionalResult::Preferred => continue,
-                RegionalResult::Fallback(fallback) => Some(name(fallback.used)),
-                RegionalResult::NoImage => None,
-            };
-            exceptions.push(RegionalException { regions: regions.clone(), fallback });
+        if outcomes.len() > 1 {
+            for (outcome, regions) in &outcomes {
+                let fallback = match outcome {
+                    RegionalResult::Preferred => continue,
+                    RegionalResult::Fallback(fallback) => Some(name(fallback.used)),
+                    RegionalResult::NoImage => None,
+                };
+                exceptions.push(RegionalException { regions: regions.clone(), fallback });
+            }
         }
         let label = flavor.map_or(CellLabel::None, |flavor| CellLabel::Flavor(name(flavor)));
         let reason = Some(answer).filter(|answer| *answer != Answer::Runs);

@@ -159,10 +159,9 @@ impl<'m, 't> ColumnMerger<'m, 't> {
             )
         });
         let keyed = columns.into_iter().map(|single| {
-            let is_unreleased = single.column.classification.is_some_and(|state| {
-                state == Classification::Preview || state == Classification::Unavailable
+            let classification = single.column.classification.filter(|state| {
+                *state == Classification::Preview || *state == Classification::Unavailable
             });
-            let classification = single.column.classification.filter(|_| is_unreleased);
             ((self.identify(&single), classification.map(CurrentClassification::as_str)), single)
         });
         let is_expired = |single: &SingleColumn<'_>| {

@@ -21,9 +21,11 @@ enum Pattern<'t> {
 /// Returns patterns or names, each with the number of `members` that it matches. `all` are the
 /// machine types of the profile.
 pub(super) fn list_families(members: &[&str], all: &[&str]) -> Vec<(String, usize)> {
-    let own: HashSet<&str> = members.iter().copied().collect();
-    let others: Vec<&str> = all.iter().copied().filter(|name| !own.contains(name)).collect();
-    let candidates = members.iter().flat_map(|name| list_patterns(name)).map(|own| (own, ()));
+    let member_names: HashSet<&str> = members.iter().copied().collect();
+    let others: Vec<&str> =
+        all.iter().copied().filter(|name| !member_names.contains(name)).collect();
+    let candidates =
+        members.iter().flat_map(|name| list_patterns(name)).map(|pattern| (pattern, ()));
     let mut exclusive: Vec<(Pattern<'_>, Vec<&str>)> = group_by_key(candidates)
         .into_iter()
         .filter(|(pattern, _)| !others.iter().any(|name| pattern.matches(name)))
@@ -86,7 +88,9 @@ fn list_patterns(name: &str) -> Vec<Pattern<'_>> {
         patterns.extend([Pattern::Ends(start, version), Pattern::Ends(start, features)]);
         let letter = features.chars().next().filter(char::is_ascii_lowercase);
         patterns.extend(letter.map(|letter| Pattern::Letter(start, letter, version)));
-    } else if let Some(end) = rest.find(['.', '-']).filter(|_| !start.ends_with(['.', '-'])) {
+    } else if let Some(end) = rest.find(['.', '-'])
+        && !start.ends_with(['.', '-'])
+    {
         patterns.push(Pattern::Ends(&name[..=digit + end], ""));
     } else if !start.is_empty() {
         patterns.push(Pattern::Ends(start, ""));

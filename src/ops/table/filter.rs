@@ -300,8 +300,13 @@ fn suggest_name(pattern: &str, noun: &str, names: &[&str]) -> String {
     let length = beginning.chars().count();
     let start =
         |name: &'_ str| name.char_indices().nth(length).map_or(name.len(), |(index, _)| index);
-    let begins =
-        || near(beginning, candidates().map(|name| &name[..start(name)])).filter(|_| length > 1);
+    let begins = || {
+        if length > 1 {
+            near(beginning, candidates().map(|name| &name[..start(name)]))
+        } else {
+            None
+        }
+    };
     if let Some(name) =
         whole.or_else(|| begins().and_then(|near| candidates().find(|name| name.starts_with(near))))
     {

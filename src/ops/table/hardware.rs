@@ -53,14 +53,20 @@ pub(super) fn describe_rows<'t>(table: &mut ProfileTable<'t>, matcher: &Matcher<
     let formatter = NameFormatter::new(layout);
     let all: Vec<&str> =
         matcher.machines().iter().map(|machine| *machine.machine_type.name).collect();
-    let list_peers = |row: &TableRow<'_>, own: &[ValueLists<'t>]| -> Vec<_> {
+    let list_peers = |row: &TableRow<'_>, row_values: &[ValueLists<'t>]| -> Vec<_> {
         let peers = table.rows.iter().zip(&values).filter(|(other, values)| {
-            other.architecture == row.architecture && other.usable == row.usable && *values != own
+            other.architecture == row.architecture
+                && other.usable == row.usable
+                && *values != row_values
         });
         peers.map(|(_, values)| &values[..]).collect()
     };
-    let peers: Vec<_> =
-        table.rows.iter().zip(&values).map(|(row, own)| list_peers(row, own)).collect();
+    let peers: Vec<_> = table
+        .rows
+        .iter()
+        .zip(&values)
+        .map(|(row, row_values)| list_peers(row, row_values))
+        .collect();
     // The rows of an architecture name the same capabilities, so that they can be compared.
     let mut selected: HashMap<_, BTreeSet<usize>> = HashMap::new();
     for (index, row) in table.rows.iter().enumerate().filter(|(_, row)| is_large(row)) {
@@ -70,7 +76,7 @@ pub(super) fn describe_rows<'t>(table: &mut ProfileTable<'t>, matcher: &Matcher<
             &capabilities,
         ));
     }
-    for (index, (own, peers)) in values.iter().zip(&peers).enumerate() {
+    for (index, (row_values, peers)) in values.iter().zip(&peers).enumerate() {
         let row = &table.rows[index];
         if !is_large(row) {
             continue;
@@ -78,12 +84,13 @@ pub(super) fn describe_rows<'t>(table: &mut ProfileTable<'t>, matcher: &Matcher<
         let mut words = vec![row.architecture.unwrap_or("unknown").to_owned()];
         for capability in selected[&row.architecture].iter().copied() {
             // The rows that have an optional feature name it.
-            if own[capability].iter().flatten().all(|value| traits::is_absence(value)) {
+            if row_values[capability].iter().flatten().all(|value| traits::is_absence(value)) {
                 continue;
             }
             let others = peers.iter().flat_map(|peer| &peer[capability]);
-            let text = describe_values(&own[capability], others);
-            let is_clear = own[capability].iter().flatten().all(|value| formatter.is_clear(value));
+            let text = describe_values(&row_values[capability], others);
+            let is_clear =
+                row_values[capability].iter().flatten().all(|value| formatter.is_clear(value));
             words.push(if is_clear { text } else { format!("{}={text}", layout.name(capability)) });
         }
         words.extend(describe_conflict(table, row));
@@ -104,19 +111,19 @@ fn describe_conflict(table: &ProfileTable<'_>, row: &TableRow<'_>) -> Option<Str
 
 /// Returns a few capabilities that tell a row from all of its `peers`.
 fn select_capabilities(
-    own: &[ValueLists<'_>],
+    row_values: &[ValueLists<'_>],
     peers: &[&[ValueLists<'_>]],
     capabilities: &[usize],
 ) -> BTreeSet<usize> {
     let mut selected = BTreeSet::new();
     let mut peers = peers.to_vec();
     let tests: [fn(&ValueLists<'_>, &ValueLists<'_>) -> bool; 2] =
-        [|own, other| own.is_disjoint(other), |own, other| own != other];
+        [|values, other| values.is_disjoint(other), |values, other| values != other];
     for differs in tests {
         loop {
             let counts = capabilities.iter().map(|index| {
                 (
-                    peers.iter().filter(|peer| differs(&own[*index], &peer[*index])).count(),
+                    peers.iter().filter(|peer| differs(&row_values[*index], &peer[*index])).count(),
                     Reverse(*index),
                 )
             });
@@ -124,7 +131,7 @@ fn select_capabilities(
                 break;
             };
             selected.insert(best);
-            peers.retain(|peer| !differs(&own[best], &peer[best]));
+            peers.retain(|peer| !differs(&row_values[best], &peer[best]));
         }
     }
     selected
@@ -132,17 +139,17 @@ fn select_capabilities(
 
 /// Returns `gen2+gen1` for the values that all members have, and `gen2 only` if `others` have more.
 fn describe_values<'v>(
-    own: &ValueLists<'v>,
+    row_values: &ValueLists<'v>,
     mut others: impl Iterator<Item = &'v Vec<&'v str>>,
 ) -> String {
-    let mut shared = own.first().cloned().unwrap_or_default();
-    shared.retain(|value| own.iter().all(|values| values.contains(value)));
+    let mut shared = row_values.first().cloned().unwrap_or_default();
+    shared.retain(|value| row_values.iter().all(|values| values.contains(value)));
     if shared.is_empty() {
-        return own.iter().map(|values| values.join("+")).collect::<Vec<_>>().join("/");
+        return row_values.iter().map(|values| values.join("+")).collect::<Vec<_>>().join("/");
     }
     let has_more = |values: &Vec<&str>| {
         values.len() > shared.len() && shared.iter().all(|value| values.contains(value))
     };
-    let suffix = if own.len() == 1 && others.any(has_more) { " only" } else { "" };
+    let suffix = if row_values.len() == 1 && others.any(has_more) { " only" } else { "" };
     shared.join("+") + suffix
 }

@@ -383,16 +383,16 @@ impl<'t> TableRow<'t> {
     fn append(&mut self, other: Self) {
         self.names.extend(other.names);
         self.nth.extend(other.nth);
-        if let (Some(own), Some(other)) = (&mut self.listed, other.listed) {
-            own.artifacts.extend(other.artifacts);
+        if let (Some(listed), Some(other)) = (&mut self.listed, other.listed) {
+            listed.artifacts.extend(other.artifacts);
         }
     }
 
     /// Returns whether this row shows another flavor of the previous row's versions.
     pub(crate) fn continues(&self, before: &Self) -> bool {
         match (&self.listed, &before.listed) {
-            (Some(own), Some(other)) => {
-                own.image == other.image && self.names == before.names && self.nth == before.nth
+            (Some(listed), Some(other)) => {
+                listed.image == other.image && self.names == before.names && self.nth == before.nth
             }
             _ => false,
         }

@@ -18,7 +18,7 @@ impl TableFilters {
         now: Time,
     ) -> bool {
         let mut listed = matcher.profile().regions.iter();
-        (regions.is_empty() || listed.any(|own| matches_any(regions, *own.name)))
+        (regions.is_empty() || listed.any(|region| matches_any(regions, *region.name)))
             && self.select_machines(matcher).is_ok()
             && self.select_versions(matcher, now).is_ok()
     }
@@ -37,7 +37,7 @@ impl TableFilters {
         let extends_table = match kind {
             TableKind::Regions => {
                 parent.catalog.is_some()
-                    && parent.profile.artifacts.as_ref().is_some_and(|own| own.is_there)
+                    && parent.profile.artifacts.as_ref().is_some_and(|artifacts| artifacts.is_there)
             }
             TableKind::VolumeTypes => {
                 !inherited.volume_types.is_empty() && !inherited.regions.is_empty()
@@ -56,8 +56,9 @@ impl TableFilters {
         let matcher = Matcher::new(&child.profile);
         let mut selected = self.select_machines(&matcher).ok()?.into_iter().peekable();
         let all = matcher.machines();
-        let machines = (0..all.len())
-            .filter(|index| selected.next_if(|own| std::ptr::eq(*own, &all[*index])).is_some());
+        let machines = (0..all.len()).filter(|index| {
+            selected.next_if(|machine| std::ptr::eq(*machine, &all[*index])).is_some()
+        });
         let requested = RequestedEntries {
             machines: &Vec::from_iter(machines),
             versions: &self.select_versions(&matcher, now).ok()?,

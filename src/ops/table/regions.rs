@@ -114,7 +114,9 @@ pub(super) fn build<'t>(
     let version_count = versions.len();
     let for_summary = (style == TableStyle::Summary && !options.expand).then(|| versions.clone());
     let mut rows = merge_versions(&matcher, versions, options);
-    if let Some(versions) = for_summary.filter(|_| rows.len() > MAX_DETAILED_ROWS) {
+    if let Some(versions) = for_summary
+        && rows.len() > MAX_DETAILED_ROWS
+    {
         rows = merge_flavors(&matcher, versions);
     }
     if rows.is_empty() {

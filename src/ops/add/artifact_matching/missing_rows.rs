@@ -14,7 +14,7 @@ impl<'a> ArtifactMatcher<'a> {
         let slot = &target.slots[0];
         let is_offered =
             self.offered.is_empty() || contains_ignoring_case(&self.offered, slot.region?);
-        find_regional_mapping(slot).filter(|_| !is_offered)
+        if is_offered { None } else { find_regional_mapping(slot) }
     }
 
     fn needs_row(&self, target: &ArtifactTarget<'_>) -> bool {
@@ -69,19 +69,21 @@ impl<'a> ArtifactMatcher<'a> {
                 [] => std::slice::from_ref(copied),
                 successors => successors,
             };
-            let lacks_row = |flavor: &&FlavorKey| target.rows.iter().all(|(own, _)| own != *flavor);
+            let lacks_row = |flavor: &&FlavorKey| target.rows.iter().all(|(key, _)| key != *flavor);
             for flavor in flavors.iter().filter(lacks_row) {
                 if let Some(mapping) = self.find_unoffered_mapping(target) {
                     regions.extend(slot.region);
                     self.matched.regions.omitted.extend((flavor == copied).then_some(mapping));
                 } else if self.needs_row(target) {
-                    let region = slot.region.filter(|_| !self.successors[target.flavor].is_empty());
-                    if let Some(region) = region.filter(|_| self.request.allows_missing_regions) {
+                    let region =
+                        if self.successors[target.flavor].is_empty() { None } else { slot.region };
+                    if let Some(region) = region
+                        && self.request.allows_missing_regions
+                    {
                         self.matched.regions.lost.insert(region.to_owned());
-                        self.matched
-                            .regions
-                            .omitted
-                            .extend(slot.path.parent().filter(|_| flavor == copied));
+                        if flavor == copied {
+                            self.matched.regions.omitted.extend(slot.path.parent());
+                        }
                     } else {
                         option_helps |= region.is_some();
                         errors.push(format!(

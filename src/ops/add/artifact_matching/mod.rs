@@ -134,7 +134,7 @@ fn describe_flavor_error(error: RowFlavorError, key: &str) -> String {
 impl<'a> ArtifactMatcher<'a> {
     fn new(request: ArtifactRequest<'a>) -> Self {
         let ArtifactRequest { item, slots, effective, .. } = request;
-        let with_flavors = effective.filter(|_| has_flavors(slots));
+        let with_flavors = if has_flavors(slots) { effective } else { None };
         let flavors = FlavorEdits::new(item, slots);
         let copied = flavors.copied().iter().cloned();
         let mut copied: Vec<_> =
@@ -220,9 +220,12 @@ impl<'a> ArtifactMatcher<'a> {
         listed: &[&ArtifactRow],
     ) -> Vec<ArtifactRow> {
         let ArtifactRequest { item, image, like, version, slots, effective, .. } = self.request;
-        let Some(profile) = effective.filter(|_| !builds.is_empty()) else {
+        let Some(profile) = effective else {
             return Vec::new();
         };
+        if builds.is_empty() {
+            return Vec::new();
+        }
         let mut references = vec![Vec::new(); self.resolver.copied.len()];
         for target in &self.targets {
             references[target.flavor].extend(target.slots.iter().map(|slot| slot.value));
@@ -347,13 +350,14 @@ impl<'a> ArtifactMatcher<'a> {
         let targets = self
             .targets
             .iter()
-            .filter(|own| flavor.origin.is_none_or(|origin| own.flavor == origin));
+            .filter(|target| flavor.origin.is_none_or(|origin| target.flavor == origin));
         let (model, slot) = targets
-            .map(|own| &own.slots[0])
+            .map(|target| &target.slots[0])
             .find_map(|slot| Some((find_regional_mapping(slot)?, slot)))?;
         let value = row.get(slot.field)?;
         // The copied version may map a region that is not offered for another flavor.
-        let Some(region) = self.offered.iter().copied().find(|own| own.eq_ignore_ascii_case(name))
+        let Some(region) =
+            self.offered.iter().copied().find(|region| region.eq_ignore_ascii_case(name))
         else {
             return Some(true);
         };

@@ -76,7 +76,9 @@ impl Assignment<'_> {
 }
 
 fn overlap(first: &FlavorKey, second: &FlavorKey) -> bool {
-    first.iter().all(|(name, values)| second.get(name).is_none_or(|own| !own.is_disjoint(values)))
+    first
+        .iter()
+        .all(|(name, values)| second.get(name).is_none_or(|others| !others.is_disjoint(values)))
 }
 
 fn name_build(build: &PublishedBuild) -> String {
@@ -104,11 +106,11 @@ impl BuildSelector<'_> {
         if !errors.is_empty() {
             return Err(errors);
         }
-        let skipped = candidates
-            .iter()
-            .filter(|own| !assignments.iter().any(|used| std::ptr::eq(used.candidate, *own)));
+        let skipped = candidates.iter().filter(|candidate| {
+            !assignments.iter().any(|used| std::ptr::eq(used.candidate, *candidate))
+        });
         let skipped = join_truncated(
-            Vec::from_iter(skipped.map(|own| name_build(&own.build))),
+            Vec::from_iter(skipped.map(|candidate| name_build(&candidate.build))),
             MAX_LISTED,
             MAX_LISTED,
         );
@@ -150,12 +152,12 @@ impl BuildSelector<'_> {
         let published: Vec<_> = builds
             .iter()
             .flat_map(|build| &build.references)
-            .filter_map(|own| own.region.as_deref())
+            .filter_map(|reference| reference.region.as_deref())
             .collect();
         let mut offered = self.variant.profile.regions.iter();
         if published.is_empty()
             || offered
-                .any(|region| published.iter().any(|own| own.eq_ignore_ascii_case(*region.name)))
+                .any(|region| published.iter().any(|name| name.eq_ignore_ascii_case(*region.name)))
         {
             return Ok(());
         }
@@ -164,50 +166,56 @@ impl BuildSelector<'_> {
     }
 
     fn assign<'c>(&self, candidates: &'c [Candidate]) -> Vec<Assignment<'c>> {
-        let usable = || candidates.iter().filter(|own| self.is_usable(own));
+        let usable = || candidates.iter().filter(|candidate| self.is_usable(candidate));
         let flavors = 0..self.resolver.copied.len();
         let mut assignments = Vec::new();
         for flavor in flavors.clone().map(Some).chain([None]) {
             let promised = self.list_promises(flavor);
-            let keeping =
-                || usable().filter(|own| own.build.facts.list_lacking(promised).is_empty());
-            let fitting = keeping().filter(|own| match flavor {
-                Some(index) => self.fits(own, index),
+            let keeping = || {
+                usable().filter(|candidate| candidate.build.facts.list_lacking(promised).is_empty())
+            };
+            let fitting = keeping().filter(|candidate| match flavor {
+                Some(index) => self.fits(candidate, index),
                 None => {
-                    self.architectures.contains(&own.build.facts.architecture)
-                        && !flavors.clone().any(|index| self.fits(own, index))
-                        && !keeping().any(|other| other.is_plainer_than(own))
+                    self.architectures.contains(&candidate.build.facts.architecture)
+                        && !flavors.clone().any(|index| self.fits(candidate, index))
+                        && !keeping().any(|other| other.is_plainer_than(candidate))
                 }
             });
             let narrowed = self.narrow_to_variant(fitting.collect(), flavor);
             let mut fitting = narrowed.clone();
-            fitting.retain(|own| !narrowed.iter().any(|other| other.is_plainer_than(own)));
+            fitting
+                .retain(|candidate| !narrowed.iter().any(|other| other.is_plainer_than(candidate)));
             assignments
                 .extend(fitting.into_iter().map(|candidate| Assignment { candidate, flavor }));
         }
-        // A flavor leaves a build to the flavors that have no alternative to it.
-        let has_alternative = |own: &Assignment<'c>| {
-            own.flavor.is_some_and(|index| self.listed.contains(&index))
-                || assignments
-                    .iter()
-                    .any(|other| other.flavor == own.flavor && own.competes_with(other))
-        };
-        let is_needed_elsewhere = |own: &Assignment<'c>| {
-            !self.resolver.defined.is_empty()
-                && has_alternative(own)
-                && assignments
-                    .iter()
-                    .any(|other| own.has_same_build(other) && !has_alternative(other))
-        };
-        assignments.iter().copied().filter(|own| !is_needed_elsewhere(own)).collect()
+        let mut kept = assignments.clone();
+        kept.retain(|assignment| !self.is_needed_elsewhere(assignment, &assignments));
+        kept
+    }
+
+    /// A flavor leaves a build to the flavors that have no alternative to it.
+    fn is_needed_elsewhere<'c>(&self, assignment: &Assignment<'c>, all: &[Assignment<'c>]) -> bool {
+        !self.resolver.defined.is_empty()
+            && self.has_alternative(assignment, all)
+            && all
+                .iter()
+                .any(|other| assignment.has_same_build(other) && !self.has_alternative(other, all))
+    }
+
+    fn has_alternative<'c>(&self, assignment: &Assignment<'c>, all: &[Assignment<'c>]) -> bool {
+        assignment.flavor.is_some_and(|index| self.listed.contains(&index))
+            || all
+                .iter()
+                .any(|other| other.flavor == assignment.flavor && assignment.competes_with(other))
     }
 
     /// Whether the profile defines values for a build, and the suffix of the new version allows its hardware.
     fn is_usable(&self, candidate: &Candidate) -> bool {
         let facts = candidate.build.facts;
-        let is_allowed = |feature, own: Option<&str>| {
+        let is_allowed = |feature, actual: Option<&str>| {
             let named = read_suffix(feature, self.variant.version);
-            named.zip(own).is_none_or(|(named, own)| named == own)
+            named.zip(actual).is_none_or(|(named, actual)| named == actual)
         };
         candidate.values.values().all(|values| !values.is_empty())
             && is_allowed(&GENERATION, facts.generation)
@@ -219,8 +227,9 @@ impl BuildSelector<'_> {
         let architecture = candidate.build.facts.architecture;
         let supported = key.get(ARCHITECTURE).or(self.resolver.defined.get(ARCHITECTURE));
         overlap(key, &candidate.values)
-            && supported
-                .map_or(architecture == DEFAULT_ARCHITECTURE, |own| own.contains(architecture))
+            && supported.map_or(architecture == DEFAULT_ARCHITECTURE, |values| {
+                values.contains(architecture)
+            })
     }
 
     fn has_capability(&self, property: &Property) -> bool {
@@ -234,14 +243,15 @@ impl BuildSelector<'_> {
         flavor: Option<usize>,
     ) -> Vec<&'c Candidate> {
         let references = flavor.map_or(&[][..], |index| &self.references[index]);
-        let builds: Vec<_> = candidates.iter().map(|own| &own.build).collect();
+        let builds: Vec<_> = candidates.iter().map(|candidate| &candidate.build).collect();
         // Another variant, such as `-usi`, may exist only for other hardware.
         let is_continued = self.variant.has_same_suffix() && flavor.is_some();
         if !self.has_capability(&Property::Generation)
             && let Some(wanted) = self.variant.find_generation(references, &builds, &self.index)
         {
-            let matches =
-                |own: &&Candidate| own.build.facts.generation.is_none_or(|own| own == wanted);
+            let matches = |candidate: &&Candidate| {
+                candidate.build.facts.generation.is_none_or(|generation| generation == wanted)
+            };
             if is_continued || candidates.iter().any(matches) {
                 candidates.retain(matches);
             }
@@ -251,20 +261,22 @@ impl BuildSelector<'_> {
             && self.variant.has_bare_metal_sibling()
             && !self.list_promises(flavor).contains(BuildFeatures::BARE_METAL)
         {
-            candidates.retain(|own| !own.build.facts.features.contains(BuildFeatures::BARE_METAL));
+            candidates.retain(|candidate| {
+                !candidate.build.facts.features.contains(BuildFeatures::BARE_METAL)
+            });
         }
         candidates
     }
 
     fn list_ambiguities(&self, assignments: &[Assignment<'_>]) -> Vec<String> {
         let mut errors = Vec::new();
-        for own in assignments {
+        for assignment in assignments {
             let rivals = assignments.iter().filter(|other| {
-                other.flavor == own.flavor
-                    && (own.has_same_build(other) || own.competes_with(other))
+                other.flavor == assignment.flavor
+                    && (assignment.has_same_build(other) || assignment.competes_with(other))
             });
             let rivals: Vec<_> = rivals.map(|other| &other.candidate.build).collect();
-            let build = &own.candidate.build;
+            let build = &assignment.candidate.build;
             let error = if rivals.len() > 1 {
                 let help = if rivals.iter().all(|other| other.file == build.file) {
                     "the copied version does not show which it is, so pass the image as CSV"
@@ -278,11 +290,11 @@ impl BuildSelector<'_> {
                     build.facts.architecture,
                     join_with_and(&names)
                 )
-            } else if let Some(other) = assignments
-                .iter()
-                .find(|other| own.flavor < other.flavor && self.needs_other_image(own, other))
-            {
-                let flavors = [own, other].map(|own| format_values(&self.inherit_values(own)));
+            } else if let Some(other) = assignments.iter().find(|other| {
+                assignment.flavor < other.flavor && self.needs_other_image(assignment, other)
+            }) {
+                let flavors = [assignment, other]
+                    .map(|assignment| format_values(&self.inherit_values(assignment)));
                 format!(
                     "{} fits the flavors with {}, which have different images; also pass a CSV \
                      file with the rows of the flavor that it is not for",
@@ -302,13 +314,16 @@ impl BuildSelector<'_> {
     /// Whether one build would replace the different images of two flavors, which a capability such as
     /// a GPU sets apart. No manifest says that the build has it.
     fn needs_other_image(&self, first: &Assignment<'_>, second: &Assignment<'_>) -> bool {
-        let describe = |own: &Assignment<'_>| {
-            let mut unstated = self.inherit_values(own);
-            unstated.retain(|name, _| !own.candidate.values.contains_key(name));
-            (unstated, own.flavor.map(|index| &self.references[index]))
+        let describe = |assignment: &Assignment<'_>| {
+            let mut unstated = self.inherit_values(assignment);
+            unstated.retain(|name, _| !assignment.candidate.values.contains_key(name));
+            (unstated, assignment.flavor.map(|index| &self.references[index]))
         };
-        let [own, other] = [describe(first), describe(second)];
-        first.has_same_build(second) && own.0 != other.0 && own.1 != other.1
+        let (first_values, first_references) = describe(first);
+        let (second_values, second_references) = describe(second);
+        first.has_same_build(second)
+            && first_values != second_values
+            && first_references != second_references
     }
 
     /// Returns the values of the continued flavor. A new flavor gets those on which its nearest relatives agree.
@@ -339,9 +354,11 @@ impl BuildSelector<'_> {
         for (name, supported) in
             stated.iter().filter(|(name, _)| self.resolver.find_capability(name).is_some())
         {
-            let kept: Option<BTreeSet<_>> =
-                values.get(name).filter(|_| !may_widen).map(|own| own & supported);
-            values.insert(name.clone(), kept.unwrap_or_else(|| supported.clone()));
+            let kept: BTreeSet<_> = match values.get(name) {
+                Some(inherited) if !may_widen => inherited & supported,
+                _ => supported.clone(),
+            };
+            values.insert(name.clone(), kept);
         }
         values
     }
@@ -361,7 +378,7 @@ impl BuildSelector<'_> {
         for reference in &build.references {
             // OpenStack has both an ID for each region and a global name.
             let has_place = regions.is_none_or(|regions| {
-                regions.iter().any(|own| own.is_some() == reference.region.is_some())
+                regions.iter().any(|region| region.is_some() == reference.region.is_some())
             });
             if has_place && seen.insert((&reference.region, &reference.value)) {
                 let mut cells = values.clone();
@@ -385,13 +402,13 @@ pub(super) fn complete_row(
     resolver: &FlavorResolver,
 ) -> ArtifactRow {
     let stated = resolver.read_values(row);
-    let related = published.iter().map(|own| (resolver.read_values(own), own.get("region")));
+    let related = published.iter().map(|other| (resolver.read_values(other), other.get("region")));
     let related: Vec<_> = related
-        .filter(|(values, _)| stated.iter().all(|(name, own)| values.get(name) == Some(own)))
+        .filter(|(values, _)| stated.iter().all(|(name, wanted)| values.get(name) == Some(wanted)))
         .collect();
     let mut row = row.clone();
     if let Some((values, _)) = related.first()
-        && related.iter().all(|(own, region)| own == values && *region != row.get("region"))
+        && related.iter().all(|(others, region)| others == values && *region != row.get("region"))
     {
         let missing = values.iter().filter(|(name, _)| !stated.contains_key(*name));
         row.cells.extend(

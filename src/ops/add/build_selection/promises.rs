@@ -43,11 +43,11 @@ impl BuildSelector<'_> {
             let promised = self.list_promises(Some(index));
             let nearest = candidates
                 .iter()
-                .filter(|own| self.fits(own, index))
-                .map(|own| own.build.facts.list_lacking(promised))
+                .filter(|candidate| self.fits(candidate, index))
+                .map(|candidate| candidate.build.facts.list_lacking(promised))
                 .min_by_key(|lacking| lacking.len());
             if nearest.is_some_and(|lacking| !lacking.is_empty())
-                && assignments.iter().all(|own| own.flavor != Some(index))
+                && assignments.iter().all(|assignment| assignment.flavor != Some(index))
             {
                 let key = &self.resolver.copied[index].key;
                 let flavor = if key.is_empty() || assignments.is_empty() {

@@ -12,16 +12,19 @@ pub(crate) fn compare_landscapes(
     let mut mistakes = Vec::new();
     mistakes.resize_with(landscapes.len(), LandscapeMistakes::default);
     if landscapes.len() < 2 && order.is_empty()
-        || landscapes.iter().all(|one| one.list_profile_files(one.new, one.old).is_empty())
+        || landscapes
+            .iter()
+            .all(|landscape| landscape.list_profile_files(landscape.new, landscape.old).is_empty())
     {
         return mistakes;
     }
     let parsed: Vec<_> = landscapes
         .iter()
-        .map(|one| {
-            let parse =
-                |inputs, except| parse_files(one.sources, &one.list_profile_files(inputs, except));
-            (parse(one.old, one.new), parse(one.new, &[]))
+        .map(|landscape| {
+            let parse = |inputs, except| {
+                parse_files(landscape.sources, &landscape.list_profile_files(inputs, except))
+            };
+            (parse(landscape.old, landscape.new), parse(landscape.new, &[]))
         })
         .collect();
     let decoded: Vec<_> =
@@ -31,13 +34,13 @@ pub(crate) fn compare_landscapes(
         .zip(&decoded)
         .map(|(files, (old, new))| files.pair_revisions(old, new))
         .collect();
-    let loaded: Vec<_> = landscapes.iter().map(|one| one.name).collect();
-    for (index, (own, mistakes)) in profiles.iter().zip(&mut mistakes).enumerate() {
-        for profile in own.iter().filter(|profile| profile.is_edited) {
+    let loaded: Vec<_> = landscapes.iter().map(|landscape| landscape.name).collect();
+    for (index, (siblings, mistakes)) in profiles.iter().zip(&mut mistakes).enumerate() {
+        for profile in siblings.iter().filter(|profile| profile.is_edited) {
             let others = profiles.iter().enumerate();
             let others: Vec<_> = others
                 .filter(|(position, _)| *position != index)
-                .filter_map(|(_, candidates)| profile.find_counterpart(own, candidates))
+                .filter_map(|(_, candidates)| profile.find_counterpart(siblings, candidates))
                 .collect();
             mistakes.warnings.extend(images::compare_images(profile, &others));
             promotion::check_promotions(profile, &others, order, &loaded, mistakes);

@@ -53,7 +53,7 @@ struct OtherLandscape<'a> {
 
 /// An entry of another landscape that contradicts a new one.
 struct Mismatch<'a> {
-    own: MappedImage<'a>,
+    added: MappedImage<'a>,
     other: MappedImage<'a>,
     profile: LandscapeProfile<'a>,
 }
@@ -63,18 +63,18 @@ pub(super) fn compare_images<'a>(
     profile: &LandscapeProfile<'a>,
     others: &[LandscapeProfile<'a>],
 ) -> Vec<Reported> {
-    let own = ImageIndex::new(*profile);
-    if !own.images.iter().any(|image| image.is_new) {
+    let edited = ImageIndex::new(*profile);
+    if !edited.images.iter().any(|image| image.is_new) {
         return Vec::new();
     }
     let others = others.iter().map(|other| {
         let index = ImageIndex::new(*other);
-        OtherLandscape { shared_regions: own.find_shared_regions(&index), index }
+        OtherLandscape { shared_regions: edited.find_shared_regions(&index), index }
     });
     let others: Vec<_> = others.collect();
-    let added = own.images.iter().filter(|image| image.is_new);
+    let added = edited.images.iter().filter(|image| image.is_new);
     let mismatches = added.filter_map(|image| {
-        let mismatch = find_mismatch(*image, &own, &others)?;
+        let mismatch = find_mismatch(*image, &edited, &others)?;
         Some(((image.slot.image, image.slot.version), mismatch))
     });
     let warn = |(_, mismatches): (_, Vec<Mismatch<'_>>)| {
@@ -87,20 +87,20 @@ pub(super) fn compare_images<'a>(
 
 /// What a landscape has deployed outranks what the change adds. Otherwise, the majority is right.
 fn find_mismatch<'a>(
-    own: MappedImage<'a>,
+    added: MappedImage<'a>,
     index: &ImageIndex<'a>,
     others: &[OtherLandscape<'a>],
 ) -> Option<Mismatch<'a>> {
     let mut agreeing = 1;
     let mut mismatches = Vec::new();
     for other in others {
-        match other.index.find(&own) {
+        match other.index.find(&added) {
             Some(same) if !same.is_new => return None,
             Some(_) => agreeing += 1,
-            None => mismatches.extend(other.find_contradiction(own, index)),
+            None => mismatches.extend(other.find_contradiction(added, index)),
         }
     }
-    let deployed = mismatches.iter().position(|one| !one.other.is_new);
+    let deployed = mismatches.iter().position(|mismatch| !mismatch.other.is_new);
     let position = deployed.or_else(|| (mismatches.len() >= agreeing).then_some(0))?;
     Some(mismatches.swap_remove(position))
 }
@@ -149,27 +149,33 @@ impl<'a> ImageIndex<'a> {
 impl<'a> OtherLandscape<'a> {
     fn find_contradiction(
         &self,
-        own: MappedImage<'a>,
+        added: MappedImage<'a>,
         index: &ImageIndex<'a>,
     ) -> Option<Mismatch<'a>> {
-        let slot = own.slot;
+        let slot = added.slot;
         let theirs = &self.index;
         let contradicts = |other: &&MappedImage<'a>| {
             let architectures = other.slot.architecture.zip(slot.architecture);
             architectures.is_some_and(|(first, second)| first != second)
-                || own.usage.is_regional() && other.slot.region != slot.region
+                || added.usage.is_regional() && other.slot.region != slot.region
                 || other.slot.image == slot.image
                     && are_different_releases(other.slot.version, slot.version)
         };
         // `lint` compares the entries that this landscape has too.
         let is_foreign = |other: &&MappedImage<'a>| index.find(other).is_none();
-        let same_reference = theirs.by_reference.get(*own.usage.artifact);
-        let same_reference = same_reference.filter(|_| own.is_pinned).into_iter().flatten();
-        let same_slot = theirs.by_slot.get(&slot);
-        let same_slot = same_slot.filter(|_| self.shared_regions.contains(slot.region));
-        let mut candidates =
-            same_reference.filter(contradicts).chain(same_slot.into_iter().flatten());
-        Some(Mismatch { own, other: *candidates.find(is_foreign)?, profile: theirs.profile })
+        let same_reference =
+            if added.is_pinned { theirs.by_reference.get(*added.usage.artifact) } else { None };
+        let same_slot = if self.shared_regions.contains(slot.region) {
+            theirs.by_slot.get(&slot)
+        } else {
+            None
+        };
+        let mut candidates = same_reference
+            .into_iter()
+            .flatten()
+            .filter(contradicts)
+            .chain(same_slot.into_iter().flatten());
+        Some(Mismatch { added, other: *candidates.find(is_foreign)?, profile: theirs.profile })
     }
 }
 
@@ -205,13 +211,13 @@ fn list_images<'a>(manifest: ProfileManifest<'a>, rules: &ProviderRules) -> Vec<
 impl Mismatch<'_> {
     /// `count` is the number of mismatches in the version.
     fn report(&self, count: usize) -> FindingBuilder {
-        let own = self.own.slot;
+        let added = self.added.slot;
         let other = self.other.slot;
-        let artifact = self.own.usage.artifact;
+        let artifact = self.added.usage.artifact;
         let landscape = quoted(self.profile.landscape);
         let name = |slot: ImageSlot<'_>| quoted(&image_version(slot.image, slot.version));
-        let problem = match own.architecture.zip(other.architecture) {
-            _ if own == other => format!(
+        let problem = match added.architecture.zip(other.architecture) {
+            _ if added == other => format!(
                 "differs from {} in landscape {landscape}, although other provider images are the \
                  same in both. New nodes boot a different build than there",
                 quoted(*self.other.usage.artifact)
@@ -222,7 +228,7 @@ impl Mismatch<'_> {
                 quoted(here),
                 quoted(there)
             ),
-            _ if are_different_releases(own.version, other.version) => format!(
+            _ if are_different_releases(added.version, other.version) => format!(
                 "belongs to {} in landscape {landscape}. New nodes boot the wrong operating system \
                  version in one of the landscapes",
                 name(other)
@@ -230,17 +236,17 @@ impl Mismatch<'_> {
             _ => format!(
                 "is in region {} here, but in {} in landscape {landscape}. Creating a machine \
                  fails in the wrong region",
-                quoted(own.region),
+                quoted(added.region),
                 quoted(other.region)
             ),
         };
         let mut message =
-            format!("provider image {} of {} {problem}", quoted(*artifact), name(own));
+            format!("provider image {} of {} {problem}", quoted(*artifact), name(added));
         if count > 1 {
             let others = pluralize(count - 1, "other reference");
             message = format!("{message} (and {others} of this version)");
         }
-        let (image, version) = self.own.position;
+        let (image, version) = self.added.position;
         let path = FieldPath::from("spec.providerConfig.machineImages").index(image);
         let place = self.profile.new.place(self.other.usage.artifact.span);
         FindingBuilder::new(artifact.span, path.field("versions").index(version), message)

@@ -41,7 +41,7 @@ fn review_machine_types(
     find: impl Fn(ComparedObject<'_>, &CloudProfile<'_>, MergedProfiles<'_>) -> Option<Vec<Reported>>,
 ) -> Vec<Reported> {
     let review = |object: ComparedObject<'_>| {
-        let written = object.item.body.profile().filter(|own| !own.machine_types.is_empty())?;
+        let written = object.item.body.profile().filter(|spec| !spec.machine_types.is_empty())?;
         object.details.with_profiles(&object, |profiles| find(object, written, profiles))
     };
     comparison.objects().filter_map(review).flatten().collect()
@@ -89,7 +89,10 @@ pub(super) fn find_resized_machine_types(comparison: &Comparison<'_>) -> Vec<Rep
 
 pub(super) fn find_changed_boot_disks(comparison: &Comparison<'_>) -> Vec<Reported> {
     review_machine_types(comparison, |object, written, profiles| {
-        let old = profiles.transpose().filter(|_| object.state != ChangeState::Same)?.old;
+        if object.state == ChangeState::Same {
+            return None;
+        }
+        let old = profiles.transpose()?.old;
         let provider = old.artifacts.as_ref().map_or("", |artifacts| artifacts.provider.name);
         let previous: HashMap<_, _> =
             old.profile.machine_types.iter().map(|entry| (*entry.name, entry)).collect();
@@ -104,7 +107,10 @@ pub(super) fn find_changed_boot_disks(comparison: &Comparison<'_>) -> Vec<Report
 
 pub(super) fn find_unbootable_pairs(comparison: &Comparison<'_>, now: Time) -> Vec<Reported> {
     let review = |object: ComparedObject<'_>| {
-        let written = object.item.body.profile().filter(|_| object.state != ChangeState::Same)?;
+        if object.state == ChangeState::Same {
+            return None;
+        }
+        let written = object.item.body.profile()?;
         let losses = object.details.list_losses_of(&LossOwner::PairRule).into_iter();
         let reports = losses.filter_map(|lost| {
             let machine_types = lost.profile.list_machine_types(lost.machine_types.iter().copied());
@@ -175,7 +181,7 @@ fn find_unverified<'a>(
 ) -> Vec<Reported> {
     let hardware = item.hardware(profile);
     let written =
-        item.body.profile().into_iter().flat_map(|own| own.machine_types.iter().enumerate());
+        item.body.profile().into_iter().flat_map(|spec| spec.machine_types.iter().enumerate());
     written
         .filter(|(_, entry)| is_added(*entry.name))
         .filter_map(|(position, entry)| {
@@ -210,10 +216,12 @@ pub(super) fn point_at_changed_architectures(assessment: &mut Assessment<'_>) {
             continue;
         }
         let changed = comparison.objects().find_map(|object| {
-            let [old, new] = object.profiles.filter(|_| {
-                object.item.object.kind == ObjectKind::CloudProfile
-                    && finding.subject == *object.item.subject()
-            })?;
+            let [old, new] = object.profiles?;
+            if object.item.object.kind != ObjectKind::CloudProfile
+                || finding.subject != *object.item.subject()
+            {
+                return None;
+            }
             let provider = *new.profile.provider_type;
             let name = finding.value.as_deref()?;
             let family = find_family(provider, name)?;
@@ -259,12 +267,14 @@ pub(super) fn find_empty_regions(
         let Some([old, new]) = object.profiles else {
             continue;
         };
-        let Some(artifacts) = new.artifacts.as_ref().filter(|_| {
-            object.item.object.kind == ObjectKind::CloudProfile
-                && new.has_readable_provider_config()
-        }) else {
+        let Some(artifacts) = new.artifacts.as_ref() else {
             continue;
         };
+        if object.item.object.kind != ObjectKind::CloudProfile
+            || !new.has_readable_provider_config()
+        {
+            continue;
+        }
         let known: HashSet<_> = old.profile.regions.iter().map(|old| *old.name).collect();
         let regions = new.profile.regions.iter().enumerate();
         let mut added: Vec<_> =

@@ -158,15 +158,15 @@ impl<'a> Promotion<'a> {
 
     /// Whether a landscape has a later patch in place of the version, which it removed or retired.
     fn is_superseded_in(&self, manifest: ProfileManifest<'a>) -> bool {
-        let Some(own) = Version::parse(*self.entry.version) else {
+        let Some(version) = Version::parse(*self.entry.version) else {
             return false;
         };
         let is_successor = |entry: &&ExpirableVersion<'_>| {
             // The patches of images such as Garden Linux differ in the second number.
             Version::parse(*entry.version).is_some_and(|other| {
-                other > own
-                    && other.major == own.major
-                    && (other.minor == own.minor || !self.image.is_empty())
+                other > version
+                    && other.major == version.major
+                    && (other.minor == version.minor || !self.image.is_empty())
             }) && find_release(entry, self.profile.settings.now)
                 .is_some_and(|(start, _)| start <= self.time)
         };
@@ -203,7 +203,8 @@ impl<'a> Promotion<'a> {
                 continue;
             };
             let mut revisions = other.old.into_iter().chain([other.new]);
-            if revisions.any(|one| self.is_released_in(one) && !self.is_retired_in(one))
+            if revisions
+                .any(|revision| self.is_released_in(revision) && !self.is_retired_in(revision))
                 || self.is_superseded_in(other.new)
             {
                 return;
@@ -240,12 +241,12 @@ impl<'a> Promotion<'a> {
 
     /// Without a configured order, warns about a preview in a landscape that may be an earlier stage.
     fn find_preview(&self, others: &[LandscapeProfile<'a>]) -> Option<Reported> {
-        let own = guess_stage(self.profile.landscape);
+        let stage = guess_stage(self.profile.landscape);
         let mut bases = others.iter().filter_map(|other| other.old);
         let is_under_way = bases.any(|base| self.is_released_in(base));
         let may_be_earlier =
-            |other: &&LandscapeProfile<'a>| match (own, guess_stage(other.landscape)) {
-                (Some(own), Some(other)) => other < own,
+            |other: &&LandscapeProfile<'a>| match (stage, guess_stage(other.landscape)) {
+                (Some(stage), Some(other)) => other < stage,
                 (Some(0), None) => false,
                 (None, Some(other)) if other == USUAL_STAGES.len() - 1 => false,
                 _ => !is_under_way,

@@ -331,7 +331,9 @@ impl<'a> FixRound<'a> {
                 }
             }
         }
-        let after = after.filter(|_| alone.is_empty());
+        if !alone.is_empty() {
+            after = None;
+        }
         let mut fixed_files: Vec<FixedFile> = group_by_file(together)
             .into_iter()
             .filter_map(|(file, candidates)| self.build_fixed_file(file, &candidates))

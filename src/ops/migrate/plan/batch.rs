@@ -113,8 +113,8 @@ impl MigrationRun<'_> {
     }
 
     /// Returns all other original documents, which may use a merged version.
-    fn other_documents(&self, own: usize) -> Vec<FileRevision<'_>> {
-        let others = (0..self.documents.inputs.len()).filter(|unit| *unit != own);
+    fn other_documents(&self, excluded: usize) -> Vec<FileRevision<'_>> {
+        let others = (0..self.documents.inputs.len()).filter(|unit| *unit != excluded);
         let others = others.map(|unit| self.documents.source(unit));
         let context =
             self.documents.context.iter().map(|input| self.documents.sources.get(input.file));
@@ -154,7 +154,8 @@ impl MigrationRun<'_> {
     ) -> Vec<(usize, Result<Draft<'_>, MigrationFailure>)> {
         let mut sources = Sources::default();
         let current = batch.locations.iter().map(|(input, _)| self.revisions(*input).new);
-        let own: Vec<InputFile> = current.map(|revision| revision.add_to(&mut sources)).collect();
+        let batch_files: Vec<InputFile> =
+            current.map(|revision| revision.add_to(&mut sources)).collect();
         let (first, _) = batch.locations[0];
         let around: Vec<InputFile> = origins
             .into_iter()
@@ -162,14 +163,14 @@ impl MigrationRun<'_> {
             .filter_map(|(_, origin)| self.parent_revisions(first, (*origin)?))
             .map(|parent| parent.new.add_to(&mut sources))
             .collect();
-        let files = [&own, &around].map(|inputs| parse_files(&sources, inputs));
+        let files = [&batch_files, &around].map(|inputs| parse_files(&sources, inputs));
         let manifests = Manifests::new(&files[0], &files[1]);
         let snapshot = manifests.snapshot(&sources, &self.settings.provider_rules);
         let objects = index_objects(snapshot.input);
         let kind = origins.map_or(ObjectKind::CloudProfile, |_| ObjectKind::NamespacedCloudProfile);
         let mut drafts = Vec::new();
-        for (&(input, start), own) in batch.locations.iter().zip(&own) {
-            let items = objects.get(&own.file).map_or(&[][..], Vec::as_slice);
+        for (&(input, start), file) in batch.locations.iter().zip(&batch_files) {
+            let items = objects.get(&file.file).map_or(&[][..], Vec::as_slice);
             let mut positions = (start..items.len()).filter(|index| {
                 items[*index].object.kind == kind && self.options.selects(items[*index])
             });
@@ -217,12 +218,15 @@ impl MigrationRun<'_> {
             let text = migration.migrated.text.as_deref();
             let fits_file =
                 text.is_none_or(|text| self.units.strip_frame(migration.input, text).is_some());
-            let Some(verified) = proofs.next().flatten().filter(|_| fits_file) else {
-                return Err(MigrationFailure::from(format!(
-                    "cannot verify the migration of {}, because the result cannot be \
-                     compared with the original",
-                    migration.title
-                )));
+            let verified = match proofs.next().flatten() {
+                Some(verified) if fits_file => verified,
+                _ => {
+                    return Err(MigrationFailure::from(format!(
+                        "cannot verify the migration of {}, because the result cannot be \
+                         compared with the original",
+                        migration.title
+                    )));
+                }
             };
             migration.proof = Some(verified.proof);
             Ok((migration, verified.pairs))
@@ -266,11 +270,11 @@ impl MigrationRun<'_> {
     /// Returns the parent's document before and after migration, unless it also contains the child.
     fn parent_revisions(
         &self,
-        own: usize,
+        child_input: usize,
         origin: OriginalParent,
     ) -> Option<Revisions<FileRevision<'_>>> {
         match origin.input {
-            Some(input) => (input != own).then(|| self.revisions(input)),
+            Some(input) => (input != child_input).then(|| self.revisions(input)),
             None => Some(Revisions::both(FileRevision::original(
                 self.documents.sources.get(origin.file),
             ))),
@@ -287,7 +291,8 @@ impl MigrationRun<'_> {
     ) -> Result<Draft<'_>, MigrationFailure> {
         let origin = migrated_parent.map(|parent| parent.origin);
         let around = origin.and_then(|origin| self.parent_revisions(input, origin));
-        let Revisions { old: own, new: FileRevision { text: current, .. } } = self.revisions(input);
+        let Revisions { old: original, new: FileRevision { text: current, .. } } =
+            self.revisions(input);
         let inherited = migrated_parent.map(|parent| self.find_inherited_capabilities(parent));
         let chosen = self.selected.get(&build_profile_key(input, item));
         if let Some(chosen) = chosen {
@@ -300,7 +305,7 @@ impl MigrationRun<'_> {
             None if !merges.is_empty() => self.other_documents(input),
             _ => Vec::new(),
         };
-        let inputs = VerificationInputs { original: own, around, position, merges, users };
+        let inputs = VerificationInputs { original, around, position, merges, users };
         let no_requirements = ChildRequirements::default();
         let role = match migrated_parent {
             Some(parent) => MigrationRole::Child(parent),
@@ -323,7 +328,7 @@ impl MigrationRun<'_> {
             {
                 return Ok(result);
             }
-            let edited = EditedProfile { original: own, position, current };
+            let edited = EditedProfile { original, position, current };
             let parent = migrated_parent.map(|migrated| &migrated.parent.profile);
             let sources =
                 LabelSources { assignments: self.options.images, selected, parent, rules };
@@ -340,7 +345,7 @@ impl MigrationRun<'_> {
         let mut migrated = migrate(&steps)?;
         self.require_valid_profile(batch, input, item, origin)?;
         let mut stage = None;
-        let mut stored = own.text.to_owned();
+        let mut stored = original.text.to_owned();
         if let Some(last) = self.options.request.stage {
             let is_accepted = |stored: &str, after: &str| {
                 let proofs = self.verify(&[inputs.request(stored, after)]);
@@ -392,9 +397,9 @@ impl MigrationRun<'_> {
             _ => Vec::new(),
         };
         let outcome = batch.findings.get_or_init(|| {
-            let own: Vec<_> =
+            let batch_files: Vec<_> =
                 batch.locations.iter().map(|(unit, _)| self.documents.inputs[*unit]).collect();
-            lint_with_context(self.documents.sources, &own, &around, &[], self.settings)
+            lint_with_context(self.documents.sources, &batch_files, &around, &[], self.settings)
         });
         let errors =
             outcome.errors_in_document(self.documents.inputs[input].file, item.document.index);

@@ -161,7 +161,10 @@ fn group_children(
     let keyed = children.iter().map(|&(unit, item, origin)| {
         let occurrence = occurrences.entry(item.key()).or_default();
         *occurrence += 1;
-        let parent = origin.filter(|_| count_objects(unit, item.file) == 1);
+        let parent = match origin {
+            Some(origin) if count_objects(unit, item.file) == 1 => Some(origin),
+            _ => None,
+        };
         (parent.map(|parent| (parent.file, parent.input, *occurrence)).ok_or(unit), unit)
     });
     let groups = messages::group_by_key(keyed).into_iter().map(|(_, mut units)| {
@@ -311,7 +314,9 @@ impl MigrationRun<'_> {
             .iter()
             .filter(|item| item.body.profile().is_some())
             .partition(|item| self.options.selects(item));
-        if let Some(name) = self.options.profile.filter(|_| selected.is_empty()) {
+        if let Some(name) = self.options.profile
+            && selected.is_empty()
+        {
             let hint = format_suggestion(name, others.iter().map(|item| *item.object.meta.name));
             return Err(
                 format!("the input has no profile named {}{hint}", messages::quoted(name)).into()
@@ -322,8 +327,8 @@ impl MigrationRun<'_> {
         let mut known = ParentIndex::new();
         let mut children = Vec::new();
         for item in primary.all().into_iter().chain(&around.items) {
-            let own = self.units.find(item);
-            let position = positions.entry((item.file, own)).or_default();
+            let item_unit = self.units.find(item);
+            let position = positions.entry((item.file, item_unit)).or_default();
             let index = *position;
             *position += 1;
             let Some(child) = as_namespaced(item) else {
@@ -331,7 +336,7 @@ impl MigrationRun<'_> {
             };
             let is_migrated = |object: &DecodedObject<'_>| self.units.find(object).is_some();
             if let Some(tie) = snapshot.ties().for_user(item)
-                && (own.is_some() || tie.profiles.iter().copied().any(is_migrated))
+                && (item_unit.is_some() || tie.profiles.iter().copied().any(is_migrated))
             {
                 return Err(messages::describe_ambiguous_profile(tie, sources).into());
             }
@@ -351,7 +356,7 @@ impl MigrationRun<'_> {
                     is_legacy: found.parent.vocabulary.is_empty(),
                 }
             });
-            match (own, origin) {
+            match (item_unit, origin) {
                 (Some(unit), origin) => {
                     known.insert((unit, index), origin);
                     children.push((unit, item, origin));

@@ -143,9 +143,9 @@ fn revise_parent_advice<'a>(
         return;
     }
     let files = snapshot.input.files().iter().chain(snapshot.context.files()).copied();
-    let (own, others): (Vec<_>, Vec<_>) = files.partition(|file| file.file == item.file);
+    let (profile_files, others): (Vec<_>, Vec<_>) = files.partition(|file| file.file == item.file);
     let settings = Settings { operation: Operation::Update, silences: false, ..settings.clone() };
-    let outcome = LintRequest::new(snapshot.sources, &own, &others, &settings).run();
+    let outcome = LintRequest::new(snapshot.sources, &profile_files, &others, &settings).run();
     *advice = collect_advice(&outcome, item);
 }
 
@@ -189,11 +189,11 @@ impl MigratedProfile<'_> {
         let meanings = self.hardware.index_images(self.root, self.own).meanings;
         for definition in self.root.machine_capabilities.iter() {
             let name = *definition.name;
-            let meaning = meanings.iter().find(|meaning| meaning.capability == name);
             // The migration and the API server derive the values of these.
-            let Some(meaning) =
-                meaning.filter(|_| !is_built_in(name) && !name.starts_with(RESERVED_PREFIX))
-            else {
+            if is_built_in(name) || name.starts_with(RESERVED_PREFIX) {
+                continue;
+            }
+            let Some(meaning) = meanings.iter().find(|meaning| meaning.capability == name) else {
                 continue;
             };
             let machine_types = self.own.machine_types.iter();
@@ -274,9 +274,9 @@ impl MigratedProfile<'_> {
             if let Some(assignment) = find_image_assignment(self.images, name, flavor.build) {
                 let declared = declared_values(flavor.capabilities, name);
                 let has_values = declared.len() == assignment.values.len()
-                    && declared
-                        .iter()
-                        .all(|own| assignment.values.iter().any(|value| value == own.value));
+                    && declared.iter().all(|declared| {
+                        assignment.values.iter().any(|value| value == declared.value)
+                    });
                 let version = image_version(flavor.build.image, flavor.build.version);
                 if assignment.is_exact() {
                     exact.push(version.clone());
@@ -342,14 +342,14 @@ fn list_unlabeled_patterns(profile: &CloudProfile<'_>, meaning: &CapabilityMeani
         group_by_key(list_flavors(profile).map(|flavor| (flavor.build.image, flavor)))
     {
         let (mut labeled, unlabeled): (Vec<_>, Vec<_>) = flavors.iter().partition(is_labeled);
-        labeled.retain(|own| {
-            !skips_arm || own.build.architecture.is_none_or(|name| name == DEFAULT_ARCHITECTURE)
+        labeled.retain(|flavor| {
+            !skips_arm || flavor.build.architecture.is_none_or(|name| name == DEFAULT_ARCHITECTURE)
         });
         let has_several_versions =
-            unlabeled.iter().any(|own| own.build.version != unlabeled[0].build.version);
+            unlabeled.iter().any(|flavor| flavor.build.version != unlabeled[0].build.version);
         for flavor in unlabeled {
             let ImageBuild { version, architecture, .. } = flavor.build;
-            let is_partly_labeled = labeled.iter().any(|own| own.build.version == version);
+            let is_partly_labeled = labeled.iter().any(|flavor| flavor.build.version == version);
             patterns.push(match architecture {
                 Some(architecture) if is_partly_labeled => {
                     format!("{image}:{version}:{architecture}")

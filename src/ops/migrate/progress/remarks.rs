@@ -94,9 +94,9 @@ pub(super) fn list_remarks<'a>(
     // Every Arm image and every Arm machine type has the same value of these.
     for row in BOOT_PROPERTIES.iter().filter(|row| is_root && row.of_arm.is_some()) {
         let name = row.feature.name;
-        let is_suggested = profile.suggestions.iter().any(|own| {
-            BootProperty::for_values(&own.axis.values)
-                .is_some_and(|own| own.property == row.property)
+        let is_suggested = profile.suggestions.iter().any(|suggestion| {
+            BootProperty::for_values(&suggestion.axis.values)
+                .is_some_and(|boot_property| boot_property.property == row.property)
         });
         if images.find_meaning(&row.property).is_none()
             && !is_suggested
@@ -129,7 +129,7 @@ fn describe_skipped_types(profile: &MigratedProfile<'_>, name: &str) -> Option<R
             let has_values = declared.len() == assignment.values.len()
                 && declared
                     .iter()
-                    .all(|own| assignment.values.iter().any(|value| value == own.value));
+                    .all(|declared| assignment.values.iter().any(|value| value == declared.value));
             !declared.is_empty() && !has_values
         })
     };

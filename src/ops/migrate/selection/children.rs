@@ -32,14 +32,20 @@ pub(super) fn select_child_suggestions(
         let definitions = parent.profile.machine_capabilities.iter();
         let mut known: Vec<_> = definitions.map(CapabilitySpec::from_definition).collect();
         known.extend_from_slice(request.axes);
-        known.extend(inherited.iter().flat_map(|own| &own.suggestions).map(|own| own.axis.clone()));
+        known.extend(
+            inherited
+                .iter()
+                .flat_map(|selected| &selected.suggestions)
+                .map(|suggestion| suggestion.axis.clone()),
+        );
         let suggestions = suggest_own_entries(request, item, parent, &known);
         if suggestions.is_empty() {
             continue;
         }
         if let Some(inherited) = inherited {
             let missing = suggestions.iter().filter(|suggestion| {
-                suggestion.is_taken && known.iter().all(|own| own.name != suggestion.axis.name)
+                suggestion.is_taken
+                    && known.iter().all(|capability| capability.name != suggestion.axis.name)
             });
             let missing = missing.map(|suggestion| CapabilitySuggestion {
                 is_taken: true,
@@ -68,7 +74,10 @@ fn suggest_own_entries(
     let is_by_flavor =
         parent.provided.as_ref().is_some_and(|extension| extension.provider.lookup.is_by_flavor());
     let is_readable = item.document.readable() && item.shape.is_empty();
-    let Some(child) = as_namespaced(item).filter(|_| is_by_flavor && is_readable) else {
+    if !is_by_flavor || !is_readable {
+        return Vec::new();
+    }
+    let Some(child) = as_namespaced(item) else {
         return Vec::new();
     };
     let mut suggestions = suggest_for_child(
@@ -86,7 +95,8 @@ fn suggest_own_entries(
     );
     // The parent merges the versions that the child only overrides.
     let is_inherited = |merge: &VersionMerge| {
-        let images = parent.profile.machine_images.iter().filter(|own| *own.name == merge.image);
+        let images =
+            parent.profile.machine_images.iter().filter(|image| *image.name == merge.image);
         images.flat_map(|image| image.versions.iter()).any(|entry| {
             *entry.version() == merge.version || merge.contains(&merge.image, *entry.version())
         })

@@ -91,9 +91,12 @@ pub(super) fn select_capabilities(
         let ObjectSpec::CloudProfile(profile_spec) = &item.body else {
             continue;
         };
-        let Some(unit) = units.find(item).filter(|_| options.selects(item)) else {
+        let Some(unit) = units.find(item) else {
             continue;
         };
+        if !options.selects(item) {
+            continue;
+        }
         let key = build_profile_key(unit, item);
         let mut selected = SelectedCapabilities::from_request(request);
         let rules = &settings.provider_rules;
@@ -131,7 +134,8 @@ pub(super) fn select_capabilities(
     let known = list_known_capabilities(request, &by_profile, [primary, context]);
     if let SuggestionSelection::Named(names) = request.suggested {
         let suggestions = by_profile.values().flat_map(|selected| &selected.suggestions);
-        let available: BTreeSet<String> = suggestions.map(|own| own.axis.name.clone()).collect();
+        let available: BTreeSet<String> =
+            suggestions.map(|suggestion| suggestion.axis.name.clone()).collect();
         let profiles = snapshot.objects().iter().filter_map(|item| item.body.profile());
         let definitions = profiles.flat_map(|profile| profile.machine_capabilities.iter());
         let defined: BTreeSet<&str> = definitions.map(|definition| *definition.name).collect();
@@ -180,7 +184,9 @@ fn validate_options(
 ) -> Result<(), MigrationFailure> {
     let mut machine_types = BTreeSet::new();
     for item in primary.all() {
-        if let Some(profile) = item.body.profile().filter(|_| options.selects(item)) {
+        if let Some(profile) = item.body.profile()
+            && options.selects(item)
+        {
             machine_types.extend(profile.machine_types.iter().map(|machine| *machine.name));
         }
     }

@@ -131,7 +131,10 @@ impl CapabilityKeywords {
     /// Returns the value of a name without a keyword: the default, or else the only value left.
     pub(crate) fn remaining_value(&self, is_used: impl Fn(&String) -> bool) -> Option<String> {
         let mut unused = self.capability.values.iter().filter(|value| !is_used(value));
-        let only = unused.next().filter(|_| unused.next().is_none());
+        let only = match unused.next() {
+            Some(value) if unused.next().is_none() => Some(value),
+            _ => None,
+        };
         // Publishers mark either build, so `2.1.0` is generation 2 if there is a `2.1.0-gen1`.
         let row = BootProperty::for_values(&self.capability.values);
         if only.is_some() && row.is_some_and(|row| row.property != Property::Architecture) {
@@ -158,7 +161,9 @@ impl CapabilityKeywords {
             .filter(is_unlabeled)
             .map(|machine| *machine.name)
             .collect();
-        if own.is_empty() || parent.machine_capabilities.iter().all(|own| *own.name != capability) {
+        if own.is_empty()
+            || parent.machine_capabilities.iter().all(|definition| *definition.name != capability)
+        {
             return Vec::new();
         }
         let mut suggestion = CapabilitySuggestion::new(self.capability.clone());
@@ -193,7 +198,9 @@ impl CapabilityKeywords {
         let mut groups: BTreeMap<String, Vec<String>> = BTreeMap::new();
         let mut others = Vec::new();
         let mut seen = HashSet::new();
-        for machine_type in context.list_machine_types().filter(|own| seen.insert(*own.name)) {
+        for machine_type in
+            context.list_machine_types().filter(|machine_type| seen.insert(*machine_type.name))
+        {
             let name = (*machine_type.name).to_owned();
             let values: BTreeSet<&str> = traits::words(&name)
                 .filter(|word| self.machine_type_keywords.contains(word))
@@ -220,7 +227,10 @@ impl CapabilityKeywords {
         // Where operators choose the names, the lack of a word is no evidence.
         others.retain(|name| MachineName::parse(context.provider, name).has_scheme());
         let remaining = self.remaining_value(|value| groups.contains_key(value));
-        if let Some(value) = remaining.filter(|_| self.is_exclusive && !others.is_empty()) {
+        if let Some(value) = remaining
+            && self.is_exclusive
+            && !others.is_empty()
+        {
             groups.entry(value).or_default().extend(others);
         }
         suggestion.machine_types = groups.into_iter().collect();

@@ -206,7 +206,7 @@ fn suggest_boot_properties(
             );
         let mut machine_types = context.list_machine_types();
         if !hardware.mappings.iter().any(is_present)
-            && !taken.any(|own| own.eq_ignore_ascii_case(name))
+            && !taken.any(|taken_name| taken_name.eq_ignore_ascii_case(name))
             && machine_types.any(|machine| hardware.look_up(*machine.name).is_restricted(row))
         {
             let values = row.feature.list_values().into_iter().map(str::to_owned).collect();

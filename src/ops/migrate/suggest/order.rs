@@ -17,13 +17,14 @@ pub(super) fn keep_selected_images(
     for suggestion in suggestions {
         let name = &suggestion.axis.name;
         let is_given = is_built_in(name)
-            || context.capabilities.iter().any(|own| own.name == *name)
-            || context.spec.machine_capabilities.iter().any(|own| *own.name == name);
+            || context.capabilities.iter().any(|capability| capability.name == *name)
+            || context.spec.machine_capabilities.iter().any(|definition| *definition.name == name);
         if is_given {
             continue;
         }
         let unsuffixed = suggestion.united.iter().find_map(find_unsuffixed_value).or_else(|| {
-            let keywords = capabilities.iter().find(|own| own.capability.name == *name)?;
+            let keywords =
+                capabilities.iter().find(|keywords| keywords.capability.name == *name)?;
             context
                 .relatives
                 .iter()
@@ -48,7 +49,10 @@ fn may_support_several(context: &SuggestionContext<'_>, suggestion: &CapabilityS
         return true;
     };
     let hardware = context.item.hardware(context.spec);
-    context.assignments.iter().any(|own| own.axis == suggestion.axis.name && own.values.len() > 1)
+    context
+        .assignments
+        .iter()
+        .any(|assignment| assignment.axis == suggestion.axis.name && assignment.values.len() > 1)
         || context
             .list_machine_types()
             .any(|machine| !hardware.look_up(*machine.name).is_restricted(row))

@@ -129,7 +129,8 @@ impl ImageVersions<'_> {
                 find_or_add(suggestions, &capability).hurdles.push(problem);
             }
             // A version is merged one keyword at a time.
-            if let Some((owner, _)) = matched.first().filter(|_| matched.len() > 1)
+            if let Some((owner, _)) = matched.first()
+                && matched.len() > 1
                 && self.position(&bare).is_some()
                 && !has_neighbour
             {
@@ -227,12 +228,19 @@ impl ImageVersions<'_> {
             }
             for flavor in entry.flavors.iter() {
                 let architectures = declared_values(&flavor.capabilities, ARCHITECTURE);
-                if architectures.iter().all(|own| own.value == DEFAULT_ARCHITECTURE) {
+                if architectures
+                    .iter()
+                    .all(|architecture| architecture.value == DEFAULT_ARCHITECTURE)
+                {
                     references.extend(&flavor.references);
                 }
             }
         }
-        references.into_iter().map(|own| *own.value).filter(|own| !own.is_empty()).collect()
+        references
+            .into_iter()
+            .map(|reference| *reference.value)
+            .filter(|value| !value.is_empty())
+            .collect()
     }
 
     /// Finds a field whose values prevent merging two versions.
