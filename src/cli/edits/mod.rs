@@ -446,9 +446,9 @@ fn print_warnings(plans: &[LandscapeEdits<'_>], others: &[String], io: &mut Io<'
     plans.iter().for_each(|(_, edits)| drop(io.stderr.write_all(edits.epilogue.as_bytes())));
     let are_equal = plans.iter().all(|(_, edits)| edits.warnings == plans[0].1.warnings);
     for (loaded, edits) in plans.iter().take(if are_equal { 1 } else { plans.len() }) {
-        let prefix = match loaded.landscape().filter(|_| !are_equal) {
-            Some(name) => format!("landscape `{name}`: "),
-            None => String::new(),
+        let prefix = match loaded.landscape() {
+            Some(name) if !are_equal => format!("landscape `{name}`: "),
+            _ => String::new(),
         };
         for warning in &edits.warnings {
             match warning {

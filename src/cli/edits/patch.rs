@@ -64,9 +64,9 @@ fn print_file(file: PatchedFile<'_>, name: &str, color: bool, io: &mut Io<'_>) -
     let end = if name.contains(' ') { "\t" } else { "" };
     let name = format!("{}{end}", escape_line(name));
     let text = format!("--- {name}\n+++ {name}\n{}", diff.hunks);
-    for (n, line) in text.split_inclusive('\n').enumerate() {
+    for (index, line) in text.split_inclusive('\n').enumerate() {
         let style = match line.as_bytes().first() {
-            _ if n < 2 => Style::new().bold(),
+            _ if index < 2 => Style::new().bold(),
             Some(b'+') => Style::new().green(),
             Some(b'-') => Style::new().red(),
             Some(b'@') => Style::new().cyan(),

@@ -23,9 +23,9 @@ impl EditCommand {
             let exit = plan(loaded, &mut edits, io)?;
             self.print_reports(&mut edits, io)?;
             outcome.add_plan(&edits);
-            let own = (loaded, edits);
-            print_warnings(std::slice::from_ref(&own), &[], io);
-            planned.push(own.1);
+            let landscape_edits = (loaded, edits);
+            print_warnings(std::slice::from_ref(&landscape_edits), &[], io);
+            planned.push(landscape_edits.1);
             Ok(exit)
         })?;
         if planned.len() < landscapes.len() {

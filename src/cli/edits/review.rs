@@ -49,7 +49,9 @@ impl EditCommand {
             }
         }
         let mut hints = std::mem::take(&mut edits.hints);
-        if let Some(obstacle) = obstacle.filter(|_| !self.force) {
+        if let Some(obstacle) = obstacle
+            && !self.force
+        {
             edits.is_blocked = true;
             review.accept_entries.clear();
             hints.push(describe_obstacle(obstacle).to_owned());
@@ -63,7 +65,9 @@ impl EditCommand {
                 self.present_report(report.render(Some(review), &hints), &entries, loaded, io);
         } else if self.is_preview() && self.format != ReportFormat::Data {
             let text = self.render_review(&review, &hints, io);
-            if let Some(last) = edits.reports.last_mut().filter(|_| !text.is_empty()) {
+            if let Some(last) = edits.reports.last_mut()
+                && !text.is_empty()
+            {
                 *last = format!("{}\n\n{text}", last.trim_end());
             }
         } else if review.is_notable() || review.has_warnings() || obstacle.is_some() || is_staged {

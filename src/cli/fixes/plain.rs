@@ -60,8 +60,8 @@ fn bisect(
 ) {
     let texts = files.iter().map(|file| (*file, fixed.get(*file).text().to_owned())).collect();
     let allow = |name: Option<&str>| {
-        let own = files.iter().filter(|file| verifier.find_owner(**file) == name);
-        let exempt = own.map(|file| fixed.get(*file).path()).collect();
+        let owned_files = files.iter().filter(|file| verifier.find_owner(**file) == name);
+        let exempt = owned_files.map(|file| fixed.get(*file).path()).collect();
         Some(AllowedChanges { intended: None, exempt })
     };
     let Err(effect) = verifier.check_users(&texts, files, &allow) else {

@@ -135,7 +135,7 @@ impl<'a, 'io> EditVerifier<'a, 'io> {
                 return Err(SideEffect::Field {
                     manifest: name_manifest(source),
                     field,
-                    landscape: name.filter(|_| name != self.selected).map(str::to_owned),
+                    landscape: if name == self.selected { None } else { name.map(str::to_owned) },
                 });
             }
         }

@@ -63,7 +63,7 @@ pub(super) fn read_artifacts(
         };
     };
     let is_manifest = |path: PathBuf| {
-        path.is_file() && read_table("", &path, limit).is_ok_and(|own| own.has_manifests())
+        path.is_file() && read_table("", &path, limit).is_ok_and(|table| table.has_manifests())
     };
     if table.has_manifests()
         && let Some(path) = paths.iter().find(|path| is_manifest(io.cwd.join(path)))
@@ -79,9 +79,9 @@ pub(super) fn read_artifacts(
 
 fn has_list_extension(path: &Path) -> bool {
     inputs::has_manifest_extension(path)
-        || path
-            .extension()
-            .is_some_and(|own| own.eq_ignore_ascii_case("csv") || own.eq_ignore_ascii_case("tsv"))
+        || path.extension().is_some_and(|extension| {
+            extension.eq_ignore_ascii_case("csv") || extension.eq_ignore_ascii_case("tsv")
+        })
 }
 
 fn read_table(name: &str, path: &Path, limit: u64) -> CliResult<ArtifactTable> {

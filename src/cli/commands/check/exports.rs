@@ -166,7 +166,8 @@ impl<'a> ExportComparison<'a> {
             return Vec::new();
         };
         let mut files = tree.files_in(&path);
-        if let Some(end) = path.find(['*', '?', '[']).filter(|_| files.is_empty())
+        if files.is_empty()
+            && let Some(end) = path.find(['*', '?', '['])
             && let Ok(pattern) = Pattern::new(&path)
         {
             let options = MatchOptions { require_literal_separator: true, ..MatchOptions::new() };

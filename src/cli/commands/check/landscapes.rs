@@ -74,7 +74,8 @@ impl LandscapeCheck<'_> {
                 sources: &loaded.sources,
             })
             .collect();
-        let duplicates: Vec<_> = all.iter().map(|own| Duplicates::find(*own, &all)).collect();
+        let duplicates: Vec<_> =
+            all.iter().map(|landscape| Duplicates::find(*landscape, &all)).collect();
         let mistakes = find_mistakes(&landscapes, policy);
         let mut neighbor_paths = HashSet::new();
         let client = loader.create_dry_run_client(io);
@@ -160,7 +161,9 @@ fn add_catalog_report(loaded: LoadedInputs<'_>, report: &mut CheckReport) -> Cli
     for problem in catalogs.catalog_problems {
         report.add_catalog_problem(problem, &mut sources);
     }
-    if let Some(config) = loaded.reader.config().filter(|_| !catalogs.setting_problems.is_empty()) {
+    if let Some(config) = loaded.reader.config()
+        && !catalogs.setting_problems.is_empty()
+    {
         let file = sources.add(Source::new(config.name(), config.text()));
         for problem in &catalogs.setting_problems {
             report.add_ineffective_setting(problem, file, &sources);

@@ -40,11 +40,10 @@ pub(super) fn complete_last_word(
     let index = words.len() - 1;
     // kubectl wants only the value of `--flag=value`.
     let last = words[index].to_string_lossy().into_owned();
-    let prefix = last
-        .find('=')
-        .filter(|_| last.starts_with('-'))
-        .map_or("", |index| &last[..=index])
-        .to_owned();
+    let prefix = match last.find('=') {
+        Some(index) if last.starts_with('-') => last[..=index].to_owned(),
+        _ => String::new(),
+    };
     let candidates = engine::complete(command, words, index, Some(&io.cwd))?;
     let mut reply = String::new();
     let mut incomplete = !candidates.is_empty();

@@ -112,7 +112,10 @@ fn print_assessment(
             let objects = &assessment.comparison.diff.objects;
             let calendars = objects.iter().filter_map(|object| {
                 // Inherited changes are already in the parent's calendar.
-                let [old, new] = object.profiles.filter(|_| object.state != ChangeState::Same)?;
+                if object.state == ChangeState::Same {
+                    return None;
+                }
+                let [old, new] = object.profiles?;
                 maintain::compare_calendars(calendar(old), calendar(new))
             });
             pages::render_diff_page(

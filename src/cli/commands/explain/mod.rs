@@ -151,7 +151,7 @@ fn parse_inline(text: &str) -> Vec<StyledText> {
             "**" => TextStyle::BOLD,
             _ => TextStyle::new(Color::Cyan),
         };
-        let end = inside.find(mark).filter(|_| mark != "*");
+        let end = if mark == "*" { None } else { inside.find(mark) };
         let (shown, style, next) = match end {
             Some(end) if sign == "`" && mark.len() > 1 => (inside[..end].trim(), style, end),
             Some(end) => (&inside[..end], style, end),

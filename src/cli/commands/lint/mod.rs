@@ -287,8 +287,10 @@ fn reject_overwriting_inputs(
         .chain(&config_path)
         .chain(loaded.reader.exports().paths())
         .collect();
-    let baseline_output =
-        baseline.iter().filter(|_| args.write_baseline).map(|file| (file, "--baseline", None));
+    let baseline_output = match &baseline {
+        Some(file) if args.write_baseline => Some((file, "--baseline", None)),
+        _ => None,
+    };
     let flag = |file: &PathBuf| {
         if args.output.as_ref() == Some(file) { "--output" } else { "--format" }
     };
@@ -327,9 +329,9 @@ fn is_loaded_manifest(file: &Path, sources: &Sources, cwd: &Path) -> bool {
 }
 
 /// Whether both paths refer to the same existing file.
-fn is_same_file(cwd: &Path, a: &Path, b: &Path) -> bool {
+fn is_same_file(cwd: &Path, first: &Path, second: &Path) -> bool {
     let canonical = |path: &Path| cwd.join(path).canonicalize().ok();
-    canonical(a).is_some_and(|a| Some(a) == canonical(b))
+    canonical(first).is_some_and(|path| Some(path) == canonical(second))
 }
 
 /// Writes the findings in each format. Returns `false` if a file could not be written.

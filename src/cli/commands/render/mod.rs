@@ -244,8 +244,10 @@ fn print_diagnostics(
     io: &mut Io<'_>,
 ) {
     let name = report::name(object.objects.item, &loaded.sources);
-    for note in object.notes.iter().filter(|_| !args.display.quiet) {
-        io.complain(&format!("{name}: {note}"));
+    if !args.display.quiet {
+        for note in &object.notes {
+            io.complain(&format!("{name}: {note}"));
+        }
     }
     for item in object.objects.iter() {
         input_errors::print_decoding_error(item, &loaded.sources, io);

@@ -93,12 +93,14 @@ fn report_results(
         resolved.shoots.iter().filter(|shoot| !args.write || shoot.unread.is_none()).collect();
     let mut is_complete = unknown.is_empty();
     let mut manifests = Vec::new();
-    for shoot in selected.iter().filter(|_| args.write) {
-        match shoot.written() {
-            Ok(text) => manifests.push(text),
-            Err(reason) => {
-                io.complain(&format!("{}: Shoot `{}` {reason}", shoot.place.file, shoot.name));
-                is_complete = false;
+    if args.write {
+        for shoot in &selected {
+            match shoot.written() {
+                Ok(text) => manifests.push(text),
+                Err(reason) => {
+                    io.complain(&format!("{}: Shoot `{}` {reason}", shoot.place.file, shoot.name));
+                    is_complete = false;
+                }
             }
         }
     }

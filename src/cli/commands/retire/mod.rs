@@ -253,13 +253,14 @@ fn expand_prefix<'r>(request: RetireRequest<'r>, target: &'r EditTarget) -> Vec<
         target.matching_entries(request.entry)
     };
     let to_request = |name: &'r str| {
-        let current = target.expiration_dates.get(name);
+        let notice = match target.expiration_dates.get(name) {
+            Some(current) if name != request.entry.name => request.notice.min(*current),
+            _ => request.notice,
+        };
         RetireRequest {
             entry: EntryKey { name, ..request.entry },
             profile: Some(&target.name),
-            notice: current
-                .filter(|_| name != request.entry.name)
-                .map_or(request.notice, |current| request.notice.min(*current)),
+            notice,
             ..request
         }
     };

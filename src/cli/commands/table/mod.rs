@@ -146,7 +146,7 @@ fn tabulate_landscape<'a>(
         let subject = TableSubject { file, document: item.document.index, name: profile.name() };
         let errors = &validated.errors_of(item);
         let written = profile.written(snapshot.parents(), sources);
-        let parent = parents.find(profile).filter(|_| errors.is_empty());
+        let parent = if errors.is_empty() { parents.find(profile) } else { None };
         let project = parent
             .and_then(|parent| filters.summarize_project(parent, profile, &args.region, options));
         if let Some(project) = project {
