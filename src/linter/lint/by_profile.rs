@@ -22,20 +22,9 @@ pub(super) fn lint_by_profile<'a, R: Send>(
     progress: Option<&dyn Fn(usize, usize)>,
 ) -> Vec<R> {
     let _step = Step::start("validating");
-    // The profile of a Shoot, and that of the stored Shoot if it differs.
-    let find_positions = |item: &DecodedObject<'a>| {
-        let find =
-            |item: &DecodedObject<'a>| unmerged.position_of(item).filter(|_| item.is_shoot());
-        let current = find(item);
-        [current, pairs.of(item).and_then(find).filter(|previous| Some(*previous) != current)]
-    };
-    let find_profiles =
-        |item: &&DecodedObject<'a>| find_positions(item).map(|at| Some(snapshot.objects()[at?]));
-    let needs_merge = |item: &&DecodedObject<'a>| {
-        let mut profiles = find_profiles(item).into_iter().flatten();
-        profiles.any(|profile| profile.object.kind == ObjectKind::NamespacedCloudProfile)
-    };
-    let (shoots, others): (Vec<_>, Vec<_>) = items.iter().copied().partition(needs_merge);
+    let finder = ProfileFinder { snapshot, unmerged, pairs };
+    let (shoots, others): (Vec<&DecodedObject<'a>>, Vec<&DecodedObject<'a>>) =
+        items.iter().copied().partition(|item| finder.needs_merge(item));
     let report = |count, _| {
         if let Some(progress) = progress {
             progress(count, items.len());
@@ -43,8 +32,9 @@ pub(super) fn lint_by_profile<'a, R: Send>(
     };
     let mut others = lint(&others, &unmerged.matchers(preview), &report).into_iter();
     let sharing = MergeSharing::SameProfile;
+    let find_profiles = |item: &&DecodedObject<'a>| finder.find_profiles(item);
     let merged = visit_merged([snapshot; 2], &shoots, find_profiles, sharing, |profiles, group| {
-        let matchers = find_positions(group[0]).into_iter().zip(profiles);
+        let matchers = finder.find_positions(group[0]).into_iter().zip(profiles);
         let matchers = matchers.filter_map(|(position, profile)| {
             Some((position?, (profile?, profile?.matcher(preview))))
         });
@@ -55,6 +45,39 @@ pub(super) fn lint_by_profile<'a, R: Send>(
         report(items.len(), items.len());
     }
     let mut merged = merged.into_iter();
-    let next = |item| if needs_merge(item) { merged.next() } else { others.next() };
-    items.iter().filter_map(next).collect()
+    items
+        .iter()
+        .filter_map(|item| if finder.needs_merge(item) { merged.next() } else { others.next() })
+        .collect()
+}
+
+/// Finds the profiles that an object is linted against.
+struct ProfileFinder<'r, 'a> {
+    snapshot: &'r Snapshot<'a>,
+    unmerged: &'r ShootProfiles<'a>,
+    pairs: &'r StoredObjects<'a>,
+}
+
+impl<'a> ProfileFinder<'_, 'a> {
+    /// Whether `item` is a Shoot that uses a NamespacedCloudProfile, or whose stored Shoot does.
+    fn needs_merge(&self, item: &DecodedObject<'a>) -> bool {
+        let mut profiles = self.find_profiles(item).into_iter().flatten();
+        profiles.any(|profile| profile.object.kind == ObjectKind::NamespacedCloudProfile)
+    }
+
+    /// The profile of a Shoot, and that of the stored Shoot if it differs.
+    fn find_profiles(&self, item: &DecodedObject<'a>) -> [Option<&'a DecodedObject<'a>>; 2] {
+        self.find_positions(item).map(|position| Some(self.snapshot.objects()[position?]))
+    }
+
+    /// Like [`Self::find_profiles`], as positions among the objects of the snapshot.
+    fn find_positions(&self, item: &DecodedObject<'a>) -> [Option<usize>; 2] {
+        let current = self.find_position(item);
+        let previous = self.pairs.of(item).and_then(|stored| self.find_position(stored));
+        [current, if previous == current { None } else { previous }]
+    }
+
+    fn find_position(&self, item: &DecodedObject<'a>) -> Option<usize> {
+        if item.is_shoot() { self.unmerged.position_of(item) } else { None }
+    }
 }

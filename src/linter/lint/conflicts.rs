@@ -39,20 +39,10 @@ impl<'a> UpdateConflicts<'a> {
         pairs: &StoredObjects<'a>,
         settings: &Settings,
     ) -> Self {
-        let may_override_lifecycles = |item: &DecodedObject<'_>| {
-            settings.gates.lifecycle
-                && as_namespaced(item).is_some()
-                && item.release().has(Behavior::LifecycleOverrides)
-        };
-        let may_have_conflicts = |item: &'a DecodedObject<'a>| {
-            item.body.profile().is_some_and(|new| {
-                let old = pairs.of(item).and_then(|old| old.body.profile());
-                old.is_some_and(|old| may_conflict(old, new) || may_override_lifecycles(item))
-            })
-        };
         let input: &'a Landscape<'a> = snapshot.input;
         let context: &'a Landscape<'a> = snapshot.context;
-        if !input.items.iter().chain(&context.items).any(may_have_conflicts) {
+        let mut items = input.items.iter().chain(&context.items);
+        if !items.any(|item| may_have_conflicts(item, pairs, settings)) {
             return Self::default();
         }
         let before =
@@ -69,14 +59,14 @@ impl<'a> UpdateConflicts<'a> {
             let versions = before.stored_versions(uses, stored_profile, settings.now);
             let conflicts =
                 snapshot.conflicting_uses((old, uses.item), uses, &versions, settings.now);
-            if let Some(specs) = old.body.profile().zip(uses.item.body.profile()) {
-                if may_override_lifecycles(uses.item)
+            if let Some((old_spec, new_spec)) = old.body.profile().zip(uses.item.body.profile()) {
+                if may_override_lifecycles(uses.item, settings)
                     && let Ok(parent) = snapshot.parent_of(uses.item)
                 {
                     let (new, _) =
-                        DefaultedChild::for_run(specs.1.clone(), Some(specs.0), settings);
+                        DefaultedChild::for_run(new_spec.clone(), Some(old_spec), settings);
                     let users = unavailable_version_conflicts(
-                        (specs.0, &new.profile),
+                        (old_spec, &new.profile),
                         parent,
                         uses,
                         &versions,
@@ -85,8 +75,8 @@ impl<'a> UpdateConflicts<'a> {
                     unavailable.insert(uses.item.object_id(), (old, users));
                 }
                 let pools = unchecked::find_pinned_pools(
-                    specs.0,
-                    specs.1,
+                    old_spec,
+                    new_spec,
                     uses,
                     snapshot.sources.deployment(),
                     settings.now,
@@ -94,8 +84,13 @@ impl<'a> UpdateConflicts<'a> {
                 if !pools.is_empty() {
                     pinned_pools.insert(uses.item.object_id(), (old, pools));
                 }
-                possible_users
-                    .extend(find_possible_users(snapshot, specs, uses, &conflicts, settings));
+                possible_users.extend(find_possible_users(
+                    snapshot,
+                    (old_spec, new_spec),
+                    uses,
+                    &conflicts,
+                    settings,
+                ));
             }
             if !conflicts.is_empty() {
                 conflicts_by_profile.insert(uses.item.object_id(), (old, conflicts));
@@ -154,23 +149,38 @@ impl<'a> UpdateConflicts<'a> {
 type ConflictsByProfile<'a> =
     BTreeMap<ObjectId<'a>, (&'a DecodedObject<'a>, Vec<UsageConflict<'a>>)>;
 
+/// Whether `item` updates a profile in a way that may conflict with its users.
+fn may_have_conflicts<'a>(
+    item: &'a DecodedObject<'a>,
+    pairs: &StoredObjects<'a>,
+    settings: &Settings,
+) -> bool {
+    let Some(new) = item.body.profile() else {
+        return false;
+    };
+    let Some(old) = pairs.of(item).and_then(|old| old.body.profile()) else {
+        return false;
+    };
+    may_conflict(old, new) || may_override_lifecycles(item, settings)
+}
+
+fn may_override_lifecycles(item: &DecodedObject<'_>, settings: &Settings) -> bool {
+    settings.gates.lifecycle
+        && as_namespaced(item).is_some()
+        && item.release().has(Behavior::LifecycleOverrides)
+}
+
 /// Keeps a conflict with an ambiguous reference only if it occurs with every candidate profile.
 fn keep_certain<'a>(
     conflicts_by_profile: &mut ConflictsByProfile<'a>,
     ambiguities: &ProfileAmbiguities<'a>,
 ) {
-    let has_conflict = |profile: &'a DecodedObject<'a>, conflict: &UsageConflict<'a>| {
-        let conflicts =
-            conflicts_by_profile.get(&profile.object_id()).map(|(_, conflicts)| conflicts);
-        let is_same = |other: &UsageConflict<'a>| {
-            other.what == conflict.what && other.user.is_same_object(conflict.user)
-        };
-        conflicts.is_some_and(|conflicts| conflicts.iter().any(is_same))
-    };
     let is_uncertain = |conflict: &UsageConflict<'a>| {
-        let ambiguity = ambiguities.for_user(conflict.user);
-        ambiguity.is_some_and(|ambiguity| {
-            !ambiguity.profiles.iter().all(|profile| has_conflict(profile, conflict))
+        ambiguities.for_user(conflict.user).is_some_and(|ambiguity| {
+            !ambiguity
+                .profiles
+                .iter()
+                .all(|profile| has_conflict(conflicts_by_profile, profile, conflict))
         })
     };
     let uncertain: Vec<Vec<bool>> = conflicts_by_profile
@@ -182,6 +192,20 @@ fn keep_certain<'a>(
         conflicts.retain(|_| !uncertain.next().unwrap_or_default());
     }
     conflicts_by_profile.retain(|_, (_, conflicts)| !conflicts.is_empty());
+}
+
+/// Whether the update of `profile` has the same `conflict` with the same user.
+fn has_conflict<'a>(
+    conflicts_by_profile: &ConflictsByProfile<'a>,
+    profile: &'a DecodedObject<'a>,
+    conflict: &UsageConflict<'a>,
+) -> bool {
+    let Some((_, conflicts)) = conflicts_by_profile.get(&profile.object_id()) else {
+        return false;
+    };
+    conflicts
+        .iter()
+        .any(|other| other.what == conflict.what && other.user.is_same_object(conflict.user))
 }
 
 fn find_possible_users<'a>(

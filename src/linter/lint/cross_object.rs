@@ -62,12 +62,17 @@ pub(super) fn find_unreadable_users<'a>(
     pairs: &StoredObjects<'a>,
 ) -> Vec<UnreadableUser> {
     let landscape = snapshot.input;
-    let find_change = |item: &'a DecodedObject<'a>| {
-        item.body.profile()?;
-        let required = RequiredFields::for_change(pairs.of(item)?, item);
-        (!required.is_empty()).then_some((item, required))
-    };
-    let shrinking: Vec<_> = landscape.items.iter().filter_map(find_change).collect();
+    let mut shrinking = Vec::new();
+    for item in &landscape.items {
+        if item.body.profile().is_some()
+            && let Some(stored) = pairs.of(item)
+        {
+            let required = RequiredFields::for_change(stored, item);
+            if !required.is_empty() {
+                shrinking.push((item, required));
+            }
+        }
+    }
     let Some((first, _)) = shrinking.first() else {
         return Vec::new();
     };

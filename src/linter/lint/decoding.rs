@@ -34,7 +34,9 @@ pub(crate) fn find_syntax_errors<'f>(
 ) -> Vec<Reported> {
     let mut findings = Vec::new();
     let files: Vec<&ParsedFile<'_>> = files.collect();
-    files.iter().for_each(|file| run_document_rules(file, &mut findings));
+    for file in &files {
+        run_document_rules(file, &mut findings);
+    }
     explain_indentation(&mut findings, files.into_iter());
     postprocess::sort_findings(&mut findings, sources);
     findings
@@ -81,22 +83,23 @@ impl<'a> DecodingCheck<'_, 'a> {
     pub fn faults(&self, sources: &Sources, only: impl Fn(FileId) -> bool) -> Vec<Finding> {
         let files = || self.files.iter().copied().filter(|file| only(file.file));
         let mut findings = Vec::new();
-        files().for_each(|file| run_document_rules(file, &mut findings));
+        for file in files() {
+            run_document_rules(file, &mut findings);
+        }
         let templates = find_broken_templates(files());
         let is_checked = |file: FileId, document: &YamlDocument<'_>| {
             only(file) && !templates.contains(&(file, document.index))
         };
         for landscape in self.landscapes {
-            for other in landscape
-                .others
-                .iter()
-                .chain(&landscape.lists)
-                .filter(|other| is_checked(other.file, other.document))
-            {
-                run_other_kind_rules(other, &mut findings);
+            for other in landscape.others.iter().chain(&landscape.lists) {
+                if is_checked(other.file, other.document) {
+                    run_other_kind_rules(other, &mut findings);
+                }
             }
-            for item in landscape.items.iter().filter(|item| is_checked(item.file, item.document)) {
-                self.check_object(item, sources, &mut findings);
+            for item in &landscape.items {
+                if is_checked(item.file, item.document) {
+                    self.check_object(item, sources, &mut findings);
+                }
             }
         }
         findings.retain(|finding| {

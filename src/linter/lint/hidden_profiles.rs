@@ -22,16 +22,22 @@ pub(super) fn report_unreadable_context<'a>(
     if unreadable.is_empty() && !hides_profiles {
         return Vec::new();
     }
-    let is_unchecked = |item: &'a DecodedObject<'a>| match snapshot.locate_profile(item) {
-        Ok(objects) => objects.find_unreadable(IDENTITY_FIELDS).is_some_and(|(profile, _)| {
-            unreadable.iter().any(|other| std::ptr::eq(*other, profile))
-        }),
-        Err(Uncertainty::MissingProfile(_)) => {
-            hides_profiles && item.shoot().is_none_or(|shoot| shoot.profile().is_some())
+    let mut findings = Vec::new();
+    for &item in items {
+        let is_unchecked = match snapshot.locate_profile(item) {
+            Ok(objects) => objects.find_unreadable(IDENTITY_FIELDS).is_some_and(|(profile, _)| {
+                unreadable.iter().any(|other| std::ptr::eq(*other, profile))
+            }),
+            Err(Uncertainty::MissingProfile(_)) => {
+                hides_profiles && item.shoot().is_none_or(|shoot| shoot.profile().is_some())
+            }
+            Err(_) => false,
+        };
+        if is_unchecked {
+            findings.push(report_hidden_profile(item));
         }
-        Err(_) => false,
-    };
-    items.iter().filter(|item| is_unchecked(item)).map(|item| report_hidden_profile(item)).collect()
+    }
+    findings
 }
 
 /// Returns the warning that the profile or parent of `item` is not among the readable objects.

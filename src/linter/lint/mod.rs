@@ -45,7 +45,7 @@ use crate::analysis::resolution::ambiguity::ProfileAmbiguities;
 use crate::analysis::resolution::extension::{self, ProfileExtension};
 use crate::analysis::resolution::parents::ParentIndex;
 use crate::analysis::resolution::projects::ProjectNames;
-use crate::analysis::resolution::shoot_profiles::ProfileMatchers;
+use crate::analysis::resolution::shoot_profiles::{ProfileMatchers, ShootProfiles};
 use crate::analysis::uses::dependents::ShootsByProfile;
 use crate::base::config::{Operation, Settings};
 use crate::base::deployment::ApplyMode;
@@ -69,6 +69,7 @@ use crate::linter::lint::patched_fields::ShootPatches;
 use crate::linter::lint::unreadable::UnreadableParts;
 use crate::linter::rules::{
     self, ObjectView, ProfileUsageView, ProfileView, Rule, RuleCheck, StoredProfile, ValidatedPart,
+    WebhookMutation,
 };
 
 pub(crate) use causes::apply_repairs;
@@ -152,20 +153,18 @@ fn check_snapshot<'a>(
     progress: Option<&dyn Fn(usize, usize)>,
 ) -> BatchResult {
     let landscape = snapshot.input;
-    let context = snapshot.context;
-    let sources = snapshot.sources;
     let templates = find_broken_templates(landscape.files().iter().copied());
     let is_rendered =
         |file: FileId, document: &YamlDocument<'_>| !templates.contains(&(file, document.index));
     let mut findings = lint_documents(landscape, is_rendered, settings);
-    if sources.deployment().target_kubernetes.is_some() {
+    if snapshot.sources.deployment().target_kubernetes.is_some() {
         rules::schema::kustomize_patch::warn_about_unchecked_upgrade(&mut findings);
     }
     cross_object::report_ambiguous_updates([landscape, stored], pairs, &mut findings);
     cross_object::report_duplicates(landscape, is_rendered, &mut findings);
 
     let creation_settings =
-        decisions.map(|_| Settings { operation: Operation::Create, ..settings.clone() });
+        decisions.is_some().then(|| Settings { operation: Operation::Create, ..settings.clone() });
     let dependents = &ShootsByProfile::from_snapshot(snapshot);
     let conflicts = &UpdateConflicts::new(snapshot, stored, pairs, settings);
     let patches = &ShootPatches::new(&landscape.patches);
@@ -174,41 +173,18 @@ fn check_snapshot<'a>(
     let previous = items.iter().filter_map(|item| pairs.of(item));
     let referred =
         &snapshot.resolve_without_merging(&Vec::from_iter(items.iter().copied().chain(previous)));
-    let lint = |items: &[&'a DecodedObject<'a>],
-                matchers: &ProfileMatchers<'_, '_>,
-                mut progress: &dyn Fn(usize, usize)| {
-        let image_lookups = &shoot::build_image_lookups(matchers);
-        let run = LintContext {
-            sources,
-            parents: snapshot.parents(),
-            ambiguities: snapshot.ties(),
-            fleet: Some(FleetContext {
-                objects: snapshot.objects(),
-                dependents,
-                conflicts,
-                patches,
-                shoots: shoot::ShootLintContext {
-                    ambiguities: snapshot.ties(),
-                    profiles: referred,
-                    matchers,
-                    catalogs: &shoot::build_catalogs(matchers, image_lookups, settings.now),
-                    maintenance: &shoot::build_planners(matchers, settings.now),
-                    image_lookups,
-                    projects,
-                    hides_profiles: landscape.hides_profiles() || context.hides_profiles(),
-                },
-            }),
-            hides_stored: stored.hides_objects,
-            purpose: Purpose::AllFindings,
-            settings,
-            creation_settings: creation_settings.as_ref().unwrap_or(settings),
-        };
-        let lint_batch = |items: &[&'a DecodedObject<'a>]| -> Vec<_> {
-            items.iter().map(|item| lint_item(item, pairs, decisions, run)).collect()
-        };
-        let batches =
-            threads::parallel_map(items, threads::MOST, BATCH_SIZE, lint_batch, &mut progress);
-        batches.into_iter().flatten().collect()
+    let linter = ObjectLinter {
+        snapshot,
+        pairs,
+        profiles: referred,
+        projects,
+        dependents,
+        conflicts,
+        patches,
+        decisions,
+        hides_stored: stored.hides_objects,
+        settings,
+        creation_settings: creation_settings.as_ref().unwrap_or(settings),
     };
     let batches = by_profile::lint_by_profile(
         &items,
@@ -216,7 +192,7 @@ fn check_snapshot<'a>(
         referred,
         pairs,
         settings.preview,
-        lint,
+        |items, matchers, progress| linter.lint_items(items, matchers, progress),
         progress,
     );
     let mut partial = Vec::from_iter(templates);
@@ -231,6 +207,66 @@ fn check_snapshot<'a>(
     rules::size::add_size_budgets(&mut findings, snapshot, settings.now);
 
     BatchResult { findings, conditions, partial, possible_users: conflicts.possible_users.clone() }
+}
+
+/// The part of a [`LintContext`] that does not depend on which profiles are merged.
+struct ObjectLinter<'r, 'a> {
+    snapshot: &'r Snapshot<'a>,
+    pairs: &'r StoredObjects<'a>,
+    profiles: &'r ShootProfiles<'a>,
+    projects: &'r ProjectNames<'r>,
+    dependents: &'r ShootsByProfile<'r>,
+    conflicts: &'r UpdateConflicts<'r>,
+    patches: &'r ShootPatches<'r>,
+    decisions: Option<DecisionLookup<'r>>,
+    hides_stored: bool,
+    settings: &'r Settings,
+    creation_settings: &'r Settings,
+}
+
+impl<'a> ObjectLinter<'_, 'a> {
+    /// Lints `items` in parallel. `matchers` has the profiles of the Shoots among them.
+    fn lint_items(
+        &self,
+        items: &[&'a DecodedObject<'a>],
+        matchers: &ProfileMatchers<'_, '_>,
+        mut progress: &dyn Fn(usize, usize),
+    ) -> Vec<BatchResult> {
+        let snapshot = self.snapshot;
+        let image_lookups = &shoot::build_image_lookups(matchers);
+        let shoots = shoot::ShootLintContext {
+            ambiguities: snapshot.ties(),
+            profiles: self.profiles,
+            matchers,
+            catalogs: &shoot::build_catalogs(matchers, image_lookups, self.settings.now),
+            maintenance: &shoot::build_planners(matchers, self.settings.now),
+            image_lookups,
+            projects: self.projects,
+            hides_profiles: snapshot.input.hides_profiles() || snapshot.context.hides_profiles(),
+        };
+        let run = LintContext {
+            sources: snapshot.sources,
+            parents: snapshot.parents(),
+            ambiguities: snapshot.ties(),
+            fleet: Some(FleetContext {
+                objects: snapshot.objects(),
+                dependents: self.dependents,
+                conflicts: self.conflicts,
+                patches: self.patches,
+                shoots,
+            }),
+            hides_stored: self.hides_stored,
+            purpose: Purpose::AllFindings,
+            settings: self.settings,
+            creation_settings: self.creation_settings,
+        };
+        let lint_batch = |items: &[&'a DecodedObject<'a>]| -> Vec<_> {
+            items.iter().map(|item| lint_item(item, self.pairs, self.decisions, run)).collect()
+        };
+        let batches =
+            threads::parallel_map(items, threads::MOST, BATCH_SIZE, lint_batch, &mut progress);
+        batches.into_iter().flatten().collect()
+    }
 }
 
 fn lint_item<'a>(
@@ -582,18 +618,11 @@ fn lint_cloud_profile<'a>(
         effective::canonicalise(&mut profile, !old.profile.machine_capabilities.is_empty());
     }
     let vocabulary = Vocabulary::new(&profile.machine_capabilities);
-    let store = |added: &[MachineType<'a>]| {
-        let mut stored = profile.clone();
-        stored.machine_types.value.extend_from_slice(added);
-        effective::canonicalise(&mut stored, false);
-        if settings.preview.worker_capabilities {
-            worker::add_to(&mut stored);
-        }
-        stored
-    };
-    let stored = store(&[]);
+    let stored = build_stored_profile(&profile, &[], settings);
     let entries = projects::collect_project_entries(item, run);
-    let family = entries.as_ref().map(|entries| store(&entries.machine_types));
+    let family = entries
+        .as_ref()
+        .map(|entries| build_stored_profile(&profile, &entries.machine_types, settings));
     let parent = &Matcher::new(&stored);
     let projects = entries.as_ref().map(|entries| Projects { entries, parent });
     let family = family.as_ref().map(|family| Matcher::new(family).with_projects(projects));
@@ -617,24 +646,7 @@ fn lint_cloud_profile<'a>(
         let changed = mutated.as_ref().map(|mutated| (written, mutated));
         provider::describe_rewrite(extension, item, changed)
     });
-    let mut findings = Vec::new();
-    for rule in
-        rules::all().filter(|rule| rule.applies(item.document.incomplete) && purpose.needs(rule))
-    {
-        let mut reporter = rule.object_reporter(item, &mut findings).rewritten(rewriting.as_ref());
-        match (&rule.check, old) {
-            (
-                RuleCheck::CloudProfile(check)
-                | RuleCheck::Effective(check)
-                | RuleCheck::Spec(check),
-                _,
-            ) => {
-                check(&view, &mut reporter);
-            }
-            (RuleCheck::ProfileUpdate(check), Some(old)) => check(&view, &old, &mut reporter),
-            _ => {}
-        }
-    }
+    let mut findings = run_profile_rules(&view, rewriting.as_ref(), purpose);
     if let Some(extension) = extension {
         let core = provider::add_previews(&profile, settings);
         let vocabulary = &Vocabulary::new(&core.machine_capabilities);
@@ -651,6 +663,48 @@ fn lint_cloud_profile<'a>(
     findings
 }
 
+/// Returns a defaulted profile as the API server stores it, with the `added` machine types.
+fn build_stored_profile<'a>(
+    profile: &CloudProfile<'a>,
+    added: &[MachineType<'a>],
+    settings: &Settings,
+) -> CloudProfile<'a> {
+    let mut stored = profile.clone();
+    stored.machine_types.value.extend_from_slice(added);
+    effective::canonicalise(&mut stored, false);
+    if settings.preview.worker_capabilities {
+        worker::add_to(&mut stored);
+    }
+    stored
+}
+
+/// Runs the rules for a CloudProfile, except those for its `providerConfig`.
+fn run_profile_rules(
+    view: &ProfileView<'_>,
+    rewriting: Option<&WebhookMutation>,
+    purpose: Purpose,
+) -> Vec<Reported> {
+    let item = view.item;
+    let mut findings = Vec::new();
+    for rule in rules::all() {
+        if !rule.applies(item.document.incomplete) || !purpose.needs(rule) {
+            continue;
+        }
+        let mut reporter = rule.object_reporter(item, &mut findings).rewritten(rewriting);
+        match (&rule.check, &view.old) {
+            (
+                RuleCheck::CloudProfile(check)
+                | RuleCheck::Effective(check)
+                | RuleCheck::Spec(check),
+                _,
+            ) => check(view, &mut reporter),
+            (RuleCheck::ProfileUpdate(check), Some(old)) => check(view, old, &mut reporter),
+            _ => {}
+        }
+    }
+    findings
+}
+
 /// Drops follow-up errors of values that strict decoding rejects, such as "missing" for a list that
 /// was read as an empty string. A mistyped scalar is read as intended, so only findings on its own
 /// path are dropped.
@@ -659,25 +713,31 @@ fn drop_follow_up_errors(
     item: &DecodedObject<'_>,
     rejected: &RejectedFields,
 ) {
-    let is_unreadable = |problem: &&ShapeProblem| {
-        matches!(
-            problem.kind,
-            ShapeKind::WrongType { found: ActualValue::List | ActualValue::Map, .. }
-        )
-    };
-    let spans: HashSet<Span> =
-        item.shape.iter().filter(is_unreadable).map(|problem| problem.span).collect();
-    let covers = |path: &FieldPath| rejected.covers(relative_path(path, item).steps());
-    let follows = |finding: &Reported| {
-        spans.contains(&finding.place.span)
-            || covers(&finding.field)
-            || finding.needs.iter().any(covers)
-    };
+    let unreadable_values = item.shape.iter().filter(|problem| is_unexpected_collection(problem));
+    let spans: HashSet<Span> = unreadable_values.map(|problem| problem.span).collect();
     findings.retain(|finding| {
-        finding.origin == Origin::Decode
-            || !follows(finding)
-            || unreadable::is_about_presence(finding, item)
+        if finding.origin == Origin::Decode {
+            return true;
+        }
+        let is_follow_up =
+            spans.contains(&finding.place.span) || reads_rejected_field(finding, item, rejected);
+        !is_follow_up || unreadable::is_about_presence(finding, item)
     });
+}
+
+/// Whether a list or map stands where the schema expects another type.
+fn is_unexpected_collection(problem: &ShapeProblem) -> bool {
+    matches!(problem.kind, ShapeKind::WrongType { found: ActualValue::List | ActualValue::Map, .. })
+}
+
+/// Whether a finding is about a `rejected` field, or depends on one.
+fn reads_rejected_field(
+    finding: &Reported,
+    item: &DecodedObject<'_>,
+    rejected: &RejectedFields,
+) -> bool {
+    let is_rejected = |path: &FieldPath| rejected.covers(relative_path(path, item).steps());
+    is_rejected(&finding.field) || finding.needs.iter().any(is_rejected)
 }
 
 /// Makes a path relative to its object by removing any `items[n]` prefix.

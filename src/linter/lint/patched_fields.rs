@@ -21,8 +21,11 @@ impl<'a> ShootPatches<'a> {
 
     /// The fields that `base` omits and one of its patches sets.
     pub(crate) fn added_fields(&self, base: &DecodedObject<'a>) -> Vec<FieldPath> {
+        if base.object.kind != ObjectKind::Shoot {
+            return Vec::new();
+        }
         let meta = &base.object.meta;
-        let patches = self.0.get(*meta.name).filter(|_| base.object.kind == ObjectKind::Shoot);
+        let patches = self.0.get(*meta.name);
         let mut added = Vec::new();
         for patch in patches.into_iter().flatten() {
             let namespaces = [*meta.namespace, *patch.object.meta.namespace];

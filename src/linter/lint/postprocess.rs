@@ -39,9 +39,6 @@ pub(super) fn build_outcome(
     let selection = &settings.choice;
     let is_selected = |finding: &Reported| selection.shows(finding.rule, finding.place.file);
     let all_files = [files, context.files(), stored.files()].concat();
-    let add_anchors = |findings: &mut Vec<Reported>| {
-        anchor_findings(findings, all_files.iter().copied());
-    };
     let objects = landscape.all();
     let tracked = settings.answers.then_some(&objects[..]);
     let mut tracker = FindingTracker::new(tracked, &findings);
@@ -55,7 +52,7 @@ pub(super) fn build_outcome(
     tracker.record_filter(&findings, FilterReason::NotSelected);
     drop_rejected_shadows(&mut findings);
     tracker.recount(&findings);
-    add_anchors(&mut findings);
+    anchor_findings(&mut findings, all_files.iter().copied());
     let items = objects.iter().copied().chain(&landscape.patches).chain(&context.items);
     let mut suppressions = if settings.silences {
         SuppressionIndex::new(files.iter().chain(context.files()).copied(), items, sources)
@@ -73,16 +70,14 @@ pub(super) fn build_outcome(
         files: files.iter().map(|file| file.file).collect(),
     };
     let mut meta_findings = Vec::new();
-    for suppression in suppressions
-        .all
-        .iter_mut()
-        .filter(|suppression| auditor.files.contains(&suppression.place.file))
-    {
-        auditor.classify_selectors(suppression);
-        run_suppression_rules(suppression, sources, &mut meta_findings);
+    for suppression in &mut suppressions.all {
+        if auditor.files.contains(&suppression.place.file) {
+            auditor.classify_selectors(suppression);
+            run_suppression_rules(suppression, sources, &mut meta_findings);
+        }
     }
     meta_findings.retain(is_selected);
-    add_anchors(&mut meta_findings);
+    anchor_findings(&mut meta_findings, all_files.iter().copied());
     ignored += suppressions.remove_suppressed(&mut meta_findings, sources);
     findings.append(&mut meta_findings);
     tracker.recount(&findings);
@@ -123,15 +118,8 @@ pub(super) fn build_outcome(
         not_shown,
         ..Summary::default()
     };
-    let mut seen_files = BTreeSet::new();
-    let mut crowded = BTreeSet::new();
-    for item in &objects {
-        if !seen_files.insert(item.file) {
-            crowded.insert(item.file);
-        }
-    }
     let outcome = LintOutcome {
-        crowded,
+        crowded: find_crowded_files(&objects),
         answers: tracker.finish(&findings),
         summary,
         files: files.iter().map(|file| file.file).collect(),
@@ -142,27 +130,41 @@ pub(super) fn build_outcome(
     LintRun { findings, outcome, consequences }
 }
 
+/// Returns the files that contain several objects.
+fn find_crowded_files(objects: &[&DecodedObject<'_>]) -> BTreeSet<FileId> {
+    let mut seen_files = BTreeSet::new();
+    let mut crowded = BTreeSet::new();
+    for item in objects {
+        if !seen_files.insert(item.file) {
+            crowded.insert(item.file);
+        }
+    }
+    crowded
+}
+
 /// Lets `remove` match the findings as they are, and then in their former form.
 fn remove_in_either_form(
     findings: &mut Vec<Reported>,
     mut remove: impl FnMut(&mut Vec<Reported>) -> usize,
 ) -> usize {
-    let swap = |findings: &mut Vec<Reported>| {
-        for finding in findings {
-            if let Some((rule, place)) = finding.former {
-                finding.former = Some((finding.rule, finding.place));
-                finding.rule = rule;
-                finding.place = place;
-            }
-        }
-    };
     let mut count = remove(findings);
     if findings.iter().any(|finding| finding.former.is_some()) {
-        swap(findings);
+        swap_former_forms(findings);
         count += remove(findings);
-        swap(findings);
+        swap_former_forms(findings);
     }
     count
+}
+
+/// Exchanges the rule and place of each finding with its former ones, if it has any.
+fn swap_former_forms(findings: &mut [Reported]) {
+    for finding in findings {
+        if let Some((rule, place)) = finding.former {
+            finding.former = Some((finding.rule, finding.place));
+            finding.rule = rule;
+            finding.place = place;
+        }
+    }
 }
 
 fn advise_on_hidden_variants(
@@ -183,21 +185,25 @@ fn advise_on_hidden_variants(
 
 /// Drops `namespaced/shadowed-entry` findings for entries that admission rejects anyway.
 fn drop_rejected_shadows(findings: &mut Vec<Reported>) {
-    let shadows = |finding: &Reported| rules::role(finding.rule) == Some(RuleRole::Shadow);
-    let entry = |finding: &Reported| {
-        let entry = finding.field.parent()?;
-        Some((finding.place.file, entry))
-    };
-    let forbidden = |finding: &&Reported| {
-        finding.origin == Origin::Admission && finding.error_type == Some(ErrorType::Forbidden)
-    };
-    if findings.iter().any(shadows) {
-        let rejected: HashSet<(FileId, FieldPath)> =
-            findings.iter().filter(forbidden).filter_map(entry).collect();
-        findings.retain(|finding| {
-            !shadows(finding) || !rejected.contains(&(finding.place.file, finding.field.clone()))
-        });
+    if !findings.iter().any(is_shadow) {
+        return;
     }
+    let mut rejected: HashSet<(FileId, FieldPath)> = HashSet::new();
+    for finding in findings.iter() {
+        if finding.origin == Origin::Admission
+            && finding.error_type == Some(ErrorType::Forbidden)
+            && let Some(entry) = finding.field.parent()
+        {
+            rejected.insert((finding.place.file, entry));
+        }
+    }
+    findings.retain(|finding| {
+        !is_shadow(finding) || !rejected.contains(&(finding.place.file, finding.field.clone()))
+    });
+}
+
+fn is_shadow(finding: &Reported) -> bool {
+    rules::role(finding.rule) == Some(RuleRole::Shadow)
 }
 
 /// Removes and counts the findings below the minimum severity.
@@ -244,17 +250,18 @@ fn count_parsers(files: &[&ParsedFile<'_>]) -> ParserCounts {
 }
 
 fn list_skipped_documents(landscape: &Landscape<'_>) -> Vec<SkippedDocument> {
-    let owned = |text: Option<&str>| text.map(str::to_owned);
-    let foreign = landscape.others.iter().filter_map(|other| match &other.what {
-        OtherKind::Foreign(foreign) => Some(SkippedDocument {
-            file: other.file,
-            document: other.document.index,
-            api_version: owned(*foreign.api_version),
-            kind: owned(foreign.kind),
-        }),
-        OtherKind::Unknown(_) | OtherKind::List(_) => None,
-    });
-    foreign.collect()
+    let mut skipped = Vec::new();
+    for other in &landscape.others {
+        if let OtherKind::Foreign(foreign) = &other.what {
+            skipped.push(SkippedDocument {
+                file: other.file,
+                document: other.document.index,
+                api_version: foreign.api_version.map(str::to_owned),
+                kind: foreign.kind.map(str::to_owned),
+            });
+        }
+    }
+    skipped
 }
 
 fn run_suppression_rules(suppression: &Suppression, sources: &Sources, out: &mut Vec<Reported>) {
@@ -303,16 +310,22 @@ impl SuppressionAuditor<'_> {
         documents.next().is_some()
     }
 
+    /// Whether all findings that a rule has in a file are known and selected.
+    fn has_checked_file(&self, rule: &Rule, file: FileId) -> bool {
+        self.is_conclusive(rule)
+            && self.settings.choice.shows(rule.name, file)
+            && !self.is_partial(file, None)
+    }
+
     /// Classifies each selector that suppressed nothing as unknown, unused or not checked.
     fn classify_selectors(&self, suppression: &mut Suppression) {
         let file = suppression.place.file;
         let document =
             (!matches!(suppression.reach, SuppressionScope::File)).then_some(suppression.document);
-        for selector in suppression
-            .selectors
-            .iter_mut()
-            .filter(|selector| selector.state != SelectorState::Used)
-        {
+        for selector in &mut suppression.selectors {
+            if selector.state == SelectorState::Used {
+                continue;
+            }
             let mut named = rules::all()
                 .filter(|rule| selector_specificity(&selector.text, rule.name).is_some())
                 .peekable();
@@ -333,19 +346,14 @@ impl SuppressionAuditor<'_> {
     /// Reports the entries of a baseline that match no finding.
     fn report_stale_entries(&self, baseline: &Baseline, out: &mut Vec<Reported>) {
         let subject = Arc::new(Subject::default());
-        let is_checked = baseline.names.iter().filter(|(file, _)| self.files.contains(file));
+        let linted = baseline.names.iter().filter(|(file, _)| self.files.contains(file));
         let named: HashMap<&str, FileId> =
-            is_checked.map(|(file, name)| (name.as_str(), *file)).collect();
+            linted.map(|(file, name)| (name.as_str(), *file)).collect();
         for (entry, (count, span)) in &baseline.accepted {
-            let is_checked = |file: FileId| match rules::find(&entry.rule) {
-                Some(rule) => {
-                    self.is_conclusive(rule)
-                        && self.settings.choice.shows(rule.name, file)
-                        && !self.is_partial(file, None)
-                }
-                None => true,
+            let Some(&file) = named.get(entry.file.as_str()) else {
+                continue;
             };
-            if !named.get(entry.file.as_str()).copied().is_some_and(is_checked) {
+            if rules::find(&entry.rule).is_some_and(|rule| !self.has_checked_file(rule, file)) {
                 continue;
             }
             let view = BaselineView { entry, count: *count, span: *span };

@@ -6,8 +6,8 @@ use std::collections::{HashMap, HashSet};
 use super::projects::replaces_version;
 use super::{BATCH_SIZE, LintContext, decisions, find_syntax_errors, lint_object, relative_path};
 use crate::analysis::Snapshot;
+use crate::analysis::landscape::DecodedObject;
 use crate::analysis::landscape::pairing::ObjectId;
-use crate::analysis::landscape::{DecodedObject, ParsedFile};
 use crate::analysis::profile_errors::{
     EntryName, ErrorScope, ImagePart, ProfileError, ProfileErrors, list_displaced_fields,
     list_split_fields,
@@ -20,7 +20,7 @@ use crate::base::model::path::{FieldPath, Path};
 use crate::base::progress::Step;
 use crate::base::reported::Reported;
 use crate::base::sort::StableSort as _;
-use crate::base::source::{FileId, Place};
+use crate::base::source::{FileId, Place, Sources};
 use crate::base::threads;
 use crate::base::yaml::{NodeId, Tree};
 use crate::linter::rules::provider::missing_config;
@@ -83,7 +83,9 @@ pub(crate) fn validate_profiles<'a>(
         if let Some(first) = findings.iter().min_by_key(|finding| finding.place.span.start) {
             validated.first_errors.insert(item.object_id(), (first.place, first.rule));
         }
-        validated.rejected.extend((!findings.is_empty()).then_some(*item));
+        if !findings.is_empty() {
+            validated.rejected.push(*item);
+        }
         validated.profiles.insert(item.object_id(), errors);
     }
     validated
@@ -124,28 +126,40 @@ fn find_rejections<'a>(
         creation_settings: settings,
     };
     let dropped = find_dropped_values(snapshot, items);
-    let lint = |item: &&'a DecodedObject<'a>| {
-        let mut findings = Vec::new();
-        // The API server has accepted what it stores, and it may be newer than cpcap.
-        if !item.source.is_stored() && !item.is_stored_state(snapshot.sources) {
-            lint_object(item, None, run, &mut findings);
+    threads::map_each(items, BATCH_SIZE, |item| {
+        find_profile_rejections(item, snapshot, run, &dropped)
+    })
+}
+
+/// Returns the errors of one profile, with the likely causes first. `dropped` is the result of
+/// [`find_dropped_values`].
+fn find_profile_rejections<'a: 'r, 'r>(
+    item: &'a DecodedObject<'a>,
+    snapshot: &Snapshot<'a>,
+    run: LintContext<'r>,
+    dropped: &HashMap<FileId, Vec<Reported>>,
+) -> Vec<Reported> {
+    let mut findings = Vec::new();
+    // The API server has accepted what it stores, and it may be newer than cpcap.
+    if !item.source.is_stored() && !item.is_stored_state(snapshot.sources) {
+        lint_object(item, None, run, &mut findings);
+    }
+    findings.retain(|finding| decisions::is_rejection(finding) && !finding.inherited);
+    // The value behind a placeholder is unknown, not invalid.
+    let placeholders = item.list_placeholders();
+    findings.retain(|finding| placeholders.iter().all(|value| value.place != finding.place));
+    if !findings.is_empty() && replaces_version(item, run) {
+        drop_errors_of_stored_entries(&mut findings, item, snapshot, run);
+    }
+    let object = item.document.tree.span(item.object.node);
+    for error in dropped.get(&item.file).into_iter().flatten() {
+        if object.range().contains(&error.place.span.range().start) {
+            findings.push(error.clone());
         }
-        findings.retain(|finding| decisions::is_rejection(finding) && !finding.inherited);
-        // The value behind a placeholder is unknown, not invalid.
-        let placeholders = item.list_placeholders();
-        findings.retain(|finding| placeholders.iter().all(|value| value.place != finding.place));
-        if !findings.is_empty() && replaces_version(item, run) {
-            drop_errors_of_stored_entries(&mut findings, item, snapshot, run);
-        }
-        let object = item.document.tree.span(item.object.node);
-        let dropped = dropped.get(&item.file).into_iter().flatten();
-        let own = dropped.filter(|error| object.range().contains(&error.place.span.range().start));
-        findings.extend(own.cloned());
-        // These errors are often the cause of the others.
-        findings.stable_sort_by_key(|finding| (!is_structural(finding), finding.place.span));
-        findings
-    };
-    threads::map_each(items, BATCH_SIZE, lint)
+    }
+    // These errors are often the cause of the others.
+    findings.stable_sort_by_key(|finding| (!is_structural(finding), finding.place.span));
+    findings
 }
 
 /// Keeps the errors that a child has as an update of its export, unless the export has them too. The
@@ -180,16 +194,20 @@ fn find_dropped_values<'a>(
     snapshot: &Snapshot<'a>,
     items: &[&'a DecodedObject<'a>],
 ) -> HashMap<FileId, Vec<Reported>> {
-    let damaged = items.iter().filter(|item| !item.document.problems.is_empty());
-    let damaged = damaged.filter(|item| !item.source.is_stored());
-    let damaged: HashSet<_> = damaged.map(|item| item.file).collect();
-    let files = snapshot.input.files().iter().chain(snapshot.context.files());
-    let find_errors = |file: &&'a ParsedFile<'a>| {
-        let mut errors = find_syntax_errors(snapshot.sources, std::iter::once(*file));
-        errors.retain(|error| find_invalidation(error.rule) == Invalidation::DroppedValue);
-        (file.file, errors)
-    };
-    files.filter(|file| damaged.contains(&file.file)).map(find_errors).collect()
+    let damaged: HashSet<FileId> = items
+        .iter()
+        .filter(|item| !item.document.problems.is_empty() && !item.source.is_stored())
+        .map(|item| item.file)
+        .collect();
+    let mut dropped = HashMap::new();
+    for &file in snapshot.input.files().iter().chain(snapshot.context.files()) {
+        if damaged.contains(&file.file) {
+            let mut errors = find_syntax_errors(snapshot.sources, std::iter::once(file));
+            errors.retain(|error| find_invalidation(error.rule) == Invalidation::DroppedValue);
+            dropped.insert(file.file, errors);
+        }
+    }
+    dropped
 }
 
 fn convert_findings<'a>(
@@ -200,58 +218,79 @@ fn convert_findings<'a>(
     if findings.is_empty() {
         return Vec::new();
     }
-    let mut fields =
+    let mut fields: HashMap<u32, Vec<FieldPath>> =
         findings.iter().map(|finding| (finding.place.span.start, Vec::new())).collect();
     collect_fields(&item.document.tree, item.object.node, &Path::ROOT, &mut fields);
     let underived = LazyCell::new(|| list_underived_versions(item, snapshot));
-    let is_child = item.object.kind == ObjectKind::NamespacedCloudProfile;
     let has_unused_image = findings.iter().any(|finding| {
         find_invalidation(finding.rule) == Invalidation::UnusedName
             && finding.field.steps().iter().any(|step| step.name() == Some("machineImages"))
     });
-    let is_harmless = |finding: &Reported| match find_invalidation(finding.rule) {
+    let mut errors = Vec::with_capacity(findings.len());
+    for finding in findings {
+        let written = &fields[&finding.place.span.start];
+        let paths = if is_harmless(finding, has_unused_image) {
+            Vec::new()
+        } else {
+            list_invalid_fields(item, finding, written)
+        };
+        let mut scopes = locate_scopes(item, finding, paths);
+        if finding.origin == Origin::Provider && finding.rule != missing_config::RULE.name {
+            scopes.extend(underived.iter().cloned());
+        }
+        errors.push(build_error(finding, scopes, snapshot.sources));
+    }
+    errors
+}
+
+/// Whether an error leaves its entry valid. `has_unused_image` is set if another error reports an
+/// unused image name.
+fn is_harmless(finding: &Reported, has_unused_image: bool) -> bool {
+    match find_invalidation(finding.rule) {
         Invalidation::Nothing => true,
         Invalidation::UnmappedName => !has_unused_image,
         Invalidation::Entry
         | Invalidation::DroppedValue
         | Invalidation::UnusedName
         | Invalidation::InheritedVersion => false,
-    };
-    let convert = |finding: &Reported| {
-        let written = &fields[&finding.place.span.start];
-        let mut paths = if is_harmless(finding) {
-            Vec::new()
-        } else {
-            list_invalid_fields(item, finding, written)
-        };
-        let split = paths.iter().flat_map(|path| list_split_fields(item.cursor(), path));
-        paths.extend(split.collect::<Vec<_>>());
-        if is_decoding_error(finding) {
-            let field = relative_path(&finding.field, item);
-            paths.extend(list_displaced_fields(item.cursor(), item.object.kind, &field));
-        }
-        let locate = |path: &FieldPath| ErrorScope::locate(item.cursor(), path.steps(), is_child);
-        let mut scopes: Vec<_> = paths.iter().filter_map(locate).collect();
-        if finding.origin == Origin::Provider && finding.rule != missing_config::RULE.name {
-            scopes.extend(underived.iter().cloned());
-        }
-        let source = snapshot.sources.get(finding.place.file);
-        let position = source.position(finding.place.span.start);
-        ProfileError {
-            rule: finding.rule,
-            file: source.name().to_owned(),
-            line: position.line,
-            column: position.column,
-            field: finding.field.to_string(),
-            pattern: finding.field.pattern(),
-            message: finding.message.clone(),
-            place: finding.place,
-            is_structural: is_structural(finding),
-            value: finding.value.clone(),
-            scopes,
-        }
-    };
-    findings.iter().map(convert).collect()
+    }
+}
+
+/// Returns the scopes of a finding's invalid `paths`, and of the fields that it splits or displaces.
+fn locate_scopes(
+    item: &DecodedObject<'_>,
+    finding: &Reported,
+    mut paths: Vec<FieldPath>,
+) -> Vec<ErrorScope> {
+    let split = paths.iter().flat_map(|path| list_split_fields(item.cursor(), path));
+    paths.extend(split.collect::<Vec<_>>());
+    if is_decoding_error(finding) {
+        let field = relative_path(&finding.field, item);
+        paths.extend(list_displaced_fields(item.cursor(), item.object.kind, &field));
+    }
+    let is_child = item.object.kind == ObjectKind::NamespacedCloudProfile;
+    paths
+        .iter()
+        .filter_map(|path| ErrorScope::locate(item.cursor(), path.steps(), is_child))
+        .collect()
+}
+
+fn build_error(finding: &Reported, scopes: Vec<ErrorScope>, sources: &Sources) -> ProfileError {
+    let source = sources.get(finding.place.file);
+    let position = source.position(finding.place.span.start);
+    ProfileError {
+        rule: finding.rule,
+        file: source.name().to_owned(),
+        line: position.line,
+        column: position.column,
+        field: finding.field.to_string(),
+        pattern: finding.field.pattern(),
+        message: finding.message.clone(),
+        place: finding.place,
+        is_structural: is_structural(finding),
+        value: finding.value.clone(),
+        scopes,
+    }
 }
 
 /// Returns the versions for which the extension finds no flavors in `providerConfig`. They would seem
@@ -261,23 +300,27 @@ fn list_underived_versions<'a>(
     snapshot: &Snapshot<'a>,
 ) -> Vec<ErrorScope> {
     let parents = snapshot.parents();
-    let extension = parents
-        .provided(item, snapshot.sources)
-        .filter(|extension| extension.provider.derive.is_some());
-    let effective =
-        extension.and_then(|_| EffectiveProfile::new(item, parents, snapshot.sources)?.ok());
-    let profile = effective.map(|effective| effective.written(parents, snapshot.sources));
-    let profile = profile.filter(|profile| profile.machine_capabilities.len() > 1);
-    let exact = |name: &str| EntryName::Exact(name.to_owned());
+    let extension = parents.provided(item, snapshot.sources);
+    if extension.is_none_or(|extension| extension.provider.derive.is_none()) {
+        return Vec::new();
+    }
+    let Some(Ok(effective)) = EffectiveProfile::new(item, parents, snapshot.sources) else {
+        return Vec::new();
+    };
+    let profile = effective.written(parents, snapshot.sources);
+    if profile.machine_capabilities.len() <= 1 {
+        return Vec::new();
+    }
     let mut scopes = Vec::new();
-    for image in profile.iter().flat_map(|profile| profile.machine_images.iter()) {
-        for version in image.versions.iter().filter(|version| version.capability_flavors.is_empty())
-        {
-            scopes.push(ErrorScope::Image(
-                exact(*image.name),
-                exact(*version.version()),
-                ImagePart::Selection,
-            ));
+    for image in profile.machine_images.iter() {
+        for version in image.versions.iter() {
+            if version.capability_flavors.is_empty() {
+                scopes.push(ErrorScope::Image(
+                    EntryName::Exact(image.name.value.to_owned()),
+                    EntryName::Exact(version.version().value.to_owned()),
+                    ImagePart::Selection,
+                ));
+            }
         }
     }
     scopes
@@ -313,21 +356,17 @@ fn list_invalid_fields(
         None => field,
     };
     let is_missing = finding.error_type == Some(ErrorType::Required);
-    let entry_of = |path: &FieldPath| {
-        let end = path.steps().iter().rposition(|step| step.position().is_some())?;
-        Some(FieldPath::of(&path.steps()[..=end]))
+    let mut entries: Vec<_> = if finding.place.file == item.file {
+        written.iter().filter_map(|path| Some((path, find_enclosing_entry(path)?))).collect()
+    } else {
+        Vec::new()
     };
-    let mut entries: Vec<_> = written
-        .iter()
-        .filter(|_| finding.place.file == item.file)
-        .filter_map(|path| Some((path, entry_of(path)?)))
-        .collect();
     if entries.is_empty() {
         // Some errors in the spec are reported for a label that is derived from it.
-        let field = written
-            .first()
-            .filter(|_| !is_missing && field.after(["spec"]).is_none())
-            .unwrap_or(&field);
+        let field = match written.first() {
+            Some(first) if !is_missing && field.after(["spec"]).is_none() => first,
+            _ => &field,
+        };
         let section = field.steps().iter().take_while(|step| step.name().is_some()).count();
         let section = FieldPath::of(&field.steps()[..section]);
         let is_definition = section.after(["spec", "machineCapabilities"]).is_some();
@@ -335,12 +374,8 @@ fn list_invalid_fields(
         return Vec::from_iter((!is_missing || is_definition).then_some(section));
     }
     // Of the entries that share an anchor, only some may be invalid.
-    let count_shared_items = |path: &FieldPath| {
-        let shared = path.steps().iter().zip(field.steps()).take_while(|(own, other)| own == other);
-        shared.filter(|(step, _)| step.position().is_some()).count()
-    };
-    let closest = entries.iter().map(|(path, _)| count_shared_items(path)).max();
-    entries.retain(|(path, _)| Some(count_shared_items(path)) == closest);
+    let closest = entries.iter().map(|(path, _)| count_shared_items(path, &field)).max();
+    entries.retain(|(path, _)| Some(count_shared_items(path, &field)) == closest);
     let is_duplicate = finding.error_type == Some(ErrorType::Duplicate);
     let paths = entries.into_iter().map(|(path, entry)| {
         // A finding about a whole entry, or a field that it lacks, points at its name or first key.
@@ -353,6 +388,19 @@ fn list_invalid_fields(
         }
     });
     paths.collect()
+}
+
+/// Returns the path of the innermost list entry that contains `path`.
+fn find_enclosing_entry(path: &FieldPath) -> Option<FieldPath> {
+    let end = path.steps().iter().rposition(|step| step.position().is_some())?;
+    Some(FieldPath::of(&path.steps()[..=end]))
+}
+
+/// Counts the list indices in the common prefix of two paths.
+fn count_shared_items(path: &FieldPath, other: &FieldPath) -> usize {
+    let pairs = path.steps().iter().zip(other.steps());
+    let shared = pairs.take_while(|(step, other_step)| step == other_step);
+    shared.filter(|(step, _)| step.position().is_some()).count()
 }
 
 /// Adds the path of each innermost key or value that starts at one of the offsets in `fields`.

@@ -6,7 +6,7 @@ use super::LintContext;
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::resolution::extension::ProfileExtension;
 use crate::analysis::resolution::parents::as_namespaced;
-use crate::base::model::cloudprofile::Capabilities;
+use crate::base::model::cloudprofile::{Capabilities, CloudProfile};
 use crate::base::model::namespaced::NamespacedCloudProfile;
 use crate::gardener::matching::ProjectEntries;
 use crate::gardener::merge;
@@ -64,19 +64,24 @@ pub(super) fn replaces_version(item: &DecodedObject<'_>, run: LintContext<'_>) -
     let Some(child) = as_namespaced(item) else {
         return false;
     };
-    let found = run.parents.find(item, child, run.sources);
-    let images = found.iter().flat_map(|found| found.parent.profile.machine_images.iter());
-    let is_inherited = |image: &str, version: &str| {
-        let mut versions = images
-            .clone()
-            .filter(|inherited| *inherited.name == image)
-            .flat_map(|inherited| inherited.versions.iter());
-        versions.any(|inherited| *inherited.version() == version)
+    let Some(found) = run.parents.find(item, child, run.sources) else {
+        return false;
     };
     child.spec.machine_images.iter().any(|image| {
-        let mut versions = image.versions.iter().filter(|own| merge::says_more_than_a_date(own));
-        versions.any(|own| is_inherited(*image.name, *own.version()))
+        image.versions.iter().any(|version| {
+            merge::says_more_than_a_date(version)
+                && has_image_version(&found.parent.profile, *image.name, *version.version())
+        })
     })
+}
+
+fn has_image_version(profile: &CloudProfile<'_>, image_name: &str, version_name: &str) -> bool {
+    profile
+        .machine_images
+        .iter()
+        .filter(|image| *image.name == image_name)
+        .flat_map(|image| image.versions.iter())
+        .any(|version| *version.version() == version_name)
 }
 
 fn list_values<'t>(capabilities: &Capabilities<'t>) -> Vec<(&'t str, &'t str)> {

@@ -80,7 +80,9 @@ pub(super) fn validate_profile_config<'a>(
             with_architectures(view.profile, matcher.profile())
         };
         problems = provider.faults_in(view.item.release(), &core, view.vocabulary, part);
-        if let Some(old) = view.old.filter(|_| view.settings.operation == Operation::Update) {
+        if view.settings.operation == Operation::Update
+            && let Some(old) = view.old
+        {
             let stored = ProfileExtension::new(
                 old.item,
                 *old.profile.provider_type,
@@ -164,6 +166,7 @@ pub(super) fn validate_child_config(
     } else {
         extension.provider.child_faults(core, &parent_core, vocabulary, extension.part.as_ref())
     };
+    let derives_flavors = extension.provider.derive.is_some() && !parent.vocabulary.is_empty();
     let view = ProviderConfigView {
         item: own.item,
         provided: extension,
@@ -171,8 +174,7 @@ pub(super) fn validate_child_config(
         faults: &problems,
         core,
         written: &own.child.spec,
-        mutated: Some(spec)
-            .filter(|_| extension.provider.derive.is_some() && !parent.vocabulary.is_empty()),
+        mutated: derives_flavors.then_some(spec),
         vocabulary,
         artifacts: &artifacts,
         whole,
@@ -209,11 +211,10 @@ fn run_provider_rules(
     }
     // Errors without a type are decoding errors, whose stage depends on the extension's webhooks.
     let decoding_stage = view.provided.stage_of_decoding(item, true);
-    for finding in findings
-        .iter_mut()
-        .filter(|finding| finding.stage.is_some() && finding.error_type.is_none())
-    {
-        finding.stage = decoding_stage;
+    for finding in &mut findings {
+        if finding.stage.is_some() && finding.error_type.is_none() {
+            finding.stage = decoding_stage;
+        }
     }
     findings
 }

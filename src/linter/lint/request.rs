@@ -208,8 +208,9 @@ impl<'a> LintRequest<'a> {
         if let Some(coverage) = self.coverage {
             coverage.record(&snapshot, &settings.choice, catalog_mismatch::RULE.name);
         }
-        let own_projects = LazyCell::new(|| ProjectNames::new(&[snapshot.input, snapshot.context]));
-        let projects = self.projects.unwrap_or_else(|| &own_projects);
+        let snapshot_projects =
+            LazyCell::new(|| ProjectNames::new(&[snapshot.input, snapshot.context]));
+        let projects = self.projects.unwrap_or_else(|| &snapshot_projects);
         let mut checked =
             check_snapshot(&snapshot, &stored, &pairs, projects, decisions, settings, progress);
         let update = LintedUpdate {

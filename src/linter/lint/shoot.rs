@@ -58,8 +58,10 @@ pub(super) fn build_catalogs<'a>(
     for (index, (profile, matcher)) in matchers {
         let release = profile.item.release();
         let mut catalog = ProfileCatalog::for_release(release, matcher, profile.identity(), now);
-        let lookup = image_lookups.get(index).filter(|_| profile.has_decoded_artifacts());
-        catalog.provider_images = lookup.map(ImageLookupCache::catalog);
+        catalog.provider_images = match image_lookups.get(index) {
+            Some(lookup) if profile.has_decoded_artifacts() => Some(lookup.catalog()),
+            _ => None,
+        };
         catalogs.insert(*index, catalog);
     }
     catalogs
@@ -124,14 +126,13 @@ impl<'a> ShootLintContext<'a> {
             }
             Some((index, Ok(effective))) if effective.unread(SHOOT_RELEVANT_FIELDS).is_some() => {
                 let name = effective.name();
-                ProfileLookup::Unread {
-                    family: Some(name.parent.unwrap_or(name.name)),
-                    rest: self
-                        .catalogs
-                        .get(&index)
-                        .filter(|_| effective.unread(IDENTITY_FIELDS).is_none())
-                        .map(|catalog| (effective, catalog)),
-                }
+                let rest = match self.catalogs.get(&index) {
+                    Some(catalog) if effective.unread(IDENTITY_FIELDS).is_none() => {
+                        Some((effective, catalog))
+                    }
+                    _ => None,
+                };
+                ProfileLookup::Unread { family: Some(name.parent.unwrap_or(name.name)), rest }
             }
             None => ProfileLookup::Absent(reference),
             Some((_, Err(no_parent))) => ProfileLookup::NoParent(reference, no_parent),
@@ -177,10 +178,10 @@ pub(super) fn lint_shoot<'a>(
     let stored =
         replaced.or_else(|| (!create && is_stored(item, deployment)).then_some((item, written)));
     let profile = profiles.find_profile(item, written);
-    let profile_index = profiles
-        .profiles
-        .position_of(item)
-        .filter(|_| !matches!(profile, ProfileLookup::Unread { .. }));
+    let profile_index = match profile {
+        ProfileLookup::Unread { .. } => None,
+        _ => profiles.profiles.position_of(item),
+    };
     let mut extension = ExtensionInputs {
         provider: settings.provider_rules.of(*written.provider.provider_type),
         ..ExtensionInputs::default()
@@ -223,11 +224,14 @@ pub(super) fn lint_shoot<'a>(
         matches!(previous, PreviousShoot::Identical) && !decision.rejections().is_empty();
     let admitted = &decision.admitted;
     let maintained = profile_index.and_then(|index| profiles.maintenance.get(&index));
-    let planned = maintained.filter(|_| admitted.mutation.is_empty()).and_then(|plans| {
-        let shoot = &admitted.shoot;
-        let (cluster, plan) = plan_for_lint(plans, ForecastSubject { item, shoot })?;
-        Some(PlannedMaintenance { cluster, plan })
-    });
+    let planned = if let Some(plans) = maintained
+        && admitted.mutation.is_empty()
+    {
+        plan_for_lint(plans, ForecastSubject { item, shoot: &admitted.shoot })
+            .map(|(cluster, plan)| PlannedMaintenance { cluster, plan })
+    } else {
+        None
+    };
     let candidates: Vec<&DecodedObject<'_>> =
         profiles.profiles.candidates_with_same_name(item).collect();
     let view = ShootView {
@@ -297,25 +301,26 @@ fn add_errors_of_readable_part<'v, 'a: 'v>(
 }
 
 /// Converts a Shoot's validation errors into findings, stage by stage.
-fn errors_to_findings<'a>(view: &ShootView<'a>) -> Vec<Reported> {
-    let item = view.item;
+fn errors_to_findings(view: &ShootView<'_>) -> Vec<Reported> {
     let admitted = view.judged;
-    let convert = |errors: &'a [ShootError<'a>]| {
-        let mut findings = Vec::new();
-        for (rule, report) in
-            errors.iter().filter_map(|error| shoot_errors::report_error(view, error))
-        {
-            rule.object_reporter(item, &mut findings).report(report);
-        }
-        findings.into_iter()
-    };
-    convert(&admitted.mutation)
+    report_errors(view, &admitted.mutation)
+        .into_iter()
         .map(|finding| finding.at_stage(Stage::Mutation))
-        .chain(convert(&admitted.statics))
-        .chain(convert(&admitted.admission))
-        .chain(convert(view.of_extension))
-        .chain(convert(&admitted.afterwards).map(Reported::deferred))
+        .chain(report_errors(view, &admitted.statics))
+        .chain(report_errors(view, &admitted.admission))
+        .chain(report_errors(view, view.of_extension))
+        .chain(report_errors(view, &admitted.afterwards).into_iter().map(Reported::deferred))
         .collect()
+}
+
+fn report_errors<'a>(view: &ShootView<'a>, errors: &'a [ShootError<'a>]) -> Vec<Reported> {
+    let mut findings = Vec::new();
+    for error in errors {
+        if let Some((rule, report)) = shoot_errors::report_error(view, error) {
+            rule.object_reporter(view.item, &mut findings).report(report);
+        }
+    }
+    findings
 }
 
 /// Like [`to_availability`], but falls back to the readable fields of a partly unreadable profile.

@@ -42,8 +42,9 @@ pub(super) fn add_forecast_warnings<'a>(
         finding.severity == Severity::Error
             && matches!(finding.origin, Origin::Admission | Origin::Provider)
     };
-    let mut own = findings.iter().rev().take_while(|finding| finding.subject == *item.subject());
-    if !item.source.has_stored_shoots() && own.any(is_reported) {
+    let mut shoot_findings =
+        findings.iter().rev().take_while(|finding| finding.subject == *item.subject());
+    if !item.source.has_stored_shoots() && shoot_findings.any(is_reported) {
         return;
     }
     let forecaster =

@@ -14,13 +14,13 @@ pub(super) fn add_hazards(
     findings: &mut Vec<Reported>,
 ) {
     for Hazard { kind, warning } in hazards {
-        let own = findings.iter().rev();
-        let mut own = own.take_while(|finding| finding.subject == *item.subject());
+        let mut shoot_findings =
+            findings.iter().rev().take_while(|finding| finding.subject == *item.subject());
         let is_rejection = |finding: &Reported| {
             finding.severity == Severity::Error
                 && (finding.place.span == warning.span || finding.field == warning.manifest_path)
         };
-        if own.any(is_rejection) {
+        if shoot_findings.any(is_rejection) {
             continue;
         }
         report_violation_as(hazard_rule(*kind), warning, item, None, false, findings);

@@ -7,14 +7,8 @@ use crate::base::reported::Reported;
 /// Appends an object's findings to `out`, marking those after the first failing stage. Decoding and
 /// profile metadata errors defer nothing: recorded responses list them with other errors.
 pub(super) fn defer_later_stages(findings: Vec<Reported>, out: &mut Vec<Reported>) {
-    let failing_stage = |finding: &Reported| -> Option<Stage> {
-        finding.stage.filter(|_| finding.severity == Severity::Error && !finding.afterwards)
-    };
-    let defers = |finding: &&Reported| {
-        finding.stage != Some(Stage::Decoding)
-            && (finding.field.after(["metadata"]).is_none() || finding.subject.kind() == "Shoot")
-    };
-    let first = findings.iter().filter(defers).filter_map(failing_stage).min();
+    let first =
+        findings.iter().filter(|finding| can_defer_others(finding)).filter_map(failing_stage).min();
     out.extend(findings.into_iter().map(|finding| {
         if first.is_some() && failing_stage(&finding) > first {
             finding.deferred()
@@ -22,4 +16,14 @@ pub(super) fn defer_later_stages(findings: Vec<Reported>, out: &mut Vec<Reported
             finding
         }
     }));
+}
+
+/// The stage at which a finding rejects the request, unless it is already deferred.
+fn failing_stage(finding: &Reported) -> Option<Stage> {
+    if finding.severity == Severity::Error && !finding.afterwards { finding.stage } else { None }
+}
+
+fn can_defer_others(finding: &Reported) -> bool {
+    finding.stage != Some(Stage::Decoding)
+        && (finding.field.after(["metadata"]).is_none() || finding.subject.kind() == "Shoot")
 }

@@ -88,42 +88,42 @@ impl UnreadableParts<'_> {
             Some(below) => FieldPath::ROOT.field("spec").join(&FieldPath::of(below)),
             None => path,
         };
-        let needs = || finding.needs.iter().map(|path| relative_path(path, self.item));
         if self.own.hides(&path)
             || self.depends_on_names(rule) && self.own.hides_name_of(&path)
-            || needs().any(|path| self.own.hides(&path))
-        {
-            return false;
-        }
-        // Extensions compare the whole `providerConfig` and report their own field paths.
-        let compared = match rule.group() {
-            "provider" => Some(FieldPath::from("spec.providerConfig")),
-            _ => rule.needs_stored().then(|| path.clone()),
-        };
-        let hidden = |stored: &UnreadableFields| {
-            stored.is_incomplete() || compared.as_ref().is_some_and(|path| stored.hides(path))
-        };
-        let own = |path: &FieldPath| self.own.is_incomplete() || self.own.hides(path);
-        if rule.needs_stored() && compared.as_ref().is_some_and(own)
-            || compared.is_some() && self.stored.is_some_and(hidden)
+            || finding.needs.iter().any(|needed| self.own.hides(&relative_path(needed, self.item)))
+            || self.hides_compared_field(rule, &path)
         {
             return false;
         }
         // Shoot validation tracks its own inputs, and marks its findings as needing only their field.
         let is_tracked = self.item.object.kind == ObjectKind::Shoot
             && finding.needs == std::slice::from_ref(&finding.field);
-        if rule.scope == RuleScope::Part || is_tracked {
-            return true;
-        }
-        let dependencies = || rule.reads.paths(&path);
-        let hidden = |unread: &UnreadableFields| unread.hides_any(dependencies());
-        !self.own.hides_any(dependencies())
-            && !self.parent.is_some_and(hidden)
-            && self.stored.is_none_or(|stored| match self.item.object.kind {
-                ObjectKind::CloudProfile => !hidden(stored),
-                ObjectKind::NamespacedCloudProfile => stored.is_settled(),
+        rule.scope == RuleScope::Part || is_tracked || !self.hides_dependencies(rule, &path)
+    }
+
+    /// Whether the field that a rule compares with the stored object is unreadable.
+    fn hides_compared_field(self, rule: &Rule, path: &FieldPath) -> bool {
+        // Extensions compare the whole `providerConfig` and report their own field paths.
+        let compared = match rule.group() {
+            "provider" => FieldPath::from("spec.providerConfig"),
+            _ if rule.needs_stored() => path.clone(),
+            _ => return false,
+        };
+        let is_hidden =
+            |unread: &UnreadableFields| unread.is_incomplete() || unread.hides(&compared);
+        rule.needs_stored() && is_hidden(self.own) || self.stored.is_some_and(is_hidden)
+    }
+
+    /// Whether another field that a rule reads for its finding at `path` is unreadable.
+    fn hides_dependencies(self, rule: &Rule, path: &FieldPath) -> bool {
+        let is_hidden = |unread: &UnreadableFields| unread.hides_any(rule.reads.paths(path));
+        is_hidden(self.own)
+            || self.parent.is_some_and(is_hidden)
+            || self.stored.is_some_and(|stored| match self.item.object.kind {
+                ObjectKind::CloudProfile => is_hidden(stored),
+                ObjectKind::NamespacedCloudProfile => !stored.is_settled(),
                 // Pools are compared by their names.
-                ObjectKind::Shoot => !hidden(stored) && !stored.hides_pools(),
+                ObjectKind::Shoot => is_hidden(stored) || stored.hides_pools(),
             })
     }
 }

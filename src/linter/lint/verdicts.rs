@@ -36,6 +36,15 @@ pub struct FilteredCounts {
     pub not_shown: usize,
 }
 
+impl FilteredCounts {
+    fn record(&mut self, reason: FilterReason, count: usize) {
+        match reason {
+            FilterReason::Suppressed => self.silenced += count,
+            FilterReason::NotSelected => self.not_shown += count,
+        }
+    }
+}
+
 /// The reason why a filter removes findings.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum FilterReason {
@@ -101,7 +110,7 @@ impl FindingTracker {
             new.by_subject.insert(item.subject_id(), index);
             new.by_document
                 .entry((item.file, document))
-                .and_modify(|only| *only = None)
+                .and_modify(|object_index| *object_index = None)
                 .or_insert(Some(index));
         }
         new.recount(findings);
@@ -118,14 +127,14 @@ impl FindingTracker {
     }
 
     fn find_object(&self, finding: &Reported) -> Option<usize> {
+        if let Some(&index) = self.by_subject.get(&finding.subject_id()) {
+            return Some(index);
+        }
         let subject = &finding.subject;
-        let by_document = || {
-            let document = (finding.place.file, subject.document);
-            let is_named = subject.kind.is_some() || subject.name.is_some();
-            if is_named { None } else { *self.by_document.get(&document)? }
-        };
-        let named = self.by_subject.get(&finding.subject_id()).copied();
-        named.or_else(by_document)
+        if subject.kind.is_some() || subject.name.is_some() {
+            return None;
+        }
+        *self.by_document.get(&(finding.place.file, subject.document))?
     }
 
     fn count(&self, findings: &[Reported]) -> (Vec<usize>, usize) {
@@ -141,24 +150,20 @@ impl FindingTracker {
     }
 
     /// Records the findings that a filter removed.
-    pub(crate) fn record_filter(&mut self, findings: &[Reported], step: FilterReason) {
+    pub(crate) fn record_filter(&mut self, findings: &[Reported], reason: FilterReason) {
         if !self.is_enabled {
             return;
         }
-        let count = |hidden: &mut FilteredCounts, removed: usize| match step {
-            FilterReason::Suppressed => hidden.silenced += removed,
-            FilterReason::NotSelected => hidden.not_shown += removed,
-        };
         let left = self.count(findings);
         let (before, others) = &self.remaining;
         for ((verdict, before), left) in
             self.verdicts.of_objects.iter_mut().zip(before).zip(&left.0)
         {
             let removed = before.saturating_sub(*left);
-            count(&mut verdict.hidden, removed);
-            count(&mut self.verdicts.hidden, removed);
+            verdict.hidden.record(reason, removed);
+            self.verdicts.hidden.record(reason, removed);
         }
-        count(&mut self.verdicts.hidden, others.saturating_sub(left.1));
+        self.verdicts.hidden.record(reason, others.saturating_sub(left.1));
         self.remaining = left;
     }
 

@@ -128,7 +128,7 @@ impl<'a> MissingField<'a> {
                 }
             }
         }
-        examples.stable_sort_by_key(|(is_elsewhere, ..)| *is_elsewhere);
+        examples.stable_sort_by_key(|(is_other_position, ..)| *is_other_position);
         if !self.is_name() {
             examples.truncate(MAX_VALUES);
         }

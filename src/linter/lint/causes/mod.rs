@@ -156,8 +156,8 @@ impl<'a> Stages<'_, 'a> {
     fn link_to_damage(&mut self) {
         let mut damages: HashMap<SubjectId, Vec<(usize, Damage)>> = HashMap::new();
         for (index, finding) in self.tracer.list_open() {
-            let profile = self.find_object(finding).filter(|item| !item.is_shoot());
-            if let Some(profile) = profile
+            if let Some(profile) = self.find_object(finding)
+                && !profile.is_shoot()
                 && finding.severity == Severity::Error
                 && let Some(damage) = Damage::find(finding, profile)
             {
@@ -218,7 +218,9 @@ impl<'a> Stages<'_, 'a> {
                 let section =
                     (finding.subject_id(), finding.place, missing.find_outermost().to_vec());
                 let first = *firsts.entry(section).or_insert(index);
-                links.extend((first != index).then_some((index, first)));
+                if first != index {
+                    links.push((index, first));
+                }
             }
         }
         for (index, first) in links {
@@ -238,8 +240,8 @@ impl<'a> Stages<'_, 'a> {
     fn repair_missing_fields(&mut self) {
         let mut missing = Vec::new();
         for (index, finding) in self.list_searched() {
-            let profile = self.find_object(finding).filter(|item| !item.is_shoot());
-            if let Some(profile) = profile
+            if let Some(profile) = self.find_object(finding)
+                && !profile.is_shoot()
                 && let Some(field) = MissingField::find(finding, profile)
             {
                 missing.push((profile.object.kind != ObjectKind::CloudProfile, index, field));
@@ -272,12 +274,12 @@ impl<'a> Stages<'_, 'a> {
         self.tracer.try_all(self.list_fixes(is_other));
     }
 
-    /// Lists the names that the open findings other than `own` mark, unless they are typos.
-    fn list_unresolved_names(&self, own: usize) -> Vec<&'a str> {
+    /// Lists the names that the open findings other than `excluded` mark, unless they are typos.
+    fn list_unresolved_names(&self, excluded: usize) -> Vec<&'a str> {
         let mut names = Vec::new();
         for (index, finding) in self.tracer.list_unconfirmed().take(MAX_SEARCHES) {
             if let Some(name) = read_name(finding.place, self.snapshot.sources)
-                && index != own
+                && index != excluded
                 && finding.value.as_deref() == Some(name)
                 && !names.contains(&name)
                 && !self.spellings.marks_typo(finding)

@@ -58,29 +58,39 @@ impl<'s, 'a> Spellings<'s, 'a> {
         others.retain(|other| {
             other.count == 1 && other.first.is_linted && !self.is_typo_of(name, count, other)
         });
-        let propose = |other: &Spelling<'_>| {
-            let repair = self.replace(other.first.place, other.first.text, name)?;
-            Some(Proposal { finding: index, repair, basis: Basis::MisspelledDefinition })
-        };
-        others.iter().filter_map(propose).collect()
+        let mut proposals = Vec::new();
+        for other in &others {
+            if let Some(repair) = self.replace(other.first.place, other.first.text, name) {
+                proposals.push(Proposal {
+                    finding: index,
+                    repair,
+                    basis: Basis::MisspelledDefinition,
+                });
+            }
+        }
+        proposals
     }
 
     /// Proposes to change each name that a finding marks to its more common spelling.
     pub(super) fn propose_references(&self, index: usize, finding: &Reported) -> Vec<Proposal> {
         let labels = finding.related.iter().map(|label| label.place);
-        let propose = |place: Place| {
-            let name = read_name(place, self.snapshot.sources)?;
-            let others = self.list_similar(name, None);
-            let other = others.iter().max_by_key(|other| other.count)?;
-            if other.count < self.count(name) {
-                return None;
-            }
-            let repair = self.replace(place, name, other.first.text)?;
-            let basis = Basis::MisspelledReference(other.first.place);
-            Some(Proposal { finding: index, repair, basis })
-        };
         let places = [finding.place].into_iter().chain(labels);
-        places.filter(|place| self.is_linted(*place)).filter_map(propose).collect()
+        places
+            .filter(|place| self.is_linted(*place))
+            .filter_map(|place| self.propose_reference(index, place))
+            .collect()
+    }
+
+    fn propose_reference(&self, index: usize, place: Place) -> Option<Proposal> {
+        let name = read_name(place, self.snapshot.sources)?;
+        let others = self.list_similar(name, None);
+        let other = others.iter().max_by_key(|other| other.count)?;
+        if other.count < self.count(name) {
+            return None;
+        }
+        let repair = self.replace(place, name, other.first.text)?;
+        let basis = Basis::MisspelledReference(other.first.place);
+        Some(Proposal { finding: index, repair, basis })
     }
 
     /// Whether a finding marks a name that occurs once, and is a typo away from another one.
@@ -124,7 +134,10 @@ impl<'s, 'a> Spellings<'s, 'a> {
         };
         let similar = self.list().iter().filter(|occurrence| is_similar(occurrence.text));
         let groups = group_by_key(similar.map(|occurrence| (occurrence.text, *occurrence)));
-        groups.into_iter().map(|(_, all)| Spelling { first: all[0], count: all.len() }).collect()
+        groups
+            .into_iter()
+            .map(|(_, group)| Spelling { first: group[0], count: group.len() })
+            .collect()
     }
 
     fn count(&self, name: &str) -> usize {

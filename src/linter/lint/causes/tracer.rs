@@ -199,25 +199,30 @@ impl<'a> Tracer<'a> {
         mut removed: Vec<usize>,
         uncovered: &Uncovered,
     ) -> Vec<usize> {
-        let cause = &self.findings[proposal.finding];
-        let is_doubtful = |index: &mut usize| {
-            let finding = &self.findings[*index];
-            let document = locate(finding);
-            // One fix can convert all entries of a list.
-            let is_edited = finding.rule == cause.rule
-                && finding.subject_id() == cause.subject_id()
-                && finding.place != cause.place
-                && proposal.rewrites(finding.place);
-            // A gap that hides another mistake is all that shows of it.
-            let is_hiding = is_gap(finding) && uncovered.errors.contains(&document);
-            *index != proposal.finding
-                && (is_edited || is_hiding || uncovered.gaps.contains(&document))
-        };
-        let kept: Vec<usize> = removed.extract_if(.., is_doubtful).collect();
+        let kept: Vec<usize> =
+            removed.extract_if(.., |index| self.is_doubtful(*index, proposal, uncovered)).collect();
         for index in kept {
             self.states[index] = State::Kept;
         }
         removed
+    }
+
+    /// Whether a finding that `proposal` removes may still be a mistake of its own.
+    fn is_doubtful(&self, index: usize, proposal: &Proposal, uncovered: &Uncovered) -> bool {
+        if index == proposal.finding {
+            return false;
+        }
+        let cause = &self.findings[proposal.finding];
+        let finding = &self.findings[index];
+        let document = locate(finding);
+        // One fix can convert all entries of a list.
+        let is_edited = finding.rule == cause.rule
+            && finding.subject_id() == cause.subject_id()
+            && finding.place != cause.place
+            && proposal.rewrites(finding.place);
+        // A gap that hides another mistake is all that shows of it.
+        let is_hiding = is_gap(finding) && uncovered.errors.contains(&document);
+        is_edited || is_hiding || uncovered.gaps.contains(&document)
     }
 
     /// Drops the proposals that could remove no finding but their own. `check` still tries them.
@@ -265,8 +270,9 @@ impl<'a> Tracer<'a> {
                 let start = self.findings[cause].place.span.start;
                 (cause != index, start.abs_diff(finding.place.span.start))
             };
-            let nearest =
-                by_document.get(&document).and_then(|near| near.iter().min_by_key(distance));
+            let nearest = by_document
+                .get(&document)
+                .and_then(|positions| positions.iter().min_by_key(distance));
             removed[nearest.copied().unwrap_or(0)].push(index);
         }
         removed
@@ -354,10 +360,10 @@ impl<'a> Tracer<'a> {
         removed.iter().copied().min_by_key(rank).unwrap_or(proposal.finding)
     }
 
-    fn is_same_line(&self, one: Place, other: Place) -> bool {
-        let source = self.sources.get(one.file);
-        one.file == other.file
-            && source.line_index(one.span.start) == source.line_index(other.span.start)
+    fn is_same_line(&self, place: Place, other: Place) -> bool {
+        let source = self.sources.get(place.file);
+        place.file == other.file
+            && source.line_index(place.span.start) == source.line_index(other.span.start)
     }
 }
 

@@ -39,6 +39,16 @@ impl Identity {
     fn describe(&self) -> impl Eq + Hash {
         (self.rule, self.place.file, &*self.subject, &self.field, &self.value)
     }
+
+    fn start(&self) -> (FileId, u32) {
+        (self.place.file, self.place.span.start)
+    }
+
+    /// Where the finding starts once the `patches` are applied.
+    fn start_after(&self, patches: &BTreeMap<FileId, Patch<'_>>) -> (FileId, u32) {
+        let (file, start) = self.start();
+        (file, patches.get(&file).map_or(start, |patch| patch.moved(start)))
+    }
 }
 
 /// The result of linting with repairs.
@@ -71,14 +81,10 @@ impl Trial {
         pairing.pair(original.iter().map(Identity::describe), after.iter().map(Identity::describe));
         // A repair can change a path or a name, and a mistake can show as another rule once its
         // context is right. So whatever is reported in the same place is the same mistake.
-        let moved = |identity: &Identity| {
-            let Place { file, span } = identity.place;
-            (file, patches.get(&file).map_or(span.start, |patch| patch.moved(span.start)))
-        };
-        let written = |identity: &Identity| (identity.place.file, identity.place.span.start);
+        let moved = |identity: &Identity| identity.start_after(&patches);
         pairing.pair(
             original.iter().map(|identity| (identity.rule, moved(identity))),
-            after.iter().map(|identity| (identity.rule, written(identity))),
+            after.iter().map(|identity| (identity.rule, identity.start())),
         );
         let mut is_known = pairing.after.clone().into_iter();
         // A note is no mistake.
@@ -88,11 +94,11 @@ impl Trial {
         // An error that leaves only a warning is gone.
         pairing.pair(
             original.iter().map(|identity| (identity.severity, moved(identity))),
-            after.iter().map(|identity| (identity.severity, written(identity))),
+            after.iter().map(|identity| (identity.severity, identity.start())),
         );
         pairing.pair(
             original.iter().map(|identity| (identity.severity == Severity::Error, moved(identity))),
-            after.iter().map(|identity| (false, written(identity))),
+            after.iter().map(|identity| (false, identity.start())),
         );
         findings.retain(|_| is_known.next() == Some(false));
         Some(Self { remains: pairing.before, uncovered: findings, findings: after.len() })

@@ -65,7 +65,8 @@ fn repeats_first_key(lines: &Lines<'_>, index: usize) -> bool {
 /// Returns the first entry of the list that the line `second` continues, if it lacks its dash.
 fn find_first_entry(lines: &Lines<'_>, second: usize) -> Option<usize> {
     let entry = lines.get(second)?;
-    let is_inside = |index: &usize| lines.get(*index).is_some_and(|own| own.indent > entry.indent);
+    let is_inside =
+        |index: &usize| lines.get(*index).is_some_and(|line| line.indent > entry.indent);
     let first = (0..second).rev().take_while(is_inside).last()?;
     let starts_value = lines.get(first.checked_sub(1)?)?.content.ends_with(':');
     (starts_value && lacks_dash_of(lines.get(first)?, entry)).then_some(first)

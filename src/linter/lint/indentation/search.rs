@@ -140,10 +140,10 @@ impl<'t> Search<'t> {
         let before = &self.structure;
         let is_syntax_error = before.syntax_error == Some(target);
         let last_read = before.syntax_error.map(|line| line.max(shift.lines.end) + NEAR_LINES);
-        // What follows a syntax error was not read before, so it may have mistakes of its own.
-        let is_uncovered = |line: usize| last_read.is_some_and(|last| line > last);
         let parses = after.syntax_error.is_none_or(|line| {
-            is_uncovered(line) || !is_syntax_error && before.syntax_error == Some(line)
+            // What follows a syntax error was not read before, so it may have mistakes of its own.
+            let is_uncovered = last_read.is_some_and(|last| line > last);
+            is_uncovered || !is_syntax_error && before.syntax_error == Some(line)
         });
         let is_unrelated = |line: &usize| {
             let is_old =

@@ -74,10 +74,10 @@ impl StagedFindings {
         findings.extend(new);
         let rejected = RejectedValues::new(&findings, objects);
         let mut later = HashSet::new();
-        for finding in
-            late.into_iter().chain(self.afterwards).filter(|finding| !rejected.covers(finding))
-        {
-            if later.insert((finding.rule, finding.place, finding.field.clone())) {
+        for finding in late.into_iter().chain(self.afterwards) {
+            if !rejected.covers(&finding)
+                && later.insert((finding.rule, finding.place, finding.field.clone()))
+            {
                 findings.push(finding.deferred());
             }
         }
@@ -86,20 +86,10 @@ impl StagedFindings {
 
     /// Keeps only the errors that would also occur on create.
     fn keep_certain(&mut self, created: Self) {
-        let is_rejection = |finding: &Reported| {
-            finding.severity == Severity::Error
-                && matches!(finding.origin, Origin::Static | Origin::Admission)
-        };
-        let keep = |findings: &mut Vec<Reported>, certain: &[Reported]| {
-            let certain: HashSet<_> = certain.iter().map(finding_identity).collect();
-            findings.retain(|finding| {
-                !is_rejection(finding) || certain.contains(&finding_identity(finding))
-            });
-        };
-        keep(&mut self.own, &created.own);
-        keep(&mut self.afterwards, &created.afterwards);
+        drop_uncertain_rejections(&mut self.own, &created.own);
+        drop_uncertain_rejections(&mut self.afterwards, &created.afterwards);
         if self.stage == created.stage {
-            keep(&mut self.admission, &created.admission);
+            drop_uncertain_rejections(&mut self.admission, &created.admission);
         } else {
             // Admission stops at different steps, so use the findings of the create.
             self.stage = created.stage;
@@ -107,6 +97,16 @@ impl StagedFindings {
             self.afterwards = created.afterwards;
         }
     }
+}
+
+/// Drops the rejections that are not among the `certain` findings.
+fn drop_uncertain_rejections(findings: &mut Vec<Reported>, certain: &[Reported]) {
+    let certain: HashSet<_> = certain.iter().map(finding_identity).collect();
+    findings.retain(|finding| {
+        let is_rejection = finding.severity == Severity::Error
+            && matches!(finding.origin, Origin::Static | Origin::Admission);
+        !is_rejection || certain.contains(&finding_identity(finding))
+    });
 }
 
 /// Identifies a finding across stages. List indices differ between stages, and a missing field is
@@ -126,21 +126,12 @@ impl RejectedValues {
     fn new(findings: &[Reported], objects: [Option<&DecodedObject<'_>>; 2]) -> Self {
         let rejected = || findings.iter().filter(|finding| finding.error_type.is_some());
         // A missing field is reported at the entry's first key, which is not itself invalid.
-        let is_entry = |place: Place| {
-            let text = objects.into_iter().flatten().find(|item| {
-                let document = item.document.span;
-                item.file == place.file
-                    && document.start <= place.span.start
-                    && place.span.end <= document.end
-            });
-            text.is_some_and(|item| item.document.tree.is_entry(place.span))
-        };
         let places = rejected().map(|finding| finding.place);
-        let places: Vec<Place> = places.filter(|place| !is_entry(*place)).collect();
+        let places: Vec<Place> = places.filter(|place| !is_entry(*place, objects)).collect();
         let files: BTreeSet<FileId> = places.iter().map(|place| place.file).collect();
         let inside = files.into_iter().map(|file| {
-            let own = places.iter().filter(|place| place.file == file);
-            SpanSet::new(file, own.map(|place| place.span))
+            let in_file = places.iter().filter(|place| place.file == file);
+            SpanSet::new(file, in_file.map(|place| place.span))
         });
         Self {
             values: rejected()
@@ -153,8 +144,19 @@ impl RejectedValues {
     fn covers(&self, finding: &Reported) -> bool {
         let value = (finding.place, finding.field.last_name().to_owned());
         self.values.contains(&value)
-            || self.inside.iter().any(|bytes| bytes.strictly_contains(finding.place))
+            || self.inside.iter().any(|spans| spans.strictly_contains(finding.place))
     }
+}
+
+/// Whether `place` covers just a key, or a key and its scalar value, in one of the `objects`.
+fn is_entry(place: Place, objects: [Option<&DecodedObject<'_>>; 2]) -> bool {
+    let owner = objects.into_iter().flatten().find(|item| {
+        let document = item.document.span;
+        item.file == place.file
+            && document.start <= place.span.start
+            && place.span.end <= document.end
+    });
+    owner.is_some_and(|item| item.document.tree.is_entry(place.span))
 }
 
 #[derive(Clone, Copy)]
@@ -304,15 +306,16 @@ fn validate_with_parent<'a>(
         &mut merged,
     );
     let broken = [item, family.parent.item].map(undecodable_spans);
-    let mut stage = None;
-    let mut later = Vec::new();
-    if view.kubernetes.is_some() {
-        stage = Some(ChildAdmissionStep::Kubernetes);
+    let stage = if view.kubernetes.is_some() {
+        Some(ChildAdmissionStep::Kubernetes)
     } else if is_rejected || !view.overrides.is_empty() || !added.is_empty() {
-        stage = Some(ChildAdmissionStep::Overrides);
+        Some(ChildAdmissionStep::Overrides)
     } else if !merged.is_empty() {
-        stage = Some(ChildAdmissionStep::Merged);
-    }
+        Some(ChildAdmissionStep::Merged)
+    } else {
+        None
+    };
+    let mut later = Vec::new();
     match stage {
         Some(ChildAdmissionStep::Kubernetes) => {
             AdmissionView::new(own, parent)
@@ -334,15 +337,7 @@ fn validate_with_parent<'a>(
         None | Some(ChildAdmissionStep::Parent | ChildAdmissionStep::Merged) => {}
     }
     if stage.is_some() {
-        let mut invalid = InvalidOverrides::default();
-        for finding in findings.iter().chain(&later) {
-            invalid.add(item, finding);
-        }
-        let follows = |finding: &Reported| {
-            super::relative_path(&finding.field, item).after(["status"]).is_some()
-                && invalid.find(finding.place).is_some()
-        };
-        later.retain(|finding| !follows(finding));
+        drop_errors_of_invalid_overrides(item, &findings, &mut later);
     }
     added.append(&mut merged);
     for rejected in [&mut added, &mut later] {
@@ -352,6 +347,22 @@ fn validate_with_parent<'a>(
     result.admission = findings;
     result.afterwards = later;
     result.stage = stage;
+}
+
+/// Drops the `later` errors in the merged spec that lie inside an invalid override.
+fn drop_errors_of_invalid_overrides(
+    item: &DecodedObject<'_>,
+    findings: &[Reported],
+    later: &mut Vec<Reported>,
+) {
+    let mut invalid = InvalidOverrides::default();
+    for finding in findings.iter().chain(later.iter()) {
+        invalid.add(item, finding);
+    }
+    later.retain(|finding| {
+        super::relative_path(&finding.field, item).after(["status"]).is_none()
+            || invalid.find(finding.place).is_none()
+    });
 }
 
 /// Runs the rules that compare a child with its parent.
