@@ -28,7 +28,9 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             .flat_map(|flavor| declared_values(&flavor.capabilities, ARCHITECTURE))
             .map(|value| value.value)
             .collect();
-        if let ([single], true) = (view.vocabulary.architectures(), supported.is_empty()) {
+        if supported.is_empty()
+            && let [single] = view.vocabulary.architectures()
+        {
             supported.insert(single.value);
         }
         let Some(conflicting) =

@@ -1,5 +1,7 @@
 use crate::base::finding::ErrorType;
 use crate::base::message::Message;
+use crate::base::model::path::Path;
+use crate::base::source::Span;
 use crate::edit::replace_name;
 use crate::gardener::capability::{ARCHITECTURE, declared_values};
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, messages, walk};
@@ -30,24 +32,17 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             return;
         }
         let name = messages::quoted(*machine_type.name);
-        let message = Message::new(format!(
-            "machine type architecture ({legacy}) conflicts with the capability architecture ({})",
-            single.value
-        ));
-        let report = |explanation: String| {
-            let message = message.clone().explain(explanation);
-            FindingBuilder::new(field.span, path.field("architecture"), message)
-                .error(ErrorType::Invalid)
-                .value(legacy)
-        };
         // The API server gives a project's machine type the only architecture of the parent.
         if single.span == field.span {
             let definition = view.vocabulary.get(ARCHITECTURE);
             let explanation = format!(
                 "The parent's `machineCapabilities` lacks `{legacy}`, which machine type {name} needs"
             );
-            let report = report(explanation)
-                .maybe_also(definition.map(|own| own.name.span), "`architecture` is defined here")
+            let report = report_conflict(path, field.span, legacy, single.value, explanation)
+                .maybe_also(
+                    definition.map(|definition| definition.name.span),
+                    "`architecture` is defined here",
+                )
                 .help(format!(
                     "add `{legacy}` to the values of `architecture` in the parent's \
                      `spec.machineCapabilities`"
@@ -56,7 +51,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         }
         let edit = replace_name(view.item.text, field.span, legacy, single.value);
         let title = format!("set `architecture` to `{}` as in the capabilities", single.value);
-        let report = report(format!("Machine type {name} can have only one architecture"))
+        let explanation = format!("Machine type {name} can have only one architecture");
+        let report = report_conflict(path, field.span, legacy, single.value, explanation)
             .also(single.span, "conflicting capability")
             .help(
                 "remove the legacy `architecture` field, which the API server derives from the \
@@ -64,4 +60,22 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             );
         reporter.report(report.maybe_unsafe_fix(title, edit));
     });
+}
+
+/// Reports the `legacy` architecture at `span`, which differs from the `declared` capability.
+fn report_conflict(
+    path: &Path<'_>,
+    span: Span,
+    legacy: &str,
+    declared: &str,
+    explanation: String,
+) -> FindingBuilder {
+    let message = Message::new(format!(
+        "machine type architecture ({legacy}) conflicts with the capability architecture \
+         ({declared})"
+    ))
+    .explain(explanation);
+    FindingBuilder::new(span, path.field("architecture"), message)
+        .error(ErrorType::Invalid)
+        .value(legacy)
 }

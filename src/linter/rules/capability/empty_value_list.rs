@@ -80,8 +80,11 @@ fn check_capabilities<'a, 't: 'a>(
         // Do not remove the map's only entry.
         let tree = &view.item.document.tree;
         let text = view.item.text;
-        let edit = remove_entry_at(tree, text, capability.name.span)
-            .filter(|_| several && !needs_one_value);
+        let edit = if several && !needs_one_value {
+            remove_entry_at(tree, text, capability.name.span)
+        } else {
+            None
+        };
         let title =
             format!("leave {} out, which supports all of its values", messages::quoted(name));
         reporter.report(report.maybe_unsafe_fix(title, edit));

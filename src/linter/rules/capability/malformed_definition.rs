@@ -67,11 +67,11 @@ fn check_values(definition: &Definition<'_>, path: &Path<'_>, reporter: &mut Rep
                 ),
         );
     }
-    for (k, value) in definition.values.iter().enumerate() {
+    for (index, value) in definition.values.iter().enumerate() {
         if value.is_empty() {
             let message = format!("a value of capability {name} is empty");
             reporter.report(
-                FindingBuilder::new(value.span, path.index(k), message)
+                FindingBuilder::new(value.span, path.index(index), message)
                     .error(ErrorType::Required)
                     .help("give the value a name, or remove the entry"),
             );
@@ -79,7 +79,7 @@ fn check_values(definition: &Definition<'_>, path: &Path<'_>, reporter: &mut Rep
             let message =
                 format!("value {} of capability {name} {problem}", messages::quoted(value.value));
             reporter.report(
-                FindingBuilder::new(value.span, path.index(k), message)
+                FindingBuilder::new(value.span, path.index(index), message)
                     .error(ErrorType::Invalid)
                     .value(value.value)
                     .help(SYNTAX_HELP),

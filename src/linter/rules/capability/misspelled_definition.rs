@@ -85,36 +85,56 @@ impl Misspelling<'_> {
 
 fn find_misspellings<'t>(profile: &CloudProfile<'t>) -> Vec<Misspelling<'t>> {
     let counts = count_uses(profile);
-    let mut misspellings = Vec::new();
-    let mut compare = |capability, list: &[Spanned<&'t str>], path: &dyn Fn(usize) -> FieldPath| {
-        let Some(counts) = counts.get(&capability) else {
-            return;
-        };
-        let mut undefined = counts.clone();
-        undefined.retain(|_, uses| *uses >= MIN_USES);
-        for defined in list {
-            undefined.remove(defined.value);
-        }
-        for (index, &defined) in list.iter().enumerate() {
-            let is_correct = counts.contains_key(*defined)
-                || *defined == ARCHITECTURE
-                || ARCHITECTURES.contains(&*defined);
-            if !is_correct && let Some(used) = near_miss(*defined, undefined.keys().copied()) {
-                let path = path(index);
-                let uses = counts[used];
-                misspellings.push(Misspelling { capability, defined, path, used, uses });
-            }
-        }
-    };
     let definitions = &profile.machine_capabilities;
-    let path = |index| FieldPath::from("spec.machineCapabilities").index(index);
+    let mut misspellings = Vec::new();
     let names: Vec<_> = definitions.iter().map(|definition| definition.name).collect();
-    compare(None, &names, &|index| path(index).field("name"));
+    let name_path = |index| definition_path(index).field("name");
+    collect_misspellings(&counts, None, &names, &name_path, &mut misspellings);
     for (position, definition) in definitions.iter().enumerate() {
-        let path = |index| path(position).field("values").index(index);
-        compare(Some(*definition.name), &definition.values, &path);
+        let value_path = |index| definition_path(position).field("values").index(index);
+        let capability = Some(*definition.name);
+        collect_misspellings(
+            &counts,
+            capability,
+            &definition.values,
+            &value_path,
+            &mut misspellings,
+        );
     }
     misspellings
+}
+
+fn definition_path(index: usize) -> FieldPath {
+    FieldPath::from("spec.machineCapabilities").index(index)
+}
+
+/// Adds the misspelled entries of `list`, which has the defined values of `capability` or, without
+/// one, the defined capability names.
+fn collect_misspellings<'t>(
+    counts: &UseCounts<'t>,
+    capability: Option<&'t str>,
+    list: &[Spanned<&'t str>],
+    entry_path: &dyn Fn(usize) -> FieldPath,
+    misspellings: &mut Vec<Misspelling<'t>>,
+) {
+    let Some(counts) = counts.get(&capability) else {
+        return;
+    };
+    let mut undefined = counts.clone();
+    undefined.retain(|_, uses| *uses >= MIN_USES);
+    for defined in list {
+        undefined.remove(defined.value);
+    }
+    for (index, &defined) in list.iter().enumerate() {
+        let is_correct = counts.contains_key(*defined)
+            || *defined == ARCHITECTURE
+            || ARCHITECTURES.contains(&*defined);
+        if !is_correct && let Some(used) = near_miss(*defined, undefined.keys().copied()) {
+            let path = entry_path(index);
+            let uses = counts[used];
+            misspellings.push(Misspelling { capability, defined, path, used, uses });
+        }
+    }
 }
 
 fn count_uses<'t>(profile: &CloudProfile<'t>) -> UseCounts<'t> {

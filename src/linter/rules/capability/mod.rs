@@ -61,19 +61,21 @@ rules! {
 /// Looks up a built-in worker capability, which can be used without a definition when the preview
 /// is enabled.
 fn worker_capability(view: &ProfileView<'_>, name: &str) -> Option<&'static WorkerCapability> {
+    if !view.settings.preview.worker_capabilities {
+        return None;
+    }
     let provider_type = *view.profile.provider_type;
     // A NamespacedCloudProfile has no type of its own.
-    let known = worker::WORKER_CAPABILITIES.iter().find(|known| {
-        known.name == name
+    worker::WORKER_CAPABILITIES.iter().find(|capability| {
+        capability.name == name
             && (provider_type.is_empty()
                 || worker::worker_capability(name, provider_type).is_some())
-    });
-    known.filter(|_| view.settings.preview.worker_capabilities)
+    })
 }
 
 /// Returns the help for a worker capability that is used while the preview is disabled.
 pub(super) fn suggest_worker_preview(name: &str, settings: &Settings) -> Option<String> {
-    let is_proposed = worker::WORKER_CAPABILITIES.iter().any(|known| known.name == name);
+    let is_proposed = worker::WORKER_CAPABILITIES.iter().any(|capability| capability.name == name);
     (is_proposed && !settings.preview.worker_capabilities).then(|| {
         format!(
             "`{name}` is a worker capability, which GEP-54 proposes and Gardener does not support \
@@ -87,7 +89,7 @@ pub(super) fn suggest_worker_preview(name: &str, settings: &Settings) -> Option<
 fn worker_names(view: &ProfileView<'_>) -> impl Iterator<Item = &'static str> {
     worker::WORKER_CAPABILITIES
         .iter()
-        .map(|known| known.name)
+        .map(|capability| capability.name)
         .filter(|name| worker_capability(view, name).is_some())
 }
 

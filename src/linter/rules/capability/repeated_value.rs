@@ -19,14 +19,14 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         let path = paths::MACHINE_CAPABILITIES.field(*definition.name);
         let mut first = HashMap::new();
         let spans: Vec<_> = definition.values.iter().map(|value| value.span).collect();
-        for (k, value) in definition.values.iter().enumerate() {
+        for (index, value) in definition.values.iter().enumerate() {
             let earlier = *first.entry(value.value).or_insert(value.span);
             if earlier == value.span {
                 continue;
             }
             let report = FindingBuilder::new(
                 value.span,
-                path.index(k),
+                path.index(index),
                 format!(
                     "the definition of {} lists value {} twice: values must be unique, and only \
                      the first position counts for preference",
@@ -37,7 +37,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             .value(value.value)
             .also(earlier, "first listed here")
             .help("remove the duplicate value");
-            let edit = remove_list_item(view.item.text, &spans, k);
+            let edit = remove_list_item(view.item.text, &spans, index);
             reporter.report(report.maybe_safe_fix("remove the repeated value", edit));
         }
     }

@@ -1,10 +1,10 @@
 use std::collections::BTreeMap;
 
 use crate::base::finding::{Edit, ErrorType};
-use crate::base::model::cloudprofile::Capabilities;
+use crate::base::model::cloudprofile::Capability;
 use crate::base::release::Behavior;
 use crate::base::source::Span;
-use crate::base::yaml::NodeId;
+use crate::base::yaml::{NodeId, Tree};
 use crate::edit::replace_name;
 use crate::gardener::capability::{RESERVED_PREFIX as PREFIX, worker};
 use crate::linter::rules::capability::worker_capability;
@@ -25,14 +25,14 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         return;
     }
     let mut places = find_occurrences(view);
-    for (i, definition) in view.profile.machine_capabilities.iter().enumerate() {
+    for (index, definition) in view.profile.machine_capabilities.iter().enumerate() {
         let name = definition.name;
         let Some(unprefixed) = name.strip_prefix(PREFIX) else {
             continue;
         };
         let mut report = FindingBuilder::new(
             name.span,
-            paths::MACHINE_CAPABILITIES.index(i).field("name"),
+            paths::MACHINE_CAPABILITIES.index(index).field("name"),
             format!(
                 "capability `{}` begins with `{PREFIX}`, which is reserved since Gardener {}",
                 *name,
@@ -63,10 +63,10 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         }
         report = report.help(help);
         // One fix is enough where the name is defined several times.
-        let edits = places
-            .remove(*name)
-            .filter(|_| is_available)
-            .map_or_else(Vec::new, |places| rename_capability(view, &places, *name, unprefixed));
+        let edits = match places.remove(*name) {
+            Some(spans) if is_available => rename_capability(view, &spans, *name, unprefixed),
+            _ => Vec::new(),
+        };
         if !edits.is_empty() {
             // The fix is safe: the API server never accepted the old name, so no other object can
             // use it.
@@ -79,43 +79,56 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     }
 }
 
+/// The spans at which each capability name occurs.
+type Occurrences<'t> = BTreeMap<&'t str, Vec<Span>>;
+
 /// Collects all occurrences of capability names with the reserved prefix.
-fn find_occurrences<'t>(view: &ProfileView<'t>) -> BTreeMap<&'t str, Vec<Span>> {
+fn find_occurrences<'t>(view: &ProfileView<'t>) -> Occurrences<'t> {
     let profile = view.written;
     let tree = &view.item.document.tree;
-    let mut places: BTreeMap<&str, Vec<Span>> = BTreeMap::new();
-    let mut record = |name: &'t str, span: Span| {
-        if name.starts_with(PREFIX) {
-            places.entry(name).or_default().push(span);
-        }
-    };
+    let mut places = Occurrences::new();
     for definition in profile.machine_capabilities.iter() {
-        record(definition.name.value, definition.name.span);
+        record_name(&mut places, definition.name.value, definition.name.span);
     }
-    let mut record_all = |capabilities: &Capabilities<'t>| {
-        for capability in capabilities {
-            record(capability.name.value, capability.name.span);
-        }
-    };
-    walk::capability_flavors(profile, |_, flavor| record_all(&flavor.capabilities));
+    walk::capability_flavors(profile, |_, flavor| record_names(&mut places, &flavor.capabilities));
     walk::machine_types(profile, |_, machine_type| {
-        record_all(&machine_type.capabilities);
+        record_names(&mut places, &machine_type.capabilities);
     });
-    // This part of `providerConfig` has the same structure for all providers.
-    let below = |nodes: Vec<NodeId>, key: &str| {
-        nodes.into_iter().filter_map(|node| Some(tree.get(node, key)?.value)).collect::<Vec<_>>()
-    };
-    let items = |nodes: Vec<NodeId>| {
-        nodes.into_iter().flat_map(|node| tree.items(node)).copied().collect::<Vec<_>>()
-    };
-    let mut nodes = below(below(vec![view.item.object.node], "spec"), "providerConfig");
-    for list in ["machineImages", "versions", "capabilityFlavors"] {
-        nodes = items(below(nodes, list));
-    }
-    for entry in below(nodes, "capabilities").into_iter().flat_map(|node| tree.entries(node)) {
-        record(tree.key(entry.key), tree.span(entry.key));
+    for map in find_provider_capabilities(tree, view.item.object.node) {
+        for entry in tree.entries(map) {
+            record_name(&mut places, tree.key(entry.key), tree.span(entry.key));
+        }
     }
     places
+}
+
+fn record_names<'t>(places: &mut Occurrences<'t>, capabilities: &[Capability<'t>]) {
+    for capability in capabilities {
+        record_name(places, capability.name.value, capability.name.span);
+    }
+}
+
+fn record_name<'t>(places: &mut Occurrences<'t>, name: &'t str, span: Span) {
+    if name.starts_with(PREFIX) {
+        places.entry(name).or_default().push(span);
+    }
+}
+
+/// Returns the `capabilities` of each flavor in `providerConfig`. This part has the same structure
+/// for all providers.
+fn find_provider_capabilities(tree: &Tree<'_>, profile: NodeId) -> Vec<NodeId> {
+    let spec = select_field(tree, vec![profile], "spec");
+    let mut nodes = select_field(tree, spec, "providerConfig");
+    for key in ["machineImages", "versions", "capabilityFlavors"] {
+        let lists = select_field(tree, nodes, key);
+        nodes = lists.into_iter().flat_map(|list| tree.items(list)).copied().collect();
+    }
+    select_field(tree, nodes, "capabilities")
+}
+
+/// Returns the value of `key` in each of the `maps` that has it.
+fn select_field(tree: &Tree<'_>, maps: Vec<NodeId>, key: &str) -> Vec<NodeId> {
+    maps.into_iter().filter_map(|map| Some(tree.get(map, key)?.value)).collect()
 }
 
 /// The edits that rename a capability; none if one of the places cannot be edited.

@@ -77,8 +77,11 @@ fn declare_architecture(
 ) -> Option<Edit> {
     let tree = &view.item.document.tree;
     let text = view.item.text;
-    let node = machine_type.node.filter(|_| !machine_type.is_inherited())?;
-    let value = is_simple_name(legacy).then(|| serde_json::json!([legacy]))?;
+    if machine_type.is_inherited() || !is_simple_name(legacy) {
+        return None;
+    }
+    let node = machine_type.node?;
+    let value = serde_json::json!([legacy]);
     let Some(capabilities) = tree.get(node, "capabilities") else {
         let value = serde_json::json!({ARCHITECTURE: value});
         return insert_entry_after(tree, text, node, "name", "capabilities", value);

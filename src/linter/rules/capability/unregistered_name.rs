@@ -1,5 +1,6 @@
 use crate::base::finding::ErrorType;
 use crate::base::model::cloudprofile::Capability;
+use crate::base::model::cursor::Spanned;
 use crate::base::model::path::Path;
 use crate::base::release::Behavior;
 use crate::edit::replace_name;
@@ -41,78 +42,84 @@ fn check_capabilities(
     misspellings: &Misspellings<'_>,
     reporter: &mut Reporter<'_>,
 ) {
-    for name in capabilities
-        .iter()
-        .map(|capability| capability.name)
-        .filter(|name| view.vocabulary.get(name).is_none())
-    {
-        if view.refused.touches(&path.field(*name)) || worker_capability(view, *name).is_some() {
-            continue;
-        }
-        let message = format!(
-            "Unsupported value: {}: `spec.machineCapabilities` does not define this capability",
-            *name
-        );
-        let report = FindingBuilder::new(name.span, path, message)
-            .error(ErrorType::NotSupported)
-            .value(*name);
-        if let Some(misspelling) = misspellings.find(None, *name) {
-            reporter.report(misspelling.explain(report));
-            continue;
-        }
-        if let Some(help) = suggest_worker_preview(*name, view.settings) {
-            reporter.report(report.help(help));
-            continue;
-        }
-        if *name == NETWORKING
-            && view.item.text.get(name.span.range()).is_none_or(|text| !text.contains(NETWORKING))
+    for capability in capabilities {
+        let name = capability.name;
+        if view.vocabulary.get(*name).is_none()
+            && !view.refused.touches(&path.field(*name))
+            && worker_capability(view, *name).is_none()
         {
-            reporter.report(report.help(DERIVED_NETWORKING_HELP));
-            continue;
+            reporter.report(report_name(view, path, name, capabilities, misspellings));
         }
-        // Do not suggest a name that would create a duplicate key.
-        let is_listed = |near: &str| capabilities.iter().any(|capability| *capability.name == near);
-        let near = messages::closest_unused_match(*name, view.vocabulary.names(), is_listed);
-        let worker_capabilities: Vec<&str> =
-            worker_names(view).filter(|_| name.starts_with(RESERVED_PREFIX)).collect();
-        let mut help = format!(
-            "{}the defined capabilities are {}",
-            messages::did_you_mean(messages::closest_matches(
-                *name,
-                view.vocabulary.names().filter(|name| !is_listed(name))
-            )),
-            messages::quoted_list(view.vocabulary.names())
-        );
-        if !worker_capabilities.is_empty() {
-            let near = messages::closest_unused_match(
-                *name,
-                worker_capabilities.iter().copied(),
-                is_listed,
-            );
-            help = format!(
-                "{}the worker capabilities are {}",
-                messages::did_you_mean(near),
-                messages::quoted_list(worker_capabilities.into_iter())
-            );
-        } else if name.starts_with(RESERVED_PREFIX)
-            && view.item.release().has(Behavior::ReservedCapabilityPrefix)
-        {
-            help.push_str(&format!(
-                ". To define another one, choose a name without the reserved prefix \
-                 `{RESERVED_PREFIX}`"
-            ));
-        }
-        let mut report = report.help(help);
-        // A NamespacedCloudProfile inherits the definitions.
-        if !view.profile.machine_capabilities.is_empty() {
-            report = report
-                .also(view.profile.machine_capabilities.span, "the capabilities are defined here");
-        }
-        if let Some(near) = near
-            && let Some(edit) = replace_name(view.item.text, name.span, *name, near)
-        {
-            report = report.unsafe_fix(format!("rename it to `{near}`"), vec![edit]);
-        }
-        reporter.report(depend_on_unnamed_definition(report, view));
     }
+}
+
+/// Reports an undefined `name`, which is one of the `capabilities` at `path`.
+fn report_name(
+    view: &ProfileView<'_>,
+    path: &Path<'_>,
+    name: Spanned<&str>,
+    capabilities: &[Capability<'_>],
+    misspellings: &Misspellings<'_>,
+) -> FindingBuilder {
+    let message = format!(
+        "Unsupported value: {}: `spec.machineCapabilities` does not define this capability",
+        *name
+    );
+    let report =
+        FindingBuilder::new(name.span, path, message).error(ErrorType::NotSupported).value(*name);
+    if let Some(misspelling) = misspellings.find(None, *name) {
+        return misspelling.explain(report);
+    }
+    if let Some(help) = suggest_worker_preview(*name, view.settings) {
+        return report.help(help);
+    }
+    if *name == NETWORKING
+        && view.item.text.get(name.span.range()).is_none_or(|text| !text.contains(NETWORKING))
+    {
+        return report.help(DERIVED_NETWORKING_HELP);
+    }
+    // Do not suggest a name that would create a duplicate key.
+    let is_listed = |near: &str| capabilities.iter().any(|capability| *capability.name == near);
+    let mut report = report.help(describe_alternatives(view, *name, is_listed));
+    // A NamespacedCloudProfile inherits the definitions.
+    if !view.profile.machine_capabilities.is_empty() {
+        report = report
+            .also(view.profile.machine_capabilities.span, "the capabilities are defined here");
+    }
+    if let Some(near) = messages::closest_unused_match(*name, view.vocabulary.names(), is_listed)
+        && let Some(edit) = replace_name(view.item.text, name.span, *name, near)
+    {
+        report = report.unsafe_fix(format!("rename it to `{near}`"), vec![edit]);
+    }
+    depend_on_unnamed_definition(report, view)
+}
+
+/// Returns the help that lists the capabilities which could be used instead of `name`.
+fn describe_alternatives(
+    view: &ProfileView<'_>,
+    name: &str,
+    is_listed: impl Fn(&str) -> bool,
+) -> String {
+    let is_reserved = name.starts_with(RESERVED_PREFIX);
+    if is_reserved && worker_names(view).next().is_some() {
+        let near = messages::closest_unused_match(name, worker_names(view), is_listed);
+        return format!(
+            "{}the worker capabilities are {}",
+            messages::did_you_mean(near),
+            messages::quoted_list(worker_names(view))
+        );
+    }
+    let unused = view.vocabulary.names().filter(|defined| !is_listed(defined));
+    let mut help = format!(
+        "{}the defined capabilities are {}",
+        messages::did_you_mean(messages::closest_matches(name, unused)),
+        messages::quoted_list(view.vocabulary.names())
+    );
+    if is_reserved && view.item.release().has(Behavior::ReservedCapabilityPrefix) {
+        help.push_str(&format!(
+            ". To define another one, choose a name without the reserved prefix \
+             `{RESERVED_PREFIX}`"
+        ));
+    }
+    help
 }

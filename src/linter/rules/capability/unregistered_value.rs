@@ -44,10 +44,11 @@ fn check_capabilities(
         }
         let path = path.field(*capability.name);
         let listed: BTreeSet<&str> = capability.values.iter().map(|value| value.value).collect();
-        for (n, value) in
-            capability.values.iter().enumerate().filter(|(_, value)| !definition.has(value.value))
-        {
-            reporter.report(report(view, definition, &listed, value, &path.index(n), misspellings));
+        for (index, value) in capability.values.iter().enumerate() {
+            if !definition.has(value.value) {
+                let path = path.index(index);
+                reporter.report(report(view, definition, &listed, value, &path, misspellings));
+            }
         }
     }
 }
@@ -63,12 +64,10 @@ fn check_worker_values(
         return;
     };
     let path = path.field(*capability.name);
-    for (n, value) in capability
-        .values
-        .iter()
-        .enumerate()
-        .filter(|(_, value)| !known.values.contains(&value.value))
-    {
+    for (index, value) in capability.values.iter().enumerate() {
+        if known.values.contains(&value.value) {
+            continue;
+        }
         let near =
             messages::closest_unused_match(value.value, known.values.iter().copied(), |near| {
                 capability.values.iter().any(|value| value.value == near)
@@ -84,7 +83,7 @@ fn check_worker_values(
             messages::quoted_unique_list(known.values.iter().copied())
         );
         reporter.report(
-            FindingBuilder::new(value.span, path.index(n), message)
+            FindingBuilder::new(value.span, path.index(index), message)
                 .error(ErrorType::NotSupported)
                 .value(value.value)
                 .help(help),

@@ -2,7 +2,7 @@ use crate::base::finding::ErrorType;
 use crate::base::model::cloudprofile::{MachineImageVersion, MachineType};
 use crate::base::model::cursor::Spanned;
 use crate::base::model::path::Path;
-use crate::gardener::capability::ARCHITECTURES;
+use crate::gardener::capability::{ARCHITECTURES, Vocabulary};
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, edit, messages, walk};
 
 use super::architecture;
@@ -35,52 +35,46 @@ fn check_image_version(
     if view.vocabulary.lacks_flavors(version) {
         return;
     }
-    let legacy = view.vocabulary.is_empty();
-    let allowed = || architecture::list_allowed(view.vocabulary);
     let path = path.field("architectures");
-    for (n, value) in version
-        .architectures
-        .iter()
-        .enumerate()
-        .filter(|(_, value)| !architecture::is_allowed(view.vocabulary, value.value))
-    {
-        let name = messages::quoted(value.value);
-        let (message, help) = if legacy {
-            (
-                format!("Gardener does not support architecture {name}"),
-                "the architectures are `amd64` and `arm64`".to_owned(),
-            )
-        } else if allowed().next().is_none() {
-            let message = format!(
-                "architecture {name} cannot be checked: `spec.machineCapabilities` defines no \
-                 architectures"
-            );
-            (message, "define the capability `architecture` first".to_owned())
-        } else {
-            let message = format!(
-                "`spec.machineCapabilities` does not define architecture {name}, so no machine \
-                 type can have it"
-            );
-            (
-                message,
-                format!(
-                    "the architectures of this CloudProfile are {}",
-                    messages::quoted_list(allowed())
-                ),
-            )
-        };
+    for (index, value) in version.architectures.iter().enumerate() {
+        if architecture::is_allowed(view.vocabulary, value.value) {
+            continue;
+        }
+        let (message, help) = describe_unsupported(view.vocabulary, value.value);
         let is_listed = |near: &str| version.architectures.iter().any(|value| value.value == near);
         let near = architecture::suggest_architecture(value.value)
             .filter(|near| architecture::is_allowed(view.vocabulary, near) && !is_listed(near));
-        let mut report = FindingBuilder::new(value.span, path.index(n), message)
+        let mut report = FindingBuilder::new(value.span, path.index(index), message)
             .error(ErrorType::NotSupported)
             .value(value.value)
             .help(format!("{}{help}", messages::did_you_mean(near)));
-        if !legacy {
+        if !view.vocabulary.is_empty() {
             report = report.also(view.profile.machine_capabilities.span, "capability definitions");
         }
         reporter.report(edit::add_value_fix(report, view.item.text, *value, near));
     }
+}
+
+/// Returns the message and the help for an architecture that an image version may not list.
+fn describe_unsupported(vocabulary: &Vocabulary<'_>, value: &str) -> (String, String) {
+    let name = messages::quoted(value);
+    if vocabulary.is_empty() {
+        let message = format!("Gardener does not support architecture {name}");
+        return (message, "the architectures are `amd64` and `arm64`".to_owned());
+    }
+    if architecture::list_allowed(vocabulary).next().is_none() {
+        let message = format!(
+            "architecture {name} cannot be checked: `spec.machineCapabilities` defines no \
+             architectures"
+        );
+        return (message, "define the capability `architecture` first".to_owned());
+    }
+    let message = format!(
+        "`spec.machineCapabilities` does not define architecture {name}, so no machine type can \
+         have it"
+    );
+    let allowed = messages::quoted_list(architecture::list_allowed(vocabulary));
+    (message, format!("the architectures of this CloudProfile are {allowed}"))
 }
 
 fn check_machine_type(
