@@ -57,9 +57,10 @@ pub(crate) fn find_in_base(
     let mut positions = vec![None; findings.len()];
     let mut is_taken = vec![false; base.len()];
     for rank in 0..IDENTITIES {
-        for ((finding, own), found) in findings.iter().zip(&mut identities).zip(&mut positions) {
+        for ((finding, by_rank), found) in findings.iter().zip(&mut identities).zip(&mut positions)
+        {
             if found.is_none()
-                && let Some(identity) = own[rank].take()
+                && let Some(identity) = by_rank[rank].take()
                 && let Some(equal) = candidates.get_mut(&(finding.rule, identity))
                 && let Some(position) =
                     std::iter::from_fn(|| equal.pop()).find(|position| !is_taken[*position])
@@ -92,5 +93,5 @@ fn find_members(finding: &Reported, base: &[&Reported]) -> Option<usize> {
         positions.extend(old.members.iter().map(|name| (name.as_str(), position)));
     }
     let has_all = finding.members.iter().all(|name| positions.contains_key(name.as_str()));
-    positions.get(first.as_str()).copied().filter(|_| has_all)
+    if has_all { positions.get(first.as_str()).copied() } else { None }
 }

@@ -158,8 +158,10 @@ fn find_default_domain<'a>(
     let is_stored = check.is_stored(shoot) && shoot.get("spec.seedName").is_set();
     let may_be_custom =
         |provider: Cursor<'a>| !is_stored || is_primary(provider) || is_unmanaged(provider);
-    let domain =
-        literal(shoot.get(DOMAIN)).filter(|_| !providers.into_iter().any(may_be_custom))?;
+    let domain = literal(shoot.get(DOMAIN))?;
+    if providers.into_iter().any(may_be_custom) {
+        return None;
+    }
     strip_generated_prefix(domain, shoot)
 }
 
@@ -170,10 +172,12 @@ pub(super) fn check_primary_providers<'a>(check: NeighborCheck<'_, 'a>, out: &mu
     for item in check.shoots {
         let shoot = InputObject::from(*item);
         let providers = shoot.get(PROVIDERS).list(|provider| provider).value;
-        let primary = providers.iter().copied().position(is_primary);
-        let Some(index) = primary.filter(|_| !providers.iter().copied().any(is_unmanaged)) else {
+        let Some(index) = providers.iter().copied().position(is_primary) else {
             continue;
         };
+        if providers.iter().copied().any(is_unmanaged) {
+            continue;
+        }
         if item.release().has(Behavior::SelfHostedPrimaryProvider)
             && unmanaged::is_self_hosted(item.cursor())
             && !unmanaged::is_unmanaged(item.cursor())
@@ -210,7 +214,7 @@ pub(super) fn check_primary_providers<'a>(check: NeighborCheck<'_, 'a>, out: &mu
         if !check.covers(is_edited) {
             continue;
         }
-        let owner = previous.filter(|_| !written.is_set()).unwrap_or(shoot);
+        let owner = if written.is_set() { shoot } else { previous.unwrap_or(shoot) };
         let domain = owner.get(DOMAIN).string();
         let message = format!(
             "a Shoot with a default domain cannot have a primary DNS provider, and {} {} one",

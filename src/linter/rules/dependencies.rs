@@ -32,8 +32,13 @@ impl FieldDependencies {
     pub fn paths(self, reported: &FieldPath) -> Vec<FieldPath> {
         let section = enclosing_section(reported);
         let pool_fields = |fields: &[&str]| -> Vec<FieldPath> {
-            let fields = fields.iter().filter(|_| is_in_pool(reported));
-            fields.map(|field| field.split('.').fold(section.clone(), FieldPath::field)).collect()
+            if !is_in_pool(reported) {
+                return Vec::new();
+            }
+            fields
+                .iter()
+                .map(|field| field.split('.').fold(section.clone(), FieldPath::field))
+                .collect()
         };
         let (absolute, mut paths) = match self {
             Self::Section(spec) => {

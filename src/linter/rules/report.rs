@@ -449,9 +449,11 @@ impl<'a> Reporter<'a> {
             report.origin.unwrap_or(self.rule.origin)
         };
         let merged = self.parent.is_some_and(|context| context.merged);
-        let to_merged_path = |field: FieldPath| match field.after(["spec"]).filter(|_| merged) {
-            Some(below) => FieldPath::from("status.cloudProfileSpec").join(&FieldPath::of(below)),
-            None => field,
+        let to_merged_path = |field: FieldPath| match field.after(["spec"]) {
+            Some(below) if merged => {
+                FieldPath::from("status.cloudProfileSpec").join(&FieldPath::of(below))
+            }
+            _ => field,
         };
         // Paths of List items start at the document root.
         let prefixed = |field: FieldPath| self.prefix.clone().join(&to_merged_path(field));

@@ -67,11 +67,14 @@ pub(super) fn version_lists<'a, 't: 'a>(
         visit(&spec.field("kubernetes").field("versions"), VersionOwner::Kubernetes, &versions);
     }
     let images = spec.field("machineImages");
-    for (i, image) in
-        profile.machine_images.iter().enumerate().filter(|(i, _)| part.validates_additional(*i))
+    for (index, image) in profile
+        .machine_images
+        .iter()
+        .enumerate()
+        .filter(|(index, _)| part.validates_additional(*index))
     {
         let versions: Vec<_> = image.versions.iter().map(|version| &version.expirable).collect();
-        visit(&images.index(i).field("versions"), VersionOwner::Image(*image.name), &versions);
+        visit(&images.index(index).field("versions"), VersionOwner::Image(*image.name), &versions);
     }
 }
 
@@ -113,10 +116,10 @@ pub(super) fn machine_images<'a, 't: 'a>(
     let VisitScope { profile, part, .. } = scope.into();
     let spec = part.root();
     let images = spec.field("machineImages");
-    for (i, image) in
-        profile.machine_images.iter().enumerate().filter(|(i, _)| part.validates_image(*i))
+    for (index, image) in
+        profile.machine_images.iter().enumerate().filter(|(index, _)| part.validates_image(*index))
     {
-        visit(&images.index(i), image);
+        visit(&images.index(index), image);
     }
 }
 
@@ -126,7 +129,12 @@ pub(super) fn image_versions<'a, 't: 'a>(
     mut visit: impl FnMut(&Path<'_>, &'t str, &'a MachineImageVersion<'t>),
 ) {
     let VisitScope { profile, part, .. } = scope.into();
-    visit_versions(profile, part, &|i, j| part.validates_version(i, j), &mut visit);
+    visit_versions(
+        profile,
+        part,
+        &|image, version| part.validates_version(image, version),
+        &mut visit,
+    );
 }
 
 /// Visits each version covered by the additional image version rules, which apply to complete
@@ -136,7 +144,7 @@ pub(super) fn additional_image_versions<'a, 't: 'a>(
     mut visit: impl FnMut(&Path<'_>, &'t str, &'a MachineImageVersion<'t>),
 ) {
     let VisitScope { profile, part, .. } = scope.into();
-    visit_versions(profile, part, &|i, _| part.validates_additional(i), &mut visit);
+    visit_versions(profile, part, &|image, _| part.validates_additional(image), &mut visit);
 }
 
 fn visit_versions<'a, 't: 'a>(
@@ -147,11 +155,13 @@ fn visit_versions<'a, 't: 'a>(
 ) {
     let spec = part.root();
     let images = spec.field("machineImages");
-    for (i, image) in profile.machine_images.iter().enumerate() {
-        let image_path = images.index(i);
+    for (image_index, image) in profile.machine_images.iter().enumerate() {
+        let image_path = images.index(image_index);
         let versions = image_path.field("versions");
-        for (j, version) in image.versions.iter().enumerate().filter(|(j, _)| is_validated(i, *j)) {
-            visit(&versions.index(j), *image.name, version);
+        for (version_index, version) in image.versions.iter().enumerate() {
+            if is_validated(image_index, version_index) {
+                visit(&versions.index(version_index), *image.name, version);
+            }
         }
     }
 }
@@ -163,8 +173,8 @@ pub(super) fn capability_flavors<'a, 't: 'a>(
 ) {
     image_versions(scope, |path, _, version| {
         let flavors = path.field("capabilityFlavors");
-        for (k, flavor) in version.capability_flavors.iter().enumerate() {
-            visit(&flavors.index(k), flavor);
+        for (index, flavor) in version.capability_flavors.iter().enumerate() {
+            visit(&flavors.index(index), flavor);
         }
     });
 }

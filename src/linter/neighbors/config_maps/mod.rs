@@ -233,10 +233,14 @@ impl<'a> UsedConfigMap<'a> {
         let neighbors = check.neighbors;
         // A version that running Shoots already use is one that the garden accepts.
         let is_in_use = |shoot: &InputObject<'a>| neighbors.keeps(*shoot, self.reference.path);
-        let previous = neighbors.previous(self.object);
-        let previous = previous.filter(|_| self.users.iter().any(is_in_use));
+        let deployed_text = match neighbors.previous(self.object) {
+            Some(previous) if self.users.iter().any(is_in_use) => {
+                self.data_in(previous).string().value
+            }
+            _ => "",
+        };
         ShootSettings {
-            deployed_text: previous.map_or("", |previous| self.data_in(previous).string().value),
+            deployed_text,
             release: neighbors.sources.deployment().release,
             ..ShootSettings::read(&self.users)
         }

@@ -185,8 +185,9 @@ impl<'f> LocatedError<'f> {
             let file = files.get(&place.file)?;
             let start = place.span.start;
             let document = file.document_at(start)?;
-            let own = Some(place.file) == origin && document.index == finding.subject.document;
-            let text = if own {
+            let is_same_document =
+                Some(place.file) == origin && document.index == finding.subject.document;
+            let text = if is_same_document {
                 SourceDocument::Own
             } else {
                 SourceDocument::Other(place.file, document.index)
@@ -226,7 +227,7 @@ impl<'f> LocatedError<'f> {
         // Indices in a merged profile differ from those in the manifest.
         let is_status = |step: &PathStep| step.name() == Some("status");
         let is_merged = self.finding.field.steps().iter().any(is_status);
-        let by_field = find_element_path(self.field(), list).filter(|_| !is_merged);
+        let by_field = if is_merged { None } else { find_element_path(self.field(), list) };
         by_field
             .map(|path| SharedLocation::Bytes(SourceDocument::Own, path))
             .into_iter()
@@ -314,10 +315,16 @@ impl<'f> ObjectErrors<'f> {
         let located = self.errors.get(index)?;
         let finding = located.finding;
         let field = located.field();
-        let missing = self.missing.get(&(field, finding.place));
-        let missing = missing.filter(|_| finding.error_type != Some(ErrorType::Required));
-        let unreadable = self.unreadable.get(&(field, finding.place, finding.rule));
-        let unreadable = unreadable.filter(|_| finding.error_type == Some(ErrorType::NotSupported));
+        let missing = if finding.error_type == Some(ErrorType::Required) {
+            None
+        } else {
+            self.missing.get(&(field, finding.place))
+        };
+        let unreadable = if finding.error_type == Some(ErrorType::NotSupported) {
+            self.unreadable.get(&(field, finding.place, finding.rule))
+        } else {
+            None
+        };
         let cause = self.errors.get(*missing.or(unreadable)?)?.finding;
         // The error that knows the correction is the better one to show.
         (finding.fix.is_none() || cause.fix.is_some()).then_some(cause)
@@ -370,7 +377,9 @@ impl<'f> ObjectErrors<'f> {
                     let values = all.get(*cause).and_then(LocatedError::value).zip(located.value());
                     self.remaining_comparisons = self.remaining_comparisons.saturating_sub(1);
                     self.remaining_comparisons > 0
-                        && values.is_some_and(|(a, b)| differs_by_one_typo(a, b))
+                        && values.is_some_and(|(cause_value, value)| {
+                            differs_by_one_typo(cause_value, value)
+                        })
                 };
                 errors.iter().filter(is_similar).min_by_key(|error| measure_distance(error.0, here))
             } else {
@@ -425,7 +434,7 @@ impl CauseRelation {
         let field = cause.field();
         let last = || field.last().and_then(PathStep::name);
         let is_missing = cause.finding.error_type == Some(ErrorType::Required);
-        let any = |is: bool| is.then_some(SharedLocation::Any).into_iter().collect();
+        let any = |applies: bool| applies.then_some(SharedLocation::Any).into_iter().collect();
         let locations: Vec<SharedLocation> = match self {
             Self::Near => list_prefixes(field)
                 .map(SharedLocation::Below)
@@ -470,7 +479,7 @@ impl CauseRelation {
     /// The keys under which a consequence looks up its cause.
     fn consequence_keys<'f>(self, located: &LocatedError<'f>) -> Vec<RelationKey<'f>> {
         let field = located.field();
-        let any = |is: bool| is.then_some(SharedLocation::Any).into_iter().collect();
+        let any = |applies: bool| applies.then_some(SharedLocation::Any).into_iter().collect();
         let locations: Vec<SharedLocation> = match self {
             Self::Near => list_prefixes(field)
                 .map(SharedLocation::At)

@@ -76,15 +76,15 @@ fn check_deletion(
 ) {
     let new = &view.item.object.meta;
     let old = &stored.object.meta;
-    let time = new
-        .more()
-        .deletion_timestamp
-        .time()
-        .filter(|_| !old.is_deleted())
-        .map(|time| time.to_string());
+    let time = if old.is_deleted() {
+        None
+    } else {
+        new.more().deletion_timestamp.time().map(|time| time.to_string())
+    };
     let new_period = grace_period(view.item);
     let old_period = grace_period(stored);
-    let period = new_period.filter(|_| old_period.is_none()).map(|seconds| seconds.to_string());
+    let period =
+        if old_period.is_none() { new_period.map(|seconds| seconds.to_string()) } else { None };
     let deletion_fields = [
         ("deletionTimestamp", time, new.more().deletion_timestamp.span),
         ("deletionGracePeriodSeconds", period, new_period.span),

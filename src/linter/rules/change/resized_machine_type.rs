@@ -53,8 +53,11 @@ pub(crate) fn check(machine_type: &UsedMachineType<'_>) -> Option<FindingBuilder
         before.is_some_and(|verdict| verdict.actual.is_some() || !verdict.is_right)
     };
     let edits = Size::ALL.map(|size| {
-        describe_edit(size.field(), size.read(old), size.read(new))
-            .filter(|_| !is_known(size) && (size == Size::Gpu || !is_repair))
+        let edit = describe_edit(size.field(), size.read(old), size.read(new))?;
+        if is_known(size) || is_repair && size != Size::Gpu {
+            return None;
+        }
+        Some(edit)
     });
     let (spans, edits): (Vec<_>, Vec<_>) = edits.into_iter().flatten().unzip();
     let span = *spans.first()?;

@@ -44,14 +44,15 @@ pub(crate) fn check_new_profile<'a>(
     let indexed = IndexedProfile::new(profile);
     let map = indexed.build_map(list_regions(&indexed.matcher));
     let machines = indexed.matcher.machines().iter();
-    let own = machines.filter(|own| own.is_usable() && !own.machine_type.is_inherited());
+    let own =
+        machines.filter(|machine| machine.is_usable() && !machine.machine_type.is_inherited());
     let losses = own.flat_map(|machine| {
         let losses = map.list_unbootable_defaults(machine, now).into_iter();
         losses.map(|loss| (loss, *machine.machine_type.name))
     });
     // `lint` reports a machine type that claims too much.
-    let losses =
-        losses.filter(|(loss, _)| loss.failure.as_ref().is_some_and(|own| !own.is_declared));
+    let losses = losses
+        .filter(|(loss, _)| loss.failure.as_ref().is_some_and(|failure| !failure.is_declared));
     let reports = group_by_key(losses).into_iter().filter_map(|(loss, names)| {
         let machine_types = MachineTypeList::new(&profile.profile, names);
         report(profile.item, written, &UnbootablePair { loss: &loss, machine_types, projects: &[] })

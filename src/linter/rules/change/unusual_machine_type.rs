@@ -80,8 +80,10 @@ pub(crate) fn check(
         written.machine_types.iter().map(|machine| *machine.name).zip(0..).collect();
     let candidates = matcher.machines().iter().enumerate().filter_map(|(index, machine)| {
         let name = *machine.machine_type.name;
-        let position =
-            positions.get(name).filter(|_| added.contains(name) && machine.is_usable())?;
+        let position = positions.get(name)?;
+        if !added.contains(name) || !machine.is_usable() {
+            return None;
+        }
         let relatives =
             comparison.find_relatives(index).or_else(|| comparison.find_same_hardware(index));
         let has_volume =
@@ -279,7 +281,7 @@ impl<'c, 't> FamilyComparison<'c, 't> {
         let existing = self.list_existing(machine);
         let mut versions = self.versions.iter().copied().enumerate();
         let found = versions.find(|(position, version)| {
-            let own = self.result(machine, version);
+            let actual = self.result(machine, version);
             let results = || {
                 classes.iter().map(|(_, members)| {
                     MachineResult::for_capabilities(
@@ -294,21 +296,22 @@ impl<'c, 't> FamilyComparison<'c, 't> {
                 Relation::SameGeneration => true,
                 Relation::OtherGeneration => {
                     *position == 0
-                        || own.is_compatible() && results().any(|result| result.is_compatible())
+                        || actual.is_compatible() && results().any(|result| result.is_compatible())
                 }
                 // Only the flavor of other hardware is suspicious.
                 Relation::SameHardwareWords | Relation::SameGpus => {
-                    own.is_compatible()
+                    actual.is_compatible()
                         && results().any(|result| result.is_compatible())
                         && existing.iter().any(|index| {
-                            self.result(self.machine(*index), version).image == own.image
+                            self.result(self.machine(*index), version).image == actual.image
                         })
                 }
             };
             // Networking and disks differ between generations.
             let counts =
                 |field| field == NodeField::Image || relatives.relation == Relation::SameGeneration;
-            is_comparable && results().all(|result| own.find_deviation(&result).is_some_and(counts))
+            is_comparable
+                && results().all(|result| actual.find_deviation(&result).is_some_and(counts))
         });
         found.map(|(_, version)| version)
     }
@@ -336,7 +339,7 @@ impl<'c, 't> FamilyComparison<'c, 't> {
         version: &IndexedImageVersion<'_, 't>,
     ) -> Message {
         let matcher = self.matcher;
-        let own = MachineTypeList::new(matcher.profile(), names);
+        let machine_types = MachineTypeList::new(matcher.profile(), names);
         let first = self.choose_example(relatives, version);
         let expected = self.result(first, version);
         let members = relatives.members.iter().map(|index| self.machine(*index));
@@ -363,12 +366,13 @@ impl<'c, 't> FamilyComparison<'c, 't> {
                 .name(matcher, version)
                 .map_or_else(|| "no image".to_owned(), |name| format!("{noun} {name}")),
         };
-        let suffix = own.verb_suffix();
+        let suffix = machine_types.verb_suffix();
         let actual = name(self.result(machine, version));
-        let summary = format!("the new {} get{suffix} {actual}, unlike {example}", own.format());
+        let summary =
+            format!("the new {} get{suffix} {actual}, unlike {example}", machine_types.format());
         Message::new(format!(
             "the new {} get{suffix} {actual} in {}, but {others} {}",
-            own.describe(),
+            machine_types.describe(),
             image_version(*version.image.name, *version.version.version()),
             name(expected),
         ))

@@ -186,7 +186,7 @@ fn find_cause(
         return DriftCause::PendingUpdate;
     }
     // Kubernetes cannot be rolled back.
-    let Some((_, pool)) = field.pool.filter(|_| field.image.is_some()) else {
+    let (Some((_, pool)), Some(_)) = (field.pool, &field.image) else {
         return DriftCause::Maintenance;
     };
     // Another machine type may need the older version.

@@ -19,8 +19,8 @@ rule! {
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     walk::additional_image_versions(view, |path, _, version| {
         let path = path.field("cri");
-        for (k, cri) in version.cri.iter().enumerate() {
-            let path = path.index(k);
+        for (index, cri) in version.cri.iter().enumerate() {
+            let path = path.index(index);
             check_runtimes(cri, &path.field("containerRuntimes"), view.item, reporter);
         }
     });
@@ -33,9 +33,10 @@ fn check_runtimes(
     reporter: &mut Reporter<'_>,
 ) {
     for (index, runtime) in cri.container_runtimes.iter().enumerate() {
-        let Some(problem) =
-            unprefixed_fault(runtime).filter(|_| !(item.document.incomplete && runtime.is_empty()))
-        else {
+        if item.document.incomplete && runtime.is_empty() {
+            continue;
+        }
+        let Some(problem) = unprefixed_fault(runtime) else {
             continue;
         };
         let message = if runtime.is_empty() {

@@ -52,16 +52,19 @@ fn check_kubernetes_versions(view: &ProfileView<'_>, spec: &Path<'_>, reporter: 
 fn check_image_versions(view: &ProfileView<'_>, spec: &Path<'_>, reporter: &mut Reporter<'_>) {
     let list = spec.field("machineImages");
     let mut seen: BTreeMap<String, (&str, Spanned<&str>)> = BTreeMap::new();
-    let is_validated = |i: &usize| view.part.has_all_lists() || view.part.validates_image(*i);
-    for (i, image) in
-        view.profile.machine_images.iter().enumerate().filter(|(i, _)| is_validated(i))
+    let is_validated =
+        |index: &usize| view.part.has_all_lists() || view.part.validates_image(*index);
+    for (image_index, image) in
+        view.profile.machine_images.iter().enumerate().filter(|(index, _)| is_validated(index))
     {
         if !view.part.has_all_lists() {
             seen.clear();
         }
-        let path = list.index(i);
+        let path = list.index(image_index);
         let versions = path.field("versions");
-        for (j, version) in image.versions.iter().map(MachineImageVersion::version).enumerate() {
+        for (version_index, version) in
+            image.versions.iter().map(MachineImageVersion::version).enumerate()
+        {
             match seen.entry(format!("{}-{}", *image.name, *version)) {
                 Entry::Vacant(entry) => _ = entry.insert((*image.name, version)),
                 Entry::Occupied(entry) => {
@@ -69,7 +72,7 @@ fn check_image_versions(view: &ProfileView<'_>, spec: &Path<'_>, reporter: &mut 
                     let (message, help) =
                         explain_duplicate(entry.key(), first_image, *image.name, *version);
                     reporter.report(
-                        FindingBuilder::new(version.span, versions.index(j), message)
+                        FindingBuilder::new(version.span, versions.index(version_index), message)
                             .error(ErrorType::Duplicate)
                             .value(entry.key())
                             .also(first.span, "first listed here")

@@ -23,15 +23,17 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         let path = path.field("cri");
         let spans: Vec<Span> = version.cri.iter().map(|cri| cri.span).collect();
         let has_containerd = version.cri.iter().any(|cri| *cri.name == CONTAINERD);
-        for (k, cri) in version.cri.iter().enumerate().filter(|(_, cri)| *cri.name != CONTAINERD) {
+        for (index, cri) in
+            version.cri.iter().enumerate().filter(|(_, cri)| *cri.name != CONTAINERD)
+        {
             let removal =
-                if has_containerd { remove_list_item(view.item.text, &spans, k) } else { None };
+                if has_containerd { remove_list_item(view.item.text, &spans, index) } else { None };
             reporter.report(report(
                 view,
                 cri.name,
                 has_containerd,
                 removal,
-                &path.index(k).field("name"),
+                &path.index(index).field("name"),
             ));
         }
     });

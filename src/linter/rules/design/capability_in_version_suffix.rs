@@ -36,7 +36,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         .flat_map(|definition| {
             definition.values.iter().map(|value| value.value.to_ascii_lowercase())
         })
-        .filter(|value| value.len() > 1 && value.bytes().any(|b| b.is_ascii_alphabetic()))
+        .filter(|value| value.len() > 1 && value.bytes().any(|byte| byte.is_ascii_alphabetic()))
         .collect();
     let mut by_image: BTreeMap<&str, SuffixedVersions<'_>> = BTreeMap::new();
     walk::image_versions(view.profile, |path, image, version| {

@@ -140,7 +140,9 @@ impl MachineEntry<'_, '_> {
             return report.help(CHECK_CATALOG);
         }
         let definition = self.view.vocabulary.get(ARCHITECTURE);
-        if definition.is_some_and(|defined| defined.values.iter().all(|own| own.value != actual)) {
+        if definition
+            .is_some_and(|defined| defined.values.iter().all(|value| value.value != actual))
+        {
             return report.help(format!("add `{actual}` to `machineCapabilities`, and {title}"));
         }
         if edits.is_empty() { report } else { report.unsafe_fix(title, edit::sort_edits(edits)) }
@@ -161,10 +163,13 @@ impl MachineEntry<'_, '_> {
         let report = FindingBuilder::new(self.locate(&[field]), self.path().field(field), message)
             .value(*self.machine_type.name)
             .help(format!("set `{field}` to what a node has"));
-        let actual =
-            verdict.actual.filter(|_| self.hardware.may_correct_size(size, self.machine_type));
-        report
-            .maybe_unsafe_fix(title, actual.and_then(|actual| self.set_field(field, actual.into())))
+        let edit = match verdict.actual {
+            Some(actual) if self.hardware.may_correct_size(size, self.machine_type) => {
+                self.set_field(field, actual.into())
+            }
+            _ => None,
+        };
+        report.maybe_unsafe_fix(title, edit)
     }
 
     fn describe_capability(&self, values: WrongValues<'_>) -> FindingBuilder {
@@ -228,7 +233,7 @@ impl MachineEntry<'_, '_> {
         };
         let kept = definition.values.iter().copied().filter(|value| values.contains(&value.value));
         let mut capabilities = machine.machine_type.capabilities.value.clone();
-        capabilities.retain(|own| *own.name != capability);
+        capabilities.retain(|declared| *declared.name != capability);
         capabilities.push(Capability {
             name: definition.name,
             values: Spanned::new(kept.collect(), definition.name.span),

@@ -73,7 +73,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         // `design/catalog-mismatch` reports the same mistake, with more authority.
         if let Some(listed) = index.look_up(*name).listed_values(ARCHITECTURE)
             && find_architecture(view, machine_type)
-                .is_some_and(|own| listed.iter().all(|value| value != own))
+                .is_some_and(|actual| listed.iter().all(|value| value != actual))
         {
             return;
         }
@@ -82,19 +82,19 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 reporter.report(report);
             }
         } else if let Some(Outlier { sibling, is_tie }) = outliers.get(*name)
-            && let Some(own) = find_architecture(view, machine_type)
+            && let Some(actual) = find_architecture(view, machine_type)
             && let Some(usual) = find_architecture(view, sibling)
         {
-            let [this, own, other, usual] =
-                [*name, own, *sibling.name, usual].map(messages::quoted);
+            let [this, actual, other, usual] =
+                [*name, actual, *sibling.name, usual].map(messages::quoted);
             let conflict = if *is_tie {
                 format!(
-                    "machine types {this} ({own}) and {other} ({usual}) of the same {provider} \
+                    "machine types {this} ({actual}) and {other} ({usual}) of the same {provider} \
                      family differ in architecture"
                 )
             } else {
                 format!(
-                    "machine type {this} is {own}, but {other} of the same {provider} family is \
+                    "machine type {this} is {actual}, but {other} of the same {provider} family is \
                      {usual}"
                 )
             };
@@ -117,11 +117,11 @@ fn check_processor(
     processor: NamedProcessor,
 ) -> Option<FindingBuilder> {
     let expected = processor.architecture;
-    let own = find_architecture(view, machine_type)
-        .filter(|own| *own != expected && ARCHITECTURES.contains(own))?;
+    let actual = find_architecture(view, machine_type)
+        .filter(|actual| *actual != expected && ARCHITECTURES.contains(actual))?;
     let name = machine_type.name;
     let message = Message::new(format!(
-        "machine type {} is `{own}`, but the `{}` in its name stands for {} processors, which are \
+        "machine type {} is `{actual}`, but the `{}` in its name stands for {} processors, which are \
          `{expected}`",
         messages::quoted(*name),
         processor.letter,
@@ -143,7 +143,7 @@ fn check_processor(
         .chain([machine_type.architecture.span])
         // A defaulted value has the span of another node.
         .filter(|span| defined.iter().all(|value| value.span != *span))
-        .filter_map(|span| replace_name(view.item.text, span, own, expected));
+        .filter_map(|span| replace_name(view.item.text, span, actual, expected));
     let edits = edit::sort_edits(edits.collect());
     if edits.is_empty() {
         return Some(report);
@@ -197,16 +197,19 @@ fn find_outliers<'a>(view: &ProfileView<'a>) -> HashMap<&'a str, Outlier<'a>> {
             None => groups.push((architecture, 1, machine_type)),
         }
     }
-    for (family, architecture, machine_type) in members().filter(|(.., own)| is_checked(own)) {
+    for (family, architecture, machine_type) in
+        members().filter(|(.., machine_type)| is_checked(machine_type))
+    {
         // A parent's entry wins. In a tie, the default is more likely to be an omission.
         let groups = families.get(&family).into_iter().flatten();
-        let own = groups.clone().find(|(name, ..)| *name == architecture);
+        let group = groups.clone().find(|(name, ..)| *name == architecture);
         let usual = groups.max_by_key(|(name, count, first)| {
             let is_inherited = first.is_inherited();
             (is_inherited, *count, *name != DEFAULT_ARCHITECTURE)
         });
         if let Some(&(_, count, sibling)) = usual.filter(|(name, ..)| *name != architecture) {
-            let is_tie = !sibling.is_inherited() && own.is_some_and(|(_, own, _)| *own == count);
+            let is_tie =
+                !sibling.is_inherited() && group.is_some_and(|(_, size, _)| *size == count);
             outliers.insert(*machine_type.name, Outlier { sibling, is_tie });
         }
     }

@@ -37,7 +37,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let restricted = find_restricted(view);
     let mut by_image: BTreeMap<&str, RedundantLists<'_>> = BTreeMap::new();
     walk::image_versions(view.profile, |path, image, version| {
-        for (k, flavor) in version.capability_flavors.iter().enumerate() {
+        for (flavor_index, flavor) in version.capability_flavors.iter().enumerate() {
             let mut redundant = find_redundant(view.vocabulary, flavor);
             redundant.retain(|capability| !restricted.contains(&(image, *capability.name)));
             // Choose by name, so that the finding does not depend on key order.
@@ -45,7 +45,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 continue;
             };
             let new = || RedundantLists {
-                path: path.field("capabilityFlavors").index(k).field(*first.name).into(),
+                path: path.field("capabilityFlavors").index(flavor_index).field(*first.name).into(),
                 span: first.name.span,
                 capabilities: BTreeSet::new(),
                 lists: 0,

@@ -17,7 +17,7 @@ rule! {
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     visit_validated(view, |path, owner, version| {
         let lifecycle = path.field("lifecycle");
-        for (k, pair) in version.stages().windows(2).enumerate() {
+        for (index, pair) in version.stages().windows(2).enumerate() {
             let [before, stage] = pair else { continue };
             let word = stage.classification;
             if classification_rank(*word) >= classification_rank(*before.classification) {
@@ -26,7 +26,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             reporter.report(
                 FindingBuilder::new(
                     word.span,
-                    lifecycle.index(k + 1).field("classification"),
+                    lifecycle.index(index + 1).field("classification"),
                     format!(
                         "the lifecycle of {} goes back from {} to {}, but a version can only move \
                          forward",

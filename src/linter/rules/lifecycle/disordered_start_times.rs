@@ -23,12 +23,12 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     visit_validated(view, |path, owner, version| {
         let lifecycle = path.field("lifecycle");
         let mut last = Spanned::new(ZERO, Span::default());
-        for (k, stage) in version.stages().iter().enumerate() {
+        for (index, stage) in version.stages().iter().enumerate() {
             let TimestampField::At(start) = *stage.start_time else {
                 continue;
             };
             let before = std::mem::replace(&mut last, Spanned::new(start, stage.start_time.span));
-            if k == 0 || start >= *before {
+            if index == 0 || start >= *before {
                 continue;
             }
             // Timestamps are printed in whole seconds, so the two would look equal.
@@ -36,7 +36,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 if start.unix() == before.unix() { "a fraction of a second " } else { "" };
             let mut report = FindingBuilder::new(
                 stage.start_time.span,
-                lifecycle.index(k),
+                lifecycle.index(index),
                 format!(
                     "stage {} of {} starts at {start}, {fraction}before a stage that is listed \
                      above it",

@@ -16,7 +16,7 @@ rule! {
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     visit_validated(view, |path, owner, version| {
         let lifecycle = path.field("lifecycle");
-        for (k, stage) in version
+        for (index, stage) in version
             .stages()
             .iter()
             .enumerate()
@@ -26,7 +26,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             reporter.report(
                 FindingBuilder::new(
                     stage.at,
-                    lifecycle.index(k),
+                    lifecycle.index(index),
                     Message::new(format!(
                         "stage {} of {} has no `startTime`",
                         messages::quoted(*stage.classification),

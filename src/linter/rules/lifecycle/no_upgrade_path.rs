@@ -26,7 +26,10 @@ const HORIZON: i64 = 91 * SECONDS_PER_DAY;
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     // An unreadable version could be the missing target.
-    let Some(matcher) = view.matcher.filter(|_| view.item.is_decoded()) else {
+    if !view.item.is_decoded() {
+        return;
+    }
+    let Some(matcher) = view.matcher else {
         return;
     };
     let profile = matcher.profile();
@@ -57,8 +60,10 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let mut reported = HashSet::new();
     let maintenance = Maintenance::new(matcher);
     for dead_end in maintenance.dead_ends(now, until) {
-        let Some(date) = dead_end.date.filter(|_| dead_end.fault != UpdateFailure::NotAVersion)
-        else {
+        if dead_end.fault == UpdateFailure::NotAVersion {
+            continue;
+        }
+        let Some(date) = dead_end.date else {
             continue;
         };
         let (component, version, path, scope) = match dead_end.on.clone() {

@@ -19,16 +19,16 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     visit_validated(view, |path, owner, version| {
         let lifecycle = path.field("lifecycle");
         let mut first = HashMap::new();
-        for (k, stage) in version.stages().iter().enumerate() {
+        for (index, stage) in version.stages().iter().enumerate() {
             let word = stage.classification;
-            let (earlier, first_span) = *first.entry(*word).or_insert((k, word.span));
-            if earlier == k {
+            let (earlier, first_span) = *first.entry(*word).or_insert((index, word.span));
+            if earlier == index {
                 continue;
             }
             reporter.report(
                 FindingBuilder::new(
                     word.span,
-                    lifecycle.index(k).field("classification"),
+                    lifecycle.index(index).field("classification"),
                     format!(
                         "the lifecycle of {} has two {} stages, but a version goes through each \
                          classification once",

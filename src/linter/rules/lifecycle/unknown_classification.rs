@@ -28,12 +28,12 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             );
         }
         let lifecycle = path.field("lifecycle");
-        for (k, stage) in version.stages().iter().enumerate() {
+        for (index, stage) in version.stages().iter().enumerate() {
             let subject = format!("a stage of {}", owner.version(*version.version));
             check_classification(
                 view,
                 &subject,
-                &lifecycle.index(k).field("classification"),
+                &lifecycle.index(index).field("classification"),
                 stage.classification,
                 reporter,
             );
@@ -62,7 +62,8 @@ fn check_classification(
     } else {
         format!("{subject} has the classification `{}`, which does not exist", *word)
     };
-    let near = messages::unique_closest_match(*word, WRITABLE).filter(|_| *word != unavailable);
+    let near =
+        if *word == unavailable { None } else { messages::unique_closest_match(*word, WRITABLE) };
     let report = FindingBuilder::new(word.span, path, message)
         .error(ErrorType::NotSupported)
         .value(*word)

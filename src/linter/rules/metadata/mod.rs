@@ -68,6 +68,7 @@ fn add_lowercase_fix(
     is_valid: fn(&str) -> bool,
 ) -> FindingBuilder {
     let intended = name.to_lowercase();
-    let edit = replace_scalar(view.item.text, name, &intended).filter(|_| is_valid(&intended));
+    let edit =
+        if is_valid(&intended) { replace_scalar(view.item.text, name, &intended) } else { None };
     report.maybe_unsafe_fix("write it in lower case", edit)
 }

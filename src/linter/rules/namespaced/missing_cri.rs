@@ -18,7 +18,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             let tree = &view.item.document.tree;
             let text = view.item.text;
             // An inherited version is in another file and cannot be fixed here.
-            let node = version.expirable.node.filter(|_| !version.is_inherited());
+            let node = if version.is_inherited() { None } else { version.expirable.node };
             let written = serde_json::json!([{"name": "containerd"}]);
             let edit = node
                 .and_then(|node| insert_entry_after(tree, text, node, "version", "cri", written));

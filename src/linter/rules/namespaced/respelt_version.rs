@@ -27,9 +27,12 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
         for (index, version) in image.versions.iter().map(MachineImageVersion::version).enumerate()
         {
             let same = Version::parse(version.value).and_then(|value| values.get(&value));
-            let Some(parent_version) = same.filter(|_| !spellings.contains(*version)) else {
+            let Some(parent_version) = same else {
                 continue;
             };
+            if spellings.contains(*version) {
+                continue;
+            }
             let message = Message::new(format!(
                 "version {} of image {} equals the parent's {} but is spelled differently",
                 messages::quoted(*version),

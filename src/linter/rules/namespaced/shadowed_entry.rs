@@ -44,8 +44,11 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
     // The comparison needs a copy of the parent.
     let is_inherited = |name| parent.machine_types.iter().any(|entry| *entry.name == name);
     let replaces_version = family.extended_images().any(|(_, image, old)| {
-        let mut versions = image.versions.iter().filter(|own| merge::says_more_than_a_date(own));
-        versions.any(|own| old.versions.iter().any(|entry| *entry.version() == *own.version()))
+        let mut versions =
+            image.versions.iter().filter(|version| merge::says_more_than_a_date(version));
+        versions.any(|version| {
+            old.versions.iter().any(|inherited| *inherited.version() == *version.version())
+        })
     });
     if own.volume_types.is_empty()
         && !replaces_version
@@ -169,16 +172,16 @@ impl ShadowReporter<'_, '_, '_> {
     ) {
         let known: HashMap<&str, NamedEntry<'_>> =
             parent.map(|named| (*named.name, named)).collect();
-        for (index, own) in own.enumerate() {
-            let Some(before) = known.get(*own.name) else {
+        for (index, entry) in own.enumerate() {
+            let Some(before) = known.get(*entry.name) else {
                 continue;
             };
-            let new = collect_fields(self.own, &own, list);
+            let new = collect_fields(self.own, &entry, list);
             let old = collect_fields(self.parent, before, list);
             self.reporter.report(report(
                 self.parent,
-                &name(*own.name),
-                own.name,
+                &name(*entry.name),
+                entry.name,
                 before.name,
                 &new,
                 &old,

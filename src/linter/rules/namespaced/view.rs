@@ -46,7 +46,7 @@ impl<'a> NamespacedView<'a> {
         old: Option<StoredNamespaced<'a>>,
         settings: &'a Settings,
     ) -> Self {
-        let old = old.filter(|_| settings.operation == Operation::Update);
+        let old = if settings.operation == Operation::Update { old } else { None };
         let (prepared, old_profile) =
             DefaultedChild::for_run(spec, old.map(|old| &old.child.spec), settings);
         Self { item, child, prepared, old, old_profile, rewriting: None, settings }

@@ -67,8 +67,11 @@ impl<'c, 'a> ErrorContext<'c, 'a> {
         let error_type = provider.error_type(&self.error.what);
         let absolute =
             provider.checks.relative.then(|| FieldPath::from("spec.providerConfig").join(path));
-        let field = absolute.as_ref().filter(|_| error_type.is_none());
-        let mut report = FindingBuilder::new(span, field.unwrap_or(path), message);
+        let field = match &absolute {
+            Some(absolute) if error_type.is_none() => absolute,
+            _ => path,
+        };
+        let mut report = FindingBuilder::new(span, field, message);
         // Undecodable fields are tracked by absolute path.
         for field in absolute.into_iter().chain((provider.settings.in_text)(path)) {
             report = report.needs(field);

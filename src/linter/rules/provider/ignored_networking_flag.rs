@@ -16,9 +16,12 @@ rule! {
 }
 
 fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
-    let Some(section) = view.config().filter(|_| view.vocabulary.get(NETWORKING).is_some()) else {
+    let Some(section) = view.config() else {
         return;
     };
+    if view.vocabulary.get(NETWORKING).is_none() {
+        return;
+    }
     let machine_types: HashMap<_, _> =
         view.whole.machine_types.iter().map(|entry| (*entry.name, entry)).collect();
     for (index, entry) in section.config.machine_types.iter().enumerate() {

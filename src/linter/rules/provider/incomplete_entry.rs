@@ -53,7 +53,8 @@ fn report_missing(
         }
         MissingProviderField::Name(noun) => {
             // An unnamed image cannot be mentioned by name.
-            let owner = entries.version.map_or(" of `providerConfig`", |_| &owner);
+            let owner =
+                if entries.version.is_some() { owner.as_str() } else { " of `providerConfig`" };
             let message = format!("a {noun}{owner} has no name");
             context.report(message).help("add `name`; it must match exactly")
         }
@@ -74,7 +75,7 @@ fn report_missing(
         MissingProviderField::Regions(key) => {
             let message = format!(
                 "{}{} has no provider image in any region: `regions` is missing or empty",
-                entries.flavor.map_or("", |_| "a flavor of "),
+                if entries.flavor.is_some() { "a flavor of " } else { "" },
                 names::describe_version(key)
             );
             let report = context.report_legacy_field(message);

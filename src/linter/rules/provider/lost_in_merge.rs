@@ -125,7 +125,7 @@ fn report_parent_losses(
     let first = &losses[0];
     let versions: BTreeSet<&str> = losses.iter().map(|loss| *loss.version.version).collect();
     let mut images = view.images().iter().enumerate();
-    let own = images.find(|(_, own)| *own.name == image);
+    let own = images.find(|(_, entry)| *entry.name == image);
     let reason = match first.kept {
         Some(_) => {
             "this `providerConfig` also has the image, so only the last entry of each version is \
@@ -144,12 +144,12 @@ fn report_parent_losses(
         describe_architectures(view, losses)
     ));
     let report = match own {
-        Some((index, own)) => {
+        Some((index, entry)) => {
             let path = super::image_path(index).field("name");
-            FindingBuilder::new(own.name.span, path, message).value(image)
+            FindingBuilder::new(entry.name.span, path, message).value(image)
         }
         None => {
-            let span = view.config().map_or(view.core.at, |own| own.config.at);
+            let span = view.config().map_or(view.core.at, |section| section.config.at);
             FindingBuilder::new(span, "spec.providerConfig", message)
         }
     };

@@ -33,7 +33,10 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
         for ((position, image, entry), values) in view.entries().zip(values) {
             for value in values {
                 // Documentation writes `<image-id>`, which stands out only among real references.
-                let defect = find_defect(*value, syntax).filter(|_| !value.contains('<'));
+                let defect = match find_defect(*value, syntax) {
+                    Some(_) if value.contains('<') => None,
+                    defect => defect,
+                };
                 let problem = defect
                     .or_else(|| outliers.get(*value).map(String::as_str))
                     .or_else(|| find_syntax_error(syntax, *value));

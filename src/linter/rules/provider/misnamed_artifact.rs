@@ -102,13 +102,13 @@ fn list_names<'v, 't>(
         .filter_map(|reference| Some((reference, Version::parse(*entry.version)?)))
 }
 
-/// Finds everything in `name` that looks like a version. `own` is the version of its entry.
+/// Finds everything in `name` that looks like a version. `expected` is the version of its entry.
 fn list_named_versions<'t>(
     name: &'t str,
-    own: Version<'_>,
+    expected: Version<'_>,
 ) -> impl Iterator<Item = NamedVersion<'t>> + use<'t> {
     let bytes = name.as_bytes();
-    let own_patch = own.patch;
+    let expected_patch = expected.patch;
     let starts = (0..bytes.len()).filter(move |&index| {
         bytes[index].is_ascii_digit()
             && bytes[..index]
@@ -118,11 +118,12 @@ fn list_named_versions<'t>(
     starts.filter_map(move |index| {
         let (prefix, rest) = name.split_at(index);
         let (major, rest) = split_number(rest)?;
-        let separator = rest.chars().next().filter(|c| SEPARATORS.contains(c))?;
+        let separator = rest.chars().next().filter(|character| SEPARATORS.contains(character))?;
         let (minor, rest) = split_number(rest.strip_prefix(separator)?)?;
         // A long number is a date or a commit hash, unless the version has one like it.
-        let is_patch =
-            |number: &u64| *number < 1000 || number.checked_ilog10() == own_patch.checked_ilog10();
+        let is_patch = |number: &u64| {
+            *number < 1000 || number.checked_ilog10() == expected_patch.checked_ilog10()
+        };
         let third = rest.strip_prefix(separator).and_then(split_number);
         Some(NamedVersion {
             prefix,

@@ -146,7 +146,11 @@ fn find_meaning(view: &ProviderConfigView<'_>, capability: &str) -> Option<Capab
     let definition = view.vocabulary.get(capability)?;
     let values: Vec<_> = definition.values.iter().map(|value| value.value).collect();
     let catalogs = view.item.source.machine_catalogs.as_deref();
-    Some(CapabilityMeaning::new(capability, &values, catalogs.map_or(&[], |own| &own.mappings)))
+    Some(CapabilityMeaning::new(
+        capability,
+        &values,
+        catalogs.map_or(&[], |catalogs| &catalogs.mappings),
+    ))
 }
 
 /// Returns the word in `name` for a generation that the flavor lacks, however the profile spells it.
@@ -160,9 +164,10 @@ fn find_contrary_keyword<'n>(
     let declared = capability.values.iter().map(|value| meaning.translate(value.value));
     let declared: Vec<String> = declared.collect::<Option<_>>()?;
     let read = |word: &str| row.read_keyword(view.provided.provider.name, word);
-    let agrees =
-        split_words(name).filter_map(read).any(|value| declared.iter().any(|own| own == value));
-    split_words(name).find(|word| read(word).is_some()).filter(|_| !agrees)
+    let agrees = split_words(name)
+        .filter_map(read)
+        .any(|value| declared.iter().any(|declared_value| declared_value == value));
+    if agrees { None } else { split_words(name).find(|word| read(word).is_some()) }
 }
 
 /// Returns the defined values of a capability that occur in `name` as whole words.

@@ -115,7 +115,7 @@ pub(super) fn is_reported<'a>(
     regions: &[&str],
 ) -> bool {
     if !view.settings.choice.shows(RULE.name, view.item.file)
-        || version.version.at().is_elsewhere()
+        || version.version.is_inherited()
         || !version.version.expirable.classification_at(view.settings.now).is_active()
     {
         return false;
@@ -187,7 +187,7 @@ fn report<'a>(
         _ => format!(" in {}", names::describe_names("region", regions.iter().copied(), NAMED)),
     };
     let is_gap = matches!(cause, LookupFailureKind::Incompatible | LookupFailureKind::Region);
-    let flavor = find_preferred_flavor(view, first, classes).filter(|_| is_gap);
+    let flavor = if is_gap { find_preferred_flavor(view, first, classes) } else { None };
     let reason = match flavor {
         Some(flavor) if cause == LookupFailureKind::Incompatible => format!(
             "flavor {} has no provider image there",

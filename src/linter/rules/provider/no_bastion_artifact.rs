@@ -48,7 +48,7 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
     let name = machine.machine_type.name;
     let version_name = version.version.version();
     // An entirely inherited problem is reported on the parent.
-    if name.span.is_elsewhere() && version_name.span.is_elsewhere() {
+    if machine.machine_type.is_inherited() && version.version.is_inherited() {
         return;
     }
     let unavailable: HashSet<&str> =
@@ -99,7 +99,7 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
                 messages::quoted(written)
             )
         };
-        let region = result.regions.first().filter(|_| catalog.is_regional());
+        let region = if catalog.is_regional() { result.regions.first() } else { None };
         let region = region.and_then(|name| view.find_region(name));
         let problem = match error {
             NoArtifact::Nameless(_) => "empty image reference",

@@ -122,7 +122,7 @@ fn label_differences(
 /// Labels the capabilities and values that only one of two flavors has, with suggestions.
 fn compare_flavors(flavor: &Flavor<'_>, other: &Flavor<'_>) -> Vec<(Span, String)> {
     let mut labels = Vec::new();
-    let own = "the flavor in `spec.machineImages`";
+    let subject = "the flavor in `spec.machineImages`";
     for capability in &flavor.capabilities {
         let name = capability.name;
         let Some(same) = other.capabilities.iter().find(|other| *other.name == *name) else {
@@ -138,15 +138,15 @@ fn compare_flavors(flavor: &Flavor<'_>, other: &Flavor<'_>) -> Vec<(Span, String
             }
         }
         for value in same.values.iter() {
-            if !values.clone().any(|own| own == value.value) {
-                let text = format!("{own} does not have {}", messages::quoted(value.value));
+            if !values.clone().any(|listed| listed == value.value) {
+                let text = format!("{subject} does not have {}", messages::quoted(value.value));
                 labels.push((value.span, text));
             }
         }
     }
     for name in other.capabilities.iter().map(|capability| capability.name) {
-        if !flavor.capabilities.iter().any(|own| *own.name == *name) {
-            let text = format!("{own} does not set {}", messages::quoted(*name));
+        if !flavor.capabilities.iter().any(|capability| *capability.name == *name) {
+            let text = format!("{subject} does not set {}", messages::quoted(*name));
             labels.push((name.span, text));
         }
     }

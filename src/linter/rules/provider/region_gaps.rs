@@ -55,12 +55,14 @@ pub(super) fn find_intended_region<'a>(
     let missing: Vec<&str> =
         view.region_names().filter(|region| !listed.contains(region)).collect();
     let obvious = missing.iter().copied().find(|region| is_location_typo(name, region));
+    if obvious.is_some() {
+        return obvious;
+    }
+    let near = near_miss(name, missing)?;
     // A name that is used several times is more likely a region that the profile does not offer.
-    let is_unique = || {
-        let mappings = view.entries().flat_map(|(_, _, entry)| entry.mappings());
-        mappings.filter(|other| *other.name == name).nth(1).is_none()
-    };
-    obvious.or_else(|| near_miss(name, missing).filter(|_| is_unique()))
+    let mappings = view.entries().flat_map(|(_, _, entry)| entry.mappings());
+    let is_unique = mappings.filter(|other| *other.name == name).nth(1).is_none();
+    is_unique.then_some(near)
 }
 
 /// Labels the entry of a version that was meant for the region, if a finding is about only one.

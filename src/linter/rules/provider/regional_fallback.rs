@@ -78,7 +78,10 @@ fn has_equal_regions(entry: &ProviderVersion<'_>) -> bool {
         let first = &pair[0].regions;
         let second = &pair[1].regions;
         first.len() == second.len()
-            && first.iter().zip(second.iter()).all(|(a, b)| strings_equal(*a.name, *b.name))
+            && first
+                .iter()
+                .zip(second.iter())
+                .all(|(region, other)| strings_equal(*region.name, *other.name))
     })
 }
 

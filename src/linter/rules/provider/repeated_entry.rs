@@ -45,8 +45,8 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
     let mut images: BTreeMap<&str, Span> = BTreeMap::new();
     for (image_index, image) in view.images().iter().enumerate() {
         let is_lost = lost.iter().any(|(name, _)| *name == *image.name);
-        if let Some(first) =
-            record_first(&mut images, *image.name, image.name.span).filter(|_| !is_lost)
+        if let Some(first) = record_first(&mut images, *image.name, image.name.span)
+            && !is_lost
         {
             let message = Message::new(format!(
                 "`providerConfig` has image {} twice",
@@ -126,11 +126,12 @@ fn check_regions(
     let mut first_mappings = BTreeMap::new();
     for (index, region) in regions.iter().enumerate() {
         let key = (*region.name, region.architecture());
-        let Some(first) =
-            record_first(&mut first_mappings, key, region).filter(|_| !region.name.is_empty())
-        else {
+        let Some(first) = record_first(&mut first_mappings, key, region) else {
             continue;
         };
+        if region.name.is_empty() {
+            continue;
+        }
         let first_image = if *first.reference == *region.reference {
             "the same provider image".to_owned()
         } else {

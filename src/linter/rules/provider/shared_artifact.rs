@@ -35,7 +35,7 @@ struct VersionUse<'a> {
 
 /// A reference that an earlier use contradicts.
 struct Reuse<'a> {
-    own: VersionUse<'a>,
+    current: VersionUse<'a>,
     first: VersionUse<'a>,
 }
 
@@ -73,8 +73,11 @@ fn find_inherited_entries<'a>(
 ) -> Vec<ImageEntry<'a>> {
     const BUCKETS: usize = 4096;
 
+    if own.is_empty() {
+        return Vec::new();
+    }
     let section = view.parent.and_then(|parent| parent.provided.as_ref()?.part.as_ref());
-    let Some(section) = section.filter(|_| !own.is_empty()) else {
+    let Some(section) = section else {
         return Vec::new();
     };
     // Every child scans its parent, so the last bytes rule out most references without hashing.
@@ -150,11 +153,11 @@ fn check_versions_and_regions<'a>(
         let mut of_versions = Vec::new();
         let mut of_regions = Vec::new();
         for usage in list_references(fields, view.vocabulary, owner.entry) {
-            let own = VersionUse { owner, usage };
+            let current = VersionUse { owner, usage };
             let key = (usage.field, *usage.artifact);
-            let first = *first_uses.entry(key).or_insert(own);
+            let first = *first_uses.entry(key).or_insert(current);
             let architectures = first.usage.architecture.zip(usage.architecture);
-            let is_reported = architectures.is_some_and(|(first, own)| first != own)
+            let is_reported = architectures.is_some_and(|(first, current)| first != current)
                 && !first.usage.artifact.span.is_elsewhere();
             let reuses = match usage.is_regional() && first.usage.region != usage.region {
                 _ if is_reported => continue,
@@ -165,7 +168,7 @@ fn check_versions_and_regions<'a>(
                 false => continue,
             };
             if usage.is_pinned(fields) {
-                reuses.push(Reuse { own, first });
+                reuses.push(Reuse { current, first });
             }
         }
         if let Some(position) = position {
@@ -184,14 +187,14 @@ impl Reuse<'_> {
         let name = |ImageEntry { image, entry }| {
             messages::quoted(&messages::image_version(image, *entry.version))
         };
-        let own = name(self.own.owner);
+        let current = name(self.current.owner);
         let other = name(self.first.owner);
         let problem = format!(
-            "is used for both {own} and {other}, so new nodes of one of them boot the wrong \
+            "is used for both {current} and {other}, so new nodes of one of them boot the wrong \
              operating system version"
         );
         self.report(position, count, &problem, &other)
-            .summary(format!("{own} reuses a provider image of {other}"))
+            .summary(format!("{current} reuses a provider image of {other}"))
             .help("use the image built for each version")
     }
 
@@ -200,7 +203,7 @@ impl Reuse<'_> {
         let problem = format!(
             "is used in both {} and {other}, but exists in only one region, so creating a machine \
              fails in the other",
-            messages::quoted(self.own.usage.region)
+            messages::quoted(self.current.usage.region)
         );
         self.report(position, count, &problem, &other)
             .help("use the ID that the image has in each region")
@@ -213,7 +216,7 @@ impl Reuse<'_> {
         problem: &str,
         other: &str,
     ) -> FindingBuilder {
-        let artifact = self.own.usage.artifact;
+        let artifact = self.current.usage.artifact;
         let mut message = format!("provider image {} {problem}", messages::quoted(*artifact));
         if count > 1 {
             let others = messages::pluralize(count - 1, "other reference");

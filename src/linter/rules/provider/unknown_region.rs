@@ -205,7 +205,7 @@ fn report_typo(
     let report =
         FindingBuilder::new(occurrences.mapping.name.span, &occurrences.path, message).value(name);
     // A fix would correct only the first occurrence.
-    let replacement = Some(near).filter(|_| occurrences.count == 1);
+    let replacement = (occurrences.count == 1).then_some(near);
     let name = Spanned::new(name, occurrences.mapping.name.span);
     let report = edit::add_name_fix(report, view.item.text, name, replacement);
     suggest_region(view, report, near)

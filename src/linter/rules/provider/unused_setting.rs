@@ -123,11 +123,14 @@ fn report(
     reporter: &mut Reporter<'_>,
 ) {
     let known = target.known_names(view);
+    if known.is_empty() {
+        return;
+    }
     let unused: Vec<_> = entries
         .into_iter()
         .filter(|(_, name)| !name.is_empty() && !known.contains(name.value))
         .collect();
-    let Some((path, first)) = unused.first().filter(|_| !known.is_empty()) else {
+    let Some((path, first)) = unused.first() else {
         return;
     };
     let names: BTreeSet<&str> = unused.iter().map(|(_, name)| name.value).collect();

@@ -138,9 +138,9 @@ fn describe_decoder(view: &ObjectView<'_>, problem: &ShapeProblem) -> String {
 
 fn find_section(view: &ObjectView<'_>, problem: &ShapeProblem) -> Option<DecodedSection> {
     let is_in_config = problem.field.after(["spec", "providerConfig"]).is_some();
-    match view.part.filter(|_| is_in_config) {
-        Some(part) => part.decoded_section(),
-        None => DecodedSection::whole_object(view.item.object.kind),
+    match view.part {
+        Some(part) if is_in_config => part.decoded_section(),
+        _ => DecodedSection::whole_object(view.item.object.kind),
     }
 }
 

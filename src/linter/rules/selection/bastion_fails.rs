@@ -33,10 +33,12 @@ rule! {
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let view = &exclude_projects(view);
-    let Some(matcher) = view.matcher.filter(|_| is_readable(view) && has_known_architectures(view))
-    else {
+    let Some(matcher) = view.matcher else {
         return;
     };
+    if !is_readable(view) || !has_known_architectures(view) {
+        return;
+    }
     let bastion = select_bastion(matcher, view.settings.now);
     let Some(message) = explain_failure(view, matcher, &bastion) else {
         return;

@@ -25,10 +25,12 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let Some(matcher) = view.matcher.filter(|matcher| matcher.version_classes() > 1) else {
         return;
     };
-    let classes = if view.vocabulary.is_empty() {
-        ProfileClasses::new(view).filter(|_| has_known_architectures(view) && is_readable(view))
-    } else {
+    let classes = if !view.vocabulary.is_empty() {
         ProfileClasses::without_workers(view)
+    } else if has_known_architectures(view) && is_readable(view) {
+        ProfileClasses::new(view)
+    } else {
+        None
     };
     let Some(classes) = classes else {
         return;
@@ -40,7 +42,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             continue;
         }
         for version in class.members() {
-            if version.version.at().is_elsewhere()
+            if version.version.is_inherited()
                 || classify_version(view, version) == Classification::Deprecated
             {
                 continue;

@@ -44,9 +44,9 @@ impl<'t> ExplicitValues<'t> {
         if profile.machine_types.is_empty() || versions.peek().is_none() {
             return None;
         }
-        let own = versions.flat_map(|version| version.capability_flavors.iter());
+        let flavors = versions.flat_map(|version| version.capability_flavors.iter());
         let added = view.matcher?.projects().into_iter().flat_map(|found| &found.entries.flavors);
-        for capabilities in own.map(|flavor| &flavor.capabilities).chain(added) {
+        for capabilities in flavors.map(|flavor| &flavor.capabilities).chain(added) {
             add_values(&mut explicit.flavors, capabilities);
             for capability in capabilities {
                 if let Some((first, rest)) = capability.values.split_first()

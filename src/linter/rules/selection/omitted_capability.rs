@@ -93,7 +93,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             members.len() >= omitters[&capability]
                 && members.iter().all(|member| omits(&matcher.machines()[*member], name))
         });
-        let relatives = family.filter(|_| !is_alone);
+        let relatives = if is_alone { None } else { family };
         // Newer generations have gained accelerated networking.
         if matcher.layout().name(capability) == NETWORKING
             && relatives.is_some_and(|(kinship, ..)| kinship == Kinship::Family)

@@ -24,9 +24,12 @@ const NAMED: usize = 3;
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     let view = &exclude_projects(view);
-    let Some(matcher) = view.matcher.filter(|_| is_readable(view)) else {
+    let Some(matcher) = view.matcher else {
         return;
     };
+    if !is_readable(view) {
+        return;
+    }
     let bastion = select_bastion(matcher, view.settings.now);
     // A profile without an explicit machine type may not use bastions at all.
     let requested = requested_machine_type(matcher.profile());

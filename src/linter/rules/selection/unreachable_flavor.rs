@@ -218,9 +218,9 @@ fn suggest_selection<'a>(
 ) -> String {
     let layout = classes.matcher.layout();
     let flavors = &unused.version.flavors;
-    let own = &flavors[unused.flavor];
+    let unselected = &flavors[unused.flavor];
     let preferred = &flavors[unused.winner.unwrap_or_default()];
-    let Some(exclusive) = layout.deciding(own, preferred) else {
+    let Some(exclusive) = layout.deciding(unselected, preferred) else {
         return "restrict the preferred flavor, and the machine types if necessary, so that some \
                 machine type matches only this flavor"
             .to_owned();
@@ -289,10 +289,11 @@ fn suggest_omitted_value(
     let winner = unused.winner?;
     let flavors = &unused.version.version.capability_flavors;
     let preferred = &flavors.get(winner)?.capabilities;
-    let own = &flavors.get(unused.flavor)?.capabilities;
-    deciding.into_iter().chain(own.iter().map(|capability| *capability.name)).find_map(|name| {
+    let unselected = &flavors.get(unused.flavor)?.capabilities;
+    let declared = unselected.iter().map(|capability| *capability.name);
+    deciding.into_iter().chain(declared).find_map(|name| {
         let mut claimed = classes.matcher.flavor_values(preferred, name);
-        let stated = classes.matcher.flavor_values(own, name).values;
+        let stated = classes.matcher.flavor_values(unselected, name).values;
         claimed.values.retain(|value| !stated.contains(value));
         (claimed.origin == ValuesOrigin::Defaulted && !claimed.values.is_empty()).then(|| {
             format!(

@@ -55,7 +55,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             machines,
             &nearest::list_flavors(std::iter::once(first)),
         );
-        if let Some(nearest) = nearest.filter(|_| is_valid) {
+        if is_valid && let Some(nearest) = nearest {
             let compatible =
                 |row| classes.unusable().iter().find(|machine| classes.is_compatible(machine, row));
             let unusable = class

@@ -18,9 +18,12 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
         return;
     };
     for (index, (written, worker)) in view.pools().enumerate() {
-        let Some(image) = worker.image.filter(|_| images::is_defaulted(written, worker)) else {
+        let Some(image) = worker.image else {
             continue;
         };
+        if !images::is_defaulted(written, worker) {
+            continue;
+        }
         let prefix =
             written.image.and_then(|image| *image.version).filter(|version| !version.is_empty());
         let kept = view

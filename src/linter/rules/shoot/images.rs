@@ -71,7 +71,8 @@ pub(super) fn runs<'a>(
     worker: &Worker<'a>,
     version: usize,
 ) -> bool {
-    let Some(machine) = view.catalog().and_then(|own| own.find_machine(*worker.machine_type))
+    let Some(machine) =
+        view.catalog().and_then(|catalog| catalog.find_machine(*worker.machine_type))
     else {
         return true;
     };
@@ -89,10 +90,12 @@ fn can_update_to(
     target: &IndexedImageVersion<'_, '_>,
 ) -> bool {
     let old = view.judged.old.as_ref().and_then(|old| old.worker(*worker.name));
-    let Some(current) = old.and_then(|old| *old.image?.version).filter(|_| worker.is_in_place())
-    else {
+    let Some(current) = old.and_then(|old| *old.image?.version) else {
         return true;
     };
+    if !worker.is_in_place() {
+        return true;
+    }
     let name = *target.version.version();
     let updates = target.version.in_place_updates.as_ref();
     let minimum = updates.and_then(|updates| *updates.min_version_for_update);
@@ -106,7 +109,10 @@ pub(super) fn describe_nearest_running<'a>(
     view: &ShootView<'a>,
     worker: &Worker<'a>,
 ) -> Option<String> {
-    let catalog = view.catalog().filter(|_| !view.lacks_provider_config())?;
+    let catalog = view.catalog()?;
+    if view.lacks_provider_config() {
+        return None;
+    }
     // Without the machine type, no version is known to run.
     catalog.find_machine(*worker.machine_type)?;
     let alternatives = list_alternatives(view, worker, catalog.image(*worker.image?.name)?);

@@ -23,12 +23,13 @@ pub(crate) fn report(
     above: bool,
 ) -> FindingBuilder {
     let pool = view.describe_pool();
-    let own = view.quoted_value();
-    let theirs = messages::quoted(control_plane);
+    let version = view.quoted_value();
+    let control_plane = messages::quoted(control_plane);
     let (message, help) = if above {
         (
             format!(
-                "{pool} has Kubernetes {own}, which is newer than the control plane ({theirs})"
+                "{pool} has Kubernetes {version}, which is newer than the control plane \
+                 ({control_plane})"
             ),
             "upgrade the control plane first, or remove the pool's `kubernetes.version` to use \
              the control plane's version",
@@ -36,8 +37,8 @@ pub(crate) fn report(
     } else {
         (
             format!(
-                "{pool} has Kubernetes {own}, more than three minor versions behind the control \
-                 plane ({theirs})"
+                "{pool} has Kubernetes {version}, more than three minor versions behind the control \
+                 plane ({control_plane})"
             ),
             "upgrade the pool first; a kubelet may be at most three minor versions older than the \
              control plane",

@@ -21,9 +21,8 @@ pub(crate) fn report(view: &ErrorView<'_>, span: Span) -> FindingBuilder {
     let help =
         "remove `controlPlane.zones`, or set `controlPlane.allowZonePinning: true` in the profile";
     let report = view.report(message).help(help);
-    let span = view
-        .catalog()
-        .filter(|catalog| catalog.profile().allow_zone_pinning.is_some())
-        .map(|_| span);
+    let is_set =
+        view.catalog().is_some_and(|catalog| catalog.profile().allow_zone_pinning.is_some());
+    let span = is_set.then_some(span);
     view.label_in_profile(report, span, "zone pinning is disabled here")
 }

@@ -74,7 +74,10 @@ impl<'a> PendingUpdate<'_, 'a> {
                 let (span, section) = if self.image.is_some() {
                     (worker.image.map(|image| image.version.span), "machine.image")
                 } else {
-                    (worker.kubernetes.as_ref().map(|own| own.version.span), "kubernetes")
+                    (
+                        worker.kubernetes.as_ref().map(|kubernetes| kubernetes.version.span),
+                        "kubernetes",
+                    )
                 };
                 let path = FieldPath::from(WORKERS.index(index)).join(&section.into());
                 (span.unwrap_or(worker.at), path)

@@ -42,9 +42,10 @@ fn convert_to_reference(view: &ShootView<'_>) -> Option<Vec<Edit>> {
     let tree = &view.item.document.tree;
     let text = view.item.text;
     let spec = tree.get(view.item.object.node, "spec")?.value;
-    let entry = tree
-        .get(spec, "cloudProfileName")
-        .filter(|_| tree.get(spec, "cloudProfile").is_none() && tree.target(spec) == spec)?;
+    let entry = tree.get(spec, "cloudProfileName")?;
+    if tree.get(spec, "cloudProfile").is_some() || tree.target(spec) != spec {
+        return None;
+    }
     Some(vec![
         rename_key(tree, text, entry.key, "cloudProfile")?,
         scalar_to_reference(tree, text, spec, entry.value, &[("kind", "CloudProfile")])?,

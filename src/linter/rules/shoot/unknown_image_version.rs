@@ -94,12 +94,12 @@ pub(crate) fn report(
     };
     let report = view.suggest_value(view.report(message).help(help), intended);
     let written = view.pool().and_then(|worker| worker.image);
-    let report = match written.filter(|_| !has_image) {
-        Some(written) => {
+    let report = match written {
+        Some(written) if !has_image => {
             let intended = messages::unique_closest_match(image, names());
             edit::add_name_fix(report, view.item.text, written.name, intended)
         }
-        None => report,
+        _ => report,
     };
     let span = catalog.image(image).map(|index| catalog.profile().machine_images[index].name.span);
     Some(view.label_in_profile(report, span, "the image"))

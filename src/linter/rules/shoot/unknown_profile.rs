@@ -110,8 +110,8 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
     }
     // A NamespacedCloudProfile can be used only within its namespace.
     let namespace = *view.item.object.meta.namespace;
-    if let Some(other) =
-        view.referred.anywhere(by_kind, *reference.name).filter(|_| by_kind.namespaced())
+    if by_kind.namespaced()
+        && let Some(other) = view.referred.anywhere(by_kind, *reference.name)
     {
         let elsewhere = messages::quoted(*other.object.meta.namespace);
         let label = format!("the {kind} with this name in namespace {elsewhere}");

@@ -19,8 +19,9 @@ rule! {
 
 pub(crate) fn report(view: &ErrorView<'_>, known_region: bool, zones: &[&str]) -> FindingBuilder {
     let region = messages::quoted(*view.written.region);
-    let has =
-        |zone: &str| view.pool().is_some_and(|pool| pool.zones.iter().any(|own| own.value == zone));
+    let has = |zone: &str| {
+        view.pool().is_some_and(|pool| pool.zones.iter().any(|listed| listed.value == zone))
+    };
     let intended = messages::unique_closest_match(
         view.value(),
         zones.iter().copied().filter(|zone| is_location_typo(view.value(), zone) && !has(zone)),

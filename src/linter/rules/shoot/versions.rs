@@ -52,7 +52,7 @@ pub(in crate::linter::rules) fn report_dropped(
 pub(super) fn list_usable<'a>(view: &ErrorView<'a>) -> Vec<&'a ExpirableVersion<'a>> {
     let active = view.catalog().map(|catalog| catalog.active_kubernetes().to_vec());
     let mut versions = active.unwrap_or_default();
-    let stored = view.old.filter(|_| view.error.worker.is_none());
+    let stored = if view.error.worker.is_none() { view.old } else { None };
     let stored = stored.map(|old| *field_at(old.cursor(), "spec.kubernetes.version").string());
     if let Some(stored) = stored.and_then(Version::parse) {
         // The control plane can neither be downgraded nor skip a minor version.

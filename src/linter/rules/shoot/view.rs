@@ -136,7 +136,7 @@ impl<'a> ShootView<'a> {
 
     /// The catalog, unless the mutator has rejected the Shoot and left its defaults incomplete.
     pub(super) fn catalog_if_defaulted(&self) -> Option<&'a ProfileCatalog<'a>> {
-        self.catalog().filter(|_| self.judged.mutation.is_empty())
+        if self.judged.mutation.is_empty() { self.catalog() } else { None }
     }
 
     /// The path of the profile's name in the manifest.

@@ -94,7 +94,10 @@ pub(crate) fn report_violation_as(
         ValidationPhase::Upgrade => report,
     };
     if let Some(related) = violation.related {
-        let file = old.filter(|_| related.in_old_shoot).map_or(item.file, |old| old.file);
+        let file = match old {
+            Some(old) if related.in_old_shoot => old.file,
+            _ => item.file,
+        };
         report = report.also_in(Place { file, span: related.span }, related.label);
     }
     if let Some(Remedy::ReplaceValue(value)) = violation.remedy {
@@ -149,7 +152,8 @@ fn edit_field(violation: &Violation, item: &DecodedObject<'_>) -> Option<(String
     };
     if let Some(successor) = tree.get(map, key) {
         let successor = tree.get(successor.value, "name").unwrap_or(successor);
-        return remove().filter(|_| tree.to_json(successor.value) == tree.to_json(entry.value));
+        let is_redundant = tree.to_json(successor.value) == tree.to_json(entry.value);
+        return if is_redundant { remove() } else { None };
     }
     let mut edits = vec![rename_key(tree, text, entry.key, key)?];
     if fields.is_empty() {

@@ -47,7 +47,10 @@ pub(crate) fn add_size_budgets(findings: &mut [Reported], snapshot: &Snapshot<'_
 
 fn describe_budget(profile: &ProfileUses<'_>, size: u64, now: Time) -> Option<String> {
     let item = profile.item;
-    let spec = item.body.profile().filter(|_| item.is_decoded())?;
+    let spec = item.body.profile()?;
+    if !item.is_decoded() {
+        return None;
+    }
     let sizes = image_version_sizes(item)?;
     let mut removable = 0;
     let mut freed = 0;

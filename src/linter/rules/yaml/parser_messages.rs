@@ -168,10 +168,14 @@ pub(crate) fn explain_yaml_error(reason: &str, before: &str, line: &str) -> Synt
              document",
         );
     }
-    if let Some(first) = line.chars().next().filter(|_| reason.contains("unexpected character")) {
+    if let Some(first) = line.chars().next()
+        && reason.contains("unexpected character")
+    {
         return (format!("a value cannot begin with `{first}`"), "put the value in quotes");
     }
-    if let Some(indicator) = find_inline_block(line).filter(|_| reason.contains("block scalar")) {
+    if let Some(indicator) = find_inline_block(line)
+        && reason.contains("block scalar")
+    {
         return (
             format!("an unquoted value cannot begin with `{indicator}`"),
             "put the value in quotes; the text of a block starts on the next line",
@@ -189,7 +193,7 @@ fn find_inline_block(value: &str) -> Option<char> {
         .strip_prefix(['>', '|'])?
         .trim_start_matches(|c: char| c.is_ascii_digit() || matches!(c, '+' | '-'))
         .trim_start();
-    value.chars().next().filter(|_| !rest.is_empty() && !rest.starts_with('#'))
+    if rest.is_empty() || rest.starts_with('#') { None } else { value.chars().next() }
 }
 
 /// Finds a character that only looks like the space after a line's `-`, or after its key.

@@ -74,8 +74,8 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
                 if let Some(bracket) = unclosed::find_in_json(reason, view.text, offset) {
                     report = report.also(bracket, "this bracket is open");
                 }
-                if let Some(kept) =
-                    before.trim_end().strip_suffix(',').filter(|_| line.starts_with(['}', ']']))
+                if let Some(kept) = before.trim_end().strip_suffix(',')
+                    && line.starts_with(['}', ']'])
                 {
                     let comma = Span::new(kept.len(), kept.len() + 1);
                     report = report.safe_fix("remove the comma", edit::replace_span(comma, ""));

@@ -51,8 +51,10 @@ pub(crate) fn find_in_json(reason: &str, text: &str, position: usize) -> Option<
     let character = text.get(position..)?.chars().next()?;
     let wrong = reason.contains("array element") && character == '}'
         || reason.contains("key:value pair") && character == ']';
-    let opened =
-        OpenDelimiters::before(text, position).brackets.last().copied().filter(|_| wrong)?;
+    if !wrong {
+        return None;
+    }
+    let opened = OpenDelimiters::before(text, position).brackets.last().copied()?;
     Some(Span::new(opened, opened + 1))
 }
 

@@ -57,12 +57,12 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
                     .help(format!("did you mean `*{intended}`?"));
                 let is_literal = view.text.get(problem.span.range()) == Some(&*format!("*{name}"));
                 let others = anchors.keys().copied().take(CANDIDATES);
-                match unique_closest_match(name, others).filter(|_| is_literal) {
-                    Some(intended) => report.unsafe_fix(
+                match unique_closest_match(name, others) {
+                    Some(intended) if is_literal => report.unsafe_fix(
                         format!("write `*{intended}`"),
                         edit::replace_span(problem.span, format!("*{intended}")),
                     ),
-                    None => report,
+                    _ => report,
                 }
             }
             (None, None) => report.help(

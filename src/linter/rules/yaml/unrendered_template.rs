@@ -36,7 +36,9 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
     };
     let engine = template.marker.engine;
     let marker = view.text.get(template.marker.span.range()).unwrap_or_default();
-    if let Some((message, help)) = explain_generated_value(marker).filter(|_| !template.broken) {
+    if !template.broken
+        && let Some((message, help)) = explain_generated_value(marker)
+    {
         return reporter.report(
             FindingBuilder::new(template.marker.span, "", message)
                 .severity(Severity::Warning)
