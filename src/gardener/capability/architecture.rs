@@ -51,10 +51,9 @@ pub fn list_for_flavors<'t>(
     if version.capability_flavors.is_empty() {
         return distinct_spanned(vocabulary.architectures());
     }
-    let defaulted = |flavor| vocabulary.defaulted(flavor, ARCHITECTURE).unwrap_or_default();
-    distinct_spanned(
-        version.capability_flavors.iter().flat_map(|flavor| defaulted(&flavor.capabilities)),
-    )
+    distinct_spanned(version.capability_flavors.iter().flat_map(|flavor| {
+        vocabulary.defaulted(&flavor.capabilities, ARCHITECTURE).unwrap_or_default()
+    }))
 }
 
 /// Returns the distinct architectures that a version's flavors list explicitly, in source order.

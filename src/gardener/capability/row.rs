@@ -9,7 +9,7 @@ use smallvec::SmallVec;
 
 use crate::base::model::cloudprofile::Capabilities;
 use crate::base::short_strings::strings_equal;
-use crate::gardener::capability::Vocabulary;
+use crate::gardener::capability::{Definition, Vocabulary};
 
 /// Up to this many names are quicker to compare one by one than to look up in a tree.
 const MAX_SCANNED_NAMES: usize = 8;
@@ -65,6 +65,39 @@ struct CapabilityColumn<'t> {
     masks: Vec<(usize, u64)>,
 }
 
+impl<'t> CapabilityColumn<'t> {
+    fn new(definition: &Definition<'t>, first_bit: usize) -> Self {
+        let mut values: Vec<&str> = Vec::new();
+        let mut positions = NamePositions::default();
+        for value in &definition.values {
+            if positions.get(value.value).is_none() {
+                positions.insert(value.value, values.len());
+                values.push(value.value);
+            }
+        }
+        let mut masks: Vec<(usize, u64)> = Vec::new();
+        for position in first_bit..first_bit + values.len() {
+            let (word, mask) = locate_bit(position);
+            match masks.last_mut() {
+                Some((last, bits)) if *last == word => *bits |= mask,
+                _ => masks.push((word, mask)),
+            }
+        }
+        Self { name: *definition.name, values, positions, first_bit, masks }
+    }
+
+    /// Clears the capability's bits in `words`, and sets that of `value`.
+    fn restrict_to(&self, value: &str, words: &mut [u64]) {
+        for (word, mask) in &self.masks {
+            words[*word] &= !mask;
+        }
+        if let Some(position) = self.positions.get(value) {
+            let (word, mask) = locate_bit(self.first_bit + position);
+            words[word] |= mask;
+        }
+    }
+}
+
 /// A defaulted capability map. Rows compare as binary numbers whose highest bit is the most
 /// preferred value of the highest-priority capability.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -98,8 +131,7 @@ impl<'l, 'a, 't> RowCache<'l, 'a, 't> {
     /// Returns the row ID of a long-lived capability map, caching the result.
     pub fn number(&mut self, map: &'a Capabilities<'t>) -> usize {
         // The address is only a cache key: on a miss, `add` finds an equal row by value.
-        let known = self.numbers.iter().find(|(known, _)| ptr::eq(*known, map));
-        if let Some((_, number)) = known {
+        if let Some((_, number)) = self.numbers.iter().find(|(cached, _)| ptr::eq(*cached, map)) {
             return *number;
         }
         let number = self.add(map);
@@ -110,18 +142,17 @@ impl<'l, 'a, 't> RowCache<'l, 'a, 't> {
     /// Returns the row ID of a temporary capability map.
     pub fn add(&mut self, capabilities: &Capabilities<'t>) -> usize {
         let row = self.layout.row(capabilities);
-        let known = self.rows.iter().position(|known| *known == row);
-        known.unwrap_or_else(|| {
-            self.rows.push(row);
-            self.rows.len() - 1
-        })
+        if let Some(number) = self.rows.iter().position(|cached| *cached == row) {
+            return number;
+        }
+        self.rows.push(row);
+        self.rows.len() - 1
     }
 
     /// Returns the rows with the given IDs.
     #[must_use]
     pub fn of(&self, numbers: &[usize]) -> Vec<CapabilityRow<'t>> {
-        let row = |number: &usize| self.rows.get(*number).cloned();
-        numbers.iter().filter_map(row).collect()
+        numbers.iter().filter_map(|number| self.rows.get(*number).cloned()).collect()
     }
 }
 
@@ -131,53 +162,24 @@ impl<'t> BitLayout<'t> {
     pub fn new(vocabulary: &Vocabulary<'t>) -> Self {
         let mut columns = Vec::new();
         let mut positions = NamePositions::default();
-        let mut bit = 0;
+        let mut bit_count: usize = 0;
         for definition in vocabulary.definitions() {
-            let mut values: Vec<&str> = Vec::new();
-            let mut value_positions = NamePositions::default();
-            for value in &definition.values {
-                if value_positions.get(value.value).is_none() {
-                    value_positions.insert(value.value, values.len());
-                    values.push(value.value);
-                }
-            }
-            let mut masks: Vec<(usize, u64)> = Vec::new();
-            for position in bit..bit + values.len() {
-                let (word, mask) = locate_bit(position);
-                match masks.last_mut() {
-                    Some((last, bits)) if *last == word => *bits |= mask,
-                    _ => masks.push((word, mask)),
-                }
-            }
-            let first_bit = bit;
-            bit += values.len();
-            positions.insert(*definition.name, columns.len());
-            columns.push(CapabilityColumn {
-                name: *definition.name,
-                values,
-                positions: value_positions,
-                first_bit,
-                masks,
-            });
+            let column = CapabilityColumn::new(definition, bit_count);
+            bit_count += column.values.len();
+            positions.insert(column.name, columns.len());
+            columns.push(column);
         }
-        let mut all = vec![0; bit.div_ceil(64)];
+        let mut all = vec![0_u64; bit_count.div_ceil(64)];
         for (word, mask) in columns.iter().flat_map(|column| &column.masks) {
             all[*word] |= mask;
         }
-        let mut bare = all.clone();
+        let mut flavor_defaults = all.clone();
         for (column, definition) in columns.iter().zip(vocabulary.definitions()) {
-            let Some(default) = definition.by_default else {
-                continue;
-            };
-            for (word, mask) in &column.masks {
-                bare[*word] &= !mask;
-            }
-            if let Some(position) = column.positions.get(default) {
-                let (word, mask) = locate_bit(column.first_bit + position);
-                bare[word] |= mask;
+            if let Some(default) = definition.by_default {
+                column.restrict_to(default, &mut flavor_defaults);
             }
         }
-        Self { columns, positions, all, flavor_defaults: bare }
+        Self { columns, positions, all, flavor_defaults }
     }
 
     /// Returns the number of capabilities.
@@ -195,11 +197,9 @@ impl<'t> BitLayout<'t> {
     /// All bits, most preferred first.
     pub fn bits(&self) -> impl Iterator<Item = (usize, Bit<'t>)> + '_ {
         self.columns.iter().flat_map(|column| {
-            column
-                .values
-                .iter()
-                .enumerate()
-                .map(|(n, value)| (column.first_bit + n, Bit { capability: column.name, value }))
+            column.values.iter().enumerate().map(|(offset, value)| {
+                (column.first_bit + offset, Bit { capability: column.name, value })
+            })
         })
     }
 
@@ -266,29 +266,20 @@ impl<'t> BitLayout<'t> {
     /// Returns the indices of the capabilities in which two rows differ.
     #[must_use]
     pub fn differing(&self, a: &CapabilityRow<'t>, b: &CapabilityRow<'t>) -> Vec<usize> {
-        let unknown = |row: &CapabilityRow<'t>, capability| {
-            row.unknown
-                .iter()
-                .filter(|value| value.0 == capability)
-                .map(|value| value.1)
-                .collect::<Vec<_>>()
-        };
-        let differs = |capability: &usize| {
-            let known = self.columns[*capability]
-                .masks
-                .iter()
-                .any(|(word, mask)| (a.known[*word] ^ b.known[*word]) & mask != 0);
-            known || unknown(a, *capability) != unknown(b, *capability)
-        };
-        (0..self.columns.len()).filter(differs).collect()
+        (0..self.columns.len()).filter(|capability| self.differs_in(*capability, a, b)).collect()
+    }
+
+    fn differs_in(&self, capability: usize, a: &CapabilityRow<'t>, b: &CapabilityRow<'t>) -> bool {
+        let masks = &self.columns[capability].masks;
+        masks.iter().any(|(word, mask)| (a.known[*word] ^ b.known[*word]) & mask != 0)
+            || a.undefined_values(capability).ne(b.undefined_values(capability))
     }
 
     /// Returns the values of one capability in a row, most preferred first and undefined ones last.
     pub(crate) fn values(&self, row: &CapabilityRow<'t>, capability: usize) -> Vec<&'t str> {
         let column = &self.columns[capability];
         let defined = (column.first_bit..).zip(&column.values).filter(|(bit, _)| row.has(*bit));
-        let undefined = row.unknown.iter().filter(|(index, _)| *index == capability);
-        defined.map(|(_, value)| *value).chain(undefined.map(|(_, value)| *value)).collect()
+        defined.map(|(_, value)| *value).chain(row.undefined_values(capability)).collect()
     }
 
     /// Returns the defined values of one capability, most preferred first.
@@ -332,15 +323,19 @@ impl<'t> BitLayout<'t> {
             return true;
         };
         let column = &self.columns[capability];
-        column.masks.iter().any(|(word, mask)| {
+        let shares_defined_value = column.masks.iter().any(|(word, mask)| {
             rest.iter().fold(first.known[*word] & mask, |bits, row| bits & row.known[*word]) != 0
-        }) || first.unknown.iter().any(|value| {
+        });
+        if shares_defined_value {
+            return true;
+        }
+        first.unknown.iter().any(|value| {
             value.0 == capability && rest.iter().all(|row| row.unknown.contains(value))
         })
     }
 }
 
-impl CapabilityRow<'_> {
+impl<'t> CapabilityRow<'t> {
     /// Whether a bit is set.
     #[must_use]
     pub fn has(&self, bit: usize) -> bool {
@@ -350,7 +345,7 @@ impl CapabilityRow<'_> {
 
     #[must_use]
     pub fn common(&self, other: &Self) -> Self {
-        let known = self.known.iter().zip(&other.known).map(|(a, b)| a & b).collect();
+        let known = self.known.iter().zip(&other.known).map(|(left, right)| left & right).collect();
         let unknown = self
             .unknown
             .iter()
@@ -364,6 +359,10 @@ impl CapabilityRow<'_> {
     #[must_use]
     pub fn preference(&self) -> &[u64] {
         &self.known
+    }
+
+    fn undefined_values(&self, capability: usize) -> impl Iterator<Item = &'t str> {
+        self.unknown.iter().filter(move |(index, _)| *index == capability).map(|(_, value)| *value)
     }
 }
 

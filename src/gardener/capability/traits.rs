@@ -132,19 +132,20 @@ pub fn is_trait(word: &str, values: &BTreeSet<String>) -> bool {
 /// The hardware features that a pre-release suffix denotes. Synonyms are equal, and a keyword for
 /// ordinary hardware, such as `gen1`, is the same as none.
 pub(crate) fn list_features(suffix: &str, values: &BTreeSet<String>) -> BTreeSet<String> {
-    let normalize = |word: String| {
-        let known = FAMILIAR.iter().find_map(|capability| {
-            let (_, value) = capability.words.iter().find(|(keyword, _)| *keyword == word)?;
-            Some((*value, capability.plain))
-        });
-        match known {
-            Some((value, plain)) => (value != plain).then(|| value.to_owned()),
-            None if IN_PLACE_SUFFIXES.contains(&word.as_str()) => Some(IN_PLACE.to_owned()),
-            None => Some(word),
+    words(suffix).filter(|word| is_trait(word, values)).filter_map(normalize_feature).collect()
+}
+
+/// Returns the usual spelling of a feature, or `None` if the word denotes ordinary hardware.
+fn normalize_feature(word: String) -> Option<String> {
+    for capability in &FAMILIAR {
+        if let Some(&(_, value)) = capability.words.iter().find(|(keyword, _)| *keyword == word) {
+            return if value == capability.plain { None } else { Some(value.to_owned()) };
         }
-    };
-    let features = words(suffix).filter(|word| is_trait(word, values));
-    features.filter_map(normalize).collect()
+    }
+    if IN_PLACE_SUFFIXES.contains(&word.as_str()) {
+        return Some(IN_PLACE.to_owned());
+    }
+    Some(word)
 }
 
 // Names from earlier releases.

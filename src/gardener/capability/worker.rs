@@ -25,6 +25,35 @@ pub struct WorkerCapability {
     pub provider: Option<&'static str>,
 }
 
+impl WorkerCapability {
+    /// Returns the values allowed in a manifest, followed by the default if that is not among them.
+    fn list_values(&self) -> impl Iterator<Item = &'static str> {
+        let default =
+            if self.values.contains(&self.by_default) { None } else { Some(self.by_default) };
+        self.values.iter().copied().chain(default)
+    }
+
+    fn build_definition<'t>(&self, at: Span) -> CapabilityDefinition<'t> {
+        let values = self.list_values().map(|value| Spanned::new(value, at)).collect();
+        CapabilityDefinition {
+            at,
+            name: Spanned::new(self.name, at),
+            values: Spanned::new(values, at),
+            by_default: Some(self.by_default),
+        }
+    }
+
+    /// Adds the default and the missing values to a profile's definition of this capability.
+    fn complete_definition(&self, definition: &mut CapabilityDefinition<'_>, at: Span) {
+        definition.by_default = Some(self.by_default);
+        for value in self.list_values() {
+            if definition.values.iter().all(|defined| defined.value != value) {
+                definition.values.value.push(Spanned::new(value, at));
+            }
+        }
+    }
+}
+
 const BOOT_TYPE: &str = "gardener-bootType";
 const UPDATE_TYPE: &str = "gardener-updateType";
 const GPU_SUPPORT: &str = "gardener-gpuSupport";
@@ -86,31 +115,13 @@ pub fn add_to(profile: &mut CloudProfile<'_>) {
     }
     let at = profile.machine_capabilities.span;
     let profile_type = *profile.provider_type;
+    let definitions = &mut profile.machine_capabilities.value;
     for capability in list_for_provider(profile_type) {
-        let default =
-            Some(capability.by_default).filter(|value| !capability.values.contains(value));
-        let values = capability.values.iter().copied().chain(default);
         // A capability defined by the profile keeps its priority and values.
-        let own = profile
-            .machine_capabilities
-            .value
-            .iter_mut()
-            .find(|definition| *definition.name == capability.name);
-        if let Some(own) = own {
-            own.by_default = Some(capability.by_default);
-            let missing: Vec<&str> = values
-                .filter(|value| own.values.iter().all(|known| known.value != *value))
-                .collect();
-            own.values.value.extend(missing.into_iter().map(|value| Spanned::new(value, at)));
-            continue;
+        match definitions.iter_mut().find(|definition| *definition.name == capability.name) {
+            Some(definition) => capability.complete_definition(definition, at),
+            None => definitions.push(capability.build_definition(at)),
         }
-        let values = values.map(|value| Spanned::new(value, at)).collect();
-        profile.machine_capabilities.value.push(CapabilityDefinition {
-            at,
-            name: Spanned::new(capability.name, at),
-            values: Spanned::new(values, at),
-            by_default: Some(capability.by_default),
-        });
     }
 }
 
@@ -174,23 +185,19 @@ impl WorkerRequirements {
     /// Derives the requirements of a worker pool, given its Shoot's provider type.
     #[must_use]
     pub fn of(worker: &Worker<'_>, provider_type: &str) -> Self {
-        let trusted = |config: &ProviderConfig<'_>| {
-            let enabled = config.whole.field("trustedLaunch").field("enabled");
-            *enabled.boolean() == Some(true)
-        };
         Self {
             secure_boot: *worker.secure_boot == Some(true),
             in_place: worker.is_in_place(),
             gpu: worker.gpu.map(|kind| Self::gpu(*kind)),
             trusted_launch: provider_type == openstack::NAME
-                && worker.provider_config.as_deref().is_some_and(trusted),
+                && worker.provider_config.as_deref().is_some_and(enables_trusted_launch),
         }
     }
 
     /// Maps a GPU vendor to its capability value.
     #[must_use]
     pub fn gpu(kind: &str) -> &'static str {
-        GPUS.into_iter().find(|known| *known == kind).unwrap_or(NONE)
+        GPUS.into_iter().find(|vendor| *vendor == kind).unwrap_or(NONE)
     }
 
     /// Returns the required (capability, value) pairs.
@@ -211,23 +218,28 @@ impl WorkerRequirements {
     /// Converts the requirements to an explicit capability map.
     #[must_use]
     pub fn capabilities<'t>(self) -> Capabilities<'t> {
-        let spanned = |text: &'static str| Spanned::new(text, Span::default());
-        let capability = |(name, value)| Capability {
-            name: spanned(name),
-            values: Spanned::new(vec![spanned(value)], Span::default()),
-        };
-        self.values().map(capability).collect()
+        let span = Span::default();
+        self.values()
+            .map(|(name, value)| Capability {
+                name: Spanned::new(name, span),
+                values: Spanned::new(vec![Spanned::new(value, span)], span),
+            })
+            .collect()
     }
 
     /// Returns a unique index below `COUNT`.
     #[must_use]
     pub fn number(self) -> usize {
         let gpu = self.gpu.map_or(0, |kind| {
-            1 + GPUS.iter().position(|known| *known == kind).unwrap_or(GPUS.len())
+            1 + GPUS.iter().position(|vendor| *vendor == kind).unwrap_or(GPUS.len())
         });
         usize::from(self.secure_boot)
             + 2 * (usize::from(self.in_place) + 2 * (usize::from(self.trusted_launch) + 2 * gpu))
     }
+}
+
+fn enables_trusted_launch(config: &ProviderConfig<'_>) -> bool {
+    *config.whole.field("trustedLaunch").field("enabled").boolean() == Some(true)
 }
 
 // Names from earlier releases.
