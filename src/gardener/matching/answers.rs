@@ -200,8 +200,12 @@ pub fn ask<'m, 'a, 't>(
     request: &MatchRequest<'_>,
 ) -> MatchResults<'m, 'a, 't> {
     let versions = group_versions(matcher, origins, &request.images, &request.versions);
-    let active = |version: &usize| matcher.current(*version, request.now).is_active();
-    let active: BTreeSet<usize> = request.versions.iter().copied().filter(active).collect();
+    let active: BTreeSet<usize> = request
+        .versions
+        .iter()
+        .copied()
+        .filter(|version| matcher.current(*version, request.now).is_active())
+        .collect();
     let mut seen = BTreeSet::new();
     let machines = request.machines.iter().copied().filter(|index| seen.insert(*index));
     let machines = matcher
@@ -221,36 +225,55 @@ fn evaluate_group<'m, 'a, 't>(
     request: &MatchRequest<'_>,
 ) -> MachineGroup<'m, 'a, 't> {
     let machine = &matcher.machines()[machines[0]];
-    let default = |image: Option<&str>| {
-        let architecture = machine.architecture.unwrap_or(DEFAULT_ARCHITECTURE);
-        let image_request = ImageRequest {
-            image,
-            version: request.version,
-            architecture,
-            in_place: matcher.demand().is_some_and(|demand| demand.in_place),
-            demand: None,
-        };
-        default_image(matcher, Some(machine), image_request, request.now)
-    };
-    let usable = machine.is_usable();
-    let images = versions.iter().map(|(image, versions)| {
-        let group = |versions: &Vec<usize>| {
-            let verdict = matcher.verdict(machine, &matcher.versions()[versions[0]]);
-            VersionGroup { versions: versions.clone(), verdict }
-        };
-        let groups: Vec<VersionGroup> = versions.groups.iter().map(group).collect();
-        let available = versions.all.iter().filter(|(version, group)| {
-            usable && groups[*group].verdict == PairVerdict::Fits && active.contains(version)
-        });
-        let name = *matcher.profile().machine_images[*image].name;
-        ImageAnswer {
-            image: *image,
-            fitting: available.map(|(version, _)| *version).collect(),
-            groups,
-            default: default(Some(name)),
+    let mut images = Vec::with_capacity(versions.len());
+    for (&image, image_versions) in versions {
+        images.push(evaluate_image(matcher, machine, image, image_versions, active, request));
+    }
+    let default = find_default(matcher, machine, None, request);
+    MachineGroup { machines, usable: machine.is_usable(), images, default }
+}
+
+fn evaluate_image<'m, 'a, 't>(
+    matcher: &'m Matcher<'a, 't>,
+    machine: &IndexedMachineType<'a, 't>,
+    image: usize,
+    versions: &ImageVersions,
+    active: &BTreeSet<usize>,
+    request: &MatchRequest<'_>,
+) -> ImageAnswer<'m, 'a, 't> {
+    let mut groups = Vec::with_capacity(versions.groups.len());
+    for members in &versions.groups {
+        let verdict = matcher.verdict(machine, &matcher.versions()[members[0]]);
+        groups.push(VersionGroup { versions: members.clone(), verdict });
+    }
+    let mut fitting = Vec::new();
+    if machine.is_usable() {
+        for &(version, group) in &versions.all {
+            if groups[group].verdict == PairVerdict::Fits && active.contains(&version) {
+                fitting.push(version);
+            }
         }
-    });
-    MachineGroup { usable, images: images.collect(), default: default(None), machines }
+    }
+    let name = *matcher.profile().machine_images[image].name;
+    let default = find_default(matcher, machine, Some(name), request);
+    ImageAnswer { image, groups, fitting, default }
+}
+
+/// Returns the default version for a pool that specifies `image`, or no image.
+fn find_default<'m, 'a, 't>(
+    matcher: &'m Matcher<'a, 't>,
+    machine: &IndexedMachineType<'a, 't>,
+    image: Option<&str>,
+    request: &MatchRequest<'_>,
+) -> Result<DefaultImageVersion<'m, 'a, 't>, DefaultFault> {
+    let image_request = ImageRequest {
+        image,
+        version: request.version,
+        architecture: machine.architecture.unwrap_or(DEFAULT_ARCHITECTURE),
+        in_place: matcher.demand().is_some_and(|demand| demand.in_place),
+        demand: None,
+    };
+    default_image(matcher, Some(machine), image_request, request.now)
 }
 
 /// What sets the answer for a machine type apart from others of its class.
@@ -293,24 +316,39 @@ fn group_versions<'a, 't>(
     for index in versions.iter().filter(|index| seen.insert(**index)) {
         by_image.entry(matcher.versions()[*index].image_index).or_default().push(*index);
     }
-    let list_origins = |index: usize| -> Vec<Vec<ValuesOrigin>> {
-        let flavors = origins.flavors(matcher, index);
-        flavors.iter().map(|flavor| flavor.iter().map(|side| side.origin).collect()).collect()
-    };
-    let sorted = by_image.into_iter().map(|(image, mut all)| {
-        matcher.sort_newest_first(&mut all);
-        let classes = matcher.classify_versions(all.iter().copied(), |index| {
-            (list_origins(index), matcher.versions()[index].refuses_update_strategy(matcher.demand))
-        });
-        let groups: Vec<_> = classes.into_iter().map(|class| class.indices).collect();
-        let group_indices: BTreeMap<usize, usize> = groups
-            .iter()
-            .enumerate()
-            .flat_map(|(group, members)| members.iter().map(move |version| (*version, group)))
-            .collect();
-        let with_group = |index| (index, group_indices[&index]);
-        let all = all.into_iter().map(with_group).collect();
-        (image, ImageVersions { all, groups })
+    by_image
+        .into_iter()
+        .map(|(image, versions)| (image, group_image_versions(matcher, origins, versions)))
+        .collect()
+}
+
+fn group_image_versions<'a, 't>(
+    matcher: &Matcher<'a, 't>,
+    origins: ValueOrigins<'a, 't>,
+    mut versions: Vec<usize>,
+) -> ImageVersions {
+    matcher.sort_newest_first(&mut versions);
+    let classes = matcher.classify_versions(versions.iter().copied(), |index| {
+        describe_version(matcher, origins, index)
     });
-    sorted.collect()
+    let groups: Vec<Vec<usize>> = classes.into_iter().map(|class| class.indices).collect();
+    let group_indices: BTreeMap<usize, usize> = groups
+        .iter()
+        .enumerate()
+        .flat_map(|(group, members)| members.iter().map(move |version| (*version, group)))
+        .collect();
+    let all = versions.into_iter().map(|version| (version, group_indices[&version])).collect();
+    ImageVersions { all, groups }
+}
+
+/// What sets the answer for a version apart from others of its class.
+fn describe_version<'a, 't>(
+    matcher: &Matcher<'a, 't>,
+    origins: ValueOrigins<'a, 't>,
+    index: usize,
+) -> (Vec<Vec<ValuesOrigin>>, bool) {
+    let flavors = origins.flavors(matcher, index);
+    let origins =
+        flavors.iter().map(|flavor| flavor.iter().map(|side| side.origin).collect()).collect();
+    (origins, matcher.versions()[index].refuses_update_strategy(matcher.demand))
 }

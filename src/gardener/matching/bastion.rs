@@ -3,14 +3,13 @@
 
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
-use std::ops::Range;
 
 use crate::base::model::cloudprofile::MachineImageVersion;
 use crate::base::model::lifecycle::{Classification, CurrentClassification};
 use crate::base::model::quantity::Quantity;
 use crate::base::model::time::Time;
 use crate::base::model::version;
-use crate::gardener::matching::{IndexedImageVersion, IndexedMachineType, Matcher, PairVerdict};
+use crate::gardener::matching::{IndexedMachineType, Matcher, PairVerdict};
 
 /// The result of bastion selection, which may be partial. Entries are identified by index.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -161,51 +160,69 @@ fn select_version<'t>(
     machine: &IndexedMachineType<'_, '_>,
     now: Time,
 ) -> Result<(), NoBastion<'t>> {
-    let profile = matcher.profile();
-    let named_image = profile.bastion.as_ref().and_then(|bastion| bastion.machine_image);
+    let named_image = matcher.profile().bastion.as_ref().and_then(|bastion| bastion.machine_image);
     if machine.architecture.is_none() {
         return Err(NoBastion::NoArchitecture);
     }
 
-    let compatible = |index: usize| version_exclusion(matcher, machine, index, now).is_none();
     let image = match named_image {
-        Some((name, _)) => {
-            let index = profile.machine_images.iter().position(|image| *image.name == *name);
-            by_name(index.ok_or(NoBastion::UnknownImage(*name))?)
-        }
-        None => {
-            let index = (0..profile.machine_images.len())
-                .find(|image| matcher.range_of(*image).any(compatible));
-            BastionChoice {
-                index: index.ok_or(NoBastion::NoImage)?,
-                by: BastionChoiceReason::FirstFitting,
-            }
-        }
+        Some((name, _)) => select_named_image(matcher, *name)?,
+        None => select_first_image(matcher, machine, now).ok_or(NoBastion::NoImage)?,
     };
     bastion.image = Some(image);
 
-    let versions = matcher.range_of(image.index);
     let version = match named_image.and_then(|(_, version)| version.value) {
-        Some(text) => {
-            let index = versions
-                .into_iter()
-                .find(|index| *matcher.versions()[*index].version.version() == text);
-            let index = index.ok_or(NoBastion::UnknownVersion(text))?;
-            let named = &matcher.versions()[index].version.expirable;
-            if named.classification.is_some()
-                && named.classification_at(now) != Classification::Supported
-            {
-                return Err(NoBastion::UnsupportedVersion(index));
-            }
-            by_name(index)
-        }
-        None => BastionChoice {
-            index: select_highest(matcher, versions, compatible).ok_or(NoBastion::NoVersion)?,
-            by: BastionChoiceReason::Highest,
-        },
+        Some(text) => select_named_version(matcher, image.index, text, now)?,
+        None => select_highest(matcher, machine, image.index, now).ok_or(NoBastion::NoVersion)?,
     };
     bastion.version = Some(version);
     Ok(())
+}
+
+fn select_named_image<'t>(
+    matcher: &Matcher<'_, 't>,
+    name: &'t str,
+) -> Result<BastionChoice, NoBastion<'t>> {
+    let index = matcher.profile().machine_images.iter().position(|image| *image.name == name);
+    index.map(by_name).ok_or(NoBastion::UnknownImage(name))
+}
+
+/// Returns the first image with an eligible version.
+fn select_first_image(
+    matcher: &Matcher<'_, '_>,
+    machine: &IndexedMachineType<'_, '_>,
+    now: Time,
+) -> Option<BastionChoice> {
+    let index = (0..matcher.profile().machine_images.len()).find(|image| {
+        matcher.range_of(*image).any(|version| is_eligible(matcher, machine, version, now))
+    })?;
+    Some(BastionChoice { index, by: BastionChoiceReason::FirstFitting })
+}
+
+fn select_named_version<'t>(
+    matcher: &Matcher<'_, 't>,
+    image: usize,
+    text: &'t str,
+    now: Time,
+) -> Result<BastionChoice, NoBastion<'t>> {
+    let index = matcher
+        .range_of(image)
+        .find(|index| *matcher.versions()[*index].version.version() == text)
+        .ok_or(NoBastion::UnknownVersion(text))?;
+    let named = &matcher.versions()[index].version.expirable;
+    if named.classification.is_some() && named.classification_at(now) != Classification::Supported {
+        return Err(NoBastion::UnsupportedVersion(index));
+    }
+    Ok(by_name(index))
+}
+
+fn is_eligible(
+    matcher: &Matcher<'_, '_>,
+    machine: &IndexedMachineType<'_, '_>,
+    version: usize,
+    now: Time,
+) -> bool {
+    version_exclusion(matcher, machine, version, now).is_none()
 }
 
 /// Returns why the version at the given index is ineligible for a machine type.
@@ -280,18 +297,17 @@ fn select_smallest(
 /// image and version in `spec.bastion` if set.
 fn list_supported_architectures<'t>(matcher: &Matcher<'_, 't>, now: Time) -> BTreeSet<&'t str> {
     let named = matcher.profile().bastion.as_ref().and_then(|bastion| bastion.machine_image);
-    let is_named = |version: &&IndexedImageVersion<'_, 't>| {
-        named.is_none_or(|(image, wanted)| {
+    let mut architectures = BTreeSet::new();
+    for version in matcher.versions() {
+        let is_named = named.is_none_or(|(image, wanted)| {
             *version.image.name == *image
                 && wanted.value.is_none_or(|wanted| *version.version.version() == wanted)
-        })
-    };
-    let versions = matcher
-        .versions()
-        .iter()
-        .filter(is_named)
-        .filter(|version| is_explicitly_supported(version.version, now));
-    versions.flat_map(|version| version.architectures.iter().copied()).collect()
+        });
+        if is_named && is_explicitly_supported(version.version, now) {
+            architectures.extend(version.architectures.iter().copied());
+        }
+    }
+    architectures
 }
 
 fn is_explicitly_supported(version: &MachineImageVersion<'_>, now: Time) -> bool {
@@ -299,13 +315,19 @@ fn is_explicitly_supported(version: &MachineImageVersion<'_>, now: Time) -> bool
         && version.expirable.classification_at(now) == Classification::Supported
 }
 
-/// Returns the highest eligible version. The first entry wins a tie.
+/// Returns the highest eligible version of an image. The first entry wins a tie.
 fn select_highest(
     matcher: &Matcher<'_, '_>,
-    versions: Range<usize>,
-    compatible: impl Fn(usize) -> bool,
-) -> Option<usize> {
-    let number =
-        |index: usize| version::Version::parse(*matcher.versions()[index].version.version());
-    versions.filter(|index| compatible(*index)).min_by_key(|index| Reverse(number(*index)))
+    machine: &IndexedMachineType<'_, '_>,
+    image: usize,
+    now: Time,
+) -> Option<BastionChoice> {
+    let versions = matcher.versions();
+    let index = matcher
+        .range_of(image)
+        .filter(|index| is_eligible(matcher, machine, *index, now))
+        .min_by_key(|index| {
+            Reverse(version::Version::parse(*versions[*index].version.version()))
+        })?;
+    Some(BastionChoice { index, by: BastionChoiceReason::Highest })
 }

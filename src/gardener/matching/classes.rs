@@ -113,11 +113,8 @@ fn classify<T, K: Ord>(
     mut key: impl FnMut(usize) -> (usize, K),
 ) -> Vec<Class<'_, T>> {
     let groups = group_by_key(indices.into_iter().map(|index| (key(index), index)));
-    let build = |((id, _), indices): (_, Vec<usize>)| Class {
-        id,
-        first: &entries[indices[0]],
-        indices,
-        entries,
-    };
-    groups.into_iter().map(build).collect()
+    groups
+        .into_iter()
+        .map(|((id, _), indices)| Class { id, first: &entries[indices[0]], indices, entries })
+        .collect()
 }

@@ -3,9 +3,9 @@
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::gardener::capability::worker::complete_flavor;
 use crate::gardener::capability::{
-    ARCHITECTURE, EliminationStep, FlavorSelection, WorkerRequirements, documented_steps,
+    ARCHITECTURE, EliminationStep, FlavorSelection, documented_steps,
 };
-use crate::gardener::matching::{CapabilityValues, Matcher, ValuesOrigin};
+use crate::gardener::matching::{CapabilityConflict, CapabilityValues, Matcher, ValuesOrigin};
 
 /// A side-by-side comparison of a machine type and an image version.
 #[derive(Clone, Debug)]
@@ -36,7 +36,19 @@ pub struct FlavorSide<'t> {
     pub clashes: Vec<bool>,
 }
 
-impl FlavorSide<'_> {
+impl<'t> FlavorSide<'t> {
+    fn new(
+        capabilities: &[&str],
+        values: Vec<ComparedValues<'t>>,
+        conflicts: &[CapabilityConflict<'_>],
+    ) -> Self {
+        let clashes = capabilities
+            .iter()
+            .map(|name| conflicts.iter().any(|conflict| conflict.capability == *name))
+            .collect();
+        Self { values, clashes }
+    }
+
     /// Whether the flavor is compatible with the machine type.
     #[must_use]
     pub fn fits(&self) -> bool {
@@ -126,18 +138,17 @@ fn written_or_default(written: bool) -> ValuesOrigin {
 fn collect_values<'t>(
     matcher: &Matcher<'_, 't>,
     converted: bool,
-    values: impl Fn(&str) -> CapabilityValues<'t>,
+    read_values: impl Fn(&str) -> CapabilityValues<'t>,
 ) -> Vec<ComparedValues<'t>> {
-    let side = |name: &str| {
-        let values = values(name);
-        let origin = if converted && values.origin == ValuesOrigin::Written {
-            ValuesOrigin::Converted
-        } else {
-            values.origin
-        };
-        CapabilityValues { origin, ..values }
-    };
-    matcher.vocabulary().names().map(side).collect()
+    let mut compared = Vec::with_capacity(matcher.vocabulary().definitions().len());
+    for name in matcher.vocabulary().names() {
+        let mut values = read_values(name);
+        if converted && values.origin == ValuesOrigin::Written {
+            values.origin = ValuesOrigin::Converted;
+        }
+        compared.push(values);
+    }
+    compared
 }
 
 impl<'a, 't> Matcher<'a, 't> {
@@ -155,25 +166,24 @@ impl<'a, 't> Matcher<'a, 't> {
         let machine_type = &self.machines()[machine];
         let image_version = &self.versions()[version];
         let reasons = self.reasons(machine_type, image_version);
-        let flavor =
-            |(values, clashes): (Vec<ComparedValues<'t>>, &Vec<super::CapabilityConflict<'t>>)| {
-                let clashes = capabilities
-                    .iter()
-                    .map(|name| clashes.iter().any(|clash| clash.capability == *name))
-                    .collect();
-                FlavorSide { values, clashes }
-            };
-        let flavors =
-            origins.flavors(self, version).into_iter().zip(&reasons.flavors).map(flavor).collect();
+        let flavors = origins
+            .flavors(self, version)
+            .into_iter()
+            .zip(&reasons.flavors)
+            .map(|(values, conflicts)| FlavorSide::new(&capabilities, values, conflicts))
+            .collect();
         let compatibility = self.answer_of_classes(machine_type.class, image_version.class);
         let documented = (compatibility.documented != compatibility.selected)
             .then(|| documented_steps(self.layout(), &machine_type.row, &image_version.flavors));
-        let requested = |demand: WorkerRequirements| {
-            capabilities.iter().map(|name| demand.value(name)).collect()
+        let worker = match self.demand() {
+            Some(demand) if !legacy => {
+                Some(capabilities.iter().map(|name| demand.value(name)).collect())
+            }
+            _ => None,
         };
         CapabilityComparison {
             machine: origins.machine(self, machine),
-            worker: self.demand().filter(|_| !legacy).map(requested),
+            worker,
             flavors,
             selection: reasons.selection,
             documented,
@@ -190,12 +200,11 @@ impl<'a, 't> Matcher<'a, 't> {
             return TieBreak::Preferred;
         };
         // The remaining flavors agree on every more preferred value.
-        let better = self
+        let has_better = self
             .layout()
             .bits()
             .take_while(|(_, bit)| *bit != step.bit)
-            .filter(|(_, bit)| bit.capability == step.bit.capability);
-        let has_better = better.into_iter().any(|(position, _)| kept.has(position));
+            .any(|(position, bit)| bit.capability == step.bit.capability && kept.has(position));
         if has_better { TieBreak::Breadth } else { TieBreak::Preferred }
     }
 }

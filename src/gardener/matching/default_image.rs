@@ -76,13 +76,8 @@ impl VersionPrefix {
     #[must_use]
     pub fn parse(text: &str) -> Option<Self> {
         let parts: Vec<&str> = text.split('.').collect();
-        let number = |part: Option<&&str>| match part {
-            None | Some(&"") => Some(None),
-            Some(part) if part.bytes().all(|b| b.is_ascii_digit()) => part.parse().ok().map(Some),
-            Some(_) => None,
-        };
-        let minor = if parts.len() == 2 { number(parts.get(1))? } else { None };
-        Some(Self { major: number(parts.first())?, minor })
+        let minor = if parts.len() == 2 { parse_component(parts[1])? } else { None };
+        Some(Self { major: parse_component(parts[0])?, minor })
     }
 
     /// Whether the API server ignores part of the prefix. With more than three components, it uses
@@ -97,6 +92,17 @@ impl VersionPrefix {
     pub fn matches(self, version: &version::Version<'_>) -> bool {
         self.major.is_none_or(|major| version.major == major)
             && self.minor.is_none_or(|minor| version.minor == minor)
+    }
+}
+
+/// Returns `Some(None)` for an empty component, and `None` for one that is not numeric.
+fn parse_component(part: &str) -> Option<Option<u64>> {
+    if part.is_empty() {
+        Some(None)
+    } else if part.bytes().all(|byte| byte.is_ascii_digit()) {
+        part.parse().ok().map(Some)
+    } else {
+        None
     }
 }
 
@@ -126,21 +132,7 @@ pub(crate) fn default_image_in<'m, 'a, 't>(
     if images.is_empty() {
         return Err(DefaultFault::NoImages);
     }
-    let supports = |version: &IndexedImageVersion<'_, '_>| {
-        version.architectures.contains(&request.architecture)
-    };
-    let compatible = |version: &IndexedImageVersion<'a, 't>| {
-        // Legacy profiles have no capabilities to compare.
-        matcher.vocabulary().is_empty()
-            || machine.is_none_or(|machine| {
-                let compatibility = request.demand.map_or_else(
-                    || matcher.answer_of_classes(machine.class, version.class),
-                    |demand| matcher.answer_for(machine, version, demand),
-                );
-                compatibility.compatible
-            })
-    };
-    let image_versions = |index: usize| matcher.versions()[matcher.range_of(index)].iter();
+    let search = VersionSearch { matcher, machine, request };
     let image = match request.image.filter(|name| !name.is_empty()) {
         Some(name) => {
             let index = images
@@ -149,19 +141,16 @@ pub(crate) fn default_image_in<'m, 'a, 't>(
                 .ok_or(DefaultFault::NoSuchImage)?;
             if let Some(written) = request.version
                 && release.has(Behavior::ExactShortImageVersion)
-                && image_versions(index).any(|version| *version.version.version() == written)
+                && search
+                    .versions_of(index)
+                    .iter()
+                    .any(|version| *version.version.version() == written)
             {
                 return Ok(DefaultImageVersion::Kept);
             }
             index
         }
-        None => {
-            let is_compatible = |version: &IndexedImageVersion<'a, 't>| {
-                supports(version) || (machine.is_some() && compatible(version))
-            };
-            let index = (0..images.len()).find(|index| image_versions(*index).any(is_compatible));
-            index.ok_or(DefaultFault::NoImageFits)?
-        }
+        None => search.find_first_image().ok_or(DefaultFault::NoImageFits)?,
     };
     let written = request.version.unwrap_or_default();
     let written = written.strip_prefix('v').unwrap_or(written);
@@ -169,30 +158,90 @@ pub(crate) fn default_image_in<'m, 'a, 't>(
         return Ok(DefaultImageVersion::Kept);
     }
     let prefix = VersionPrefix::parse(written).ok_or(DefaultFault::NotAVersion)?;
-    let in_place = |version: &IndexedImageVersion<'_, '_>| {
-        !request.in_place || version.supports_in_place_updates()
-    };
-    let candidates: Vec<(version::Version<'_>, &IndexedImageVersion<'a, 't>)> =
-        image_versions(image)
-            .filter(|version| supports(version) && compatible(version) && in_place(version))
-            .filter_map(|version| {
-                Some((version::Version::parse(version.version.version().value)?, version))
-            })
-            .filter(|(number, _)| prefix.matches(number))
-            .collect();
-    let highest = |only_deprecated: bool| {
-        let eligible = candidates.iter().filter(|(_, version)| {
-            let classification = version.version.expirable.classification_at(now);
-            classification != Classification::Preview
-                && (only_deprecated || classification != Classification::Deprecated)
-        });
-        // The first entry wins a tie.
-        let &(_, version) = eligible.min_by_key(|(number, _)| Reverse(*number))?;
-        Some(DefaultImageVersion::Chosen { version, only_deprecated, candidates: candidates.len() })
-    };
-    let chosen = highest(false).or_else(|| highest(true));
-    chosen.ok_or_else(|| DefaultFault::NoCandidate {
+    let candidates = search.list_candidates(image, prefix);
+    for only_deprecated in [false, true] {
+        if let Some(version) = find_highest(&candidates, only_deprecated, now) {
+            let candidates = candidates.len();
+            return Ok(DefaultImageVersion::Chosen { version, only_deprecated, candidates });
+        }
+    }
+    Err(DefaultFault::NoCandidate {
         image: (*images[image].name).to_owned(),
         preview: candidates.len(),
     })
+}
+
+/// A version that a pool can use, with its number.
+type Candidate<'m, 'a, 't> = (version::Version<'t>, &'m IndexedImageVersion<'a, 't>);
+
+/// Finds the versions that suit one worker pool.
+struct VersionSearch<'r, 'm, 'a, 't> {
+    matcher: &'m Matcher<'a, 't>,
+    machine: Option<&'r IndexedMachineType<'a, 't>>,
+    request: ImageRequest<'r>,
+}
+
+impl<'m, 'a, 't> VersionSearch<'_, 'm, 'a, 't> {
+    fn versions_of(&self, image: usize) -> &'m [IndexedImageVersion<'a, 't>] {
+        &self.matcher.versions()[self.matcher.range_of(image)]
+    }
+
+    fn has_architecture(&self, version: &IndexedImageVersion<'_, '_>) -> bool {
+        version.architectures.contains(&self.request.architecture)
+    }
+
+    fn has_capabilities(&self, version: &IndexedImageVersion<'_, '_>) -> bool {
+        // Legacy profiles have no capabilities to compare.
+        if self.matcher.vocabulary().is_empty() {
+            return true;
+        }
+        let Some(machine) = self.machine else {
+            return true;
+        };
+        match self.request.demand {
+            Some(demand) => self.matcher.answer_for(machine, version, demand).compatible,
+            None => self.matcher.is_compatible(machine, version),
+        }
+    }
+
+    /// Returns the image for a pool that names none. Either the architecture or the capabilities
+    /// have to match.
+    fn find_first_image(&self) -> Option<usize> {
+        (0..self.matcher.profile().machine_images.len()).find(|image| {
+            self.versions_of(*image).iter().any(|version| {
+                self.has_architecture(version)
+                    || self.machine.is_some() && self.has_capabilities(version)
+            })
+        })
+    }
+
+    fn list_candidates(&self, image: usize, prefix: VersionPrefix) -> Vec<Candidate<'m, 'a, 't>> {
+        let mut candidates = Vec::new();
+        for version in self.versions_of(image) {
+            if self.has_architecture(version)
+                && self.has_capabilities(version)
+                && (!self.request.in_place || version.supports_in_place_updates())
+                && let Some(number) = version::Version::parse(version.version.version().value)
+                && prefix.matches(&number)
+            {
+                candidates.push((number, version));
+            }
+        }
+        candidates
+    }
+}
+
+/// Returns the highest version that is not a preview. The first entry wins a tie.
+fn find_highest<'m, 'a, 't>(
+    candidates: &[Candidate<'m, 'a, 't>],
+    allows_deprecated: bool,
+    now: Time,
+) -> Option<&'m IndexedImageVersion<'a, 't>> {
+    let eligible = candidates.iter().filter(|(_, version)| {
+        let classification = version.version.expirable.classification_at(now);
+        classification != Classification::Preview
+            && (allows_deprecated || classification != Classification::Deprecated)
+    });
+    let &(_, version) = eligible.min_by_key(|(number, _)| Reverse(*number))?;
+    Some(version)
 }

@@ -26,6 +26,15 @@ pub struct OutrankedFlavor<'t> {
     pub machines: Vec<usize>,
 }
 
+impl FlavorUse<'_> {
+    fn add_tie(&mut self, tied: &[usize], machine: usize) {
+        match self.ties.iter_mut().find(|(flavors, _)| flavors.as_slice() == tied) {
+            Some((_, machines)) => machines.push(machine),
+            None => self.ties.push((tied.to_vec(), vec![machine])),
+        }
+    }
+}
+
 impl<'a, 't> Matcher<'a, 't> {
     /// Returns the selection outcomes of a flavor, ignoring machine types that no Shoot can use.
     #[must_use]
@@ -35,13 +44,14 @@ impl<'a, 't> Matcher<'a, 't> {
         flavor: usize,
     ) -> FlavorUse<'t> {
         let mut usage = FlavorUse::default();
-        let Some(own) = version.flavors.get(flavor) else {
+        let Some(row) = version.flavors.get(flavor) else {
             return usage;
         };
         for (index, machine) in self.machines().iter().enumerate() {
-            let is_usable = machine.is_usable();
-            let compatible = || self.layout().compatible(&machine.row, own);
-            if !is_usable || self.verdict(machine, version) != PairVerdict::Fits || !compatible() {
+            if !machine.is_usable()
+                || self.verdict(machine, version) != PairVerdict::Fits
+                || !self.layout().compatible(&machine.row, row)
+            {
                 continue;
             }
             match self.preferred_flavor(machine, version) {
@@ -49,23 +59,18 @@ impl<'a, 't> Matcher<'a, 't> {
                 SelectionOutcome::One(winner) if *winner == flavor => usage.wins.push(index),
                 SelectionOutcome::One(winner) => {
                     match usage.loses.iter_mut().find(|loss| loss.winner == *winner) {
-                        Some(known) => known.machines.push(index),
+                        Some(loss) => loss.machines.push(index),
                         None => usage.loses.push(OutrankedFlavor {
                             winner: *winner,
                             deciding: version
                                 .flavors
                                 .get(*winner)
-                                .and_then(|winner| self.layout().deciding(winner, own)),
+                                .and_then(|winner| self.layout().deciding(winner, row)),
                             machines: vec![index],
                         }),
                     }
                 }
-                SelectionOutcome::Ambiguous(tied) => {
-                    match usage.ties.iter_mut().find(|(flavors, _)| flavors == tied) {
-                        Some((_, machines)) => machines.push(index),
-                        None => usage.ties.push((tied.clone(), vec![index])),
-                    }
-                }
+                SelectionOutcome::Ambiguous(tied) => usage.add_tie(tied, index),
             }
         }
         usage
@@ -79,9 +84,9 @@ impl<'a, 't> Matcher<'a, 't> {
         row: &CapabilityRow<'t>,
         near: usize,
     ) -> Option<usize> {
-        let has_row = |index: &usize| version.flavors.get(*index) == Some(row);
-        Some(near)
-            .filter(has_row)
-            .or_else(|| (0..version.flavors.len()).find(|index| has_row(index)))
+        if version.flavors.get(near) == Some(row) {
+            return Some(near);
+        }
+        version.flavors.iter().position(|flavor| flavor == row)
     }
 }

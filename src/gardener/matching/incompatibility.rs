@@ -2,7 +2,7 @@
 
 use std::cmp::Reverse;
 
-use super::{IndexedImageVersion, IndexedMachineType, Matcher};
+use super::{CapabilityConflict, IndexedImageVersion, IndexedMachineType, Matcher};
 use crate::gardener::capability::worker::Requirement;
 use crate::gardener::capability::{ARCHITECTURE, WorkerRequirements};
 
@@ -37,22 +37,23 @@ impl<'t> Matcher<'_, 't> {
         let Some((nearest, conflicts)) = self.find_nearest(&candidates) else {
             return Incompatibility::Architecture(machine.architecture);
         };
-        let is_common = |index: &&usize| candidates.iter().all(|(_, other)| other.contains(*index));
-        if let Some(&capability) = conflicts.iter().find(is_common) {
-            return Incompatibility::Value {
-                architecture: machine.architecture,
-                capability: layout.name(capability),
-                values: layout.values(&machine.row, capability),
-            };
+        for &capability in conflicts {
+            if candidates.iter().all(|(_, conflicts)| conflicts.contains(&capability)) {
+                return Incompatibility::Value {
+                    architecture: machine.architecture,
+                    capability: layout.name(capability),
+                    values: layout.values(&machine.row, capability),
+                };
+            }
         }
-        let describe = |capability: &usize| ValueConflict {
-            capability: layout.name(*capability),
-            flavor: layout.values(&version.flavors[*nearest], *capability),
-            machine: layout.values(&machine.row, *capability),
-        };
+        let conflicts = conflicts.iter().map(|&capability| ValueConflict {
+            capability: layout.name(capability),
+            flavor: layout.values(&version.flavors[*nearest], capability),
+            machine: layout.values(&machine.row, capability),
+        });
         Incompatibility::Combination {
             nearest: self.flavor_name(version, *nearest).to_owned(),
-            conflicts: conflicts.iter().map(describe).collect(),
+            conflicts: conflicts.collect(),
         }
     }
 
@@ -70,11 +71,7 @@ impl<'t> Matcher<'_, 't> {
             return Vec::new();
         }
         let flavors = self.reasons_for(machine, version, demand).flavors;
-        let unmet = flavors.iter().filter_map(|conflicts| {
-            let names = conflicts.iter().map(|conflict| conflict.capability);
-            let required = names.map(|name| demand.values().find(|(own, _)| *own == name));
-            required.collect::<Option<Vec<_>>>()
-        });
+        let unmet = flavors.iter().filter_map(|conflicts| find_requirements(conflicts, demand));
         unmet.min_by_key(Vec::len).unwrap_or_default()
     }
 
@@ -115,4 +112,15 @@ impl<'t> Matcher<'_, 't> {
             (conflicts.len(), features.count(), Reverse(conflicts))
         })
     }
+}
+
+/// Returns what a pool requires of each conflicting capability, or `None` if it leaves one of them open.
+fn find_requirements(
+    conflicts: &[CapabilityConflict<'_>],
+    demand: WorkerRequirements,
+) -> Option<Vec<Requirement>> {
+    conflicts
+        .iter()
+        .map(|conflict| demand.values().find(|(name, _)| *name == conflict.capability))
+        .collect()
 }

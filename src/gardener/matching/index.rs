@@ -5,7 +5,6 @@ use std::sync::Arc;
 
 use super::{IndexedImageVersion, IndexedMachineType, Matcher, count_occurrence, empty_cache};
 use crate::base::model::cloudprofile::{CloudProfile, MachineImageVersion, MachineType};
-use crate::base::source::Span;
 use crate::base::yaml::NodeId;
 use crate::gardener::capability::worker::{complete_flavor, implies_update_type};
 use crate::gardener::capability::{BitLayout, CapabilityRow, Vocabulary, architecture};
@@ -25,69 +24,9 @@ impl<'a, 't> Matcher<'a, 't> {
     fn build(profile: &'a CloudProfile<'t>, parent: Option<&Self>) -> Self {
         let vocabulary = Vocabulary::new(&profile.machine_capabilities);
         let layout = BitLayout::new(&vocabulary);
-        let mut machine_names = BTreeMap::new();
-        let mut version_names = BTreeMap::new();
-        let mut machine_keys = HashMap::new();
-        let mut machine_classes = Vec::new();
-        let mut machines = Vec::with_capacity(profile.machine_types.len());
-        for (index, machine_type) in profile.machine_types.iter().enumerate() {
-            let row = parent
-                .and_then(|parent| parent.find_inherited_row(index, machine_type))
-                .unwrap_or_else(|| layout.machine_row(&machine_type.capabilities));
-            let architecture = architecture::resolve_for_machine_type(machine_type, &vocabulary);
-            let class = *machine_keys.entry((row.clone(), architecture)).or_insert_with(|| {
-                machine_classes.push(index);
-                machine_classes.len() - 1
-            });
-            machines.push(IndexedMachineType {
-                machine_type,
-                nth: count_occurrence(&mut machine_names, *machine_type.name),
-                row,
-                architecture,
-                class,
-            });
-        }
-        let mut version_keys = HashMap::new();
-        let mut version_classes = Vec::new();
-        let mut versions = Vec::new();
-        for (image_index, image) in profile.machine_images.iter().enumerate() {
-            for (version_index, version) in image.versions.iter().enumerate() {
-                let encode = || {
-                    version
-                        .capability_flavors
-                        .iter()
-                        .map(|flavor| {
-                            layout.row(&complete_flavor(&vocabulary, version, &flavor.capabilities))
-                        })
-                        .collect()
-                };
-                let position = (image_index, version_index);
-                let flavors = parent
-                    .and_then(|parent| parent.find_inherited_flavors(position, version))
-                    .unwrap_or_else(encode);
-                let architectures = architecture::list_for_version(version, &vocabulary);
-                let class = *version_keys
-                    .entry((
-                        flavors.clone(),
-                        architectures.clone(),
-                        implies_update_type(&vocabulary, version),
-                    ))
-                    .or_insert_with(|| {
-                        version_classes.push(versions.len());
-                        version_classes.len() - 1
-                    });
-                versions.push(IndexedImageVersion {
-                    image,
-                    image_index,
-                    version,
-                    version_index,
-                    nth: count_occurrence(&mut version_names, (*image.name, *version.version())),
-                    flavors,
-                    architectures,
-                    class,
-                });
-            }
-        }
+        let (machines, machine_classes) =
+            index_machine_types(profile, &vocabulary, &layout, parent);
+        let (versions, version_classes) = index_versions(profile, &vocabulary, &layout, parent);
         let answers = empty_cache(version_classes.len());
         Self {
             profile,
@@ -130,7 +69,11 @@ impl<'a, 't> Matcher<'a, 't> {
         entry: &MachineType<'t>,
     ) -> Option<CapabilityRow<'t>> {
         let original = self.machines.get(index)?;
-        is_inherited(entry.at, entry.node, original.machine_type.node).then(|| original.row.clone())
+        if entry.is_inherited() && is_same_node(entry.node, original.machine_type.node) {
+            Some(original.row.clone())
+        } else {
+            None
+        }
     }
 
     /// Returns the flavors of `entry`, if a child inherits it from this position.
@@ -140,12 +83,99 @@ impl<'a, 't> Matcher<'a, 't> {
         entry: &MachineImageVersion<'t>,
     ) -> Option<Vec<CapabilityRow<'t>>> {
         let original = self.versions[self.range_of(image)].get(version)?;
-        is_inherited(entry.at(), entry.expirable.node, original.version.expirable.node)
-            .then(|| original.flavors.clone())
+        if entry.is_inherited()
+            && is_same_node(entry.expirable.node, original.version.expirable.node)
+        {
+            Some(original.flavors.clone())
+        } else {
+            None
+        }
     }
 }
 
-/// Whether the merged entry that was read from `node`, at `span`, is the parent's `original`.
-fn is_inherited(span: Span, node: Option<NodeId>, original: Option<NodeId>) -> bool {
-    span.is_elsewhere() && node.is_some() && node == original
+/// Returns the machine types, and the index of the first one of each class.
+fn index_machine_types<'a, 't>(
+    profile: &'a CloudProfile<'t>,
+    vocabulary: &Vocabulary<'t>,
+    layout: &BitLayout<'t>,
+    parent: Option<&Matcher<'a, 't>>,
+) -> (Vec<IndexedMachineType<'a, 't>>, Vec<usize>) {
+    let mut occurrences = BTreeMap::new();
+    let mut classes = HashMap::new();
+    let mut representatives = Vec::new();
+    let mut machines = Vec::with_capacity(profile.machine_types.len());
+    for (index, machine_type) in profile.machine_types.iter().enumerate() {
+        let row = parent
+            .and_then(|parent| parent.find_inherited_row(index, machine_type))
+            .unwrap_or_else(|| layout.machine_row(&machine_type.capabilities));
+        let architecture = architecture::resolve_for_machine_type(machine_type, vocabulary);
+        let class = *classes.entry((row.clone(), architecture)).or_insert_with(|| {
+            representatives.push(index);
+            representatives.len() - 1
+        });
+        machines.push(IndexedMachineType {
+            machine_type,
+            nth: count_occurrence(&mut occurrences, *machine_type.name),
+            row,
+            architecture,
+            class,
+        });
+    }
+    (machines, representatives)
+}
+
+/// Returns the versions of all images, and the index of the first one of each class.
+fn index_versions<'a, 't>(
+    profile: &'a CloudProfile<'t>,
+    vocabulary: &Vocabulary<'t>,
+    layout: &BitLayout<'t>,
+    parent: Option<&Matcher<'a, 't>>,
+) -> (Vec<IndexedImageVersion<'a, 't>>, Vec<usize>) {
+    let mut occurrences = BTreeMap::new();
+    let mut classes = HashMap::new();
+    let mut representatives = Vec::new();
+    let mut versions = Vec::new();
+    for (image_index, image) in profile.machine_images.iter().enumerate() {
+        for (version_index, version) in image.versions.iter().enumerate() {
+            let position = (image_index, version_index);
+            let flavors = parent
+                .and_then(|parent| parent.find_inherited_flavors(position, version))
+                .unwrap_or_else(|| encode_flavors(version, vocabulary, layout));
+            let architectures = architecture::list_for_version(version, vocabulary);
+            let key =
+                (flavors.clone(), architectures.clone(), implies_update_type(vocabulary, version));
+            let class = *classes.entry(key).or_insert_with(|| {
+                representatives.push(versions.len());
+                representatives.len() - 1
+            });
+            versions.push(IndexedImageVersion {
+                image,
+                image_index,
+                version,
+                version_index,
+                nth: count_occurrence(&mut occurrences, (*image.name, *version.version())),
+                flavors,
+                architectures,
+                class,
+            });
+        }
+    }
+    (versions, representatives)
+}
+
+fn encode_flavors<'t>(
+    version: &MachineImageVersion<'t>,
+    vocabulary: &Vocabulary<'t>,
+    layout: &BitLayout<'t>,
+) -> Vec<CapabilityRow<'t>> {
+    version
+        .capability_flavors
+        .iter()
+        .map(|flavor| layout.row(&complete_flavor(vocabulary, version, &flavor.capabilities)))
+        .collect()
+}
+
+/// Whether a merged entry was read from the same YAML node as the parent's `original`.
+fn is_same_node(node: Option<NodeId>, original: Option<NodeId>) -> bool {
+    node.is_some() && node == original
 }

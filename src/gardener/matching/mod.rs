@@ -324,16 +324,18 @@ impl<'a, 't> Matcher<'a, 't> {
     /// Matches a machine type class against a version class.
     #[must_use]
     pub fn answer_of_classes(&self, machine: usize, version: usize) -> &PairCompatibility {
-        let results = self.results[version].get_or_init(|| {
-            let version = &self.versions[self.version_classes[version]];
-            let machines = self.machine_classes.iter().map(|index| &self.machines[*index]);
-            machines
-                .map(|machine| {
-                    self.compute_compatibility(&machine.row, machine, version, self.demand)
-                })
-                .collect()
-        });
-        &results[machine]
+        &self.results[version].get_or_init(|| self.compute_results(version))[machine]
+    }
+
+    /// Matches every machine type class against a version class.
+    fn compute_results(&self, version_class: usize) -> Vec<PairCompatibility> {
+        let version = &self.versions[self.version_classes[version_class]];
+        let mut results = Vec::with_capacity(self.machine_classes.len());
+        for &index in &self.machine_classes {
+            let machine = &self.machines[index];
+            results.push(self.compute_compatibility(&machine.row, machine, version, self.demand));
+        }
+        results
     }
 
     /// Matches a pair for a worker pool. Pool requirements apply only in the worker capabilities
@@ -348,21 +350,26 @@ impl<'a, 't> Matcher<'a, 't> {
         let Some(cached) = self.worker_results.get(demand.number()) else {
             return self.answer_of_classes(machine.class, version.class);
         };
-        let results = cached[version.class].get_or_init(|| {
-            let required = self.layout.machine_row(&demand.capabilities());
-            let version = &self.versions[self.version_classes[version.class]];
-            let narrowed = |machine: &usize| {
-                let machine = &self.machines[*machine];
-                self.compute_compatibility(
-                    &machine.row.common(&required),
-                    machine,
-                    version,
-                    Some(demand),
-                )
-            };
-            self.machine_classes.iter().map(narrowed).collect()
-        });
+        let results =
+            cached[version.class].get_or_init(|| self.compute_pool_results(version.class, demand));
         &results[machine.class]
+    }
+
+    /// Like [`Self::compute_results`], with each machine type narrowed to a pool's requirements.
+    fn compute_pool_results(
+        &self,
+        version_class: usize,
+        demand: WorkerRequirements,
+    ) -> Vec<PairCompatibility> {
+        let required = self.layout.machine_row(&demand.capabilities());
+        let version = &self.versions[self.version_classes[version_class]];
+        let mut results = Vec::with_capacity(self.machine_classes.len());
+        for &index in &self.machine_classes {
+            let machine = &self.machines[index];
+            let row = machine.row.common(&required);
+            results.push(self.compute_compatibility(&row, machine, version, Some(demand)));
+        }
+        results
     }
 
     /// Explains a match result.
@@ -398,38 +405,50 @@ impl<'a, 't> Matcher<'a, 't> {
         demand: Option<WorkerRequirements>,
     ) -> MatchExplanation<'t> {
         let selection = select(&self.layout, row, &version.flavors);
-        let list_conflicts =
-            |flavor_row: &CapabilityRow<'t>, flavor: &Capabilities<'t>| -> Vec<_> {
-                self.layout
-                    .clashes(&[row, flavor_row])
-                    .into_iter()
-                    .map(|index| self.layout.name(index))
-                    .map(|capability| CapabilityConflict {
-                        capability,
-                        machine: self.values(&machine.machine_type.capabilities, capability),
-                        flavor: self.flavor_values(flavor, capability),
-                        worker: demand.and_then(|demand| demand.value(capability)),
-                    })
-                    .collect()
-            };
-        let flavors =
-            if self.vocabulary.is_empty() || version.flavors.is_empty() && demand.is_none() {
-                let conflict = (!self.is_compatible(machine, version))
-                    .then(|| self.legacy_conflict(machine, version));
-                vec![conflict.into_iter().collect()]
-            } else if version.flavors.is_empty() {
-                let defaults = Capabilities::new();
-                vec![list_conflicts(&self.encode_flavor(version, &defaults), &defaults)]
+        let mut flavors = Vec::with_capacity(version.flavors.len().max(1));
+        if self.vocabulary.is_empty() || version.flavors.is_empty() && demand.is_none() {
+            if self.is_compatible(machine, version) {
+                flavors.push(Vec::new());
             } else {
-                version
-                    .version
-                    .capability_flavors
-                    .iter()
-                    .zip(&version.flavors)
-                    .map(|(flavor, row)| list_conflicts(row, &flavor.capabilities))
-                    .collect()
-            };
+                flavors.push(vec![self.legacy_conflict(machine, version)]);
+            }
+        } else if version.flavors.is_empty() {
+            let defaults = Capabilities::new();
+            let clashes = self.layout.clashes(&[row, &self.encode_flavor(version, &defaults)]);
+            flavors.push(self.describe_clashes(&clashes, machine, &defaults, demand));
+        } else {
+            let written = &version.version.capability_flavors;
+            for (flavor, flavor_row) in written.iter().zip(&version.flavors) {
+                let clashes = self.layout.clashes(&[row, flavor_row]);
+                flavors.push(self.describe_clashes(
+                    &clashes,
+                    machine,
+                    &flavor.capabilities,
+                    demand,
+                ));
+            }
+        }
         MatchExplanation { flavors, selection }
+    }
+
+    /// Returns the values that each side has for the capabilities at the indices in `clashes`.
+    fn describe_clashes(
+        &self,
+        clashes: &[usize],
+        machine: &IndexedMachineType<'a, 't>,
+        flavor: &Capabilities<'t>,
+        demand: Option<WorkerRequirements>,
+    ) -> Vec<CapabilityConflict<'t>> {
+        clashes
+            .iter()
+            .map(|index| self.layout.name(*index))
+            .map(|capability| CapabilityConflict {
+                capability,
+                machine: self.values(&machine.machine_type.capabilities, capability),
+                flavor: self.flavor_values(flavor, capability),
+                worker: demand.and_then(|demand| demand.value(capability)),
+            })
+            .collect()
     }
 
     /// Returns a capability's defaulted values and their origin.
@@ -439,8 +458,8 @@ impl<'a, 't> Matcher<'a, 't> {
         capabilities: &Capabilities<'t>,
         capability: &str,
     ) -> CapabilityValues<'t> {
-        let mut written = capabilities.iter();
-        let (values, origin, span) = match written.find(|written| *written.name == capability) {
+        let written = capabilities.iter().find(|entry| *entry.name == capability);
+        let (values, origin, span) = match written {
             Some(written) => {
                 let span = match written.values.first().zip(written.values.last()) {
                     Some((first, last)) => first.span.to(last.span),
@@ -524,18 +543,16 @@ impl<'a, 't> Matcher<'a, 't> {
             };
         }
         let selected = choose_flavor(&self.layout, row, flavors);
-        // A version without flavors is compatible with every machine type, but offers only the
-        // default worker capabilities.
-        let fits_defaults = || {
+        let compatible = if flavors.is_empty() {
+            // A version without flavors is compatible with every machine type, but offers only the
+            // default worker capabilities.
             demand.is_none()
                 || self.layout.compatible(row, &self.encode_flavor(version, &Capabilities::new()))
+        } else {
+            selected != SelectionOutcome::Nothing
         };
         PairCompatibility {
-            compatible: if flavors.is_empty() {
-                fits_defaults()
-            } else {
-                selected != SelectionOutcome::Nothing
-            },
+            compatible,
             selected,
             documented: select_as_documented(&self.layout, row, flavors),
         }

@@ -125,17 +125,18 @@ impl VersionPattern {
     /// matches.
     #[must_use]
     pub fn among(&self, versions: &[&str]) -> Vec<usize> {
-        let positions = |wanted: &dyn Fn(&str) -> bool| {
-            (0..versions.len()).filter(|index| wanted(versions[*index])).collect()
-        };
-        let named: Vec<usize> = positions(&|version| self.name.matches(version));
+        let named = list_positions(versions, |version| self.name.matches(version));
         match self.prefix {
-            Some(prefix) if named.is_empty() => positions(&|version| {
+            Some(prefix) if named.is_empty() => list_positions(versions, |version| {
                 Version::parse(version).is_some_and(|number| prefix.matches(&number))
             }),
             _ => named,
         }
     }
+}
+
+fn list_positions(versions: &[&str], is_wanted: impl Fn(&str) -> bool) -> Vec<usize> {
+    (0..versions.len()).filter(|index| is_wanted(versions[*index])).collect()
 }
 
 #[cfg(test)]

@@ -123,13 +123,12 @@ impl Query {
         // Drop images without a matching version.
         resolved.images.retain(|image| versions.range(matcher.range_of(*image)).next().is_some());
         resolved.versions = versions.into_iter().collect();
-        let patterns = self.versions.iter().zip(is_matched);
-        let unmatched =
-            patterns.filter_map(|(pattern, is_matched)| (!is_matched).then_some(pattern));
-        resolved.missing.extend(unmatched.map(|pattern| UnmatchedName {
-            what: QueriedKind::Version,
-            text: pattern.text().to_owned(),
-        }));
+        for (pattern, is_matched) in self.versions.iter().zip(is_matched) {
+            if !is_matched {
+                let text = pattern.text().to_owned();
+                resolved.missing.insert(UnmatchedName { what: QueriedKind::Version, text });
+            }
+        }
     }
 }
 
@@ -145,14 +144,14 @@ fn match_names(
         }
     }
     let mut seen = HashSet::new();
-    let wanted =
-        |name: &str| patterns.is_empty() || patterns.iter().any(|pattern| pattern.matches(name));
-    names
-        .iter()
-        .enumerate()
-        .filter(|(_, name)| wanted(name) && seen.insert(**name))
-        .map(|(index, _)| index)
-        .collect()
+    let mut indices = Vec::new();
+    for (index, &name) in names.iter().enumerate() {
+        let is_wanted = patterns.is_empty() || patterns.iter().any(|pattern| pattern.matches(name));
+        if is_wanted && seen.insert(name) {
+            indices.push(index);
+        }
+    }
+    indices
 }
 
 impl<'t> Matcher<'_, 't> {

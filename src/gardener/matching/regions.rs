@@ -1,7 +1,6 @@
 //! Regional availability of machine types.
 
-use crate::base::model::cloudprofile::{CloudProfile, Region};
-use crate::base::model::cursor::Spanned;
+use crate::base::model::cloudprofile::{CloudProfile, Region, Zone};
 
 /// Returns the regions in which a machine type is unavailable in every zone. Regions without zones
 /// are ignored.
@@ -10,8 +9,11 @@ pub fn regions_without_machine_type<'p, 't>(
     machine_type: &'p str,
 ) -> impl Iterator<Item = &'p Region<'t>> {
     profile.regions.iter().filter(move |region| {
-        let lacks = |list: &[Spanned<&str>]| list.iter().any(|name| name.value == machine_type);
         !region.zones.is_empty()
-            && region.zones.iter().all(|zone| lacks(&zone.unavailable_machine_types))
+            && region.zones.iter().all(|zone| is_unavailable(zone, machine_type))
     })
+}
+
+fn is_unavailable(zone: &Zone<'_>, machine_type: &str) -> bool {
+    zone.unavailable_machine_types.iter().any(|name| name.value == machine_type)
 }

@@ -46,17 +46,16 @@ impl<'m, 't> NameFormatter<'m, 't> {
         let name = self.layout.name(capability);
         let values = self.layout.values(row, capability);
         let defined = self.layout.defined_values(capability);
-        let is_defined = |value: &&str| defined.contains(value);
+        let are_defined = values.iter().all(|value| defined.contains(value));
         let lacking: Vec<&str> =
             defined.iter().copied().filter(|value| !values.contains(value)).collect();
-        let is_clear = |value: &&str| is_defined(value) && self.is_clear(value);
         if values.is_empty() {
             format!("{name}=[]")
         } else if values.len() > 1 && values == defined && name != ARCHITECTURE {
             format!("{name}=any")
-        } else if values.len() > MAX_VALUES.max(lacking.len()) && values.iter().all(is_defined) {
+        } else if values.len() > MAX_VALUES.max(lacking.len()) && are_defined {
             format!("{name}!={}", lacking.join("+"))
-        } else if values.iter().all(is_clear) {
+        } else if are_defined && values.iter().all(|value| self.is_clear(value)) {
             values.join("+")
         } else {
             format!("{name}={}", values.join("+"))

@@ -77,19 +77,16 @@ impl<'t> Matcher<'_, 't> {
     /// plus the differences.
     pub(crate) fn name_row(&self, row: &CapabilityRow<'t>) -> String {
         let flavors = &self.flavor_names().flavors;
-        let list_differences = |flavor: &NamedFlavor| {
-            let (version, index) = flavor.origin;
-            self.layout.differing(row, &self.versions[version].flavors[index])
-        };
         let formatter = NameFormatter::new(&self.layout);
-        let Some(mut similar) = flavors.iter().min_by_key(|flavor| list_differences(flavor).len())
+        let Some(mut similar) =
+            flavors.iter().min_by_key(|flavor| self.list_differences(row, flavor).len())
         else {
             let capabilities = self.layout.differing(row, &self.layout.row(&Capabilities::new()));
             return formatter.format(row, &capabilities);
         };
         let mut capabilities = similar.capabilities.clone();
         loop {
-            let differences = list_differences(similar);
+            let differences = self.list_differences(row, similar);
             if differences.is_empty() {
                 return similar.name.clone();
             }
@@ -97,14 +94,21 @@ impl<'t> Matcher<'_, 't> {
             capabilities.sort_unstable();
             capabilities.dedup();
             let name = formatter.format(row, &capabilities);
-            let is_new = |index: &usize| !capabilities.contains(index);
-            match flavors.iter().find(|flavor| flavor.name == name) {
-                Some(namesake) if list_differences(namesake).iter().any(is_new) => {
-                    similar = namesake;
-                }
-                _ => return name,
+            let Some(namesake) = flavors.iter().find(|flavor| flavor.name == name) else {
+                return name;
+            };
+            let remaining = self.list_differences(row, namesake);
+            if remaining.iter().all(|index| capabilities.contains(index)) {
+                return name;
             }
+            similar = namesake;
         }
+    }
+
+    /// Returns the capabilities in which `row` differs from a flavor of the profile.
+    fn list_differences(&self, row: &CapabilityRow<'t>, flavor: &NamedFlavor) -> Vec<usize> {
+        let (version, index) = flavor.origin;
+        self.layout.differing(row, &self.versions[version].flavors[index])
     }
 
     fn flavor_names(&self) -> &FlavorNames {
@@ -124,34 +128,44 @@ impl FlavorNames {
         };
         let mut by_class = Vec::new();
         for &version in &matcher.version_classes {
-            let rows = matcher.versions[version].flavors.iter().enumerate();
-            let indices = rows.map(|(index, row)| {
-                *positions.entry(row).or_insert_with(|| {
+            let rows = &matcher.versions[version].flavors;
+            let mut indices: Vec<usize> = Vec::with_capacity(rows.len());
+            for (index, row) in rows.iter().enumerate() {
+                let position = positions.entry(row).or_insert_with(|| {
                     origins.push((version, index));
                     tree.rows.push(row);
                     tree.versions.push(Vec::new());
                     origins.len() - 1
-                })
-            });
-            by_class.push(indices.collect::<Vec<_>>());
+                });
+                indices.push(*position);
+            }
+            by_class.push(indices);
         }
         for (index, version) in matcher.versions.iter().enumerate() {
-            by_class[version.class].iter().for_each(|flavor| tree.versions[*flavor].push(index));
+            for &flavor in &by_class[version.class] {
+                tree.versions[flavor].push(index);
+            }
         }
         // Flavors that tie are one flavor.
-        tree.versions.iter_mut().for_each(Vec::dedup);
-        let formatter = NameFormatter::new(&matcher.layout);
-        let mut selections = tree.select_capabilities(true);
-        tree.prefer_unique_values(&mut selections, &formatter);
-        if selections.iter().any(|capabilities| capabilities.len() > MAX_CAPABILITIES) {
-            selections = tree.select_capabilities(false);
+        for versions in &mut tree.versions {
+            versions.dedup();
         }
-        let flavors = origins.into_iter().zip(selections).zip(&tree.rows).map(
-            |((origin, capabilities), row)| {
-                let name = formatter.format(row, &capabilities);
-                NamedFlavor { origin, capabilities, name }
-            },
-        );
-        Self { flavors: flavors.collect(), by_class }
+        Self { flavors: name_flavors(&tree, origins), by_class }
     }
+}
+
+/// `origins` has the [`NamedFlavor::origin`] of each flavor of the tree.
+fn name_flavors(tree: &FlavorTree<'_, '_>, origins: Vec<(usize, usize)>) -> Vec<NamedFlavor> {
+    let formatter = NameFormatter::new(tree.layout);
+    let mut selections = tree.select_capabilities(true);
+    tree.prefer_unique_values(&mut selections, &formatter);
+    if selections.iter().any(|capabilities| capabilities.len() > MAX_CAPABILITIES) {
+        selections = tree.select_capabilities(false);
+    }
+    let mut flavors = Vec::with_capacity(origins.len());
+    for ((origin, capabilities), row) in origins.into_iter().zip(selections).zip(&tree.rows) {
+        let name = formatter.format(row, &capabilities);
+        flavors.push(NamedFlavor { origin, capabilities, name });
+    }
+    flavors
 }

@@ -41,9 +41,7 @@ impl<'t> FlavorTree<'_, 't> {
         for capability in architecture.into_iter().chain(features).chain(others) {
             let is_architecture = Some(capability) == architecture;
             for flavors in std::mem::take(&mut groups) {
-                let values = |flavor: usize| self.layout.values(self.rows[flavor], capability);
-                let parts =
-                    group_by_key(flavors.into_iter().map(|flavor| (values(flavor), flavor)));
+                let parts = self.split_by_values(flavors, capability);
                 let ordinary = if is_architecture {
                     None
                 } else {
@@ -51,7 +49,9 @@ impl<'t> FlavorTree<'_, 't> {
                 };
                 for (index, (_, flavors)) in parts.into_iter().enumerate() {
                     if Some(index) != ordinary {
-                        flavors.iter().for_each(|flavor| selections[*flavor].push(capability));
+                        for &flavor in &flavors {
+                            selections[flavor].push(capability);
+                        }
                     }
                     if flavors.len() > 1 {
                         groups.push(flavors);
@@ -59,8 +59,18 @@ impl<'t> FlavorTree<'_, 't> {
                 }
             }
         }
-        selections.iter_mut().for_each(|capabilities| capabilities.sort_unstable());
+        for capabilities in &mut selections {
+            capabilities.sort_unstable();
+        }
         selections
+    }
+
+    fn split_by_values(&self, flavors: Vec<usize>, capability: usize) -> Vec<FlavorGroup<'t>> {
+        group_by_key(
+            flavors
+                .into_iter()
+                .map(|flavor| (self.layout.values(self.rows[flavor], capability), flavor)),
+        )
     }
 
     /// Names a flavor after a value that no other one of its architecture has, if that shortens its
@@ -72,42 +82,78 @@ impl<'t> FlavorTree<'_, 't> {
     ) {
         let layout = self.layout;
         let architecture = layout.position(ARCHITECTURE);
-        let list_architectures = |row| architecture.map(|index| layout.values(row, index));
-        let is_detail = |index: &usize| Some(*index) != architecture && !layout.is_feature(*index);
-        let details: Vec<usize> = (0..layout.capabilities()).filter(is_detail).collect();
-        let keyed =
-            self.rows.iter().zip(0..).map(|(row, flavor)| (list_architectures(row), flavor));
-        for (_, flavors) in group_by_key(keyed).into_iter().filter(|(_, own)| own.len() > 1) {
-            let mut counts: HashMap<&str, usize> = HashMap::new();
-            for row in flavors.iter().map(|flavor: &usize| self.rows[*flavor]) {
-                let stated = details.iter().filter_map(|index| {
-                    Some(layout.values(row, *index))
-                        .filter(|values| *values != layout.defined_values(*index))
-                });
-                for value in stated.flatten() {
-                    *counts.entry(value).or_default() += 1;
-                }
+        let details: Vec<usize> = (0..layout.capabilities())
+            .filter(|index| Some(*index) != architecture && !layout.is_feature(*index))
+            .collect();
+        let by_architecture =
+            group_by_key(self.rows.iter().enumerate().map(|(flavor, row)| {
+                (architecture.map(|index| layout.values(row, index)), flavor)
+            }));
+        for (_, flavors) in by_architecture {
+            if flavors.len() < 2 {
+                continue;
             }
+            let counts = self.count_stated_values(&flavors, &details);
             for flavor in flavors {
                 let selection = &mut selections[flavor];
-                let is_bare = selection.iter().all(|index| Some(*index) == architecture);
-                let is_long = selection.iter().filter(|index| is_detail(index)).count() > 1;
-                let unique = details.iter().copied().find(|index| {
-                    let [value] = layout.values(self.rows[flavor], *index)[..] else {
-                        return false;
-                    };
-                    let rank = layout.defined_values(*index).iter().position(|own| *own == value);
-                    let is_better =
-                        is_long && selection.contains(index) || is_bare && rank > Some(0);
-                    is_better && counts.get(value) == Some(&1) && formatter.is_clear(value)
-                });
-                if let Some(unique) = unique {
-                    selection.retain(|index| !is_detail(index));
+                if let Some(unique) =
+                    self.find_unique_detail(flavor, selection, &details, &counts, formatter)
+                {
+                    selection.retain(|index| !details.contains(index));
                     selection.push(unique);
                     selection.sort_unstable();
                 }
             }
         }
+    }
+
+    /// Counts how often `flavors` have each value of `capabilities`. A flavor that has all values of a
+    /// capability states none of them.
+    fn count_stated_values(
+        &self,
+        flavors: &[usize],
+        capabilities: &[usize],
+    ) -> HashMap<&'t str, usize> {
+        let mut counts: HashMap<&'t str, usize> = HashMap::new();
+        for &flavor in flavors {
+            for &capability in capabilities {
+                let values = self.layout.values(self.rows[flavor], capability);
+                if values == self.layout.defined_values(capability) {
+                    continue;
+                }
+                for value in values {
+                    *counts.entry(value).or_default() += 1;
+                }
+            }
+        }
+        counts
+    }
+
+    /// Finds the one of `details` whose value names a flavor better than its `selection` does. Details
+    /// are the capabilities other than the architecture and optional features.
+    fn find_unique_detail(
+        &self,
+        flavor: usize,
+        selection: &[usize],
+        details: &[usize],
+        counts: &HashMap<&'t str, usize>,
+        formatter: &NameFormatter<'_, 't>,
+    ) -> Option<usize> {
+        let layout = self.layout;
+        let is_bare = selection.iter().all(|index| layout.name(*index) == ARCHITECTURE);
+        let is_long = selection.iter().filter(|index| details.contains(*index)).count() > 1;
+        for &detail in details {
+            let values = layout.values(self.rows[flavor], detail);
+            let [value] = values[..] else {
+                continue;
+            };
+            let rank = layout.defined_values(detail).iter().position(|defined| *defined == value);
+            let is_better = is_long && selection.contains(&detail) || is_bare && rank > Some(0);
+            if is_better && counts.get(value) == Some(&1) && formatter.is_clear(value) {
+                return Some(detail);
+            }
+        }
+        None
     }
 
     /// Finds the group whose values are left out of its names: one that lacks the feature, or else the
@@ -121,23 +167,26 @@ impl<'t> FlavorTree<'_, 't> {
         if groups.len() == 1 {
             return Some(0);
         }
-        let omitted = self.layout.values(&self.layout.row(&Capabilities::new()), capability);
-        let is_absence =
-            |index: usize| matches!(groups[index].0[..], [only] if traits::is_absence(only));
-        let uses = |index: usize| {
-            groups[index].1.iter().map(|flavor| self.versions[*flavor].len()).sum::<usize>()
-        };
-        let rank = |index: &usize| {
-            (groups[*index].1.len(), uses(*index), is_absence(*index), Reverse(&groups[*index].0))
-        };
-        let indices = || 0..groups.len();
         if !prefers_neutral {
-            return indices().max_by_key(rank);
+            return (0..groups.len()).max_by_key(|index| self.rank_group(&groups[*index]));
         }
-        let is_indifferent =
-            |index: usize| groups[index].0 == omitted && self.is_established(&groups[index].1);
-        let neutral = indices().filter(|index| is_absence(*index) || is_indifferent(*index));
-        neutral.max_by_key(rank).or_else(|| self.find_normal(groups, capability))
+        let omitted = self.layout.values(&self.layout.row(&Capabilities::new()), capability);
+        let neutral = (0..groups.len()).filter(|index| {
+            let (values, flavors) = &groups[*index];
+            lacks_feature(values) || *values == omitted && self.is_established(flavors)
+        });
+        neutral
+            .max_by_key(|index| self.rank_group(&groups[*index]))
+            .or_else(|| self.find_normal(groups, capability))
+    }
+
+    /// The more ordinary a group is, the higher it ranks.
+    fn rank_group<'g>(
+        &self,
+        (values, flavors): &'g FlavorGroup<'t>,
+    ) -> (usize, usize, bool, Reverse<&'g [&'t str]>) {
+        let uses = flavors.iter().map(|flavor| self.versions[*flavor].len()).sum();
+        (flavors.len(), uses, lacks_feature(values), Reverse(values.as_slice()))
     }
 
     /// Returns each version that has some of `flavors`, with their number.
@@ -160,17 +209,31 @@ impl<'t> FlavorTree<'_, 't> {
     /// any other, or more values than any other.
     fn find_normal(&self, groups: &[FlavorGroup<'t>], capability: usize) -> Option<usize> {
         let defined = self.layout.defined_values(capability);
-        let is_stated = |(values, _): &FlavorGroup<'t>| *values != defined;
         let preferred = defined.iter().find_map(|value| {
-            groups.iter().position(|group| is_stated(group) && group.0.contains(value))
+            groups.iter().position(|(values, _)| *values != defined && values.contains(value))
         })?;
-        let measure = |(values, flavors): &FlavorGroup<'t>| {
-            let breadth = if *values == defined { 0 } else { values.len() };
-            let counts = self.count_by_version(flavors).into_iter().map(|(_, count)| count);
-            (counts.max(), breadth)
-        };
-        let own = measure(&groups[preferred]);
-        let mut others = groups.iter().enumerate().filter(|(index, _)| *index != preferred);
-        others.all(|(_, group)| measure(group) < own).then_some(preferred)
+        let extent = self.measure_group(&groups[preferred], defined);
+        for (index, group) in groups.iter().enumerate() {
+            if index != preferred && self.measure_group(group, defined) >= extent {
+                return None;
+            }
+        }
+        Some(preferred)
     }
+
+    /// Returns the most flavors that a group has in one version, and the number of values that it states.
+    fn measure_group(
+        &self,
+        (values, flavors): &FlavorGroup<'t>,
+        defined: &[&'t str],
+    ) -> (Option<usize>, usize) {
+        let breadth = if *values == defined { 0 } else { values.len() };
+        let counts = self.count_by_version(flavors).into_iter().map(|(_, count)| count);
+        (counts.max(), breadth)
+    }
+}
+
+/// Whether the only value says that a feature is absent.
+fn lacks_feature(values: &[&str]) -> bool {
+    matches!(values, [only] if traits::is_absence(only))
 }
