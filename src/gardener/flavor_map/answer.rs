@@ -1,8 +1,8 @@
 //! The map's whole answer for a machine type and an image version. Commands only display it, in the
 //! words of `analysis::messages::answers`.
 
+use super::FlavorMap;
 use super::conflicts::{HardwareConflict, SelectedImage};
-use super::{FlavorMap, RegionalOutcome};
 use crate::base::model::shoot::{Shoot, Worker};
 use crate::gardener::capability::SelectionOutcome;
 use crate::gardener::capability::worker::Requirement;
@@ -110,24 +110,38 @@ impl<'t> FlavorMap<'_, 't> {
         let matcher = self.matcher;
         let entry = &matcher.versions()[version];
         if matcher.verdict_for(machine, entry, pool.requirements) != PairVerdict::Fits {
-            let mismatch = self.find_mismatch(machine, version).unwrap_or_else(|| {
-                match matcher.list_unmet_requirements(machine, entry, pool.requirements) {
-                    unmet if unmet.is_empty() => Mismatch::NoInPlaceUpdates,
-                    unmet => Mismatch::PoolRequirements(unmet),
-                }
-            });
-            return Answer::Incompatible(mismatch);
+            return Answer::Incompatible(self.explain_pool_mismatch(pool, machine, version));
         }
         let image = ImageSelector { matcher, catalog: self.catalog }.select(machine, entry, pool);
-        let failures = image.artifact.iter().map(|found| Some(&found.as_ref().err()?.why));
-        let failure = self.find_failure(version, &image.flavor, &failures.collect::<Vec<_>>());
-        failure.unwrap_or_else(|| {
-            let artifact = image.artifact.as_ref().and_then(|found| found.as_ref().ok());
-            let selected = SelectedImage { version, flavor: image.flavor.parts().0, artifact };
-            self.find_image_conflict(machine, selected)
-                .or_else(|| self.find_controller_conflict(pool, selected))
-                .map_or(Answer::Runs, Answer::Doubtful)
-        })
+        let failures: Vec<_> =
+            image.artifact.iter().map(|lookup| Some(&lookup.as_ref().err()?.why)).collect();
+        if let Some(failure) = self.find_failure(version, &image.flavor, &failures) {
+            return failure;
+        }
+        let artifact = image.artifact.as_ref().and_then(|lookup| lookup.as_ref().ok());
+        let selected = SelectedImage { version, flavor: image.flavor.parts().0, artifact };
+        self.find_image_conflict(machine, selected)
+            .or_else(|| self.find_controller_conflict(pool, selected))
+            .map_or(Answer::Runs, Answer::Doubtful)
+    }
+
+    /// Says why the API server rejects a version for a pool.
+    fn explain_pool_mismatch(
+        &self,
+        pool: PoolPlacement<'_, 't>,
+        machine: &IndexedMachineType<'_, 't>,
+        version: usize,
+    ) -> Mismatch<'t> {
+        if let Some(mismatch) = self.find_mismatch(machine, version) {
+            return mismatch;
+        }
+        let entry = &self.matcher.versions()[version];
+        let unmet = self.matcher.list_unmet_requirements(machine, entry, pool.requirements);
+        if unmet.is_empty() {
+            Mismatch::NoInPlaceUpdates
+        } else {
+            Mismatch::PoolRequirements(unmet)
+        }
     }
 
     /// Returns the flavor that a machine type gets. If flavors tie, that is the one which has a
@@ -137,14 +151,15 @@ impl<'t> FlavorMap<'_, 't> {
         machine: &IndexedMachineType<'_, 't>,
         version: usize,
     ) -> Option<usize> {
-        self.used_flavor(machine.class, version).or_else(|| {
-            let entry = &self.matcher.versions()[version];
-            let (_, tied) = self.matcher.preferred_flavor(machine, entry).parts();
-            let first = *tied.first()?;
-            let artifact = self.find_artifact(machine.class, version)?;
-            let row = self.matcher.encode_flavor(entry, &artifact.capabilities);
-            Some(entry.flavors.iter().position(|flavor| *flavor == row).unwrap_or(first))
-        })
+        if let Some(flavor) = self.used_flavor(machine.class, version) {
+            return Some(flavor);
+        }
+        let entry = &self.matcher.versions()[version];
+        let (_, tied) = self.matcher.preferred_flavor(machine, entry).parts();
+        let first = *tied.first()?;
+        let artifact = self.find_artifact(machine.class, version)?;
+        let row = self.matcher.encode_flavor(entry, &artifact.capabilities);
+        Some(entry.flavors.iter().position(|flavor| *flavor == row).unwrap_or(first))
     }
 
     /// Like [`Self::answer`], without the cost of explaining an incompatible pair.
@@ -228,13 +243,16 @@ impl<'t> FlavorMap<'_, 't> {
         if cell.outcomes().count() == 1 {
             return cell.outcomes().map(|(_, outcome)| outcome.missing()).collect();
         }
-        let is_offered = |(regions, _): &(&[&str], &RegionalOutcome)| {
-            regions.iter().any(|region| self.is_offered(class, region))
-        };
-        let is_offered_anywhere = cell.outcomes().any(|outcome| is_offered(&outcome));
-        let relevant =
-            cell.outcomes().filter(|outcome| !is_offered_anywhere || is_offered(outcome));
-        relevant.map(|(_, outcome)| outcome.missing()).collect()
+        let mut failures = Vec::new();
+        for (regions, outcome) in cell.outcomes() {
+            if regions.iter().any(|region| self.is_offered(class, region)) {
+                failures.push(outcome.missing());
+            }
+        }
+        if failures.is_empty() {
+            failures.extend(cell.outcomes().map(|(_, outcome)| outcome.missing()));
+        }
+        failures
     }
 
     /// Decides for a compatible pair. `failures` has an entry for each lookup of a provider image.
@@ -267,11 +285,7 @@ impl<'t> FlavorMap<'_, 't> {
             return None;
         }
         // A region that has some provider images says more than one that has none.
-        let reason = reasons.min_by_key(|reason| match reason {
-            NoArtifact::Absent(AbsentEntry::Region { .. }) => true,
-            NoArtifact::Incompatible { flavors } => flavors.is_empty(),
-            _ => false,
-        })?;
+        let reason = reasons.min_by_key(|reason| is_empty_region(reason))?;
         Some(Answer::NoImage(MissingImage::Lookup(reason.without_positions())))
     }
 
@@ -287,5 +301,14 @@ impl<'t> FlavorMap<'_, 't> {
         let provider = self.catalog.map(Catalog::provider);
         let webhook = provider.filter(|provider| provider.lookup.judges_shoots);
         Tie { count: tied.len(), names, webhook: webhook.map(|provider| provider.name) }
+    }
+}
+
+/// Whether a lookup failed because the region has no provider image for any flavor of the version.
+fn is_empty_region(reason: &NoArtifact) -> bool {
+    match reason {
+        NoArtifact::Absent(AbsentEntry::Region { .. }) => true,
+        NoArtifact::Incompatible { flavors } => flavors.is_empty(),
+        _ => false,
     }
 }

@@ -2,7 +2,7 @@
 //! after. `migrate` verifies its result with this, and `check` reviews every edit with it.
 
 use super::conflicts::SelectedImage;
-use super::{Answer, FlavorMap, MapCell};
+use super::{Answer, FlavorMap};
 use crate::base::revisions::Revisions;
 use crate::gardener::matching::IndexedMachineType;
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
@@ -114,7 +114,8 @@ impl PartialEq for NodeImage<'_> {
 impl<'t> MapComparison<'_, '_, 't> {
     /// Returns the worst effect in any region.
     pub(crate) fn compare(self, pairs: Revisions<MappedPair>) -> PairEffect {
-        let regional = self.compare_regions(pairs).into_iter().map(|found| found.effect).min();
+        let regional =
+            self.compare_regions(pairs).into_iter().map(|regional| regional.effect).min();
         // Without provider images, only the answers are known.
         regional.unwrap_or_else(|| {
             let Revisions { old, new } = self.maps;
@@ -132,27 +133,44 @@ impl<'t> MapComparison<'_, '_, 't> {
         let answers = Revisions::new(old.find_viability(pairs.old), new.find_viability(pairs.new));
         let images =
             old.list_node_images(pairs.old).into_iter().zip(new.list_node_images(pairs.new));
-        let compare =
-            |(region, (before, after)): (&&'t str, (Option<NodeImage<'t>>, Option<_>))| {
-                let is_same_image = before.is_some() && before == after;
-                let was = match &before {
-                    None => Viability::Unavailable,
-                    Some(image) if !is_same_image && self.is_refuted(pairs.new, region, image) => {
-                        Viability::DoesNotBoot
-                    }
-                    Some(_) => answers.old,
-                };
-                let is = if after.is_some() { answers.new } else { Viability::Unavailable };
-                let effect = PairEffect::classify(was, is, is_same_image);
-                RegionalEffect { region, effect, images: Revisions::new(before, after) }
-            };
-        new.regions.iter().zip(images).map(compare).collect()
+        new.regions
+            .iter()
+            .zip(images)
+            .map(|(&region, (before, after))| {
+                let images = Revisions::new(before, after);
+                let effect = self.compare_in_region(pairs.new, region, answers, &images);
+                RegionalEffect { region, effect, images }
+            })
+            .collect()
+    }
+
+    /// `pair` belongs to the new revision, and `answers` hold for all regions.
+    fn compare_in_region(
+        self,
+        pair: MappedPair,
+        region: &str,
+        answers: Revisions<Viability>,
+        images: &Revisions<Option<NodeImage<'t>>>,
+    ) -> PairEffect {
+        let is_same_image = images.old.is_some() && images.old == images.new;
+        let before = match &images.old {
+            None => Viability::Unavailable,
+            Some(image) if !is_same_image && self.is_refuted(pair, region, image) => {
+                Viability::DoesNotBoot
+            }
+            Some(_) => answers.old,
+        };
+        let after = if images.new.is_some() { answers.new } else { Viability::Unavailable };
+        PairEffect::classify(before, after, is_same_image)
     }
 
     /// Whether the new revision says that the machine type of `pair` cannot boot its `old` image.
     fn is_refuted(self, pair: MappedPair, region: &str, old: &NodeImage<'t>) -> bool {
+        if self.trust != EditTrust::Capabilities {
+            return false;
+        }
         let map = self.maps.new;
-        let Some(catalog) = map.catalog.filter(|_| self.trust == EditTrust::Capabilities) else {
+        let Some(catalog) = map.catalog else {
             return false;
         };
         let entry = &map.matcher.versions()[pair.version];
@@ -160,26 +178,27 @@ impl<'t> MapComparison<'_, '_, 't> {
         let candidates = candidates.unwrap_or_default();
         let artifacts = candidates.iter().map(|candidate| catalog.artifact(candidate));
         let mut same = artifacts.filter(|new| new.names().eq(old.artifact.names())).peekable();
-        let machine = &map.matcher.machines()[pair.machine];
         // Several flavors can share a provider image, which then supports the values of them all.
-        same.peek().is_some()
-            && same.all(|artifact| {
-                let image = SelectedImage {
-                    version: pair.version,
-                    flavor: None,
-                    artifact: Some(&artifact),
-                };
-                map.find_image_conflict(machine, image).is_some()
-                    || map.boot_index.is_some_and(|index| {
-                        // What the operator states also counts if the name of the image says otherwise.
-                        let stated = index.images.list_stated_facts(&artifact.capabilities);
-                        index.find_conflict(machine, &stated).is_some()
-                    })
-            })
+        same.peek().is_some() && same.all(|artifact| map.cannot_boot(pair, &artifact))
     }
 }
 
 impl<'t> FlavorMap<'_, 't> {
+    /// Whether the machine type of `pair` conflicts with a provider image of its version.
+    fn cannot_boot(&self, pair: MappedPair, artifact: &Artifact<'t>) -> bool {
+        let machine = &self.matcher.machines()[pair.machine];
+        let image = SelectedImage { version: pair.version, flavor: None, artifact: Some(artifact) };
+        if self.find_image_conflict(machine, image).is_some() {
+            return true;
+        }
+        let Some(index) = self.boot_index else {
+            return false;
+        };
+        // What the operator states also counts if the name of the image says otherwise.
+        let stated = index.images.list_stated_facts(&artifact.capabilities);
+        index.find_conflict(machine, &stated).is_some()
+    }
+
     fn find_viability(&self, pair: MappedPair) -> Viability {
         match self.answer_if_compatible(&self.matcher.machines()[pair.machine], pair.version) {
             Some(Answer::Doubtful(_)) => Viability::DoesNotBoot,
@@ -199,12 +218,14 @@ impl<'t> FlavorMap<'_, 't> {
         if self.catalog.is_some() && !self.is_admitted(machine, pair.version) {
             return vec![None; self.regions.len()];
         }
-        let lookups = self.cell(machine.class, pair.version).map(MapCell::list_by_region);
-        let build = |artifact: Artifact<'t>| NodeImage {
-            is_accelerated: self.accelerates(machine, &artifact),
-            artifact,
+        let Some(cell) = self.cell(machine.class, pair.version) else {
+            return Vec::new();
         };
-        lookups.into_iter().flatten().map(|lookup| lookup.ok().map(build)).collect()
+        let images = cell.list_by_region().into_iter().map(|lookup| {
+            let artifact = lookup.ok()?;
+            Some(NodeImage { is_accelerated: self.accelerates(machine, &artifact), artifact })
+        });
+        images.collect()
     }
 
     /// Returns the provider image that a machine type of another revision would get.

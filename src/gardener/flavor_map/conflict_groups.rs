@@ -15,18 +15,19 @@ impl<'t> FlavorMap<'_, 't> {
             hardware_counts[machine.class] += 1;
         }
         let mut distinct = Vec::new();
-        let mut known = HashMap::new();
-        let numbers = machines.map(|machine| {
+        let mut by_hardware = HashMap::new();
+        let mut numbers = Vec::with_capacity(indices.len());
+        for machine in machines {
             if hardware_counts[machine.class] == 1 {
-                return 0;
+                numbers.push(0);
+                continue;
             }
-            *known.entry((machine.class, self.hardware_group(machine))).or_insert_with(|| {
-                let versions = 0..self.matcher.versions().len();
-                let conflicts = versions.map(|version| self.find_pair_conflict(machine, version));
-                intern(&mut distinct, conflicts.collect())
-            })
-        });
-        numbers.collect()
+            let number = by_hardware
+                .entry((machine.class, self.hardware_group(machine)))
+                .or_insert_with(|| intern(&mut distinct, self.list_machine_conflicts(machine)));
+            numbers.push(*number);
+        }
+        numbers
     }
 
     /// Numbers the versions at `indices`, so that those with the same conflicts get the same number.
@@ -36,12 +37,13 @@ impl<'t> FlavorMap<'_, 't> {
         }
         let machines = self.list_distinct_hardware(self.matcher.machines().iter().collect());
         let mut distinct = Vec::new();
-        let numbers = indices.iter().map(|version| {
+        let mut numbers = Vec::with_capacity(indices.len());
+        for &version in indices {
             let conflicts =
-                machines.iter().map(|machine| self.find_pair_conflict(machine, *version));
-            intern(&mut distinct, conflicts.collect())
-        });
-        numbers.collect()
+                machines.iter().map(|machine| self.find_pair_conflict(machine, version));
+            numbers.push(intern(&mut distinct, conflicts.collect()));
+        }
+        numbers
     }
 
     /// Keeps one machine type for each class and hardware group.
@@ -52,6 +54,11 @@ impl<'t> FlavorMap<'_, 't> {
         let mut seen = HashSet::new();
         machines.retain(|machine| seen.insert((machine.class, self.hardware_group(machine))));
         machines
+    }
+
+    fn list_machine_conflicts(&self, machine: &IndexedMachineType<'_, 't>) -> Conflicts {
+        let versions = 0..self.matcher.versions().len();
+        versions.map(|version| self.find_pair_conflict(machine, version)).collect()
     }
 
     fn find_pair_conflict(
@@ -70,8 +77,9 @@ impl<'t> FlavorMap<'_, 't> {
 type Conflicts = Vec<Option<HardwareConflict>>;
 
 fn intern(values: &mut Vec<Conflicts>, value: Conflicts) -> usize {
-    values.iter().position(|known| *known == value).unwrap_or_else(|| {
-        values.push(value);
-        values.len() - 1
-    })
+    if let Some(index) = values.iter().position(|existing| *existing == value) {
+        return index;
+    }
+    values.push(value);
+    values.len() - 1
 }

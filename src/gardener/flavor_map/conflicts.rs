@@ -79,11 +79,14 @@ impl<'t> FlavorMap<'_, 't> {
         let index = self.boot_index?;
         let description = self.describe_image(image, machine.architecture?);
         let facts = index.list_relevant_facts(machine, &description);
-        let conflict = index.find_conflict(machine, &facts).map(Box::new);
-        conflict.map(HardwareConflict::Image).or_else(|| {
-            let artifact = image.artifact.filter(|_| index.limits(machine).lacks_acceleration)?;
-            self.accelerates(machine, artifact).then_some(HardwareConflict::AcceleratedNetworking)
-        })
+        if let Some(conflict) = index.find_conflict(machine, &facts) {
+            return Some(HardwareConflict::Image(Box::new(conflict)));
+        }
+        let artifact = image.artifact?;
+        if index.limits(machine).lacks_acceleration && self.accelerates(machine, artifact) {
+            return Some(HardwareConflict::AcceleratedNetworking);
+        }
+        None
     }
 
     /// Whether a pool could have a conflict in any region. This needs no lookup of a provider image,
@@ -96,23 +99,32 @@ impl<'t> FlavorMap<'_, 't> {
         let Some(limits) = self.boot_index.map(|index| index.limits(machine)) else {
             return false;
         };
-        let provider = provider::find(*self.matcher.profile().provider_type);
-        let has_generated_references = provider.is_some_and(|provider| {
-            let mut fields = provider.fields.references.iter().chain(&provider.fields.in_region);
-            fields.all(|field| ReferenceSyntax::new(provider.name, field).is_generated())
-        });
-        let flavors = &self.matcher.versions()[version].flavors;
-        let compatible = (0..flavors.len())
-            .filter(|flavor| self.matcher.layout().compatible(&machine.row, &flavors[*flavor]));
-        let mut candidates = compatible.map(Some).chain(flavors.is_empty().then_some(None));
-        !has_generated_references
-            || limits.lacks_premium_storage
+        if limits.lacks_premium_storage
             || limits.lacks_root_disk
             || limits.lacks_acceleration
-            || candidates.any(|flavor| {
-                let image = SelectedImage { version, flavor, artifact: None };
-                self.find_image_conflict(machine, image).is_some()
-            })
+            || !has_generated_references(*self.matcher.profile().provider_type)
+        {
+            return true;
+        }
+        let flavors = &self.matcher.versions()[version].flavors;
+        if flavors.is_empty() {
+            return self.has_declared_conflict(machine, version, None);
+        }
+        flavors.iter().enumerate().any(|(flavor, row)| {
+            self.matcher.layout().compatible(&machine.row, row)
+                && self.has_declared_conflict(machine, version, Some(flavor))
+        })
+    }
+
+    /// Whether a flavor or the name of its version shows a conflict, without the provider image.
+    fn has_declared_conflict(
+        &self,
+        machine: &IndexedMachineType<'_, 't>,
+        version: usize,
+        flavor: Option<usize>,
+    ) -> bool {
+        let image = SelectedImage { version, flavor, artifact: None };
+        self.find_image_conflict(machine, image).is_some()
     }
 
     /// Returns what a flavor and the name of its version say, without the provider image.
@@ -143,7 +155,9 @@ impl<'t> FlavorMap<'_, 't> {
                 .flat_map(Artifact::names)
                 .map(|(_, name)| name)
                 .collect(),
-            capabilities: capabilities.chain(artifact.map(|found| &found.capabilities)).collect(),
+            capabilities: capabilities
+                .chain(artifact.map(|artifact| &artifact.capabilities))
+                .collect(),
             shared_names: self.catalog.map(Catalog::shared_names),
         }
     }
@@ -155,10 +169,14 @@ impl<'t> FlavorMap<'_, 't> {
     ) -> Option<Rc<[ImageFact]>> {
         let index = self.boot_index?;
         let SelectedImage { version, flavor, artifact } = image;
-        let read = || index.images.list_facts(&self.describe_image(image, architecture)).into();
-        let artifact = artifact.map(|found| (found.at, found.names().next().map(|(_, name)| name)));
+        let artifact =
+            artifact.map(|artifact| (artifact.at, artifact.names().next().map(|(_, name)| name)));
         let key = ImageKey { version, flavor, artifact, architecture };
-        Some(Rc::clone(self.image_facts.borrow_mut().entry(key).or_insert_with(read)))
+        let mut cache = self.image_facts.borrow_mut();
+        let facts = cache.entry(key).or_insert_with(|| {
+            index.images.list_facts(&self.describe_image(image, architecture)).into()
+        });
+        Some(Rc::clone(facts))
     }
 
     /// Azure creates no machine with `diskControllerType`, whatever its value, from a generation 1 image.
@@ -191,15 +209,29 @@ impl<'t> FlavorMap<'_, 't> {
         {
             return Some(HardwareConflict::NoRootDisk);
         }
-        let check = |volume: &Volume<'_>, is_data_volume| {
-            let name = volume.volume_type.filter(|_| limits.lacks_premium_storage)?;
-            let is_premium = name.to_ascii_lowercase().starts_with("premium");
-            is_premium.then(|| HardwareConflict::PremiumDisk {
-                volume_type: name.to_owned(),
-                is_data_volume,
-            })
-        };
-        let root = worker.volume.as_ref().and_then(|volume| check(volume, false));
-        root.or_else(|| worker.data_volumes.iter().find_map(|volume| check(volume, true)))
+        if !limits.lacks_premium_storage {
+            return None;
+        }
+        let root = worker.volume.as_ref().and_then(|volume| find_premium_disk(volume, false));
+        root.or_else(|| {
+            worker.data_volumes.iter().find_map(|volume| find_premium_disk(volume, true))
+        })
     }
+}
+
+/// Whether all image references of a provider are generated, so that they say nothing about hardware.
+fn has_generated_references(provider_type: &str) -> bool {
+    let Some(provider) = provider::find(provider_type) else {
+        return false;
+    };
+    let mut fields = provider.fields.references.iter().chain(&provider.fields.in_region);
+    fields.all(|field| ReferenceSyntax::new(provider.name, field).is_generated())
+}
+
+fn find_premium_disk(volume: &Volume<'_>, is_data_volume: bool) -> Option<HardwareConflict> {
+    let name = volume.volume_type.value?;
+    if !name.to_ascii_lowercase().starts_with("premium") {
+        return None;
+    }
+    Some(HardwareConflict::PremiumDisk { volume_type: name.to_owned(), is_data_volume })
 }

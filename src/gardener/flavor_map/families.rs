@@ -5,7 +5,9 @@
 
 use std::collections::{BTreeSet, HashMap};
 
-use crate::gardener::capability::{CapabilityRow, SelectionOutcome, choose_flavor, traits};
+use crate::gardener::capability::{
+    BitLayout, CapabilityRow, SelectionOutcome, choose_flavor, traits,
+};
 use crate::gardener::matching::{IndexedImageVersion, IndexedMachineType, Matcher, PairVerdict};
 use crate::gardener::node_setup::{BootDisk, NodeField, NodeSetup};
 use crate::gardener::provider::azure::{ACCELERATED, NETWORKING};
@@ -48,9 +50,10 @@ impl Families {
         let mut ids = HashMap::new();
         let mut groups: Vec<Vec<usize>> = Vec::new();
         let mut kinships = Vec::new();
-        let mut memberships = Vec::new();
+        let mut memberships: Vec<Vec<(Kinship, usize)>> = Vec::new();
         for (index, machine) in machines.iter().enumerate() {
-            let own = list_keys(provider, machine, &values).into_iter().map(|key| {
+            let keys = list_keys(provider, machine, &values);
+            let machine_groups = keys.into_iter().map(|key| {
                 let kinship = key.0;
                 let id = *ids.entry(key).or_insert_with(|| {
                     groups.push(Vec::new());
@@ -60,26 +63,15 @@ impl Families {
                 groups[id].push(index);
                 (kinship, id)
             });
-            memberships.push(own.collect::<Vec<_>>());
+            memberships.push(machine_groups.collect());
         }
-        let is_meaningful = |(members, kinship): (&Vec<usize>, Kinship)| {
-            let first = machines[members[0]].machine_type;
-            match kinship {
-                _ if members.len() < 2 => false,
-                Kinship::Sizes => members
-                    .iter()
-                    .any(|index| !have_same_cpus(&machines[*index], &machines[members[0]])),
-                // A word without a number that most names start with is the vendor's, such as `Standard`.
-                Kinship::Series => {
-                    MachineName::parse(provider, *first.name).stem().contains(is_digit)
-                        || 2 * members.len() <= machines.len()
-                }
-                Kinship::Generation | Kinship::Family => true,
-            }
-        };
-        let is_meaningful: Vec<bool> = groups.iter().zip(kinships).map(is_meaningful).collect();
-        for own in &mut memberships {
-            own.retain(|(_, id)| is_meaningful[*id]);
+        let meaningful: Vec<bool> = groups
+            .iter()
+            .zip(kinships)
+            .map(|(members, kinship)| is_meaningful(provider, machines, members, kinship))
+            .collect();
+        for machine_groups in &mut memberships {
+            machine_groups.retain(|(_, id)| meaningful[*id]);
         }
         Self { groups, memberships, values, provider: provider.to_owned() }
     }
@@ -101,6 +93,28 @@ impl Families {
         machine: usize,
     ) -> impl Iterator<Item = (Kinship, usize, &[usize])> {
         self.memberships[machine].iter().map(|(kinship, id)| (*kinship, *id, &self.groups[*id][..]))
+    }
+}
+
+/// Whether the machine types at the indices in `members` are really related in this way.
+fn is_meaningful(
+    provider: &str,
+    machines: &[IndexedMachineType<'_, '_>],
+    members: &[usize],
+    kinship: Kinship,
+) -> bool {
+    if members.len() < 2 {
+        return false;
+    }
+    let first = &machines[members[0]];
+    match kinship {
+        Kinship::Sizes => members.iter().any(|index| !have_same_cpus(&machines[*index], first)),
+        // A word without a number that most names start with is the vendor's, such as `Standard`.
+        Kinship::Series => {
+            MachineName::parse(provider, *first.machine_type.name).stem().contains(is_digit)
+                || 2 * members.len() <= machines.len()
+        }
+        Kinship::Generation | Kinship::Family => true,
     }
 }
 
@@ -156,6 +170,12 @@ fn list_keys(
     keys
 }
 
+fn supports_acceleration<'t>(layout: &BitLayout<'t>, row: &CapabilityRow<'t>) -> bool {
+    layout
+        .position(NETWORKING)
+        .is_some_and(|networking| layout.values(row, networking).contains(&ACCELERATED))
+}
+
 /// What a machine type gets in a version.
 pub(crate) type MachineResult<'t> = NodeSetup<'t, SelectedFlavor<'t>>;
 
@@ -187,7 +207,7 @@ impl<'t> MachineResult<'t> {
         let image = if *row != machine.row && !version.flavors.is_empty() {
             let selection = choose_flavor(layout, row, &version.flavors);
             let architecture =
-                machine.architecture.filter(|_| selection != SelectionOutcome::Nothing);
+                if selection == SelectionOutcome::Nothing { None } else { machine.architecture };
             SelectedFlavor { architecture, selection }
         } else if matcher.verdict(machine, version) == PairVerdict::Fits {
             SelectedFlavor {
@@ -199,12 +219,8 @@ impl<'t> MachineResult<'t> {
         };
         let flavor = image.selection.parts().0.map(|index| &version.flavors[index]);
         let accelerated_networking = image.architecture.is_some()
-            && layout.position(NETWORKING).is_some_and(|networking| {
-                flavor
-                    .into_iter()
-                    .chain([row])
-                    .all(|row| layout.values(row, networking).contains(&ACCELERATED))
-            });
+            && flavor.is_none_or(|flavor| supports_acceleration(layout, flavor))
+            && supports_acceleration(layout, row);
         let boot_disk = BootDisk::new(*matcher.profile().provider_type, machine.machine_type);
         Self { image, accelerated_networking, boot_disk }
     }

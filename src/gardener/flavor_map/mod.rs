@@ -190,11 +190,12 @@ impl<'m, 't> FlavorMap<'m, 't> {
         if !self.matcher.answer_of_classes(class, version_class).compatible {
             return Vec::new();
         }
-        let Some(cell) = self.cell(class, version).filter(|cell| {
-            cell.outcomes().any(|(_, outcome)| outcome.result() != RegionalResult::Preferred)
-        }) else {
+        let Some(cell) = self.cell(class, version) else {
             return Vec::new();
         };
+        if cell.outcomes().all(|(_, outcome)| outcome.result() == RegionalResult::Preferred) {
+            return Vec::new();
+        }
         let results = cell.outcomes().flat_map(|(regions, outcome)| {
             regions.iter().map(|region| (outcome.result(), *region))
         });
@@ -221,12 +222,18 @@ impl<'m, 't> FlavorMap<'m, 't> {
         machines: &[&IndexedMachineType<'_, 't>],
     ) -> Vec<VersionClass<'m, 't>> {
         self.matcher.classify_versions(indices, |version| {
-            let results = (0..self.matcher.machine_classes())
-                .map(|class| (class, self.list_regional_results(class, version)));
-            let results: Vec<_> = results.filter(|(_, results)| !results.is_empty()).collect();
-            let answers =
-                machines.iter().map(|machine| self.answer_if_compatible(machine, version));
-            (results, answers.collect::<Vec<_>>())
+            let mut regional = Vec::new();
+            for class in 0..self.matcher.machine_classes() {
+                let results = self.list_regional_results(class, version);
+                if !results.is_empty() {
+                    regional.push((class, results));
+                }
+            }
+            let answers: Vec<_> = machines
+                .iter()
+                .map(|machine| self.answer_if_compatible(machine, version))
+                .collect();
+            (regional, answers)
         })
     }
 }

@@ -41,22 +41,10 @@ impl<'t> FlavorMap<'_, 't> {
     ) -> Vec<Replacement> {
         sort_nearest_first(self.matcher, &mut versions, requested, now);
         let keywords = VariantKeywords::new(self.matcher.profile());
-        let count_differences = |version: usize| {
-            let name = *self.matcher.versions()[version].version.version();
-            let values = machine.map_or_else(Vec::new, |own| self.list_flavor_values(own, version));
-            // What the machine type is known to need outranks what was requested.
-            let has = |feature: &String| machine.and_then(|own| self.has_feature(own, feature));
-            let mut dropped = keywords.list_missing_features(name, &values, requested);
-            let mut added = keywords.list_missing_features(requested, &[], name);
-            let in_place = dropped.remove(IN_PLACE) || added.remove(IN_PLACE);
-            FeatureDifferences {
-                in_place,
-                dropped: dropped.iter().filter(|feature| has(feature) != Some(false)).count(),
-                added: added.iter().filter(|feature| has(feature) != Some(true)).count(),
-            }
-        };
-        let mut ranked: Vec<_> =
-            versions.into_iter().map(|version| (count_differences(version), version)).collect();
+        let mut ranked = Vec::with_capacity(versions.len());
+        for version in versions {
+            ranked.push((self.compare_features(machine, version, requested, &keywords), version));
+        }
         ranked.stable_sort_by_key(|(differences, _)| *differences);
         ranked
             .into_iter()
@@ -65,6 +53,28 @@ impl<'t> FlavorMap<'_, 't> {
                 is_other_variant: differences.dropped + differences.added > 0,
             })
             .collect()
+    }
+
+    /// Compares the features that the suffix of a version names with those of the `requested` one.
+    fn compare_features(
+        &self,
+        machine: Option<&IndexedMachineType<'_, 't>>,
+        version: usize,
+        requested: &str,
+        keywords: &VariantKeywords,
+    ) -> FeatureDifferences {
+        let name = *self.matcher.versions()[version].version.version();
+        let values =
+            machine.map_or_else(Vec::new, |machine| self.list_flavor_values(machine, version));
+        let mut dropped = keywords.list_missing_features(name, &values, requested);
+        let mut added = keywords.list_missing_features(requested, &[], name);
+        let in_place = dropped.remove(IN_PLACE) || added.remove(IN_PLACE);
+        // What the machine type is known to need outranks what was requested.
+        if let Some(machine) = machine {
+            dropped.retain(|feature| self.has_feature(machine, feature) != Some(false));
+            added.retain(|feature| self.has_feature(machine, feature) != Some(true));
+        }
+        FeatureDifferences { dropped: dropped.len(), added: added.len(), in_place }
     }
 
     /// Returns the values that the preferred flavor of a machine type states.
@@ -77,7 +87,10 @@ impl<'t> FlavorMap<'_, 't> {
         let (flavor, _) = self.matcher.preferred_flavor(machine, entry).parts();
         let flavor = flavor.and_then(|index| entry.version.capability_flavors.get(index));
         let capabilities = flavor.into_iter().flat_map(|flavor| &flavor.capabilities);
-        capabilities.flat_map(|own| own.values.iter()).map(|value| value.value).collect()
+        capabilities
+            .flat_map(|capability| capability.values.iter())
+            .map(|value| value.value)
+            .collect()
     }
 
     /// Whether a machine type has the feature that a suffix names, if that is known.
@@ -86,7 +99,7 @@ impl<'t> FlavorMap<'_, 't> {
         BOOT_PROPERTIES.iter().find_map(|row| {
             let value = row.feature.read_keyword(feature)?;
             let fact = facts.iter().find(|fact| fact.property == row.property)?;
-            Some(fact.supported.iter().any(|own| own == value))
+            Some(fact.supported.iter().any(|supported| supported == value))
         })
     }
 }
@@ -99,19 +112,22 @@ fn sort_nearest_first(
     requested: &str,
     now: Time,
 ) {
-    let list_numbers = |text: &str| {
-        Version::parse(text).map_or([u64::MAX; 3], |own| [own.major, own.minor, own.patch])
-    };
     let requested = list_numbers(requested);
     matcher.sort_newest_first(versions);
     let mut ranked: Vec<(usize, usize)> = versions.drain(..).enumerate().collect();
     let count = ranked.len();
     ranked.stable_sort_by_key(|&(age, index)| {
-        let own = list_numbers(*matcher.versions()[index].version.version());
-        let shared = own.iter().zip(&requested).take_while(|(own, other)| own == other).count();
+        let numbers = list_numbers(*matcher.versions()[index].version.version());
+        let shared =
+            numbers.iter().zip(&requested).take_while(|(number, wanted)| number == wanted).count();
         let is_preview = matcher.current(index, now) == Classification::Preview;
-        let is_downgrade = own < requested;
+        let is_downgrade = numbers < requested;
         (is_preview, Reverse(shared), is_downgrade, if is_downgrade { age } else { count - age })
     });
     versions.extend(ranked.into_iter().map(|(_, index)| index));
+}
+
+/// Returns the major, minor and patch number. An invalid version counts as the highest.
+fn list_numbers(text: &str) -> [u64; 3] {
+    Version::parse(text).map_or([u64::MAX; 3], |number| [number.major, number.minor, number.patch])
 }

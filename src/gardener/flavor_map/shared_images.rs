@@ -5,7 +5,7 @@ use std::collections::HashSet;
 use super::succession::FlavorPairing;
 use crate::base::model::cursor::Spanned;
 use crate::base::yaml::template;
-use crate::gardener::capability::{ARCHITECTURE, CapabilityRow};
+use crate::gardener::capability::{ARCHITECTURE, BitLayout, CapabilityRow};
 use crate::gardener::matching::{IndexedImageVersion, Matcher};
 use crate::gardener::provider::lookup::Catalog;
 
@@ -28,6 +28,14 @@ pub(crate) struct SharedImage<'t> {
     pub were_distinct: bool,
 }
 
+impl<'t> SharedImage<'t> {
+    /// Whether these are the two flavors, in either order.
+    fn is_between(&self, first: &CapabilityRow<'t>, second: &CapabilityRow<'t>) -> bool {
+        let rows = (&self.first.0, &self.second.0);
+        rows == (first, second) || rows == (second, first)
+    }
+}
+
 /// Returns the pairs of flavors that share an image in the `later` version, but not in the `earlier` one.
 pub(crate) fn find_newly_shared_images<'t>(
     matcher: &Matcher<'_, 't>,
@@ -38,24 +46,28 @@ pub(crate) fn find_newly_shared_images<'t>(
     if shared.is_empty() {
         return shared;
     }
-    let known = list_shared_images(matcher, earlier);
+    let shared_before = list_shared_images(matcher, earlier);
     let pairing = FlavorPairing::new(matcher, earlier.version, later.version, &[]);
-    let find_origin = |row: &CapabilityRow<'t>| {
-        let index = later.version.flavors.iter().position(|flavor| flavor == row)?;
-        Some(&pairing.rows[pairing.find_origin(index)?])
-    };
     shared.retain_mut(|image| {
-        let Some((first, second)) = find_origin(&image.first.0).zip(find_origin(&image.second.0))
-        else {
+        let first = find_earlier_row(&pairing, later.version, &image.first.0);
+        let second = find_earlier_row(&pairing, later.version, &image.second.0);
+        let (Some(first), Some(second)) = (first, second) else {
             return true;
         };
         image.were_distinct = true;
-        !known.iter().any(|known| {
-            let rows = (&known.first.0, &known.second.0);
-            rows == (first, second) || rows == (second, first)
-        })
+        !shared_before.iter().any(|before| before.is_between(first, second))
     });
     shared
+}
+
+/// Returns the flavor of the earlier version that a `row` of the `later` one stands for.
+fn find_earlier_row<'p, 't>(
+    pairing: &'p FlavorPairing<'t>,
+    later: &IndexedImageVersion<'_, 't>,
+    row: &CapabilityRow<'t>,
+) -> Option<&'p CapabilityRow<'t>> {
+    let index = later.flavors.iter().position(|flavor| flavor == row)?;
+    Some(&pairing.rows[pairing.find_origin(index)?])
 }
 
 /// Leaves out the flavors of different architectures if `provider/shared-artifact` reports them.
@@ -82,17 +94,12 @@ fn list_shared_images<'t>(
                 continue;
             }
             let row = matcher.encode_flavor(version, &candidate.capabilities);
-            let values = |fields: &[(&str, Spanned<&'t str>)]| {
-                fields.iter().map(|(_, value)| value.value).collect::<Vec<_>>()
-            };
-            for (other, other_fields) in
-                earlier.iter().filter(|(_, other)| values(other) == values(&fields))
-            {
+            for (other, other_fields) in &earlier {
+                if !have_same_values(other_fields, &fields) {
+                    continue;
+                }
                 let is_reported = catalog.provider().fields.of_one_architecture.contains(&field)
-                    && layout
-                        .differing(other, &row)
-                        .iter()
-                        .any(|index| layout.name(*index) == ARCHITECTURE);
+                    && differ_in_architecture(layout, other, &row);
                 if *other != row && !is_reported && seen.insert((other.clone(), row.clone())) {
                     shared.push(SharedImage {
                         first: (other.clone(), other_fields[0].1),
@@ -105,4 +112,16 @@ fn list_shared_images<'t>(
         }
     }
     shared
+}
+
+fn have_same_values(first: &ImageFields<'_>, second: &ImageFields<'_>) -> bool {
+    first.iter().map(|(_, value)| value.value).eq(second.iter().map(|(_, value)| value.value))
+}
+
+fn differ_in_architecture<'t>(
+    layout: &BitLayout<'t>,
+    first: &CapabilityRow<'t>,
+    second: &CapabilityRow<'t>,
+) -> bool {
+    layout.differing(first, second).iter().any(|index| layout.name(*index) == ARCHITECTURE)
 }

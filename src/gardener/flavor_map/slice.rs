@@ -99,25 +99,32 @@ impl<'m, 't> VersionSlice<'m, 't> {
 
     /// `row` holds the capabilities of the class as the provider extension reads them.
     pub(super) fn cell(&self, class: usize, row: &CapabilityRow<'t>) -> MapCell<'_, 'm, 't> {
-        let answer = self.answers[class].get_or_init(|| {
-            let mut shared = self.shared_answers.borrow_mut();
-            let id = shared.len();
-            let answer = shared.entry(self.build_key(class, row)).or_insert_with(|| {
-                let groups = self.candidates.alike().iter();
-                let selections =
-                    groups.map(|group| self.candidates.select_flavor(group, row)).collect();
-                Rc::new(CellContent {
-                    id,
-                    class,
-                    outcomes: self.list_outcomes(class, row, &selections),
-                    selections,
-                    first_image: OnceCell::new(),
-                    images: OnceCell::new(),
-                })
-            });
-            Rc::clone(answer)
-        });
+        let answer = self.answers[class].get_or_init(|| self.intern_content(class, row));
         MapCell { slice: self, answer }
+    }
+
+    /// Builds the content for a class, unless a class with the same key has it already.
+    fn intern_content(&self, class: usize, row: &CapabilityRow<'t>) -> Rc<CellContent<'t>> {
+        let mut shared = self.shared_answers.borrow_mut();
+        let id = shared.len();
+        let content = shared
+            .entry(self.build_key(class, row))
+            .or_insert_with(|| Rc::new(self.build_content(id, class, row)));
+        Rc::clone(content)
+    }
+
+    fn build_content(&self, id: usize, class: usize, row: &CapabilityRow<'t>) -> CellContent<'t> {
+        let groups = self.candidates.alike().iter();
+        let selections: Selections =
+            groups.map(|group| self.candidates.select_flavor(group, row)).collect();
+        CellContent {
+            id,
+            class,
+            outcomes: self.list_outcomes(class, row, &selections),
+            selections,
+            first_image: OnceCell::new(),
+            images: OnceCell::new(),
+        }
     }
 
     fn build_key(&self, class: usize, row: &CapabilityRow<'t>) -> AnswerKey<'t> {
@@ -126,20 +133,24 @@ impl<'m, 't> VersionSlice<'m, 't> {
             return AnswerKey::Architecture(find_architecture(machine));
         }
         let preferred = self.matcher.preferred_flavor(machine, self.version);
-        let select = |group: &EquivalentRegions<'m, 't, 't>| {
-            let has_all_flavors = !group.rows().is_empty() && group.rows() == self.version.flavors;
-            if has_all_flavors && *row == machine.row && !self.matcher.vocabulary().is_empty() {
+        let groups = self.candidates.alike();
+        let mut selections = Selections::with_capacity(groups.len());
+        let mut is_incompatible = false;
+        for group in groups {
+            let has_flavors = !group.rows().is_empty();
+            let has_all_flavors = has_flavors && group.rows() == self.version.flavors;
+            let selection = if has_all_flavors
+                && *row == machine.row
+                && !self.matcher.vocabulary().is_empty()
+            {
                 preferred.clone()
             } else {
                 self.candidates.select_flavor(group, row)
-            }
-        };
-        let groups = self.candidates.alike();
-        let selections: SmallVec<_> = groups.iter().map(select).collect();
-        let is_incompatible = |(group, selection): (&EquivalentRegions<'_, '_, '_>, _)| {
-            selection == &SelectionOutcome::Nothing && !group.rows().is_empty()
-        };
-        if groups.iter().zip(&selections).any(is_incompatible) {
+            };
+            is_incompatible |= has_flavors && selection == SelectionOutcome::Nothing;
+            selections.push(selection);
+        }
+        if is_incompatible {
             AnswerKey::Class(class)
         } else {
             AnswerKey::Selections(preferred.parts().0, selections)
@@ -153,25 +164,39 @@ impl<'m, 't> VersionSlice<'m, 't> {
         selections: &Selections,
     ) -> Vec<RegionalOutcome> {
         if !self.catalog.is_by_flavor() {
-            let convert = |lookup: Lookup<'t>| {
-                lookup.map_or_else(RegionalOutcome::Missing, |_| RegionalOutcome::Preferred)
-            };
-            return self.look_up(class).into_iter().map(convert).collect();
-        }
-        let answer = self.matcher.answer_of_classes(class, self.version.class);
-        let groups = self.candidates.alike().iter().zip(selections);
-        let outcomes = groups.map(|(group, selection)| {
-            match self.candidates.resolve_first(group, row, selection) {
+            let outcomes = self.look_up(class).into_iter().map(|lookup| match lookup {
+                Ok(_) => RegionalOutcome::Preferred,
                 Err(reason) => RegionalOutcome::Missing(reason),
-                Ok(candidate) => {
-                    let used = candidate.flavor.and(selection.parts().0);
-                    let used = used.map(|index| &group.rows()[index]);
-                    used.and_then(|used| Fallback::find(self.version, &answer.selected, used))
-                        .map_or(RegionalOutcome::Preferred, RegionalOutcome::Fallback)
-                }
-            }
-        });
-        outcomes.collect()
+            });
+            return outcomes.collect();
+        }
+        let preferred = &self.matcher.answer_of_classes(class, self.version.class).selected;
+        let groups = self.candidates.alike().iter().zip(selections);
+        groups
+            .map(|(group, selection)| self.find_outcome(group, row, selection, preferred))
+            .collect()
+    }
+
+    /// Compares the extension's `selection` in a class of regions with the `preferred` flavor.
+    fn find_outcome(
+        &self,
+        group: &EquivalentRegions<'m, 't, 't>,
+        row: &CapabilityRow<'t>,
+        selection: &SelectionOutcome,
+        preferred: &SelectionOutcome,
+    ) -> RegionalOutcome {
+        let candidate = match self.candidates.resolve_first(group, row, selection) {
+            Ok(candidate) => candidate,
+            Err(reason) => return RegionalOutcome::Missing(reason),
+        };
+        if candidate.flavor.is_some()
+            && let Some(used) = selection.parts().0
+            && let Some(fallback) = Fallback::find(self.version, preferred, &group.rows()[used])
+        {
+            RegionalOutcome::Fallback(fallback)
+        } else {
+            RegionalOutcome::Preferred
+        }
     }
 
     /// Looks up only the first region that has a provider image, if the provider has flavors.

@@ -138,20 +138,31 @@ impl<'t> FlavorPairing<'t> {
         (old, new): (usize, usize),
         later: &IndexedImageVersion<'_, 't>,
     ) -> bool {
-        let flavors = [&self.rows[old], &later.flavors[new]];
-        let has_same_best_value = |capability: usize| {
-            let [old, new] = flavors
-                .map(|flavor| layout.values(&flavor.common(machine), capability).first().copied());
-            old == new || self.ignored.contains(&capability)
-        };
-        self.counterparts[old] == Some(new)
-            && layout.differing(flavors[0], flavors[1]).into_iter().all(has_same_best_value)
+        if self.counterparts[old] != Some(new) {
+            return false;
+        }
+        let (old, new) = (&self.rows[old], &later.flavors[new]);
+        layout.differing(old, new).into_iter().all(|capability| {
+            self.ignored.contains(&capability)
+                || find_best_value(layout, machine, old, capability)
+                    == find_best_value(layout, machine, new, capability)
+        })
     }
 
     /// Returns the earlier flavor that a later one stands for.
     pub(crate) fn find_origin(&self, later: usize) -> Option<usize> {
         self.counterparts.iter().position(|counterpart| *counterpart == Some(later))
     }
+}
+
+/// Returns the most preferred value of a capability that a machine type and a flavor share.
+fn find_best_value<'t>(
+    layout: &BitLayout<'t>,
+    machine: &CapabilityRow<'t>,
+    flavor: &CapabilityRow<'t>,
+    capability: usize,
+) -> Option<&'t str> {
+    layout.values(&flavor.common(machine), capability).first().copied()
 }
 
 /// What a machine type gets in one version.
@@ -190,7 +201,6 @@ pub(crate) fn compare_with_predecessor<'t>(
 
 impl<'t> VersionComparison<'_, 't> {
     fn compare(&self, machine: &IndexedMachineType<'_, 't>) -> Option<FlavorTransition> {
-        let layout = self.matcher.layout();
         let rows = &self.pairing.rows;
         let before = self.select_before(machine)?;
         let after = self.select_after(machine)?;
@@ -208,32 +218,47 @@ impl<'t> VersionComparison<'_, 't> {
                 }
             }
             (Selection::Flavor(old), Selection::Flavor(new)) => {
-                match self.pairing.counterparts[old] {
-                    Some(same) if same == new => {
-                        let is_other = !self.pairing.is_same_build(
-                            layout,
-                            &machine.row,
-                            (old, new),
-                            self.version,
-                        );
-                        is_other.then_some(TransitionCause::EditedFlavor)?
-                    }
-                    _ if self.pairing.find_origin(new).is_none() => TransitionCause::NewFlavor,
-                    Some(_) => self.explain_edit(new).unwrap_or(TransitionCause::EditedFlavor),
-                    None => TransitionCause::MissingFlavor,
-                }
+                self.explain_switch(machine, old, new)?
             }
         };
-        let name = |selection: Selection, rows: &[CapabilityRow<'t>]| match selection {
+        Some(FlavorTransition {
+            from: self.name_selection(machine, before, rows),
+            to: self.name_selection(machine, after, &self.version.flavors),
+            cause,
+        })
+    }
+
+    /// Says why a machine type gets flavor `new` instead of `old`, unless both are the same build.
+    fn explain_switch(
+        &self,
+        machine: &IndexedMachineType<'_, 't>,
+        old: usize,
+        new: usize,
+    ) -> Option<TransitionCause> {
+        let layout = self.matcher.layout();
+        if self.pairing.is_same_build(layout, &machine.row, (old, new), self.version) {
+            return None;
+        }
+        Some(match self.pairing.counterparts[old] {
+            Some(counterpart) if counterpart == new => TransitionCause::EditedFlavor,
+            _ if self.pairing.find_origin(new).is_none() => TransitionCause::NewFlavor,
+            Some(_) => self.explain_edit(new).unwrap_or(TransitionCause::EditedFlavor),
+            None => TransitionCause::MissingFlavor,
+        })
+    }
+
+    /// `rows` are the flavors of the version that `selection` belongs to.
+    fn name_selection(
+        &self,
+        machine: &IndexedMachineType<'_, 't>,
+        selection: Selection,
+        rows: &[CapabilityRow<'t>],
+    ) -> Option<String> {
+        match selection {
             Selection::Incompatible => None,
             Selection::Compatible => machine.architecture.map(str::to_owned),
             Selection::Flavor(index) => Some(self.matcher.name_row(&rows[index])),
-        };
-        Some(FlavorTransition {
-            from: name(before, rows),
-            to: name(after, &self.version.flavors),
-            cause,
-        })
+        }
     }
 
     /// Returns `None` for a tie, or a machine type without an architecture.
@@ -269,7 +294,7 @@ impl<'t> VersionComparison<'_, 't> {
         let capability =
             layout.name(*layout.differing(origin, &self.version.flavors[flavor]).first()?);
         let written = &self.version.version.capability_flavors[flavor].capabilities;
-        Some(if written.iter().any(|written| *written.name == capability) {
+        Some(if written.iter().any(|entry| *entry.name == capability) {
             TransitionCause::EditedFlavor
         } else {
             TransitionCause::OmittedCapability(flavor, capability.to_owned())

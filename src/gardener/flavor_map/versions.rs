@@ -21,15 +21,23 @@ impl NoDefaultVersion {
         prefix: &str,
         previews: usize,
     ) -> Self {
-        let parsed = VersionPrefix::parse(prefix.strip_prefix('v').unwrap_or(prefix));
-        let versions = matcher.versions().iter().filter(|version| *version.image.name == image);
-        let mut numbers = versions.filter_map(|version| Version::parse(*version.version.version()));
         if previews > 0 {
             Self::OnlyPreviews
-        } else if prefix.is_empty() || numbers.any(|own| parsed.is_none_or(|it| it.matches(&own))) {
+        } else if prefix.is_empty() || has_version_with_prefix(matcher, image, prefix) {
             Self::Incompatible
         } else {
             Self::Absent
         }
     }
+}
+
+/// An invalid prefix matches every valid version.
+fn has_version_with_prefix(matcher: &Matcher<'_, '_>, image: &str, prefix: &str) -> bool {
+    let prefix = VersionPrefix::parse(prefix.strip_prefix('v').unwrap_or(prefix));
+    matcher
+        .versions()
+        .iter()
+        .filter(|version| *version.image.name == image)
+        .filter_map(|version| Version::parse(*version.version.version()))
+        .any(|number| prefix.is_none_or(|prefix| prefix.matches(&number)))
 }

@@ -19,8 +19,10 @@ impl<'t> ComparedMachine<'_, '_, 't> {
         }
         let default = self.find_default(Side::New, image)?;
         let failure = self.find_failure(Side::New, default)?;
-        let previous =
-            self.find_default(Side::Old, image).filter(|own| own.indices != default.indices)?;
+        let previous = self.find_default(Side::Old, image)?;
+        if previous.indices == default.indices {
+            return None;
+        }
         let regions = self.select_formerly_served(previous, &self.regions);
         let loss =
             self.build_loss(LossKind::Default { is_new_machine_type: false }, default, &regions)?;
@@ -45,14 +47,20 @@ impl<'t> FlavorMap<'_, 't> {
         machine: &IndexedMachineType<'_, 't>,
         now: Time,
     ) -> Vec<Loss> {
-        let images = self.matcher.profile().machine_images.iter();
-        let losses = images.filter(|_| self.hardware_group(machine) != 0).filter_map(|image| {
-            let version = self.find_default(machine, *image.name, now)?;
-            let failure = Some(self.find_boot_failure(machine, version)?);
-            let kind = LossKind::Default { is_new_machine_type: true };
-            Some(Loss { failure, ..Loss::new(kind, &self.matcher.versions()[version]) })
-        });
-        losses.collect()
+        if self.hardware_group(machine) == 0 {
+            return Vec::new();
+        }
+        let mut losses = Vec::new();
+        for image in self.matcher.profile().machine_images.iter() {
+            if let Some(version) = self.find_default(machine, *image.name, now)
+                && let Some(failure) = self.find_boot_failure(machine, version)
+            {
+                let kind = LossKind::Default { is_new_machine_type: true };
+                let loss = Loss::new(kind, &self.matcher.versions()[version]);
+                losses.push(Loss { failure: Some(failure), ..loss });
+            }
+        }
+        losses
     }
 
     /// Returns the version that a pool gets if it names only the image.
@@ -84,8 +92,11 @@ impl<'t> FlavorMap<'_, 't> {
         else {
             return None;
         };
+        if conflict.image.property == Property::Architecture {
+            return None;
+        }
         let declared = self.find_declared_values(machine, version, &conflict.image.property);
-        (conflict.image.property != Property::Architecture).then(|| BootFailure {
+        Some(BootFailure {
             version: (*self.matcher.versions()[version].version.version()).to_owned(),
             is_declared: declared.is_some_and(|values| values == conflict.image.values),
             conflict: HardwareConflict::Image(conflict),

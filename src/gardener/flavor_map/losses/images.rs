@@ -55,39 +55,67 @@ impl<'t> ImageHistory<'t> {
                 ((*entry.image.name, *entry.version.version()), (side, index))
             })
         });
-        let versions = group_by_key(entries).into_iter().map(|(name, entries)| {
-            let indices =
-                Revisions::from_fn(|side| Some(entries.iter().find(|own| own.0 == side)?.1));
-            let number = Version::parse(name.1);
-            let version = VersionHistory {
-                release: number.map(|own| (own.major, own.minor, own.patch)).unwrap_or_default(),
-                suffix: number.map_or("", |own| own.pre),
-                indices,
-                is_current: Revisions::from_fn(|side| {
-                    indices[side].is_some_and(|index| {
-                        maps[side].matcher.current(index, scope.now) != Classification::Expired
-                    })
-                }),
-                is_edited: (scope.is_edited)(name),
-            };
-            (name.0, version)
+        let versions = group_by_key(entries).into_iter().map(|((image, version), entries)| {
+            (image, VersionHistory::new(maps, (image, version), &entries, scope))
         });
-        let images = group_by_key(versions).into_iter().map(|(name, mut versions)| {
-            versions.stable_sort_by(|a, b| b.release.cmp(&a.release).then(a.suffix.cmp(b.suffix)));
-            let rescheduled = list_rescheduled(maps, &versions, scope);
-            Self {
-                name,
-                is_edited: !rescheduled.is_empty() || versions.iter().any(|own| own.is_edited),
-                withdrawals: list_withdrawals(maps, &versions, &rescheduled, scope.now),
-                releases: list_new_releases(&versions),
-                versions,
-            }
-        });
-        images.collect()
+        let images = group_by_key(versions).into_iter();
+        images.map(|(name, versions)| Self::new(maps, name, versions, scope)).collect()
+    }
+
+    fn new(
+        maps: Revisions<&FlavorMap<'_, 't>>,
+        name: &'t str,
+        mut versions: Vec<VersionHistory<'t>>,
+        scope: LossScope<'_>,
+    ) -> Self {
+        versions.stable_sort_by(|a, b| b.release.cmp(&a.release).then(a.suffix.cmp(b.suffix)));
+        let rescheduled: Vec<usize> = (0..versions.len())
+            .filter(|position| versions[*position].is_rescheduled(maps, scope))
+            .collect();
+        Self {
+            name,
+            is_edited: !rescheduled.is_empty() || versions.iter().any(|version| version.is_edited),
+            withdrawals: list_withdrawals(maps, &versions, &rescheduled, scope.now),
+            releases: list_new_releases(&versions),
+            versions,
+        }
+    }
+
+    /// Returns the versions of the old revision that may get another provider image.
+    pub(super) fn edited_versions(&self) -> impl Iterator<Item = &VersionHistory<'t>> {
+        self.versions.iter().filter(|version| version.is_edited && version.indices.old.is_some())
     }
 }
 
-impl VersionHistory<'_> {
+impl<'t> VersionHistory<'t> {
+    /// `entries` has the index of each entry with this name. The first one of a revision counts.
+    fn new(
+        maps: Revisions<&FlavorMap<'_, 't>>,
+        (image, version): (&str, &'t str),
+        entries: &[(Side, usize)],
+        scope: LossScope<'_>,
+    ) -> Self {
+        let indices = Revisions::from_fn(|side| {
+            entries.iter().find(|(entry_side, _)| *entry_side == side).map(|(_, index)| *index)
+        });
+        let is_current = Revisions::from_fn(|side| {
+            indices[side].is_some_and(|index| {
+                maps[side].matcher.current(index, scope.now) != Classification::Expired
+            })
+        });
+        let (release, suffix) = match Version::parse(version) {
+            Some(number) => ((number.major, number.minor, number.patch), number.pre),
+            None => ((0, 0, 0), ""),
+        };
+        Self {
+            release,
+            suffix,
+            indices,
+            is_current,
+            is_edited: (scope.is_edited)((image, version)),
+        }
+    }
+
     /// Whether it is offered at `time`, and some Kubernetes version can use it.
     pub(super) fn is_active(
         &self,
@@ -134,29 +162,24 @@ impl VersionHistory<'_> {
             && self.indices.old.is_some()
             && Side::BOTH.into_iter().any(is_constrained)
     }
-}
 
-/// Returns the positions of the versions that are removed, or that may be usable at other times.
-fn list_rescheduled(
-    maps: Revisions<&FlavorMap<'_, '_>>,
-    versions: &[VersionHistory<'_>],
-    scope: LossScope<'_>,
-) -> Vec<usize> {
-    let is_rescheduled = |version: &VersionHistory<'_>| {
-        let entries = Revisions::from_fn(|side| {
-            Some(&maps[side].matcher.versions()[version.indices[side]?].version.expirable)
-        });
-        version.may_change_kubelets(maps, scope)
-            || entries.old.is_some_and(|old| {
-                entries.new.is_none_or(|new| {
-                    *old.classification != *new.classification
-                        || old.expiration_date.time() != new.expiration_date.time()
-                        || version.is_edited
-                            && !(old.stages().is_empty() && new.stages().is_empty())
-                })
-            })
-    };
-    (0..versions.len()).filter(|position| is_rescheduled(&versions[*position])).collect()
+    /// Whether it is removed, or may be usable at other times.
+    fn is_rescheduled(&self, maps: Revisions<&FlavorMap<'_, '_>>, scope: LossScope<'_>) -> bool {
+        if self.may_change_kubelets(maps, scope) {
+            return true;
+        }
+        let Some(old) = self.indices.old else {
+            return false;
+        };
+        let Some(new) = self.indices.new else {
+            return true;
+        };
+        let old = &maps.old.matcher.versions()[old].version.expirable;
+        let new = &maps.new.matcher.versions()[new].version.expirable;
+        *old.classification != *new.classification
+            || old.expiration_date.time() != new.expiration_date.time()
+            || self.is_edited && !(old.stages().is_empty() && new.stages().is_empty())
+    }
 }
 
 fn list_withdrawals(
@@ -168,6 +191,29 @@ fn list_withdrawals(
     if rescheduled.is_empty() {
         return Vec::new();
     }
+    let dates = list_transition_dates(maps, versions, now);
+    let mut withdrawals = Vec::new();
+    for date in [None].into_iter().chain(dates.into_iter().map(Some)) {
+        let time = date.map_or(now, |date| Time::from_unix(date.unix().saturating_add(1)));
+        let mut withdrawn = rescheduled.to_vec();
+        withdrawn.retain(|position| {
+            let version = &versions[*position];
+            version.is_active(maps, Side::Old, time) && !version.is_active(maps, Side::New, time)
+        });
+        if !withdrawn.is_empty() {
+            withdrawals.push(Withdrawal { date, time, versions: withdrawn });
+        }
+    }
+    withdrawals
+}
+
+/// Returns the dates from `now` on at which one of `versions`, or a Kubernetes version that can use it,
+/// changes its classification in either revision.
+fn list_transition_dates(
+    maps: Revisions<&FlavorMap<'_, '_>>,
+    versions: &[VersionHistory<'_>],
+    now: Time,
+) -> Vec<Time> {
     let mut dates = Vec::new();
     for side in Side::BOTH {
         for index in versions.iter().filter_map(|version| version.indices[side]) {
@@ -181,17 +227,7 @@ fn list_withdrawals(
     }
     dates.sort_unstable();
     dates.dedup();
-    let dates = [None].into_iter().chain(dates.into_iter().map(Some));
-    let withdrawals = dates.map(|date| {
-        let time = date.map_or(now, |date| Time::from_unix(date.unix().saturating_add(1)));
-        let mut withdrawn = rescheduled.to_vec();
-        withdrawn.retain(|own| {
-            versions[*own].is_active(maps, Side::Old, time)
-                && !versions[*own].is_active(maps, Side::New, time)
-        });
-        Withdrawal { date, time, versions: withdrawn }
-    });
-    withdrawals.filter(|withdrawal| !withdrawal.versions.is_empty()).collect()
+    dates
 }
 
 pub(super) struct NewRelease<'t> {
@@ -202,28 +238,36 @@ pub(super) struct NewRelease<'t> {
 
 /// `versions` are those of one image, newest first.
 fn list_new_releases<'t>(versions: &[VersionHistory<'t>]) -> Vec<NewRelease<'t>> {
-    let select = |release: &[VersionHistory<'t>], side: Side| {
-        let current: Vec<_> = release.iter().filter(|own| own.is_current[side]).copied().collect();
-        current.iter().any(is_general).then_some(current)
-    };
     let releases: Vec<_> = versions.chunk_by(|a, b| a.release == b.release).collect();
-    let added = releases
-        .iter()
-        .enumerate()
-        .filter(|(_, release)| release.iter().all(|own| own.indices.old.is_none()));
-    let added = added.filter_map(|(position, release)| {
-        Some(NewRelease {
-            versions: select(release, Side::New)?,
-            predecessors: releases[position..].iter().find_map(|own| select(own, Side::Old))?,
-        })
-    });
-    added.collect()
+    let mut added = Vec::new();
+    for (position, release) in releases.iter().enumerate() {
+        if release.iter().all(|version| version.indices.old.is_none())
+            && let Some(current) = select_current(release, Side::New)
+            && let Some(predecessors) =
+                releases[position..].iter().find_map(|earlier| select_current(earlier, Side::Old))
+        {
+            added.push(NewRelease { versions: current, predecessors });
+        }
+    }
+    added
+}
+
+/// Returns the current versions of a release, or `None` if there are only special builds among them.
+fn select_current<'t>(
+    release: &[VersionHistory<'t>],
+    side: Side,
+) -> Option<Vec<VersionHistory<'t>>> {
+    let current: Vec<_> =
+        release.iter().filter(|version| version.is_current[side]).copied().collect();
+    current.iter().any(is_general).then_some(current)
 }
 
 /// A special build, such as `-fips` or `-metal`, may be released on its own schedule.
 pub(super) fn is_general(version: &VersionHistory<'_>) -> bool {
     split_words(version.suffix).all(|word| {
         !is_variant_suffix(&word.to_ascii_lowercase())
-            || [PROCESSOR, GENERATION, BOOT_MODE].iter().any(|own| own.read_suffix(word).is_some())
+            || [PROCESSOR, GENERATION, BOOT_MODE]
+                .iter()
+                .any(|feature| feature.read_suffix(word).is_some())
     })
 }

@@ -38,39 +38,44 @@ impl<'c, 'm, 't> ComparedMachine<'c, 'm, 't> {
         let mut losses = Vec::new();
         let mut may_lose_all = false;
         for image in images.iter().filter(|image| image.is_edited) {
-            let edited =
-                image.versions.iter().filter(|own| own.is_edited && own.indices.old.is_some());
-            may_lose_all |= edited.clone().next().is_some() || !image.withdrawals.is_empty();
-            let mut found: Vec<_> =
-                edited.filter_map(|version| self.find_lost_pair(version)).collect();
-            found.extend(
-                image
-                    .withdrawals
-                    .iter()
-                    .find_map(|withdrawal| self.find_lost_version(image, withdrawal)),
-            );
-            // Each version is reported once.
-            let additional = self.find_unbootable_default(image).into_iter().chain(
-                image.releases.iter().filter_map(|release| self.find_missed_release(release)),
-            );
-            for loss in additional {
-                let is_known = |own: &Loss| {
-                    own.failure.as_ref().is_some_and(|failure| failure.version == loss.version)
-                };
-                if !found.iter().any(is_known) {
-                    found.push(loss);
-                }
-            }
-            losses.append(&mut found);
+            may_lose_all |=
+                image.edited_versions().next().is_some() || !image.withdrawals.is_empty();
+            losses.append(&mut self.list_image_losses(image));
         }
         if may_lose_all && !losses.iter().any(Loss::is_total) {
-            let mut times = [Some(self.now), None].into_iter();
-            let last =
-                times.find_map(|time| self.comparison.find_last_admitted(self.indices, time));
-            let versions = self.comparison.maps.old.matcher.versions();
-            losses.extend(last.map(|last| Loss::new(LossKind::LastImage(None), &versions[last])));
+            losses.extend(self.find_lost_admission());
         }
         losses
+    }
+
+    fn list_image_losses(&self, image: &ImageHistory<'t>) -> Vec<Loss> {
+        let mut losses: Vec<Loss> =
+            image.edited_versions().filter_map(|version| self.find_lost_pair(version)).collect();
+        losses.extend(self.find_first_lost_version(image));
+        let default = self.find_unbootable_default(image);
+        let releases =
+            image.releases.iter().filter_map(|release| self.find_missed_release(release));
+        for loss in default.into_iter().chain(releases) {
+            // Each version is reported once.
+            let is_reported = losses
+                .iter()
+                .filter_map(|reported| reported.failure.as_ref())
+                .any(|failure| failure.version == loss.version);
+            if !is_reported {
+                losses.push(loss);
+            }
+        }
+        losses
+    }
+
+    /// Returns a loss if Gardener admitted some version for the machine type, and now admits none.
+    fn find_lost_admission(&self) -> Option<Loss> {
+        let last = self
+            .comparison
+            .find_last_admitted(self.indices, Some(self.now))
+            .or_else(|| self.comparison.find_last_admitted(self.indices, None))?;
+        let versions = self.comparison.maps.old.matcher.versions();
+        Some(Loss::new(LossKind::LastImage(None), &versions[last]))
     }
 
     /// Returns those of `regions` in which a version does not run.
@@ -83,11 +88,16 @@ impl<'c, 'm, 't> ComparedMachine<'c, 'm, 't> {
         let map = self.comparison.maps[side];
         let missing = version.indices[side]
             .and_then(|index| map.list_regions_without_image(self.entries[side], index));
-        match missing.filter(|_| self.find_failure(side, version).is_none()) {
-            Some(missing) if missing.is_empty() => missing,
-            Some(missing) => regions.iter().copied().filter(|own| missing.contains(own)).collect(),
-            None => regions.to_vec(),
+        let Some(missing) = missing else {
+            return regions.to_vec();
+        };
+        if self.find_failure(side, version).is_some() {
+            return regions.to_vec();
         }
+        if missing.is_empty() {
+            return missing;
+        }
+        regions.iter().copied().filter(|region| missing.contains(region)).collect()
     }
 
     /// Returns those of `regions` in which a version ran before the edit.
@@ -126,9 +136,11 @@ impl<'c, 'm, 't> ComparedMachine<'c, 'm, 't> {
         side: Side,
         version: &VersionHistory<'t>,
     ) -> Option<BootFailure> {
-        let found = self.comparison.maps[side]
-            .find_boot_failure(self.entries[side], version.indices[side]?);
-        found.or_else(|| (side == Side::New).then(|| self.find_hidden_failure(version))?)
+        let map = self.comparison.maps[side];
+        match map.find_boot_failure(self.entries[side], version.indices[side]?) {
+            None if side == Side::New => self.find_hidden_failure(version),
+            failure => failure,
+        }
     }
 
     /// Only `1.0.0-gen2` may show that `1.0.0` is generation 1. If the edit removes that variant, the
@@ -139,12 +151,10 @@ impl<'c, 'm, 't> ComparedMachine<'c, 'm, 't> {
             return None;
         };
         let pairs = self.find_pairs(version)?;
+        let map = self.comparison.maps.new;
         let is_hidden = matches!(conflict.image.evidence, ImageEvidence::Variant(_))
             && self.comparison.compare(pairs) == PairEffect::Neutral
-            && self
-                .comparison
-                .maps
-                .new
+            && map
                 .find_declared_values(self.entries.new, pairs.new.version, &conflict.image.property)
                 .is_none();
         is_hidden.then_some(failure)
@@ -176,9 +186,12 @@ impl<'c, 'm, 't> ComparedMachine<'c, 'm, 't> {
 
     fn find_lost_pair(&self, version: &VersionHistory<'t>) -> Option<Loss> {
         let pairs = self.find_pairs(version)?;
-        let has_kubelet = |side| version.has_kubelet(self.comparison.maps, side, self.now);
-        if !Side::BOTH.into_iter().all(|side| version.is_current[side] && has_kubelet(side)) {
-            return None;
+        for side in Side::BOTH {
+            if !version.is_current[side]
+                || !version.has_kubelet(self.comparison.maps, side, self.now)
+            {
+                return None;
+            }
         }
         let unserved = self.exclude_served(Side::New, version, &self.regions);
         let mut regions = self.select_formerly_served(version, &unserved);
@@ -199,60 +212,91 @@ impl<'c, 'm, 't> ComparedMachine<'c, 'm, 't> {
         Some(loss)
     }
 
-    fn find_lost_version(&self, image: &ImageHistory<'t>, withdrawal: &Withdrawal) -> Option<Loss> {
-        let Withdrawal { date, time, .. } = *withdrawal;
-        withdrawal.versions.iter().find_map(|position| {
-            let version = &image.versions[*position];
-            let count = image.versions.partition_point(|own| own.release >= version.release);
-            let (later, earlier) = image.versions.split_at(count);
-            let without_later = self.exclude_served_at(later, time, self.regions.clone());
-            let without_later = self.select_formerly_served(version, &without_later);
-            let without_version = self.exclude_served_at(earlier, time, without_later.clone());
-            let without_image =
-                self.images.iter().fold(without_version.clone(), |regions, other| {
-                    self.exclude_served_at(&other.versions, time, regions)
-                });
-            let constraint = version.find_unmet_constraint(self.comparison.maps.new, time);
-            // Ending a release or an image for all machine types is a decision, but an unmet constraint is not.
-            let is_unintended = |versions: &[VersionHistory<'t>]| {
-                constraint.is_some() || self.is_continued(versions, time)
-            };
-            let (kind, regions) = if !without_image.is_empty()
-                && (date.is_none()
-                    || self.images.iter().any(|other| is_unintended(&other.versions)))
-            {
-                (LossKind::LastImage(date), without_image)
-            } else if !without_version.is_empty() && is_unintended(&image.versions) {
-                (LossKind::LastVersion(date), without_version)
-            } else if !without_later.is_empty() && is_unintended(later) {
-                (LossKind::NewestVersion(date), without_later)
-            } else {
-                return None;
-            };
-            let mut loss = self.build_loss(kind, version, &regions)?;
-            let is_last =
-                matches!(loss.kind, LossKind::LastImage(None) | LossKind::LastVersion(None));
-            if is_last && loss.regions.is_empty() && constraint.is_none() {
-                loss.failure = self
-                    .find_default(Side::New, image)
-                    .and_then(|default| self.find_failure(Side::New, default));
+    /// Returns the loss that the earliest withdrawal causes, for its newest version.
+    fn find_first_lost_version(&self, image: &ImageHistory<'t>) -> Option<Loss> {
+        for withdrawal in &image.withdrawals {
+            for &position in &withdrawal.versions {
+                let version = &image.versions[position];
+                if let Some(loss) = self.find_lost_version(image, version, withdrawal) {
+                    return Some(loss);
+                }
             }
-            loss.unmet_constraint = constraint;
-            Some(loss)
-        })
+        }
+        None
+    }
+
+    fn find_lost_version(
+        &self,
+        image: &ImageHistory<'t>,
+        version: &VersionHistory<'t>,
+        withdrawal: &Withdrawal,
+    ) -> Option<Loss> {
+        let constraint = version.find_unmet_constraint(self.comparison.maps.new, withdrawal.time);
+        let (kind, regions) =
+            self.classify_withdrawal(image, version, withdrawal, constraint.is_some())?;
+        let mut loss = self.build_loss(kind, version, &regions)?;
+        let is_last = matches!(loss.kind, LossKind::LastImage(None) | LossKind::LastVersion(None));
+        if is_last
+            && loss.regions.is_empty()
+            && constraint.is_none()
+            && let Some(default) = self.find_default(Side::New, image)
+        {
+            loss.failure = self.find_failure(Side::New, default);
+        }
+        loss.unmet_constraint = constraint;
+        Some(loss)
+    }
+
+    /// Returns the most important loss that the withdrawal of a version causes, with its regions.
+    fn classify_withdrawal(
+        &self,
+        image: &ImageHistory<'t>,
+        version: &VersionHistory<'t>,
+        withdrawal: &Withdrawal,
+        has_unmet_constraint: bool,
+    ) -> Option<(LossKind, Vec<&'t str>)> {
+        let Withdrawal { date, time, .. } = *withdrawal;
+        let count = image.versions.partition_point(|other| other.release >= version.release);
+        let (later, earlier) = image.versions.split_at(count);
+        let without_later = self.exclude_served_at(later, time, self.regions.clone());
+        let without_later = self.select_formerly_served(version, &without_later);
+        let without_version = self.exclude_served_at(earlier, time, without_later.clone());
+        let mut without_image = without_version.clone();
+        for other in self.images {
+            without_image = self.exclude_served_at(&other.versions, time, without_image);
+        }
+        // Ending a release or an image for all machine types is a decision, but an unmet constraint is not.
+        let is_unintended = |versions: &[VersionHistory<'t>]| {
+            has_unmet_constraint || self.is_continued(versions, time)
+        };
+        if !without_image.is_empty()
+            && (date.is_none() || self.images.iter().any(|other| is_unintended(&other.versions)))
+        {
+            Some((LossKind::LastImage(date), without_image))
+        } else if !without_version.is_empty() && is_unintended(&image.versions) {
+            Some((LossKind::LastVersion(date), without_version))
+        } else if !without_later.is_empty() && is_unintended(later) {
+            Some((LossKind::NewestVersion(date), without_later))
+        } else {
+            None
+        }
     }
 
     /// Whether some usable machine type is admitted on one of `versions` at `time`.
     fn is_continued(&self, versions: &[VersionHistory<'t>], time: Time) -> bool {
         let map = self.comparison.maps.new;
-        let active =
-            versions.iter().filter(|own| own.is_active(self.comparison.maps, Side::New, time));
-        active.filter_map(|version| version.indices.new).any(|version| {
-            map.matcher
-                .machines()
-                .iter()
-                .any(|own| own.is_usable() && map.is_admitted(own, version))
-        })
+        let machines = map.matcher.machines();
+        for version in versions {
+            if version.is_active(self.comparison.maps, Side::New, time)
+                && let Some(index) = version.indices.new
+                && machines
+                    .iter()
+                    .any(|machine| machine.is_usable() && map.is_admitted(machine, index))
+            {
+                return true;
+            }
+        }
+        false
     }
 }
 

@@ -15,12 +15,12 @@ use std::collections::HashMap;
 
 use self::images::ImageHistory;
 use self::machine::ComparedMachine;
-use super::HardwareConflict;
-use super::comparison::{MapComparison, MappedPair, PairEffect};
+use super::comparison::{MapComparison, MappedPair, PairEffect, RegionalEffect};
+use super::{FlavorMap, HardwareConflict};
 use crate::base::grouping::group_by_key;
 use crate::base::model::time::Time;
-use crate::base::revisions::{Revisions, Side};
-use crate::gardener::matching::IndexedImageVersion;
+use crate::base::revisions::Revisions;
+use crate::gardener::matching::{IndexedImageVersion, MachineClass};
 
 /// Something that usable machine types lose.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -104,49 +104,26 @@ impl Loss {
     }
 }
 
-impl<'t> MapComparison<'_, '_, 't> {
+impl<'m, 't> MapComparison<'_, 'm, 't> {
     /// Returns each loss with its machine types.
     pub(crate) fn list_losses(self, scope: LossScope<'_>) -> Vec<(Loss, Vec<&'t str>)> {
-        let Revisions { old, new } = self.maps;
         let images = ImageHistory::list(self.maps, scope);
-        // The parent cannot see that an image continues for the machine types of a project.
-        let continues_alone = LazyCell::new(|| new.has_version_only_for_own_types());
-        let own_images: Vec<_> = images
-            .iter()
-            .filter(|image| {
-                (scope.is_own_image)(image.name)
-                    || !image.withdrawals.is_empty() && *continues_alone
-            })
-            .collect();
+        let own_images = self.select_own_images(&images, scope);
         let all_images: Vec<_> = images.iter().collect();
         let includes_inherited = own_images.iter().any(|image| image.is_edited);
-        let machines = new.matcher.machines();
-        let is_own = |index: usize| !machines[index].machine_type.is_inherited();
         let previous = self.pair_machine_types();
-        let was_own = |index: usize| {
-            previous[index]
-                .is_some_and(|own| !old.matcher.machines()[own].machine_type.is_inherited())
-        };
-        let selected = (0..machines.len()).filter(|index| {
-            (includes_inherited || is_own(*index) || was_own(*index))
-                && machines[*index].is_usable()
-                && machines[*index].nth == 1
-        });
-        let classes = new.matcher.classify_machine_types(selected, |index| {
-            let before = previous[index].map(|index| &old.matcher.machines()[index]);
-            let before = before.map(|machine| (machine.class, old.hardware_group(machine)));
-            (new.hardware_group(&machines[index]), before, is_own(index) || was_own(index))
-        });
+        let classes = self.classify_machines(&previous, includes_inherited);
         let mut losses = Vec::new();
         for class in &classes {
             let index = class.indices[0];
-            let relevant = if is_own(index) || was_own(index) { &all_images } else { &own_images };
+            let is_own = self.is_own_machine_type(index, previous[index]);
+            let relevant = if is_own { &all_images } else { &own_images };
             let found = match previous[index] {
                 Some(before) => {
                     ComparedMachine::new(self, Revisions::new(before, index), &images, scope.now)
                         .list_losses(relevant)
                 }
-                None => new.list_unbootable_defaults(class.first, scope.now),
+                None => self.maps.new.list_unbootable_defaults(class.first, scope.now),
             };
             losses.extend(found.into_iter().map(|loss| (loss, class)));
         }
@@ -154,6 +131,53 @@ impl<'t> MapComparison<'_, '_, 't> {
         groups
             .map(|(loss, classes)| (loss, classes.iter().flat_map(|class| class.names()).collect()))
             .collect()
+    }
+
+    /// Returns the images for which a project also answers for the machine types that it inherits.
+    fn select_own_images<'i>(
+        self,
+        images: &'i [ImageHistory<'t>],
+        scope: LossScope<'_>,
+    ) -> Vec<&'i ImageHistory<'t>> {
+        // The parent cannot see that an image continues for the machine types of a project.
+        let continues_alone = LazyCell::new(|| self.maps.new.has_version_only_for_own_types());
+        let mut own_images = Vec::new();
+        for image in images {
+            if (scope.is_own_image)(image.name) || !image.withdrawals.is_empty() && *continues_alone
+            {
+                own_images.push(image);
+            }
+        }
+        own_images
+    }
+
+    /// Whether either revision defines a machine type itself. `previous` is its old index.
+    fn is_own_machine_type(self, index: usize, previous: Option<usize>) -> bool {
+        let Revisions { old, new } = self.maps;
+        !new.matcher.machines()[index].machine_type.is_inherited()
+            || previous
+                .is_some_and(|before| !old.matcher.machines()[before].machine_type.is_inherited())
+    }
+
+    /// Groups the usable machine types that have the same losses. `previous` has their old indices.
+    fn classify_machines(
+        self,
+        previous: &[Option<usize>],
+        includes_inherited: bool,
+    ) -> Vec<MachineClass<'m, 't>> {
+        let Revisions { old, new } = self.maps;
+        let machines = new.matcher.machines();
+        let selected = (0..machines.len()).filter(|&index| {
+            (includes_inherited || self.is_own_machine_type(index, previous[index]))
+                && machines[index].is_usable()
+                && machines[index].nth == 1
+        });
+        new.matcher.classify_machine_types(selected, |index| {
+            let before = previous[index].map(|before| &old.matcher.machines()[before]);
+            let before = before.map(|machine| (machine.class, old.hardware_group(machine)));
+            let is_own = self.is_own_machine_type(index, previous[index]);
+            (new.hardware_group(&machines[index]), before, is_own)
+        })
     }
 
     /// Compares two given versions, such as a release and the version that it was copied from. Returns
@@ -165,10 +189,13 @@ impl<'t> MapComparison<'_, '_, 't> {
         }
         let map = self.maps.new;
         let class = map.matcher.machines()[pairs.new.machine].class;
-        let lost = regional
-            .iter()
-            .filter(|own| own.effect == PairEffect::Loss && map.is_offered(class, own.region));
-        Some(lost.map(|own| own.region).collect::<Vec<_>>()).filter(|regions| !regions.is_empty())
+        let mut lost = Vec::new();
+        for RegionalEffect { region, effect, .. } in regional {
+            if effect == PairEffect::Loss && map.is_offered(class, region) {
+                lost.push(region);
+            }
+        }
+        if lost.is_empty() { None } else { Some(lost) }
     }
 
     /// Returns the old index of each machine type, if it was usable.
@@ -176,11 +203,14 @@ impl<'t> MapComparison<'_, '_, 't> {
         let Revisions { old, new } = self.maps.map(|map| map.matcher.machines());
         let positions = LazyCell::new(|| {
             let names = old.iter().enumerate().rev();
-            HashMap::<_, _>::from_iter(names.map(|(index, own)| (*own.machine_type.name, index)))
+            HashMap::<_, _>::from_iter(
+                names.map(|(index, machine)| (*machine.machine_type.name, index)),
+            )
         });
         let pairs = new.iter().enumerate().map(|(index, machine)| {
             let name = *machine.machine_type.name;
-            let is_in_place = old.get(index).is_some_and(|own| *own.machine_type.name == name);
+            let is_in_place =
+                old.get(index).is_some_and(|before| *before.machine_type.name == name);
             let previous = if is_in_place { index } else { *positions.get(name)? };
             old[previous].is_usable().then_some(previous)
         });
@@ -195,16 +225,22 @@ impl<'t> MapComparison<'_, '_, 't> {
         machine: Revisions<usize>,
         time: Option<Time>,
     ) -> Option<usize> {
-        let find = |side: Side| {
-            let map = self.maps[side];
-            let machine = &map.matcher.machines()[machine[side]];
-            (0..map.matcher.versions().len()).find(|version| {
-                time.is_none_or(|time| {
-                    map.matcher.current(*version, time).is_active()
-                        && map.has_kubelet(*version, time)
-                }) && map.list_regions_without_image(machine, *version).is_some()
-            })
-        };
-        find(Side::New).is_none().then(|| find(Side::Old))?
+        if self.maps.new.find_admitted_version(machine.new, time).is_some() {
+            return None;
+        }
+        self.maps.old.find_admitted_version(machine.old, time)
+    }
+}
+
+impl FlavorMap<'_, '_> {
+    /// Returns the first version from which Gardener creates a machine of this type in some region.
+    fn find_admitted_version(&self, machine: usize, time: Option<Time>) -> Option<usize> {
+        let machine = &self.matcher.machines()[machine];
+        (0..self.matcher.versions().len()).find(|&version| {
+            let is_offered = time.is_none_or(|time| {
+                self.matcher.current(version, time).is_active() && self.has_kubelet(version, time)
+            });
+            is_offered && self.list_regions_without_image(machine, version).is_some()
+        })
     }
 }
