@@ -59,7 +59,7 @@ impl BootIndex {
     pub(crate) fn extend(&self, child: &Matcher<'_, '_>, index: &HardwareIndex<'_>) -> Self {
         let images = index.index_images(child.profile(), child.profile());
         let inherited = Self { limits: self.limits.clone(), groups: self.groups.clone(), images };
-        inherited.add_machine_types(child, index, &|own| !own.machine_type.is_inherited())
+        inherited.add_machine_types(child, index, &|machine| !machine.machine_type.is_inherited())
     }
 
     fn add_machine_types(
@@ -78,14 +78,15 @@ impl BootIndex {
             if index.provider.is_empty() {
                 hardware.name = MachineName::parse(azure::NAME, name);
             }
-            let own = hardware.find_boot_limits(machine, &images.meanings);
-            if own == limits[0] {
+            let machine_limits = hardware.find_boot_limits(machine, &images.meanings);
+            if machine_limits == limits[0] {
                 groups.remove(name);
             } else {
-                let position = positions.entry(own).or_insert_with_key(|own| {
-                    limits.push(own.clone());
-                    limits.len() - 1
-                });
+                let position =
+                    positions.entry(machine_limits).or_insert_with_key(|machine_limits| {
+                        limits.push(machine_limits.clone());
+                        limits.len() - 1
+                    });
                 groups.insert(name.to_owned(), *position);
             }
         }
@@ -109,7 +110,8 @@ impl BootIndex {
     ) -> Vec<ImageFact> {
         let facts = &self.limits(machine).facts;
         self.images.select_facts(image, &|property| {
-            *property == Property::Architecture || facts.iter().any(|own| own.property == *property)
+            *property == Property::Architecture
+                || facts.iter().any(|fact| fact.property == *property)
         })
     }
 
@@ -119,16 +121,20 @@ impl BootIndex {
         machine: &IndexedMachineType<'_, '_>,
         image: &[ImageFact],
     ) -> Option<ImageConflict> {
-        let compare = |own: &MachineFact| {
-            let other = image.iter().find(|fact| fact.property == own.property)?;
-            let is_conflict = other.values.iter().all(|value| own.lacking.contains(value));
-            is_conflict.then(|| ImageConflict { machine: own.clone(), image: other.clone() })
+        let compare = |machine_fact: &MachineFact| {
+            let image_fact = image.iter().find(|fact| fact.property == machine_fact.property)?;
+            let is_conflict =
+                image_fact.values.iter().all(|value| machine_fact.lacking.contains(value));
+            is_conflict
+                .then(|| ImageConflict { machine: machine_fact.clone(), image: image_fact.clone() })
         };
         let facts = &self.limits(machine).facts;
         facts.iter().find_map(compare).or_else(|| {
             // The declared architecture counts only if nothing contradicts it.
-            let is_trusted = facts.iter().all(|fact| fact.property != Property::Architecture);
-            let declared = machine.architecture.filter(|_| is_trusted)?;
+            if facts.iter().any(|fact| fact.property == Property::Architecture) {
+                return None;
+            }
+            let declared = machine.architecture?;
             let is_declared = |fact: &ImageFact| {
                 fact.property == Property::Architecture && fact.values == [declared]
             };
@@ -244,9 +250,9 @@ fn read_declaration(
     meaning: &CapabilityMeaning,
 ) -> Option<MachineFact> {
     let declared = declared_values(&machine.machine_type.capabilities, &meaning.capability);
-    let defined = meaning.values.iter().map(|(own, _)| own.as_str());
+    let defined = meaning.values.iter().map(|(name, _)| name.as_str());
     let (supported, lacking): (Vec<_>, Vec<_>) =
-        defined.partition(|own| declared.iter().any(|value| value.value == *own));
+        defined.partition(|name| declared.iter().any(|value| value.value == *name));
     (!supported.is_empty())
         .then(|| MachineFact::for_capability(meaning, &supported, &lacking, None))
 }

@@ -80,17 +80,20 @@ impl<'c> HardwareIndex<'c> {
     ) -> Vec<IgnoredColumn<'c>> {
         let sizes = Size::ALL.into_iter().filter_map(|size| {
             find_wrong_unit(catalog, size, types).or_else(|| {
-                let compare = |own: &MachineType<'_>| self.compare_size(catalog, size, own);
+                let compare =
+                    |machine_type: &MachineType<'_>| self.compare_size(catalog, size, machine_type);
                 find_disputed_column(catalog, ColumnSubject::Size(size), types, compare)
             })
         });
         let subject = ColumnSubject::Feature(PROCESSOR.name.to_owned());
-        let architecture = find_disputed_column(catalog, subject, types, |own| {
-            self.compare_architecture(catalog, profile, own)
+        let architecture = find_disputed_column(catalog, subject, types, |machine_type| {
+            self.compare_architecture(catalog, profile, machine_type)
         });
         let capabilities = self.mappings.iter().filter_map(|mapping| {
             let subject = ColumnSubject::Feature(mapping.feature.clone());
-            let compare = |own: &MachineType<'_>| self.compare_capability(catalog, mapping, own);
+            let compare = |machine_type: &MachineType<'_>| {
+                self.compare_capability(catalog, mapping, machine_type)
+            };
             find_disputed_column(catalog, subject, types, compare)
         });
         sizes.chain(architecture).chain(capabilities).collect()
@@ -100,12 +103,16 @@ impl<'c> HardwareIndex<'c> {
         &self,
         catalog: &MachineCatalog,
         size: Size,
-        own: &MachineType<'_>,
+        machine_type: &MachineType<'_>,
     ) -> Option<CellVerdict> {
-        let evidence = catalog.types.get(*own.name).and_then(|facts| weigh_size(size, facts, own));
+        let evidence = catalog
+            .types
+            .get(*machine_type.name)
+            .and_then(|facts| weigh_size(size, facts, machine_type));
         let is_plausible = || {
-            let by_name = self.build_hardware(*own.name, None).verify_size(size, own);
-            MachineSizes::read(own).is_some_and(|sizes| sizes.find_implausible().is_none())
+            let by_name =
+                self.build_hardware(*machine_type.name, None).verify_size(size, machine_type);
+            MachineSizes::read(machine_type).is_some_and(|sizes| sizes.find_implausible().is_none())
                 && by_name.is_none_or(|verdict| verdict.is_right)
         };
         match evidence {
@@ -124,43 +131,49 @@ impl<'c> HardwareIndex<'c> {
         &self,
         catalog: &MachineCatalog,
         profile: &CloudProfile<'_>,
-        own: &MachineType<'_>,
+        machine_type: &MachineType<'_>,
     ) -> Option<CellVerdict> {
-        let listed = catalog.types.get(*own.name)?.features.get(PROCESSOR.name)?;
+        let listed = catalog.types.get(*machine_type.name)?.features.get(PROCESSOR.name)?;
         let mut definitions = profile.machine_capabilities.iter();
         let defined = definitions.find(|definition| *definition.name == PROCESSOR.name);
         let defined = defined.map_or(&[][..], |definition| definition.values.as_slice());
-        let claimed = match (declared_values(&own.capabilities, PROCESSOR.name), defined) {
+        let claimed = match (declared_values(&machine_type.capabilities, PROCESSOR.name), defined) {
             ([only], _) | ([], [only]) => only.value,
-            _ => own.architecture.unwrap_or(DEFAULT_ARCHITECTURE),
+            _ => machine_type.architecture.unwrap_or(DEFAULT_ARCHITECTURE),
         };
         let is_disputed = listed.iter().all(|value| value != claimed)
             && ARCHITECTURES.contains(&claimed)
-            && self.build_hardware(*own.name, None).may_have_architecture(claimed);
-        let value = listed.first().filter(|_| is_disputed);
-        Some(value.cloned().map_or(CellVerdict::Credible, CellVerdict::Disputed))
+            && self.build_hardware(*machine_type.name, None).may_have_architecture(claimed);
+        Some(match listed.first() {
+            Some(value) if is_disputed => CellVerdict::Disputed(value.clone()),
+            _ => CellVerdict::Credible,
+        })
     }
 
     fn compare_capability(
         &self,
         catalog: &MachineCatalog,
         mapping: &CapabilityMapping,
-        own: &MachineType<'_>,
+        machine_type: &MachineType<'_>,
     ) -> Option<CellVerdict> {
-        let listed = self.build_hardware(*own.name, Some(self.read_row(catalog, *own.name)?));
+        let listed = self
+            .build_hardware(*machine_type.name, Some(self.read_row(catalog, *machine_type.name)?));
         let cell = listed.listed_values(&mapping.feature)?;
-        let claimed = declared_values(&own.capabilities, &mapping.capability);
+        let claimed = declared_values(&machine_type.capabilities, &mapping.capability);
         let is_contradicted_by = |hardware: &Hardware<'_>| {
             let actual = hardware.capability(&mapping.capability);
-            actual
-                .is_some_and(|actual| claimed.iter().any(|own| actual.lacking.contains(&own.value)))
+            actual.is_some_and(|actual| {
+                claimed.iter().any(|value| actual.lacking.contains(&value.value))
+            })
         };
         // Claiming every value is the default, which a catalog is there to narrow.
-        let is_restricted =
-            mapping.values.iter().any(|(value, _)| claimed.iter().all(|own| value != own.value));
+        let is_restricted = mapping
+            .values
+            .iter()
+            .any(|(value, _)| claimed.iter().all(|claim| value != claim.value));
         let is_disputed = is_restricted
             && is_contradicted_by(&listed)
-            && !is_contradicted_by(&self.build_hardware(*own.name, None));
+            && !is_contradicted_by(&self.build_hardware(*machine_type.name, None));
         Some(if is_disputed {
             CellVerdict::Disputed(format!("[{}]", cell.join(", ")))
         } else {
@@ -174,14 +187,15 @@ fn find_wrong_unit<'c>(
     size: Size,
     types: &[&MachineType<'_>],
 ) -> Option<IgnoredColumn<'c>> {
-    let cells = types.iter().filter_map(|own| {
-        let verdict = match weigh_size(size, catalog.types.get(*own.name)?, own)? {
+    let cells = types.iter().filter_map(|machine_type| {
+        let verdict = match weigh_size(size, catalog.types.get(*machine_type.name)?, machine_type)?
+        {
             SizeEvidence::Implausible(value) | SizeEvidence::SharesImplausible(value) => {
                 CellVerdict::Disputed(size.format(value))
             }
             _ => CellVerdict::Credible,
         };
-        Some((*own.name, verdict))
+        Some((*machine_type.name, verdict))
     });
     let (machine_type, value) = find_disputed_majority(cells, 1)?;
     let subject = ColumnSubject::Size(size);
@@ -199,7 +213,8 @@ fn find_disputed_column<'c>(
     if !catalog.is_spreadsheet {
         return None;
     }
-    let cells = types.iter().filter_map(|own| Some((*own.name, compare(own)?)));
+    let cells =
+        types.iter().filter_map(|machine_type| Some((*machine_type.name, compare(machine_type)?)));
     let (machine_type, value) = find_disputed_majority(cells, MIN_COMPARED_TYPES)?;
     Some(IgnoredColumn { catalog, subject, has_wrong_unit: false, machine_type, value })
 }
@@ -219,5 +234,5 @@ fn find_disputed_majority<'n>(
             example.get_or_insert_with(|| (name.to_owned(), value));
         }
     }
-    example.filter(|_| compared >= min_cells && 2 * disputed > compared)
+    if compared >= min_cells && 2 * disputed > compared { example } else { None }
 }

@@ -36,8 +36,9 @@ impl Hardware<'_> {
             .filter(|claimed| authority == Authority::Catalog && ARCHITECTURES.contains(claimed));
         let architecture = claimed.and_then(|claimed| {
             let listed = self.listed_values(ARCHITECTURE)?;
-            let actual = listed.first().filter(|_| listed.iter().all(|value| value != claimed))?;
-            Some(Contradiction::Architecture { claimed, actual })
+            let actual = listed.first()?;
+            let is_unlisted = listed.iter().all(|value| value != claimed);
+            is_unlisted.then_some(Contradiction::Architecture { claimed, actual })
         });
         let sizes = Size::ALL.into_iter().filter_map(|size| {
             let verdict = self.verify_size(size, machine_type)?;

@@ -44,8 +44,11 @@ pub(super) fn assess_relevance(
 ) -> Relevance {
     let cloud = *profile.provider_type;
     let is_known = provider::find(cloud).is_some();
-    let shared = types.iter().filter_map(|own| Some((*own, catalog.types.get(*own.name)?)));
-    let is_listed = |own: &&MachineType<'_>| catalog.types.contains_key(*own.name);
+    let shared = types
+        .iter()
+        .filter_map(|machine_type| Some((*machine_type, catalog.types.get(*machine_type.name)?)));
+    let is_listed =
+        |machine_type: &&MachineType<'_>| catalog.types.contains_key(*machine_type.name);
     let is_related = match catalog.provider {
         // STACKIT is built on OpenStack.
         Some(listed)
@@ -57,15 +60,18 @@ pub(super) fn assess_relevance(
             return if is_coincidence { Relevance::Coincidence } else { Relevance::Unrelated };
         }
         Some(listed) if !catalog.is_spreadsheet && listed != openstack::NAME => {
-            let own = &profile.machine_types;
-            is_known || 2 * own.iter().filter(is_listed).count() > own.len()
+            let machine_types = &profile.machine_types;
+            is_known || 2 * machine_types.iter().filter(is_listed).count() > machine_types.len()
         }
         // Names such as `m1.large` exist in several clouds, and each OpenStack cloud has its own.
         _ => {
             let count = shared.clone().count();
-            let has_other_sizes = |(own, facts): &(&MachineType<'_>, &MachineFacts)| {
+            let has_other_sizes = |(machine_type, facts): &(&MachineType<'_>, &MachineFacts)| {
                 [Size::Cpu, Size::Memory].into_iter().any(|size| {
-                    matches!(weigh_size(size, facts, own), Some(SizeEvidence::Contradicts(_)))
+                    matches!(
+                        weigh_size(size, facts, machine_type),
+                        Some(SizeEvidence::Contradicts(_))
+                    )
                 })
             };
             if is_known
@@ -89,7 +95,8 @@ pub(super) fn weigh_size(
     let values = size.list(facts);
     let first = *values.first()?;
     let written = size.read_nanos(machine_type)?;
-    let baseline = MachineSizes::read(machine_type).filter(|own| own.find_implausible().is_none());
+    let baseline =
+        MachineSizes::read(machine_type).filter(|sizes| sizes.find_implausible().is_none());
     let credible =
         values.iter().copied().filter(|value| is_credible(size, *value, facts, baseline));
     let credible: Vec<u64> = credible.collect();
@@ -121,7 +128,9 @@ fn is_credible(
     let nanos = size.to_nanos(value);
     let alone = MachineSizes::default().with(size, nanos);
     let is_far = |factor| {
-        baseline.and_then(|own| own.get(size)).is_some_and(|own| differs(own, nanos, factor))
+        baseline
+            .and_then(|baseline| baseline.get(size))
+            .is_some_and(|written| differs(written, nanos, factor))
     };
     if alone.find_implausible().is_some() {
         return false;
@@ -132,13 +141,13 @@ fn is_credible(
     let listed =
         facts.millicpus.iter().filter(|cpus| is_credible(Size::Cpu, **cpus, facts, baseline));
     let listed = listed.map(|cpus| Size::Cpu.to_nanos(*cpus));
-    let mut cpus = listed.chain(baseline.and_then(|own| own.get(Size::Cpu))).peekable();
+    let mut cpus = listed.chain(baseline.and_then(|baseline| baseline.get(Size::Cpu))).peekable();
     cpus.peek().is_none()
         || cpus.map(|cpus| alone.with(Size::Cpu, cpus)).any(|sizes| {
             let is_expected = if size == Size::Gpu {
                 // A column `GPU` can also have the memory of the GPU.
                 !sizes.has_more_gpus_than_cpus()
-                    || baseline.is_some_and(|own| own.get(size) == Some(nanos))
+                    || baseline.is_some_and(|baseline| baseline.get(size) == Some(nanos))
             } else {
                 sizes.has_usual_memory() || !is_far(UNIT_FACTOR)
             };

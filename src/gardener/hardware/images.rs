@@ -65,11 +65,11 @@ pub(crate) struct ImageIndex {
 }
 
 impl ImageIndex {
-    /// `root` defines the capabilities, and `own` has the images. They differ for a child that is not
+    /// `root` defines the capabilities, and `profile` has the images. They differ for a child that is not
     /// merged. `configured` says what capabilities mean if their names do not.
     pub(crate) fn new(
         root: &CloudProfile<'_>,
-        own: &CloudProfile<'_>,
+        profile: &CloudProfile<'_>,
         configured: &[CapabilityMapping],
     ) -> Self {
         let definitions = root.machine_capabilities.iter();
@@ -85,7 +85,7 @@ impl ImageIndex {
         let provider = *root.provider_type;
         let row = BOOT_PROPERTIES.iter().find(|row| row.property == Property::Generation);
         let read_generation = |word: &str| row?.read_keyword(provider, word);
-        let images = own.machine_images.iter();
+        let images = profile.machine_images.iter();
         let versions =
             images.flat_map(|image| image.versions.iter().map(move |version| (image, version)));
         for (image, version) in versions {
@@ -150,7 +150,7 @@ impl ImageIndex {
         }
         if row.property == Property::Generation
             && let Some(known) =
-                image.references.iter().find_map(|own| find_published_generation(own))
+                image.references.iter().find_map(|reference| find_published_generation(reference))
         {
             return Some(build(known, ImageEvidence::Reference));
         }
@@ -171,8 +171,9 @@ impl ImageIndex {
             return None;
         }
         let names = list_words([image.image, image.version]);
-        let shared =
-            image.shared_names.map(|all| all.list(image.image, image.version, &image.references));
+        let shared = image
+            .shared_names
+            .map(|shared| shared.list(image.image, image.version, &image.references));
         let shared = list_words(shared.into_iter().flatten());
         if shared.iter().any(|word| row.read_keyword(&self.provider, word).is_some()) {
             let named = self.find_named_value(row, &[names, shared].concat())?;

@@ -14,7 +14,7 @@ pub(super) fn recognize(
 ) -> Option<CapabilityMapping> {
     if let Some(mapping) = configured.iter().find(|mapping| mapping.capability == name) {
         let mut mapping = mapping.clone();
-        mapping.values.retain(|(own, _)| values.contains(&own.as_str()));
+        mapping.values.retain(|(value, _)| values.contains(&value.as_str()));
         return Some(mapping).filter(|mapping| !mapping.values.is_empty());
     }
     let build = |feature: &str, pairs: Vec<(&str, &str)>| CapabilityMapping {
@@ -22,7 +22,7 @@ pub(super) fn recognize(
         feature: feature.to_owned(),
         values: pairs
             .into_iter()
-            .map(|(own, meaning)| (own.to_owned(), meaning.to_owned()))
+            .map(|(value, meaning)| (value.to_owned(), meaning.to_owned()))
             .collect(),
     };
     let mut columns = catalogs
@@ -42,7 +42,8 @@ pub(super) fn recognize(
 /// Words such as `standard`, `legacy` and `v2` could be about anything.
 fn is_unmistakable(feature: &Feature, name: &str, defined: usize, pairs: &[(&str, &str)]) -> bool {
     let meanings: HashSet<&str> = pairs.iter().map(|(_, meaning)| *meaning).collect();
-    let has_usual_spelling = pairs.iter().any(|(own, meaning)| own.eq_ignore_ascii_case(meaning));
+    let has_usual_spelling =
+        pairs.iter().any(|(value, meaning)| value.eq_ignore_ascii_case(meaning));
     let name = name.to_ascii_lowercase();
     match meanings.len() {
         0 => false,
@@ -124,7 +125,9 @@ fn is_other_model(first: &str, second: &str) -> bool {
             && model.bytes().any(|byte| byte.is_ascii_digit());
         is_model.then_some(product)
     }
-    find_product(first).zip(find_product(second)).is_some_and(|(a, b)| a.eq_ignore_ascii_case(b))
+    find_product(first)
+        .zip(find_product(second))
+        .is_some_and(|(first, second)| first.eq_ignore_ascii_case(second))
 }
 
 /// `nvidia-h100` is other hardware than `nvidia-a100`, not a typo of it.
@@ -132,5 +135,7 @@ fn have_same_initials(first: &str, second: &str) -> bool {
     fn list_initials(text: &str) -> impl Iterator<Item = char> {
         text.split(['-', '_', '.']).filter_map(|word| word.chars().next())
     }
-    list_initials(first).zip(list_initials(second)).all(|(a, b)| a.eq_ignore_ascii_case(&b))
+    list_initials(first)
+        .zip(list_initials(second))
+        .all(|(first, second)| first.eq_ignore_ascii_case(&second))
 }

@@ -20,7 +20,7 @@ use crate::base::hardware_words::{FEATURES, PROCESSOR};
 use crate::base::machine_catalog::{
     CapabilityMapping, MachineCatalog, MachineCatalogs, MachineFacts,
 };
-use crate::base::model::cloudprofile::CloudProfile;
+use crate::base::model::cloudprofile::{CloudProfile, MachineType};
 use crate::gardener::provider::machine_names::MachineName;
 
 pub(crate) use boot::{BootIndex, BootLimits, ImageConflict};
@@ -89,10 +89,12 @@ impl<'c> HardwareIndex<'c> {
             configured: catalogs.map_or(&[], |catalogs| &catalogs.mappings),
             mappings: Vec::new(),
         };
-        let mut types = Vec::new();
+        let mut types: Vec<&MachineType<'_>> = Vec::new();
         if let Some(catalogs) = catalogs {
-            let added = child.machine_types.iter().filter(|_| !std::ptr::addr_eq(profile, child));
-            types.extend(profile.machine_types.iter().chain(added));
+            types.extend(profile.machine_types.iter());
+            if !std::ptr::addr_eq(profile, child) {
+                types.extend(child.machine_types.iter());
+            }
             for catalog in &catalogs.files {
                 match assess_relevance(catalog, profile, &types) {
                     Relevance::Describes => index.catalogs.push(catalog),
@@ -155,7 +157,7 @@ impl<'c> HardwareIndex<'c> {
 
     fn is_unknown_column(&self, catalog: &MachineCatalog, feature: &str) -> bool {
         let mut columns = self.unknown_columns.iter();
-        columns.any(|(own, name)| std::ptr::eq(*own, catalog) && *name == feature)
+        columns.any(|(owner, name)| std::ptr::eq(*owner, catalog) && *name == feature)
     }
 
     fn list_ignored_subjects(
@@ -163,7 +165,9 @@ impl<'c> HardwareIndex<'c> {
         catalog: &MachineCatalog,
     ) -> impl Iterator<Item = &ColumnSubject> {
         let columns = self.ignored_columns.iter();
-        columns.filter(move |own| std::ptr::eq(own.catalog, catalog)).map(|own| &own.subject)
+        columns
+            .filter(move |column| std::ptr::eq(column.catalog, catalog))
+            .map(|column| &column.subject)
     }
 
     pub(crate) fn find_mapping(&self, capability: &str) -> Option<&CapabilityMapping> {
@@ -218,9 +222,9 @@ impl<'c> HardwareIndex<'c> {
     pub(crate) fn index_images(
         &self,
         root: &CloudProfile<'_>,
-        own: &CloudProfile<'_>,
+        profile: &CloudProfile<'_>,
     ) -> ImageIndex {
-        ImageIndex::new(root, own, self.configured)
+        ImageIndex::new(root, profile, self.configured)
     }
 
     /// Whether there is a catalog, but it lacks the machine type.
@@ -271,16 +275,18 @@ impl<'h> Hardware<'h> {
             None => {
                 let row = BOOT_PROPERTIES.iter().find(|row| row.feature.name == mapping.feature)?;
                 // Another capability with the values of `architecture` is a misspelling of it.
-                let named = self.read_name(&row.property);
-                (Authority::Name, vec![named.filter(|_| row.property != Property::Architecture)?])
+                if row.property == Property::Architecture {
+                    return None;
+                }
+                (Authority::Name, vec![self.read_name(&row.property)?])
             }
         };
         let mut values = SupportedValues { authority, supported: Vec::new(), lacking: Vec::new() };
-        for (own, meaning) in &mapping.values {
+        for (name, meaning) in &mapping.values {
             if actual.iter().any(|value| mapping::is_same_value(value, meaning)) {
-                values.supported.push(own);
+                values.supported.push(name);
             } else {
-                values.lacking.push(own);
+                values.lacking.push(name);
             }
         }
         Some(values)

@@ -75,7 +75,9 @@ impl BootProperty {
     pub(crate) fn read_keyword(&self, provider: &str, word: &str) -> Option<&'static str> {
         self.feature.read_keyword(word).or_else(|| {
             let mut synonyms = self.list_synonyms(provider).iter();
-            synonyms.find(|(own, _)| own.eq_ignore_ascii_case(word)).map(|(_, value)| *value)
+            synonyms
+                .find(|(synonym, _)| synonym.eq_ignore_ascii_case(word))
+                .map(|(_, value)| *value)
         })
     }
 
@@ -116,8 +118,8 @@ impl CapabilityMeaning {
         let mapping = recognize(name, values, configured, &[]);
         let find_row = |mapping: CapabilityMapping| {
             let row = BOOT_PROPERTIES.iter().find(|row| row.feature.name == mapping.feature)?;
-            let normalize = |(own, meaning): (String, String)| {
-                Some((own, row.feature.normalize(&meaning)?.to_owned()))
+            let normalize = |(value, meaning): (String, String)| {
+                Some((value, row.feature.normalize(&meaning)?.to_owned()))
             };
             Some((row.property.clone(), mapping.values.into_iter().filter_map(normalize).collect()))
         };
@@ -137,13 +139,13 @@ impl CapabilityMeaning {
     }
 
     /// Translates a value of the capability.
-    pub(crate) fn translate(&self, own: &str) -> Option<String> {
-        self.values.iter().find(|(value, _)| value == own).map(|(_, meaning)| meaning.clone())
+    pub(crate) fn translate(&self, value: &str) -> Option<String> {
+        self.values.iter().find(|(defined, _)| defined == value).map(|(_, meaning)| meaning.clone())
     }
 
     /// Returns the values of the capability that stand for `meanings`, in definition order.
     pub(crate) fn list_values(&self, meanings: &[String]) -> Vec<String> {
         let matching = self.values.iter().filter(|(_, meaning)| meanings.contains(meaning));
-        matching.map(|(own, _)| own.clone()).collect()
+        matching.map(|(value, _)| value.clone()).collect()
     }
 }
