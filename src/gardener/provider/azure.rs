@@ -451,8 +451,10 @@ fn reduce_identity(identity: Cursor<'_>) -> Json {
 
 fn find_domain_count(query: SettingQuery<'_>, list: &str, noun: &'static str) -> Vec<UsedEntry> {
     let zoned = *query.provider_section("infrastructureConfig").field("zoned").boolean();
-    let count = query.find_region(list, "region").filter(|_| zoned != Some(true));
-    Vec::from_iter(count.map(|_| UsedEntry::required(noun, query.region())))
+    if zoned == Some(true) || query.find_region(list, "region").is_none() {
+        return Vec::new();
+    }
+    vec![UsedEntry::required(noun, query.region())]
 }
 
 fn find_accelerated_networking(query: SettingQuery<'_>) -> Vec<UsedEntry> {

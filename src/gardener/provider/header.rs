@@ -139,11 +139,8 @@ impl<'t> ConfigHeader<'t> {
 /// Returns the span of a non-string value.
 fn read_string<'t>(config: Cursor<'t>, name: &str) -> Result<Spanned<Option<&'t str>>, Span> {
     let tree = config.tree();
-    let entries = config
-        .node()
-        .filter(|_| config.value() == NodeValue::Mapping)
-        .into_iter()
-        .flat_map(|node| tree.entries(node));
+    let mapping = if config.value() == NodeValue::Mapping { config.node() } else { None };
+    let entries = mapping.into_iter().flat_map(|node| tree.entries(node));
     let mut keys: Vec<&str> = entries
         .map(|entry| tree.key(entry.key))
         .filter(|key| value_formats::equals_ignoring_case(key, name))

@@ -67,7 +67,8 @@ impl<'t> MachineName<'t> {
         let scheme = super::find_spec(provider)?.naming?;
         let end = match scheme {
             Scheme::Alicloud | Scheme::Aws => name.rfind('.')?,
-            Scheme::Azure => name.find(is_digit).filter(|_| name.starts_with("Standard_"))?,
+            Scheme::Azure if name.starts_with("Standard_") => name.find(is_digit)?,
+            Scheme::Azure => return None,
             Scheme::Gcp => name.find('-')?,
         };
         let (series, rest) = name.split_at(end);
@@ -130,7 +131,11 @@ impl<'t> MachineName<'t> {
 
     /// The 4 of `Standard_E16-4s_v5`, which has the memory of a size with 16 CPUs.
     pub(crate) fn constrained_cpus(self) -> Option<u64> {
-        self.size.split_once('-').filter(|_| self.scheme == Some(Scheme::Azure))?.1.parse().ok()
+        if self.scheme != Some(Scheme::Azure) {
+            return None;
+        }
+        let (_, cpus) = self.size.split_once('-')?;
+        cpus.parse().ok()
     }
 
     /// A share of a GPU counts as one, because that is what a node offers.

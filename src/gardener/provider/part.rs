@@ -66,7 +66,10 @@ impl<'t> ProviderConfigSection<'t> {
     #[must_use]
     pub fn at(object: Cursor<'t>, provider: &'static Provider) -> Option<Self> {
         let cursor = object.field("spec").field("providerConfig");
-        let node = cursor.node().filter(|_| cursor.is_set())?;
+        if !cursor.is_set() {
+            return None;
+        }
+        let node = cursor.node()?;
         let header = ConfigHeader::read(cursor);
         let schema_type = header.named_type(provider);
         let spec_path = Path::new("spec");

@@ -115,7 +115,10 @@ pub(super) fn find_item<'t>(list: Cursor<'t>, key: &str, name: &str) -> Option<C
 
 /// Returns `null` for a value that is not set.
 pub(crate) fn to_json(value: Cursor<'_>) -> Value {
-    value.node().filter(|_| value.is_set()).map_or(Value::Null, |node| value.tree().to_json(node))
+    match value.node() {
+        Some(node) if value.is_set() => value.tree().to_json(node),
+        _ => Value::Null,
+    }
 }
 
 /// Every Shoot gets every class.

@@ -196,10 +196,10 @@ fn validate_region<'t>(
     for field in REQUIRED_REGION_FIELDS {
         errors.require_string(path, region, field);
     }
-    let [own, global] =
+    let [regional, global] =
         [region, config].map(|parent| parent.field("dnsServers").list(|server| server));
     if global.is_empty() {
-        errors.require_list(&path.field("dnsServers"), &own, "dnsServers");
+        errors.require_list(&path.field("dnsServers"), &regional, "dnsServers");
     }
     // The extension runs this check per region, so it is skipped if there are no regions.
     let options = config.field("dhcpOptions").list(|option| option);

@@ -25,8 +25,9 @@ pub(crate) fn find_syntax_error(syntax: ReferenceSyntax, value: &str) -> Option<
         | ReferenceSyntax::Url
         | ReferenceSyntax::Name
         | ReferenceSyntax::Opaque => None,
-    };
-    error.filter(|_| template(value).is_none() && !value.contains(['$', '<', '{']))
+    }?;
+    let has_placeholder = template(value).is_some() || value.contains(['$', '<', '{']);
+    if has_placeholder { None } else { Some(error) }
 }
 
 fn find_ami_error(value: &str) -> Option<&'static str> {

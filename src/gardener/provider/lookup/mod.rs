@@ -158,7 +158,7 @@ impl<'a, 't> Catalog<'a, 't> {
     }
 
     fn direct_lookup(&self) -> Option<FindInEntry> {
-        self.provider.lookup.direct.filter(|_| self.legacy)
+        if self.legacy { self.provider.lookup.direct } else { None }
     }
 
     /// Returns the flavors of an image version that are available in a region.

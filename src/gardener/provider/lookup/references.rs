@@ -63,7 +63,9 @@ pub(crate) fn list_references<'t>(
             let regional =
                 regions.iter().map(|region| (fields.in_region, region.reference, Some(region)));
             for (field, artifact, region) in global.chain(regional) {
-                if let Some(field) = field.filter(|_| !artifact.is_empty()) {
+                if let Some(field) = field
+                    && !artifact.is_empty()
+                {
                     uses.push(ReferenceUse {
                         field,
                         artifact,

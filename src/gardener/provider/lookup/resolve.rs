@@ -91,11 +91,13 @@ impl<'a, 't> Catalog<'a, 't> {
         version: &str,
         candidates: &[FlavorCandidate<'_, 't>],
     ) -> Vec<CapabilityRow<'t>> {
-        let find_version = || {
-            let entry = self.core.machine_images.iter().find(|entry| *entry.name == image)?;
-            entry.versions.iter().find(|entry| *entry.version() == version)
+        let entry = if worker::is_enabled(&self.vocabulary)
+            && let Some(image) = self.core.machine_images.iter().find(|entry| *entry.name == image)
+        {
+            image.versions.iter().find(|entry| *entry.version() == version)
+        } else {
+            None
         };
-        let entry = worker::is_enabled(&self.vocabulary).then(find_version).flatten();
         let encode = |flavor: &FlavorCandidate<'_, 't>| match entry {
             Some(entry) => self.layout.row(&worker::complete_flavor(
                 &self.vocabulary,

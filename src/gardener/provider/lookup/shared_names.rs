@@ -22,7 +22,7 @@ impl SharedNames {
         let mut users: HashMap<String, Vec<ImageUser>> = HashMap::new();
         for (_, image, entry) in config.entries() {
             let mut add = |references: &[ImageReference<'_>], values: Vec<String>| {
-                for reference in references.iter().filter(|own| !own.value.is_empty()) {
+                for reference in references.iter().filter(|reference| !reference.value.is_empty()) {
                     users.entry((*reference.value).to_owned()).or_default().push(ImageUser {
                         image: (*image.name).to_owned(),
                         version: (*entry.version).to_owned(),
@@ -32,8 +32,12 @@ impl SharedNames {
             };
             add(&entry.references, Vec::new());
             for flavor in entry.flavors.iter() {
-                let single = flavor.capabilities.iter().filter(|own| own.values.len() == 1);
-                add(&flavor.references, single.map(|own| own.values[0].value.to_owned()).collect());
+                let single =
+                    flavor.capabilities.iter().filter(|capability| capability.values.len() == 1);
+                add(
+                    &flavor.references,
+                    single.map(|capability| capability.values[0].value.to_owned()).collect(),
+                );
             }
         }
         users.retain(|_, users| users.len() > 1);

@@ -282,13 +282,15 @@ fn find_partition(query: SettingQuery<'_>) -> Vec<UsedEntry> {
         return Vec::new();
     };
     let version = *infrastructure.field("firewall").field("controllerVersion").string();
-    let versions = list_items(partition.control_plane.field("firewallControllerVersions"));
-    let automatic = versions
-        .into_iter()
-        .filter(|entry| *entry.field("classification").string() == "supported")
-        .filter_map(|entry| Version::parse(*entry.field("version").string()))
-        .max()
-        .filter(|_| matches!(version, "" | "auto"));
+    let automatic = if matches!(version, "" | "auto") {
+        list_items(partition.control_plane.field("firewallControllerVersions"))
+            .into_iter()
+            .filter(|entry| *entry.field("classification").string() == "supported")
+            .filter_map(|entry| Version::parse(*entry.field("version").string()))
+            .max()
+    } else {
+        None
+    };
     let settings = json!([
         *partition.control_plane.field("endpoint").string(),
         to_json(partition.settings.field("networkIsolation")),

@@ -182,9 +182,9 @@ pub(crate) fn check_pools<'t>(
                 .profile
                 .machine_images
                 .iter()
-                .filter(|known| *known.name == *image.name)
-                .flat_map(|known| known.versions.iter());
-            if !versions.any(|known| *known.version() == version) {
+                .filter(|offered| *offered.name == *image.name)
+                .flat_map(|offered| offered.versions.iter());
+            if !versions.any(|entry| *entry.version() == version) {
                 errors.add(
                     Some(ErrorType::Required),
                     Some(index),

@@ -126,8 +126,11 @@ fn validate_class<'t>(
     let by_id = present("floatingSubnetID");
     let by_name = present("floatingSubnetName");
     let by_tags = present("floatingSubnetTags");
-    let subnet =
-        present("subnetID").filter(|_| errors.release.has(Behavior::StricterProviderNetworks));
+    let subnet = if errors.release.has(Behavior::StricterProviderNetworks) {
+        present("subnetID")
+    } else {
+        None
+    };
     for (field, id) in present("floatingNetworkID").into_iter().chain(by_id).chain(subnet) {
         if !is_uuid(*id) {
             errors.add_malformed(&path.field(field), id, ValueFormat::Uuid);

@@ -25,7 +25,7 @@ impl<'t> FloatingPool<'t> {
             domain: *entry.field("domain").optional_string(),
             is_constraining: *entry.field("nonConstraining").boolean() != Some(true),
         });
-        pools.value.retain(|pool| pool.region.is_none_or(|own| own == region));
+        pools.value.retain(|pool| pool.region.is_none_or(|name| name == region));
         pools
     }
 

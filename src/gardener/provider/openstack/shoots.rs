@@ -160,8 +160,10 @@ fn check_load_balancer_classes<'t>(
         return;
     };
     let classes = classes.list(|class| class);
-    let infrastructure = request.shoot.provider.infrastructure_config.as_ref();
-    let Some(infrastructure) = infrastructure.filter(|_| !classes.is_empty()) else {
+    if classes.is_empty() {
+        return;
+    }
+    let Some(infrastructure) = request.shoot.provider.infrastructure_config.as_ref() else {
         return;
     };
     let name = infrastructure.whole.field("floatingPoolName").string();
@@ -175,9 +177,12 @@ fn check_load_balancer_classes<'t>(
         .into_iter()
         .map(|pool| (pool, find_unlisted_classes(&classes, pool)))
         .min_by_key(|(_, unlisted)| unlisted.len());
-    let Some((pool, unlisted)) = closest.filter(|_| template(*name).is_none()) else {
+    let Some((pool, unlisted)) = closest else {
         return;
     };
+    if template(*name).is_some() {
+        return;
+    }
     let path = shoots::PROVIDER.field("controlPlaneConfig");
     let path = path.field("loadBalancerClasses");
     for index in unlisted {
@@ -227,7 +232,10 @@ fn check_server_group<'t>(
     else {
         return;
     };
-    let Some(node) = config.node().filter(|_| config.field("serverGroup").is_set()) else {
+    if !config.field("serverGroup").is_set() {
+        return;
+    }
+    let Some(node) = config.node() else {
         return;
     };
     if !shape::check_at(config.tree(), node, &schema::openstack::WORKER_CONFIG, path).is_empty() {
