@@ -231,13 +231,13 @@ impl<'a> ProfileCatalog<'a> {
             });
             let in_place = !candidate.refuses_update_strategy(Some(requirements));
             let has_runtimes = worker.cri.as_ref().is_none_or(|cri| {
-                let offered = candidate.version.cri.iter().find(|own| *own.name == *cri.name);
+                let offered = candidate.version.cri.iter().find(|entry| *entry.name == *cri.name);
                 offered.is_some_and(|offered| {
                     cri.container_runtimes.iter().all(|runtime| {
                         offered
                             .container_runtimes
                             .iter()
-                            .any(|own| own.value == *runtime.runtime_type)
+                            .any(|name| name.value == *runtime.runtime_type)
                     })
                 })
             });

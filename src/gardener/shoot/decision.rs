@@ -119,7 +119,7 @@ pub(crate) fn decide_admission<'a>(request: AdmissionRequest<'_, '_, 'a>) -> Adm
         }),
         is_create: request.is_create && replaced.is_none(),
         is_stored: matches!(request.previous, PreviousShoot::Identical),
-        provider: extension.provider.filter(|_| !has_wrong_type),
+        provider: if has_wrong_type { None } else { extension.provider },
         image_rejected: extension_errors.iter().any(|error| error.error.is_some()),
         deployment: request.deployment,
         now: request.now,

@@ -33,13 +33,12 @@ pub(super) fn apply_profile_defaults<'a>(
     let later = default_kubernetes_versions(shoot, catalog, errors);
     for worker in &mut shoot.workers.value {
         if worker.architecture.is_none() {
-            let machine = catalog.find_machine(*worker.machine_type);
-            worker.architecture.value = Some(
-                machine
-                    .and_then(|machine| machine.architecture)
-                    .filter(|_| catalog.release.has(Behavior::InferredArchitecture))
-                    .unwrap_or(DEFAULT_ARCHITECTURE),
-            );
+            let inferred = if catalog.release.has(Behavior::InferredArchitecture) {
+                catalog.find_machine(*worker.machine_type).and_then(|machine| machine.architecture)
+            } else {
+                None
+            };
+            worker.architecture.value = Some(inferred.unwrap_or(DEFAULT_ARCHITECTURE));
         }
     }
     let provider_type = *shoot.provider.provider_type;

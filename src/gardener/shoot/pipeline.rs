@@ -101,11 +101,11 @@ pub(super) fn admit_with_policy<'a>(
         reject_worker_removal(&shoot, &mut mutation);
     }
     // The mutator applies no defaults after the errors above.
-    let catalog = request.profile.catalog().filter(|_| mutation.list.is_empty());
+    let catalog = if mutation.list.is_empty() { request.profile.catalog() } else { None };
     let afterwards = catalog.map_or_else(Vec::new, |catalog| {
         mutate::apply_profile_defaults(&mut shoot, old, catalog, images, &mut mutation)
     });
-    let skipped = Some(PoolSkipReason::Mutator).filter(|_| !mutation.list.is_empty());
+    let skipped = if mutation.list.is_empty() { None } else { Some(PoolSkipReason::Mutator) };
     let mut admitted = AdmittedShoot {
         shoot,
         old: None,

@@ -57,7 +57,7 @@ impl<'s, 'a> StandalonePool<'s, 'a> {
         let runtimes = |cri: &WorkerCri<'a>| {
             cri.container_runtimes.iter().map(|runtime| *runtime.runtime_type).collect()
         };
-        let reserved = self.kubelet.settings.filter(|_| worker.kubernetes.is_some());
+        let reserved = if worker.kubernetes.is_some() { self.kubelet.settings } else { None };
         PoolAdmissionKey {
             region: *shoot.region,
             kubernetes: (

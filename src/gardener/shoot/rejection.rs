@@ -123,7 +123,10 @@ pub(crate) fn find_disallowed_values<'a>(
     shoot: &Shoot<'a>,
     profile: WebhookProfile<'_, 'a>,
 ) -> Vec<Rejection<'a>> {
-    let Some(check) = profile.provider.shoots.filter(|_| !shoot.workers.is_empty()) else {
+    if shoot.workers.is_empty() {
+        return Vec::new();
+    }
+    let Some(check) = profile.provider.shoots else {
         return Vec::new();
     };
     let request = ShootWebhookRequest {

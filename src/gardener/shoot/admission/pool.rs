@@ -29,9 +29,9 @@ impl<'o> PoolKubelet<'o> {
         let mut kubelet = Self { settings: shoot.kubelet.as_deref(), is_cluster_wide: true };
         shoot.workers.iter().map(move |worker| {
             if let Some(kubernetes) = &worker.kubernetes
-                && let Some(own) = &kubernetes.kubelet
+                && let Some(settings) = &kubernetes.kubelet
             {
-                kubelet = Self { settings: Some(own), is_cluster_wide: false };
+                kubelet = Self { settings: Some(settings), is_cluster_wide: false };
             }
             (worker, kubelet)
         })
@@ -58,16 +58,16 @@ impl<'o, 'a> PoolAdmission<'o, 'a> {
     }
 
     fn validate_kubernetes_version(self, path: &Path<'_>, errors: &mut ShootErrors<'a>) {
-        let Some(own) = self.worker.kubernetes_version() else {
+        let Some(version) = self.worker.kubernetes_version() else {
             return;
         };
         let control_plane = self.context.old.map(|old| *old.shoot.kubernetes_version);
         let old =
             self.old.and_then(Worker::kubernetes_version).map(|version| *version).or(control_plane);
-        if old != Some(*own) {
+        if old != Some(*version) {
             let path = path.field("kubernetes");
             validate_kubernetes_version(
-                own,
+                version,
                 self.old.is_some(),
                 self.context.catalog,
                 &path.field("version"),
@@ -155,8 +155,10 @@ impl<'o, 'a> PoolAdmission<'o, 'a> {
             ("memory", "1Gi", kubelet.map(|kubelet| &kubelet.reserved_memory), &machine.memory),
         ];
         for (what, default, reserved, capacity) in resources {
-            let default = || Quantity::parse(default).ok().filter(|_| self.kubelet.is_cluster_wide);
-            let value = reserved.and_then(|amount| amount.value.clone()).or_else(default);
+            let value = match reserved.and_then(|amount| amount.value.clone()) {
+                None if self.kubelet.is_cluster_wide => Quantity::parse(default).ok(),
+                value => value,
+            };
             let enough = match (&value, &capacity.value) {
                 (Some(reserved), Some(capacity)) => reserved < capacity,
                 (Some(reserved), None) => reserved.sign() < 0,

@@ -53,7 +53,9 @@ pub(super) fn validate<'a>(
     }
     validate_provider(shoot, errors);
     validate_workers(shoot, context, errors);
-    if let Some(old) = context.old.filter(|_| context.is_update) {
+    if context.is_update
+        && let Some(old) = context.old
+    {
         update::validate(shoot, old, context, errors);
     }
 }

@@ -114,30 +114,30 @@ fn validate_version_skew<'a>(
     path: &Path<'_>,
     errors: &mut ShootErrors<'a>,
 ) {
-    let Some(own) = worker.kubernetes_version() else {
+    let Some(version) = worker.kubernetes_version() else {
         return;
     };
     let path = path.field("kubernetes");
     let path = path.field("version");
     let control_plane = shoot.kubernetes_version;
-    let Some(number) = Version::parse(*own) else {
-        return errors.add(Invalid, &path, own, ShootErrorReason::UnreadableVersion);
+    let Some(number) = Version::parse(*version) else {
+        return errors.add(Invalid, &path, version, ShootErrorReason::UnreadableVersion);
     };
     let skew = |above| ShootErrorReason::Skew {
         control_plane: *control_plane,
         at: control_plane.span,
         above,
     };
-    match cmp_normalised(*own, Operator::Greater, *control_plane) {
-        Some(true) => errors.add(Forbidden, &path, own, skew(true)),
+    match cmp_normalised(*version, Operator::Greater, *control_plane) {
+        Some(true) => errors.add(Forbidden, &path, version, skew(true)),
         Some(false) => {}
-        None => errors.add(Invalid, &path, own, ShootErrorReason::UnreadableVersion),
+        None => errors.add(Invalid, &path, version, ShootErrorReason::UnreadableVersion),
     }
     let too_new = format!("{}.{}.0", number.major, number.minor.saturating_add(4));
     match cmp_normalised(*control_plane, Operator::GreaterEqual, &too_new) {
-        Some(true) => errors.add(Forbidden, &path, own, skew(false)),
+        Some(true) => errors.add(Forbidden, &path, version, skew(false)),
         Some(false) => {}
-        None => errors.add(Invalid, &path, own, ShootErrorReason::UnreadableVersion),
+        None => errors.add(Invalid, &path, version, ShootErrorReason::UnreadableVersion),
     }
 }
 

@@ -35,8 +35,8 @@ pub(super) fn validate<'a>(shoot: &Shoot<'a>, errors: &mut ShootErrors<'a>) {
         i64::try_from(worker.zones.len()).is_ok_and(|zones| worker.maximum.unwrap_or(0) >= zones)
     };
     for pools in groups.values() {
-        if let Some(last) =
-            pools.last().filter(|_| !pools.iter().any(|pool| enough(&shoot.workers[*pool])))
+        if let Some(last) = pools.last()
+            && !pools.iter().any(|pool| enough(&shoot.workers[*pool]))
         {
             let worker = &shoot.workers[*last];
             let reason = ShootErrorReason::TooFewNodes {

@@ -190,19 +190,20 @@ fn validate_pool_version_change<'a>(
     path: &Path<'_>,
     errors: &mut ShootErrors<'a>,
 ) {
-    let own = worker.kubernetes_version();
+    let pool_version = worker.kubernetes_version();
     // A new pool is compared with itself.
     let old = stored
         .unwrap_or(worker)
         .kubernetes_version()
         .map_or(*old_shoot.kubernetes_version, |version| *version);
-    let span = own.map_or(worker.at, |own| own.span);
-    let new = Spanned::new(own.map_or(*shoot.kubernetes_version, |own| *own), span);
+    let span = pool_version.map_or(worker.at, |version| version.span);
+    let new =
+        Spanned::new(pool_version.map_or(*shoot.kubernetes_version, |version| *version), span);
     let step = KubernetesVersionChange {
         new,
         old,
         may_skip_minor: !worker.is_in_place(),
-        is_inherited: own.is_none(),
+        is_inherited: pool_version.is_none(),
     };
     if context.is_defaulted || is_step_known(old, *new) {
         step.validate(&path.field("kubernetes").field("version"), errors);
@@ -223,7 +224,10 @@ fn has_complete_image_versions(workers: [&Worker<'_>; 2]) -> bool {
 /// Whether two Kubernetes versions compare the same way, however a profile completes them.
 fn is_step_known(old: &str, new: &str) -> bool {
     let minor = |text: &str| {
-        let version = Version::parse(text).filter(|_| text.contains('.'))?;
+        if !text.contains('.') {
+            return None;
+        }
+        let version = Version::parse(text)?;
         Some((version.major, version.minor))
     };
     is_complete(old) && is_complete(new)

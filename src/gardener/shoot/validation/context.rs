@@ -179,7 +179,8 @@ impl<'a> ShootSections<'a> {
     /// The IP family of a single-stack Shoot.
     pub(crate) fn single_ip_family(&self) -> Option<&'a str> {
         let mut families = self.networking.get("ipFamilies").texts();
-        Some(families.next().unwrap_or("IPv4")).filter(|_| families.next().is_none())
+        let first = families.next().unwrap_or("IPv4");
+        families.next().is_none().then_some(first)
     }
 
     pub(crate) fn is_dual_stack(&self) -> bool {

@@ -233,7 +233,9 @@ pub(super) fn check_pool_readiness(context: &ValidationContext<'_, '_>) {
         }
     }
     // An upgrade cannot skip a minor version.
-    if let Some(current) = shoot.version.minor.filter(|_| is_explicit && context.profile.is_some())
+    if is_explicit
+        && context.profile.is_some()
+        && let Some(current) = shoot.version.minor
         && let Some(missing) = (current + 1..=target)
             .find(|minor| list_patch_versions(context, *minor).next().is_none())
     {

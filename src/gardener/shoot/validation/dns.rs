@@ -49,9 +49,11 @@ fn default_providers<'a>(
             provider.is_primary = true;
         }
     }
-    for provider in providers.iter_mut().filter(|_| !shoot.version.at_least(35)) {
-        let secret = provider.field.get("secretName").optional_text();
-        provider.credentials = provider.credentials.or(secret.map(|name| (SECRET, name)));
+    if !shoot.version.at_least(35) {
+        for provider in &mut providers {
+            let secret = provider.field.get("secretName").optional_text();
+            provider.credentials = provider.credentials.or(secret.map(|name| (SECRET, name)));
+        }
     }
     providers
 }
@@ -163,9 +165,12 @@ pub(super) fn validate_dns_update(context: &ValidationContext<'_, '_>) {
     {
         validate_domain_change(context, domain);
     }
-    let Some(previous) = old_primary(context).filter(|_| context.is_scheduled()) else {
+    let Some(previous) = old_primary(context) else {
         return;
     };
+    if !context.is_scheduled() {
+        return;
+    }
     let primary = new_providers(context).into_iter().find(|provider| provider.is_primary);
     if primary.is_none_or(|new| {
         previous.provider_type.is_some() && new.provider_type != previous.provider_type

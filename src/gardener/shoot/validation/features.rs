@@ -127,7 +127,9 @@ pub(super) fn validate_admission_plugins(plugins: ShootField<'_>, version: Versi
             );
         }
         for (setting, flag) in [("config", CONFIGURABLE), ("kubeconfigSecretName", KUBECONFIG)] {
-            if let Some(setting) = plugin.find(setting).filter(|_| feature.flags & flag == 0) {
+            if let Some(setting) = plugin.find(setting)
+                && feature.flags & flag == 0
+            {
                 setting.forbidden(Disallowed, format!("is not supported by {}", feature.name));
             }
         }

@@ -146,7 +146,9 @@ impl<'a> ViolationCollector<'a> {
         let start = self.count();
         let result = self.isolate(check);
         for violation in &mut self.violations.borrow_mut()[start..] {
-            violation.error_type = violation.error_type.filter(|_| violation.phase != phase);
+            if violation.phase == phase {
+                violation.error_type = None;
+            }
         }
         self.phase.set(current);
         self.phase_failed.set(has_failed);

@@ -64,14 +64,14 @@ pub(super) fn validate_cluster_kubelet(context: &ValidationContext<'_, '_>) {
 pub(super) fn validate_pool_kubelets(context: &ValidationContext<'_, '_>) {
     for (pool, defaulted) in context.new.pools().filter(|(_, pool)| pool.kubernetes.is_some()) {
         let version = context.new.pool_version(pool, defaulted);
-        let own = pool.get("kubernetes.kubelet");
-        if own.is_set() {
-            validate_kubelet(own, version, false);
+        let kubelet = pool.get("kubernetes.kubelet");
+        if kubelet.is_set() {
+            validate_kubelet(kubelet, version, false);
         } else {
             // The server checks the inherited settings again, against the pool's version.
             let inherited = context.new.kubernetes.get("kubelet");
             let version = VersionGuard { target: None, ..version };
-            context.collector.report_under(inherited, own, || {
+            context.collector.report_under(inherited, kubelet, || {
                 validate_kubelet(inherited, version, true);
             });
         }

@@ -100,13 +100,17 @@ fn validate_finalizers(context: &ValidationContext<'_, '_>) {
     if has("orphan") && has("foregroundDeletion") {
         finalizers.invalid(Conflict, "must not contain both `orphan` and `foregroundDeletion`");
     }
-    for finalizer in finalizers.items().filter(|_| context.request.is_create) {
-        if matches!(finalizer.text(), "gardener" | "gardener.cloud/reference-protection") {
+    for finalizer in finalizers.items() {
+        if context.request.is_create
+            && matches!(finalizer.text(), "gardener" | "gardener.cloud/reference-protection")
+        {
             finalizer
                 .forbidden(Disallowed, "is added by Gardener and must not be set on a new Shoot");
         }
     }
-    if let Some(old) = context.old.as_ref().filter(|_| context.is_deleting()) {
+    if let Some(old) = &context.old
+        && context.is_deleting()
+    {
         let existing: HashSet<_> = old.metadata.get("finalizers").texts().collect();
         if finalizers.texts().any(|name| !existing.contains(name)) {
             finalizers.forbidden(BlockedUpdate, "cannot be added while the Shoot is being deleted");

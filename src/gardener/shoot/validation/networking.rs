@@ -131,7 +131,10 @@ fn validate_mask_sizes(context: &ValidationContext<'_, '_>) {
         let capacity = (1_i64 << bits.saturating_sub(size).clamp(0, 62)) - 2;
         let pods =
             max_pods.map(|(pods, _)| pods).filter(|pods| *pods > 0).unwrap_or(DEFAULT_MAX_PODS);
-        let cause = max_pods.filter(|_| !mask.is_set()).map_or(mask, |(_, field)| field);
+        let cause = match max_pods {
+            Some((_, field)) if !mask.is_set() => field,
+            _ => mask,
+        };
         if has_workers && matches!(family, Some("IPv4" | "IPv6")) && !(min..=max).contains(&size) {
             let predicate =
                 format!("gives each node a /{size} pod range; it must be /{min} to /{max}");
@@ -145,7 +148,10 @@ fn validate_mask_sizes(context: &ValidationContext<'_, '_>) {
                 .help("lower `maxPods`, or use a smaller `nodeCIDRMaskSize` in a new Shoot");
         }
     }
-    let Some(ipv6_size) = ipv6_size.filter(|_| has_workers) else {
+    if !has_workers {
+        return;
+    }
+    let Some(ipv6_size) = ipv6_size else {
         return;
     };
     if is_ipv6 && size.is_some() {
@@ -188,9 +194,10 @@ pub(super) fn validate_mask_size_update(context: &ValidationContext<'_, '_>) {
     let Some(old) = &context.old else { return };
     let (size, ipv6_size) = effective_mask_sizes(context);
     let may_add_ipv6_mask = defaults_ipv6_masks(old) || !old.has_ip_family("IPv6");
+    let added_ipv6_size = if may_add_ipv6_mask { ipv6_size } else { None };
     for (path, new, previous) in [
         (MASK, size, stored_mask_size(old)),
-        (IPV6_MASK, ipv6_size, ipv6_mask_size(old).or(ipv6_size.filter(|_| may_add_ipv6_mask))),
+        (IPV6_MASK, ipv6_size, ipv6_mask_size(old).or(added_ipv6_size)),
     ] {
         if new != previous {
             let previous = previous.map_or("not set".to_owned(), |size| size.to_string());

@@ -82,20 +82,23 @@ struct RequestedOperation<'a> {
 impl<'a> RequestedOperation<'a> {
     fn parse_all(annotations: ShootField<'a>, key: &'static str) -> Vec<Self> {
         let value = annotations.key(key).text();
-        let parse = |text: &'a str| {
-            let entry = OPERATIONS.iter().find(|(name, action, _)| {
-                text == *name
-                    || matches!(action, Rollout | RotationRollout) && text.starts_with(name)
-            });
-            Self {
-                annotations,
-                key,
-                text,
-                action: entry.map(|entry| entry.1),
-                credentials: entry.map_or(&[], |entry| entry.2),
-            }
-        };
-        value.split(';').filter(|_| !value.is_empty()).map(str::trim).map(parse).collect()
+        if value.is_empty() {
+            return Vec::new();
+        }
+        value.split(';').map(|text| Self::parse_entry(annotations, key, text.trim())).collect()
+    }
+
+    fn parse_entry(annotations: ShootField<'a>, key: &'static str, text: &'a str) -> Self {
+        let entry = OPERATIONS.iter().find(|(name, action, _)| {
+            text == *name || matches!(action, Rollout | RotationRollout) && text.starts_with(name)
+        });
+        Self {
+            annotations,
+            key,
+            text,
+            action: entry.map(|entry| entry.1),
+            credentials: entry.map_or(&[], |entry| entry.2),
+        }
     }
 
     fn is_start(&self) -> bool {

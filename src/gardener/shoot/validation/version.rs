@@ -19,12 +19,12 @@ impl VersionGuard {
     /// `version` is the value of `field` after defaulting.
     pub(crate) fn new(field: ShootField<'_>, version: &str) -> Self {
         let dots = version.bytes().filter(|byte| *byte == b'.').count();
-        let minor =
-            normalised::number(version).filter(|_| dots > 0).map(|number| match number.major {
-                0 => 0,
-                1 => number.minor,
-                _ => u64::from(u32::MAX),
-            });
+        let number = if dots > 0 { normalised::number(version) } else { None };
+        let minor = number.map(|number| match number.major {
+            0 => 0,
+            1 => number.minor,
+            _ => u64::from(u32::MAX),
+        });
         Self {
             minor,
             is_malformed: minor.is_none() && dots == 2 && !field.is_unknown(),

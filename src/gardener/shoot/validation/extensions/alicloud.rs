@@ -48,9 +48,12 @@ const POOL: &[CheckRow] =
 fn validate(context: &ValidationContext<'_, '_>, extension: &'static Extension) -> bool {
     let collector = context.collector;
     let crashes = shared::uses_calico(context) && shared::crashes_on_overlay(context);
-    let Some(configs) = extension.decode_provider_configs(context).filter(|_| !crashes) else {
+    let Some(configs) = extension.decode_provider_configs(context) else {
         return true;
     };
+    if crashes {
+        return true;
+    }
     let run_stage = |checks: &[shared::ProviderCheck]| {
         run_checks(context, &configs, checks);
         collector.stop_on_error();

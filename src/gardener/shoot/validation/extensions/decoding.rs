@@ -272,28 +272,33 @@ impl Extension {
         let problems = self.find_problems(section, config);
         let mut is_rejected = false;
         let mut is_other_type = false;
-        for name in HEADER.into_iter().filter(|_| !decoder.is_plain_json) {
-            // A header field that is not a string is one of the problems.
-            let is_about_header = |problem: &ShapeProblem| {
-                problem.field.is_root() || problem.field.after([name]).is_some()
-            };
-            let header = config.get(name);
-            if header.is_unknown() || problems.iter().any(is_about_header) {
-                continue;
-            }
-            let reaction = match header.text() {
-                text if text == self.header_value(section, name) => continue,
-                "" if decoder.infers_kind && can_infer(config, name) => continue,
-                "" => decoder.missing_header,
-                _ => decoder.wrong_header,
-            };
-            if reaction.apply(config, || self.report_header(section, config, name)) {
-                is_rejected = true;
-                is_other_type |= !header.is_empty();
+        if !decoder.is_plain_json {
+            for name in HEADER {
+                // A header field that is not a string is one of the problems.
+                let is_about_header = |problem: &ShapeProblem| {
+                    problem.field.is_root() || problem.field.after([name]).is_some()
+                };
+                let header = config.get(name);
+                if header.is_unknown() || problems.iter().any(is_about_header) {
+                    continue;
+                }
+                let reaction = match header.text() {
+                    text if text == self.header_value(section, name) => continue,
+                    "" if decoder.infers_kind && can_infer(config, name) => continue,
+                    "" => decoder.missing_header,
+                    _ => decoder.wrong_header,
+                };
+                if reaction.apply(config, || self.report_header(section, config, name)) {
+                    is_rejected = true;
+                    is_other_type |= !header.is_empty();
+                }
             }
         }
         // The fields of another type would all be unknown.
-        for problem in problems.iter().filter(|_| !is_other_type) {
+        if is_other_type {
+            return false;
+        }
+        for problem in &problems {
             let unknown = self.locate_unknown_field(section, config, problem);
             if let Some(field) = &unknown {
                 let support = config.collector.fields.classify(field);
@@ -413,7 +418,9 @@ fn report_problem<'a>(
             }
             let workaround =
                 unknown.and_then(|field| config.collector.fields.describe_workaround(field));
-            if let Some(field) = unknown.filter(|_| workaround.is_some()) {
+            if let Some(field) = unknown
+                && workaround.is_some()
+            {
                 release = format!(" as of {}", field.section.describe_version());
             }
             help = join_advice(advice, workaround);

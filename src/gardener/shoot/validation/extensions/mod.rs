@@ -101,8 +101,8 @@ impl Extension {
     }
 
     pub(crate) fn schema(&self, section: ConfigSection) -> Option<&'static Type> {
-        let is_decoded = self.sections().any(|own| own.kind() == section.kind());
-        find_kind(self.name, section.kind()).filter(|_| is_decoded)
+        let is_decoded = self.sections().any(|decoded| decoded.kind() == section.kind());
+        if is_decoded { find_kind(self.name, section.kind()) } else { None }
     }
 
     /// Describes the configuration at `path`.

@@ -105,7 +105,9 @@ pub(super) fn decode_with_overlay<'a>(
     extension: &'static Extension,
 ) -> Option<ProviderConfigs<'a>> {
     let crashes = crashes_on_overlay(context);
-    extension.decode_provider_configs(context).filter(|_| !crashes)
+    // Decoding reports its errors even if the mutator crashes.
+    let configs = extension.decode_provider_configs(context);
+    if crashes { None } else { configs }
 }
 
 /// For a mutator that overwrites `snatToUpstreamDNS` unless the overlay is enabled.

@@ -122,9 +122,9 @@ pub(super) fn check_eviction_threshold(context: &ValidationContext<'_, '_>) {
     let mut checks_shared = true;
     for pool in context.new.workers.items() {
         context.collector.isolate(|| {
-            if let Some(own) = pool.find("kubernetes.kubelet") {
+            if let Some(kubelet) = pool.find("kubernetes.kubelet") {
                 // Only the cluster's reservation is defaulted.
-                check_pool(pool, own, "0");
+                check_pool(pool, kubelet, "0");
             } else if checks_shared && let Some(shared) = context.new.kubernetes.find("kubelet") {
                 checks_shared = check_pool(pool, shared, DEFAULT_RESERVED_MEMORY).is_none();
             }

@@ -199,7 +199,9 @@ fn validate_vpc(context: &ValidationContext<'_, '_>, configs: &ProviderConfigs<'
     } else if id.is_set() {
         VPC_ID.require(id);
     }
-    if let Some(group) = configs.networks.find("nodesSecurityGroupID").filter(|_| !id.is_set()) {
+    if let Some(group) = configs.networks.find("nodesSecurityGroupID")
+        && !id.is_set()
+    {
         group.forbidden(Conflict, "requires `vpc.id`");
     }
     if let Some(block) = vpc.find("ipv6IpamPool.cidrBlock").map(CidrField::new) {
@@ -254,13 +256,15 @@ fn validate_zones(context: &ValidationContext<'_, '_>, configs: &ProviderConfigs
         if !is_managed && !is_existing && needs_subnet {
             zone.required("must set `workers` or `workersSubnetID`");
         }
-        for id in
-            LOAD_BALANCER_SUBNETS.iter().filter_map(|name| zone.find(name)).filter(|_| !is_existing)
-        {
-            id.forbidden(Conflict, "requires `workersSubnetID`");
+        for name in LOAD_BALANCER_SUBNETS {
+            if let Some(id) = zone.find(name)
+                && !is_existing
+            {
+                id.forbidden(Conflict, "requires `workersSubnetID`");
+            }
         }
-        if let Some(address) =
-            zone.find("elasticIPAllocationID").filter(|_| !is_managed || !zone.has("public"))
+        if let Some(address) = zone.find("elasticIPAllocationID")
+            && (!is_managed || !zone.has("public"))
         {
             address.forbidden(Conflict, "requires both a `workers` and a `public` subnet");
         }

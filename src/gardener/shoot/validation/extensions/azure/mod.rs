@@ -260,7 +260,7 @@ fn validate_vnet(context: &ValidationContext<'_, '_>, configs: &ProviderConfigs<
         if configs
             .infrastructure
             .find("resourceGroup")
-            .is_some_and(|own| own.get("name").text() == group.text())
+            .is_some_and(|cluster_group| cluster_group.get("name").text() == group.text())
         {
             group.invalid(Conflict, "must differ from the resource group of the cluster");
         }

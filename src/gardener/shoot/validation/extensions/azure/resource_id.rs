@@ -25,8 +25,8 @@ impl<'a> ResourceId<'a> {
 
     /// The segment after the one at `index`, if that is `key`.
     fn value_at(&self, index: usize, key: &str) -> Option<&'a str> {
-        let value = self.segments.get(index + 1).copied();
-        value.filter(|_| self.segments[index].eq_ignore_ascii_case(key))
+        let value = *self.segments.get(index + 1)?;
+        self.segments[index].eq_ignore_ascii_case(key).then_some(value)
     }
 
     /// Whether the ID names a resource of this type, and not one nested in another.

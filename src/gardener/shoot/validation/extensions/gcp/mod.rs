@@ -194,7 +194,9 @@ fn validate_vpc(_: &ValidationContext<'_, '_>, configs: &ProviderConfigs<'_>) {
         (false, true) => router.invalid(Conflict, "requires `vpc.name`"),
         (false, false) => return,
     };
-    if let Some(mtu) = configs.networks.find("mtu").filter(|_| is_existing) {
+    if let Some(mtu) = configs.networks.find("mtu")
+        && is_existing
+    {
         mtu.forbidden(Conflict, "must not be set for an existing VPC");
     }
 }

@@ -123,8 +123,8 @@ fn validate_worker_configs(context: &ValidationContext<'_, '_>, configs: &Provid
 fn validate_networks(context: &ValidationContext<'_, '_>, configs: &ProviderConfigs<'_>) {
     let infrastructure = configs.infrastructure;
     let networks = configs.networks;
-    if let Some(router) =
-        networks.find("router").filter(|_| infrastructure.has("floatingPoolSubnetName"))
+    if let Some(router) = networks.find("router")
+        && infrastructure.has("floatingPoolSubnetName")
     {
         router
             .forbidden(Conflict, "must not be set together with `floatingPoolSubnetName`")
