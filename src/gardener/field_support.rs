@@ -224,7 +224,10 @@ impl FieldClassifier<'_> {
 
     /// Returns the path of a known field nearby that has the same name and accepts the value.
     pub(crate) fn find_intended_path(&self, field: &UnknownField) -> Option<FieldPath> {
-        let owners = field.list_owners().filter(|_| !field.is_one_of_many)?;
+        if field.is_one_of_many {
+            return None;
+        }
+        let owners = field.list_owners()?;
         let (owner, outer) = owners.split_last()?;
         let tree = self.object.tree();
         let name = field.name();
@@ -261,10 +264,12 @@ impl FieldClassifier<'_> {
         if !field.has_plausible_name() || find_rename(field.owner, field.name()).is_some() {
             return true;
         }
+        if field.is_one_of_many {
+            return false;
+        }
         let tree = self.object.tree();
         let parent = field.path.parent().unwrap_or_default();
-        let map = self.object.node().and_then(|root| parent.find_node(tree, root));
-        let Some(map) = map.filter(|_| !field.is_one_of_many) else {
+        let Some(map) = self.object.node().and_then(|root| parent.find_node(tree, root)) else {
             return false;
         };
         let is_list = |entry: MappingEntry| tree.value(entry.value) == NodeValue::Sequence;

@@ -36,7 +36,8 @@ impl TypedPath {
             };
             Self { path, object_type }.locate(name)
         });
-        found.next().filter(|_| found.next().is_none())
+        let first = found.next()?;
+        found.next().is_none().then_some(first)
     }
 }
 

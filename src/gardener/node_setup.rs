@@ -61,7 +61,11 @@ impl<'t> BootDisk<'t> {
             provider == openstack::NAME && !matches!(*storage.storage_type, "" | "default")
         });
         storage.map_or(Self::Local, |storage| {
-            let size = storage.size.as_ref().filter(|_| storage.has_size).map(ToString::to_string);
+            let size = if storage.has_size {
+                storage.size.as_ref().map(ToString::to_string)
+            } else {
+                None
+            };
             let digits = size
                 .as_deref()
                 .and_then(|size| size.split(|next: char| !next.is_ascii_digit()).next());

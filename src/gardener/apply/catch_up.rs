@@ -163,7 +163,7 @@ impl EditFinder {
         let version = owner.field("version");
         let parse = |value| {
             let text = *Cursor::string(value);
-            Version::parse(text).filter(|_| text.split('.').count() >= 3)
+            if text.split('.').count() >= 3 { Version::parse(text) } else { None }
         };
         let is_pending = match (parse(version.stored), parse(version.base)) {
             (_, Some(_)) if !name.base.same_as(name.stored) => true,
@@ -272,15 +272,18 @@ fn is_stored_form(stored: &Json, written: &Json, is_extended: bool) -> bool {
             written.iter().all(|entry| stored.iter().any(|other| matches(other, entry)))
         }
         (Json::Array(stored), Json::Array(written)) => {
-            stored.len() == written.len() && stored.iter().zip(written).all(|(a, b)| matches(a, b))
+            stored.len() == written.len()
+                && stored.iter().zip(written).all(|(stored, written)| matches(stored, written))
         }
         (Json::String(stored), Json::String(_) | Json::Number(_)) => {
             let written = written.as_str().map_or_else(|| written.to_string(), str::to_owned);
             *stored == written
-                || Quantity::parse(stored)
-                    .is_ok_and(|a| Quantity::parse(&written).is_ok_and(|b| a == b))
-                || Duration::parse(stored)
-                    .is_ok_and(|a| Duration::parse(&written).is_ok_and(|b| a == b))
+                || Quantity::parse(stored).is_ok_and(|stored| {
+                    Quantity::parse(&written).is_ok_and(|written| stored == written)
+                })
+                || Duration::parse(stored).is_ok_and(|stored| {
+                    Duration::parse(&written).is_ok_and(|written| stored == written)
+                })
         }
         _ => stored == written,
     }

@@ -72,7 +72,7 @@ impl<'t> FieldConflict<'t> {
         }
         let members = owned.map(|step, owned| (step.value, owned)).value;
         if members.is_empty() {
-            if self.differs() && out.iter().all(|known| known.path != self.path) {
+            if self.differs() && out.iter().all(|conflict| conflict.path != self.path) {
                 out.push(self);
             }
             return;

@@ -191,7 +191,9 @@ impl ThreeWayMerge {
     }
 
     fn retain(&mut self, stored: Cursor<'_>, path: &Path<'_>) {
-        if let Some(node) = stored.node().filter(|_| stored.is_set()) {
+        if let Some(node) = stored.node()
+            && stored.is_set()
+        {
             self.retained.set(path.into(), stored.tree().to_json(node));
         }
     }

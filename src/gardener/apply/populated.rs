@@ -146,10 +146,12 @@ pub(crate) fn assume_stored_values(
     let mut masks = possible_mask_sizes(old);
     for field in &POPULATED_FIELDS {
         let value = field.value_in(new);
-        let Some(node) = value.node().filter(|_| value.is_set() && !field.value_in(old).is_set())
-        else {
+        let Some(node) = value.node() else {
             continue;
         };
+        if !value.is_set() || field.value_in(old).is_set() {
+            continue;
+        }
         let is_unknown = field.populator != Populator::NodeMask
             || masks.len() > 1 && value.integer().is_some_and(|size| masks.contains(&size));
         if is_unknown {
@@ -160,7 +162,8 @@ pub(crate) fn assume_stored_values(
     let (max_pods, span) = largest_max_pods(new);
     let count = masks.len();
     masks.retain(|size| fits_mask(max_pods, *size));
-    if let Some(&size) = masks.first().filter(|_| masks.len() < count)
+    if masks.len() < count
+        && let Some(&size) = masks.first()
         && !field_at(new, MASK).is_set()
     {
         stored.set(MASK.into(), size.into());

@@ -30,7 +30,10 @@ pub(crate) fn find_shared_removals<'t>(
 ) -> Vec<SharedRemoval<'t>> {
     let mut removals = Vec::new();
     // A deployer that patches an object, as Helm 3 does, removes a field whoever owns it.
-    let Some(applier) = find_applier(stored).filter(|_| mode.is_server_side()) else {
+    if !mode.is_server_side() {
+        return removals;
+    }
+    let Some(applier) = find_applier(stored) else {
         return removals;
     };
     let is_taken_over = |manager: &str| {
@@ -154,7 +157,10 @@ impl<'t> OwnedValue<'t> {
                 fields.field(".").is_set() || fields.map(|_, _| ()).is_empty()
             };
             if let Some(&(manager, _)) = self.ownership.others.iter().find(owns_value) {
-                let value = self.stored.filter(|_| !self.is_unchanged()).unwrap_or(self.old);
+                let value = match self.stored {
+                    Some(stored) if !self.is_unchanged() => stored,
+                    _ => self.old,
+                };
                 let mut value = value.node().map_or(Json::Null, |node| value.tree().to_json(node));
                 let mut lost = Vec::new();
                 if self.ownership.prune(name, "", &mut value, &mut lost) {

@@ -18,11 +18,13 @@ pub(crate) fn defaults_size(profile: &CloudProfile<'_>, is_namespaced: bool) -> 
         add(machine_type.usable.is_none(), USABLE);
         add(!is_namespaced && machine_type.architecture.is_none(), r#","architecture":"amd64""#);
     }
-    for image in profile.machine_images.iter().filter(|_| !is_namespaced) {
-        add(image.update_strategy.is_none(), r#","updateStrategy":"major""#);
-        for version in image.versions.iter() {
-            add(version.cri.is_empty(), r#","cri":[{"name":"containerd"}]"#);
-            add(version.architectures.is_empty(), r#","architectures":["amd64"]"#);
+    if !is_namespaced {
+        for image in profile.machine_images.iter() {
+            add(image.update_strategy.is_none(), r#","updateStrategy":"major""#);
+            for version in image.versions.iter() {
+                add(version.cri.is_empty(), r#","cri":[{"name":"containerd"}]"#);
+                add(version.architectures.is_empty(), r#","architectures":["amd64"]"#);
+            }
         }
     }
     size

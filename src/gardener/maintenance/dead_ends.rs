@@ -349,8 +349,10 @@ pub(super) fn group_by_outcome<'t, K: Ord>(
     }
     let versions = |groups: Vec<&KubeletGroup<'t>>| {
         let is_universal = groups.len() == count;
-        let groups = groups.into_iter().filter(|_| !is_universal);
-        groups.flat_map(|kubelets| kubelets.versions.iter().copied()).collect()
+        if is_universal {
+            return Vec::new();
+        }
+        groups.into_iter().flat_map(|kubelets| kubelets.versions.iter().copied()).collect()
     };
     groups.into_iter().map(|(key, groups)| (key, versions(groups))).collect()
 }

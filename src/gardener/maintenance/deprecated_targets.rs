@@ -90,8 +90,10 @@ impl<'t> Maintenance<'_, '_, 't> {
         let Some(&(Some(deprecated), _)) = versions.get(target.to) else {
             return DeprecatedTargetReason::NoSupported(reach);
         };
-        let supported =
-            versions.iter().filter_map(|(number, is_supported)| number.filter(|_| *is_supported));
+        let supported = versions
+            .iter()
+            .filter(|(_, is_supported)| *is_supported)
+            .filter_map(|(number, _)| *number);
         let newer: Vec<Version<'_>> = supported.filter(|number| *number > deprecated).collect();
         let is_reached = |number: &Version<'_>| match reach {
             UpdateScope::Minor => {

@@ -204,8 +204,9 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
             return Some(ImageFilter::Capabilities);
         }
         let missing_runtimes = |cri: &Cri<'t>| -> Vec<&'t str> {
-            let is_missing =
-                |name: &&'t str| cri.container_runtimes.iter().all(|listed| listed.value != *name);
+            let is_missing = |name: &&'t str| {
+                cri.container_runtimes.iter().all(|runtime| runtime.value != *name)
+            };
             let required = pool.container_runtimes.iter().copied();
             required.filter(is_missing).collect()
         };
@@ -348,9 +349,13 @@ fn select_update<'t>(
             .map(|number| number.major)
             .filter(|other| *other > major)
             .min();
-        next_major
-            .filter(|_| next == ForcedUpdateScope::Major)
-            .and_then(|major| select(&|number| number.major == major))
+        let in_next_major = match next_major {
+            Some(major) if next == ForcedUpdateScope::Major => {
+                select(&|number| number.major == major)
+            }
+            _ => None,
+        };
+        in_next_major
             .or_else(|| select(&|_| true))
             .map(|to| (to, UpdateMethod::Forced(next)))
             .ok_or(failure)

@@ -57,7 +57,7 @@ impl<'t> Maintenance<'_, '_, 't> {
     /// Finds the index of a Kubernetes version in the profile, comparing normalised versions.
     pub(super) fn listed_kubernetes(&self, version: &str) -> Option<usize> {
         let complete = normalised(version).split('.').count() == 3;
-        if let Some(number) = number(version).filter(|_| complete) {
+        if complete && let Some(number) = number(version) {
             return self.kubernetes_by_number.get(&number).copied();
         }
         let same = NormalisedComparison::new(Operator::Exact, version);
@@ -106,11 +106,11 @@ impl<'t> Maintenance<'_, '_, 't> {
             && target > limit
         {
             let listed = &self.matcher.profile().kubernetes_versions;
-            to.index = listed.iter().position(|listed| *listed.version == control_plane);
+            to.index = listed.iter().position(|entry| *entry.version == control_plane);
             to.state = to
                 .index
                 .and_then(|index| listed.get(index))
-                .map(|listed| listed.classification_at(now));
+                .map(|entry| entry.classification_at(now));
             to.to = control_plane;
             to.how = UpdateMethod::Capped;
         }

@@ -40,7 +40,10 @@ impl<'t> Maintenance<'_, '_, 't> {
         let image = images.iter().position(|image| *image.name == in_use.name)?;
         let versions = || self.matcher.range_of(image);
         let index = versions().find(|index| self.version_text(*index) == in_use.version)?;
-        let current = self.numbers[index].filter(|_| self.has_flavor_for(index, pool))?;
+        let current = self.numbers[index]?;
+        if !self.has_flavor_for(index, pool) {
+            return None;
+        }
         let strategy = Strategy::of(*images[image].update_strategy);
         let release = |number: Version<'_>| (number.major, number.minor, number.patch);
         let is_in_reach = |number: &Version<'_>| match strategy {

@@ -375,7 +375,7 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
         };
         let minimums = matcher.versions().iter().map(minimum).collect();
         let listed = matcher.profile().kubernetes_versions.iter();
-        let listed = listed.map(|listed| *listed.version);
+        let listed = listed.map(|entry| *entry.version);
         let kubernetes: Vec<_> = listed.clone().map(normalised::number).collect();
         let mut kubernetes_by_number = BTreeMap::new();
         for (index, number) in kubernetes.iter().enumerate() {

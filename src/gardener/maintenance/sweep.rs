@@ -160,9 +160,12 @@ impl<'l, 't> CandidateIndex<'l, 't> {
 
     fn classify(&mut self, entry: usize, state: CurrentClassification<'t>) {
         self.states[entry] = state;
-        let Some(place) = self.timeline.places[entry].filter(|_| self.fits[entry]) else {
+        let Some(place) = self.timeline.places[entry] else {
             return;
         };
+        if !self.fits[entry] {
+            return;
+        }
         for set in [&mut self.fresh, &mut self.deprecated, &mut self.expired] {
             set.remove(&place);
         }
@@ -406,9 +409,9 @@ impl<'m, 'a, 't> Maintenance<'m, 'a, 't> {
         let is_first = self.machines.get(*machine_type.machine_type.name) == Some(&machine)
             && images.iter().position(|other| super::image::is_same_name(*other.name, name))
                 == Some(image);
-        let pool = MaintainedPool::for_machine_type(machine_type, DEFAULT_CRI, in_place);
-        let Some(pool) = pool.filter(|_| is_first) else {
-            return requested.iter().map(one_by_one).collect();
+        let pool = match MaintainedPool::for_machine_type(machine_type, DEFAULT_CRI, in_place) {
+            Some(pool) if is_first => pool,
+            _ => return requested.iter().map(one_by_one).collect(),
         };
         let number = Version::parse(kubelet.unwrap_or_default());
         let text = |entry: usize| self.version_text(range.start + entry);

@@ -142,8 +142,8 @@ fn compare_entries(
     let changes = after.iter().zip(sources).filter_map(|(entry, source)| {
         let how = to_override_kind(source.source)?;
         let mut fields = Vec::new();
-        if let Some(before) =
-            known.get(read_key(entry, name)).filter(|_| how != OverrideKind::Added)
+        if how != OverrideKind::Added
+            && let Some(before) = known.get(read_key(entry, name))
         {
             collect_differences("", Some(before), Some(entry), &mut fields);
         }
@@ -162,7 +162,7 @@ fn compare_images([before, after]: [&[Json]; 2], sources: &[ImageEntry]) -> Vec<
     let changes = after.iter().zip(sources).filter_map(|(image, entry)| {
         let name = read_key(image, "name");
         let how = to_override_kind(entry.source)?;
-        let before = known.get(name).filter(|_| how != OverrideKind::Added);
+        let before = if how == OverrideKind::Added { None } else { known.get(name) };
         let mut fields = Vec::new();
         if let Some(before) = before {
             let [before, after] = [*before, image].map(without_versions);

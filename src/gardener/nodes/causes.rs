@@ -55,7 +55,7 @@ impl<'a> CauseCollector<'_, 'a> {
         let PoolPair { old, new, .. } = self.pair;
         let kubernetes = |pool: PoolView<'_, 'a>| match field_at(pool.worker, "kubernetes.version")
         {
-            own if own.is_set() => ("kubernetes.version", own),
+            version if version.is_set() => ("kubernetes.version", version),
             _ => ("spec.kubernetes.version", pool.shoot.spec("kubernetes.version")),
         };
         let (field, written) = kubernetes(new);
@@ -256,7 +256,7 @@ impl<'a> CauseCollector<'_, 'a> {
             let field = format!("spec.{NETWORKS}.zones");
             self.add(NodeEffect::Replace, &field, zones, CauseKind::SubnetPerZone);
         }
-        kept.filter(|_| is_only_cause)
+        if is_only_cause { kept } else { None }
     }
 
     pub(crate) fn compare_profiles(&mut self) {

@@ -93,9 +93,11 @@ pub(crate) fn delete_pools(shoot: &ShootState<'_>) -> Vec<PoolChange> {
 }
 
 fn change_whole_shoot(shoot: &ShootState<'_>, action: NodeAction) -> Vec<PoolChange> {
+    if shoot.is_hibernated() {
+        return Vec::new();
+    }
     list_pools(shoot)
         .into_iter()
-        .filter(|_| !shoot.is_hibernated())
         .map(|pool| {
             let mut change = change_whole_pool(pool, action, NodeTiming::Immediate);
             for cause in &mut change.causes {

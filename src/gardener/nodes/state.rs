@@ -52,7 +52,7 @@ impl<'a> PoolState<'a> {
         // A provider that cpcap does not know is taken to follow Gardener's contract for extensions.
         let support = find_spec(*shoot.provider.provider_type)
             .map_or(InPlaceSupport::Supported, |spec| spec.nodes.in_place);
-        let strategy = worker.strategy().filter(|_| support != InPlaceSupport::Ignored);
+        let strategy = if support == InPlaceSupport::Ignored { None } else { worker.strategy() };
         Self {
             name: *worker.name,
             machine_type: *worker.machine_type,
@@ -160,10 +160,11 @@ impl<'a> ProfileNodeSettings<'a> {
 
     /// Whether a Shoot can be affected even though none of its versions changes.
     pub(crate) fn differs_from(&self, other: &Self) -> bool {
-        let [own_domains, other_domains] =
+        let [domains, other_domains] =
             [self, other].map(|profile| field_at(profile.cloud_profile.1, FAULT_DOMAINS));
         let mut bundles = self.ca_bundles().into_iter().zip(other.ca_bundles());
-        !own_domains.same_as(other_domains) || bundles.any(|(own, other)| !own.1.same_as(other.1))
+        !domains.same_as(other_domains)
+            || bundles.any(|((_, bundle), (_, other))| !bundle.same_as(other))
     }
 }
 

@@ -100,11 +100,12 @@ const RESTARTS: &[Trigger] = &[
 pub(super) fn list_triggers(pair: PoolPair<'_, '_>) -> Vec<Trigger> {
     let mut triggers = CORE.to_vec();
     match pair.rules.and_then(|rules| rules.triggers) {
-        Some(own) => {
+        Some(provider_triggers) => {
             // A version that cannot be read counts as the newest.
             let minor = pair.minor.min(u64::MAX - 1);
-            let own = own.iter().filter(|trigger| trigger.minors.contains(&minor));
-            triggers.extend(own.map(Trigger::from_provider));
+            let applicable =
+                provider_triggers.iter().filter(|trigger| trigger.minors.contains(&minor));
+            triggers.extend(applicable.map(Trigger::from_provider));
         }
         None => triggers.extend_from_slice(UNKNOWN_PROVIDER),
     }

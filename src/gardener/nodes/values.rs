@@ -98,9 +98,9 @@ pub(super) fn kube_reserved(reserved: Cursor<'_>, pool: &PoolView<'_, '_>) -> Js
 pub(super) fn total_reserved(kubelet: Cursor<'_>, pool: &PoolView<'_, '_>) -> Json {
     let reserved = kube_reserved(kubelet.field("kubeReserved"), pool);
     let totals = RESOURCES.map(|name| {
-        let own = reserved[name].as_str().and_then(|text| Quantity::parse(text).ok());
+        let kube = reserved[name].as_str().and_then(|text| Quantity::parse(text).ok());
         let system = kubelet.field("systemReserved").field(name).quantity().value;
-        let parts = own.iter().chain(&system).filter_map(Quantity::nano_units);
+        let parts = kube.iter().chain(&system).filter_map(Quantity::nano_units);
         parts.fold(0, i128::saturating_add).to_string()
     });
     json!({"kubeReserved": totals})
