@@ -309,12 +309,12 @@ impl LanguageServer<'_> {
 
     /// Opens a rule's documentation in the client.
     pub(super) fn show_page(&mut self, rule: &str) {
-        let Some(uri) = self.rule_docs.uri(rule) else {
-            return;
-        };
         if !self.client.shows_documents {
             return;
         }
+        let Some(uri) = self.rule_docs.uri(rule) else {
+            return;
+        };
         let external = Some(!uri.as_str().starts_with("file:"));
         self.request::<requests::ShowDocument>(&ShowDocumentParams {
             uri,
