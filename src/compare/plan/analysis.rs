@@ -165,9 +165,7 @@ pub(super) fn analyze_pairs<'a>(
     gaps.notes.extend(assumptions);
     for (object, details) in objects.iter().zip(&mut details) {
         unseen_shoots::select_release_impacts(pairs, object, details, compared, &rejected);
-        select_release_entries(details);
-        gaps.notes.extend(missing_shoots::add_potential_risks(object, details, after));
-        add_loss_entries(details, extent == ComparisonExtent::Change);
+        gaps.notes.extend(assign_losses(object, details, after, extent));
     }
     let needs_users = depends_on_users(pairs, &objects, &details);
     let mut unreadable = paired.unreadable.into_findings(needs_users);
@@ -295,4 +293,17 @@ fn depends_on_users(
     let mut objects = objects.iter().zip(details);
     open_questions::any_removes_entries(pairs)
         || objects.any(|(object, details)| object.may_affect_users(&details.changes))
+}
+
+/// Gives each loss of an object its entry or its risk. Returns a note if no Shoot of it is known.
+fn assign_losses(
+    object: &ChangedObject<'_>,
+    details: &mut ObjectDetails<'_>,
+    revision: &Snapshot<'_>,
+    extent: ComparisonExtent,
+) -> Option<Diagnostic> {
+    select_release_entries(details);
+    let note = missing_shoots::add_potential_risks(object, details, revision);
+    add_loss_entries(details, extent == ComparisonExtent::Change);
+    note
 }

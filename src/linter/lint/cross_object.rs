@@ -1,7 +1,7 @@
 //! Checks that involve several objects: duplicates, ambiguous updates and unreadable users.
 
+use crate::analysis::landscape::Landscape;
 use crate::analysis::landscape::pairing::StoredObjects;
-use crate::analysis::landscape::{DecodedObject, Landscape};
 use crate::analysis::messages;
 use crate::analysis::uses::required_fields::{self, RequiredFields};
 use crate::analysis::{Snapshot, Uncertainty};

@@ -70,14 +70,7 @@ impl ManifestLoader<'_> {
         let output = match cached.map_or_else(|| job.run(tree, &self.options).map(Rc::from), Ok) {
             Ok(output) => output,
             Err(mut error) => {
-                // Helm names only the chart, which many releases may share.
-                if let RenderError::Renderer(_, ProcessError::Failed(message)) = &mut error
-                    && let Some(values) = job.values_files.last()
-                    && !message.is_empty()
-                    && !message.contains(values)
-                {
-                    *message += &format!(" (with {})", self.display_name(values));
-                }
+                self.name_values_file(&mut error, &job);
                 let is_changed =
                     is_changed || job.definitions.iter().any(|path| self.has_changed_data(path));
                 // Such a source hides no Shoot, so its failure matters only if the change edits it.
@@ -164,6 +157,17 @@ impl ManifestLoader<'_> {
         }
         self.mark_helm_features(revision, &job, &output, &manifests);
         manifests
+    }
+
+    /// Helm names only the chart, which many releases may share.
+    fn name_values_file(&self, error: &mut RenderError, job: &RenderJob) {
+        if let RenderError::Renderer(_, ProcessError::Failed(message)) = error
+            && let Some(values) = job.values_files.last()
+            && !message.is_empty()
+            && !message.contains(values)
+        {
+            *message += &format!(" (with {})", self.display_name(values));
+        }
     }
 
     fn find_output(&self, key: &OutputKey, job: &RenderJob, tree: &FileTree) -> Option<Rc<str>> {
