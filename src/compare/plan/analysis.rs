@@ -16,7 +16,7 @@ use super::pairs::stored_shoots::{SimulatedShoots, StoredShoots, index_shoots};
 use super::pairs::{added_profiles, deletions, shadows};
 use super::provider_lists::examine_provider_lists;
 use super::rejections::findings::{self, ComparisonExtent};
-use super::rejections::repeated_errors;
+use super::rejections::repeated_errors::{self, drop_effects_of_rejected_removals};
 use super::results::diagnostics::{Diagnostic, Diagnostics};
 use super::results::rendering::account_for_rendering;
 use super::{
@@ -134,6 +134,7 @@ pub(super) fn analyze_pairs<'a>(
         }
     };
     let (mut objects, mut details) = compute_impacts(compared, pairs, &mut storage.impacts);
+    drop_effects_of_rejected_removals(&mut objects, &mut details, compared, explained);
     let planned = recreated.exclude_from(pairs);
     let mut nodes = NodePlan::new(&planned, compared, exports, &rejected);
     nodes.account_for_unapplied(&paired.pairing_gaps, compared.sources);
@@ -142,7 +143,6 @@ pub(super) fn analyze_pairs<'a>(
     recreated.add_edits(&mut objects, &mut details, settings);
     added_profiles::list_extensions(&objects, &mut details, compared);
     repeated_errors::drop_risks_of_rejected_images(&objects, &mut details, explained);
-    repeated_errors::drop_effects_of_rejected_removals(&objects, &mut details, compared, explained);
     if let Some(dry_run) = dry_run {
         dry_run.drop_refuted_risks(&objects, &mut details);
         for failure in dry_run.list_failures() {

@@ -190,8 +190,8 @@ pub(crate) fn drop_risks_of_rejected_images(
 /// A project keeps an image version that its parent is not allowed to remove. So what would remain
 /// of its override, without the parent's entry, is no effect of the change.
 pub(crate) fn drop_effects_of_rejected_removals<'a>(
-    objects: &[ChangedObject<'a>],
-    details: &mut [ObjectDetails<'_>],
+    objects: &mut Vec<ChangedObject<'a>>,
+    details: &mut Vec<ObjectDetails<'_>>,
     revisions: &ComparedRevisions<'a>,
     errors: &[Reported],
 ) {
@@ -218,6 +218,13 @@ pub(crate) fn drop_effects_of_rejected_removals<'a>(
                         || change.images.iter().any(|version| !removed.contains(version))
                 });
             }
+        }
+    }
+    // An unchanged object is listed only for its impacts.
+    for position in (0..objects.len()).rev() {
+        if objects[position].state == ChangeState::Same && !details[position].has_impact() {
+            objects.remove(position);
+            details.remove(position);
         }
     }
 }
