@@ -248,6 +248,8 @@ pub fn files_below(path: &str) -> Vec<PathBuf> {
 pub fn git(cwd: &Path, args: &[&str]) -> String {
     let output = Command::new("git")
         .args(["-c", "user.name=test", "-c", "user.email=test@example.com"])
+        // Otherwise, each commit starts another process, and each repository gets sample hooks.
+        .args(["-c", "maintenance.auto=false", "-c", "init.templateDir="])
         .args(args)
         .env("GIT_CONFIG_GLOBAL", "/dev/null")
         .env("GIT_CONFIG_NOSYSTEM", "1")

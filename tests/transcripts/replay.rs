@@ -9,18 +9,32 @@
 //! `generate-profile FILE` writes a profile of real size, and `bad-example RULE` writes the files of
 //! the bad example on a rule's page.
 //! cpcap runs in this process, with the clock at 2026-11-27. `COLUMNS=80` sets the width of its
-//! terminal. A command that has `--expand` also runs with it.
+//! terminal. With `CPCAP_MORE_CASES` or `CPCAP_ALL_CASES`, a command that has `--expand` also
+//! runs with it.
 
 use std::fmt::Write as _;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
+use std::sync::LazyLock;
 
+use clap::CommandFactory;
 use cpcap::cli::Exit;
 
 use crate::full_size::generate_profile;
 use crate::rule_pages::write_bad_example;
 use crate::support::{Dir, compare_golden, files_below, git, root, run_unchecked};
+
+/// The commands that have the option `--expand`.
+static EXPANDING_COMMANDS: LazyLock<Vec<String>> = LazyLock::new(|| {
+    let cli = cpcap::cli::Cli::command();
+    let commands = cli.get_subcommands().filter(|command| {
+        command.get_arguments().any(|argument| argument.get_long() == Some("expand"))
+    });
+    let names: Vec<String> = commands.map(|command| command.get_name().to_owned()).collect();
+    assert!(names.iter().any(|name| name == "check"), "{names:?}");
+    names
+});
 
 /// Runs a `case.md` in a copy of its directory.
 pub fn run_case(case: &Path) -> Result<(), String> {
@@ -122,7 +136,9 @@ fn execute(command: &str, cwd: &mut PathBuf) -> String {
 }
 
 fn cpcap(cwd: &Path, args: &[&str], stdin: &str, env: &[(&str, &str)]) -> String {
-    let expanded = run_expanded(cwd, args, stdin, env);
+    let runs_more_cases =
+        ["CPCAP_MORE_CASES", "CPCAP_ALL_CASES"].iter().any(|name| std::env::var_os(name).is_some());
+    let expanded = if runs_more_cases { run_expanded(cwd, args, stdin, env) } else { None };
     let columns = env.iter().find(|(name, _)| *name == "COLUMNS");
     let ran =
         run_unchecked(cwd, args, stdin, env, columns.map(|(_, width)| width.parse().unwrap()));
@@ -140,8 +156,10 @@ fn cpcap(cwd: &Path, args: &[&str], stdin: &str, env: &[(&str, &str)]) -> String
 
 /// Runs a command with `--expand`, if it has that option.
 fn run_expanded(cwd: &Path, args: &[&str], stdin: &str, env: &[(&str, &str)]) -> Option<Exit> {
-    let help = run_unchecked(cwd, &[args.first()?, "--help"], "", &[], None).stdout;
-    if !help.contains("  --expand") || args.contains(&"--expand") || args.contains(&"--") {
+    if !EXPANDING_COMMANDS.iter().any(|name| args.first() == Some(&name.as_str()))
+        || args.contains(&"--expand")
+        || args.contains(&"--")
+    {
         return None;
     }
     // The command of the transcript has to find the files unchanged.

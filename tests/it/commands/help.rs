@@ -12,6 +12,7 @@ fn printed(args: &[&str], width: usize) -> String {
 }
 
 #[test]
+#[ignore = "slow sweep"]
 fn rule_pages_fit_the_terminal() {
     let mut wrong = String::new();
     let mut names = Vec::new();

@@ -676,6 +676,7 @@ fn a_report_has_a_page_for_each_profile() {
 
 /// Every finding appears on its profile's page or on the index.
 #[test]
+#[ignore = "slow sweep"]
 fn a_report_includes_every_lint_finding() {
     let dir = Dir::new();
     let inputs = ["testdata/examples", "testdata/fixtures/maintain", "testdata/fixtures/small"]

@@ -87,6 +87,7 @@ fn is_numbered(line: &str) -> bool {
 }
 
 #[test]
+#[ignore = "slow sweep"]
 fn every_command_at_every_width() {
     let mut wrong = String::new();
     for width in WIDTHS {

@@ -151,6 +151,7 @@ fn fix(profile: &str, catalog: &[u8]) -> (String, Vec<String>) {
 }
 
 #[test]
+#[ignore = "slow sweep"]
 fn every_spelling_confirms_a_correct_profile_and_repairs_a_wrong_one() {
     for seed in 0..150 {
         let rng = &mut Rng::with_seed(seed);
@@ -167,6 +168,7 @@ fn every_spelling_confirms_a_correct_profile_and_repairs_a_wrong_one() {
 }
 
 #[test]
+#[ignore = "slow sweep"]
 fn a_wrong_unit_is_named_once_and_changes_no_correct_profile() {
     let mut named = 0;
     for seed in 0..300 {

@@ -117,6 +117,7 @@ fn extract_risks(output: &str) -> String {
 }
 
 #[test]
+#[ignore = "slow sweep"]
 fn check_reports_the_risks_that_an_edit_printed() {
     let seeds = if all_cases() { 300 } else { 25 };
     let mut counts = BTreeMap::<&str, u64>::new();

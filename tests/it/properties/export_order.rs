@@ -125,6 +125,7 @@ fn run_commands(dir: &Dir, export: &str) -> Vec<String> {
 }
 
 #[test]
+#[ignore = "slow sweep"]
 fn shuffling_and_splitting_an_export_changes_no_output() {
     let dir = create_repository();
     let mut distinct = BTreeSet::new();

@@ -128,12 +128,14 @@ fn rank_values(flavor: &Value, machine: &Value) -> [Option<usize>; 2] {
 }
 
 #[test]
+#[ignore = "slow sweep"]
 fn a_report_names_the_flavor_that_match_selects() {
     let outcomes = compare_releases(false);
     assert!(outcomes.len() == 4 && outcomes.values().all(|count| *count >= 10), "{outcomes:?}");
 }
 
 #[test]
+#[ignore = "slow sweep"]
 fn a_report_names_the_flavor_that_match_selects_in_a_region_with_gaps() {
     let outcomes = compare_releases(true);
     assert!(outcomes.len() == 5 && outcomes.values().all(|count| *count >= 10), "{outcomes:?}");

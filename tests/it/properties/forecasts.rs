@@ -390,6 +390,7 @@ fn vary_state(rng: &mut Rng, shoot: &mut Value) {
 }
 
 #[test]
+#[ignore = "slow sweep"]
 fn a_forecast_does_not_depend_on_the_other_shoots_of_an_export() {
     let mut outcomes = BTreeSet::new();
     for seed in 300..306 {

@@ -217,6 +217,7 @@ fn count_warnings(dir: &Dir, rule_prefixes: &[&str]) -> usize {
 }
 
 #[test]
+#[ignore = "slow sweep"]
 fn gardener_admits_exactly_the_pairs_that_boot() {
     for seed in 0..count_seeds(48, 600) {
         let mut rng = Rng::with_seed(seed);

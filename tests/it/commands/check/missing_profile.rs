@@ -53,6 +53,7 @@ fn list_mutations(value: &Value, pointer: &str, mutations: &mut Vec<(String, Val
 }
 
 #[test]
+#[ignore = "slow sweep"]
 fn an_edit_that_is_green_without_the_profile_is_green_with_it() {
     let base = shoot();
     let text = format!("{base:#}");

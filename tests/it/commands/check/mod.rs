@@ -15,6 +15,8 @@ mod flux_instance;
 mod flux_recording;
 mod formats;
 #[cfg(unix)]
+mod git_processes;
+#[cfg(unix)]
 mod git_trees;
 mod helm_features;
 mod helm_fleet;
@@ -53,7 +55,6 @@ mod unlisted_values;
 mod warnings;
 
 use std::collections::BTreeSet;
-use std::process::Command;
 
 use serde_json::Value;
 
@@ -64,19 +65,14 @@ fn fixture(name: &str) -> String {
 }
 
 fn git(dir: &Dir, args: &[&str]) {
-    let output = Command::new("git")
-        .args(["-c", "user.name=test", "-c", "user.email=test@example.com"])
-        .args(args)
-        .env("GIT_CONFIG_GLOBAL", "/dev/null")
-        .current_dir(dir.path())
-        .output()
-        .unwrap();
-    assert!(output.status.success(), "git {args:?}: {output:?}");
+    crate::support::git(dir.path(), args);
 }
 
 /// Commits all files to `main`, creating the repository if necessary.
 fn commit(dir: &Dir) {
-    git(dir, &["init", "-q", "-b", "main"]);
+    if !dir.path().join(".git").exists() {
+        git(dir, &["init", "-q", "-b", "main"]);
+    }
     git(dir, &["add", "-A"]);
     git(dir, &["commit", "-qm", "Update"]);
 }

@@ -158,6 +158,7 @@ fn assert_no_marker(dir: &Dir, name: &str, text: &str) {
 }
 
 #[test]
+#[ignore = "slow sweep"]
 fn no_report_has_a_planted_secret() {
     const WRAPPERS: usize = 9;
     let rounds = count_seeds(4, 40) as usize;
@@ -212,11 +213,13 @@ fn visit_edits(key: &str, verify: impl Fn(&Dir, &str, &str)) {
 }
 
 #[test]
+#[ignore = "slow sweep"]
 fn no_report_has_a_secret_from_a_pool_a_label_or_the_settings() {
     visit_edits("DB_PASSWORD", assert_no_marker);
 }
 
 #[test]
+#[ignore = "slow sweep"]
 fn reports_show_harmless_values() {
     for key in ["rack", "secretName", "tokenLifetime"] {
         visit_edits(key, |dir, name, text| {

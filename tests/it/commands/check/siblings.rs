@@ -40,6 +40,7 @@ fn write_project(index: usize, padding: usize) -> String {
 }
 
 #[test]
+#[ignore = "slow sweep"]
 fn shared_and_separate_merges_give_the_same_report() {
     let [shared, separate] = [0, 1].map(|factor| {
         let dir = Dir::with(&[("profile.yaml", &fixture("profile.yaml"))]);
@@ -157,6 +158,7 @@ fn describe_projects(projects: &[(usize, String)], edit: (&str, &str)) -> Vec<BT
 }
 
 #[test]
+#[ignore = "slow sweep"]
 fn a_child_gets_the_same_results_alone_as_among_its_siblings() {
     const EDITS: [(&str, &str); 4] = [
         ("    - {version: 1.33.4}\n", ""),

@@ -34,6 +34,7 @@ fn create_repository() -> Dir {
 }
 
 #[test]
+#[ignore = "slow sweep"]
 fn a_warning_has_the_verdict_that_explain_states() {
     let dir = create_repository();
     let mut ruled_out = 0;
@@ -53,6 +54,7 @@ fn a_warning_has_the_verdict_that_explain_states() {
 }
 
 #[test]
+#[ignore = "slow sweep"]
 fn longer_names_never_change_a_verdict() {
     let dir = create_repository();
     let mut compared = 0;

@@ -215,7 +215,7 @@ fn a_fix_that_reveals_another_error_is_not_made() {
 }
 
 #[test]
-fn edits_an_anchor_only_if_all_aliases_need_it() {
+fn an_anchored_list_is_not_edited() {
     let all = whole(&[
         ("gpu: [a]\n  machine", "gpu: &v [a, a]\n  machine"),
         ("gpu: [a]\n  regions", "gpu: *v\n  regions"),

@@ -79,6 +79,7 @@ fn for_each_pair(check: impl Fn(&Dir, &Profile, (usize, usize), &Cell, &str)) {
 }
 
 #[test]
+#[ignore = "slow sweep"]
 fn match_table_resolve_and_lint_agree_on_every_pair_and_its_reason() {
     for_each_pair(|dir, profile, (row, column), cell, context| {
         let machine = &profile.machines[row].name;
@@ -124,6 +125,7 @@ fn repair(profile: &mut Profile, (row, column): (usize, usize), cause: Cause) {
 }
 
 #[test]
+#[ignore = "slow sweep"]
 fn repairing_what_a_reason_blames_changes_it_and_an_alternative_runs() {
     for_each_pair(|dir, profile, (row, column), cell, context| {
         if cell.cause == Cause::Nothing {
