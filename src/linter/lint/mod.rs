@@ -72,7 +72,7 @@ use crate::linter::rules::{
     WebhookMutation,
 };
 
-pub(crate) use causes::apply_repairs;
+pub(crate) use causes::{apply_repairs, may_be_cause};
 pub(crate) use consequences::{Consequence, Consequences};
 pub(crate) use decisions::{Condition, Conditions, Decision, DecisionLookup, ObjectDecision};
 pub use decoding::{DecodingCheck, check_syntax, check_unknown_kinds};

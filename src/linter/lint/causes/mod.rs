@@ -20,7 +20,7 @@ use std::collections::{HashMap, HashSet};
 use self::budget::Budget;
 use self::fields::{MissingField, move_field};
 use self::invalidation::{Damage, find_lookup};
-use self::proposal::{Basis, Proposal, find_suggestion, is_structural, may_be_cause};
+use self::proposal::{Basis, Proposal, find_suggestion, is_structural};
 use self::spellings::{Spellings, read_name};
 use self::tracer::{State, Tracer};
 use self::trial::{Identity, Relint};
@@ -33,6 +33,7 @@ use crate::base::sort::StableSort as _;
 use crate::linter::rules::schema::wrong_type;
 use crate::linter::rules::shoot::invalid_provider_config;
 
+pub(crate) use proposal::may_be_cause;
 pub(crate) use trial::apply_repairs;
 
 /// The maximum number of findings for which one stage searches the whole input.
@@ -45,7 +46,7 @@ pub(super) struct Unfiltered(Vec<Identity>);
 impl Unfiltered {
     /// Numbers the findings. Returns `None` if none of them can be a cause.
     pub(super) fn record(findings: &mut [Reported]) -> Option<Self> {
-        if !findings.iter().any(may_be_cause) {
+        if !findings.iter().any(|finding| may_be_cause(finding)) {
             return None;
         }
         for (ordinal, finding) in findings.iter_mut().enumerate() {

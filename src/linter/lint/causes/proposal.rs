@@ -1,6 +1,6 @@
 //! A repair that is worth a trial.
 
-use crate::base::finding::{Origin, Severity};
+use crate::base::finding::{Finding, Origin, Severity};
 use crate::base::reported::{Repair, Reported};
 use crate::base::source::{Place, Span};
 use crate::edit::patch::spans_conflict;
@@ -72,7 +72,7 @@ pub(super) fn is_structural(finding: &Reported) -> bool {
 
 /// Whether a finding is worth the cost of a trial. Correct input often has warnings, so a warning
 /// counts only if it suggests another spelling.
-pub(super) fn may_be_cause(finding: &Reported) -> bool {
+pub(crate) fn may_be_cause(finding: &Finding) -> bool {
     match finding.severity {
         Severity::Error => true,
         Severity::Warning => find_suggestion(finding).is_some(),
@@ -81,7 +81,7 @@ pub(super) fn may_be_cause(finding: &Reported) -> bool {
 }
 
 /// Returns the text with which a finding's unsafe fix replaces just the word that it marks.
-pub(super) fn find_suggestion(finding: &Reported) -> Option<&str> {
+pub(super) fn find_suggestion(finding: &Finding) -> Option<&str> {
     let fix = finding.fix.as_ref().filter(|fix| !fix.safe)?;
     let [edit] = fix.edits.as_slice() else {
         return None;

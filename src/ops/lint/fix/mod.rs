@@ -15,7 +15,7 @@ use crate::base::deployment::ApplyMode;
 use crate::base::finding::{Finding, Severity};
 use crate::base::source::{FileId, Sources};
 use crate::base::yaml;
-use crate::linter::lint::LintOutcome;
+use crate::linter::lint::{LintOutcome, may_be_cause};
 use crate::ops::lint::run::{lint_with_coverage, lint_without_causes};
 
 pub use crate::edit::patch::Patch;
@@ -194,7 +194,7 @@ fn fix_in_rounds(sources: &Sources, outcome: LintOutcome, job: FixJob<'_>) -> Fi
         let (fixed_files, after) =
             FixRound { sources: &fixed.sources, before, job: scoped_job }.fix_files(&dependencies);
         // An attempt does not tell causes from consequences, and the next round must.
-        let after = after.filter(|outcome| outcome.summary.errors == 0);
+        let after = after.filter(|outcome| !outcome.findings.iter().any(may_be_cause));
         // Without fixes, the previous result still applies.
         let after = if fixed_files.is_empty() { later } else { after };
         cached_outcome = after.map(|outcome| (scope, outcome));

@@ -134,7 +134,7 @@ fn reach(finding: &Finding) -> Vec<String> {
         "schema/wrapped-flavor" | "provider/unwrapped-flavor" => vec![parent],
         rule if rule.starts_with("yaml/") && field.is_empty() => vec![String::new()],
         // Errors in a `providerConfig` flavor are reported at the corresponding flavor in
-        // `spec.machineImages`.
+        // `spec.machineImages`. The extension also derives flavors from legacy architectures.
         rule if field.contains("spec.machineImages[]")
             && (rule.starts_with("capability/")
                 || finding.origin == Origin::Provider && !rule.starts_with("schema/")) =>
@@ -143,6 +143,7 @@ fn reach(finding: &Finding) -> Vec<String> {
                 field.clone(),
                 list,
                 in_provider_part(".machineImages[].versions[].capabilityFlavors"),
+                in_provider_part(".machineImages[].versions[].architecture"),
             ]
         }
         // Findings write some map keys in brackets.
