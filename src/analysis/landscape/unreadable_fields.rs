@@ -108,6 +108,15 @@ impl UnreadableFields {
         !self.incomplete && self.values().all(is_annotation)
     }
 
+    /// Whether everything except the `memory` of machine types is readable.
+    pub(crate) fn hides_only_memory(&self) -> bool {
+        let is_memory = |path: &FieldPath| match path.after(["spec", "machineTypes"]) {
+            Some([_, field]) => field.name() == Some("memory"),
+            _ => false,
+        };
+        !self.incomplete && self.values().all(is_memory)
+    }
+
     /// Whether the list of worker pools or a pool name is unreadable.
     #[must_use]
     pub fn hides_pools(&self) -> bool {

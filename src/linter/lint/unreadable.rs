@@ -116,7 +116,12 @@ impl UnreadableParts<'_> {
 
     /// Whether another field that a rule reads for its finding at `path` is unreadable.
     fn hides_dependencies(self, rule: &Rule, path: &FieldPath) -> bool {
-        let is_hidden = |unread: &UnreadableFields| unread.hides_any(rule.reads.paths(path));
+        // These rules read every machine type, but its memory never decides which image it gets.
+        let is_about_images = matches!(rule.group(), "provider" | "selection");
+        let is_hidden = |unread: &UnreadableFields| {
+            unread.hides_any(rule.reads.paths(path))
+                && !(is_about_images && unread.hides_only_memory())
+        };
         is_hidden(self.own)
             || self.parent.is_some_and(is_hidden)
             || self.stored.is_some_and(|stored| match self.item.object.kind {

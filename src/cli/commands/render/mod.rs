@@ -149,6 +149,12 @@ fn render_profiles(
     missing_parents.iter().for_each(|message| io.complain(message));
     if rendered.is_empty() && !failed {
         input_errors::print_missing_namespaced_profile(landscape, io);
+        if landscape.items.iter().any(|item| item.object.kind == ObjectKind::CloudProfile) {
+            io.print_detail(
+                "help: `render` merges a project's profile into its parent. `cpcap table` shows what \
+                 a CloudProfile offers, and `helm template` or `kustomize build` prints its manifest",
+            );
+        }
         failed = true;
     }
     Ok(if failed { Exit::Failure } else { exit })

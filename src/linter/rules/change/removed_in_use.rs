@@ -2,6 +2,7 @@ use std::collections::BTreeSet;
 
 use crate::analysis::uses::in_use::{ConflictingChange, UsageConflict};
 use crate::base::model::cloudprofile::CloudProfile;
+use crate::base::model::object::ObjectKind;
 use crate::base::model::path::FieldPath;
 use crate::base::release::Behavior;
 use crate::base::source::Span;
@@ -35,7 +36,7 @@ fn check(view: &ReferencesView<'_>, reporter: &mut Reporter<'_>) {
             format!("{entry} cannot be removed, because {user_list} still {verb} it"),
         )
         .also_in_object(view.stored, first.at, "defined here before the change");
-        let mut help = help_for(&first.what).to_owned();
+        let mut help = help_for(&first.what, &users).to_owned();
         let behavior = Behavior::RemovableArchitectureCapability;
         if let ConflictingChange::Capability { name, .. } = first.what
             && name == ARCHITECTURE
@@ -100,8 +101,14 @@ fn describe_removal(
     }
 }
 
-fn help_for(change: &ConflictingChange<'_>) -> &'static str {
+fn help_for(change: &ConflictingChange<'_>, users: &[&UsageConflict<'_>]) -> &'static str {
+    let has_shoots = users.iter().any(|conflict| conflict.user.object.kind == ObjectKind::Shoot);
     match change {
+        ConflictingChange::KubernetesVersion(_) | ConflictingChange::ImageVersion { .. }
+            if !has_shoots =>
+        {
+            "first remove the version from each NamespacedCloudProfile that extends it"
+        }
         ConflictingChange::Capability { .. } => {
             "first remove the values from the flavors and machine types that use them"
         }

@@ -256,7 +256,7 @@ impl RetireReport<'_> {
                 format!("the notice period runs until {}", messages::format_date(end))
             }
             _ if !self.knows_shoots => {
-                "the input contains no Shoots, so usage is unknown. Pass the Shoots with --with or --stored".to_owned()
+                "the input contains no Shoots, so usage is unknown. Pass the Shoots with --with or --stored; if there are none, remove the entry by hand".to_owned()
             }
             _ => "cannot determine whether a Shoot uses it".to_owned(),
         }
