@@ -368,7 +368,8 @@ impl EditCommand {
         {
             return vec![format!(
                 "help: landscape `{name}` shares the source, so the edit has to be possible there \
-                 too; resolve the reason above, or make the edit by hand"
+                 too; resolve the reason above (`--stored {name}=FILE` supplies its Shoots), or make \
+                 the edit by hand"
             )];
         }
         let can_edit_all = || !self.edit_all && FileEdits::resolve(plans, true, io).is_ok();

@@ -10,6 +10,7 @@ use crate::analysis::uses::{
     EntryKey, EntryKind, EntryPresence, ProfileUses, entry_title, may_list,
 };
 use crate::base::model::cloudprofile::CloudProfile;
+use crate::base::model::time::Time;
 use crate::ops::editing::{EditError, require_editable};
 
 const MAX_LISTED: usize = 8;
@@ -40,7 +41,7 @@ pub(super) fn require_unambiguous<'a>(
 /// The profile that lists an entry. A CloudProfile comes first, because its plan covers its children.
 pub(super) fn select_profile<'u, 'a>(
     profiles: &'u [ProfileUses<'a>],
-    RetireRequest { entry, profile, .. }: RetireRequest<'_>,
+    RetireRequest { entry, profile, notice, .. }: RetireRequest<'_>,
     inputs: EditInputs<'_>,
 ) -> Result<&'u ProfileUses<'a>, EditError> {
     let candidates = || {
@@ -80,7 +81,8 @@ pub(super) fn select_profile<'u, 'a>(
                 profiles.iter().filter(|candidate| candidate.listed(entry).is_some()).collect();
             for candidate in candidates() {
                 if let Some(parent) = others.iter().find(|other| is_parent_of(other, candidate)) {
-                    let reason = describe_inherited_entry(entry, candidate.item, parent.item);
+                    let reason =
+                        describe_inherited_entry(entry, notice, candidate.item, parent.item);
                     return Err(EditError::Unresolved { reason });
                 }
             }
@@ -111,6 +113,7 @@ fn is_parent_of(parent: &ProfileUses<'_>, profile: &ProfileUses<'_>) -> bool {
 /// Says how to retire, or to extend, an entry that a project only inherits.
 fn describe_inherited_entry(
     entry: EntryKey<'_>,
+    notice: Time,
     child: &DecodedObject<'_>,
     parent: &DecodedObject<'_>,
 ) -> String {
@@ -126,7 +129,7 @@ fn describe_inherited_entry(
         _ => return reason,
     };
     format!(
-        "{reason}. To extend it only for this project, add `{{version: \"{}\", expirationDate: DATE}}` \
+        "{reason}. To extend it only for this project, add `{{version: \"{}\", expirationDate: \"{notice}\"}}` \
          to {list} of {}",
         entry.name,
         child.source.name()
