@@ -3,13 +3,15 @@
 
 use std::cell::RefCell;
 use std::io::{self, BufRead, BufReader, Read, Write};
-use std::process::{ChildStdin, ChildStdout, Stdio};
+use std::process::{ChildStdin, ChildStdout, Command, Stdio};
 use std::thread;
 
 use crate::host::process::ChildGuard;
-use crate::input::repository::git::Repository;
 
 const ATTRIBUTES: [&str; 6] = ["check-attr", "--stdin", "-z", "filter", "text", "eol"];
+
+/// Builds the git command with the given arguments for one repository.
+pub(super) type GitCommand<'a> = &'a dyn Fn(&[&str]) -> Command;
 
 /// The processes of one repository. Each is started when it is first needed.
 #[derive(Default)]
@@ -32,22 +34,31 @@ struct ObjectHeader {
     size: u64,
 }
 
-impl Repository {
+impl BatchProcesses {
     /// Returns the ID of the object that a revision names, or `None` if there is none.
-    pub(super) fn find_object(&self, revision: &str) -> io::Result<Option<String>> {
+    pub(super) fn find_object(
+        &self,
+        git: GitCommand<'_>,
+        revision: &str,
+    ) -> io::Result<Option<String>> {
         if revision.contains('\n') {
             return Ok(None);
         }
-        Ok(self.read_header(revision)?.map(|header| header.id))
+        Ok(self.read_header(git, revision)?.map(|header| header.id))
     }
 
     /// Returns the contents of a blob, or `None` if it is larger than `limit`.
-    pub(super) fn read_blob(&self, id: &str, limit: u64) -> io::Result<Option<Vec<u8>>> {
+    pub(super) fn read_blob(
+        &self,
+        git: GitCommand<'_>,
+        id: &str,
+        limit: u64,
+    ) -> io::Result<Option<Vec<u8>>> {
         let missing = || io::Error::other(format!("git cannot read object {id}"));
-        if self.read_header(id)?.ok_or_else(missing)?.size > limit {
+        if self.read_header(git, id)?.ok_or_else(missing)?.size > limit {
             return Ok(None);
         }
-        self.processes().contents.ask(self, &["cat-file", "--batch"], |process| {
+        self.contents.ask(git, &["cat-file", "--batch"], |process| {
             let header = process.request_object(id)?.ok_or_else(missing)?;
             let mut blob = Vec::new();
             (&mut process.stdout).take(header.size).read_to_end(&mut blob)?;
@@ -57,9 +68,13 @@ impl Repository {
     }
 
     /// Returns the attributes of each of `paths`, in the same order.
-    pub(super) fn read_attributes(&self, paths: &[&str]) -> io::Result<Vec<FileAttributes>> {
+    pub(super) fn read_attributes(
+        &self,
+        git: GitCommand<'_>,
+        paths: &[&str],
+    ) -> io::Result<Vec<FileAttributes>> {
         let request: String = paths.iter().flat_map(|path| [path, "\0"]).collect();
-        self.processes().attributes.ask(self, &ATTRIBUTES, |process| {
+        self.attributes.ask(git, &ATTRIBUTES, |process| {
             let BatchProcess { stdin, stdout, child } = process;
             thread::scope(|scope| {
                 // git answers while it reads, and would block once the pipe is full.
@@ -75,9 +90,9 @@ impl Repository {
         })
     }
 
-    fn read_header(&self, revision: &str) -> io::Result<Option<ObjectHeader>> {
+    fn read_header(&self, git: GitCommand<'_>, revision: &str) -> io::Result<Option<ObjectHeader>> {
         let args = ["cat-file", "--batch-check"];
-        self.processes().headers.ask(self, &args, |process| process.request_object(revision))
+        self.headers.ask(git, &args, |process| process.request_object(revision))
     }
 }
 
@@ -87,13 +102,13 @@ struct ProcessSlot(RefCell<Option<BatchProcess>>);
 impl ProcessSlot {
     fn ask<T>(
         &self,
-        repository: &Repository,
+        git: GitCommand<'_>,
         args: &[&str],
         exchange: impl FnOnce(&mut BatchProcess) -> io::Result<T>,
     ) -> io::Result<T> {
         let mut process = match self.0.take() {
             Some(process) => process,
-            None => BatchProcess::start(repository, args)?,
+            None => BatchProcess::start(git, args)?,
         };
         // After an error the process is not put back, because a response may be half read.
         let answer = exchange(&mut process)?;
@@ -109,8 +124,8 @@ struct BatchProcess {
 }
 
 impl BatchProcess {
-    fn start(repository: &Repository, args: &[&str]) -> io::Result<Self> {
-        let mut command = repository.command(args);
+    fn start(git: GitCommand<'_>, args: &[&str]) -> io::Result<Self> {
+        let mut command = git(args);
         // With `GIT_FLUSH=0`, git would keep its answer until it exits.
         command.env("GIT_FLUSH", "1");
         command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::null());

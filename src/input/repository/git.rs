@@ -1,15 +1,15 @@
 //! Finds repositories and resolves revisions with the `git` program.
 
 use std::cell::OnceCell;
-use std::fmt;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::rc::Rc;
 use std::time::Duration;
+use std::{fmt, io};
 
 use crate::host::CliError;
 use crate::host::process::{ProcessError, ProcessLimits, capture_output};
-use crate::input::repository::batch::BatchProcesses;
+use crate::input::repository::batch::{BatchProcesses, FileAttributes};
 use crate::input::repository::settings::{self, GitSettings};
 
 const REMOTE_HEAD: &str = "refs/remotes/origin/HEAD";
@@ -117,8 +117,14 @@ impl Repository {
             .then(|| Self { is_submodule: true, ..Self::at(&root) })
     }
 
-    pub(super) fn processes(&self) -> &BatchProcesses {
-        &self.shared.processes
+    /// Returns the contents of a blob, or `None` if it is larger than `limit`.
+    pub(super) fn read_blob(&self, id: &str, limit: u64) -> io::Result<Option<Vec<u8>>> {
+        self.shared.processes.read_blob(&|args| self.command(args), id, limit)
+    }
+
+    /// Returns the attributes of each of `paths`, in the same order.
+    pub(super) fn read_attributes(&self, paths: &[&str]) -> io::Result<Vec<FileAttributes>> {
+        self.shared.processes.read_attributes(&|args| self.command(args), paths)
     }
 
     pub(super) fn settings(&self) -> &GitSettings {
@@ -143,7 +149,7 @@ impl Repository {
 
     pub(super) fn resolve_in(&self, namespace: &str, name: &str) -> Result<Commit, GitError> {
         let commit = format!("{namespace}{name}^{{commit}}");
-        let id = match self.find_object(&commit) {
+        let id = match self.shared.processes.find_object(&|args| self.command(args), &commit) {
             Ok(id) => id,
             // Only a process of its own says what is wrong.
             Err(_) => {

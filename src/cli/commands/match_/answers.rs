@@ -1,7 +1,7 @@
 //! Answers the query for each profile, in a form that outlives its merge.
 
 use super::args::MatchFormat;
-use super::output::OutputOptions;
+use super::output_options::OutputOptions;
 use crate::analysis::messages::artifacts;
 use crate::analysis::profile_errors::{ProfileError, UnknownAnswer};
 use crate::analysis::resolution::effective_profile::{EffectiveProfile, ProfileObjects};

@@ -6,6 +6,7 @@
 mod answers;
 pub(in crate::cli) mod args;
 mod output;
+mod output_options;
 mod profiles;
 
 use crate::analysis::Snapshot;
@@ -17,7 +18,7 @@ use crate::ops::match_::{HardwareSplit, MatchOptions, MatchVerdict};
 
 use answers::MatchRun;
 use args::{MatchArgs, MatchFormat};
-use output::OutputOptions;
+use output_options::OutputOptions;
 use profiles::ProfileSource;
 
 /// What the user asked for.

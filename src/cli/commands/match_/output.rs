@@ -7,38 +7,12 @@ use super::args::MatchFormat;
 use crate::analysis::profile_errors::ErrorScope;
 use crate::analysis::resolution::effective_profile::ProfileObjects;
 use crate::host::Io;
-use crate::input::flags::DisplayArgs;
 use crate::ops::match_::{MatchError, MatchVerdict, ProfileMatch, require_known_names};
 use crate::output::Document;
 use crate::output::profile_order::order_parents_first;
-use crate::output::views::match_::{self as view, MatchDisplayOptions, ProfileViews};
+use crate::output::views::match_::{self as view, ProfileViews};
 use crate::output::views::projects::write_projects;
 use crate::output::views::unknown::describe_error;
-
-/// How the answers are shown.
-#[derive(Clone, Copy)]
-pub(super) struct OutputOptions {
-    pub format: MatchFormat,
-    pub display: DisplayArgs,
-    pub expand: bool,
-    pub explain: bool,
-}
-
-impl OutputOptions {
-    pub(super) fn to_view_options(self, io: &Io<'_>) -> MatchDisplayOptions {
-        MatchDisplayOptions {
-            color: io.color(io.stdout_terminal, self.display.color),
-            width: io.columns(),
-            expand: self.expand,
-            explain: self.explain,
-        }
-    }
-
-    /// Whether a child may be shown by how it differs from its parent.
-    pub(super) fn summarizes_projects(self) -> bool {
-        self.format == MatchFormat::Human && !(self.display.quiet || self.expand || self.explain)
-    }
-}
 
 /// Says what the profiles cannot show. Returns `false` if a requested name is in none of them.
 pub(super) fn check_requested_names<'a>(

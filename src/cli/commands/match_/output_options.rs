@@ -1,0 +1,30 @@
+//! The options of `cpcap match` that decide how its answers are shown.
+
+use super::args::MatchFormat;
+use crate::host::Io;
+use crate::input::flags::DisplayArgs;
+use crate::output::views::match_::MatchDisplayOptions;
+
+#[derive(Clone, Copy)]
+pub(super) struct OutputOptions {
+    pub format: MatchFormat,
+    pub display: DisplayArgs,
+    pub expand: bool,
+    pub explain: bool,
+}
+
+impl OutputOptions {
+    pub(super) fn to_view_options(self, io: &Io<'_>) -> MatchDisplayOptions {
+        MatchDisplayOptions {
+            color: io.color(io.stdout_terminal, self.display.color),
+            width: io.columns(),
+            expand: self.expand,
+            explain: self.explain,
+        }
+    }
+
+    /// Whether a child may be shown by how it differs from its parent.
+    pub(super) fn summarizes_projects(self) -> bool {
+        self.format == MatchFormat::Human && !(self.display.quiet || self.expand || self.explain)
+    }
+}
