@@ -129,6 +129,8 @@ impl Transfer<'_> {
                     *texts = trial;
                     rendered = result;
                     limit = Limit::Unlimited;
+                    // The edit changes how the origins rank, so the counts no longer identify them.
+                    failures.clear();
                 }
                 _ => failed.into_iter().for_each(|path| *failures.entry(path).or_default() += 1),
             }
