@@ -105,16 +105,12 @@ impl UnreadableFields {
                 .into_iter()
                 .any(|name| path.after(["metadata", name]).is_some())
         };
-        !self.incomplete && self.values().all(is_annotation)
+        self.hides_only(is_annotation)
     }
 
-    /// Whether everything except the `memory` of machine types is readable.
-    pub(crate) fn hides_only_memory(&self) -> bool {
-        let is_memory = |path: &FieldPath| match path.after(["spec", "machineTypes"]) {
-            Some([_, field]) => field.name() == Some("memory"),
-            _ => false,
-        };
-        !self.incomplete && self.values().all(is_memory)
+    /// Whether every unreadable value is at a path that satisfies `predicate`.
+    pub(crate) fn hides_only(&self, predicate: impl Fn(&FieldPath) -> bool) -> bool {
+        !self.incomplete && self.values().all(predicate)
     }
 
     /// Whether the list of worker pools or a pool name is unreadable.

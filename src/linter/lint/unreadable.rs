@@ -9,6 +9,7 @@ use crate::base::finding::Origin;
 use crate::base::model::object::ObjectKind;
 use crate::base::model::path::FieldPath;
 use crate::base::reported::Reported;
+use crate::gardener::hardware::Size;
 use crate::linter::rules::{self, Evidence, Rule, RuleScope, RuleSpec};
 
 /// The unreadable fields of an object, its parent and its stored revision.
@@ -67,10 +68,10 @@ impl UnreadableParts<'_> {
     }
 
     fn is_certain(self, finding: &Reported) -> bool {
-        let Some(&RuleSpec { released: rule, evidence, .. }) = rules::find_spec(finding.rule)
-        else {
+        let Some(spec) = rules::find_spec(finding.rule) else {
             return true;
         };
+        let &RuleSpec { released: rule, evidence, .. } = spec;
         if is_about_presence(finding, self.item) {
             return true;
         }
@@ -98,7 +99,7 @@ impl UnreadableParts<'_> {
         // Shoot validation tracks its own inputs, and marks its findings as needing only their field.
         let is_tracked = self.item.object.kind == ObjectKind::Shoot
             && finding.needs == std::slice::from_ref(&finding.field);
-        rule.scope == RuleScope::Part || is_tracked || !self.hides_dependencies(rule, &path)
+        rule.scope == RuleScope::Part || is_tracked || !self.hides_dependencies(spec, &path)
     }
 
     /// Whether the field that a rule compares with the stored object is unreadable.
@@ -115,12 +116,10 @@ impl UnreadableParts<'_> {
     }
 
     /// Whether another field that a rule reads for its finding at `path` is unreadable.
-    fn hides_dependencies(self, rule: &Rule, path: &FieldPath) -> bool {
-        // These rules read every machine type, but its memory never decides which image it gets.
-        let is_about_images = matches!(rule.group(), "provider" | "selection");
+    fn hides_dependencies(self, spec: &RuleSpec, path: &FieldPath) -> bool {
         let is_hidden = |unread: &UnreadableFields| {
-            unread.hides_any(rule.reads.paths(path))
-                && !(is_about_images && unread.hides_only_memory())
+            unread.hides_any(spec.released.reads.paths(path))
+                && !unread.hides_only(|field| is_ignored_size(spec, field))
         };
         is_hidden(self.own)
             || self.parent.is_some_and(is_hidden)
@@ -131,4 +130,12 @@ impl UnreadableParts<'_> {
                 ObjectKind::Shoot => is_hidden(stored) || stored.hides_pools(),
             })
     }
+}
+
+/// Whether `path` is a size of a machine type that the rule does not read.
+fn is_ignored_size(spec: &RuleSpec, path: &FieldPath) -> bool {
+    let Some([_, field]) = path.after(["spec", "machineTypes"]) else {
+        return false;
+    };
+    Size::ALL.iter().any(|size| field.name() == Some(size.field()) && !spec.sizes.contains(size))
 }

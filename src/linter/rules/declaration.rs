@@ -17,6 +17,7 @@
 /// | `check` | A [`RuleCheck`](super::RuleCheck): the input, and the function that receives it |
 /// | `scope` | Optional. `Part` if the rule is reliable on a truncated object |
 /// | `reads` | Optional. Its [`FieldDependencies`](super::FieldDependencies), if they are not its group's `READS` |
+/// | `sizes` | Optional. The [`Size`](crate::gardener::hardware::Size)s of a machine type that it reads, if they are not those of its group |
 ///
 /// Without `verdict`, an error that is reported as a warning is a `Mistake(Unusable)`, and a note is a
 /// `Remark`.
@@ -38,6 +39,7 @@ macro_rules! rule {
         check: $check:expr,
         $(scope: $scope:ident,)?
         $(reads: $reads:expr,)?
+        $(sizes: [$($size:ident),*],)?
     ) => {
         #[doc = $summary]
         #[allow(unreachable_pub, reason = "released where the rule's module is public")]
@@ -76,6 +78,7 @@ macro_rules! rule {
                 consequence: first_of!($(RuleConsequence::$consequence,)? RuleConsequence::ByStage),
                 role: first_of!($(Some(RuleRole::$role),)? None),
                 evidence: first_of!($(Evidence::$evidence,)? Evidence::Values),
+                sizes: first_of!($(&[$($crate::gardener::hardware::Size::$size),*],)? super::SIZES),
             }
         };
     };
@@ -97,9 +100,16 @@ macro_rules! verdict {
     };
 }
 
-/// Lists a group's rules by their modules, in listing order.
+/// Lists a group's rules by their modules, in listing order. A leading `sizes: […];` limits the sizes
+/// of a machine type that the rules read by default.
 macro_rules! rules {
     ($($module:ident),* $(,)?) => {
+        rules! { sizes: [Cpu, Memory, Gpu]; $($module),* }
+    };
+    (sizes: [$($size:ident),*]; $($module:ident),* $(,)?) => {
+        const SIZES: &[$crate::gardener::hardware::Size] =
+            &[$($crate::gardener::hardware::Size::$size),*];
+
         /// The group's rules, in listing order.
         pub static RULES: &[&$crate::linter::rules::Rule] = &[$(&$module::RULE),*];
 

@@ -3,6 +3,7 @@
 use super::{Rule, RuleRole};
 use crate::base::coverage::CoverageGap;
 use crate::base::diagnostic::DiagnosticKind;
+use crate::gardener::hardware::Size;
 
 /// The fields are described at `rule!`.
 #[derive(Debug)]
@@ -13,6 +14,7 @@ pub(crate) struct RuleSpec {
     pub consequence: RuleConsequence,
     pub(super) role: Option<RuleRole>,
     pub evidence: Evidence,
+    pub sizes: &'static [Size],
 }
 
 /// What a finding means for the acceptance of its object in `lint`.

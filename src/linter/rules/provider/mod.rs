@@ -75,6 +75,7 @@ const READS: FieldDependencies = FieldDependencies::Section(&[
 ]);
 
 rules! {
+    sizes: [];
     unknown_type,
     missing_config,
     wrong_kind,

@@ -18,6 +18,7 @@ rule! {
     severity: Warning,
     verdict: Mistake(Unusable),
     check: Provided(check),
+    sizes: [Cpu],
 }
 
 /// Maximum number of regions listed.

@@ -29,6 +29,7 @@ rule! {
     severity: Warning,
     verdict: Mistake(Unusable),
     check: Effective(check),
+    sizes: [Cpu],
 }
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {

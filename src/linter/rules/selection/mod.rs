@@ -36,6 +36,7 @@ const READS: FieldDependencies = FieldDependencies::Section(&[
 ]);
 
 rules! {
+    sizes: [];
     ambiguous_flavors,
     indistinguishable_flavors,
     unreachable_flavor,

@@ -23,6 +23,7 @@ rule! {
     severity: Warning,
     verdict: Mistake(WrongImage),
     check: Effective(check),
+    sizes: [Cpu, Gpu],
 }
 
 /// Without relatives, a machine type is compared with unrelated ones only if so many of them set the

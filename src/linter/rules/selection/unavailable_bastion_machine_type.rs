@@ -17,6 +17,7 @@ rule! {
     severity: Warning,
     verdict: Mistake(Unusable),
     check: Effective(check),
+    sizes: [Cpu],
 }
 
 /// Maximum number of regions listed.
