@@ -7,6 +7,7 @@ use std::collections::HashSet;
 use std::path::{Path, PathBuf};
 
 use crate::analysis::landscape::{DecodedObject, InputFile, Landscape, ObjectSpec, parse_files};
+use crate::analysis::messages::describe_object;
 use crate::analysis::messages::suggestion::format_suggestion;
 use crate::base::shell::quote_path_argument;
 use crate::base::source::Sources;
@@ -44,9 +45,26 @@ impl ProfileSelection {
         self.names.is_empty() || self.names_profile(item)
     }
 
-    /// Whether `--profile` is given, but `item` is only selected because another path has it.
-    pub(crate) fn passes_over(&self, item: &DecodedObject<'_>) -> bool {
-        !self.paths.is_empty() && !self.names_profile(item)
+    /// Warns if `--profile` is given, but `edited` is only selected because one of the positional
+    /// `paths` has it.
+    pub(crate) fn warn_if_passed_over(
+        &self,
+        edited: &DecodedObject<'_>,
+        paths: &[PathBuf],
+        io: &mut Io<'_>,
+    ) {
+        if paths.is_empty()
+            || self.paths.is_empty()
+            || edited.source.rendered_from().is_some()
+            || self.names_profile(edited)
+        {
+            return;
+        }
+        io.complain(&format!(
+            "warning: the plan is for {}, although --profile does not name it; to read a file \
+             without editing it, pass it with --with",
+            describe_object(edited)
+        ));
     }
 
     fn names_profile(&self, item: &DecodedObject<'_>) -> bool {

@@ -61,13 +61,14 @@ pub(in crate::cli) fn run(args: &AddArgs, io: &mut Io<'_>) -> CliResult {
         purpose: format!("{verb} {}", entry_title(entry).replace('`', "")),
     };
     command.run(&request, io, |loaded, edits, io| {
-        add_to_landscape(args, entry, artifacts.as_ref(), loaded, edits, io)
+        add_to_landscape(args, entry, &paths, artifacts.as_ref(), loaded, edits, io)
     })
 }
 
 fn add_to_landscape(
     args: &AddArgs,
     entry: EntryKey<'_>,
+    paths: &[PathBuf],
     artifacts: Option<&ArtifactTable>,
     loaded: &LoadedInputs<'_>,
     edits: &mut PendingEdits,
@@ -155,6 +156,7 @@ fn add_to_landscape(
                     print_problems(addition, &related, loaded, io);
                 }
                 print_remarks(&related.remarks, io);
+                loaded.selection.warn_if_passed_over(addition.profile, paths, io);
                 let document = || report.document(addition, &related);
                 edits.reports.push(match args.format {
                     AddFormat::Table => {

@@ -227,16 +227,7 @@ impl RetireRun<'_, '_> {
             RetireFormat::Csv => report.caveats(plan).iter().for_each(|line| io.complain(line)),
             RetireFormat::Table | RetireFormat::Markdown => self.plans.add(plan, &report),
         }
-        if plan.profile.source.rendered_from().is_none()
-            && !self.paths.is_empty()
-            && self.loaded.selection.passes_over(plan.profile)
-        {
-            io.complain(&format!(
-                "warning: the plan is for {}, although --profile does not name it; to read a file \
-                 without editing it, pass it with --with",
-                messages::describe_object(plan.profile)
-            ));
-        }
+        self.loaded.selection.warn_if_passed_over(plan.profile, self.paths, io);
         record_edit(args, plan, &report, edits);
         guard_removal(args, plan, (self.paths, &io.cwd), self.loaded, edits)?;
         self.is_complete &= plan.unjudged.is_empty() && plan.is_editable;
