@@ -1,6 +1,7 @@
 use crate::analysis::landscape::{OtherDocument, OtherKind};
 use crate::base::finding::Severity;
 use crate::base::model::object::{API_VERSION, ObjectKind, skipped_kinds};
+use crate::base::model::path::FieldPath;
 use crate::base::model::spelling::{differs_by_one_typo, near};
 use crate::base::yaml;
 use crate::edit::{rename_key, replace_scalar};
@@ -35,7 +36,7 @@ fn check(other: &OtherDocument<'_>, reporter: &mut Reporter<'_>) {
         return;
     }
     if kind.is_empty() {
-        if let Some(report) = report_misspelled_key(other) {
+        if let Some(report) = report_misspelled_key(other, &unknown.prefix) {
             return reporter.report(report);
         }
         reporter.report(
@@ -71,11 +72,12 @@ fn check(other: &OtherDocument<'_>, reporter: &mut Reporter<'_>) {
     });
 }
 
-/// Points at the key that was meant to be `kind`, if the document has one.
-fn report_misspelled_key(other: &OtherDocument<'_>) -> Option<FindingBuilder> {
+/// Points at the key that was meant to be `kind`, if the object at `prefix` has one.
+fn report_misspelled_key(other: &OtherDocument<'_>, prefix: &FieldPath) -> Option<FindingBuilder> {
     let tree = &other.document.tree;
+    let object = prefix.find_node(tree, tree.root()?)?;
     let key = tree
-        .entries(tree.root()?)
+        .entries(object)
         .map(|entry| entry.key)
         .find(|key| differs_by_one_typo(tree.key(*key), "kind") && tree.key(*key) != "kind")?;
     let message = format!("this {API_VERSION} object has no kind");
