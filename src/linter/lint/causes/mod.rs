@@ -39,6 +39,8 @@ pub(crate) use trial::apply_repairs;
 /// The maximum number of findings for which one stage searches the whole input.
 const MAX_SEARCHES: usize = 32;
 const MAX_MISTAKES: usize = 500;
+/// If no guess at a missing field explains anything in this many entries, similar ones get no trial.
+const MAX_FAILED_GUESSES: usize = 2;
 
 /// The findings of a run before they are filtered.
 pub(super) struct Unfiltered(Vec<Identity>);
@@ -261,10 +263,20 @@ impl<'a> Stages<'_, 'a> {
             .find(|item| item.is_shoot());
         objects.retain(|item| !item.is_shoot());
         objects.extend(first_shoot);
+        let mut failures = HashMap::new();
         for (_, index, field) in missing {
-            if self.tracer.states[index] == State::Open && self.tracer.has_trials() {
-                let unresolved = self.list_unresolved_names(index);
-                self.tracer.try_all(field.propose_values(index, &unresolved, &objects));
+            let finding = &self.tracer.findings[index];
+            let similar = failures.entry((finding.rule, finding.field.pattern())).or_insert(0);
+            if *similar == MAX_FAILED_GUESSES
+                || self.tracer.states[index] != State::Open
+                || !self.tracer.has_trials()
+            {
+                continue;
+            }
+            let unresolved = self.list_unresolved_names(index);
+            self.tracer.try_all(field.propose_values(index, &unresolved, &objects));
+            if self.tracer.states[index] == State::Open {
+                *similar += 1;
             }
         }
     }
