@@ -363,16 +363,16 @@ impl EditCommand {
         plans: &[LandscapeEdits<'_>],
         io: &Io<'_>,
     ) -> Vec<String> {
+        let can_edit_all = || !self.edit_all && FileEdits::resolve(plans, true, io).is_ok();
         if let Some(name) = find_idle_landscape(error, plans)
-            && (self.edit_all || FileEdits::resolve(plans, true, io).is_err())
+            && !can_edit_all()
         {
             return vec![format!(
                 "help: landscape `{name}` shares the source, so the edit has to be possible there \
-                 too; resolve the reason above (`--stored {name}=FILE` supplies its Shoots), or make \
-                 the edit by hand"
+                 too; resolve the reason above (if its Shoots are missing, pass `--stored \
+                 {name}=FILE`), or make the edit by hand"
             )];
         }
-        let can_edit_all = || !self.edit_all && FileEdits::resolve(plans, true, io).is_ok();
         let help = match error {
             SourceEditError::SeparateSources { landscapes } => {
                 let flags = landscapes.iter().map(|name| format!("--landscape {name}"));
