@@ -427,9 +427,8 @@ impl<'a> LandscapeComparison<'a> {
         &mut self,
         renderer: &Renderer<'_, '_>,
     ) -> Result<Option<ManifestDifference<'a>>, CliError> {
-        let (before, after) = (self.before, self.after);
         let paths: BTreeSet<&String> =
-            before.manifests.keys().chain(after.manifests.keys()).collect();
+            self.before.manifests.keys().chain(self.after.manifests.keys()).collect();
         for path in paths {
             if let Some(difference) = self.compare_manifest(path, renderer)? {
                 return Ok(Some(difference));
@@ -443,7 +442,8 @@ impl<'a> LandscapeComparison<'a> {
         path: &str,
         renderer: &Renderer<'_, '_>,
     ) -> Result<Option<ManifestDifference<'a>>, CliError> {
-        let (before, after) = (self.before, self.after);
+        let before = self.before;
+        let after = self.after;
         let old = before.text(path);
         let expected = self.intended.get(path).copied();
         let manifest = after.manifests.get(path).or(before.manifests.get(path));

@@ -141,7 +141,8 @@ impl<'t> FlavorPairing<'t> {
         if self.counterparts[old] != Some(new) {
             return false;
         }
-        let (old, new) = (&self.rows[old], &later.flavors[new]);
+        let old = &self.rows[old];
+        let new = &later.flavors[new];
         layout.differing(old, new).into_iter().all(|capability| {
             self.ignored.contains(&capability)
                 || find_best_value(layout, machine, old, capability)

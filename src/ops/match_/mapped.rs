@@ -50,7 +50,8 @@ impl<'v> MappedResult<'v> {
     /// Whether a new worker pool with a machine type gets working machines from a version.
     pub(crate) fn runs(&self, machine: usize, version: usize) -> bool {
         let entry = &self.matcher.versions()[version];
-        let (image, name) = (*entry.image.name, *entry.version.version());
+        let image = *entry.image.name;
+        let name = *entry.version.version();
         self.matcher.current(version, self.answers.now).is_active()
             && self.errors.is_none_or(|errors| errors.for_version(image, name).is_none())
             && self.map.answer_if_compatible(&self.matcher.machines()[machine], version)
