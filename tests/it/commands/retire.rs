@@ -613,7 +613,7 @@ fn waits_for_extended_expiration_dates() {
         assert!(report["childrenRemoval"].is_null(), "{report}");
         let ran = run(now, &["--write"]);
         assert!(
-            ran.stderr.contains("is unchanged: the notice period runs until 2027-09-01"),
+            ran.stderr.contains("extends the notice period until 2027-09-01"),
             "{}",
             ran.stderr
         );

@@ -249,16 +249,23 @@ impl RetireReport<'_> {
             }
             (RetirementState::Removable, _) => "it is already unavailable to new Shoots".to_owned(),
             (_, Some(end)) if !self.knows_shoots => format!(
-                "the input contains no Shoots, so usage is unknown, and the notice period runs until {}. Pass the Shoots with --with or --stored",
-                messages::format_date(end)
+                "the input contains no Shoots, so usage is unknown, and {}. Pass the Shoots with --with or --stored",
+                self.describe_notice_end(end)
             ),
-            (_, Some(end)) => {
-                format!("the notice period runs until {}", messages::format_date(end))
-            }
+            (_, Some(end)) => self.describe_notice_end(end),
             _ if !self.knows_shoots => {
                 "the input contains no Shoots, so usage is unknown. Pass the Shoots with --with or --stored; if there are none, remove the entry by hand".to_owned()
             }
             _ => "cannot determine whether a Shoot uses it".to_owned(),
+        }
+    }
+
+    fn describe_notice_end(&self, end: Time) -> String {
+        let date = messages::format_date(end);
+        if self.date == Some(end) {
+            format!("the notice period runs until {date}")
+        } else {
+            format!("a NamespacedCloudProfile extends the notice period until {date}")
         }
     }
 }
