@@ -7,7 +7,7 @@ use crate::analysis::forecast::ProfileEdits;
 use crate::base::model::cloudprofile::{
     Capability, CapabilityDefinition, CloudProfile, ExpirableVersion,
 };
-use crate::base::model::cursor::Spanned;
+use crate::base::model::cursor::{Spanned, TimestampField};
 use crate::base::model::lifecycle::{Classification, CurrentClassification};
 use crate::base::model::time::Time;
 use crate::base::source::Span;
@@ -50,7 +50,7 @@ pub(super) fn compare_entries<'a>(
         if let (Some(before), Some(after)) = (before, version) {
             let was = describe_lifecycle(before, now);
             let is = describe_lifecycle(after, now);
-            if was != is {
+            if was != is && !hides_dates(before, after) {
                 let mut change = build_entry_change(ImpactDetail::Classification, *key);
                 change.causes = vec![ImpactCause::ChangedDates];
                 change.past_expiration = after
@@ -138,6 +138,19 @@ fn locate_dates(version_at: Span, version: &ExpirableVersion<'_>) -> Span {
     let is_overridden =
         version_at.is_elsewhere() && date.time().is_some() && !date.span.is_elsewhere();
     if is_overridden { date.span } else { version_at }
+}
+
+/// Whether the lifecycles may differ only because a date is now unreadable, rather than removed.
+fn hides_dates(before: &ExpirableVersion<'_>, after: &ExpirableVersion<'_>) -> bool {
+    *before.classification == *after.classification
+        && has_unreadable_date(after)
+        && !has_unreadable_date(before)
+}
+
+fn has_unreadable_date(version: &ExpirableVersion<'_>) -> bool {
+    let mut stages = version.lifecycle.iter().flatten();
+    *version.expiration_date == TimestampField::Unreadable
+        || stages.any(|stage| *stage.start_time == TimestampField::Unreadable)
 }
 
 fn describe_lifecycle(version: &ExpirableVersion<'_>, now: Time) -> ChangeValue {
