@@ -219,7 +219,7 @@ fn convert_findings<'a>(
         return Vec::new();
     }
     let mut fields: HashMap<u32, Vec<FieldPath>> =
-        findings.iter().map(|finding| (finding.place.span.start, Vec::new())).collect();
+        findings.iter().map(|finding| (locate_symptom(finding), Vec::new())).collect();
     collect_fields(&item.document.tree, item.object.node, &Path::ROOT, &mut fields);
     let underived = LazyCell::new(|| list_underived_versions(item, snapshot));
     let has_unused_image = findings.iter().any(|finding| {
@@ -228,7 +228,7 @@ fn convert_findings<'a>(
     });
     let mut errors = Vec::with_capacity(findings.len());
     for finding in findings {
-        let written = &fields[&finding.place.span.start];
+        let written = &fields[&locate_symptom(finding)];
         let paths = if is_harmless(finding, has_unused_image) {
             Vec::new()
         } else {
@@ -241,6 +241,13 @@ fn convert_findings<'a>(
         errors.push(build_error(finding, scopes, snapshot.sources));
     }
     errors
+}
+
+/// Returns the offset of the value that a finding is about. A duplicate key that wrong indentation
+/// causes is shown at the shifted line, which may be part of the overwritten value.
+fn locate_symptom(finding: &Reported) -> u32 {
+    let place = finding.former.map_or(finding.place, |(_, place)| place);
+    place.span.start
 }
 
 /// Whether an error leaves its entry valid. `has_unused_image` is set if another error reports an
