@@ -613,7 +613,9 @@ fn waits_for_extended_expiration_dates() {
         assert!(report["childrenRemoval"].is_null(), "{report}");
         let ran = run(now, &["--write"]);
         assert!(
-            ran.stderr.contains("extends the notice period until 2027-09-01"),
+            ran.stderr.contains(
+                "is unchanged: a NamespacedCloudProfile extends the notice period until 2027-09-01"
+            ),
             "{}",
             ran.stderr
         );
