@@ -19,11 +19,8 @@ fn one<'r>(report: &'r Value, kind: &str) -> &'r Value {
     found[0]
 }
 
-/// When the parent adds a version or machine type that a child defines, the child stays valid and
-/// its entry replaces the parent's entirely.
-#[test]
-fn newly_shadowed_entries_are_reported_with_the_lost_fields() {
-    let child = format!(
+fn child_with_entries() -> String {
+    format!(
         "{CHILD}  machineTypes:\n  - {{name: own.large, cpu: \"8\", gpu: \"0\", memory: 8Gi}}\n  \
          - {{name: m4.large, cpu: \"2\", gpu: \"0\", memory: 8Gi, capabilities: {{architecture: \
          [amd64], boot: [bios]}}}}\n"
@@ -33,8 +30,12 @@ fn newly_shadowed_entries_are_reported_with_the_lost_fields() {
         "  - name: gardenlinux\n    versions:\n    - \
          {version: 1900.0.0, cri: [{name: containerd}], capabilityFlavors: \
          [{architecture: [amd64]}]}\n  - name: flatcar\n",
-    );
-    let caught_up = PROFILE
+    )
+}
+
+/// The parent after it has added the version and a machine type of [`child_with_entries`].
+fn parent_with_same_entries() -> String {
+    PROFILE
         .replace(
             "  - {name: m5.large",
             "  - \
@@ -47,17 +48,23 @@ fn newly_shadowed_entries_are_reported_with_the_lost_fields() {
             "    - {version: 1900.0.0, classification: preview, cri: [{name: containerd}], \
              capabilityFlavors: [{architecture: [amd64], boot: [uefi]}]}\n    - version: \
              1877.2.0\n      cri: [{name: containerd}]\n",
-        );
-    let shadows = |report: &Value| -> Vec<String> {
-        let notes = report["notes"]
-            .as_array()
-            .unwrap()
-            .iter()
-            .filter(|note| note["rule"] == "namespaced/shadowed-entry");
-        notes.map(|note| note["message"].as_str().unwrap().to_owned()).collect()
-    };
-    let report = json(PROFILE, &caught_up, &[("child.yaml", &child)]);
-    let findings = shadows(&report);
+        )
+}
+
+fn list_shadow_messages(report: &Value) -> Vec<&str> {
+    let notes = report["notes"].as_array().unwrap().iter();
+    notes
+        .filter(|note| note["rule"] == "namespaced/shadowed-entry")
+        .map(|note| note["message"].as_str().unwrap())
+        .collect()
+}
+
+/// The child stays valid, and its entry replaces the parent's entirely.
+#[test]
+fn newly_shadowed_entries_are_reported_with_the_lost_fields() {
+    let report =
+        json(PROFILE, &parent_with_same_entries(), &[("child.yaml", &child_with_entries())]);
+    let findings = list_shadow_messages(&report);
     assert_eq!(findings.len(), 2, "{findings:?}");
     assert!(
         findings[0].contains("1900.0.0") && findings[0].contains("`classification` is lost"),
@@ -78,33 +85,43 @@ fn newly_shadowed_entries_are_reported_with_the_lost_fields() {
         (note["place"]["file"].as_str(), note["related"][0]["place"]["file"].as_str()),
         (Some("child.yaml"), Some("new.yaml"))
     );
-    // Entries that were already shadowed, or that the parent still lacks, are not reported.
+}
+
+#[test]
+fn an_unrelated_change_reports_no_shadowed_entry() {
+    let child = child_with_entries();
     let other = PROFILE.replace("1.33.1", "1.33.2");
-    assert!(shadows(&json(PROFILE, &other, &[("child.yaml", &child)])).is_empty());
+    assert!(list_shadow_messages(&json(PROFILE, &other, &[("child.yaml", &child)])).is_empty());
+}
+
+#[test]
+fn shadowed_entries_are_reported_if_the_child_is_on_both_sides() {
+    let child = child_with_entries();
     let dir = Dir::with(&[
         ("a/p.yaml", PROFILE),
         ("a/c.yaml", &child),
-        ("b/p.yaml", &caught_up),
+        ("b/p.yaml", &parent_with_same_entries()),
         ("b/c.yaml", &child),
     ]);
     let ran = dir.run(&["diff", "a", "b", "-f", "json"]);
     assert_eq!(
-        shadows(&serde_json::from_str(&ran.stdout).unwrap()).len(),
+        list_shadow_messages(&serde_json::from_str(&ran.stdout).unwrap()).len(),
         2,
         "the child on both sides"
     );
 }
 
-#[test]
-fn a_removal_lists_the_affected_children_in_every_namespace() {
-    let child = |namespace: &str, own: &str| {
-        format!(
-            "apiVersion: core.gardener.cloud/v1beta1\nkind: NamespacedCloudProfile\nmetadata: \
-             {{name: x, namespace: {namespace}}}\nspec:\n  parent: {{kind: CloudProfile, name: \
-             aws}}\n{own}"
-        )
-    };
-    let dates = child(
+fn child_in(namespace: &str, spec: &str) -> String {
+    format!(
+        "apiVersion: core.gardener.cloud/v1beta1\nkind: NamespacedCloudProfile\nmetadata: \
+         {{name: x, namespace: {namespace}}}\nspec:\n  parent: {{kind: CloudProfile, name: \
+         aws}}\n{spec}"
+    )
+}
+
+/// Compares `PROFILE` with `new`. `garden-a` extends two versions, and `garden-b` adds a machine type.
+fn compare_with_two_children(new: &str) -> Value {
+    let dates = child_in(
         "garden-a",
         "  kubernetes: \
          {versions: [{version: 1.32.5, expirationDate: \"2030-01-01T00:00:00Z\"}]}\n  \
@@ -112,27 +129,39 @@ fn a_removal_lists_the_affected_children_in_every_namespace() {
          [{name: gardenlinux, versions: [{version: 1592.9.0, \
         expirationDate: \"2030-01-01T00:00:00Z\"}]}]\n",
     );
-    let types = child(
+    let types = child_in(
         "garden-b",
         "  machineTypes: \
          [{name: own, cpu: \"2\", gpu: \"0\", memory: 8Gi, capabilities: {boot: [bios]}}]\n",
     );
-    let with = [("a.yaml", dates.as_str()), ("b.yaml", types.as_str())];
-    let kubernetes = json(PROFILE, &PROFILE.replace("    - version: 1.32.5\n", ""), &with);
+    json(PROFILE, new, &[("a.yaml", &dates), ("b.yaml", &types)])
+}
+
+#[test]
+fn removing_a_kubernetes_version_names_the_child_that_extends_it() {
+    let kubernetes = compare_with_two_children(&PROFILE.replace("    - version: 1.32.5\n", ""));
     assert!(
         find_rejections(&kubernetes, "change/removed-in-use")[0]["message"]
             .as_str()
             .unwrap()
             .contains("garden-a/x")
     );
-    let image = json(PROFILE, &PROFILE.replace("gardenlinux", "other"), &with);
+}
+
+#[test]
+fn removing_an_image_names_the_child_that_extends_it() {
+    let image = compare_with_two_children(&PROFILE.replace("gardenlinux", "other"));
     assert!(
         find_rejections(&image, "change/removed-in-use")
             .iter()
             .any(|entry| entry["message"].as_str().unwrap().contains("garden-a/x"))
     );
+}
+
+#[test]
+fn removing_a_capability_value_names_only_the_child_that_uses_it() {
     let boot = PROFILE.replace("[uefi, bios]", "[uefi]").replace("boot: [bios]", "boot: [uefi]");
-    let value = json(PROFILE, &boot, &with);
+    let value = compare_with_two_children(&boot);
     let message = find_rejections(&value, "change/removed-in-use")[0]["message"].as_str().unwrap();
     assert!(
         message.contains("`bios`")
@@ -253,7 +282,10 @@ fn effects_of_the_shoot_and_of_its_profile_are_separate() {
         green.iter().map(|item| causes(item)).collect::<Vec<_>>(),
         [["reorderedVocabulary"]]
     );
-    // The Shoot is reported as invalid, with the cause.
+}
+
+#[test]
+fn a_changed_shoot_that_loses_its_version_names_the_profile_as_the_cause() {
     let removed =
         without(PROFILE, "    - version: 1877.2.0\n      cri", "    - version: 1592.9.0\n");
     let changed = SHOOT.replacen("m5.large", "m4.large", 1);
@@ -263,7 +295,11 @@ fn effects_of_the_shoot_and_of_its_profile_are_separate() {
         (causes(impossible), impossible["pools"][0]["pool"].as_str()),
         (vec!["changedProfile"], Some("green"))
     );
-    // A pool that switches to the image in the same change never used the previous flavor.
+}
+
+#[test]
+fn a_reordering_affects_only_the_pool_whose_flavor_changes() {
+    let turned = PROFILE.replace("[uefi, bios]", "[bios, uefi]");
     assert_eq!(
         one(&json(PROFILE, &turned, &[("s.yaml", SHOOT)]), "artifact")["pools"]
             .as_array()
@@ -313,7 +349,10 @@ fn a_profile_switch_is_reported() {
         (causes(flavor), flavor["pools"][0]["pool"].as_str()),
         (vec!["changedShoot"], Some("green"))
     );
-    // The legacy field expresses the same reference.
+}
+
+#[test]
+fn the_legacy_profile_reference_is_no_switch() {
     let old_way =
         SHOOT.replace("cloudProfile: {kind: CloudProfile, name: aws}", "cloudProfileName: aws");
     assert!(
@@ -331,23 +370,31 @@ fn shoot_changes_are_reported_without_the_profile() {
     );
 }
 
-#[test]
-fn pools_are_compared_after_defaulting() {
-    // An omitted image, version, architecture or patch version is defaulted as in `lint` and
-    // `resolve`.
-    let short = SHOOT
+/// A Shoot that omits an image, an architecture and a patch version.
+fn shoot_with_defaults() -> String {
+    SHOOT
         .replace(
             "machine: \
              {type: m5.large, architecture: amd64, image: {name: gardenlinux, version: 1877.2.0}}",
             "machine: {type: m5.large}",
         )
-        .replace("version: 1.32.5", "version: \"1.32\"");
+        .replace("version: 1.32.5", "version: \"1.32\"")
+}
+
+#[test]
+fn pools_are_compared_after_defaulting() {
+    let short = shoot_with_defaults();
     let report =
         json(PROFILE, &PROFILE.replace("[uefi, bios]", "[bios, uefi]"), &[("shoot.yaml", &short)]);
     assert_eq!(
         one(&report, "flavor")["pools"],
         json!([{"namespace": "garden-shop", "shoot": "web", "pool": "green", "file": "shoot.yaml"}])
     );
+}
+
+#[test]
+fn the_kubernetes_version_is_compared_after_defaulting() {
+    let short = shoot_with_defaults();
     let report = json(
         PROFILE,
         &PROFILE
@@ -362,9 +409,9 @@ fn pools_are_compared_after_defaulting() {
     );
 }
 
-#[test]
-fn upgrade_paths_depend_on_kubelet_constraints_and_in_place_updates() {
-    let ends = PROFILE
+/// A profile whose older image version expires, and can be updated in place.
+fn profile_with_expiring_image() -> String {
+    PROFILE
         .replacen(
             "    - version: 1592.9.0\n",
             "    - version: 1592.9.0\n      expirationDate: \"2030-01-01T00:00:00Z\"\n      \
@@ -375,7 +422,12 @@ fn upgrade_paths_depend_on_kubelet_constraints_and_in_place_updates() {
             "    - version: 1877.2.0\n      cri",
             "    - version: 1877.2.0\n      inPlaceUpdates: \
              {supported: true, minVersionForUpdate: 1592.0.0}\n      cri",
-        );
+        )
+}
+
+#[test]
+fn a_kubelet_constraint_can_end_an_upgrade_path() {
+    let ends = profile_with_expiring_image();
     let with = [("s.yaml", SHOOT)];
     // The only update target requires a newer kubelet than the pool's cluster has.
     let kubelet = ends.replace(
@@ -403,7 +455,12 @@ fn upgrade_paths_depend_on_kubelet_constraints_and_in_place_updates() {
     );
     let newer = SHOOT.replace("version: 1.32.5", "version: 1.33.1");
     assert_eq!(one(&json(&ends, &kubelet, &[("s.yaml", &newer)]), "stuck")["pools"], json!([]));
-    // Losing the in-place upgrade path does not affect pools with rolling updates.
+}
+
+#[test]
+fn a_lost_in_place_path_does_not_affect_pools_with_rolling_updates() {
+    let ends = profile_with_expiring_image();
+    let with = [("s.yaml", SHOOT)];
     let later = ends.replace("minVersionForUpdate: 1592.0.0", "minVersionForUpdate: 1600.0.0");
     let report = json(&ends, &later, &with);
     let dead_ends = one(&report, "stuck");
@@ -414,49 +471,74 @@ fn upgrade_paths_depend_on_kubelet_constraints_and_in_place_updates() {
     );
 }
 
+fn compare_with_shoot(new: &str, args: &[&str]) -> Value {
+    let ran = diff(PROFILE, new, &[("s.yaml", SHOOT)], &[&["-f", "json"], args].concat());
+    serde_json::from_str(&ran.stdout).unwrap()
+}
+
+fn maintenance_causes<'r>(report: &'r Value, name: &str) -> Vec<&'r str> {
+    let impacts = find_impacts(report, "maintenance");
+    impacts.into_iter().find(|impact| impact["name"] == name).map(causes).unwrap_or_default()
+}
+
 #[test]
-fn maintenance_impacts_report_the_correct_cause() {
-    let shoot = |profile: &str, args: &[&str]| -> Value {
-        serde_json::from_str(
-            &diff(PROFILE, profile, &[("s.yaml", SHOOT)], &[&["-f", "json"], args].concat()).stdout,
-        )
-        .unwrap()
-    };
-    let item = |report: &Value, name: &str| -> Vec<String> {
-        let found =
-            find_impacts(report, "maintenance").into_iter().find(|item| item["name"] == name);
-        found.map_or_else(Vec::new, |item| causes(item).into_iter().map(str::to_owned).collect())
-    };
-    // An expiration date has no effect until it passes.
+fn an_expiration_date_changes_maintenance_only_once_it_has_passed() {
     let dated = PROFILE.replace(
         "- version: 1.32.5",
         "- version: 1.32.5\n      expirationDate: \"2030-01-01T00:00:00Z\"",
     );
-    assert!(item(&shoot(&dated, &[]), "1.32.5").is_empty());
+    assert!(maintenance_causes(&compare_with_shoot(&dated, &[]), "1.32.5").is_empty());
     assert_eq!(
-        item(&shoot(&dated, &["--against-now", "2031-01-01T00:00:00Z"]), "1.32.5"),
+        maintenance_causes(
+            &compare_with_shoot(&dated, &["--against-now", "2031-01-01T00:00:00Z"]),
+            "1.32.5"
+        ),
         ["changedDates"]
     );
-    // A classification.
+}
+
+#[test]
+fn a_classification_can_change_maintenance() {
     let preview = PROFILE.replace(
         "    - version: 1877.2.0\n      cri",
         "    - version: 1877.2.0\n      classification: preview\n      cri",
     );
-    assert_eq!(item(&shoot(&preview, &[]), "gardenlinux 1592.9.0"), ["changedDates"]);
-    // An added version.
+    assert_eq!(
+        maintenance_causes(&compare_with_shoot(&preview, &[]), "gardenlinux 1592.9.0"),
+        ["changedDates"]
+    );
+}
+
+#[test]
+fn an_added_version_can_change_maintenance() {
     let added = PROFILE
         .replace("    - version: 1.32.5\n", "    - version: 1.32.6\n    - version: 1.32.5\n");
-    assert_eq!(item(&shoot(&added, &[]), "1.32.5"), ["changedLists"]);
-    // The strategy.
+    assert_eq!(maintenance_causes(&compare_with_shoot(&added, &[]), "1.32.5"), ["changedLists"]);
+}
+
+#[test]
+fn the_update_strategy_can_change_maintenance() {
     let strategy = PROFILE.replace("updateStrategy: major", "updateStrategy: minor");
-    assert_eq!(item(&shoot(&strategy, &[]), "gardenlinux 1592.9.0"), ["changedStrategy"]);
-    // The target's kubelet constraint.
+    assert_eq!(
+        maintenance_causes(&compare_with_shoot(&strategy, &[]), "gardenlinux 1592.9.0"),
+        ["changedStrategy"]
+    );
+}
+
+#[test]
+fn a_kubelet_constraint_can_change_maintenance() {
     let kubelet = PROFILE.replace(
         "    - version: 1877.2.0\n      cri",
         "    - version: 1877.2.0\n      kubeletVersionConstraint: \">= 1.33\"\n      cri",
     );
-    assert_eq!(item(&shoot(&kubelet, &[]), "gardenlinux 1592.9.0"), ["changedConditions"]);
-    // The machine type.
+    assert_eq!(
+        maintenance_causes(&compare_with_shoot(&kubelet, &[]), "gardenlinux 1592.9.0"),
+        ["changedConditions"]
+    );
+}
+
+#[test]
+fn a_machine_type_can_change_maintenance() {
     let line = PROFILE.lines().find(|line| line.contains("name: m5.large")).unwrap();
     let typed = PROFILE.replace("values: [uefi, bios]", "values: [uefi, bios, net]").replace(
         line,
@@ -465,7 +547,11 @@ fn maintenance_impacts_report_the_correct_cause() {
     let typed_old = PROFILE.replace("values: [uefi, bios]", "values: [uefi, bios, net]");
     let other = typed.replace("boot: [bios]}}\n  - {name: m4", "boot: [net]}}\n  - {name: m4");
     let report = json(&typed_old, &other, &[("s.yaml", SHOOT)]);
-    assert_eq!(item(&report, "gardenlinux 1877.2.0"), ["changedMachineType"], "{report:#}");
+    assert_eq!(
+        maintenance_causes(&report, "gardenlinux 1877.2.0"),
+        ["changedMachineType"],
+        "{report:#}"
+    );
     assert!(
         find_impacts(&report, "impossible")
             .iter()
@@ -537,7 +623,10 @@ fn lost_upgrade_paths_are_reported_without_shoots() {
         2,
         "{back:#}"
     );
-    // An expiration date on the latest version has the same effect.
+}
+
+#[test]
+fn an_expiration_date_on_the_latest_version_ends_the_upgrade_path() {
     let ends = PROFILE.replace(
         "- version: 1.33.1",
         "- version: 1.33.1\n      expirationDate: \"2030-01-01T00:00:00Z\"",
@@ -564,12 +653,17 @@ fn lost_upgrade_paths_are_reported_without_shoots() {
     assert_eq!(diff(PROFILE, &ends, &[], &["--deny-impact", "stuck"]).exit.code(), 1);
 }
 
-#[test]
-fn harmless_reordering_is_reported_in_one_line() {
-    let alone = PROFILE.replace("name: m5.large, cpu", "name: m6.large, cpu").replace(
+/// A profile in which each machine type has one `boot` value.
+fn profile_without_choices() -> String {
+    PROFILE.replace("name: m5.large, cpu", "name: m6.large, cpu").replace(
         "capabilities: {architecture: [amd64]}}",
         "capabilities: {architecture: [amd64], boot: [uefi]}}",
-    );
+    )
+}
+
+#[test]
+fn harmless_reordering_is_reported_in_one_line() {
+    let alone = profile_without_choices();
     let turned = alone.replace("values: [uefi, bios]", "values: [bios, uefi]");
     let report = json(&alone, &turned, &[]);
     assert_eq!(report["counts"], json!({"vocabulary": 1}));
@@ -582,10 +676,17 @@ fn harmless_reordering_is_reported_in_one_line() {
         ),
         "{text}"
     );
-    // A reordering that affects machine types lists them.
+}
+
+#[test]
+fn a_reordering_lists_the_affected_machine_types() {
     let report = json(PROFILE, &PROFILE.replace("[uefi, bios]", "[bios, uefi]"), &[]);
     assert_eq!(one(&report, "vocabulary")["machineTypes"], json!(["m5.large"]));
-    // A reordering and an added value are separate impacts.
+}
+
+#[test]
+fn a_reordering_and_an_added_value_are_separate_impacts() {
+    let alone = profile_without_choices();
     let more =
         json(&alone, &alone.replace("values: [uefi, bios]", "values: [bios, uefi, net]"), &[]);
     let findings: Vec<Vec<&str>> =
@@ -617,7 +718,13 @@ fn two_files_with_one_object_each_are_compared_whatever_their_names() {
         ran.stdout
     );
     assert!(ran.stdout.contains("1 object renamed"), "{}", ran.stdout);
-    // In directories, a rename is a removal and an addition.
+}
+
+#[test]
+fn a_rename_in_a_directory_is_a_removal_and_an_addition() {
+    let other = PROFILE
+        .replace("  name: aws\n", "  name: aws-next\n")
+        .replace("[uefi, bios]", "[bios, uefi]");
     let dir = Dir::with(&[("a/p.yaml", PROFILE), ("b/p.yaml", &other)]);
     let report: Value =
         serde_json::from_str(&dir.run(&["diff", "a", "b", "-f", "json"]).stdout).unwrap();
@@ -709,7 +816,7 @@ fn zone_pinning_and_access_restrictions_list_affected_shoots() {
 }
 
 #[test]
-fn parent_and_provider_config_changes_are_reported_as_causes() {
+fn a_child_names_its_parent_as_the_cause() {
     let less = without(PROFILE, "    - version: 1877.2.0", "    - version: 1592.9.0");
     // A child reports the effects on the machine types that it adds.
     let child = format!(
@@ -727,7 +834,10 @@ fn parent_and_provider_config_changes_are_reported_as_causes() {
     assert!(!item("CloudProfile").is_empty() && !item("NamespacedCloudProfile").is_empty());
     assert!(item("CloudProfile").iter().all(|causes| causes[0] == "changedLists"));
     assert!(item("NamespacedCloudProfile").iter().all(|causes| causes[0] == "changedParent"));
+}
 
+#[test]
+fn a_changed_provider_config_is_named_as_the_cause() {
     let (core, part) = PROFILE.split_once("  providerConfig:").unwrap();
     let at = core.lines().count();
     let part = part.replace(
