@@ -134,6 +134,9 @@ fn describe_replaced_credentials(
     shoot: InputObject<'_>,
     bindings: Revisions<InputObject<'_>>,
 ) -> Option<FindingBuilder> {
+    if !bindings.old.is_readable || !bindings.new.is_readable {
+        return None;
+    }
     let Revisions { old, new } = bindings.map(InputObject::read_credentials).transpose()?;
     if !old.differs_from(new) {
         return None;
