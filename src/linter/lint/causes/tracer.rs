@@ -7,7 +7,7 @@ use super::proposal::{Basis, Proposal};
 use super::spellings::read_name;
 use super::trial::{Identity, Relint, Trial};
 use crate::analysis::messages::group_by_key;
-use crate::base::finding::{FindingCause, Label, Severity};
+use crate::base::finding::{CauseKey, FindingCause, Label, Severity};
 use crate::base::model::object::ObjectKind;
 use crate::base::reported::{Repair, Reported};
 use crate::base::source::{FileId, Place, Sources};
@@ -259,10 +259,19 @@ impl<'a> Tracer<'a> {
         for (position, proposal) in proposals.iter().enumerate() {
             by_document.entry(locate(&self.findings[proposal.finding])).or_default().push(position);
         }
+        let removed_keys = self.collect_removed_keys(trial);
         let mut removed = vec![Vec::new(); proposals.len()];
         for (index, finding) in self.findings.iter().enumerate() {
             let document = locate(finding);
             if !trial.has_removed(finding) || self.states[index] != State::Open {
+                continue;
+            }
+            // A child can override a mistake of its parent, but that remains the cause.
+            if finding.inherited
+                && let Some(cause) = &finding.cause
+                && cause.subject.is_some()
+                && !removed_keys.contains(&cause.key())
+            {
                 continue;
             }
             let distance = |position: &&usize| {
@@ -276,6 +285,11 @@ impl<'a> Tracer<'a> {
             removed[nearest.copied().unwrap_or(0)].push(index);
         }
         removed
+    }
+
+    fn collect_removed_keys(&self, trial: &Trial) -> HashSet<CauseKey<'_>> {
+        let removed = self.findings.iter().filter(|finding| trial.has_removed(finding));
+        removed.map(|finding| finding.key()).collect()
     }
 
     fn accept(&mut self, proposal: Proposal, removed: &[usize]) {
@@ -301,13 +315,12 @@ impl<'a> Tracer<'a> {
 
     /// What a repair leaves is a mistake of its own, whatever the table of rules says.
     fn unlink_remaining(&mut self, trial: &Trial) {
-        let removed = self.findings.iter().filter(|finding| trial.has_removed(finding));
-        let removed: HashSet<_> = removed.map(|finding| finding.key()).collect();
+        let removed = self.collect_removed_keys(trial);
         let mut remaining = Vec::new();
         for (index, finding) in self.findings.iter().enumerate() {
             let cause = finding.cause.as_ref();
             if self.states[index] == State::Open
-                && !trial.has_removed(finding)
+                && trial.has_kept(finding)
                 && cause.is_some_and(|cause| removed.contains(&cause.key()))
             {
                 remaining.push(index);

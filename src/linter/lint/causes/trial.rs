@@ -66,6 +66,11 @@ impl Trial {
         finding.ordinal.is_some_and(|ordinal| !self.remains[ordinal])
     }
 
+    /// A finding that a trial cannot repeat is neither removed nor kept.
+    pub(super) fn has_kept(&self, finding: &Reported) -> bool {
+        finding.ordinal.is_some_and(|ordinal| self.remains[ordinal])
+    }
+
     /// Returns `None` if the repairs conflict.
     pub(super) fn run(
         original: &[Identity],

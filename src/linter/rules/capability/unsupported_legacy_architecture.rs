@@ -2,7 +2,7 @@ use crate::base::finding::ErrorType;
 use crate::base::model::cloudprofile::{MachineImageVersion, MachineType};
 use crate::base::model::cursor::Spanned;
 use crate::base::model::path::Path;
-use crate::gardener::capability::{ARCHITECTURES, Vocabulary};
+use crate::gardener::capability::{ARCHITECTURE, ARCHITECTURES, Vocabulary};
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, edit, messages, walk};
 
 use super::architecture;
@@ -48,7 +48,11 @@ fn check_image_version(
             .error(ErrorType::NotSupported)
             .value(value.value)
             .help(format!("{}{help}", messages::did_you_mean(near)));
-        if !view.vocabulary.is_empty() {
+        if let Some(definition) = view.vocabulary.get(ARCHITECTURE)
+            && definition.values.is_empty()
+        {
+            report = report.also(definition.values_at, "defined without values");
+        } else if !view.vocabulary.is_empty() {
             report = report.also(view.profile.machine_capabilities.span, "capability definitions");
         }
         reporter.report(edit::add_value_fix(report, view.item.text, *value, near));

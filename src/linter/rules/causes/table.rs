@@ -82,6 +82,10 @@ pub(super) static CAUSES: &[(&Rule, &[(&Rule, CauseRelation)])] = &[
         &capability::unregistered_value::RULE,
         &[(&capability::malformed_definition::RULE, Definition)],
     ),
+    (
+        &capability::unsupported_legacy_architecture::RULE,
+        &[(&capability::malformed_definition::RULE, Labelled)],
+    ),
     (&change::immutable_metadata::RULE, &[(&shoot::missing_value::RULE, Labelled)]),
     (
         &change::machine_type_in_use::RULE,
@@ -244,6 +248,10 @@ pub(super) static CAUSES: &[(&Rule, &[(&Rule, CauseRelation)])] = &[
         ],
     ),
     (&shoot::no_room_for_system_components::RULE, &[(&shoot::bad_node_count::RULE, Near)]),
+    (
+        &shoot::other_provider_type::RULE,
+        &[(&shoot::immutable_field::RULE, At("spec.provider.type"))],
+    ),
     (&shoot::unknown_image_version::RULE, &[(&shoot::missing_value::RULE, Beside)]),
     (
         &shoot::unknown_zone::RULE,
