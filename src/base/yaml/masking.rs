@@ -147,7 +147,7 @@ mod tests {
 
     fn read(text: &str) -> Option<Value> {
         let documents = read_with_placeholders(text, Substitution::default(), &|_| true);
-        documents[0].to_json().filter(|_| documents[0].readable())
+        if documents[0].readable() { documents[0].to_json() } else { None }
     }
 
     #[test]

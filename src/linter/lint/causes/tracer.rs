@@ -267,11 +267,7 @@ impl<'a> Tracer<'a> {
                 continue;
             }
             // A child can override a mistake of its parent, but that remains the cause.
-            if finding.inherited
-                && let Some(cause) = &finding.cause
-                && cause.subject.is_some()
-                && !removed_keys.contains(&cause.key())
-            {
+            if inherits_remaining_mistake(finding, &removed_keys) {
                 continue;
             }
             let distance = |position: &&usize| {
@@ -415,4 +411,12 @@ fn add_label(finding: &mut Reported, place: Place, text: &str) {
     if !overlaps(finding.place) && !finding.related.iter().any(|label| overlaps(label.place)) {
         finding.related.push(Label { place, text: text.to_owned() });
     }
+}
+
+/// Whether `finding` is inherited, and its cause in the parent is not among the `removed` findings.
+fn inherits_remaining_mistake(finding: &Reported, removed: &HashSet<CauseKey<'_>>) -> bool {
+    let Some(cause) = &finding.cause else {
+        return false;
+    };
+    finding.inherited && cause.subject.is_some() && !removed.contains(&cause.key())
 }
