@@ -88,7 +88,7 @@ fn newly_shadowed_entries_are_reported_with_the_lost_fields() {
 }
 
 #[test]
-fn an_unrelated_change_reports_no_shadowed_entry() {
+fn an_entry_that_was_shadowed_before_the_change_is_not_reported() {
     let child = child_with_entries();
     let other = PROFILE.replace("1.33.1", "1.33.2");
     assert!(list_shadow_messages(&json(PROFILE, &other, &[("child.yaml", &child)])).is_empty());
@@ -300,13 +300,11 @@ fn a_changed_shoot_that_loses_its_version_names_the_profile_as_the_cause() {
 #[test]
 fn a_reordering_affects_only_the_pool_whose_flavor_changes() {
     let turned = PROFILE.replace("[uefi, bios]", "[bios, uefi]");
-    assert_eq!(
-        one(&json(PROFILE, &turned, &[("s.yaml", SHOOT)]), "artifact")["pools"]
-            .as_array()
-            .unwrap()
-            .len(),
-        1
-    );
+    let report = json(PROFILE, &turned, &[("s.yaml", SHOOT)]);
+    let pools = one(&report, "artifact")["pools"].as_array().unwrap();
+    let names: Vec<_> = pools.iter().map(|pool| &pool["pool"]).collect();
+    // The image version of the pool `blue` has only one flavor.
+    assert_eq!(names, ["green"]);
 }
 
 #[test]
