@@ -10,7 +10,7 @@ use crate::analysis::landscape::{DecodedObject, InputFile, Landscape, ObjectSpec
 use crate::analysis::messages::describe_object;
 use crate::analysis::messages::suggestion::format_suggestion;
 use crate::base::shell::quote_path_argument;
-use crate::base::source::Sources;
+use crate::base::source::{Source, Sources};
 use crate::host::paths::resolve_argument;
 use crate::host::{CliError, CliResult, Io};
 use crate::input::inputs::{self, filter_stored};
@@ -67,14 +67,45 @@ impl ProfileSelection {
         ));
     }
 
+    /// For commands that edit every input: warns if `--profile` is given, but some `edited` files are
+    /// only selected by the positional `paths`.
+    pub(crate) fn warn_about_other_files(
+        &self,
+        edited: &[&Source],
+        paths: &[PathBuf],
+        io: &mut Io<'_>,
+    ) {
+        // A name has already turned the other files into context.
+        if paths.is_empty() || self.paths.is_empty() || self.has_names() {
+            return;
+        }
+        let others: Vec<&str> = edited
+            .iter()
+            .filter(|source| source.rendered_from().is_none() && !self.names_file(source))
+            .map(|source| source.name())
+            .collect();
+        let files = match others[..] {
+            [] => return,
+            [file] => file.to_owned(),
+            [first, ..] => format!("{} files, such as {first}", others.len()),
+        };
+        io.complain(&format!(
+            "warning: --profile adds to the paths, so the edit also changes {files}; to read a file \
+             without editing it, pass it with --with"
+        ));
+    }
+
     fn names_profile(&self, item: &DecodedObject<'_>) -> bool {
-        let file = Path::new(item.source.path());
-        let contains_file = |path: &PathBuf| {
+        self.names.iter().any(|name| has_name(item, name)) || self.names_file(item.source)
+    }
+
+    fn names_file(&self, source: &Source) -> bool {
+        let file = Path::new(source.path());
+        self.paths.iter().any(|path| {
             file.starts_with(path)
                 || glob::Pattern::new(&path.to_string_lossy())
                     .is_ok_and(|glob| glob.matches_path(file))
-        };
-        self.names.iter().any(|name| has_name(item, name)) || self.paths.iter().any(contains_file)
+        })
     }
 
     /// For commands that report on whole files: warns if that includes unselected profiles.

@@ -4,6 +4,7 @@ pub(in crate::cli) mod args;
 
 use std::collections::BTreeSet;
 
+use crate::base::source::Source;
 use crate::cli::edits::{EditCommand, PendingEdits, ReportFormat};
 use crate::cli::problems::{AnalysisCommand, check_before_editing};
 use crate::cli::shoots;
@@ -124,6 +125,7 @@ fn migrate_landscape(
     let holds = plan.holds();
     if holds || args.force {
         record_edits(plan, loaded, edits);
+        loaded.selection.warn_about_other_files(&list_changed_files(plan, loaded), &args.paths, io);
     }
     if args.format == MigrateFormat::Json {
         io.print_json(&view::json(plan, name))?;
@@ -139,6 +141,17 @@ fn migrate_landscape(
 /// Returns the positions of the inputs that contain profiles.
 fn list_inputs(plan: &MigrationPlan) -> BTreeSet<usize> {
     plan.profiles.iter().map(|profile| profile.input).collect()
+}
+
+fn list_changed_files<'l>(plan: &MigrationPlan, loaded: &'l LoadedInputs<'_>) -> Vec<&'l Source> {
+    let mut changed = Vec::new();
+    for input in list_inputs(plan) {
+        let source = loaded.sources.get(loaded.primary[input].file);
+        if source.text() != plan.texts[input] {
+            changed.push(source);
+        }
+    }
+    changed
 }
 
 /// Returns the migrated file. Only one can be printed.
