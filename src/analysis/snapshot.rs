@@ -195,6 +195,17 @@ impl<'a> Snapshot<'a> {
             .collect()
     }
 
+    /// Lists an object, its profile and the parent of that, outermost first.
+    pub(crate) fn list_lineage(&self, item: &'a DecodedObject<'a>) -> Vec<&'a DecodedObject<'a>> {
+        let mut lineage = vec![item];
+        while lineage[0].object.kind != ObjectKind::CloudProfile
+            && let Some(profile) = self.candidates(lineage[0]).first()
+        {
+            lineage.insert(0, profile);
+        }
+        lineage
+    }
+
     /// The effective profile of an object: the profile that a Shoot references, a CloudProfile as
     /// stored, or a NamespacedCloudProfile merged into its parent.
     ///

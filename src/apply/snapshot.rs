@@ -59,9 +59,7 @@ impl<'a> StoredForms<'a> {
             });
             simulation.defaulted(&requests)
         });
-        let old = Landscape::empty();
-        let pairs = &self.pairs;
-        let outcome = lint_snapshot(snapshot, old, pairs, settings, |findings| {
+        let outcome = lint_snapshot(snapshot, settings, |findings| {
             if let Some(simulation) = simulation {
                 replace_rejections(simulation, findings);
             }

@@ -115,8 +115,7 @@ pub(super) fn replace_rejections(mut simulation: Simulation<'_>, findings: &mut 
     let superseded = findings.extract_if(.., |finding| {
         subjects.contains(&finding.subject_id()) && is_from_store(finding)
     });
-    let fixes: HashMap<_, _> =
-        superseded.map(|finding| (key(&finding), finding.into_finding().fix)).collect();
+    let superseded: HashMap<_, _> = superseded.map(|finding| (key(&finding), finding)).collect();
     findings.append(&mut simulation.findings);
     findings.append(&mut simulation.possible_users);
     // The API server validates some fields twice.
@@ -130,7 +129,9 @@ pub(super) fn replace_rejections(mut simulation: Simulation<'_>, findings: &mut 
     {
         // Only the store knows the running version.
         if finding.rule != version_drift::RULE.name {
-            finding.fix = fixes.get(&key(&finding)).cloned().flatten();
+            let linted = superseded.get(&key(&finding));
+            finding.fix = linted.and_then(|linted| linted.fix.clone());
+            finding.candidate = linted.and_then(|linted| linted.candidate.clone());
         }
         findings.push(finding);
     }

@@ -5,7 +5,7 @@
 use std::borrow::Borrow;
 use std::ops::{Deref, DerefMut};
 
-use crate::base::finding::{Edit, Finding, Origin, Severity, Stage};
+use crate::base::finding::{Edit, Finding, Fix, Origin, Severity, Stage};
 use crate::base::message::Message;
 use crate::base::model::object::ObjectKind;
 use crate::base::source::{FileId, Place};
@@ -22,6 +22,8 @@ pub(crate) struct Reported {
     pub members: Vec<String>,
     /// The edits that would remove the mistake. Unlike a fix, they may be a guess.
     pub repair: Option<Repair>,
+    /// The name that an unresolved reference may mean. It becomes the fix only with evidence.
+    pub candidate: Option<Box<NameCandidate>>,
     /// The rule and place under which stored suppressions and baselines may know the finding.
     pub former: Option<(&'static str, Place)>,
     /// Its position among the unfiltered findings of its run, if it can be compared with another run.
@@ -33,6 +35,15 @@ pub(crate) struct Reported {
 pub(crate) struct Repair {
     pub file: FileId,
     pub edits: Vec<Edit>,
+}
+
+/// The defined name that is nearest to a reference. Either of the two can be the misspelled one.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct NameCandidate {
+    pub written: String,
+    pub defined: String,
+    /// Changes the reference to the defined name.
+    pub fix: Fix,
 }
 
 /// What cpcap needs to run the checks that it skipped.
@@ -62,6 +73,16 @@ impl Reported {
     /// The short form of the message, for the first line of a report.
     pub(crate) fn summary(&self) -> &str {
         self.summary.as_deref().unwrap_or(&self.finding.message)
+    }
+
+    /// The fix, or else the one that lacks evidence.
+    pub(crate) fn proposed_fix(&self) -> Option<&Fix> {
+        self.fix.as_ref().or(self.candidate.as_ref().map(|candidate| &candidate.fix))
+    }
+
+    /// The rule under which settings may know the finding. Usually it is the finding's own.
+    pub(crate) fn former_rule(&self) -> &'static str {
+        self.former.map_or(self.rule, |(rule, _)| rule)
     }
 
     /// Returns a copy of the message with its summary.
@@ -111,6 +132,7 @@ impl From<Finding> for Reported {
             missing_input: None,
             members: Vec::new(),
             repair: None,
+            candidate: None,
             former: None,
             ordinal: None,
         }

@@ -13,16 +13,24 @@ pub use crate::{
     analysis::messages as words,
     base::threads,
     gardener::{capability, merge, provider, shoot},
-    linter::rules,
     ops::{add, migrate},
     output::{findings as report, pages as page, schemas as editor},
 };
+
+#[doc(hidden)]
+pub mod rules {
+    pub use crate::linter::rules::*;
+
+    pub mod causes {
+        pub use crate::linter::lint::causes::rule_pairs::{link_causes, link_causes as trace};
+    }
+}
 
 /// Linting and automatic fixes. The same modules are at the crate root.
 pub mod check {
     pub use crate::linter::lint;
     #[doc(hidden)]
-    pub use crate::linter::{rules, suppress};
+    pub use {super::rules, crate::linter::suppress};
 
     #[doc(hidden)]
     pub mod apply {

@@ -3,7 +3,6 @@
 pub(crate) mod base_findings;
 pub mod lint;
 pub(crate) mod neighbors;
-#[doc(hidden)]
-pub mod rules;
+pub(crate) mod rules;
 #[doc(hidden)]
 pub mod suppress;

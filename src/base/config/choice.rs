@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::finding::Severity;
+use crate::base::reported::Reported;
 use crate::base::source::FileId;
 
 /// The enabled rules and their severities.
@@ -29,22 +30,54 @@ impl RuleSelection {
     /// Whether findings of a rule are shown in a file.
     #[must_use]
     pub fn shows(&self, rule: &str, file: FileId) -> bool {
-        self.for_file(file).find_map(|layer| layer.enables(rule)).unwrap_or(true)
+        self.for_file(file).find_map(|layer| layer.enables(&[rule])).unwrap_or(true)
     }
 
     /// Whether the rule was selected by name or group, rather than by `all`.
     #[must_use]
     pub fn selects(&self, rule: &str, file: FileId) -> bool {
-        let deciding = self.for_file(file).find(|layer| layer.enables(rule).is_some());
+        self.selects_any(&[rule], file)
+    }
+
+    fn selects_any(&self, names: &[&str], file: FileId) -> bool {
+        let deciding = self.for_file(file).find(|layer| layer.enables(names).is_some());
         deciding.is_some_and(|layer| {
-            layer.select.iter().any(|selector| selector_specificity(selector, rule) > Some(1))
+            layer.select.iter().any(|selector| match_names(selector, names) > Some(1))
         })
     }
 
     /// The severity that a rule's findings get in a file, where the user changed it.
     #[must_use]
     pub fn severity(&self, rule: &str, file: FileId) -> Option<Severity> {
-        self.for_file(file).find_map(|layer| layer.severity(rule))
+        self.for_file(file).find_map(|layer| layer.severity(&[rule]))
+    }
+
+    /// Like [`Self::shows`]. A setting for the rule that a finding was split from covers it too.
+    pub(crate) fn shows_finding(&self, finding: &Reported) -> bool {
+        let names = self.list_names(finding, SelectionLayer::switches);
+        self.for_file(finding.place.file).find_map(|layer| layer.enables(&names)).unwrap_or(true)
+    }
+
+    pub(crate) fn selects_finding(&self, finding: &Reported) -> bool {
+        self.selects_any(&self.list_names(finding, SelectionLayer::switches), finding.place.file)
+    }
+
+    pub(crate) fn finding_severity(&self, finding: &Reported) -> Option<Severity> {
+        let names = self.list_names(finding, |layer, rule| layer.severities.contains_key(rule));
+        self.for_file(finding.place.file).find_map(|layer| layer.severity(&names))
+    }
+
+    /// The rule of a finding and its former one, which no longer counts once a layer names the new one.
+    fn list_names(
+        &self,
+        finding: &Reported,
+        names_rule: fn(&SelectionLayer, &str) -> bool,
+    ) -> [&'static str; 2] {
+        if self.for_file(finding.place.file).any(|layer| names_rule(layer, finding.rule)) {
+            [finding.rule; 2]
+        } else {
+            [finding.rule, finding.former_rule()]
+        }
     }
 
     fn for_file(&self, file: FileId) -> impl Iterator<Item = &SelectionLayer> {
@@ -56,11 +89,16 @@ impl RuleSelection {
 }
 
 impl SelectionLayer {
+    /// Whether `select` or `ignore` has the name of a rule.
+    fn switches(&self, rule: &str) -> bool {
+        self.select.iter().chain(&self.ignore).any(|selector| selector == rule)
+    }
+
     /// Whether the layer enables a rule, or `None` if it does not mention it. The more specific
     /// selector wins, so `--select lifecycle --ignore all` enables the lifecycle rules.
-    fn enables(&self, rule: &str) -> Option<bool> {
+    fn enables(&self, names: &[&str]) -> Option<bool> {
         let specificity = |selectors: &[String]| {
-            selectors.iter().filter_map(|selector| selector_specificity(selector, rule)).max()
+            selectors.iter().filter_map(|selector| match_names(selector, names)).max()
         };
         match (specificity(&self.select), specificity(&self.ignore)) {
             (None, None) if self.select.is_empty() => None,
@@ -71,10 +109,11 @@ impl SelectionLayer {
     }
 
     /// The severity from the most specific matching selector.
-    fn severity(&self, rule: &str) -> Option<Severity> {
-        let best = self.severities.iter().filter_map(|(selector, severity)| {
-            Some((selector_specificity(selector, rule)?, *severity))
-        });
+    fn severity(&self, names: &[&str]) -> Option<Severity> {
+        let best = self
+            .severities
+            .iter()
+            .filter_map(|(selector, severity)| Some((match_names(selector, names)?, *severity)));
         best.max_by_key(|(specificity, _)| *specificity).map(|(_, severity)| severity)
     }
 }
@@ -89,6 +128,10 @@ pub fn selector_specificity(selector: &str, rule: &str) -> Option<u8> {
     } else {
         (selector == "all").then_some(1)
     }
+}
+
+fn match_names(selector: &str, names: &[&str]) -> Option<u8> {
+    names.iter().filter_map(|name| selector_specificity(selector, name)).max()
 }
 
 #[cfg(test)]

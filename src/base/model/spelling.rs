@@ -179,6 +179,11 @@ pub fn is_location_typo(name: &str, region: &str) -> bool {
         && parts(&name, char::is_numeric) == parts(&region, char::is_numeric)
 }
 
+/// Returns the parts of a name that are long enough to be words.
+pub(crate) fn split_words(name: &str) -> impl Iterator<Item = &str> {
+    name.split(|character: char| !character.is_ascii_alphabetic()).filter(|word| word.len() > 3)
+}
+
 // Names from earlier releases.
 #[doc(hidden)]
 pub use self::{

@@ -15,8 +15,8 @@ use crate::edit::{FileTexts, find_dropped_comments, first_difference};
 use crate::host::Io;
 use crate::host::disk::describe_io_error;
 use crate::input::runner::LoadedInputs;
-use crate::linter::lint::{FixCounts, LintOutcome};
-use crate::ops::lint::fix::{FixJob, FixResult, fix_applied, is_drift, list_aliased_drifts};
+use crate::linter::lint::{FixCounts, LintOutcome, SearchBudget};
+use crate::ops::lint::fix::{FixJob, FixResult, is_drift, list_aliased_drifts, try_fixes};
 
 use rendered::{FixedManifest, TransferredFixes, transfer_fixes};
 use unfixed::{SideEffect, UnfixedField, print_unfixed};
@@ -26,9 +26,11 @@ pub(super) fn run(
     loaded: &LoadedInputs<'_>,
     outcome: LintOutcome,
     job: FixJob<'_>,
+    budget: &SearchBudget,
     io: &mut Io<'_>,
 ) -> FixResult {
-    let mut result = fix_applied(&loaded.sources, outcome, job);
+    let mut result = try_fixes(&loaded.sources, outcome, job, budget);
+    result.trace_causes(job, budget);
     let bases = revert_shared_manifests(loaded, &mut result, job, io);
     move_to_source_files(loaded, &bases, &mut result, job, io);
     warn_about_anchored_versions(&result, job, io);
@@ -36,7 +38,7 @@ pub(super) fn run(
         0
     } else {
         let job = FixJob { with_unsafe: true, ..job };
-        let more = fix_applied(&result.sources, result.outcome.clone(), job).fixed;
+        let more = try_fixes(&result.sources, result.outcome.clone(), job, budget).fixed;
         // A safe fix remains only if its source cannot be edited.
         let fixes = more.values().flatten().filter_map(|finding| finding.fix.as_ref());
         if fixes.clone().all(|fix| fix.safe) { 0 } else { fixes.count() }

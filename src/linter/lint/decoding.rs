@@ -16,7 +16,7 @@ use crate::linter::rules::yaml::hide_secret_values;
 use crate::linter::rules::{self, DocumentView, ObjectView, Rule, RuleCheck};
 
 use super::indentation::explain_indentation;
-use super::{postprocess, relative_path};
+use super::{SearchBudget, postprocess, relative_path};
 
 /// Checks the YAML syntax of files.
 #[must_use]
@@ -37,7 +37,7 @@ pub(crate) fn find_syntax_errors<'f>(
     for file in &files {
         run_document_rules(file, &mut findings);
     }
-    explain_indentation(&mut findings, files.into_iter());
+    explain_indentation(&mut findings, files.into_iter(), &SearchBudget::default());
     postprocess::sort_findings(&mut findings, sources);
     findings
 }
@@ -106,7 +106,7 @@ impl<'a> DecodingCheck<'_, 'a> {
             matches!(finding.origin, Origin::Decode | Origin::Input)
                 && finding.severity == Severity::Error
         });
-        explain_indentation(&mut findings, files());
+        explain_indentation(&mut findings, files(), &SearchBudget::default());
         postprocess::sort_findings(&mut findings, sources);
         to_released(findings)
     }

@@ -11,7 +11,7 @@ use crate::base::finding::{Finding, Severity};
 use crate::base::reported::{Reported, to_released};
 use crate::base::sort::StableSort as _;
 use crate::base::source::{FileId, Place, Sources};
-use crate::linter::lint::{Consequences, LintVerdicts};
+use crate::linter::lint::{Implications, LintVerdicts};
 
 /// The findings and statistics of a lint run.
 #[derive(Clone, Debug, Default)]
@@ -41,7 +41,7 @@ pub(crate) struct LintRun {
     pub findings: Vec<Reported>,
     /// Lacks the findings and their counts.
     pub outcome: LintOutcome,
-    pub consequences: Consequences,
+    pub implications: Implications,
 }
 
 impl LintRun {
@@ -49,10 +49,10 @@ impl LintRun {
         self.finish().0
     }
 
-    pub(crate) fn finish(self) -> (LintOutcome, Consequences) {
+    pub(crate) fn finish(self) -> (LintOutcome, Implications) {
         let mut outcome = LintOutcome { findings: to_released(self.findings), ..self.outcome };
         outcome.recount();
-        (outcome, self.consequences)
+        (outcome, self.implications)
     }
 }
 

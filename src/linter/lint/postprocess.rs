@@ -1,11 +1,11 @@
-//! Filters, suppresses, sorts and counts findings, then reports unused suppressions and baseline
+//! Filters, suppresses and counts findings, then reports unused suppressions and baseline
 //! entries.
 
 use std::collections::{BTreeSet, HashMap, HashSet};
 use std::sync::Arc;
 
 use super::verdicts::{FilterReason, FindingTracker};
-use super::{Consequences, LintOutcome, NotShown, ParserCounts, SkippedDocument, Summary};
+use super::{Implications, LintOutcome, NotShown, ParserCounts, SkippedDocument, Summary};
 use crate::analysis::Snapshot;
 use crate::analysis::landscape::{DecodedObject, Landscape, OtherKind, ParsedFile};
 use crate::analysis::messages::variants::suggest_migration;
@@ -37,16 +37,16 @@ pub(super) fn build_outcome(
     let context = snapshot.context;
     let files = landscape.files();
     let selection = &settings.choice;
-    let is_selected = |finding: &Reported| selection.shows(finding.rule, finding.place.file);
+    let is_selected = |finding: &Reported| selection.shows_finding(finding);
     let all_files = [files, context.files(), stored.files()].concat();
     let objects = landscape.all();
     let tracked = settings.answers.then_some(&objects[..]);
     let mut tracker = FindingTracker::new(tracked, &findings);
     // Without the rules of its provider, no object is known to pass the webhook.
-    let mut consequences = if settings.provider_rules == ProviderRules::Off {
-        Consequences::default()
+    let mut implications = if settings.provider_rules == ProviderRules::Off {
+        Implications::default()
     } else {
-        Consequences::new(&findings, &objects, partial)
+        Implications::new(&findings, &objects, partial)
     };
     findings.retain(is_selected);
     tracker.record_filter(&findings, FilterReason::NotSelected);
@@ -91,22 +91,17 @@ pub(super) fn build_outcome(
         tracker.recount(&findings);
     }
     for finding in &mut findings {
-        let severity = selection.severity(finding.rule, finding.place.file);
+        let severity = selection.finding_severity(finding);
         if severity.is_some() || finding.missing_input.is_some() {
-            consequences.record(finding);
+            implications.record(finding);
         }
         finding.severity = severity.unwrap_or(finding.severity);
     }
     rules::yaml::unrendered_template::advise_on_charts(&mut findings, sources);
-    consequences.migration_advice = advise_on_hidden_variants(&findings, &objects, settings);
+    implications.migration_advice = advise_on_hidden_variants(&findings, &objects, settings);
     let not_shown = hide_below_level(&mut findings, settings);
     tracker.record_filter(&findings, FilterReason::NotSelected);
-    rules::causes::link_reported_causes(
-        &mut findings,
-        all_files.iter().copied(),
-        objects.iter().copied().chain(&landscape.patches),
-    );
-    sort_findings(&mut findings, sources);
+
     let skipped = list_skipped_documents(landscape);
     let summary = Summary {
         documents: objects.len()
@@ -127,7 +122,7 @@ pub(super) fn build_outcome(
         readers: count_parsers(files),
         ..LintOutcome::default()
     };
-    LintRun { findings, outcome, consequences }
+    LintRun { findings, outcome, implications }
 }
 
 /// Returns the files that contain several objects.
@@ -176,7 +171,7 @@ fn advise_on_hidden_variants(
         finding.severity < settings.level
             && settings.level < Severity::Error
             && finding.rule == capability_in_version_suffix::RULE.name
-            && !settings.choice.selects(finding.rule, finding.place.file)
+            && !settings.choice.selects_finding(finding)
     });
     hidden.find_map(|finding| {
         suggest_migration(objects.iter().find(|item| item.is_meant_by(finding))?.body.profile()?)
@@ -210,8 +205,7 @@ fn is_shadow(finding: &Reported) -> bool {
 fn hide_below_level(findings: &mut Vec<Reported>, settings: &Settings) -> NotShown {
     let mut count = NotShown::default();
     findings.retain(|finding| {
-        let shown = finding.severity >= settings.level
-            || settings.choice.selects(finding.rule, finding.place.file);
+        let shown = finding.severity >= settings.level || settings.choice.selects_finding(finding);
         if !shown {
             match finding.severity {
                 Severity::Note => count.notes += 1,

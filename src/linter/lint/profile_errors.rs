@@ -3,8 +3,10 @@
 use std::cell::LazyCell;
 use std::collections::{HashMap, HashSet};
 
+use super::object::lint_object;
 use super::projects::replaces_version;
-use super::{BATCH_SIZE, LintContext, decisions, find_syntax_errors, lint_object, relative_path};
+use super::validation::BATCH_SIZE;
+use super::{LintContext, decisions, find_syntax_errors, relative_path};
 use crate::analysis::Snapshot;
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::landscape::pairing::ObjectId;

@@ -3,10 +3,9 @@
 use std::cell::LazyCell;
 use std::collections::HashSet;
 
-use super::causes::{Unfiltered, link_consequences};
-use super::{
-    BatchResult, Conditions, DecisionLookup, LintOutcome, check_snapshot, summarize_findings,
-};
+use super::causes::Relint;
+use super::pipeline::Pipeline;
+use super::{Conditions, DecisionLookup, LintOutcome, SearchBudget};
 use crate::analysis::landscape::pairing::{KnownPairing, StoredObjects};
 use crate::analysis::landscape::{DecodedObject, InputFile, Landscape, ParsedFile, parse_files};
 use crate::analysis::machine_catalog::coverage::CoverageRecorder;
@@ -44,6 +43,8 @@ pub(crate) struct LintRequest<'a> {
     pub progress: Option<&'a dyn Fn(usize, usize)>,
     /// Whether to find the consequences of each mistake, which takes further runs if there is one.
     pub traces_causes: bool,
+    /// The budget of the command, if it has several runs.
+    pub budget: Option<&'a SearchBudget>,
 }
 
 /// Changes the findings of a run before they are filtered and counted.
@@ -79,6 +80,7 @@ impl<'a> LintRequest<'a> {
             coverage: None,
             progress: None,
             traces_causes: false,
+            budget: None,
         }
     }
 
@@ -118,27 +120,19 @@ impl<'a> LintRequest<'a> {
         decisions: Option<DecisionLookup<'_>>,
         revise: Revise<'_>,
     ) -> (LintRun, Conditions) {
-        self.validate(decisions, revise, |mut checked, snapshot, update| {
-            let mut unfiltered = None;
-            if self.traces_causes {
-                unfiltered = Unfiltered::record(&mut checked.findings);
-            }
-            checked.findings.extend(self.check_neighbors(update.input));
-            let conditions = std::mem::take(&mut checked.conditions);
-            let mut run =
-                summarize_findings(checked, snapshot, update.old, update.pairs, self.settings);
-            if let Some(unfiltered) = unfiltered {
-                let relint = |sources: &Sources, edited: &[FileId]| {
-                    self.lint_edited(sources, edited, decisions, revise)
-                };
-                link_consequences(&mut run.findings, &unfiltered, snapshot, &relint);
-            }
-            (run, conditions)
+        let relint: Relint<'_> =
+            &|sources, edited| self.lint_edited(sources, edited, decisions, revise);
+        self.decode(decisions, revise, |pipeline| {
+            pipeline.run(
+                |findings| findings.extend(self.check_neighbors(pipeline.snapshot.input)),
+                self.traces_causes.then_some(relint),
+                self.budget.unwrap_or(&SearchBudget::default()),
+            )
         })
     }
 
     /// Returns the unfiltered findings for other `sources`, which differ in the `edited` input files.
-    pub(super) fn lint_edited(
+    fn lint_edited(
         self,
         sources: &Sources,
         edited: &[FileId],
@@ -158,19 +152,19 @@ impl<'a> LintRequest<'a> {
         };
         let input: Vec<&ParsedFile<'_>> = self.input.iter().map(select).collect();
         let request = LintRequest::new(sources, &input, self.context, self.settings);
-        LintRequest { projects: self.projects, ..request.updating(self.old) }.validate(
+        LintRequest { projects: self.projects, ..request.updating(self.old) }.decode(
             decisions,
             revise,
-            |checked, _, _| checked.findings,
+            |pipeline| pipeline.run_rules().findings,
         )
     }
 
-    /// Runs the rules, and passes their findings to `finish`.
-    fn validate<R>(
+    /// Decodes and pairs the objects, and passes them to `run`.
+    fn decode<R>(
         self,
         decisions: Option<DecisionLookup<'_>>,
         revise: Revise<'_>,
-        finish: impl for<'s> FnOnce(BatchResult, &Snapshot<'s>, &LintedUpdate<'s>) -> R,
+        run: impl FnOnce(&Pipeline<'_, '_>) -> R,
     ) -> R {
         let sources = self.sources;
         let settings = self.settings;
@@ -211,8 +205,7 @@ impl<'a> LintRequest<'a> {
         let snapshot_projects =
             LazyCell::new(|| ProjectNames::new(&[snapshot.input, snapshot.context]));
         let projects = self.projects.unwrap_or_else(|| &snapshot_projects);
-        let mut checked =
-            check_snapshot(&snapshot, &stored, &pairs, projects, decisions, settings, progress);
+
         let update = LintedUpdate {
             input: &manifests.input,
             context: &manifests.context,
@@ -220,8 +213,16 @@ impl<'a> LintRequest<'a> {
             pairs: &pairs,
             exports: &exports,
         };
-        revise(self, &update, &mut checked.findings);
-        finish(checked, &snapshot, &update)
+        run(&Pipeline {
+            snapshot: &snapshot,
+            old: &stored,
+            pairs: &pairs,
+            projects,
+            decisions,
+            settings,
+            progress,
+            revise: &|findings| revise(self, &update, findings),
+        })
     }
 
     fn check_neighbors(self, input: &Landscape<'_>) -> Vec<Reported> {
@@ -239,4 +240,34 @@ impl<'a> LintRequest<'a> {
         let base = (!self.old.is_empty()).then_some(&base[..]);
         check_neighbors(objects, &Neighbors::new(self.sources, &current, base), scope)
     }
+}
+
+/// Lints the manifests of a snapshot that is already decoded. `revise` may change the findings
+/// before they are filtered and counted.
+pub(crate) fn lint_snapshot(
+    snapshot: &Snapshot<'_>,
+    settings: &Settings,
+    revise: impl FnOnce(&mut Vec<Reported>),
+) -> LintOutcome {
+    let sources = snapshot.sources;
+    let request =
+        LintRequest::new(sources, snapshot.input.files(), snapshot.context.files(), settings);
+    let relint: Relint<'_> =
+        &|sources, edited| request.lint_edited(sources, edited, None, &|_, _, _| {});
+    let pipeline = Pipeline {
+        snapshot,
+        old: Landscape::empty(),
+        pairs: &StoredObjects::default(),
+        projects: &ProjectNames::new(&[snapshot.input, snapshot.context]),
+        decisions: None,
+        settings,
+        progress: None,
+        revise: &|_| {},
+    };
+    let extend = |findings: &mut Vec<Reported>| {
+        revise(findings);
+        findings.retain(|finding| !sources.get(finding.place.file).is_stored());
+    };
+    let (run, _) = pipeline.run(extend, Some(relint), &SearchBudget::default());
+    run.into_outcome()
 }

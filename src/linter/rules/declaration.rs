@@ -11,7 +11,7 @@
 /// | `severity` | The default [`Severity`](crate::base::finding::Severity) |
 /// | `verdict` | Required for a warning. A [`DiagnosticKind`](crate::base::diagnostic::DiagnosticKind): what a new warning means for `check`, such as `Mistake(WrongImage)` or `Remark`. `Gap` also tells `lint` that something was not checked |
 /// | `invalidates` | Optional, for an error in a profile. An [`Invalidation`](super::Invalidation): the answers that it leaves unknown, if not those about its `Entry` |
-/// | `consequence` | Optional. A [`RuleConsequence`](super::RuleConsequence): what a finding means for its object in `lint`, if its severity and stage do not say |
+/// | `implication` | Optional. A [`RuleImplication`](super::RuleImplication): what a finding means for its object in `lint`, if its severity and stage do not say |
 /// | `role` | Optional. A [`RuleRole`](super::RuleRole). A rule that compares with a stored object has `Update` or `Change` |
 /// | `evidence` | Optional. An [`Evidence`](super::Evidence), if a finding holds although values are unreadable |
 /// | `check` | A [`RuleCheck`](super::RuleCheck): the input, and the function that receives it |
@@ -33,7 +33,7 @@ macro_rules! rule {
         severity: $severity:ident,
         $(verdict: $verdict:expr,)?
         $(invalidates: $invalidates:ident,)?
-        $(consequence: $consequence:ident,)?
+        $(implication: $implication:ident,)?
         $(role: $role:ident,)?
         $(evidence: $evidence:ident,)?
         check: $check:expr,
@@ -70,12 +70,12 @@ macro_rules! rule {
                 diagnostic::{DiagnosticKind::*, MistakeKind::*, SideEffect::*},
             };
             #[allow(unused_imports)]
-            use $crate::linter::rules::{Evidence, Invalidation, RuleConsequence, RuleRole};
+            use $crate::linter::rules::{Evidence, Invalidation, RuleImplication, RuleRole};
             $crate::linter::rules::RuleSpec {
                 released: &RULE,
                 verdict: verdict!($severity $(, $verdict)?),
                 invalidates: first_of!($(Invalidation::$invalidates,)? Invalidation::Entry),
-                consequence: first_of!($(RuleConsequence::$consequence,)? RuleConsequence::ByStage),
+                implication: first_of!($(RuleImplication::$implication,)? RuleImplication::ByStage),
                 role: first_of!($(Some(RuleRole::$role),)? None),
                 evidence: first_of!($(Evidence::$evidence,)? Evidence::Values),
                 sizes: first_of!($(&[$($crate::gardener::hardware::Size::$size),*],)? super::SIZES),

@@ -9,7 +9,20 @@ use crate::base::source::Span;
 use crate::edit::{remove_duplicate_item, replace_name, replace_scalar};
 use crate::linter::rules::FindingBuilder;
 
-/// Adds an unsafe fix that replaces a name with the suggested one.
+/// Proposes the nearest name that the user has defined for a reference that finds nothing.
+pub(super) fn propose_reference(
+    report: FindingBuilder,
+    text: &str,
+    written: Spanned<&str>,
+    defined: Option<&str>,
+) -> FindingBuilder {
+    match defined {
+        Some(defined) => report.propose_name(format!("write `{defined}`"), text, written, defined),
+        None => report,
+    }
+}
+
+/// Adds an unsafe fix that replaces a name. For a reference, use [`propose_reference`].
 pub(super) fn add_name_fix(
     report: FindingBuilder,
     text: &str,
@@ -19,7 +32,7 @@ pub(super) fn add_name_fix(
     add_replacement(report, "write", text, old, intended)
 }
 
-/// Adds an unsafe fix that replaces a value with the suggested one.
+/// Adds an unsafe fix that replaces a value with one from a fixed list.
 pub(super) fn add_value_fix(
     report: FindingBuilder,
     text: &str,

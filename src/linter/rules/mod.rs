@@ -5,7 +5,7 @@
 mod declaration;
 
 pub mod capability;
-pub mod causes;
+
 pub mod change;
 pub mod cloudprofile;
 pub mod design;
@@ -67,7 +67,7 @@ pub use provider::view::ProviderConfigView;
 use report::FindingTarget;
 pub use report::{FindingBuilder, ParentContext, Reporter, WebhookMutation};
 pub use shoot::view::ShootView;
-pub(crate) use spec::{Evidence, Invalidation, RuleConsequence, RuleSpec};
+pub(crate) use spec::{Evidence, Invalidation, RuleImplication, RuleSpec};
 
 /// A rule's metadata and check.
 #[derive(Debug)]

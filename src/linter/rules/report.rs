@@ -7,10 +7,11 @@ use std::sync::Arc;
 use crate::analysis::landscape::DecodedObject;
 use crate::base::finding::{Edit, ErrorType, Finding, Fix, Label, Origin, Severity, Subject};
 use crate::base::message::Message;
+use crate::base::model::cursor::Spanned;
 use crate::base::model::path::{FieldPath, element};
-use crate::base::reported::{MissingInput, Repair, Reported};
+use crate::base::reported::{MissingInput, NameCandidate, Repair, Reported};
 use crate::base::source::{FileId, Place, Span};
-use crate::edit::{remove_enclosing_item, remove_field};
+use crate::edit::{remove_enclosing_item, remove_field, replace_name};
 use crate::linter::rules::Rule;
 use crate::linter::rules::finding_sink::FindingSink;
 use crate::linter::rules::lookalike;
@@ -35,6 +36,7 @@ pub struct FindingBuilder {
     missing_input: Option<MissingInput>,
     members: Vec<String>,
     repair: Option<Edit>,
+    candidate: Option<Box<NameCandidate>>,
 }
 
 impl FindingBuilder {
@@ -61,6 +63,7 @@ impl FindingBuilder {
             missing_input: None,
             members: Vec::new(),
             repair: None,
+            candidate: None,
         }
     }
 
@@ -200,6 +203,25 @@ impl FindingBuilder {
             Some(edit) => self.unsafe_fix(title, vec![edit]),
             None => self,
         }
+    }
+
+    /// Proposes to change a reference to a name that the user has defined. `lint::fix_evidence`
+    /// decides whether that is a fix.
+    pub(super) fn propose_name(
+        mut self,
+        title: String,
+        text: &str,
+        written: Spanned<&str>,
+        defined: &str,
+    ) -> Self {
+        if let Some(edit) = replace_name(text, written.span, written.value, defined) {
+            self.candidate = Some(Box::new(NameCandidate {
+                written: written.value.to_owned(),
+                defined: defined.to_owned(),
+                fix: Fix { title, safe: false, edits: vec![edit] },
+            }));
+        }
+        self
     }
 
     /// Attaches a guess that is no fix, and only shows which findings follow from this one.
@@ -365,6 +387,7 @@ impl<'a> Reporter<'a> {
             return false;
         }
         report.fix = None;
+        report.candidate = None;
         let is_in_child = |(file, span, _): &(Option<FileId>, Span, String)| {
             file.is_none() && !span.is_elsewhere() && !span.is_empty()
         };
@@ -501,6 +524,7 @@ impl<'a> Reporter<'a> {
         let mut finding = Reported::from(finding).with_message(message);
         finding.missing_input = report.missing_input;
         finding.members = report.members;
+        finding.candidate = report.candidate;
         finding.repair = report.repair.map(|edit| Repair { file: place.file, edits: vec![edit] });
         let item = match self.target {
             FindingTarget::Object(item) => Some(item),

@@ -11,7 +11,7 @@ pub(crate) struct RuleSpec {
     pub released: &'static Rule,
     pub verdict: DiagnosticKind,
     pub invalidates: Invalidation,
-    pub consequence: RuleConsequence,
+    pub implication: RuleImplication,
     pub(super) role: Option<RuleRole>,
     pub evidence: Evidence,
     pub sizes: &'static [Size],
@@ -19,7 +19,7 @@ pub(crate) struct RuleSpec {
 
 /// What a finding means for the acceptance of its object in `lint`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum RuleConsequence {
+pub(crate) enum RuleImplication {
     /// It follows from the finding's severity and admission stage.
     ByStage,
     /// As an error, it is a rejection although it belongs to no admission stage.

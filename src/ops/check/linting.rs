@@ -52,6 +52,7 @@ pub(super) fn lint_change(
         neighbors: Some(neighbors),
         projects: Some(&projects),
         coverage: request.coverage,
+        budget: request.budget,
         ..LintRequest::new(request.sources, &files.new, &context, request.settings)
     };
     let (run, conditions) = lint.tracing_causes().run_with_decisions(decisions);
@@ -129,6 +130,7 @@ fn lint_base(
     let neighbors = Neighbors::new(request.sources, &files.list_base(), None);
     let lint = LintRequest {
         neighbors: Some(&neighbors),
+        budget: request.budget,
         ..LintRequest::new(request.sources, &input, &context, &settings)
     };
     lint.list_findings()

@@ -34,6 +34,7 @@ use crate::compare::plan::{
 use crate::compare::verdict::GapSubject;
 use crate::compare::verdict::{Assessment, LandscapePolicy};
 use crate::gardener::flavor_map::comparison::EditTrust;
+use crate::linter::lint::SearchBudget;
 
 use causes::Causes;
 use linting::lint_change;
@@ -59,6 +60,8 @@ pub(crate) struct CheckRequest<'a> {
     pub dry_run: Option<&'a ServerDryRun<'a>>,
     /// Records what the machine catalogs verify in the new revision.
     pub coverage: Option<&'a CoverageRecorder>,
+    /// The budget that the landscapes of a command share.
+    pub budget: Option<&'a SearchBudget>,
 }
 
 /// What a check finds besides the comparison of profiles and Shoots.

@@ -72,6 +72,7 @@ impl EditedFiles {
         storage.manifests = Revisions { old, new };
         storage.context = context;
         let check = CheckRequest {
+            budget: None,
             sources,
             old: &storage.manifests.old,
             new: &storage.manifests.new,

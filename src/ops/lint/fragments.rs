@@ -10,7 +10,7 @@ use crate::edit::examples::ExampleEdits;
 use crate::edit::patch::Patch;
 use crate::linter::lint::LintOutcome;
 use crate::linter::rules::schema::{missing_kind, renamed_field};
-use crate::ops::lint::run::lint_with_coverage;
+use crate::ops::lint::run::LintFiles;
 
 /// Adds the findings of each fragment after the one about its missing header.
 pub(super) fn add_fragment_findings(outcome: &mut LintOutcome, job: &LintJob<'_>) {
@@ -60,7 +60,15 @@ fn lint_edited(input: InputFile, edits: &[Edit], job: &LintJob<'_>) -> Vec<Findi
     let mut sources = job.sources.clone();
     sources.reuse(input.file, source.with_text(text));
     let settings = Settings { baseline: None, ..job.settings.clone() };
-    let run = lint_with_coverage(&sources, [&[input], &[], &[]], &settings, None);
+    let files = LintFiles {
+        sources: &sources,
+        input: &[input],
+        context: &[],
+        old: &[],
+        settings: &settings,
+        budget: job.budget,
+    };
+    let run = files.lint(None);
     let mut findings = run.finish().0.findings;
     findings.retain(|finding| finding.place.file == input.file);
     let restore = |place: &mut Place| {

@@ -15,10 +15,10 @@ use crate::analysis::landscape::InputFile;
 use crate::analysis::machine_catalog::coverage::CoverageRecorder;
 use crate::base::config::Settings;
 use crate::base::source::{FileId, Sources};
-use crate::linter::lint::{Consequences, LintOutcome};
+use crate::linter::lint::{Implications, LintOutcome, SearchBudget};
 
 use fix::FixJob;
-pub(crate) use run::{lint_with_coverage, lint_without_causes};
+pub(crate) use run::LintFiles;
 pub(crate) use upgrade::UpgradeTarget;
 
 /// The input and options for one landscape.
@@ -38,23 +38,30 @@ pub(crate) struct LintJob<'a> {
     /// the fixes tried, so that a report offers only those that work.
     pub is_reported: bool,
     pub coverage: Option<&'a CoverageRecorder>,
+    pub budget: &'a SearchBudget,
+}
+
+impl<'a> LintJob<'a> {
+    fn files(&self) -> LintFiles<'a> {
+        let Self { sources, primary, context, old, settings, budget, .. } = *self;
+        LintFiles { sources, input: primary, context, old, settings, budget }
+    }
 }
 
 /// Lints a landscape, for its own Gardener release and for the target of an upgrade.
-pub(crate) fn lint_landscape(job: &LintJob<'_>) -> (LintOutcome, Consequences) {
+pub(crate) fn lint_landscape(job: &LintJob<'_>) -> (LintOutcome, Implications) {
     let LintJob { sources, primary, context, old, settings, .. } = *job;
-    let (mut outcome, mut consequences) =
-        lint_with_coverage(sources, [primary, context, old], settings, job.coverage).finish();
-    upgrade::add_upgrade_findings(&mut outcome, &mut consequences, job);
+    let (mut outcome, mut implications) = job.files().lint(job.coverage).finish();
+    upgrade::add_upgrade_findings(&mut outcome, &mut implications, job);
     scope::remove_other_shoots(&mut outcome, job);
     if job.is_reported {
         let files = &fixable_files(primary, old, sources);
         let fixes = FixJob { judged: primary, context, old, files, settings, with_unsafe: false };
         offered_fixes::withdraw_stored_fixes(sources, &mut outcome);
-        offered_fixes::withdraw_failing_fixes(sources, &mut outcome, fixes);
+        offered_fixes::withdraw_failing_fixes(sources, &mut outcome, fixes, job.budget);
         fragments::add_fragment_findings(&mut outcome, job);
     }
-    (outcome, consequences)
+    (outcome, implications)
 }
 
 /// Returns the files that may be fixed. Excludes embedded manifests, and files that are also passed to `--old`.

@@ -4,8 +4,8 @@ use std::collections::HashSet;
 
 use crate::base::finding::Finding;
 use crate::base::source::Sources;
-use crate::linter::lint::LintOutcome;
-use crate::ops::lint::fix::{FixJob, fix_applied, is_draft_name};
+use crate::linter::lint::{LintOutcome, SearchBudget};
+use crate::ops::lint::fix::{FixJob, is_draft_name, try_fixes};
 
 /// The limit for the size of the input times the number of fixes. Each fix can cost a lint run.
 const MAX_TRIAL_BYTES: usize = 4 << 20;
@@ -36,6 +36,7 @@ pub(super) fn withdraw_failing_fixes(
     sources: &Sources,
     outcome: &mut LintOutcome,
     job: FixJob<'_>,
+    budget: &SearchBudget,
 ) {
     if !is_trial_cheap(sources, outcome, job) {
         return;
@@ -49,7 +50,7 @@ pub(super) fn withdraw_failing_fixes(
         let has_fixes =
             fixes.any(|fix| fix.safe != with_unsafe) || outcome.findings.iter().any(is_draft_name);
         has_fixes.then(|| {
-            let result = fix_applied(sources, outcome.clone(), FixJob { with_unsafe, ..job });
+            let result = try_fixes(sources, outcome.clone(), FixJob { with_unsafe, ..job }, budget);
             result.outcome.findings.iter().map(key).collect()
         })
     };

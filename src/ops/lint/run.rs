@@ -1,40 +1,43 @@
-//! One run of the rules over a set of files.
+//! One run of the pipeline over a set of files.
 
 use crate::analysis::landscape::{InputFile, parse_files};
 use crate::analysis::machine_catalog::coverage::CoverageRecorder;
 use crate::apply::revise_findings;
 use crate::base::config::Settings;
 use crate::base::source::Sources;
-use crate::linter::lint::{LintRequest, LintRun};
+use crate::linter::lint::{LintRequest, LintRun, SearchBudget};
 
-/// Parses and lints the files `[input, context, old]`, and records what the machine catalogs verify.
-pub(crate) fn lint_with_coverage(
-    sources: &Sources,
-    inputs: [&[InputFile]; 3],
-    settings: &Settings,
-    coverage: Option<&CoverageRecorder>,
-) -> LintRun {
-    lint_files(sources, inputs, settings, |request| {
-        LintRequest { coverage, ..request.tracing_causes() }.run_with(&revise_findings)
-    })
+/// The files of a run, before they are parsed.
+#[derive(Clone, Copy)]
+pub(crate) struct LintFiles<'a> {
+    pub sources: &'a Sources,
+    pub input: &'a [InputFile],
+    /// The files that only resolve references.
+    pub context: &'a [InputFile],
+    /// The objects that `input` updates.
+    pub old: &'a [InputFile],
+    pub settings: &'a Settings,
+    pub budget: &'a SearchBudget,
 }
 
-/// Like [`lint_with_coverage`], for a caller that does not ask which findings follow from others.
-pub(crate) fn lint_without_causes(
-    sources: &Sources,
-    inputs: [&[InputFile]; 3],
-    settings: &Settings,
-) -> LintRun {
-    lint_files(sources, inputs, settings, |request| request.run_with(&revise_findings))
-}
+impl LintFiles<'_> {
+    /// Lints for a report. `coverage` records what the machine catalogs verify.
+    pub(crate) fn lint(self, coverage: Option<&CoverageRecorder>) -> LintRun {
+        self.parse(|request| {
+            LintRequest { coverage, ..request.tracing_causes() }.run_with(&revise_findings)
+        })
+    }
 
-fn lint_files(
-    sources: &Sources,
-    inputs: [&[InputFile]; 3],
-    settings: &Settings,
-    run: impl FnOnce(LintRequest<'_>) -> LintRun,
-) -> LintRun {
-    let files = inputs.map(|inputs| parse_files(sources, inputs));
-    let [input, context, old] = files.each_ref().map(Vec::from_iter);
-    run(LintRequest::new(sources, &input, &context, settings).updating(&old))
+    /// Lints to verify an edit, without asking which findings follow from others.
+    pub(crate) fn lint_without_trials(self) -> LintRun {
+        self.parse(|request| request.run_with(&revise_findings))
+    }
+
+    fn parse(self, run: impl FnOnce(LintRequest<'_>) -> LintRun) -> LintRun {
+        let files =
+            [self.input, self.context, self.old].map(|inputs| parse_files(self.sources, inputs));
+        let [input, context, old] = files.each_ref().map(Vec::from_iter);
+        let request = LintRequest::new(self.sources, &input, &context, self.settings);
+        run(LintRequest { budget: Some(self.budget), ..request.updating(&old) })
+    }
 }

@@ -7,8 +7,8 @@ use crate::base::source::Sources;
 use crate::linter::lint::stored::{
     add_stored_findings, find_stored_release_findings, find_stored_upgrade_blockers,
 };
-use crate::linter::lint::{Consequences, LintOutcome, sort_findings, take_upgrade_findings};
-use crate::ops::lint::run::lint_with_coverage;
+use crate::linter::lint::{Implications, LintOutcome, sort_findings, take_upgrade_findings};
+use crate::ops::lint::run::LintFiles;
 
 /// A landscape after its upgrade to another Gardener release.
 pub(crate) struct UpgradeTarget {
@@ -19,7 +19,7 @@ pub(crate) struct UpgradeTarget {
 /// Lints a landscape again for the target release, if any, and adds the new findings to `outcome`.
 pub(super) fn add_upgrade_findings(
     outcome: &mut LintOutcome,
-    consequences: &mut Consequences,
+    implications: &mut Implications,
     job: &LintJob<'_>,
 ) {
     let inputs = [job.primary, job.context].concat();
@@ -29,14 +29,13 @@ pub(super) fn add_upgrade_findings(
     }
     let mut findings = from_released(&outcome.findings);
     if let Some(UpgradeTarget { sources, settings }) = &job.target {
-        let files = [job.primary, job.context, job.old];
-        let mut target = lint_with_coverage(sources, files, settings, None);
+        let mut target = LintFiles { sources, settings, ..job.files() }.lint(None);
         let caused = take_upgrade_findings(&findings, &mut target.findings, sources.deployment());
-        consequences.add_upgrade(&caused, &target.consequences);
+        implications.add_upgrade(&caused, &target.implications);
         findings.extend(caused);
         let before = (job.sources, job.settings);
         let caused = find_stored_release_findings(before, (sources, settings), &inputs);
-        consequences.add_upgrade(&caused, &target.consequences);
+        implications.add_upgrade(&caused, &target.implications);
         stored.extend(caused);
     }
     add_stored_findings(&mut findings, stored);

@@ -19,8 +19,9 @@ use crate::base::progress::Step;
 use crate::base::revisions::{Revisions, Side};
 use crate::base::source::Sources;
 use crate::linter::lint::LintOutcome;
+use crate::linter::lint::SearchBudget;
 use crate::linter::rules::size::client_side_apply;
-use crate::ops::lint::lint_without_causes;
+use crate::ops::lint::LintFiles;
 
 /// The result of verifying a migration.
 #[derive(Debug)]
@@ -103,7 +104,15 @@ impl VerificationSources {
         let settings = Settings { operation, silences: false, ..settings.clone() };
         let old = if operation == Operation::Update { &self.stored[..] } else { &[] };
         let context = [&self.around.new[..], &self.users].concat();
-        lint_without_causes(&self.sources, [&self.after, &context, old], &settings).into_outcome()
+        let files = LintFiles {
+            sources: &self.sources,
+            input: &self.after,
+            context: &context,
+            old,
+            settings: &settings,
+            budget: &SearchBudget::default(),
+        };
+        files.lint_without_trials().into_outcome()
     }
 }
 

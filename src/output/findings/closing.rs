@@ -9,7 +9,7 @@ use crate::base::finding::{Finding, Severity};
 use crate::base::reported::MissingInput;
 use crate::base::sort::StableSort as _;
 use crate::base::source::Sources;
-use crate::linter::lint::{Consequence, Consequences};
+use crate::linter::lint::{Implication, Implications};
 use crate::linter::rules::yaml::unrendered_template::CHART_HELP;
 use crate::output::findings::FoldedFinding;
 use crate::output::{Color, Document, StyledText, TextStyle};
@@ -36,33 +36,33 @@ enum Topic {
 }
 
 /// Whether the summary fully describes a finding, so that it needs no excerpt.
-pub(super) fn replaces_excerpt(finding: &Finding, consequences: &Consequences) -> bool {
-    matches!(consequences.of(finding), Consequence::Unchecked(Some(_)))
+pub(super) fn replaces_excerpt(finding: &Finding, implications: &Implications) -> bool {
+    matches!(implications.of(finding), Implication::Unchecked(Some(_)))
 }
 
 /// Builds the lines for `findings`, which are some of `all`.
 pub(super) fn build(
     findings: &[&FoldedFinding<'_>],
     all: &[Finding],
-    consequences: &Consequences,
+    implications: &Implications,
     sources: &Sources,
 ) -> Document {
-    let accepted = consequences.list_accepted(all);
+    let accepted = implications.list_accepted(all);
     let topics = findings.iter().flat_map(|folded| list_decisive(folded)).filter_map(|finding| {
         let is_accepted = accepted.contains(&*finding.subject);
-        let topic = match consequences.of(finding) {
-            Consequence::Rejected => Topic::Rejected,
-            Consequence::InvalidInput => Topic::InvalidInput,
-            Consequence::BlocksUpgrade => Topic::BlocksUpgrade,
-            Consequence::Broken if is_accepted => Topic::AcceptedButBroken,
-            Consequence::Broken => Topic::Broken,
-            Consequence::Suspicious if finding.severity == Severity::Note => return None,
-            Consequence::Suspicious if is_accepted => Topic::AcceptedButSuspicious,
-            Consequence::Suspicious => Topic::Suspicious,
-            Consequence::Unchecked(Some(MissingInput::Rendering)) => Topic::Unrendered,
-            Consequence::Unchecked(Some(MissingInput::Profile(..))) => Topic::MissingProfile,
-            Consequence::Unchecked(Some(MissingInput::Variables)) => Topic::Placeholder,
-            Consequence::Unchecked(None) => Topic::PartlyChecked,
+        let topic = match implications.of(finding) {
+            Implication::Rejected => Topic::Rejected,
+            Implication::InvalidInput => Topic::InvalidInput,
+            Implication::BlocksUpgrade => Topic::BlocksUpgrade,
+            Implication::Broken if is_accepted => Topic::AcceptedButBroken,
+            Implication::Broken => Topic::Broken,
+            Implication::Suspicious if finding.severity == Severity::Note => return None,
+            Implication::Suspicious if is_accepted => Topic::AcceptedButSuspicious,
+            Implication::Suspicious => Topic::Suspicious,
+            Implication::Unchecked(Some(MissingInput::Rendering)) => Topic::Unrendered,
+            Implication::Unchecked(Some(MissingInput::Profile(..))) => Topic::MissingProfile,
+            Implication::Unchecked(Some(MissingInput::Variables)) => Topic::Placeholder,
+            Implication::Unchecked(None) => Topic::PartlyChecked,
         };
         Some((topic, finding))
     });
@@ -74,7 +74,7 @@ pub(super) fn build(
         let lines =
             if topic == Topic::Rejected { split_by_reason(findings) } else { vec![findings] };
         for findings in lines {
-            let text = describe(topic, &findings, has_accepted, consequences, sources);
+            let text = describe(topic, &findings, has_accepted, implications, sources);
             document.hanging_paragraph(0, vec![mark(topic, &findings)], StyledText::prose(&text));
         }
     }
@@ -107,7 +107,7 @@ fn describe(
     topic: Topic,
     findings: &[&Finding],
     has_accepted: bool,
-    consequences: &Consequences,
+    implications: &Implications,
     sources: &Sources,
 ) -> String {
     let rules = count_rules(findings);
@@ -150,8 +150,8 @@ fn describe(
             rule_names()
         ),
         Topic::MissingProfile => {
-            let profiles = findings.iter().filter_map(|finding| match consequences.of(finding) {
-                Consequence::Unchecked(Some(MissingInput::Profile(kind, name))) => {
+            let profiles = findings.iter().filter_map(|finding| match implications.of(finding) {
+                Implication::Unchecked(Some(MissingInput::Profile(kind, name))) => {
                     Some((kind.as_str(), name))
                 }
                 _ => None,

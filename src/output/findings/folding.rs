@@ -5,6 +5,7 @@ use std::collections::{BTreeSet, HashMap};
 use crate::analysis::messages::{group_by_key, join_with_and, pluralize};
 use crate::base::finding::{Finding, Severity};
 use crate::base::sort::StableSort as _;
+use crate::linter::lint::reports_gap;
 use crate::output::findings::format_counts;
 
 /// A finding that follows from no other in the report, with those that follow from it.
@@ -81,6 +82,21 @@ pub(super) fn describe_consequences(cause: &Finding, consequences: &[&Finding]) 
     if consequences.is_empty() {
         return None;
     }
+    let counts = count_consequences(cause, consequences);
+    let gaps = consequences.iter().filter(|finding| reports_gap(finding));
+    let unchecked: BTreeSet<_> = gaps.map(|finding| &finding.subject).collect();
+    let Some(first) = unchecked.first() else {
+        return Some(counts);
+    };
+    let objects = match unchecked.len() {
+        1 if first.name.is_some() => format!("{} {} was", first.kind(), first.qualified()),
+        1 => "1 object was".to_owned(),
+        count => format!("{count} objects were"),
+    };
+    Some(format!("{counts}; {objects} not fully checked"))
+}
+
+fn count_consequences(cause: &Finding, consequences: &[&Finding]) -> String {
     let counts = join_with_and(&count_by_severity(consequences.iter().copied()));
     let is_own = |finding: &Finding| {
         finding.subject == cause.subject
@@ -91,7 +107,7 @@ pub(super) fn describe_consequences(cause: &Finding, consequences: &[&Finding]) 
     let others = consequences.iter().filter(|finding| !is_own(finding));
     let mut kinds = group_by_key(others.map(|finding| (finding.subject.kind(), &finding.subject)));
     if kinds.is_empty() {
-        return Some(format!("this also causes {counts}"));
+        return format!("this also causes {counts}");
     }
     kinds.stable_sort_by_key(|(kind, _)| *kind);
     let mut places = Vec::new();
@@ -102,7 +118,7 @@ pub(super) fn describe_consequences(cause: &Finding, consequences: &[&Finding]) 
         let count = subjects.into_iter().collect::<BTreeSet<_>>().len();
         places.push(pluralize(count, if kind.is_empty() { "document" } else { kind }));
     }
-    Some(format!("this also causes {counts}, in {}", join_with_and(&places)))
+    format!("this also causes {counts}, in {}", join_with_and(&places))
 }
 
 /// `["6 errors", "1 warning"]`.

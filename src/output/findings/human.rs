@@ -6,7 +6,7 @@ use std::io::{self, Write};
 use crate::base::finding::{Finding, Label, Severity};
 use crate::base::limit::Limit;
 use crate::base::source::{Place, Source, Sources, Span};
-use crate::linter::lint::{Consequences, LintOutcome};
+use crate::linter::lint::{Implications, LintOutcome};
 use crate::output::excerpt::{Excerpt, ExcerptRenderer, ExcerptTitle, LONG_LINE};
 use crate::output::findings::folding::{FoldedFinding, describe_consequences, fold_consequences};
 use crate::output::findings::shoot_groups::{ShootFindingGroup, group_across_shoots};
@@ -24,7 +24,7 @@ const NEAR_COLUMNS: u32 = 80;
 
 pub(super) fn write(
     outcome: &LintOutcome,
-    consequences: &Consequences,
+    implications: &Implications,
     sources: &Sources,
     options: FindingDisplayOptions<'_>,
     out: &mut dyn Write,
@@ -37,14 +37,14 @@ pub(super) fn write(
     let folded = fold_consequences(&outcome.findings);
     let (gaps, excerpted): (Vec<_>, Vec<_>) = folded
         .iter()
-        .partition(|finding| !shows_all && closing::replaces_excerpt(finding.cause, consequences));
+        .partition(|finding| !shows_all && closing::replaces_excerpt(finding.cause, implications));
     write_excerpts(excerpted, outcome, sources, options, out)?;
     // A single excerpt is its own summary, but nothing else shows the gaps.
     let is_summarized = !options.quiet && outcome.findings.len() > 1;
     let summarized = if is_summarized { folded.iter().collect() } else { gaps };
-    options.print(&closing::build(&summarized, &outcome.findings, consequences, sources), out)?;
+    options.print(&closing::build(&summarized, &outcome.findings, implications, sources), out)?;
     if !options.quiet
-        && let Some(advice) = &consequences.migration_advice
+        && let Some(advice) = &implications.migration_advice
     {
         options.print(&Document::from_line([format!("help: {advice}")]), out)?;
     }

@@ -31,7 +31,7 @@ use crate::base::limit::Limit;
 use crate::base::sanitize;
 use crate::base::sort::StableSort as _;
 use crate::base::source::Sources;
-use crate::linter::lint::{Consequences, FixCounts, Fixable, LintOutcome, Summary};
+use crate::linter::lint::{FixCounts, Fixable, Implications, LintOutcome, Summary};
 use crate::output::{Document, TerminalOptions};
 
 use crate::output::runner_commands::escape_runner_commands;
@@ -131,20 +131,20 @@ pub fn write(
     options: FindingDisplayOptions<'_>,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    write_with_consequences(format, outcome, &Consequences::default(), sources, options, out)
+    write_with_implications(format, outcome, &Implications::default(), sources, options, out)
 }
 
 /// Like [`write()`], with what the run knows about accepted objects and missing input.
-pub(crate) fn write_with_consequences(
+pub(crate) fn write_with_implications(
     format: FindingFormat,
     outcome: &LintOutcome,
-    consequences: &Consequences,
+    implications: &Implications,
     sources: &Sources,
     options: FindingDisplayOptions<'_>,
     out: &mut dyn Write,
 ) -> io::Result<()> {
     match format {
-        FindingFormat::Human => human::write(outcome, consequences, sources, options, out),
+        FindingFormat::Human => human::write(outcome, implications, sources, options, out),
         FindingFormat::Compact => compact::write(outcome, sources, options, out),
         FindingFormat::Json => json::write(outcome, sources, options, out),
         FindingFormat::Sarif => sarif::write(outcome, sources, options, out),

@@ -21,6 +21,7 @@ use crate::input::reader::InputReader;
 use crate::input::runner::{LoadedInputs, Loader, RevisionManifests};
 use crate::input::settings;
 use crate::input::settings::server::{configure_server, selected_release};
+use crate::linter::lint::SearchBudget;
 use crate::ops::check::mistakes::{LandscapeFiles, LandscapeMistakes, compare_landscapes};
 use crate::ops::check::{CheckRequest, CheckStorage, UnreadFile, check_change};
 use crate::output::views::check::CheckReport;
@@ -81,6 +82,7 @@ impl LandscapeCheck<'_> {
         let client = loader.create_dry_run_client(io);
         let dry_run = args.server_dry_run.then(|| ServerDryRun::new(&client));
         let total = landscapes.len();
+        let budget = SearchBudget::default();
         let inputs = landscapes.iter_mut().zip(duplicates).zip(mistakes);
         for (index, ((loaded, duplicates), mistakes)) in inputs.enumerate() {
             let _step = Step::enter_landscape(loaded.landscape(), index, total);
@@ -100,6 +102,7 @@ impl LandscapeCheck<'_> {
                 unread_files: self.unread_files,
                 dry_run: dry_run.as_ref(),
                 coverage: loaded.coverage_recorder(),
+                budget: Some(&budget),
             };
             let policy = LandscapePolicy::new(policy, loaded.landscape(), now);
             let mut storage = CheckStorage::default();

@@ -21,7 +21,7 @@ use crate::host::{CliError, CliResult, Exit, Io, disk, memory};
 use crate::input::flags::OperationArg;
 use crate::input::runner::{self, InputRequest, LoadedInputs, require_one_landscape};
 use crate::input::{baseline, input_errors, settings};
-use crate::linter::lint::{Consequences, LintOutcome};
+use crate::linter::lint::{Implications, LintOutcome, SearchBudget};
 use crate::ops::lint::fix::FixJob;
 use crate::ops::lint::{LintJob, fixable_files, lint_landscape};
 use crate::output::findings::{self, FindingDisplayOptions, FindingFormat};
@@ -75,7 +75,7 @@ fn lint_and_report(
     loaded.selection.warn_about_shared_file(io);
 
     let deny = settings::failing_severity(&args.settings, loaded.reader.config());
-    let (mut outcome, consequences) = lint_landscapes(args, landscapes, io)?;
+    let LintResult { mut outcome, implications, budget } = lint_landscapes(args, landscapes, io)?;
     loaded.require_fitting_catalogs()?;
     if args.write_baseline {
         return write_baseline(args, landscapes, &outcome, io);
@@ -83,7 +83,14 @@ fn lint_and_report(
     input_errors::print_unreadable_users(&outcome.unread_users, sources, io);
     let is_ambiguous = input_errors::print_ambiguous_pairings(&outcome.ambiguous, sources, io);
     let exit = if args.fix || args.diff {
-        apply_fixes(args, destinations, loaded, outcome, &consequences, last_line, io)?
+        apply_fixes(
+            args,
+            destinations,
+            loaded,
+            LintResult { outcome, implications, budget },
+            last_line,
+            io,
+        )?
     } else {
         *last_line = suggest_stored_profile(args, landscapes, &outcome);
         outcome.trace_rendered(sources);
@@ -95,7 +102,7 @@ fn lint_and_report(
             args,
             deny,
             destinations,
-            (&outcome, &consequences, &sources),
+            (&outcome, &implications, &sources),
             stream,
             io,
         )? {
@@ -130,11 +137,11 @@ fn apply_fixes(
     args: &LintArgs,
     destinations: &[Destination],
     loaded: &LoadedInputs<'_>,
-    outcome: LintOutcome,
-    consequences: &Consequences,
+    result: LintResult,
     last_line: &mut Option<String>,
     io: &mut Io<'_>,
 ) -> CliResult {
+    let LintResult { outcome, implications, budget } = result;
     let sources = &loaded.sources;
     let deny = settings::failing_severity(&args.settings, loaded.reader.config());
     let job = FixJob {
@@ -146,7 +153,7 @@ fn apply_fixes(
         with_unsafe: args.unsafe_fixes,
     };
     let exit_without_fixes = exit_code(&outcome, deny);
-    let mut fixed = fixes::run(loaded, outcome, job, io);
+    let mut fixed = fixes::run(loaded, outcome, job, &budget, io);
     if args.diff {
         let color = io.color(io.stdout_terminal, args.display.color);
         let has_changes = fixes::print_fix_diffs(sources, &fixed, color, io)?;
@@ -172,7 +179,7 @@ fn apply_fixes(
     // When fixing stdin, stdout carries the fixed manifest.
     let stream =
         if loaded.stdin.is_some() { FindingsStream::Error } else { FindingsStream::Output };
-    let result = (&fixed.outcome, consequences, &fixed.sources);
+    let result = (&fixed.outcome, &implications, &fixed.sources);
     let printed = write_findings(args, deny, destinations, result, stream, io)?;
     Ok(if written && printed { exit_code(&fixed.outcome, deny) } else { Exit::Failure })
 }
@@ -185,12 +192,21 @@ fn lint_settings(args: &LintArgs, loaded: &LoadedInputs<'_>) -> Settings {
     }
 }
 
+/// The findings of all landscapes.
+struct LintResult {
+    outcome: LintOutcome,
+    implications: Implications,
+    /// What is left for the fixes.
+    budget: SearchBudget,
+}
+
 /// Lints each landscape on its own, and merges the results.
 fn lint_landscapes(
     args: &LintArgs,
     landscapes: &[LoadedInputs<'_>],
     io: &mut Io<'_>,
-) -> CliResult<(LintOutcome, Consequences)> {
+) -> CliResult<LintResult> {
+    let budget = SearchBudget::default();
     let mut outcomes = landscapes.iter().enumerate().map(|(index, loaded)| {
         let _step = Step::enter_landscape(loaded.landscape(), index, landscapes.len());
         let settings = lint_settings(args, loaded);
@@ -208,16 +224,17 @@ fn lint_landscapes(
             target,
             is_reported: !(args.fix || args.diff || args.write_baseline),
             coverage: loaded.coverage_recorder(),
+            budget: &budget,
         };
         CliResult::Ok(lint_landscape(&job))
     });
-    let (mut outcome, mut consequences) = outcomes.next().transpose()?.unwrap_or_default();
+    let (mut outcome, mut implications) = outcomes.next().transpose()?.unwrap_or_default();
     for other in outcomes {
-        let (other_outcome, other_consequences) = other?;
+        let (other_outcome, other_implications) = other?;
         outcome.merge(other_outcome);
-        consequences.merge(other_consequences);
+        implications.merge(other_implications);
     }
-    Ok((outcome, consequences))
+    Ok(LintResult { outcome, implications, budget })
 }
 
 /// The stream for the format that is not written to a file.
@@ -339,7 +356,7 @@ fn write_findings(
     args: &LintArgs,
     deny: Severity,
     destinations: &[Destination],
-    (outcome, consequences, sources): (&LintOutcome, &Consequences, &Sources),
+    (outcome, implications, sources): (&LintOutcome, &Implications, &Sources),
     stream: FindingsStream,
     io: &mut Io<'_>,
 ) -> io::Result<bool> {
@@ -365,7 +382,7 @@ fn write_findings(
         io.complain(&warning);
     }
     let write = |format, options, out: &mut dyn Write| {
-        findings::write_with_consequences(format, outcome, consequences, sources, options, out)
+        findings::write_with_implications(format, outcome, implications, sources, options, out)
     };
     // Write the files first, so that they exist even if stdout cannot be written.
     let mut written = true;

@@ -145,11 +145,12 @@ fn collect_findings<'a>(
     for object in &mut simulation.objects {
         findings.append(&mut object.findings);
     }
-    findings.retain(|finding| settings.choice.shows(finding.rule, finding.place.file));
+
     let files = || [new, context, old].into_iter().flat_map(|side| side.files().iter().copied());
-    lint::explain_indentation(&mut findings, files());
+    lint::explain_indentation(&mut findings, files(), &lint::SearchBudget::default());
+    findings.retain(|finding| settings.choice.shows_finding(finding));
     anchor_findings(&mut findings, files());
-    rules::causes::link_reported_causes(&mut findings, files(), manifests.into_iter());
+    lint::link_by_rule_pairs(&mut findings, files(), manifests.into_iter());
     lint::sort_findings(&mut findings, sources);
     findings
 }

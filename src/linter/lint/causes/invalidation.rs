@@ -20,8 +20,6 @@ pub(super) enum Damage {
     MissingList(ErrorScope),
     /// A whole list of `providerConfig` is missing.
     MissingProviderImages(ErrorScope),
-    /// An entry has no valid name, so a reference that finds nothing may mean it.
-    InvalidName(ErrorScope),
 }
 
 impl Damage {
@@ -30,13 +28,7 @@ impl Damage {
             let is_unreadable = profile.unread.hides(&relative_path(&error.field, profile));
             return is_unreadable.then_some(Self::UnreadableValue);
         }
-        let Some(missing) = MissingField::find(error, profile) else {
-            let path = find_marked_path(error, profile);
-            let is_name = matches!(path.last_name(), "name" | "version");
-            return locate(profile, &path)
-                .filter(|scope| is_name && scope.has_uncertain_name())
-                .map(Self::InvalidName);
-        };
+        let missing = MissingField::find(error, profile)?;
         let scope = locate(profile, &missing.path)?;
         let is_whole_list = matches!(
             scope,
@@ -45,9 +37,7 @@ impl Damage {
                 | ErrorScope::KubernetesVersion(EntryName::Any)
                 | ErrorScope::Region(EntryName::Any)
         );
-        if missing.is_name() {
-            Some(Self::InvalidName(scope))
-        } else if !is_whole_list {
+        if missing.is_name() || !is_whole_list {
             None
         } else if missing.path.after(["spec", "providerConfig"]).is_some() {
             Some(Self::MissingProviderImages(scope))
@@ -64,9 +54,7 @@ impl Damage {
                     && finding.missing_input.is_none();
             }
             Self::MissingProviderImages(_) if !reads_provider_images(finding) => return false,
-            Self::MissingList(scope)
-            | Self::MissingProviderImages(scope)
-            | Self::InvalidName(scope) => scope,
+            Self::MissingList(scope) | Self::MissingProviderImages(scope) => scope,
         };
         lookup.is_some_and(|lookup| is_in_list(lookup, scope))
     }

@@ -11,6 +11,7 @@ mod budget;
 mod fields;
 mod invalidation;
 mod proposal;
+pub(crate) mod rule_pairs;
 mod spellings;
 mod tracer;
 mod trial;
@@ -20,20 +21,23 @@ use std::collections::{HashMap, HashSet};
 use self::budget::Budget;
 use self::fields::{MissingField, move_field};
 use self::invalidation::{Damage, find_lookup};
-use self::proposal::{Basis, Proposal, find_suggestion, is_structural};
+use self::proposal::{Basis, Proposal, may_be_cause};
 use self::spellings::{Spellings, read_name};
 use self::tracer::{State, Tracer};
-use self::trial::{Identity, Relint};
+use self::trial::Identity;
+use super::SearchBudget;
 use crate::analysis::Snapshot;
 use crate::analysis::landscape::DecodedObject;
-use crate::base::finding::{Severity, SubjectId};
+use crate::base::finding::{FindingCause, Severity, SubjectId};
 use crate::base::model::object::ObjectKind;
 use crate::base::reported::Reported;
 use crate::base::sort::StableSort as _;
 use crate::linter::rules::schema::wrong_type;
 use crate::linter::rules::shoot::invalid_provider_config;
 
-pub(crate) use proposal::may_be_cause;
+pub(super) use proposal::{find_suggestion, is_structural};
+pub(crate) use rule_pairs::link_by_rule_pairs;
+pub(super) use trial::Relint;
 pub(crate) use trial::apply_repairs;
 
 /// The maximum number of findings for which one stage searches the whole input.
@@ -48,7 +52,7 @@ pub(super) struct Unfiltered(Vec<Identity>);
 impl Unfiltered {
     /// Numbers the findings. Returns `None` if none of them can be a cause.
     pub(super) fn record(findings: &mut [Reported]) -> Option<Self> {
-        if !findings.iter().any(|finding| may_be_cause(finding)) {
+        if !findings.iter().any(may_be_cause) {
             return None;
         }
         for (ordinal, finding) in findings.iter_mut().enumerate() {
@@ -58,19 +62,20 @@ impl Unfiltered {
     }
 }
 
-/// Sets the cause of each finding that follows from another one, and removes its fix.
+/// Sets the cause of each finding that follows from another one.
 pub(super) fn link_consequences<'a>(
     findings: &mut [Reported],
     unfiltered: &Unfiltered,
     snapshot: &Snapshot<'a>,
     relint: Relint<'_>,
+    budget: &SearchBudget,
 ) {
     if has_many_mistakes(findings) {
         return;
     }
     let files = snapshot.input.files().iter().chain(snapshot.context.files());
     let bytes: usize = files.map(|file| file.text.len()).sum();
-    let budget = Budget::new(bytes);
+    let budget = Budget::new(bytes, budget);
     let objects = snapshot.input.items.iter();
     let mut stages = Stages {
         tracer: Tracer::new(findings, &unfiltered.0, snapshot.sources, relint, budget),
@@ -87,8 +92,18 @@ pub(super) fn link_consequences<'a>(
     stages.repair_references();
     stages.repair_missing_fields();
     stages.repair_others();
+}
+
+/// Removes the fix of each consequence, so that its cause is fixed first. A typo in an anchor is
+/// reported for each alias with the same fix, which they keep.
+pub(super) fn drop_fixes_of_consequences(findings: &mut [Reported]) {
     for finding in findings {
-        if finding.cause.is_some() {
+        let is_other_mistake = |cause: &FindingCause| {
+            cause.rule != finding.rule
+                || cause.place != finding.place
+                || cause.field == finding.field
+        };
+        if finding.cause.as_ref().is_some_and(is_other_mistake) {
             finding.fix = None;
         }
     }
@@ -131,7 +146,8 @@ impl<'a> Stages<'_, 'a> {
 
     /// Unknown fields and values of the wrong type.
     fn repair_fields(&mut self) {
-        // A version that has lost a dot is a number. Quotes would repair only its type.
+        // A version that has lost a dot, such as `135.2`, is a number.
+        // Quotes would repair only its type.
         let numbers = self
             .list_searched()
             .into_iter()
@@ -187,7 +203,7 @@ impl<'a> Stages<'_, 'a> {
         let Some(item) = self.find_object(finding) else {
             return;
         };
-        let profiles = self.list_profiles(item);
+        let profiles = self.snapshot.list_lineage(item);
         let ids = profiles.iter().filter_map(|profile| profile.known_subject()).map(SubjectId::new);
         let mut candidates = ids.filter_map(|id| damages.get(&id)).flatten();
         let lookup = find_lookup(finding, item);
@@ -198,20 +214,18 @@ impl<'a> Stages<'_, 'a> {
         };
         let is_certain = match damage {
             Damage::UnreadableValue => true,
-            Damage::InvalidName(_) => false,
+
             Damage::MissingList(_) | Damage::MissingProviderImages(_) => {
-                finding.fix.is_none() || !self.spellings.marks_typo(finding)
+                finding.proposed_fix().is_none() || !self.spellings.marks_typo(finding)
             }
         };
         if is_certain && finding.cause.is_none() {
             self.tracer.link(index, *cause);
-        } else if !item.is_meant_by(&self.tracer.findings[*cause]) {
-            // The fix would adapt this object to a profile that has yet to be corrected.
-            self.tracer.findings[index].fix = None;
         }
     }
 
     /// Links the required fields of a section that is missing as a whole to the first of them.
+    /// Without `machine`, for example, a pool lacks both its type and its image.
     fn link_missing_sections(&mut self) {
         let mut firsts = HashMap::new();
         let mut links = Vec::new();
@@ -253,7 +267,8 @@ impl<'a> Stages<'_, 'a> {
         if missing.is_empty() {
             return;
         }
-        // A name that one entry lacks makes its other fields seem to be missing in a child.
+        // If the parent's entry lacks its `version`, a child that extends it seems to add a version
+        // without `cri`. So parents and names come first.
         missing.stable_sort_by_key(|(is_child, _, field)| (*is_child, !field.is_name()));
         let mut objects = self.snapshot.objects().to_vec();
         let first_shoot = self
@@ -320,16 +335,5 @@ impl<'a> Stages<'_, 'a> {
 
     fn find_object(&self, finding: &Reported) -> Option<&'a DecodedObject<'a>> {
         self.objects.get(&finding.subject_id()).copied()
-    }
-
-    /// Returns an object, its profile and the parent of that, outermost first.
-    fn list_profiles(&self, item: &'a DecodedObject<'a>) -> Vec<&'a DecodedObject<'a>> {
-        let mut chain = vec![item];
-        while let [profile] = self.snapshot.candidates(chain[0]).as_slice()
-            && chain[0].object.kind != ObjectKind::CloudProfile
-        {
-            chain.insert(0, profile);
-        }
-        chain
     }
 }

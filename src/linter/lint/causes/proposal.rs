@@ -1,6 +1,6 @@
 //! A repair that is worth a trial.
 
-use crate::base::finding::{Finding, Origin, Severity};
+use crate::base::finding::{Origin, Severity};
 use crate::base::reported::{Repair, Reported};
 use crate::base::source::{Place, Span};
 use crate::edit::patch::spans_conflict;
@@ -39,7 +39,7 @@ impl Proposal {
     /// Returns the proposal to apply a finding's fix. A deletion would also remove the other mistakes
     /// in what it deletes, so it proves nothing.
     pub(super) fn from_fix(index: usize, finding: &Reported) -> Option<Self> {
-        let fix = finding.fix.as_ref()?;
+        let fix = finding.proposed_fix()?;
         if fix.edits.iter().all(|edit| edit.text.is_empty()) {
             return None;
         }
@@ -65,14 +65,14 @@ impl Proposal {
 
 /// Whether an error is about syntax, or the name or type of a field. In `providerConfig`, such an
 /// error has the origin `Provider`, so this goes by its rule.
-pub(super) fn is_structural(finding: &Reported) -> bool {
+pub(crate) fn is_structural(finding: &Reported) -> bool {
     let origin = rules::find(finding.rule).map(|rule| rule.origin);
     finding.severity == Severity::Error && matches!(origin, Some(Origin::Decode | Origin::Input))
 }
 
 /// Whether a finding is worth the cost of a trial. Correct input often has warnings, so a warning
 /// counts only if it suggests another spelling.
-pub(crate) fn may_be_cause(finding: &Finding) -> bool {
+pub(super) fn may_be_cause(finding: &Reported) -> bool {
     match finding.severity {
         Severity::Error => true,
         Severity::Warning => find_suggestion(finding).is_some(),
@@ -81,8 +81,8 @@ pub(crate) fn may_be_cause(finding: &Finding) -> bool {
 }
 
 /// Returns the text with which a finding's unsafe fix replaces just the word that it marks.
-pub(super) fn find_suggestion(finding: &Finding) -> Option<&str> {
-    let fix = finding.fix.as_ref().filter(|fix| !fix.safe)?;
+pub(crate) fn find_suggestion(finding: &Reported) -> Option<&str> {
+    let fix = finding.proposed_fix().filter(|fix| !fix.safe)?;
     let [edit] = fix.edits.as_slice() else {
         return None;
     };

@@ -8,7 +8,7 @@ use std::cell::OnceCell;
 use super::proposal::{Basis, Proposal, find_suggestion};
 use crate::analysis::Snapshot;
 use crate::analysis::messages::group_by_key;
-use crate::base::model::spelling::{Typo, classify_typo};
+use crate::base::model::spelling::{Typo, classify_typo, split_words};
 use crate::base::reported::{Repair, Reported};
 use crate::base::source::{Place, Sources};
 use crate::base::yaml::NodeKind;
@@ -47,11 +47,12 @@ impl<'s, 'a> Spellings<'s, 'a> {
         };
         let count = self.count(name);
         let mut others = self.list_similar(name, find_suggestion(finding));
-        // A name that several others continue is too short, or names something else.
+        // If `eu-west-1a` and `eu-west-1b` both continue `eu-west-1`, neither is a typo of it.
         let is_completion = |other: &Spelling<'_>| other.first.text.starts_with(name);
         if others.iter().filter(|other| is_completion(other)).count() > 1 {
             others.retain(|other| !is_completion(other));
         }
+        // One `gardenlinx` does not outvote several `gardenlinux`.
         if count == 1 && others.iter().any(|other| other.count > 1) {
             return Vec::new();
         }
@@ -109,7 +110,7 @@ impl<'s, 'a> Spellings<'s, 'a> {
             // `xlarge` is as much a word as `large`.
             typo != Some(Typo::Added)
         } else {
-            // A definition with one typo explains the other kinds just as well.
+            // `balnced` is a typo of `balanced`. With `balanecd`, either side may be swapped.
             let is_shortened = correct.starts_with(name) || typo == Some(Typo::Dropped);
             count == 1 && (is_shortened || matches!(typo, None | Some(Typo::Case)))
         }
@@ -182,9 +183,4 @@ fn collect_occurrences<'a>(snapshot: &Snapshot<'a>) -> Vec<Occurrence<'a>> {
 pub(super) fn read_name(place: Place, sources: &Sources) -> Option<&str> {
     let name = sources.get(place.file).slice(place.span).trim_matches(['"', '\'']);
     is_simple_name(name).then_some(name)
-}
-
-/// Returns the parts of a name that are long enough to be words.
-fn split_words(name: &str) -> impl Iterator<Item = &str> {
-    name.split(|character: char| !character.is_ascii_alphabetic()).filter(|word| word.len() > 3)
 }

@@ -39,7 +39,7 @@ pub(super) struct Tracer<'a> {
     repairs: Vec<Repair>,
     /// The findings that those repairs uncover, by file, document and rule.
     uncovered: HashSet<(Document, &'static str)>,
-    budget: Budget,
+    budget: Budget<'a>,
 }
 
 type Document = (FileId, usize);
@@ -71,7 +71,7 @@ impl<'a> Tracer<'a> {
         original: &'a [Identity],
         sources: &'a Sources,
         relint: Relint<'a>,
-        budget: Budget,
+        budget: Budget<'a>,
     ) -> Self {
         Self {
             states: vec![State::Open; findings.len()],
@@ -181,7 +181,8 @@ impl<'a> Tracer<'a> {
             .range((proposal.repair.file, 0)..=(proposal.repair.file, usize::MAX))
             .next()
             .is_some();
-        // Any value removes the error about a missing one. The right one also removes others.
+        // Any name removes the error about a nameless machine type. Only the right one, such as
+        // `m5.large`, also removes the errors of the Shoots that use it.
         let place = self.findings[proposal.finding].place;
         let removes_others = removed.iter().any(|index| self.findings[*index].place != place);
         removed.contains(&proposal.finding)
@@ -215,17 +216,20 @@ impl<'a> Tracer<'a> {
         let cause = &self.findings[proposal.finding];
         let finding = &self.findings[index];
         let document = locate(finding);
-        // One fix can convert all entries of a list.
+        // One fix can convert all entries of a list, such as each `capabilitySets` to
+        // `capabilityFlavors`. They are separate mistakes.
         let is_edited = finding.rule == cause.rule
             && finding.subject_id() == cause.subject_id()
             && finding.place != cause.place
             && proposal.rewrites(finding.place);
-        // A gap that hides another mistake is all that shows of it.
+        // With a malformed date in the profile, the image of a Shoot is not checked. If the repair
+        // reveals that it is wrong, the notice about the skipped check keeps its excerpt.
         let is_hiding = is_gap(finding) && uncovered.errors.contains(&document);
         is_edited || is_hiding || uncovered.gaps.contains(&document)
     }
 
-    /// Drops the proposals that could remove no finding but their own. `check` still tries them.
+    /// Drops the proposals that could remove no finding but their own, such as that for the only
+    /// error of a Shoot. `check` still tries them.
     fn drop_needless(&mut self, proposals: &mut Vec<Proposal>) {
         let mut counts: HashMap<Document, usize> = HashMap::new();
         let mut total = 0;
@@ -266,7 +270,8 @@ impl<'a> Tracer<'a> {
             if !trial.has_removed(finding) || self.states[index] != State::Open {
                 continue;
             }
-            // A child can override a mistake of its parent, but that remains the cause.
+            // If the parent lacks a `cpu`, a repair that adds it in the child removes only the
+            // inherited error. The mistake is still the parent's.
             if inherits_remaining_mistake(finding, &removed_keys) {
                 continue;
             }
@@ -309,7 +314,8 @@ impl<'a> Tracer<'a> {
         self.repairs.push(proposal.repair);
     }
 
-    /// What a repair leaves is a mistake of its own, whatever the table of rules says.
+    /// What a repair leaves is a mistake of its own, whatever the rule pairs say: a zone that is
+    /// still unknown once its region is corrected does not follow from that region.
     fn unlink_remaining(&mut self, trial: &Trial) {
         let removed = self.collect_removed_keys(trial);
         let mut remaining = Vec::new();
@@ -327,17 +333,17 @@ impl<'a> Tracer<'a> {
         }
     }
 
-    /// Shows both spellings of a name, and drops a fix that would edit the other one.
+    /// Shows both spellings of a name, unless the finding already suggests the repair.
     fn point_at_other_spelling(&mut self, cause: usize, proposal: &Proposal, is_at_site: bool) {
         let correct = match proposal.basis {
             Basis::MisspelledReference(place) => place,
             _ => self.findings[proposal.finding].place,
         };
         let finding = &mut self.findings[cause];
-        if finding.fix.as_ref().is_some_and(|fix| fix.edits == proposal.repair.edits) {
+        if finding.proposed_fix().is_some_and(|fix| fix.edits == proposal.repair.edits) {
             return;
         }
-        finding.fix = None;
+
         if !is_at_site {
             add_label(finding, proposal.site(), "a similar name, which may be the misspelled one");
         } else if finding.related.is_empty() {
@@ -352,7 +358,8 @@ impl<'a> Tracer<'a> {
         }
     }
 
-    /// Chooses the removed finding that best marks what the repair edits.
+    /// Chooses the removed finding that best marks what the repair edits. For `gardenlinx` in
+    /// `spec.machineImages`, that is the error in its line, and not that of a Shoot.
     fn choose_cause(&self, proposal: &Proposal, removed: &[usize]) -> usize {
         let site = proposal.site();
         let rank = |index: &usize| {
@@ -362,7 +369,7 @@ impl<'a> Tracer<'a> {
                 finding.cause.is_some(),
                 !finding.related.iter().any(|label| self.is_same_line(label.place, site)),
                 finding.place.file != site.file,
-                finding.fix.as_ref().is_none_or(|fix| fix.edits != proposal.repair.edits),
+                finding.proposed_fix().is_none_or(|fix| fix.edits != proposal.repair.edits),
                 finding.severity != Severity::Error,
             )
         };

@@ -5,8 +5,12 @@ use std::ops::Range;
 
 use crate::base::finding::Edit;
 use crate::base::source::Span;
+use crate::linter::lint::search_budget::Shift;
 
 pub(super) const DASH: &str = "- ";
+
+/// An excerpt keeps the list entries within this many lines of a suspect.
+const CONTEXT_LINES: usize = 12;
 
 /// A line that is neither blank nor a comment.
 #[derive(Clone, Copy)]
@@ -21,13 +25,6 @@ pub(super) struct Line<'t> {
     pub indent: usize,
     /// Whether a dash has been added before `content`. It starts at `indent`.
     has_added_dash: bool,
-}
-
-/// Moves consecutive lines to the right, or with negative `columns` to the left.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Shift {
-    pub lines: Range<usize>,
-    pub columns: isize,
 }
 
 impl<'t> Line<'t> {
@@ -141,6 +138,42 @@ impl<'t> Lines<'t> {
             text.push('\n');
         }
         (text, starts)
+    }
+
+    /// Returns the document without the list entries that are far from all `suspects`, and the
+    /// original index of each line. A list keeps its first and last entry, and those with an anchor.
+    pub(super) fn excerpt(&self, suspects: &[usize]) -> (Self, Vec<usize>) {
+        let mut kept = Vec::new();
+        let mut index = 0;
+        while index < self.0.len() {
+            match self.find_inner_entry(index) {
+                Some(entry) if !self.is_needed(&entry, suspects) => index = entry.end,
+                _ => {
+                    kept.push(index);
+                    index += 1;
+                }
+            }
+        }
+        (Self(kept.iter().map(|index| self.0[*index]).collect()), kept)
+    }
+
+    /// Returns the list entry that starts at a line, if it is between two others.
+    fn find_inner_entry(&self, index: usize) -> Option<Range<usize>> {
+        let first = &self.0[index];
+        if !first.has_dash() {
+            return None;
+        }
+        let is_outside = |line: &Line<'_>| line.indent <= first.indent;
+        let is_sibling = |line: &Line<'_>| line.indent == first.indent && line.has_dash();
+        let previous = self.0[..index].iter().rposition(is_outside)?;
+        let next = index + 1 + self.0[index + 1..].iter().position(is_outside)?;
+        (is_sibling(&self.0[previous]) && is_sibling(&self.0[next])).then_some(index..next)
+    }
+
+    fn is_needed(&self, entry: &Range<usize>, suspects: &[usize]) -> bool {
+        let context = entry.start.saturating_sub(CONTEXT_LINES)..entry.end + CONTEXT_LINES;
+        suspects.iter().any(|suspect| context.contains(suspect))
+            || self.0[entry.clone()].iter().any(|line| line.content.contains('&'))
     }
 
     /// Returns `None` if a line has too little indentation to remove.

@@ -9,9 +9,12 @@ mod punctuation;
 mod search;
 mod structure;
 
+use std::collections::HashMap;
+
 use self::lines::{Line, Lines};
 use self::punctuation::{explain_missing_dashes, explain_missing_spaces};
-use self::search::{Budget, Correction, Search};
+use self::search::{Correction, Search};
+use super::SearchBudget;
 use crate::analysis::landscape::ParsedFile;
 use crate::analysis::messages::{group_by_key, pluralize};
 use crate::base::finding::{Label, Severity};
@@ -60,6 +63,7 @@ impl Symptom {
 pub(crate) fn explain_indentation<'f, 's: 'f>(
     findings: &mut [Reported],
     files: impl Iterator<Item = &'f ParsedFile<'s>>,
+    budget: &SearchBudget,
 ) {
     let symptoms = findings.iter_mut().filter(|finding| Symptom::of(finding).is_some());
     let documents = group_by_key(
@@ -68,18 +72,19 @@ pub(crate) fn explain_indentation<'f, 's: 'f>(
     if documents.is_empty() {
         return;
     }
-    let files: Vec<&ParsedFile<'_>> = files.filter(|file| file.template.is_none()).collect();
-    let mut budget = Budget::default();
+    let files = files.filter(|file| file.template.is_none());
+    let files: HashMap<_, _> = files.map(|file| (file.file, file)).collect();
+
     for ((id, _), mut findings) in documents {
         // A finding with a fix has a better explanation, unless the document does not parse.
-        if !findings.iter().any(|finding| is_unexplained(finding)) || !budget.spend(0) {
+        if !findings.iter().any(|finding| is_unexplained(finding)) {
             continue;
         }
-        if let Some(file) = files.iter().find(|file| file.file == id)
+        if let Some(file) = files.get(&id)
             && let Some(document) = file.document_at(findings[0].place.span.start)
             && !document.json
         {
-            explain_document(&mut findings, file.text, document, &mut budget);
+            explain_document(&mut findings, file.text, document, budget);
         }
     }
 }
@@ -92,11 +97,8 @@ fn explain_document(
     findings: &mut [&mut Reported],
     text: &str,
     document: &YamlDocument<'_>,
-    budget: &mut Budget,
+    budget: &SearchBudget,
 ) {
-    if !budget.spend(document.span.len()) {
-        return;
-    }
     let mut lines = Lines::new(text, document.span);
     explain_missing_dashes(findings, &mut lines);
     explain_missing_spaces(findings, text);
@@ -107,7 +109,7 @@ fn explain_document(
     targets.retain(|index| lines.get(*index).and_then(Line::key).is_some());
     targets.sort_unstable();
     targets.dedup();
-    let mut search = Search::new(lines, document.span.len());
+    let mut search = Search::new(lines);
     if let Some(target) = search.structure.syntax_error
         && let Some(correction) = search.correct(target, budget)
     {

@@ -2,39 +2,16 @@
 
 use std::collections::VecDeque;
 
-use super::lines::{Line, Lines, Shift};
+use super::lines::{Line, Lines};
 use super::structure::Structure;
 use crate::base::model::path::FieldPath;
 use crate::base::sort::StableSort as _;
+use crate::linter::lint::search_budget::{SearchBudget, Shift};
 
 /// The distances that are tried, most common first.
 const DISTANCES: [isize; 8] = [2, -2, 1, -1, 4, -4, 3, -3];
-/// The number of bytes that one run may parse in all of its searches.
-const BUDGET: usize = 8 << 20;
-/// Reading a short document still counts as this many bytes.
-const MIN_COST: usize = 4 << 10;
 /// A syntax error within this many lines of the old one shows that a shift is wrong.
 const NEAR_LINES: usize = 3;
-
-/// Limits the time that the searches of one run take.
-pub(super) struct Budget(usize);
-
-impl Default for Budget {
-    fn default() -> Self {
-        Self(BUDGET)
-    }
-}
-
-impl Budget {
-    /// Returns `false` if there is too little left to parse `bytes`.
-    pub(super) fn spend(&mut self, bytes: usize) -> bool {
-        let Some(rest) = self.0.checked_sub(bytes.max(MIN_COST)) else {
-            return false;
-        };
-        self.0 = rest;
-        true
-    }
-}
 
 /// A shift that removes a problem.
 pub(super) struct Correction {
@@ -47,23 +24,43 @@ pub(super) struct Correction {
 pub(super) struct Search<'t> {
     pub lines: Lines<'t>,
     pub structure: Structure,
-    bytes: usize,
 }
 
 impl<'t> Search<'t> {
-    pub(super) fn new(lines: Lines<'t>, bytes: usize) -> Self {
-        Self { structure: Structure::read(&lines, 0), lines, bytes }
+    pub(super) fn new(lines: Lines<'t>) -> Self {
+        Self { structure: Structure::read(&lines, 0), lines }
     }
 
     /// Finds and applies the shift that removes the problem in the line `target`.
-    pub(super) fn correct(&mut self, target: usize, budget: &mut Budget) -> Option<Correction> {
+    /// Only an excerpt is searched, and the whole document confirms the result.
+    pub(super) fn correct(&mut self, target: usize, budget: &SearchBudget) -> Option<Correction> {
         if !self.lines.get(target)?.starts_entry() {
             return None;
         }
+        let mut suspects = self.list_suspects(target);
+        suspects.extend(self.structure.syntax_error);
+        let (excerpt, indices) = self.lines.excerpt(&suspects);
+        let line = indices.binary_search(&target).ok()?;
+        let (text, _) = excerpt.render();
+        let bytes = text.len();
+        let found =
+            budget.find_shift(text, line, || Self::new(excerpt).find_shift(line, bytes, budget))?;
+        let shift =
+            Shift { lines: indices[found.lines.start]..indices[found.lines.end - 1] + 1, ..found };
+        let lines = self.lines.shift(&shift)?;
+        let structure = Structure::read(&lines, shift.lines.start);
+        if !self.is_corrected(target, &shift, &structure) {
+            return None;
+        }
+        *self = Self { lines, structure };
+        Some(Correction { shift, path: self.structure.known_path.take() })
+    }
+
+    fn find_shift(&self, target: usize, bytes: usize, budget: &SearchBudget) -> Option<Shift> {
         let mut best: Option<(Shift, Structure)> = None;
         let mut shifts = VecDeque::from(self.list_shifts(target));
         while let Some(shift) = shifts.pop_front() {
-            if !budget.spend(self.bytes) {
+            if !budget.charge_parse(bytes) {
                 break;
             }
             let after = Structure::read(&self.lines.shift(&shift)?, shift.lines.start);
@@ -85,10 +82,7 @@ impl<'t> Search<'t> {
                 break;
             }
         }
-        let (shift, structure) = best?;
-        self.lines = self.lines.shift(&shift)?;
-        self.structure = structure;
-        Some(Correction { shift, path: self.structure.known_path.take() })
+        best.map(|(shift, _)| shift)
     }
 
     /// Lists the lines whose indentation could cause a problem in `target`, most likely first.

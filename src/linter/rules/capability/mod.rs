@@ -1,29 +1,29 @@
 //! Rules for capability definitions and their use in flavors and machine types.
 
 pub(super) mod architecture;
-pub(super) mod capabilities_without_vocabulary;
-pub(super) mod conflicting_architectures;
+pub(crate) mod capabilities_without_vocabulary;
+pub(crate) mod conflicting_architectures;
 pub(super) mod conflicting_machine_architecture;
 mod disabled_gate;
 mod duplicate_definition;
 mod empty_value_list;
-pub(super) mod flavors_without_vocabulary;
+pub(crate) mod flavors_without_vocabulary;
 mod incomplete_architectures;
-pub(super) mod malformed_definition;
-pub(super) mod missing_architecture;
-pub(super) mod missing_flavor_architecture;
-pub(super) mod missing_flavors;
+pub(crate) mod malformed_definition;
+pub(crate) mod missing_architecture;
+pub(crate) mod missing_flavor_architecture;
+pub(crate) mod missing_flavors;
 pub(super) mod misspelled_definition;
 mod overruled_machine_architecture;
 mod repeated_value;
 mod reserved_name;
-pub(super) mod several_flavor_architectures;
+pub(crate) mod several_flavor_architectures;
 mod several_machine_architectures;
 mod undeclared_machine_architecture;
-pub(super) mod unregistered_name;
-pub(super) mod unregistered_value;
+pub(crate) mod unregistered_name;
+pub(crate) mod unregistered_value;
 pub(super) mod unsupported_architecture;
-pub(super) mod unsupported_legacy_architecture;
+pub(crate) mod unsupported_legacy_architecture;
 
 use crate::base::config::Settings;
 use crate::gardener::capability::worker::{self, WorkerCapability};

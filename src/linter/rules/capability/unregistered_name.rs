@@ -3,7 +3,6 @@ use crate::base::model::cloudprofile::Capability;
 use crate::base::model::cursor::Spanned;
 use crate::base::model::path::Path;
 use crate::base::release::Behavior;
-use crate::edit::replace_name;
 use crate::gardener::capability::RESERVED_PREFIX;
 use crate::gardener::provider::azure::NETWORKING;
 use crate::linter::rules::capability::misspelled_definition::Misspellings;
@@ -86,10 +85,8 @@ fn report_name(
         report = report
             .also(view.profile.machine_capabilities.span, "the capabilities are defined here");
     }
-    if let Some(near) = messages::closest_unused_match(*name, view.vocabulary.names(), is_listed)
-        && let Some(edit) = replace_name(view.item.text, name.span, *name, near)
-    {
-        report = report.unsafe_fix(format!("rename it to `{near}`"), vec![edit]);
+    if let Some(near) = messages::closest_unused_match(*name, view.vocabulary.names(), is_listed) {
+        report = report.propose_name(format!("rename it to `{near}`"), view.item.text, name, near);
     }
     depend_on_unnamed_definition(report, view)
 }

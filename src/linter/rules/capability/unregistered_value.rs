@@ -137,5 +137,5 @@ fn report(
         )
     };
     let report = report.also(definition.name.span, format!("{name} is defined here")).help(help);
-    edit::add_value_fix(report, view.item.text, *value, near)
+    edit::propose_reference(report, view.item.text, *value, near)
 }

@@ -12,7 +12,7 @@ rule! {
     origin: Change,
     severity: Warning,
     verdict: Advice,
-    consequence: Condition,
+    implication: Condition,
     role: Change,
     check: Apply,
 }

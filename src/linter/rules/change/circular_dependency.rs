@@ -11,7 +11,7 @@ rule! {
     origin: Change,
     severity: Warning,
     verdict: Mistake(Unusable),
-    consequence: Condition,
+    implication: Condition,
     role: Change,
     check: Apply,
 }

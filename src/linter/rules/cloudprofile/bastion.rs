@@ -58,7 +58,7 @@ pub(super) fn report_unknown_name(
         .help(help)
         .needs(paths::SPEC.field(&list));
     let intended = messages::unique_closest_match(*name, names.iter().copied());
-    edit::add_name_fix(report, view.item.text, name, intended)
+    edit::propose_reference(report, view.item.text, name, intended)
 }
 
 /// Looks up a machine image by name.

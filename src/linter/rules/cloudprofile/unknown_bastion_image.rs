@@ -61,5 +61,5 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         .needs(paths::MACHINE_IMAGES);
     let intended = equivalent.or_else(|| messages::unique_closest_match(wanted, active()));
     let old = Spanned::new(wanted, version.span);
-    reporter.report(edit::add_name_fix(report, view.item.text, old, intended));
+    reporter.report(edit::propose_reference(report, view.item.text, old, intended));
 }

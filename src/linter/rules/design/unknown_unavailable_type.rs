@@ -53,7 +53,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                         let report = report(noun, *name, &path, *zone.name, unlisted());
                         let intended = messages::unique_closest_match(name.value, unlisted());
                         let text = view.item.text;
-                        reporter.report(edit::add_name_fix(report, text, *name, intended));
+                        reporter.report(edit::propose_reference(report, text, *name, intended));
                     }
                 }
             }

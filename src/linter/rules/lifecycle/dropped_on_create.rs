@@ -13,7 +13,7 @@ rule! {
     since: "0.1.0",
     origin: Time,
     severity: Note,
-    consequence: Rejection,
+    implication: Rejection,
     role: Dropped,
     check: CloudProfile(check),
     scope: Part,

@@ -2,7 +2,7 @@
 
 mod deprecated_above_supported;
 pub(crate) mod disabled_gate;
-pub(super) mod disordered_stages;
+pub(crate) mod disordered_stages;
 mod disordered_start_times;
 mod dropped_on_create;
 mod expiring_latest_version;
@@ -14,7 +14,7 @@ mod repeated_stage;
 mod several_effectively_supported;
 pub(crate) mod several_supported;
 mod stages;
-pub(super) mod unknown_classification;
+pub(crate) mod unknown_classification;
 mod unsupported_kubernetes;
 mod written_expired;
 

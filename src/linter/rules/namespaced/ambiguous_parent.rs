@@ -10,7 +10,7 @@ rule! {
     origin: Input,
     severity: Note,
     verdict: Remark,
-    consequence: GapIfWarning,
+    implication: GapIfWarning,
     check: Admission(check),
     scope: Part,
 }

@@ -10,7 +10,7 @@ pub mod view;
 
 mod ambiguous_parent;
 pub(super) mod changed_override;
-pub(super) mod changed_parent;
+pub(crate) mod changed_parent;
 mod changed_update_strategy;
 mod classified_kubernetes_version;
 mod dropped_on_create;
@@ -21,17 +21,17 @@ mod lost_capabilities;
 pub(super) mod missing_architectures;
 pub(super) mod missing_cri;
 mod missing_expiration_date;
-pub(super) mod missing_parent_name;
+pub(crate) mod missing_parent_name;
 mod missing_update_strategy;
-pub(super) mod overridden_field;
+pub(crate) mod overridden_field;
 mod override_without_effect;
 pub(super) mod required_verbs;
 mod respelt_version;
 mod shadowed_entry;
 mod torn_ca_bundle;
-pub(super) mod unknown_kubernetes_version;
+pub(crate) mod unknown_kubernetes_version;
 pub(crate) mod unknown_parent;
-pub(super) mod unsupported_parent_kind;
+pub(crate) mod unsupported_parent_kind;
 
 use crate::linter::rules::FieldDependencies;
 

@@ -41,7 +41,7 @@ fn check(view: &AdmissionView<'_>, reporter: &mut Reporter<'_>) {
     ));
     let intended =
         view.known.and_then(|known| messages::unique_closest_match(*name, known.keys().copied()));
-    let report = edit::add_name_fix(report, view.own.item.text, name, intended);
+    let report = edit::propose_reference(report, view.own.item.text, name, intended);
     reporter.report(match near {
         Some(near) => report.also_in(near.name_at(), format!("similarly named {kind}")),
         None => report

@@ -93,6 +93,7 @@ fn downgrade(finding: &mut Reported, unknown_field: &str) {
     finding.error_type = None;
     finding.stage = None;
     finding.fix = None;
+    finding.candidate = None;
     finding.afterwards = false;
     let condition = format!("unless the unknown field `{unknown_field}` lifts this rule, ");
     finding.set_message(finding.to_message().prepend(&condition));

@@ -148,7 +148,7 @@ fn check_settings(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
             );
             let path = list.path.clone().index(*index).field("region");
             let report = FindingBuilder::new(region.span, path, message).value(name);
-            let report = edit::add_name_fix(report, view.item.text, *region, Some(near));
+            let report = edit::propose_reference(report, view.item.text, *region, Some(near));
             reporter.report(suggest_region(view, report, near));
         }
     }
@@ -207,6 +207,6 @@ fn report_typo(
     // A fix would correct only the first occurrence.
     let replacement = (occurrences.count == 1).then_some(near);
     let name = Spanned::new(name, occurrences.mapping.name.span);
-    let report = edit::add_name_fix(report, view.item.text, name, replacement);
+    let report = edit::propose_reference(report, view.item.text, name, replacement);
     suggest_region(view, report, near)
 }

@@ -88,5 +88,5 @@ pub(super) fn report(
         UnlistedEntry::MachineType(_) => report,
     };
     let old = Spanned::new(value, context.error.span);
-    edit::add_name_fix(report, context.view.item.text, old, near)
+    edit::propose_reference(report, context.view.item.text, old, near)
 }

@@ -3,7 +3,6 @@
 //! - [`crate::gardener::provider::child::NamespacedProfileConfig::versions`]
 //! - [`crate::gardener::provider::mapping::compare_images`]
 
-use crate::edit::replace_name;
 use crate::gardener::provider::fault::{ImageVersionName, WebhookErrorKind};
 use crate::linter::rules::{FindingBuilder, messages};
 
@@ -60,8 +59,8 @@ pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
          a new entry",
         *image.name
     );
-    let edit = replace_name(view.item.text, image.name.span, *image.name, key.image);
+
     let title = format!("rename it to `{}` in `providerConfig`", key.image);
     let report = report.also(image.name.span, "this image has a mapping");
-    Some(report.help(help).maybe_unsafe_fix(title, edit))
+    Some(report.help(help).propose_name(title, view.item.text, image.name, key.image))
 }

@@ -59,7 +59,7 @@ fn report_capability(context: &ErrorContext<'_, '_>, name: &str) -> FindingBuild
         report = report.also(first.name.span, "capabilities are defined here");
     }
     let old = Spanned::new(name, context.error.span);
-    edit::add_value_fix(report, context.view.item.text, old, near)
+    edit::propose_reference(report, context.view.item.text, old, near)
 }
 
 fn report_value(context: &ErrorContext<'_, '_>, name: &str, value: &str) -> FindingBuilder {
@@ -96,5 +96,5 @@ fn report_value(context: &ErrorContext<'_, '_>, name: &str, value: &str) -> Find
         report = report.also(definition.name.span, label);
     }
     let old = Spanned::new(value, context.error.span);
-    edit::add_value_fix(report, context.view.item.text, old, near)
+    edit::propose_reference(report, context.view.item.text, old, near)
 }

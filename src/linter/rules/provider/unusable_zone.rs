@@ -50,7 +50,7 @@ fn report_unknown_zone(
         .value(partition)
         .help(format!("{}{known}", messages::did_you_mean(near)));
     let old = Spanned::new(partition, context.error.span);
-    edit::add_name_fix(report, context.view.item.text, old, near)
+    edit::propose_reference(report, context.view.item.text, old, near)
 }
 
 fn report_several_zones(

@@ -22,7 +22,7 @@ rule! {
     origin: Decode,
     severity: Error,
     verdict: Remark,
-    consequence: GapIfWarning,
+    implication: GapIfWarning,
     check: Object(check),
     scope: Part,
 }

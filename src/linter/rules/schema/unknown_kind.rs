@@ -14,7 +14,7 @@ rule! {
     origin: Decode,
     severity: Error,
     verdict: Remark,
-    consequence: GapIfWarning,
+    implication: GapIfWarning,
     check: Other(check),
     scope: Part,
 }

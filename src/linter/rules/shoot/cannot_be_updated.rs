@@ -7,6 +7,6 @@ rule! {
     origin: Admission,
     severity: Warning,
     verdict: Mistake(Unusable),
-    consequence: Condition,
+    implication: Condition,
     check: ShootError,
 }

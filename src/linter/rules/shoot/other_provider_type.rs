@@ -25,6 +25,6 @@ pub(crate) fn report(view: &ErrorView<'_>, profile: &str, span: Span) -> Finding
     let report = view.report(message).help(format!(
         "write `type: {profile}`, or refer to a profile with the Shoot's provider type"
     ));
-    let report = view.suggest_value(report, Some(profile));
+    let report = view.propose_reference(report, Some(profile));
     view.label_in_profile(report, span, "the profile's provider type")
 }

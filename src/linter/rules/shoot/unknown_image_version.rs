@@ -92,12 +92,12 @@ pub(crate) fn report(
             messages::quoted_list(names())
         )
     };
-    let report = view.suggest_value(view.report(message).help(help), intended);
+    let report = view.propose_reference(view.report(message).help(help), intended);
     let written = view.pool().and_then(|worker| worker.image);
     let report = match written {
         Some(written) if !has_image => {
             let intended = messages::unique_closest_match(image, names());
-            edit::add_name_fix(report, view.item.text, written.name, intended)
+            edit::propose_reference(report, view.item.text, written.name, intended)
         }
         _ => report,
     };

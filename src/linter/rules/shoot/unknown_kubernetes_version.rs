@@ -29,7 +29,7 @@ pub(crate) fn report(view: &ErrorView<'_>, supported: &[&str]) -> FindingBuilder
         messages::unique_closest_match(view.value(), usable.iter().map(|entry| *entry.version));
     let help = versions::describe_choices(view, supported);
     let report = view.report(message).help(format!("{}{help}", messages::did_you_mean(intended)));
-    view.suggest_value(report, intended)
+    view.propose_reference(report, intended)
 }
 
 pub(crate) fn report_malformed(view: &ErrorView<'_>) -> FindingBuilder {

@@ -60,7 +60,7 @@ pub(crate) fn report(view: &ErrorView<'_>, compatible: &[&str]) -> Option<Findin
             messages::quoted_short_list(compatible.iter().copied(), MAX_LISTED)
         )
     };
-    Some(view.suggest_value(view.report(message).help(help), intended))
+    Some(view.propose_reference(view.report(message).help(help), intended))
 }
 
 /// Reports an existing pool whose machine type was removed from the profile.

@@ -125,7 +125,7 @@ fn check(view: &ShootView<'_>, reporter: &mut Reporter<'_>) {
     }
     let names = || view.referred.names(by_kind, namespace);
     let near = messages::closest_match(*reference.name, names());
-    let report = edit::add_name_fix(
+    let report = edit::propose_reference(
         report.help(format!(
             "{}{pass}",
             messages::did_you_mean(messages::closest_matches(*reference.name, names()))

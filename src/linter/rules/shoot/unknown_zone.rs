@@ -49,7 +49,7 @@ pub(crate) fn report(view: &ErrorView<'_>, known_region: bool, zones: &[&str]) -
             ),
         )
     };
-    let report = view.suggest_value(view.report(message).help(help), intended);
+    let report = view.propose_reference(view.report(message).help(help), intended);
     let span = view
         .catalog()
         .and_then(|catalog| catalog.region(*view.written.region))

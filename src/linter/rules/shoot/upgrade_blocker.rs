@@ -9,7 +9,7 @@ rule! {
     since: "0.1.0",
     origin: Time,
     severity: Note,
-    consequence: UpgradeBlocker,
+    implication: UpgradeBlocker,
     evidence: PresenceInVersion,
     check: ShootError,
     scope: Part,

@@ -165,7 +165,7 @@ impl<'a> ShootView<'a> {
         if problem.value.is_empty() { report } else { report.value(problem.value) }
     }
 
-    /// Attaches a fix with the most similar of `names`, if that is unambiguous.
+    /// Proposes the most similar of `names`, if that is unambiguous.
     pub(in crate::linter::rules) fn suggest_closest<'n>(
         &self,
         report: FindingBuilder,
@@ -276,13 +276,23 @@ impl<'a> ErrorView<'a> {
         ShootView::report(self.error, message)
     }
 
-    /// Attaches a fix with the most similar of `names`, if that is unambiguous.
+    /// Proposes the most similar of `names`, if that is unambiguous.
     pub(super) fn suggest_closest<'n>(
         &self,
         report: FindingBuilder,
         names: impl IntoIterator<Item = &'n str>,
     ) -> FindingBuilder {
-        self.suggest_value(report, messages::unique_closest_match(self.value(), names))
+        self.propose_reference(report, messages::unique_closest_match(self.value(), names))
+    }
+
+    /// Proposes to replace the value with a name that the user has defined.
+    pub(super) fn propose_reference(
+        &self,
+        report: FindingBuilder,
+        defined: Option<&str>,
+    ) -> FindingBuilder {
+        let written = Spanned::new(self.error.value, self.error.span);
+        edit::propose_reference(report, self.item.text, written, defined)
     }
 
     /// Attaches an unsafe fix that replaces the value.

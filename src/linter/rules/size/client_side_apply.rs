@@ -13,7 +13,7 @@ rule! {
     origin: Size,
     severity: Note,
     invalidates: Nothing,
-    consequence: Rejection,
+    implication: Rejection,
     check: Object(check),
 }
 

@@ -9,7 +9,7 @@ rule! {
     origin: Size,
     severity: Error,
     invalidates: Nothing,
-    consequence: Rejection,
+    implication: Rejection,
     check: Object(check),
 }
 

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use super::verifier::FixVerifier;
 use super::{FixJob, FixResult, FixRound, group_by_file};
 use crate::base::finding::Finding;
 use crate::edit::examples::is_draft_field;
@@ -12,12 +13,16 @@ pub(crate) fn is_draft_name(finding: &Finding) -> bool {
 }
 
 /// The other fixes must not add an error. These only expose those that decoding has hidden.
-pub(super) fn rename_draft_fields(result: &mut FixResult, job: FixJob<'_>) {
+pub(super) fn rename_draft_fields(
+    result: &mut FixResult,
+    job: FixJob<'_>,
+    verifier: &FixVerifier<'_>,
+) {
     let findings = &result.outcome.findings;
     if !findings.iter().any(is_draft_name) {
         return;
     }
-    let round = FixRound { sources: &result.sources, before: &result.outcome, job };
+    let round = FixRound { sources: &result.sources, before: &result.outcome, job, verifier };
     let mut candidates = round.select_candidates(&BTreeSet::new());
     candidates.retain(|candidate| {
         candidate.findings.iter().all(|index| is_draft_name(&findings[*index]))
@@ -34,5 +39,5 @@ pub(super) fn rename_draft_fields(result: &mut FixResult, job: FixJob<'_>) {
         result.sources.replace(file.file, file.text);
         result.fixed.entry(file.file).or_default().extend(file.findings);
     }
-    result.lint_again(job);
+    result.outcome = verifier.lint(&result.sources, job);
 }

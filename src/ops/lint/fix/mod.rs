@@ -6,6 +6,7 @@ mod draft_names;
 mod regressions;
 mod running_versions;
 mod selection;
+mod verifier;
 
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
@@ -15,17 +16,18 @@ use crate::base::deployment::ApplyMode;
 use crate::base::finding::{Finding, Severity};
 use crate::base::source::{FileId, Sources};
 use crate::base::yaml;
-use crate::linter::lint::{LintOutcome, may_be_cause};
-use crate::ops::lint::run::{lint_with_coverage, lint_without_causes};
+use crate::linter::lint::{LintOutcome, SearchBudget};
+use crate::ops::lint::run::LintFiles;
 
 pub use crate::edit::patch::Patch;
 pub use crate::edit::verify::is_kept;
-use dependencies::{FileDependencies, JobScope};
+use dependencies::FileDependencies;
 pub(crate) use draft_names::is_draft_name;
 use regressions::RegressionIndex;
 use running_versions::write_running_versions;
 pub(crate) use running_versions::{is_drift, list_aliased_drifts};
 use selection::{FindingKey, FixCandidate, finding_key, select_fixes};
+use verifier::FixVerifier;
 
 /// The maximum number of rounds. One fix can enable another.
 const MAX_ROUNDS: usize = 8;
@@ -51,6 +53,13 @@ pub struct FixJob<'a> {
     pub with_unsafe: bool,
 }
 
+impl<'a> FixJob<'a> {
+    fn lint_files(self, sources: &'a Sources, budget: &'a SearchBudget) -> LintFiles<'a> {
+        let Self { judged, context, old, settings, .. } = self;
+        LintFiles { sources, input: judged, context, old, settings, budget }
+    }
+}
+
 /// The fixed files and their remaining findings.
 #[derive(Debug)]
 pub struct FixResult {
@@ -69,7 +78,15 @@ impl FixResult {
 
     /// Updates the remaining findings after an edit of `sources`.
     pub(crate) fn lint_again(&mut self, job: FixJob<'_>) {
-        self.outcome = lint_job(&self.sources, job);
+        self.outcome =
+            job.lint_files(&self.sources, &SearchBudget::default()).lint(None).into_outcome();
+    }
+
+    /// Links the remaining findings to their causes, for a report.
+    pub(crate) fn trace_causes(&mut self, job: FixJob<'_>, budget: &SearchBudget) {
+        if !self.fixed.is_empty() && !self.outcome.findings.is_empty() {
+            self.outcome = job.lint_files(&self.sources, budget).lint(None).into_outcome();
+        }
     }
 
     /// How many findings were fixed.
@@ -80,10 +97,14 @@ impl FixResult {
 
     /// Reverts `files` to their contents in `before`, and lints again.
     pub fn take_back(&mut self, files: &BTreeSet<FileId>, before: &Sources, job: FixJob<'_>) {
+        self.restore(files, before);
+        self.lint_again(job);
+    }
+
+    fn restore(&mut self, files: &BTreeSet<FileId>, before: &Sources) {
         for file in files {
             self.sources.replace(*file, before.get(*file).text());
         }
-        self.lint_again(job);
         self.fixed.retain(|file, _| !files.contains(file));
     }
 
@@ -94,10 +115,11 @@ impl FixResult {
         dependencies: &FileDependencies,
         before: &Sources,
         job: FixJob<'_>,
+        verifier: &FixVerifier<'_>,
         cached_outcome: Option<LintOutcome>,
     ) {
         let previous = count_errors(&self.outcome);
-        self.outcome = cached_outcome.unwrap_or_else(|| lint_job(&self.sources, job));
+        self.outcome = cached_outcome.unwrap_or_else(|| verifier.lint(&self.sources, job));
         for _ in 0..MAX_ROUNDS {
             let increased = count_errors(&self.outcome)
                 .into_iter()
@@ -121,7 +143,8 @@ impl FixResult {
             if blamed.is_empty() {
                 return;
             }
-            self.take_back(&blamed, before, job);
+            self.restore(&blamed, before);
+            self.outcome = verifier.lint(&self.sources, job);
         }
     }
 }
@@ -130,18 +153,25 @@ impl FixResult {
 /// validates an update as a replacement.
 #[must_use]
 pub fn fix(sources: &Sources, outcome: LintOutcome, job: FixJob<'_>) -> FixResult {
-    if job.old.is_empty() {
-        return apply_fixes(sources, outcome, job, false);
-    }
     let mut sources = sources.clone();
-    sources.deployment_mut().apply_mode = ApplyMode::Replace;
-    apply_fixes(&sources, outcome, job, false)
+    if !job.old.is_empty() {
+        sources.deployment_mut().apply_mode = ApplyMode::Replace;
+    }
+    let budget = &SearchBudget::default();
+    let mut result = apply_fixes(&sources, outcome, job, false, budget);
+    result.trace_causes(job, budget);
+    result
 }
 
-/// Applies the fixes in a result of [`lint_with_coverage`]. The unsafe ones include converting the
+/// Applies the fixes in a result of [`LintFiles::lint`]. The unsafe ones include converting the
 /// field names of GEP-33 where that reveals errors.
-pub(crate) fn fix_applied(sources: &Sources, outcome: LintOutcome, job: FixJob<'_>) -> FixResult {
-    apply_fixes(sources, outcome, job, job.with_unsafe)
+pub(crate) fn try_fixes(
+    sources: &Sources,
+    outcome: LintOutcome,
+    job: FixJob<'_>,
+    budget: &SearchBudget,
+) -> FixResult {
+    apply_fixes(sources, outcome, job, job.with_unsafe, budget)
 }
 
 fn apply_fixes(
@@ -149,6 +179,7 @@ fn apply_fixes(
     outcome: LintOutcome,
     job: FixJob<'_>,
     renames_drafts: bool,
+    budget: &SearchBudget,
 ) -> FixResult {
     // Rewriting an undecodable file would corrupt it.
     let changeable: BTreeSet<FileId> = job
@@ -158,11 +189,12 @@ fn apply_fixes(
         .map(|input| input.file)
         .collect();
     let job = FixJob { files: &changeable, ..job };
-    let mut versions = write_running_versions(sources, outcome, job);
+    let verifier = &FixVerifier::new(&outcome, budget);
+    let mut versions = write_running_versions(sources, outcome, job, verifier);
     if renames_drafts {
-        draft_names::rename_draft_fields(&mut versions, job);
+        draft_names::rename_draft_fields(&mut versions, job, verifier);
     }
-    let mut result = fix_in_rounds(&versions.sources, versions.outcome, job);
+    let mut result = fix_in_rounds(&versions.sources, versions.outcome, job, verifier);
     for (file, findings) in versions.fixed {
         result.fixed.entry(file).or_default().extend(findings);
     }
@@ -170,7 +202,12 @@ fn apply_fixes(
 }
 
 /// Applies the fixes that introduce no errors. `job` must only have files that can be rewritten.
-fn fix_in_rounds(sources: &Sources, outcome: LintOutcome, job: FixJob<'_>) -> FixResult {
+fn fix_in_rounds(
+    sources: &Sources,
+    outcome: LintOutcome,
+    job: FixJob<'_>,
+    verifier: &FixVerifier<'_>,
+) -> FixResult {
     let mut fixed = FixResult::unfixed(sources, outcome);
     let fixable = fixed.outcome.findings.iter().filter(|finding| {
         !is_drift(finding) && finding.fix.as_ref().is_some_and(|fix| fix.safe || job.with_unsafe)
@@ -182,22 +219,22 @@ fn fix_in_rounds(sources: &Sources, outcome: LintOutcome, job: FixJob<'_>) -> Fi
     }
     let dependencies = FileDependencies::new(sources, job);
     // Linting dominates the run time, so reuse the latest result.
-    let mut cached_outcome: Option<(JobScope, LintOutcome)> = None;
+    let mut cached_outcome: Option<LintOutcome> = None;
     for round in 0..MAX_ROUNDS {
         let scope = dependencies.scope_for(&pending_files, job);
         let scoped_job = scope.job(job, &pending_files);
-        let later = (round > 0).then(|| match cached_outcome.take() {
-            Some((cached, outcome)) if cached == scope => outcome,
-            _ => lint_job(&fixed.sources, scoped_job),
-        });
-        let before = later.as_ref().unwrap_or(&fixed.outcome);
+        // The evidence for a fix includes the other users of a profile, so only a run of the whole
+        // job may propose fixes. The scope is enough to verify them.
+        if round > 0 && cached_outcome.is_none() {
+            cached_outcome = Some(verifier.lint(&fixed.sources, job));
+        }
+        let before = cached_outcome.as_ref().unwrap_or(&fixed.outcome);
         let (fixed_files, after) =
-            FixRound { sources: &fixed.sources, before, job: scoped_job }.fix_files(&dependencies);
-        // An attempt does not tell causes from consequences, and the next round must.
-        let after = after.filter(|outcome| !outcome.findings.iter().any(may_be_cause));
-        // Without fixes, the previous result still applies.
-        let after = if fixed_files.is_empty() { later } else { after };
-        cached_outcome = after.map(|outcome| (scope, outcome));
+            FixRound { sources: &fixed.sources, before, job: scoped_job, verifier }
+                .fix_files(&dependencies);
+        if !fixed_files.is_empty() {
+            cached_outcome = if scope.is_whole(job) { after } else { None };
+        }
         let changed: BTreeSet<FileId> = fixed_files.iter().map(|result| result.file).collect();
         for result in fixed_files {
             fixed.sources.replace(result.file, result.text);
@@ -211,15 +248,9 @@ fn fix_in_rounds(sources: &Sources, outcome: LintOutcome, job: FixJob<'_>) -> Fi
         }
     }
     if !fixed.fixed.is_empty() {
-        let complete = cached_outcome.filter(|(scope, _)| scope.is_whole(job));
-        fixed.revert_regressions(&dependencies, sources, job, complete.map(|(_, outcome)| outcome));
+        fixed.revert_regressions(&dependencies, sources, job, verifier, cached_outcome);
     }
     fixed
-}
-
-fn lint_job(sources: &Sources, job: FixJob<'_>) -> LintOutcome {
-    lint_with_coverage(sources, [job.judged, job.context, job.old], job.settings, None)
-        .into_outcome()
 }
 
 /// Counts the errors per file and rule.
@@ -243,6 +274,7 @@ struct FixedFile {
 struct FixRound<'a> {
     sources: &'a Sources,
     before: &'a LintOutcome,
+    verifier: &'a FixVerifier<'a>,
     job: FixJob<'a>,
 }
 
@@ -342,9 +374,11 @@ impl<'a> FixRound<'a> {
             let files = BTreeSet::from([file]);
             let scope = dependencies.scope_for(&files, self.job);
             let job = scope.job(self.job, &files);
-            let result =
-                FixRound { before: &lint_job(self.sources, job), job, sources: self.sources }
-                    .fix_file(file);
+            let mut before = self.verifier.lint(self.sources, job);
+            before.findings.retain(|finding| finding.place.file != file);
+            let proposed = self.before.findings.iter().filter(|finding| finding.place.file == file);
+            before.findings.extend(proposed.cloned());
+            let result = FixRound { before: &before, job, ..self }.fix_file(file);
             fixed_files.extend(result.map(|(fixed_file, _)| fixed_file));
         }
         (fixed_files, after)
@@ -412,9 +446,7 @@ impl<'a> FixRound<'a> {
             patches.insert(file, patch);
             sources.replace(file, text);
         }
-        let FixJob { judged, context, old, settings, .. } = self.job;
-        let outcome =
-            lint_without_causes(&sources, [judged, context, old], settings).into_outcome();
+        let outcome = self.verifier.lint(&sources, self.job);
         let fixed: BTreeSet<usize> =
             fixes.iter().flat_map(|candidate| candidate.findings.iter().copied()).collect();
         let regressions = self.new_findings(&outcome, &patches, &fixed);

@@ -6,6 +6,7 @@
 use std::collections::{BTreeSet, HashMap, HashSet};
 
 use super::selection::{find_aliased_values, finding_key};
+use super::verifier::FixVerifier;
 use super::{FixJob, FixResult, FixRound, group_by_file};
 use crate::base::finding::Finding;
 use crate::base::source::{FileId, Place, Sources};
@@ -43,13 +44,14 @@ pub(super) fn write_running_versions(
     sources: &Sources,
     outcome: LintOutcome,
     job: FixJob<'_>,
+    verifier: &FixVerifier<'_>,
 ) -> FixResult {
     let drifts = LintOutcome {
         findings: outcome.findings.iter().filter(|finding| is_drift(finding)).cloned().collect(),
         ..LintOutcome::default()
     };
     let mut result = FixResult::unfixed(sources, outcome);
-    let round = FixRound { sources, before: &drifts, job };
+    let round = FixRound { sources, before: &drifts, job, verifier };
     let mut rejected = BTreeSet::new();
     let candidates = round.without_side_effects(round.select_candidates(&rejected), &mut rejected);
     for fixed in group_by_file(candidates)
@@ -62,7 +64,7 @@ pub(super) fn write_running_versions(
     if result.fixed.is_empty() {
         return result;
     }
-    result.lint_again(job);
+    result.outcome = verifier.lint(&result.sources, job);
     // An alias can pass the new version on to a pool that runs another one.
     let known: HashSet<_> = drifts.findings.iter().map(finding_key).collect();
     let caused = result
@@ -72,7 +74,8 @@ pub(super) fn write_running_versions(
         .filter(|finding| is_drift(finding) && !known.contains(&finding_key(finding)));
     let harmed: BTreeSet<FileId> = caused.map(|finding| finding.place.file).collect();
     if !harmed.is_empty() {
-        result.take_back(&harmed, sources, job);
+        result.restore(&harmed, sources);
+        result.outcome = verifier.lint(&result.sources, job);
     }
     result
 }

@@ -272,6 +272,11 @@ pub(super) fn count_consequences(categories: &[Category]) -> Option<String> {
     let noun = if others == categories.len() { "effect" } else { "other effect" };
     let counts =
         format_counts(&[(errors, "error"), (risks, "risk"), (warnings, "warning"), (others, noun)]);
+    let gaps = if count(&[Category::Unknown, Category::Gap]) > 0 {
+        "; the change was not fully checked"
+    } else {
+        ""
+    };
     (!counts.is_empty())
-        .then(|| format!("this also causes {} (use --expand)", join_with_and(&counts)))
+        .then(|| format!("this also causes {}{gaps} (use --expand)", join_with_and(&counts)))
 }

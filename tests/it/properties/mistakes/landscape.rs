@@ -4,11 +4,15 @@ use std::fmt;
 
 use fastrand::Rng;
 use serde_json::Value;
+use similar::{ChangeTag, TextDiff};
 
 use super::edits::{Mistake, list_mistakes};
+use super::noise::Noise;
 use crate::common::{Dir, root};
 
 const FILES: [&str; 3] = ["profile.yaml", "project.yaml", "shoot.yaml"];
+/// Sorts before the other files, so that its findings come first.
+const NOISE: &str = "noise.yaml";
 const NOW: &str = "2027-01-01";
 
 /// A mistake in one of the files.
@@ -115,12 +119,53 @@ impl Landscape {
         report["findings"].as_array().unwrap().iter().map(convert).collect()
     }
 
-    /// Applies all fixes, and returns the files other than that of `case` that they edit.
-    pub(super) fn list_wrongly_fixed(&self, case: &Case) -> Vec<&'static str> {
-        self.lint(&["--fix", "--unsafe-fixes"]);
-        let read = |file| std::fs::read_to_string(self.dir.path().join(file)).unwrap();
-        let files = FILES.into_iter().zip(&self.texts);
-        let edited = files.filter(|(file, text)| *file != case.file && read(*file) != **text);
-        edited.map(|(file, _)| file).collect()
+    /// Makes the mistakes, adds the noise, and applies all fixes.
+    pub(super) fn fix(&self, cases: &[&Case], noise: Noise) -> Fixed {
+        self.make(cases);
+        let before = FILES.map(|file| self.read(file));
+        self.dir.write(NOISE, noise.write(&before[0], &self.texts[2]));
+        self.lint(
+            &[&["--fix", "--unsafe-fixes", "--format", "compact"], noise.arguments()].concat(),
+        );
+        self.dir.write(NOISE, "");
+        let after = FILES.map(|file| self.read(file));
+        let mut wrong_edits = Vec::new();
+        for (index, file) in FILES.into_iter().enumerate() {
+            let mistakes = Vec::from_iter(
+                cases.iter().filter(|case| case.file == file).map(|case| &case.mistake),
+            );
+            for line in list_wrong_edits(&before[index], &after[index], &mistakes) {
+                let cases = Vec::from_iter(cases.iter().map(ToString::to_string)).join(" and ");
+                wrong_edits.push(format!("{cases}, with {noise:?}: {file}: {line}"));
+            }
+        }
+        Fixed { is_restored: after == self.texts, wrong_edits }
     }
+
+    fn read(&self, file: &str) -> String {
+        std::fs::read_to_string(self.dir.path().join(file)).unwrap()
+    }
+}
+
+pub(super) struct Fixed {
+    pub is_restored: bool,
+    pub wrong_edits: Vec<String>,
+}
+
+/// Lists the correct lines that are gone, and the lines that are added outside a mistaken entry.
+fn list_wrong_edits(before: &str, after: &str, mistakes: &[&Mistake]) -> Vec<String> {
+    let mut wrong = Vec::new();
+    let mut line = 0;
+    for change in TextDiff::from_lines(before, after).iter_all_changes() {
+        line = change.old_index().unwrap_or(line);
+        let is_allowed = match change.tag() {
+            ChangeTag::Equal => true,
+            ChangeTag::Delete => mistakes.iter().any(|mistake| mistake.replaced.contains(&line)),
+            ChangeTag::Insert => mistakes.iter().any(|mistake| mistake.entry.contains(&line)),
+        };
+        if !is_allowed {
+            wrong.push(format!("{}{}", change.tag(), change.value().trim_end()));
+        }
+    }
+    wrong
 }

@@ -4,6 +4,7 @@
 
 mod edits;
 mod landscape;
+mod noise;
 
 use std::collections::BTreeMap;
 
@@ -11,6 +12,7 @@ use fastrand::Rng;
 
 use self::edits::Kind;
 use self::landscape::{Case, Finding, Landscape};
+use self::noise::Noise;
 
 const LANDSCAPES: [&str; 5] = ["aws", "aws-legacy", "azure", "gcp-legacy", "openstack-legacy"];
 
@@ -20,6 +22,8 @@ struct Counts {
     reported: usize,
     marked_first: usize,
     single: usize,
+    /// Those that `--fix --unsafe-fixes` undoes exactly.
+    restored: usize,
 }
 
 impl Counts {
@@ -51,8 +55,11 @@ fn sweep_single_mistakes(step: usize) {
                 println!("{case}: {findings:?}");
             }
             if has_fix {
-                let files = landscape.list_wrongly_fixed(case);
-                wrong_fixes.extend(files.iter().map(|file| format!("{case}: edits {file}")));
+                let fixed = landscape.fix(&[case], Noise::None);
+                total.restored += usize::from(fixed.is_restored);
+                by_kind.entry(case.mistake.kind).or_default().restored +=
+                    usize::from(fixed.is_restored);
+                wrong_fixes.extend(fixed.wrong_edits);
             }
         }
     }
@@ -84,6 +91,8 @@ fn sweep_pairs(count: usize) {
     let mut shown = 0;
     let mut unchecked = 0;
     let mut hidden = Vec::new();
+    let mut wrong_fixes = Vec::new();
+    let mut noises = Noise::ALL.into_iter().cycle();
     for landscape in LANDSCAPES.map(Landscape::open) {
         let cases = landscape.list_cases(&mut random);
         for _ in 0..count {
@@ -99,6 +108,7 @@ fn sweep_pairs(count: usize) {
             }
             landscape.make(&pair);
             let together = landscape.list_findings();
+            wrong_fixes.extend(landscape.fix(&pair, noises.next().unwrap()).wrong_edits);
             for (case, expected) in pair.into_iter().zip(alone) {
                 let is_shown = together
                     .iter()
@@ -115,6 +125,7 @@ fn sweep_pairs(count: usize) {
         }
     }
     println!("{shown} shown, {unchecked} not checked, {} hidden", hidden.len());
+    assert!(wrong_fixes.is_empty(), "{}", wrong_fixes.join("\n"));
     assert!(hidden.is_empty(), "{}", hidden.join("\n"));
     assert!(shown > count * 3, "{shown} shown, {unchecked} not checked");
 }

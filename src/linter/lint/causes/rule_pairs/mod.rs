@@ -1,8 +1,8 @@
 //! Links follow-up errors to their likely cause in the same object or its parent, mostly by both
 //! being in the same list entry. The API server reports all of them, so they remain findings.
 //!
-//! This is for the mistakes that cannot be repaired. `lint::causes` finds the consequences of the
-//! others, and overrules these links.
+//! This is for the mistakes that cannot be repaired. The trials find the consequences of the
+//! others, and overrule these links.
 
 mod table;
 
@@ -36,11 +36,11 @@ pub fn link_causes<'f, 's: 'f>(
     files: impl Iterator<Item = &'f ParsedFile<'s>>,
     items: impl Iterator<Item = &'f DecodedObject<'s>>,
 ) {
-    edit_released(findings, |findings| link_reported_causes(findings, files, items));
+    edit_released(findings, |findings| link_by_rule_pairs(findings, files, items));
 }
 
 /// Like [`link_causes`], with the summaries.
-pub(crate) fn link_reported_causes<'f, 's: 'f>(
+pub(crate) fn link_by_rule_pairs<'f, 's: 'f>(
     findings: &mut [Reported],
     files: impl Iterator<Item = &'f ParsedFile<'s>>,
     items: impl Iterator<Item = &'f DecodedObject<'s>>,
@@ -327,7 +327,7 @@ impl<'f> ObjectErrors<'f> {
         };
         let cause = self.errors.get(*missing.or(unreadable)?)?.finding;
         // The error that knows the correction is the better one to show.
-        (finding.fix.is_none() || cause.fix.is_some()).then_some(cause)
+        (finding.proposed_fix().is_none() || cause.proposed_fix().is_some()).then_some(cause)
     }
 
     /// The API server rejects a field again as the field or label that it derives from it. Finds the
@@ -535,10 +535,6 @@ impl CauseRelation {
         locations.into_iter().map(|location| (location, value)).collect()
     }
 }
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::link_causes as trace;
 
 #[cfg(test)]
 mod tests {

@@ -8,10 +8,10 @@ use crate::analysis::landscape::DecodedObject;
 use crate::base::finding::{Finding, Origin, Severity, Subject};
 use crate::base::reported::{MissingInput, Reported};
 use crate::base::source::FileId;
-use crate::linter::rules::{RuleConsequence, RuleSpec, find_spec};
+use crate::linter::rules::{RuleImplication, RuleSpec, find_spec};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Consequence {
+pub(crate) enum Implication {
     /// The API server or a webhook rejects the object.
     Rejected,
     /// The text is no manifest that kubectl sends as it is meant.
@@ -24,21 +24,21 @@ pub(crate) enum Consequence {
     Unchecked(Option<MissingInput>),
 }
 
-impl Consequence {
+impl Implication {
     /// `finding` must still have the severity that its rule gave it.
     fn new(finding: &Finding, missing: Option<&MissingInput>) -> Self {
         let declared = find_declared(finding);
         if find_spec(finding.rule).is_some_and(RuleSpec::is_gap)
-            || finding.severity == Severity::Warning && declared == RuleConsequence::GapIfWarning
+            || finding.severity == Severity::Warning && declared == RuleImplication::GapIfWarning
         {
             Self::Unchecked(missing.cloned())
         } else if finding.severity != Severity::Error {
             Self::Suspicious
-        } else if finding.stage.is_some() || declared == RuleConsequence::Rejection {
+        } else if finding.stage.is_some() || declared == RuleImplication::Rejection {
             Self::Rejected
         } else if finding.origin == Origin::Input {
             Self::InvalidInput
-        } else if declared == RuleConsequence::UpgradeBlocker {
+        } else if declared == RuleImplication::UpgradeBlocker {
             Self::BlocksUpgrade
         } else {
             Self::Broken
@@ -46,8 +46,8 @@ impl Consequence {
     }
 }
 
-fn find_declared(finding: &Finding) -> RuleConsequence {
-    find_spec(finding.rule).map_or(RuleConsequence::ByStage, |spec| spec.consequence)
+fn find_declared(finding: &Finding) -> RuleImplication {
+    find_spec(finding.rule).map_or(RuleImplication::ByStage, |spec| spec.implication)
 }
 
 /// Identifies a finding, even after a fix or a source map has moved it.
@@ -59,16 +59,16 @@ fn identify(finding: &Finding) -> FindingKey {
 
 /// What a lint run knew before it filtered its findings. The default knows of no accepted object.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Consequences {
+pub(crate) struct Implications {
     /// Only those that the final finding does not show.
-    recorded: HashMap<FindingKey, Consequence>,
+    recorded: HashMap<FindingKey, Implication>,
     /// Objects in different files can have equal subjects, and count as accepted only if all are.
     is_accepted: HashMap<Arc<Subject>, bool>,
     /// Points to `migrate` if only a hidden note does.
     pub migration_advice: Option<String>,
 }
 
-impl Consequences {
+impl Implications {
     /// Decides which objects are accepted. `findings` are unfiltered, and `partial` has the
     /// documents that were not validated completely.
     pub(super) fn new(
@@ -79,7 +79,7 @@ impl Consequences {
         let mut new = Self::default();
         let mut doubtful = partial.clone();
         for finding in findings {
-            let is_accepted = allows_acceptance(finding, &Consequence::new(finding, None));
+            let is_accepted = allows_acceptance(finding, &Implication::new(finding, None));
             if finding.subject.kind.is_some() {
                 new.add_object(&finding.subject, is_accepted);
             } else if !is_accepted {
@@ -98,21 +98,21 @@ impl Consequences {
         *self.is_accepted.entry(Arc::clone(subject)).or_insert(true) &= is_accepted;
     }
 
-    /// Remembers the consequence of a finding whose severity is about to change, or that names a
+    /// Remembers the implication of a finding whose severity is about to change, or that names a
     /// missing input.
     pub(super) fn record(&mut self, finding: &Reported) {
-        let consequence = Consequence::new(finding, finding.missing_input.as_ref());
-        self.recorded.insert(identify(finding), consequence);
+        let implication = Implication::new(finding, finding.missing_input.as_ref());
+        self.recorded.insert(identify(finding), implication);
     }
 
     /// Adds the `findings` that only a run for the target release has, with that run's `target`.
     pub(crate) fn add_upgrade(&mut self, findings: &[Reported], target: &Self) {
         for finding in findings {
-            let consequence = match target.of(finding) {
-                Consequence::Rejected | Consequence::Broken => Consequence::BlocksUpgrade,
+            let implication = match target.of(finding) {
+                Implication::Rejected | Implication::Broken => Implication::BlocksUpgrade,
                 other => other,
             };
-            self.recorded.insert(identify(finding), consequence);
+            self.recorded.insert(identify(finding), implication);
         }
     }
 
@@ -126,9 +126,9 @@ impl Consequences {
         }
     }
 
-    pub(crate) fn of(&self, finding: &Finding) -> Consequence {
+    pub(crate) fn of(&self, finding: &Finding) -> Implication {
         let recorded = self.recorded.get(&identify(finding)).cloned();
-        recorded.unwrap_or_else(|| Consequence::new(finding, None))
+        recorded.unwrap_or_else(|| Implication::new(finding, None))
     }
 
     /// Also takes into account the findings that a fix has uncovered since the run.
@@ -144,10 +144,15 @@ impl Consequences {
     }
 }
 
-fn allows_acceptance(finding: &Finding, consequence: &Consequence) -> bool {
-    match consequence {
-        Consequence::Rejected | Consequence::InvalidInput | Consequence::Unchecked(_) => false,
-        Consequence::BlocksUpgrade | Consequence::Broken => true,
-        Consequence::Suspicious => find_declared(finding) != RuleConsequence::Condition,
+fn allows_acceptance(finding: &Finding, implication: &Implication) -> bool {
+    match implication {
+        Implication::Rejected | Implication::InvalidInput | Implication::Unchecked(_) => false,
+        Implication::BlocksUpgrade | Implication::Broken => true,
+        Implication::Suspicious => find_declared(finding) != RuleImplication::Condition,
     }
+}
+
+/// Whether a finding says that something was not checked.
+pub(crate) fn reports_gap(finding: &Finding) -> bool {
+    matches!(Implication::new(finding, None), Implication::Unchecked(_))
 }

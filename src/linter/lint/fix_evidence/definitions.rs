@@ -1,0 +1,147 @@
+//! Finds where a name is defined, and whether a mistake there could hide another name.
+
+use std::collections::HashSet;
+
+use crate::analysis::Snapshot;
+use crate::analysis::landscape::{DecodedObject, Landscape};
+use crate::base::model::shape::ShapeKind;
+use crate::base::yaml::{NodeId, NodeValue, Tree};
+use crate::gardener::capability::{ARCHITECTURE, ARCHITECTURES};
+use crate::gardener::provider;
+
+/// The fields of `spec` that define names. Those that also repeat names come last.
+const SECTIONS: [&str; 9] = [
+    "machineCapabilities",
+    "volumeTypes",
+    "machineTypes",
+    "machineImages",
+    "kubernetes",
+    "regions",
+    "type",
+    "providerConfig",
+    "provider",
+];
+
+/// The lists in those fields whose entries need a name or a version.
+const NAMED_LISTS: [&str; 7] = [
+    "machineCapabilities",
+    "volumeTypes",
+    "machineTypes",
+    "machineImages",
+    "regions",
+    "versions",
+    "zones",
+];
+
+pub(super) struct Definition<'a> {
+    pub object: &'a DecodedObject<'a>,
+    /// The CloudProfile whose users can refer to the name, or `None` for the name of a profile.
+    pub root: Option<&'a DecodedObject<'a>>,
+}
+
+/// Whether Gardener or an extension, and not the user, has chosen a name.
+pub(super) fn is_built_in(name: &str) -> bool {
+    name == ARCHITECTURE || ARCHITECTURES.contains(&name) || provider::find(name).is_some()
+}
+
+/// Finds the definition that `item` could refer to. Returns `None` if its list is damaged: next to
+/// `nmae: n2-standard`, the name `n2d-standard` only seems to be the nearest one.
+pub(super) fn find_definition<'a>(
+    name: &str,
+    item: &'a DecodedObject<'a>,
+    snapshot: &Snapshot<'a>,
+) -> Option<Definition<'a>> {
+    let lineage = snapshot.list_lineage(item);
+    if lineage.iter().any(|object| !object.document.readable()) {
+        return None;
+    }
+    if snapshot.locate_profile(item).is_err()
+        && let Some(object) = find_profile(name, snapshot)
+    {
+        let is_complete = !may_hide_profile(snapshot.input) && !may_hide_profile(snapshot.context);
+        return is_complete.then_some(Definition { object, root: None });
+    }
+    for section in SECTIONS {
+        if let Some(object) = lineage.iter().find(|object| has_name(object, section, name)) {
+            let mut profiles = lineage.iter().filter(|object| !object.is_shoot());
+            if profiles.any(|profile| is_damaged(profile, section)) {
+                return None;
+            }
+            return Some(Definition { object, root: Some(lineage[0]) });
+        }
+    }
+    None
+}
+
+fn find_profile<'a>(name: &str, snapshot: &Snapshot<'a>) -> Option<&'a DecodedObject<'a>> {
+    snapshot
+        .objects()
+        .iter()
+        .copied()
+        .find(|item| !item.is_shoot() && *item.object.meta.name == name)
+}
+
+fn may_hide_profile(landscape: &Landscape<'_>) -> bool {
+    let is_nameless =
+        |item: &DecodedObject<'_>| !item.is_shoot() && item.object.meta.name.is_empty();
+    landscape.hides_users() || landscape.items.iter().any(is_nameless)
+}
+
+fn has_name(object: &DecodedObject<'_>, section: &str, name: &str) -> bool {
+    let node = object.cursor().field("spec").field(section).node();
+    node.is_some_and(|node| contains_text(&object.document.tree, node, name))
+}
+
+fn contains_text(tree: &Tree<'_>, node: NodeId, text: &str) -> bool {
+    match tree.value(node) {
+        NodeValue::Mapping => {
+            tree.entries(node).any(|entry| contains_text(tree, entry.value, text))
+        }
+        NodeValue::Sequence => tree.items(node).iter().any(|item| contains_text(tree, *item, text)),
+        _ => tree.key(node) == text,
+    }
+}
+
+/// Whether a whole list or map was not read, because its key is misspelled or misplaced.
+pub(super) fn hides_section(object: &DecodedObject<'_>) -> bool {
+    let mut unknown = object
+        .shape
+        .iter()
+        .filter(|problem| matches!(problem.kind, ShapeKind::UnknownField { .. }));
+    !object.document.readable()
+        || unknown.any(|problem| object.document.tree.is_collection(problem.node))
+}
+
+fn is_damaged(profile: &DecodedObject<'_>, section: &str) -> bool {
+    let tree = &profile.document.tree;
+    let spec = profile.cursor().field("spec");
+    let Some(node) = spec.field(section).node() else {
+        return hides_section(profile);
+    };
+    let is_repeated = spec.node().is_some_and(|spec| tree.replaced(spec).next().is_some());
+    let has_stray_entry = profile.shape.iter().any(|problem| {
+        problem.field.after(["spec", section]).is_some()
+            && matches!(problem.kind, ShapeKind::UnknownField { .. } | ShapeKind::WrongType { .. })
+    });
+    is_repeated || has_stray_entry || section != "providerConfig" && loses_name(tree, section, node)
+}
+
+/// Whether an entry has no name of its own, or a missing dash has merged two entries.
+fn loses_name(tree: &Tree<'_>, key: &str, node: NodeId) -> bool {
+    if tree.value(node) == NodeValue::Mapping {
+        return tree.replaced(node).next().is_some()
+            || tree.entries(node).any(|entry| loses_name(tree, tree.key(entry.key), entry.value));
+    }
+    if !NAMED_LISTS.contains(&key) {
+        return false;
+    }
+    let mut names = HashSet::new();
+    for entry in tree.items(node) {
+        let name = tree.get(*entry, if key == "versions" { "version" } else { "name" });
+        let name = name.map_or("", |name| tree.key(name.value));
+        if name.is_empty() || !names.insert(name) || loses_name(tree, key, *entry) {
+            return true;
+        }
+    }
+    false
+}

@@ -1,0 +1,69 @@
+//! Decides which of the corrections that the rules propose are offered as fixes.
+//!
+//! The decision reads the object, its profile and the other users of that profile. It runs no
+//! trial and reads no other finding, so no limit and no unrelated mistake can change it.
+
+mod definitions;
+mod sides;
+
+use std::collections::HashMap;
+
+use self::definitions::{find_definition, hides_section, is_built_in};
+use self::sides::NameUses;
+use super::causes::{find_suggestion, is_structural};
+use crate::analysis::Snapshot;
+use crate::analysis::landscape::DecodedObject;
+use crate::base::finding::SubjectId;
+use crate::base::reported::{NameCandidate, Reported};
+
+/// Sets the fix of each finding.
+pub(super) fn decide_fixes(findings: &mut [Reported], snapshot: &Snapshot<'_>) {
+    if !findings.iter().any(|finding| finding.candidate.is_some() || is_inferred(finding)) {
+        return;
+    }
+    let mut objects = HashMap::new();
+    for item in snapshot.input.all() {
+        objects.extend(item.known_subject().map(|subject| (SubjectId::new(subject), item)));
+    }
+    let candidates = findings.iter().filter_map(|finding| finding.candidate.as_deref());
+    let mut uses = NameUses::count(candidates, snapshot);
+    for finding in findings {
+        let Some(&item) = objects.get(&finding.subject_id()) else {
+            continue;
+        };
+        if let Some(candidate) = &finding.candidate {
+            if is_fix(candidate, item, snapshot, &mut uses) {
+                finding.fix = Some(candidate.fix.clone());
+            }
+        } else if is_inferred(finding) && snapshot.list_lineage(item).into_iter().any(hides_section)
+        {
+            finding.fix = None;
+        }
+    }
+}
+
+/// Whether the reference in `item` is the misspelled side, and can mean only the candidate.
+fn is_fix<'a>(
+    candidate: &NameCandidate,
+    item: &'a DecodedObject<'a>,
+    snapshot: &Snapshot<'a>,
+    uses: &mut NameUses<'a>,
+) -> bool {
+    // `aws` is right and `asw` is wrong, whichever of them the profile has.
+    if is_built_in(&candidate.defined) || is_built_in(&candidate.written) {
+        return is_built_in(&candidate.defined);
+    }
+    let Some(definition) = find_definition(&candidate.defined, item, snapshot) else {
+        return false;
+    };
+    // A Shoot has to use the name that the server has stored, however it is spelled.
+    definition.object.source.is_stored() || uses.blames_reference(candidate, &definition, item)
+}
+
+/// Whether a fix adds or removes something because of other fields. With `wrokers`, a Shoot seems
+/// to have no workers, and such a fix would remove its networking.
+fn is_inferred(finding: &Reported) -> bool {
+    finding.fix.as_ref().is_some_and(|fix| !fix.safe)
+        && !is_structural(finding)
+        && find_suggestion(finding).is_none()
+}

@@ -1,0 +1,86 @@
+//! The stages of a lint run. The command, the editor, `check`, the fixes and the library all run these.
+
+use std::collections::BTreeSet;
+
+use super::causes::{
+    Relint, Unfiltered, drop_fixes_of_consequences, link_by_rule_pairs, link_consequences,
+};
+use super::fix_evidence::decide_fixes;
+use super::indentation::explain_indentation;
+use super::postprocess::{build_outcome, sort_findings};
+use super::validation::check_snapshot;
+use super::{BatchResult, Conditions, DecisionLookup, LintRun, SearchBudget, cross_object};
+use crate::analysis::Snapshot;
+use crate::analysis::landscape::Landscape;
+use crate::analysis::landscape::pairing::{AmbiguousPairing, StoredObjects};
+use crate::analysis::resolution::projects::ProjectNames;
+use crate::base::config::Settings;
+use crate::base::reported::Reported;
+
+/// The decoded input of a run.
+pub(super) struct Pipeline<'p, 'a> {
+    pub snapshot: &'p Snapshot<'a>,
+    /// The objects that the input updates.
+    pub old: &'a Landscape<'a>,
+    pub pairs: &'p StoredObjects<'a>,
+    pub projects: &'p ProjectNames<'p>,
+    pub decisions: Option<DecisionLookup<'p>>,
+    pub settings: &'p Settings,
+    pub progress: Option<&'p dyn Fn(usize, usize)>,
+    /// Replaces the rejections of the rules with those of a simulated apply.
+    pub revise: &'p dyn Fn(&mut Vec<Reported>),
+}
+
+impl Pipeline<'_, '_> {
+    /// Runs all stages. Trials need `relint`. They do not repeat `extend`, so the findings that it
+    /// adds are never folded.
+    pub(super) fn run(
+        &self,
+        extend: impl FnOnce(&mut Vec<Reported>),
+        relint: Option<Relint<'_>>,
+        budget: &SearchBudget,
+    ) -> (LintRun, Conditions) {
+        let snapshot = self.snapshot;
+        let input = snapshot.input;
+
+        // 1. Run the rules.
+        let BatchResult { mut findings, conditions, partial, possible_users } = self.run_rules();
+        let trials = relint.and_then(|relint| Some((relint, Unfiltered::record(&mut findings)?)));
+        extend(&mut findings);
+
+        // 2. Decide which of their suggestions are fixes.
+        decide_fixes(&mut findings, snapshot);
+
+        // 3. Reword the findings that wrong indentation explains.
+        explain_indentation(&mut findings, input.files().iter().copied(), budget);
+
+        // 4. Apply the rule settings, the suppressions and the baseline.
+        let partial = BTreeSet::from_iter(partial);
+        let mut run = build_outcome(snapshot, self.old, &partial, findings, self.settings);
+
+        // 5. Link each consequence to its cause.
+        let files = [input.files(), snapshot.context.files(), self.old.files()].concat();
+        let objects = input.all().into_iter().chain(&input.patches);
+        link_by_rule_pairs(&mut run.findings, files.into_iter(), objects);
+        sort_findings(&mut run.findings, snapshot.sources);
+        if let Some((relint, unfiltered)) = trials {
+            link_consequences(&mut run.findings, &unfiltered, snapshot, relint, budget);
+        }
+        drop_fixes_of_consequences(&mut run.findings);
+
+        // 6. List the objects that could not be compared with the old ones.
+        run.outcome.unread_users = cross_object::find_unreadable_users(snapshot, self.pairs);
+        run.outcome.unread_users.extend(possible_users);
+        run.outcome.ambiguous = self.pairs.ambiguous.iter().map(AmbiguousPairing::new).collect();
+        (run, conditions)
+    }
+
+    /// The first stage, which is all that a trial repeats.
+    pub(super) fn run_rules(&self) -> BatchResult {
+        let Self { snapshot, old, pairs, projects, decisions, settings, progress, revise } = *self;
+        let mut result =
+            check_snapshot(snapshot, old, pairs, projects, decisions, settings, progress);
+        revise(&mut result.findings);
+        result
+    }
+}

@@ -1,0 +1,44 @@
+//! Lints the files again while they are being fixed.
+
+use std::collections::{HashMap, HashSet};
+
+use super::FixJob;
+use super::selection::{FindingKey, finding_key};
+use crate::base::finding::FindingCause;
+use crate::base::source::Sources;
+use crate::linter::lint::{LintOutcome, SearchBudget};
+
+/// Runs no trials, but remembers the causes that the first run found.
+pub(super) struct FixVerifier<'a> {
+    budget: &'a SearchBudget,
+    causes: HashMap<FindingKey, FindingCause>,
+}
+
+impl<'a> FixVerifier<'a> {
+    pub(super) fn new(first: &LintOutcome, budget: &'a SearchBudget) -> Self {
+        let unfixable = first.findings.iter().filter(|finding| finding.fix.is_none());
+        let causes =
+            unfixable.filter_map(|finding| Some((finding_key(finding), finding.cause.clone()?)));
+        Self { budget, causes: causes.collect() }
+    }
+
+    /// A consequence stays without a fix as long as its cause remains.
+    pub(super) fn lint(&self, sources: &Sources, job: FixJob<'_>) -> LintOutcome {
+        let mut run = job.lint_files(sources, self.budget).lint_without_trials();
+        if !self.causes.is_empty() {
+            let remaining: HashSet<_> = run
+                .findings
+                .iter()
+                .map(|finding| (finding.place.file, finding.rule, finding.field.clone()))
+                .collect();
+            for finding in run.findings.iter_mut().filter(|finding| finding.fix.is_some()) {
+                if let Some(cause) = self.causes.get(&finding_key(finding))
+                    && remaining.contains(&(cause.place.file, cause.rule, cause.field.clone()))
+                {
+                    finding.fix = None;
+                }
+            }
+        }
+        run.into_outcome()
+    }
+}
