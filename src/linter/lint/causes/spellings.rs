@@ -4,10 +4,11 @@
 //! both spellings decide which one is the mistake.
 
 use std::cell::OnceCell;
+use std::collections::HashMap;
 
 use super::proposal::{Basis, Proposal, find_suggestion};
 use crate::analysis::Snapshot;
-use crate::analysis::messages::group_by_key;
+
 use crate::base::model::spelling::{Typo, classify_typo, split_words};
 use crate::base::reported::{Repair, Reported};
 use crate::base::source::{Place, Sources};
@@ -24,6 +25,7 @@ struct Occurrence<'a> {
 }
 
 /// One way to write a name.
+#[derive(Clone, Copy)]
 struct Spelling<'a> {
     first: Occurrence<'a>,
     count: usize,
@@ -32,12 +34,29 @@ struct Spelling<'a> {
 /// The keys and values of the linted objects and of the profiles in their context.
 pub(super) struct Spellings<'s, 'a> {
     snapshot: &'s Snapshot<'a>,
-    occurrences: OnceCell<Vec<Occurrence<'a>>>,
+    index: OnceCell<SpellingIndex<'a>>,
+}
+
+/// The different spellings, in the order in which they first occur.
+#[derive(Default)]
+struct SpellingIndex<'a> {
+    spellings: Vec<Spelling<'a>>,
+    positions: HashMap<&'a str, usize>,
+}
+
+impl<'a> SpellingIndex<'a> {
+    fn add(&mut self, occurrence: Occurrence<'a>) {
+        let position = *self.positions.entry(occurrence.text).or_insert(self.spellings.len());
+        match self.spellings.get_mut(position) {
+            Some(spelling) => spelling.count += 1,
+            None => self.spellings.push(Spelling { first: occurrence, count: 1 }),
+        }
+    }
 }
 
 impl<'s, 'a> Spellings<'s, 'a> {
     pub(super) fn new(snapshot: &'s Snapshot<'a>) -> Self {
-        Self { snapshot, occurrences: OnceCell::new() }
+        Self { snapshot, index: OnceCell::new() }
     }
 
     /// Proposes to change the only other spelling of a finding's name, unless that is evidently right.
@@ -121,9 +140,9 @@ impl<'s, 'a> Spellings<'s, 'a> {
     fn has_common_word(&self, name: &str, other: &str) -> bool {
         let mut words: Vec<&str> = split_words(name).collect();
         words.retain(|word| split_words(other).all(|shared| shared != *word));
-        let thirds = self.list().iter().filter(|third| third.text != name && third.text != other);
-        !words.is_empty()
-            && thirds.flat_map(|third| split_words(third.text)).any(|word| words.contains(&word))
+        let texts = self.index().spellings.iter().map(|spelling| spelling.first.text);
+        let thirds = texts.filter(|third| *third != name && *third != other);
+        !words.is_empty() && thirds.flat_map(split_words).any(|word| words.contains(&word))
     }
 
     /// Lists the spellings that are one typo away from `name`, and the `suggested` one. A replaced
@@ -133,16 +152,17 @@ impl<'s, 'a> Spellings<'s, 'a> {
             Some(text) == suggested
                 || classify_typo(name, text).is_some_and(|typo| typo != Typo::Replaced)
         };
-        let similar = self.list().iter().filter(|occurrence| is_similar(occurrence.text));
-        let groups = group_by_key(similar.map(|occurrence| (occurrence.text, *occurrence)));
-        groups
-            .into_iter()
-            .map(|(_, group)| Spelling { first: group[0], count: group.len() })
+        self.index()
+            .spellings
+            .iter()
+            .filter(|spelling| is_similar(spelling.first.text))
+            .copied()
             .collect()
     }
 
     fn count(&self, name: &str) -> usize {
-        self.list().iter().filter(|occurrence| occurrence.text == name).count()
+        let index = self.index();
+        index.positions.get(name).map_or(0, |position| index.spellings[*position].count)
     }
 
     fn is_linted(&self, place: Place) -> bool {
@@ -154,29 +174,29 @@ impl<'s, 'a> Spellings<'s, 'a> {
         Some(Repair { file: place.file, edits: vec![replace_name(text, place.span, old, new)?] })
     }
 
-    fn list(&self) -> &[Occurrence<'a>] {
-        self.occurrences.get_or_init(|| collect_occurrences(self.snapshot))
+    fn index(&self) -> &SpellingIndex<'a> {
+        self.index.get_or_init(|| index_spellings(self.snapshot))
     }
 }
 
-fn collect_occurrences<'a>(snapshot: &Snapshot<'a>) -> Vec<Occurrence<'a>> {
+fn index_spellings<'a>(snapshot: &Snapshot<'a>) -> SpellingIndex<'a> {
     let linted = snapshot.input.items.iter().map(|item| (item, !item.source.is_stored()));
     let context = snapshot.context.items.iter().filter(|item| !item.is_shoot());
     let mut objects: Vec<_> = linted.chain(context.map(|item| (item, false))).collect();
     // The objects of a List share their document.
     objects.dedup_by_key(|(item, _)| (item.file, item.document.index));
-    let mut occurrences = Vec::new();
+    let mut index = SpellingIndex::default();
     for (item, is_linted) in objects {
         let tree = &item.document.tree;
         for id in tree.ids() {
             let node = tree.node(id);
             if let NodeKind::Scalar { text, .. } = node.kind {
                 let place = Place { file: item.file, span: node.span };
-                occurrences.push(Occurrence { text, place, is_linted });
+                index.add(Occurrence { text, place, is_linted });
             }
         }
     }
-    occurrences
+    index
 }
 
 /// Returns the name at a place, without its quotes.
