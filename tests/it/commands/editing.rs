@@ -16,7 +16,10 @@ fn edits_preserve_every_kind_of_line_ending() {
     let profile = fixture("fixtures/version-rollout/profile.yaml");
     for (text, command) in [
         (padding + &legacy, "migrate --write"),
-        (legacy.replace("  - name: eu\n", "  - name: eu\n  - name: eu\n"), "lint --fix"),
+        (
+            legacy.replace("  - name: eu\n", "  - name: eu\n  - name: eu\n"),
+            "lint --fix --unsafe-fixes",
+        ),
         (legacy, "add image linux 1.1.0 --deprecate-previous --write"),
         (profile.clone(), "retire kubernetes 1.32 --write"),
         (profile, "retire kubernetes 1.32 --with web.yaml --write"),

@@ -85,7 +85,11 @@ impl fmt::Display for QuantityError {
                 }
             }
             QuantityError::UnknownSuffix { suffix, .. } => match self.suggestion() {
-                Some(known) => write!(f, "`{suffix}` is not a valid unit; did you mean `{known}`?"),
+                // `GB` is as likely to mean `Gi` as `G`.
+                Some(known) if known.ends_with('i') => {
+                    write!(f, "`{suffix}` is not a valid unit; did you mean `{known}`?")
+                }
+                Some(_) => write!(f, "`{suffix}` is not a valid unit"),
                 None => write!(
                     f,
                     "`{suffix}` is not a valid unit; valid units include `Gi`, `M` and `m`"

@@ -55,7 +55,9 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                  in `spec.providerConfig`"
             )
         };
-        if worker::worker_capability(*name, *view.profile.provider_type).is_some() {
+        let may_be_worker_capability =
+            worker::worker_capability(*name, *view.profile.provider_type).is_some();
+        if may_be_worker_capability {
             help.push_str(
                 ". If you mean the worker capability that GEP-54 proposes, remove the definition \
                  and run `cpcap lint --preview worker-capabilities`",
@@ -68,12 +70,12 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             _ => Vec::new(),
         };
         if !edits.is_empty() {
-            // The fix is safe: the API server never accepted the old name, so no other object can
-            // use it.
-            report = report.safe_fix(
-                format!("rename `{}` to `{unprefixed}` everywhere in the profile", *name),
-                edits,
-            );
+            let title = format!("rename `{}` to `{unprefixed}` everywhere in the profile", *name);
+            report = if may_be_worker_capability {
+                report.unsafe_fix(title, edits)
+            } else {
+                report.safe_fix(title, edits)
+            };
         }
         reporter.report(report);
     }

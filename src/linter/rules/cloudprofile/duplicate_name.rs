@@ -2,8 +2,9 @@ use std::collections::HashSet;
 
 use crate::base::model::cloudprofile::Zone;
 use crate::base::model::path::Path;
+use crate::edit::remove_duplicate_item;
 use crate::linter::rules::cloudprofile::duplicates::{self, DuplicateName};
-use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, ValidatedPart, edit};
+use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, ValidatedPart};
 
 rule! {
     name: "cloudprofile/duplicate-name",
@@ -110,5 +111,7 @@ fn report(
         format!("{noun} `{}` is listed twice, but names must be unique", *name)
     };
     let report = repeated.report(path.field("name"), message);
-    edit::add_duplicate_removal(report, view.item, path, name.span)
+    // The entry may be a copy that was meant to get another name.
+    let edit = remove_duplicate_item(view.item, &path.into(), name.span);
+    report.maybe_unsafe_fix("remove the repetition", edit)
 }

@@ -77,5 +77,11 @@ fn report(
         });
     }
     let report = report.help("remove the entry");
-    report.maybe_safe_fix(format!("remove the entry `{}`", *name), removal)
+    let title = format!("remove the entry `{}`", *name);
+    // Any other entry may belong in the `containerRuntimes` of containerd, as `gvisor` does.
+    if *name == "docker" {
+        report.maybe_safe_fix(title, removal)
+    } else {
+        report.maybe_unsafe_fix(title, removal)
+    }
 }

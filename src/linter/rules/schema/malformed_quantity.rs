@@ -45,29 +45,36 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
         } else {
             ""
         };
+        let number = quantity.strip_suffix(suffix).unwrap_or_default();
+        let written = suffix.trim_start_matches(' ');
         report = match error.suggestion() {
-            Some(unit) => {
-                let title = format!("write the unit `{unit}`");
-                let edits = edit::replace_span(span, unit);
-                let report = report.help(format!(
-                    "write `{}{unit}`",
-                    quantity.strip_suffix(suffix).unwrap_or_default()
-                ));
-                // `GiB` and ` Gi` can only mean `Gi`, whereas `g` is ambiguous.
-                let unit_alone = suffix.trim_start_matches(' ');
-                let certain = unit_alone.strip_suffix('B').unwrap_or(unit_alone) == unit;
+            // `500 m` is no misspelling of `500M`.
+            Some(unit) if written != "m" => {
+                let binary = to_binary_unit(unit);
+                let title = format!("write the unit `{binary}`");
+                let edits = edit::replace_span(span, &binary);
+                let report = report.help(if unit == binary {
+                    format!("write `{number}{unit}`")
+                } else {
+                    format!("write `{number}{binary}` (binary), or `{number}{unit}` (decimal)")
+                });
+                // `GiB` and ` Gi` can only mean `Gi`, whereas `GB` is used for both `Gi` and `G`.
+                let is_certain = written.strip_suffix('B').unwrap_or(written) == binary;
                 if text.get(span.range()) != Some(suffix) {
                     report
-                } else if certain {
+                } else if is_certain {
                     report.safe_fix(title, edits)
                 } else {
                     report.unsafe_fix(title, edits)
                 }
             }
-            None => {
-                report.help("write a number with an optional unit, such as `2`, `8Gi` or `500m`")
-            }
+            _ => report.help("write a number with an optional unit, such as `2`, `8Gi` or `500m`"),
         };
         reporter.report(report);
     }
+}
+
+/// Returns `Gi` for both `G` and `Gi`.
+fn to_binary_unit(unit: &str) -> String {
+    format!("{}i", unit.trim_end_matches('i').to_ascii_uppercase())
 }

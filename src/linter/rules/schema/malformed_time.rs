@@ -32,9 +32,16 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
         )
         .value(value);
         reporter.report(match (&error.suggestion, unquoted_span(tree, text, problem.node)) {
-            (Some(time), Some(span)) => report
-                .help(format!("write `{time}`"))
-                .safe_fix(format!("write `{time}`"), edit::replace_span(span, time)),
+            (Some(time), Some(span)) => {
+                let title = format!("write `{time}`");
+                let edits = edit::replace_span(span, time);
+                match find_assumption(value, time) {
+                    Some(assumption) => {
+                        report.help(format!("{title} if {assumption}")).unsafe_fix(title, edits)
+                    }
+                    None => report.help(&title).safe_fix(title, edits),
+                }
+            }
             (Some(time), None) => report.help(format!("write `{time}`")),
             (None, _) if is_date(value) => report.help(format!(
                 "add the time of day: `{value}T23:59:59Z` for the end of the day, or \
@@ -43,6 +50,24 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
             (None, _) => report.help("write an RFC 3339 time such as `2027-01-31T23:59:59Z`"),
         });
     }
+}
+
+/// Returns what a correction assumes, unless it only changes the notation.
+fn find_assumption(written: &str, corrected: &str) -> Option<&'static str> {
+    // `2027-1-31` may have been `2027-12-31`.
+    if !list_date_numbers(written).eq(list_date_numbers(corrected)) {
+        return Some("that is the intended date");
+    }
+    let names_zone = written.trim_end().ends_with(char::is_alphabetic);
+    if corrected.ends_with('Z') && !names_zone {
+        return Some("the time is in UTC");
+    }
+    None
+}
+
+/// Returns the year, month and day of a timestamp, as written.
+fn list_date_numbers(timestamp: &str) -> impl Iterator<Item = &str> {
+    timestamp.trim().split(|c: char| !c.is_ascii_digit()).take(3)
 }
 
 /// Whether `text` is a date without a time.

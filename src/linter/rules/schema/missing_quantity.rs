@@ -48,12 +48,12 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
             ));
             return;
         }
-        // Most machines have no GPU, so 0 is probably intended.
+        // Most machines have no GPU, so 0 is likely, but still a guess.
         let report =
             report.severity(Severity::Note).help("write `gpu: \"0\"` if the machine has no GPU");
         let edit = entry
             .node()
             .and_then(|node| insert_entry_after(tree, text, node, "cpu", "gpu", "0".into()));
-        reporter.report(report.maybe_safe_fix("write `gpu: \"0\"`", edit));
+        reporter.report(report.maybe_unsafe_fix("write `gpu: \"0\"`", edit));
     });
 }

@@ -18,6 +18,10 @@ rule! {
     scope: Part,
 }
 
+/// The switches for which `false` asks for the current behavior. In contrast,
+/// `allowPrivilegedContainers: false` asks for a restriction that needs a replacement.
+const REMOVED_FEATURES: [&str; 2] = ["enableStaticTokenKubeconfig", "enableBasicAuthentication"];
+
 fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
     for problem in select_problems(view, &RULE) {
         let ShapeKind::UnknownField { name, owner, .. } = &problem.kind else {
@@ -92,9 +96,9 @@ fn add_migration_fix(
             let edit = nest_scalar(tree, text, map, (key, problem.node), parent, name);
             report.maybe_unsafe_fix(format!("move it to `{parent}.{name}`"), edit)
         }
-        // A removed field set to `false` had no effect.
-        FieldMigration::Removed | FieldMigration::Replaced
-            if tree.value(problem.node) == NodeValue::Bool(false) =>
+        FieldMigration::Removed
+            if REMOVED_FEATURES.contains(&tree.key(key))
+                && tree.value(problem.node) == NodeValue::Bool(false) =>
         {
             match remove_entry(tree, text, map, key) {
                 Some(edit) => report.safe_fix("remove the field", vec![edit]),

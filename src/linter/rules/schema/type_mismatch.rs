@@ -206,9 +206,18 @@ pub(crate) fn report_scalar_for_list(mismatch: &TypeMismatch<'_>) -> FindingBuil
     } else {
         format!("[\"{raw}\"]")
     };
-    report
-        .help(format!("write `{list}`"))
-        .safe_fix("put brackets around it", edit::replace_span(mismatch.problem.span, list))
+    let report = report.help(format!("write `{list}`"));
+    let edits = edit::replace_span(mismatch.problem.span, list);
+    if is_single_item(raw.trim_matches(['"', '\''])) {
+        report.safe_fix("put brackets around it", edits)
+    } else {
+        report.unsafe_fix("put brackets around it", edits)
+    }
+}
+
+/// Whether a scalar cannot be an attempt at a list, as `a b`, `"[a]"`, `-a` and `""` can.
+fn is_single_item(value: &str) -> bool {
+    !value.is_empty() && !value.starts_with('-') && !value.contains([',', ';', ' ', '[', ']'])
 }
 
 /// Reports a `providerConfig` field in a `spec.machineImages` flavor.
@@ -239,9 +248,9 @@ pub(crate) fn report_scalar_for_object(mismatch: &TypeMismatch<'_>) -> FindingBu
     let Some(object_type) = mismatch.shape().and_then(find_object_type) else {
         return report;
     };
-    let Some(field) =
-        ["name", "version", "type"].into_iter().find(|field| object_type.field(field).is_some())
-    else {
+    let mut fields =
+        ["name", "version", "type"].into_iter().filter(|field| object_type.field(field).is_some());
+    let Some(field) = fields.next() else {
         return report.help("write its fields, one on each line");
     };
     // `name:x` without a space is one word.
@@ -260,8 +269,11 @@ pub(crate) fn report_scalar_for_object(mismatch: &TypeMismatch<'_>) -> FindingBu
         .0
         .last()
         .and_then(|step| tree.get(step.node, mismatch.problem.field.last_name()));
+    let title = format!("write each as an object with a `{field}`");
+    let is_ambiguous = fields.next().is_some();
     match node.and_then(|entry| names_to_objects(tree, text, entry.value, field)) {
-        Some(edits) => report.safe_fix(format!("write each as an object with a `{field}`"), edits),
+        Some(edits) if is_ambiguous => report.unsafe_fix(title, edits),
+        Some(edits) => report.safe_fix(title, edits),
         None => report,
     }
 }

@@ -1,8 +1,9 @@
 //! Decided by [`crate::gardener::shoot::admission::pool::PoolAdmission::validate_zones`].
 
 use crate::base::source::Span;
+use crate::edit::remove_duplicate_item;
+use crate::linter::rules::FindingBuilder;
 use crate::linter::rules::shoot::view::ErrorView;
-use crate::linter::rules::{FindingBuilder, edit};
 
 rule! {
     name: "shoot/repeated-zone",
@@ -18,5 +19,7 @@ pub(crate) fn report(view: &ErrorView<'_>, first: Span) -> FindingBuilder {
     let message = format!("{} lists the zone {} twice", view.describe_pool(), view.quoted_value());
     let report =
         view.report(message).help("remove one of the two").also(first, "first listed here");
-    edit::add_duplicate_removal(report, view.item, &view.error.path, view.error.span)
+    // The second entry may be a typo for another zone.
+    let edit = remove_duplicate_item(view.item, &view.error.path, view.error.span);
+    report.maybe_unsafe_fix("remove the repetition", edit)
 }

@@ -21,7 +21,9 @@ fn check(view: &SuppressionView<'_>, reporter: &mut Reporter<'_>) {
     let is_unused = |selector: &&SuppressionSelector| {
         matches!(selector.state, SelectorState::Unused | SelectorState::Unknown)
     };
-    let are_all_unused = suppression.selectors.iter().all(|selector| is_unused(&selector));
+    // A misspelled name may stand for a suppression that is needed.
+    let are_all_unused =
+        suppression.selectors.iter().all(|selector| selector.state == SelectorState::Unused);
     for selector in suppression.selectors.iter().filter(is_unused) {
         let name = &selector.text;
         let report = if selector.state == SelectorState::Unknown {

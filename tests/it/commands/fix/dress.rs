@@ -287,8 +287,11 @@ const KEPT: &[(&str, &[(&str, &str)])] = &[
     ),
 ];
 
-fn fixed(text: &str) -> String {
-    crate::commands::fix::fixed(text, false)
+/// The mistakes whose fix is unsafe.
+const GUESSES: [&str; 3] = ["no GPU", "a machine type twice", "a region twice"];
+
+fn fixed(text: &str, mistake: &str) -> String {
+    crate::commands::fix::fixed(text, GUESSES.contains(&mistake))
 }
 
 #[test]
@@ -298,7 +301,7 @@ fn a_fix_leads_to_the_same_object_in_every_style() {
     let mut cases = Vec::new();
     for (mistake, changes) in MISTAKES {
         let text = whole(changes);
-        let good = fixed(&text);
+        let good = fixed(&text, mistake);
         if good == text {
             wrong.push(format!("{mistake}: not fixed"));
             continue;
@@ -311,7 +314,7 @@ fn a_fix_leads_to_the_same_object_in_every_style() {
                 wrong.push(format!("{mistake}: {style}: another object"));
                 continue;
             }
-            let done = fixed(&styled);
+            let done = fixed(&styled, mistake);
             // Anchored nodes are kept because an alias may refer to them. A comment may describe
             // content that remains.
             let anchored =
@@ -341,7 +344,7 @@ fn a_fix_leads_to_the_same_object_in_every_style() {
             let Some(styled) = styled(&whole(changes)) else {
                 continue;
             };
-            if fixed(&styled) != styled {
+            if fixed(&styled, mistake) != styled {
                 wrong.push(format!("{mistake}: {style}: changed"));
             }
         }
