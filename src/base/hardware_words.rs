@@ -116,6 +116,9 @@ const OTHER_SUFFIXES: [&str; 10] =
 pub(crate) const IN_PLACE_SUFFIXES: [&str; 2] = [IN_PLACE, "usi"];
 pub(crate) const IN_PLACE: &str = "inplace";
 
+/// The keywords that are also written with a hyphen.
+const COMPOUND_KEYWORDS: [&str; 6] = [SECURE, "trustedboot", IN_PLACE, "baremetal", GEN1, GEN2];
+
 /// Whether a word in a version suffix marks a variant.
 pub(crate) fn is_variant_suffix(word: &str) -> bool {
     OTHER_SUFFIXES.contains(&word)
@@ -137,6 +140,24 @@ pub(crate) fn includes_value(word: &str, value: &str) -> bool {
 /// Splits a name into words, without changing their case.
 pub(crate) fn split_words(text: &str) -> impl Iterator<Item = &str> + Clone {
     text.split(|c: char| !c.is_ascii_alphanumeric()).filter(|word| !word.is_empty())
+}
+
+/// Like [`split_words`], but reads a keyword in two parts, such as `secure-boot`, as one word.
+pub(crate) fn split_keywords(text: &str) -> impl Iterator<Item = &str> {
+    let mut words = split_words(text).peekable();
+    std::iter::from_fn(move || {
+        let word = words.next()?;
+        let Some(keyword) = words.peek().and_then(|next| find_compound(word, next)) else {
+            return Some(word);
+        };
+        words.next();
+        Some(keyword)
+    })
+}
+
+fn find_compound(first: &str, second: &str) -> Option<&'static str> {
+    let joined = format!("{first}{second}");
+    COMPOUND_KEYWORDS.into_iter().find(|keyword| keyword.eq_ignore_ascii_case(&joined))
 }
 
 impl Feature {

@@ -5,7 +5,7 @@ use std::fmt;
 use super::flavor_keys::FlavorKey;
 use crate::analysis::messages::join_with_and;
 use crate::base::hardware_words::{
-    GENERATION, HOST_TYPE, IN_PLACE_SUFFIXES, PROCESSOR, SECURE, SECURE_BOOT, split_words,
+    GENERATION, HOST_TYPE, IN_PLACE_SUFFIXES, PROCESSOR, SECURE, SECURE_BOOT, split_keywords,
 };
 
 struct FeatureRow {
@@ -56,7 +56,7 @@ impl BuildFeatures {
 
     /// Returns the features that the words of a name promise.
     pub(super) fn from_name(name: &str) -> Self {
-        Self::select(|row| split_words(name).any(|word| row.has_word(word)))
+        Self::select(|row| split_keywords(name).any(|word| row.has_word(word)))
     }
 
     /// Returns the features that a flavor requires, as in `fips: [enabled]` or `hostType: [metal]`.
@@ -64,7 +64,7 @@ impl BuildFeatures {
         Self::select(|row| {
             flavor.iter().any(|(name, values)| {
                 let is_promise = |value: &String| {
-                    row.has_word(value)
+                    row.has_word(&value.replace(['-', '_'], ""))
                         || row.is_named_by(name) && SECURE_BOOT.normalize(value) == Some(SECURE)
                 };
                 !values.is_empty() && values.iter().all(is_promise)

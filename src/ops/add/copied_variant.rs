@@ -4,7 +4,7 @@ use super::build_features::{BuildFeatures, selects_build};
 use super::release_manifest::{GALLERY_FIELD, PublishedBuild};
 use crate::analysis::messages::quoted_list;
 use crate::analysis::resolution::image_locations::ImageReferenceField;
-use crate::base::hardware_words::{Feature, GENERATION, is_variant_suffix, split_words};
+use crate::base::hardware_words::{Feature, GENERATION, is_variant_suffix, split_keywords};
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::version::Version;
 use crate::gardener::hardware::{ImageDescription, ImageIndex, Property};
@@ -26,7 +26,7 @@ fn find_suffix(version: &str) -> &str {
 
 /// Returns the value that the suffix of a version names.
 pub(super) fn read_suffix(feature: &Feature, version: &str) -> Option<&'static str> {
-    split_words(find_suffix(version)).find_map(|word| feature.read_suffix(word))
+    split_keywords(find_suffix(version)).find_map(|word| feature.read_suffix(word))
 }
 
 impl<'a> CopiedVariant<'a> {
@@ -47,7 +47,7 @@ impl<'a> CopiedVariant<'a> {
     pub(super) fn list_missing_siblings(self) -> Vec<String> {
         let number = self.version.split(['-', '+']).next().unwrap_or_default();
         let is_variant = |version: &&str| {
-            split_words(find_suffix(version))
+            split_keywords(find_suffix(version))
                 .all(|word| is_variant_suffix(&word.to_ascii_lowercase()))
         };
         let siblings =
@@ -65,7 +65,7 @@ impl<'a> CopiedVariant<'a> {
 
     /// Whether the new version is the same variant as the copied one.
     pub(super) fn has_same_suffix(self) -> bool {
-        find_suffix(self.like) == find_suffix(self.version)
+        split_keywords(find_suffix(self.like)).eq(split_keywords(find_suffix(self.version)))
     }
 
     /// `references` are those of a copied flavor, and `builds` could continue it.
@@ -124,7 +124,7 @@ impl<'a> CopiedVariant<'a> {
 
     /// Lists the words in the suffix of the new version that say nothing about its build.
     pub(super) fn list_unknown_suffixes(self) -> Vec<&'a str> {
-        split_words(find_suffix(self.version)).filter(|word| !selects_build(word)).collect()
+        split_keywords(find_suffix(self.version)).filter(|word| !selects_build(word)).collect()
     }
 }
 

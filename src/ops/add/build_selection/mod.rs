@@ -130,7 +130,7 @@ impl BuildSelector<'_> {
         let unknown = self.variant.list_unknown_suffixes();
         selected.warnings.extend((!unknown.is_empty()).then(|| {
             format!(
-                "{} in the suffix of {version} names no known feature of a build, so it selects none",
+                "{} in the suffix of {version} names no known feature, so the build is selected as if it were absent",
                 quoted_list(unknown)
             )
         }));
