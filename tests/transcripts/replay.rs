@@ -3,7 +3,7 @@
 //! In a `console` block, each line that starts with `$ ` is a command. Its standard output, its
 //! standard error and, unless it is zero, its exit code follow. The commands are `cpcap` (with
 //! optional `NAME=value` prefixes and `< FILE`), `cat FILE`, `cp FROM TO`, `rm FILE`, `cd DIR`,
-//! `mkdir`, `sed` and `git`.
+//! `chmod`, `mkdir`, `sed` and `git`.
 //! A block opened with a file name, such as `yaml profile.yaml`, creates that file.
 //! `replace FILE OLD NEW` replaces every occurrence of a text, in which `\n` is a line break.
 //! `generate-profile FILE` writes a profile of real size, and `bad-example RULE` writes the files of
@@ -125,7 +125,7 @@ fn execute(command: &str, cwd: &mut PathBuf) -> String {
         ["bad-example", rule] => write_bad_example(rule, cwd),
         ["generate-profile", file] => fs::write(cwd.join(file), generate_profile()).expect(command),
         ["rm", file] => fs::remove_file(cwd.join(file)).expect(command),
-        [program @ ("mkdir" | "sed"), args @ ..] => {
+        [program @ ("chmod" | "mkdir" | "sed"), args @ ..] => {
             let status = Command::new(program).args(args).current_dir(cwd.as_path()).status();
             assert!(status.expect(command).success(), "{command}");
         }

@@ -33,6 +33,7 @@ use crate::input::settings::args::GateArgs;
 use crate::input::values::TimeArg;
 use crate::ops::editing::EditTarget;
 use crate::ops::retire::next_midnight;
+use crate::output::views::edit_review::{EditReview, WriteObstacle};
 use crate::output::views::migrate::MigrationReport;
 
 pub(super) use outcome::{EditOutcome, NO_FILES_CHANGED};
@@ -96,6 +97,8 @@ pub(super) struct PendingEdits {
     pub reports: Vec<String>,
     /// The report that presents the review, if the edits are a migration.
     pub migration: Option<MigrationReport>,
+    /// The result of `check`, if it is worth presenting.
+    review: Option<EditReview>,
     /// The rendered text for stderr that follows all other output.
     epilogue: String,
     /// The messages to print with `--write` and `--diff`, even under `--quiet`.
@@ -114,6 +117,7 @@ impl PendingEdits {
             descriptions: BTreeMap::new(),
             reports: Vec::new(),
             migration: None,
+            review: None,
             epilogue: String::new(),
             warnings: Vec::new(),
             hints: Vec::new(),
@@ -278,25 +282,33 @@ impl EditCommand {
                 outcome.add_plan(&edits);
                 plans.push((loaded, edits));
             }
-            refusals.finish()?;
-            Ok(if self.finish(&plans, outcome, io)? { worst } else { Exit::Failure })
+            if let Err(error) = refusals.finish() {
+                self.present_reviews(&mut plans, Some(WriteObstacle::OtherLandscape), io);
+                return Err(error);
+            }
+            Ok(if self.finish(&mut plans, outcome, io)? { worst } else { Exit::Failure })
         })
     }
 
     /// Prints the diff or writes the files. Returns `false` if the source files cannot be edited.
     fn finish(
         &self,
-        plans: &[LandscapeEdits<'_>],
+        plans: &mut [LandscapeEdits<'_>],
         outcome: &mut EditOutcome,
         io: &mut Io<'_>,
     ) -> CliResult<bool> {
         if self.mode.write && plans.iter().any(|(_, edits)| edits.is_blocked) {
+            self.present_reviews(plans, Some(WriteObstacle::OtherLandscape), io);
             print_warnings(plans, &[], io);
             return Ok(true);
         }
         let loaded = plans[0].0;
         let color = Io::color(io, io.stdout_terminal, self.display.color);
-        let resolved = match FileEdits::resolve(plans, self.edit_all, io) {
+        let resolved = FileEdits::resolve(plans, self.edit_all, io);
+        if resolved.is_err() {
+            self.present_reviews(plans, Some(WriteObstacle::Sources), io);
+        }
+        let resolved = match resolved {
             Ok(resolved) => resolved,
             // The edit of the rendered output shows what to do by hand.
             Err(error) if self.mode.diff && plans.len() == 1 => {
@@ -322,9 +334,12 @@ impl EditCommand {
             }
         };
         if self.mode.diff {
+            self.present_reviews(plans, None, io);
             print_diffs(&loaded.sources, &resolved.texts, color, io)?;
         } else {
-            write_files(&loaded.sources, &resolved.texts, loaded.stdin, io)?;
+            let written = write_files(&loaded.sources, &resolved.texts, loaded.stdin, io);
+            self.present_reviews(plans, written.is_err().then_some(WriteObstacle::WriteError), io);
+            written?;
             let files = resolved.texts.keys().filter(|file| Some(**file) != loaded.stdin);
             let names = files.map(|file| loaded.sources.get(*file).name());
             *outcome = EditOutcome::Written(names.map(str::to_owned).collect());
@@ -334,6 +349,17 @@ impl EditCommand {
         }
         print_warnings(plans, &resolved.warnings, io);
         Ok(true)
+    }
+
+    fn present_reviews(
+        &self,
+        plans: &mut [LandscapeEdits<'_>],
+        obstacle: Option<WriteObstacle>,
+        io: &mut Io<'_>,
+    ) {
+        for (loaded, edits) in plans {
+            self.present_review(loaded, edits, obstacle, io);
+        }
     }
 
     /// Prints each reason why the source files cannot be edited, and each advice once.

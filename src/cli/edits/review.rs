@@ -11,7 +11,7 @@ use crate::input::settings::args::SettingsArgs;
 use crate::ops::editing::{EditObstacle, EditedFiles, ReviewRequest, ReviewStorage};
 use crate::output::runner_commands::escape_runner_commands;
 use crate::output::views::diff::ChangeReport;
-use crate::output::views::edit_review::{ACCEPT_HELP, EditReview, ReviewDetail};
+use crate::output::views::edit_review::{ACCEPT_HELP, EditReview, ReviewDetail, WriteObstacle};
 use crate::output::{Document, TerminalOptions};
 
 /// The indentation of the lines below a message on stderr.
@@ -23,18 +23,14 @@ const PROMOTION_NOTE: &str =
     "note: this does not cover `check.promotion-order`; run `cpcap check` after the edit";
 
 impl EditCommand {
-    /// Adds the result of `check` to the output, and blocks an unsafe edit unless it is forced.
+    /// Records the result of `check`, and blocks an unsafe edit unless it is forced.
     pub(super) fn review(
         &self,
         loaded: &LoadedInputs<'_>,
         edits: &mut PendingEdits,
-        io: &mut Io<'_>,
+        io: &Io<'_>,
     ) -> Exit {
         if edits.descriptions.is_empty() {
-            if let Some(report) = edits.migration.take() {
-                edits.epilogue =
-                    self.present_report(report.render(None, &edits.hints), &[], loaded, io);
-            }
             return Exit::Success;
         }
         let check = |revision| self.check(loaded, edits, revision, io);
@@ -48,7 +44,7 @@ impl EditCommand {
                 Some(_) => review = completed,
             }
         }
-        let mut hints = std::mem::take(&mut edits.hints);
+        let hints = &mut edits.hints;
         if let Some(obstacle) = obstacle
             && !self.force
         {
@@ -59,21 +55,58 @@ impl EditCommand {
         hints.extend((!review.accept_entries.is_empty()).then(|| ACCEPT_HELP.to_owned()));
         let is_staged = self.may_promote && has_earlier_stage(loaded);
         hints.extend(is_staged.then(|| PROMOTION_NOTE.to_owned()));
-        if let Some(report) = edits.migration.take() {
-            let entries = std::mem::take(&mut review.accept_entries);
+        let is_notable =
+            review.is_notable() || review.has_warnings() || obstacle.is_some() || is_staged;
+        if is_notable || self.reports_review() || edits.migration.is_some() {
+            edits.review = Some(review);
+        }
+        Exit::from_findings(obstacle.is_some())
+    }
+
+    /// Whether the review is part of the report on stdout.
+    fn reports_review(&self) -> bool {
+        self.is_preview() && self.format != ReportFormat::Data
+    }
+
+    /// Adds the review to the output, once it is known whether the edit is written.
+    pub(super) fn present_review(
+        &self,
+        loaded: &LoadedInputs<'_>,
+        edits: &mut PendingEdits,
+        obstacle: Option<WriteObstacle>,
+        io: &mut Io<'_>,
+    ) {
+        let obstacle = if edits.is_blocked { Some(WriteObstacle::Plan) } else { obstacle };
+        let hints = std::mem::take(&mut edits.hints);
+        let review = edits.review.take();
+        if let Some(mut report) = edits.migration.take() {
+            if let Some(obstacle) = obstacle {
+                report.refuse(obstacle, self.mode.write);
+            }
+            let entries =
+                review.as_ref().map(|review| review.accept_entries.clone()).unwrap_or_default();
             edits.epilogue =
-                self.present_report(report.render(Some(review), &hints), &entries, loaded, io);
-        } else if self.is_preview() && self.format != ReportFormat::Data {
+                self.present_report(report.render(review, &hints), &entries, loaded, io);
+            return;
+        }
+        let Some(mut review) = review else {
+            return;
+        };
+        if let Some(obstacle) = obstacle
+            && !review.fails
+        {
+            review.headline = obstacle.describe("This edit");
+        }
+        if self.reports_review() {
             let text = self.render_review(&review, &hints, io);
             if let Some(last) = edits.reports.last_mut()
                 && !text.is_empty()
             {
                 *last = format!("{}\n\n{text}", last.trim_end());
             }
-        } else if review.is_notable() || review.has_warnings() || obstacle.is_some() || is_staged {
+        } else {
             add_warnings(&review, &hints, edits, io);
         }
-        Exit::from_findings(obstacle.is_some())
     }
 
     /// A report goes to stderr, because stdout is reserved for the manifest or the diff. Returns the

@@ -239,6 +239,13 @@ pub(super) fn write_fixed_files(
     }
     if !failed.is_empty() {
         let unsafe_count = result.outcome.summary.fixes.map_or(0, |fixes| fixes.more);
+        let manifests: BTreeSet<FileId> = job.judged.iter().map(|input| input.file).collect();
+        // Any other file is a source of rendered manifests, which then keep their findings too.
+        if !failed.is_subset(&manifests) {
+            failed.extend(
+                manifests.iter().filter(|file| before.get(**file).rendered_from().is_some()),
+            );
+        }
         result.take_back(&failed, before, job);
         record_counts(result, unsafe_count);
     }

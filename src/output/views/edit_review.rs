@@ -36,6 +36,30 @@ pub(crate) enum ReviewDetail {
     Changes,
 }
 
+/// Why an edit is not written, whatever its review says.
+#[derive(Clone, Copy)]
+pub(crate) enum WriteObstacle {
+    /// The plan for this landscape is unsafe or impossible.
+    Plan,
+    OtherLandscape,
+    /// The edit of the rendered output cannot be made in its source files.
+    Sources,
+    WriteError,
+}
+
+impl WriteObstacle {
+    /// Returns the sentence that replaces a passing verdict.
+    pub(crate) fn describe(self, subject: &str) -> String {
+        let predicate = match self {
+            Self::Plan => "cannot be written as it is",
+            Self::OtherLandscape => "is blocked by another landscape",
+            Self::Sources => "cannot be written to the source files",
+            Self::WriteError => "could not be written",
+        };
+        format!("{subject} {predicate}")
+    }
+}
+
 /// The result of `cpcap check` for an edit.
 pub(crate) struct EditReview {
     pub fails: bool,

@@ -13,8 +13,7 @@ use crate::ops::migrate::{
     DetailedPlan, MigrationPlan, PairSummary, ProfileMigration, ProfileProgress,
 };
 use crate::output::views::diff::ReportStatus;
-use crate::output::views::edit_review::EditReview;
-use crate::output::views::edit_review::ReviewDetail;
+use crate::output::views::edit_review::{EditReview, ReviewDetail, WriteObstacle};
 use crate::output::{Color, Document, StyledText, TextStyle};
 
 /// The result of verifying a migration, which the review of its edits completes.
@@ -38,6 +37,8 @@ pub(crate) struct MigrationReport {
     remaining: Vec<(String, Vec<String>)>,
     quiet: bool,
     is_forced: bool,
+    /// What replaces a passing verdict if the migration is not written.
+    refusal: Option<(Color, String)>,
 }
 
 #[derive(Clone, Copy)]
@@ -142,7 +143,18 @@ impl MigrationReport {
             details,
             quiet,
             is_forced,
+            refusal: None,
         }
+    }
+
+    /// Records that the migration is not written. `fails` is false for a preview.
+    pub(crate) fn refuse(&mut self, obstacle: WriteObstacle, fails: bool) {
+        self.is_forced = false;
+        self.refusal = Some(if fails {
+            (Color::Red, obstacle.describe("✗ Failed: the migration"))
+        } else {
+            (Color::Yellow, obstacle.describe("! The migration"))
+        });
     }
 
     /// Renders the report. There is no `review` if nothing is edited.
@@ -162,14 +174,22 @@ impl MigrationReport {
             None => verdict.to_owned(),
         };
         let failed = if self.is_forced { "✗ Forced, although" } else { "✗ Failed:" };
-        let (color, verdict) = match (&self.failure, &review, &self.caveat) {
-            (Some(reason), ..) => (Color::Red, format!("{failed} {reason}")),
-            (_, Some(review), _) if review.is_unsafe && review.fails && !self.is_forced => {
-                (Color::Red, review.verdict.clone())
+        let failure = match (&self.failure, &review) {
+            (Some(reason), _) => Some((Color::Red, format!("{failed} {reason}"))),
+            (_, Some(review)) if review.is_unsafe && review.fails && !self.is_forced => {
+                Some((Color::Red, review.verdict.clone()))
             }
-            (_, Some(review), _) if review.is_unsafe => {
-                (Color::Red, format!("{failed} the migration causes the problems below"))
+            (_, Some(review)) if review.is_unsafe => {
+                Some((Color::Red, format!("{failed} the migration causes the problems below")))
             }
+            // There is no verdict to replace, and the command prints its own error.
+            (_, None) if self.quiet && self.caveat.is_none() && self.without_image.is_none() => {
+                None
+            }
+            _ => self.refusal,
+        };
+        let (color, verdict) = match (failure, &review, &self.caveat) {
+            (Some(failure), ..) => failure,
             _ if self.without_image.is_some() => {
                 let verdict = format!("! Passed, but {}", self.without_image.unwrap_or_default());
                 (Color::Yellow, append_switches(&verdict))
