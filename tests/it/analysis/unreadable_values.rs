@@ -6,13 +6,14 @@ use std::fmt::Write as _;
 use std::fs;
 use std::sync::Mutex;
 
+use crate::common::sweep::Sample;
 use crate::common::{Dir, parse_args, recorded};
 use cpcap::base::yaml;
 use cpcap::base::yaml::{NodeId, NodeValue, Tree};
 use cpcap::cli::Cli;
 
-/// A sampled run makes one in this many replacements.
-const SAMPLE: usize = 97;
+/// Without `CPCAP_ALL_CASES`, one in this many replacements is made.
+const STEP: usize = 97;
 
 /// Mostly valid files and the command that lints them.
 struct Example {
@@ -222,7 +223,12 @@ fn lint(dir: &Dir, cli: &Cli) -> Vec<FindingKey> {
 }
 
 /// The number of replacements, and the findings that they cause at other locations.
-fn new_findings(example: &Example, number: usize, step: usize) -> (usize, Vec<(String, String)>) {
+fn new_findings(
+    example: &Example,
+    number: usize,
+    step: usize,
+    sample: Sample,
+) -> (usize, Vec<(String, String)>) {
     let files: Vec<(&str, &str)> =
         example.files.iter().map(|(name, text)| (name.as_str(), text.as_str())).collect();
     let dir = Dir::with(&files);
@@ -243,7 +249,7 @@ fn new_findings(example: &Example, number: usize, step: usize) -> (usize, Vec<(S
         }
         for (span, with) in replacements(text) {
             position += 1;
-            if !position.is_multiple_of(step) {
+            if !position.is_multiple_of(step) || !sample.contains(position) {
                 continue;
             }
             made += 1;
@@ -316,7 +322,8 @@ fn new_findings(example: &Example, number: usize, step: usize) -> (usize, Vec<(S
 #[test]
 #[ignore = "slow sweep"]
 fn an_unreadable_value_is_not_missing() {
-    let step = recorded::step(SAMPLE);
+    let step = recorded::step(STEP);
+    let sample = Sample::one_in(30);
     let examples = examples();
     let next = Mutex::new(0);
     let found = Mutex::new((0, Vec::new()));
@@ -332,7 +339,7 @@ fn an_unreadable_value_is_not_missing() {
                     let Some(example) = examples.get(number) else {
                         return;
                     };
-                    let (made, mut new) = new_findings(example, number, step);
+                    let (made, mut new) = new_findings(example, number, step, sample);
                     let mut found = found.lock().unwrap();
                     found.0 += made;
                     found.1.append(&mut new);

@@ -17,6 +17,7 @@ pub mod references;
 pub mod selection;
 pub mod shoot;
 pub mod shoot_validation;
+pub mod sweep;
 pub mod values;
 pub mod versions;
 

@@ -8,6 +8,7 @@ use cpcap::base::yaml::read;
 use fastrand::Rng;
 use serde_json::Value;
 
+use crate::common::sweep::Sample;
 use crate::common::{files_below, recorded};
 use crate::properties::corpus::targets::trees;
 
@@ -258,7 +259,7 @@ fn parsers_agree_on_mutated_files() {
     corpus.extend(texts(&files_below("testdata/fixtures/small")));
     corpus.extend(texts(&files_below("testdata/examples")));
     let count = if recorded::all_cases() { 200_000 } else { 4_000 };
-    let seeds: Vec<u64> = (0..4).collect();
+    let seeds = Sample::one_in(4).select(0..4);
     each(&seeds, |seed| {
         let mut rng = Rng::with_seed(*seed);
         let mut documents = 0;

@@ -9,9 +9,14 @@ use cpcap::base::source::{Source, Sources};
 use cpcap::base::yaml;
 use cpcap::check::lint::lint;
 
+use crate::common::sweep::{Sample, check_in_parallel};
 use crate::common::{Dir, parse_args, recorded};
 
 const SHOOT: &[u8] = b"kind: Shoot";
+
+/// Flipping these yields a different letter, a different case, a control character or a non-ASCII
+/// byte.
+const BITS: [u8; 6] = [0x01, 0x02, 0x10, 0x20, 0x40, 0x80];
 
 fn lint_bytes(bytes: &[u8]) {
     let mut sources = Sources::default();
@@ -46,6 +51,18 @@ fn lint_bytes(bytes: &[u8]) {
     }
 }
 
+/// Lints the inputs in the sample, and only parses the others.
+fn parse_and_lint(inputs: &[Vec<u8>], sample: Sample) {
+    let numbered = Vec::from_iter(inputs.iter().enumerate());
+    check_in_parallel(&numbered, |&(index, bytes)| {
+        if sample.contains(index) {
+            lint_bytes(bytes);
+        } else if let Ok(text) = yaml::decode_text(bytes.clone()) {
+            drop(yaml::read(&text));
+        }
+    });
+}
+
 fn small_files() -> Vec<Vec<u8>> {
     let files = crate::common::files_below("testdata/fixtures/small");
     assert!(files.len() >= 5);
@@ -55,34 +72,27 @@ fn small_files() -> Vec<Vec<u8>> {
 #[test]
 #[ignore = "slow sweep"]
 fn every_truncation() {
+    let mut inputs = Vec::new();
     for file in small_files() {
-        for end in 0..=file.len() {
-            lint_bytes(&file[..end]);
-        }
+        inputs.extend((0..=file.len()).map(|end| file[..end].to_vec()));
     }
+    parse_and_lint(&inputs, Sample::one_in(10));
 }
 
 #[test]
 #[ignore = "slow sweep"]
 fn every_single_byte_flip() {
-    let threads = std::thread::available_parallelism().map_or(1, usize::from);
+    let mut inputs = Vec::new();
     for file in small_files() {
-        let flip = |from: usize| {
-            for at in (from..file.len()).step_by(threads) {
+        for at in 0..file.len() {
+            for bit in BITS {
                 let mut flipped = file.clone();
-                // These bits yield a different letter, a different case, a control character or a
-                // non-ASCII byte.
-                for bit in [0x01, 0x02, 0x10, 0x20, 0x40, 0x80] {
-                    flipped[at] = file[at] ^ bit;
-                    lint_bytes(&flipped);
-                }
+                flipped[at] ^= bit;
+                inputs.push(flipped);
             }
-        };
-        // A thread that panics fails the test.
-        std::thread::scope(|scope| {
-            (0..threads).for_each(|from| drop(scope.spawn(move || flip(from))));
-        });
+        }
     }
+    parse_and_lint(&inputs, Sample::one_in(20));
 }
 
 /// Command lines that exercise the library's entry points on `broken.yaml`.
@@ -114,10 +124,9 @@ fn every_command_handles_corrupted_files() {
     }
     let whole = files.join(&b"\n---\n"[..]);
     let step = if recorded::all_cases() { 11 } else { 97 };
-    let cases: Vec<(&[u8], usize)> = files
-        .iter()
-        .flat_map(|file| (0..file.len()).step_by(step).map(move |at| (&file[..], at)))
-        .collect();
+    let positions =
+        files.iter().flat_map(|file| (0..file.len()).step_by(step).map(move |at| (&file[..], at)));
+    let cases = Sample::one_in(30).select(positions);
     let threads = std::thread::available_parallelism().map_or(1, usize::from);
     let ask = &|from: usize| {
         let dir = Dir::new();
@@ -127,7 +136,7 @@ fn every_command_handles_corrupted_files() {
         let mut answered = 0;
         for (file, at) in cases.iter().skip(from).step_by(threads) {
             let mut flipped = file.to_vec();
-            flipped[*at] ^= [0x01, 0x02, 0x10, 0x20, 0x40, 0x80][at % 6];
+            flipped[*at] ^= BITS[at % BITS.len()];
             for broken in [&file[..*at], &flipped] {
                 dir.write("broken.yaml", broken);
                 for question in &questions {

@@ -4,6 +4,7 @@ use fastrand::Rng;
 use serde_json::{Value, json};
 
 use super::client::Client;
+use crate::common::sweep::Sample;
 use crate::common::{Dir, files_below, recorded};
 
 /// Fragments that the random edits insert.
@@ -142,6 +143,7 @@ fn position(text: &str, at: usize, bytes: bool) -> Value {
 #[test]
 #[ignore = "slow sweep"]
 fn diagnostics_match_lint() {
+    const STEPS_PER_FILE: usize = 40;
     let real =
         recorded::real_files().unwrap_or_else(|| crate::common::root().join("testdata/examples"));
     let mut files: Vec<String> = files_below(real.to_str().unwrap())
@@ -162,15 +164,20 @@ fn diagnostics_match_lint() {
     let mut uri = String::new();
     let mut version = 0;
     let mut with_findings = 0;
+    let mut compared = 0;
+    let sample = Sample::one_in(20);
     for step in 0..steps {
-        if step % 40 == 0 {
+        // Edits outside the sample are generated but not sent, so a step is the same in every run.
+        let is_sampled = sample.contains(step / STEPS_PER_FILE);
+        let clients: &mut [Client] = if is_sampled { &mut clients } else { &mut [] };
+        if step % STEPS_PER_FILE == 0 {
             if !uri.is_empty() {
-                for client in &mut clients {
+                for client in &mut *clients {
                     client.notify("textDocument/didClose", &json!({"textDocument": {"uri": uri}}));
                 }
             }
             text.clone_from(&files[rng.usize(..files.len())]);
-            for client in &mut clients {
+            for client in &mut *clients {
                 uri = client.open(&path, &text);
             }
         } else {
@@ -208,6 +215,10 @@ fn diagnostics_match_lint() {
             }
             text.replace_range(from..to, piece);
         }
+        if !is_sampled {
+            continue;
+        }
+        compared += 1;
         dir.write("a.yaml", &text);
         let lint = lint_diagnostics(&dir);
         with_findings += usize::from(!lint.is_empty());
@@ -225,5 +236,5 @@ fn diagnostics_match_lint() {
             }
         }
     }
-    assert!(with_findings * 2 > steps, "{with_findings} of {steps}");
+    assert!(with_findings * 2 > compared, "{with_findings} of {compared}");
 }

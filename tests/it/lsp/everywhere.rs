@@ -5,6 +5,7 @@ use serde_json::{Value, json};
 
 use super::ENCODINGS;
 use super::client::Client;
+use crate::common::sweep::Sample;
 use crate::common::{Dir, files_below, recorded, root};
 
 /// Requests that take a position.
@@ -82,8 +83,13 @@ fn every_request_is_answered_at_every_position() {
     assert!(all.len() > 3);
     let mut rng = Rng::with_seed(7);
     let mut requested = 0;
+    let sample = Sample::one_in(20);
     for (number, text) in all.iter().enumerate() {
         let (encoding, bytes) = ENCODINGS[number % 2];
+        let positions = positions(text, bytes, &mut rng);
+        if !sample.contains(number) {
+            continue;
+        }
         let dir = Dir::with(&[("a.yaml", text)]);
         let can = json!({
             "general": {"positionEncodings": [encoding]},
@@ -94,7 +100,7 @@ fn every_request_is_answered_at_every_position() {
         let mut requests: Vec<(String, Value)> = Vec::new();
         let place =
             |(line, character): (usize, usize)| json!({"line": line, "character": character});
-        for at in positions(text, bytes, &mut rng) {
+        for at in positions {
             // A name with YAML syntax, an existing name and an ordinary one.
             let new = ["x: [", "amd64", "other"][(at.0 + at.1) % 3];
             // Migrations are computed only for explicitly invoked requests.

@@ -10,24 +10,10 @@ use fastrand::Rng;
 use serde_json::{Value, json};
 
 use crate::commands::diff::properties::shuffled;
+use crate::common::sweep::{Sample, check_in_parallel};
 use crate::common::{Dir, files_below, recorded};
 use crate::properties::corpus::targets::tape::Tape;
 use crate::properties::corpus::targets::{TARGETS, generated, named};
-
-/// Checks the cases on several threads.
-fn check_in_parallel<T: Sync>(cases: &[T], check: impl Fn(&T) + Sync) {
-    let next = AtomicUsize::new(0);
-    let threads = std::thread::available_parallelism().map_or(1, usize::from);
-    std::thread::scope(|scope| {
-        for _ in 0..threads {
-            scope.spawn(|| {
-                while let Some(case) = cases.get(next.fetch_add(1, Ordering::Relaxed)) {
-                    check(case);
-                }
-            });
-        }
-    });
-}
 
 /// Returns `all` seeds, or `sample` seeds in a debug build.
 fn seeds(all: u64, sample: u64) -> Vec<u64> {
@@ -174,7 +160,7 @@ fn generated_objects_satisfy_the_fuzz_invariants() {
 #[test]
 #[ignore = "slow sweep"]
 fn the_order_of_files_changes_no_output() {
-    check_in_parallel(&seeds(300, 12), |seed| {
+    check_in_parallel(&Sample::one_in(20).select(seeds(300, 12)), |seed| {
         let objects = objects(*seed);
         let texts: Vec<String> = objects.iter().map(Value::to_string).collect();
         let dir = Dir::with(&[("a.yaml", &texts[0]), ("b.yaml", &texts[1]), ("c.yaml", &texts[2])]);
@@ -249,7 +235,7 @@ fn without_places(answer: Value) -> Value {
 #[test]
 #[ignore = "slow sweep"]
 fn the_order_of_keys_changes_no_finding() {
-    let mut seeds = seeds(3_000, 60);
+    let mut seeds = Sample::one_in(20).select(seeds(3_000, 60));
     // With these seeds, several findings share the first key of a list entry.
     seeds.extend([338, 449, 981, 1_710, 164, 229]);
     // With these, a message names a flavor by its values.
@@ -271,7 +257,7 @@ fn the_order_of_keys_changes_no_finding() {
 #[ignore = "slow sweep"]
 fn the_order_of_keys_changes_no_answer() {
     let answered = AtomicUsize::new(0);
-    let mut seeds = seeds(300, 12);
+    let mut seeds = Sample::one_in(20).select(seeds(300, 12));
     // An expired override without an `expirationDate`.
     seeds.push(40);
     check_in_parallel(&seeds, |seed| {
@@ -301,7 +287,7 @@ fn the_order_of_keys_changes_no_answer() {
 #[test]
 #[ignore = "slow sweep"]
 fn a_list_has_the_findings_of_its_items() {
-    check_in_parallel(&seeds(1_000, 40), |seed| {
+    check_in_parallel(&Sample::one_in(20).select(seeds(1_000, 40)), |seed| {
         let mut objects = objects(*seed);
         // A text between documents belongs to one of them, and in a list to none.
         objects.retain(Value::is_object);

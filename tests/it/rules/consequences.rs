@@ -10,6 +10,7 @@ use cpcap::base::source::{FileId, Source, Sources};
 use cpcap::check::lint::lint_with_context;
 use serde_json::Value;
 
+use crate::common::sweep::Sample;
 use crate::common::{recorded, root};
 
 /// The validated files, their context, and the settings.
@@ -369,6 +370,7 @@ fn repeated(found: &[Finding]) -> BTreeSet<&'static str> {
 #[ignore = "slow sweep"]
 fn one_mistake_is_one_error() {
     let every = recorded::step(9);
+    let sample = Sample::one_in(8);
     let mut seen = BTreeSet::new();
     let mut cases = 0;
     let mut several = 0;
@@ -384,7 +386,10 @@ fn one_mistake_is_one_error() {
                 .collect();
             for (at, object) in objects.iter().enumerate() {
                 damaged(object, &mut |damage, pointer, text| {
-                    if !seen.insert(text.clone()) || seen.len() % every != 0 {
+                    if !seen.insert(text.clone())
+                        || seen.len() % every != 0
+                        || !sample.contains(seen.len())
+                    {
                         return;
                     }
                     let texts: Vec<String> = objects
@@ -588,6 +593,8 @@ fn sample_mistakes<'a>(alone: &[&'a SingleMistake]) -> impl Iterator<Item = &'a 
 #[ignore = "slow sweep"]
 fn two_mistakes_do_not_hide_each_other() {
     let every = recorded::step(7);
+    let sample = Sample::one_in(10);
+    let mut candidates = 0;
     let mut pairs = 0;
     let mut across = 0;
     let mut wrong = BTreeMap::<_, Vec<String>>::new();
@@ -650,6 +657,10 @@ fn two_mistakes_do_not_hide_each_other() {
                         || !finding_locations(&one.found)
                             .is_disjoint(&finding_locations(&other.found))
                     {
+                        continue;
+                    }
+                    candidates += 1;
+                    if !sample.contains(candidates) {
                         continue;
                     }
                     let mut both = objects.clone();

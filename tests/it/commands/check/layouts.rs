@@ -1,6 +1,7 @@
 //! Applies the changes in `testdata/cases/rendered/check/changes.yaml` to one repository in several layouts.
 
 use std::collections::BTreeSet;
+use std::sync::LazyLock;
 
 use serde::Deserialize;
 use serde_json::Value;
@@ -160,17 +161,20 @@ impl Layout {
     }
 }
 
+/// The reference for all other layouts.
+static PLAIN_VERDICTS: LazyLock<Vec<(String, BTreeSet<String>)>> =
+    LazyLock::new(|| Layout::Plain.check_changes());
+
 #[test]
 fn good_changes_pass_and_harmful_changes_fail() {
-    assert_eq!(Layout::Rendered.check_changes(), Layout::Plain.check_changes());
+    assert_eq!(Layout::Rendered.check_changes(), *PLAIN_VERDICTS);
 }
 
 #[test]
 #[ignore = "requires helm and kustomize"]
 fn all_layouts_get_the_same_verdicts() {
-    let plain = Layout::Plain.check_changes();
-    assert_eq!(Layout::Kustomize.check_changes(), plain);
-    assert_eq!(Layout::Helm.check_changes(), plain);
-    assert_eq!(Layout::Flux.check_changes(), plain);
-    assert_eq!(Layout::ArgoCd.check_changes(), plain);
+    assert_eq!(Layout::Kustomize.check_changes(), *PLAIN_VERDICTS);
+    assert_eq!(Layout::Helm.check_changes(), *PLAIN_VERDICTS);
+    assert_eq!(Layout::Flux.check_changes(), *PLAIN_VERDICTS);
+    assert_eq!(Layout::ArgoCd.check_changes(), *PLAIN_VERDICTS);
 }

@@ -14,6 +14,7 @@ use serde_json::{Value, json};
 
 use super::commit;
 use crate::common::recorded::step;
+use crate::common::sweep::Sample;
 use crate::common::{Dir, files_below, root};
 
 /// How a part of a repository is deployed.
@@ -315,7 +316,9 @@ fn check_mutations(layouts: &[(&str, &[Deployment])]) {
                 .extend(lines.filter_map(|(index, line)| Some((name, text, index, mutate(line)?))));
         }
         assert!(!old.is_empty() && mutations.len() > 15, "{layout}");
-        for (name, text, index, mutated) in mutations.into_iter().step_by(step(5)) {
+        for (name, text, index, mutated) in
+            Sample::one_in(5).select(mutations.into_iter().step_by(step(5)))
+        {
             let mut lines: Vec<&str> = text.lines().collect();
             let is_harmless =
                 std::mem::replace(&mut lines[index], &mutated).ends_with("# harmless");

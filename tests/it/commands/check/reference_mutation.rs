@@ -10,6 +10,7 @@ use super::mutation::{BRANCH, Report, check, parse, run};
 use super::{commit, git};
 use crate::common::garden_changes::GardenChange;
 use crate::common::recorded::step;
+use crate::common::sweep::Sample;
 use crate::common::{Dir, files_below, root};
 
 /// The only object that nothing refers to.
@@ -84,7 +85,8 @@ fn check_mutations(deployer: &str) {
             assert_eq!(dir.run(&["init"]).exit.code(), 0);
         }
         commit(&dir);
-        for (name, text) in mutations.iter().skip(has_settings.into()).step_by(step(4)) {
+        let cases = mutations.iter().skip(has_settings.into()).step_by(step(4));
+        for (name, text) in Sample::one_in(4).select(cases) {
             match text {
                 Some(text) => dir.write(name, text),
                 None => fs::remove_file(dir.path().join(name)).unwrap(),

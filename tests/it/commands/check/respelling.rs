@@ -11,6 +11,7 @@ use super::mutation::{
 };
 use super::{commit, git};
 use crate::common::recorded::step;
+use crate::common::sweep::Sample;
 use crate::common::{Dir, files_below, root};
 
 /// Texts by path.
@@ -296,6 +297,8 @@ fn check_spellings((layout, deployments): (&str, &[Deployment])) {
     let mut expected = BTreeMap::new();
     let mut mistakes = Vec::new();
     let mut count = 0;
+    let mut position = 0;
+    let sample = Sample::one_in(4);
     for (offset, spelling) in SPELLINGS.iter().enumerate() {
         let respell = |files: &Files| {
             let mut files = files.clone();
@@ -309,9 +312,12 @@ fn check_spellings((layout, deployments): (&str, &[Deployment])) {
         let repository = Repository::new(base, deployments);
         // Each spelling gets other changes.
         let stride = 3 * step(4);
-        for (index, (title, changed)) in
-            changes.iter().enumerate().skip(offset % stride).step_by(stride)
-        {
+        let cases = changes.iter().enumerate().skip(offset % stride).step_by(stride);
+        for (index, (title, changed)) in cases {
+            position += 1;
+            if !sample.contains(position) {
+                continue;
+            }
             let (objects, report) =
                 expected.entry(index).or_insert_with(|| plain.try_change(changed));
             let (respelled_objects, respelled) = repository.try_change(&respell(changed));

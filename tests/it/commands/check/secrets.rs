@@ -8,6 +8,7 @@ use serde_json::{Value, json};
 
 use super::{commit, fixture, plain_repository};
 use crate::common::recorded::count_seeds;
+use crate::common::sweep::Sample;
 use crate::common::{Dir, formats, git};
 
 /// Every marker has these digits, and no fixture has.
@@ -162,7 +163,7 @@ fn assert_no_marker(dir: &Dir, name: &str, text: &str) {
 fn no_report_has_a_planted_secret() {
     const WRAPPERS: usize = 9;
     let rounds = count_seeds(4, 40) as usize;
-    for seed in 0..rounds * WRAPPERS {
+    for seed in Sample::one_in(8).select(0..rounds * WRAPPERS) {
         let mut rng = Rng::with_seed(seed as u64);
         let (name, old) = wrap(seed % WRAPPERS, rng.clone(), 1);
         let (_, new) = wrap(seed % WRAPPERS, rng.clone(), 2);

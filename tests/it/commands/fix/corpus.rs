@@ -8,6 +8,7 @@ use serde_json::Value;
 
 use crate::commands::fix::property::{Case, assert_fix_properties};
 use crate::commands::fix::{mutate, settings};
+use crate::common::sweep::Sample;
 use crate::common::{self, recorded};
 
 fn case(what: impl Into<String>, text: &str, settings: &Settings) -> Case {
@@ -127,7 +128,8 @@ fn fix_properties_hold_for_public_files() {
 #[test]
 #[ignore = "slow sweep"]
 fn fix_properties_hold_for_recorded_inputs() {
-    assert_fix_properties("recorded inputs", &every(&all_recorded(), recorded::step(16)));
+    let cases = every(&all_recorded(), recorded::step(16));
+    assert_fix_properties("recorded inputs", &Sample::one_in(10).select(cases));
 }
 
 #[test]
@@ -147,5 +149,6 @@ fn fix_properties_hold_for_mutated_inputs() {
         })
     };
     let cases: Vec<Case> = cases.iter().filter_map(mutated).collect();
-    assert_fix_properties("mutated inputs", &every(&cases, recorded::step(16)));
+    let cases = every(&cases, recorded::step(16));
+    assert_fix_properties("mutated inputs", &Sample::one_in(10).select(cases));
 }

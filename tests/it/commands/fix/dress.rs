@@ -7,6 +7,7 @@ use serde_json::Value;
 use crate::commands::fix::property::{Case, assert_fix_properties};
 use crate::commands::fix::{settings, whole};
 use crate::common::recorded;
+use crate::common::sweep::Sample;
 
 /// A style's name and a function that converts block-style YAML to it.
 pub type Style = (&'static str, fn(&str) -> Option<String>);
@@ -380,6 +381,6 @@ fn two_fixes_can_be_combined() {
         }
     }
     fastrand::Rng::with_seed(1).shuffle(&mut cases);
-    let sample: Vec<Case> = cases.into_iter().step_by(recorded::step(8)).collect();
+    let sample = Sample::one_in(10).select(cases.into_iter().step_by(recorded::step(8)));
     assert_fix_properties("two mistakes", &sample);
 }

@@ -4,6 +4,7 @@
 use std::io::{self, Write};
 
 use super::{readers, reads_well, shell};
+use crate::common::sweep::Sample;
 use crate::common::{Dir, recorded, root, run_to};
 
 /// A writer that fails after a given number of bytes.
@@ -51,25 +52,32 @@ fn lines() -> Vec<String> {
     lines
 }
 
-/// The offsets at which to close the pipe. Exhaustive runs use every offset of short output.
-fn places(length: usize) -> Vec<usize> {
+/// The offsets at which to close the pipe. Every sample includes the first and the last.
+fn places(length: usize, sample: Sample) -> Vec<usize> {
     let count = match (recorded::all_cases(), length) {
         (true, ..300) => length,
         (true, _) => 60,
         (false, _) => 3,
     };
     let step = (length / count.max(1)).max(1);
-    (0..length).step_by(step).chain(length.checked_sub(1)).collect()
+    let mut places = sample.select((step..length).step_by(step));
+    if length > 0 {
+        places.extend([0, length - 1]);
+    }
+    places.sort_unstable();
+    places.dedup();
+    places
 }
 
 #[test]
 #[ignore = "slow sweep"]
 fn the_pipe_may_close_at_any_byte() {
+    let sample = Sample::one_in(20);
     let mut broken = 0;
     for line in lines() {
         let args: Vec<&str> = line.split_whitespace().collect();
         let (code, length, output) = run(&args, usize::MAX, BROKEN_PIPE);
-        for left in places(length) {
+        for left in places(length, sample) {
             let (stopped, taken, message) = run(&args, left, BROKEN_PIPE);
             assert_eq!(taken, left, "{line}");
             assert_eq!(stopped, code, "{line} after {left} bytes");
@@ -93,14 +101,14 @@ fn the_pipe_may_close_at_any_byte() {
     assert!(broken > 300, "{broken}");
 }
 
-/// Tests every offset in five formats, or every seventh offset in debug builds.
+/// Tests every seventh offset in five formats, unless all cases run.
 #[test]
 #[ignore = "slow sweep"]
 fn the_pipe_may_close_at_any_byte_of_lint_output() {
     for format in ["human", "compact", "json", "github", "markdown"] {
         let args = ["lint", "testdata/fixtures/small/legacy.yaml", "--format", format];
         let (code, length, _) = run(&args, usize::MAX, BROKEN_PIPE);
-        for left in (0..length).step_by(if recorded::all_cases() { 1 } else { 7 }) {
+        for left in (0..length).step_by(recorded::step(7)) {
             let (stopped, _, message) = run(&args, left, BROKEN_PIPE);
             assert_eq!(stopped, code, "{format} after {left} bytes");
             assert!(!message.contains("cannot write"), "{format}: {message}");
