@@ -4,10 +4,15 @@ on:
   push:
     branches: [main]
   schedule:
-    # New advisories can be published without any change to this repository.
+    # Runs the long steps, and finds advisories, which can be published without any change to this repository.
     - cron: "23 4 * * *"
   # release.yml runs this whole workflow.
   workflow_call:
+    inputs:
+      release:
+        description: Also run the long steps, with every sweep whole.
+        type: boolean
+        default: false
 
 permissions: {}
 
@@ -17,7 +22,8 @@ env:
 
 concurrency:
   # Avoid `github.workflow`: in a called workflow it is the caller's name, so a release would wait for itself.
-  group: ci-${{ github.ref }}
+  # The event keeps a push from replacing a pending nightly run.
+  group: ci-${{ github.event_name }}-${{ github.ref }}
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 jobs:
@@ -25,7 +31,10 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        steps: [lint test scripts docs extended, exhaustive, platforms packages, installations]
+        steps: >-
+          ${{ fromJSON((github.event_name == 'schedule' || inputs.release)
+          && '["lint test scripts docs extended", "platforms packages", "exhaustive", "installations"]'
+          || '["lint test scripts docs extended", "platforms packages"]') }}
     runs-on: ubuntu-24.04
     container: rust:1.95-bookworm
     timeout-minutes: 120
@@ -47,6 +56,7 @@ jobs:
         shell: bash
         env:
           STEPS: ${{ matrix.steps }}
+          CPCAP_SWEEP_SEED: ${{ inputs.release && 'all' || '' }}
 
   other-systems:
     strategy:

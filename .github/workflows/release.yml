@@ -42,6 +42,8 @@ jobs:
     permissions:
       contents: read
     uses: ./.github/workflows/ci.yml # zizmor: ignore[self-repository]
+    with:
+      release: true
 
   # Builds each binary once, for use in the archives, wheels and image.
   build:
