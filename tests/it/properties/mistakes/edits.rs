@@ -11,6 +11,9 @@ pub(super) enum Kind {
     MissingField,
     ScalarForList,
     Indentation,
+    Syntax,
+    Duplicate,
+    UnquotedVersion,
 }
 
 #[derive(Clone, Debug)]
@@ -125,6 +128,37 @@ impl Manifest<'_> {
         Some(self.replace(Kind::ScalarForList, index, vec![line.with_value(value)]))
     }
 
+    /// Drops a colon, a closing quote or bracket, or one space of the indentation.
+    fn break_syntax(&self, index: usize, random: &mut Rng) -> Mistake {
+        let text = self.lines[index].text;
+        let broken = match text.strip_suffix(['"', ']']) {
+            Some(unclosed) => unclosed.to_owned(),
+            None if random.bool() => text.replacen(':', "", 1),
+            None => text.replacen(' ', "", 1),
+        };
+        self.replace(Kind::Syntax, index, vec![broken])
+    }
+
+    /// Drops the dash of a later list entry, or gives it the name of the previous one.
+    fn repeat_entry(&self, index: usize) -> Vec<Mistake> {
+        let line = &self.lines[index];
+        let mut above =
+            self.lines[..index].iter().rev().take_while(|other| other.column >= line.column);
+        let Some(previous) = above.find(|other| line.has_dash() && other.prefix() == line.prefix())
+        else {
+            return Vec::new();
+        };
+        let texts = [line.text.replacen('-', " ", 1), line.with_value(previous.value)];
+        texts.map(|text| self.replace(Kind::Duplicate, index, vec![text])).into()
+    }
+
+    fn unquote_version(&self, index: usize) -> Option<Mistake> {
+        let line = &self.lines[index];
+        let version = line.value.strip_prefix('"')?.strip_suffix('"')?;
+        (line.key == "version")
+            .then(|| self.replace(Kind::UnquotedVersion, index, vec![line.with_value(version)]))
+    }
+
     /// Shifts the line alone and with its value, in both directions.
     fn shift(&self, index: usize) -> Vec<Mistake> {
         let mut ranges = vec![index..index + 1, self.field(index)];
@@ -167,6 +201,18 @@ pub(super) fn list_mistakes(text: &str, random: &mut Rng) -> Vec<Mistake> {
         mistakes.extend(manifest.drop_field(index));
         mistakes.extend(manifest.drop_brackets(index));
         mistakes.extend(manifest.shift(index));
+    }
+    mistakes
+}
+
+/// Lists the mistakes that a renderer rejects or hides.
+pub(super) fn list_yaml_mistakes(text: &str, random: &mut Rng) -> Vec<Mistake> {
+    let manifest = Manifest { lines: text.lines().map(Line::parse).collect() };
+    let mut mistakes = Vec::new();
+    for index in 0..manifest.lines.len() {
+        mistakes.push(manifest.break_syntax(index, random));
+        mistakes.extend(manifest.repeat_entry(index));
+        mistakes.extend(manifest.unquote_version(index));
     }
     mistakes
 }

@@ -4,7 +4,11 @@
 
 mod edits;
 mod landscape;
+mod layout;
 mod noise;
+#[cfg(unix)]
+mod probes;
+mod rendered;
 
 use std::collections::BTreeMap;
 

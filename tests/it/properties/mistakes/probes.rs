@@ -1,0 +1,82 @@
+//! What the probes of values and patches may cost, and what their findings may show.
+
+use std::os::unix::fs::PermissionsExt as _;
+
+use super::layout::{Layout, read_fixture};
+use crate::common::{Dir, formats, git};
+
+/// Runs a command, and counts the renderers that it starts.
+fn count_renders(dir: &Dir, command: &str) -> usize {
+    let path = std::env::var("PATH").unwrap();
+    let bin = Dir::new();
+    let log = bin.path().join("log");
+    for program in ["helm", "kustomize"] {
+        bin.write(
+            program,
+            format!(
+                "#!/bin/sh\necho >> '{}'\nPATH='{path}' exec {program} \"$@\"\n",
+                log.display()
+            ),
+        );
+        std::fs::set_permissions(bin.path().join(program), std::fs::Permissions::from_mode(0o755))
+            .unwrap();
+    }
+    dir.run_with(&[command], "", &[("PATH", bin.path().to_str().unwrap())]);
+    std::fs::read(log).unwrap().len()
+}
+
+#[test]
+#[ignore = "needs helm and kustomize"]
+fn the_number_of_renders_does_not_depend_on_the_mistakes() {
+    let profile = read_fixture("mistakes/aws/profile.yaml");
+    let entry = |index| format!("  - name: v{index}\n    clas: standard\n    usable: maybe\n");
+    let entries = String::from_iter((0..100).map(entry));
+    let mistaken = profile
+        .replace("  volumeTypes:\n", &format!("  volumeTypes:\n{entries}"))
+        .replace("\"1592.90\"", "1592.90");
+    for layout in Layout::RENDERED {
+        let dir = layout.create();
+        // `table` loads the same sources, and probes nothing.
+        let needed = count_renders(&dir, "table");
+        assert_eq!(count_renders(&dir, "lint"), needed, "{layout:?}");
+        dir.write(layout.file(), layout.convert(&mistaken));
+        git(dir.path(), &["commit", "-qam", "Make mistakes"]);
+        let renders = count_renders(&dir, "lint") - needed;
+        assert!((1..=4).contains(&renders), "{layout:?}: {renders}");
+        assert_eq!(git(dir.path(), &["status", "--porcelain"]), "");
+    }
+}
+
+#[test]
+#[ignore = "needs helm"]
+fn no_excerpt_of_values_shows_what_feeds_a_secret() {
+    const PLANTED: &str = "Zq7planted9";
+    let profile = read_fixture("mistakes/aws/profile.yaml");
+    let dir = Layout::Secret.create();
+    dir.write("chart/templates/login.yaml", "apiVersion: v1\nkind: Secret\nmetadata: {name: login}\nstringData: {a: {{ quote .Values.phrase }}}\n");
+    // No key says that the value is secret, and it is next to each finding.
+    let values = Layout::Secret.convert(&profile).replace("  type: aws\n", "")
+        + "  type: aws\nphrase: VALUE\n";
+    for (old, new) in [
+        ("type: aws", "type: [aws]"),
+        ("type: aws", "tpye: aws"),
+        ("type: aws", "type: gcp\n  type: aws"),
+        ("type: aws", "type: aws\n  caBundle: x # VALUE"),
+        ("type: aws", "type aws"),
+        ("VALUE", "*VALUE"),
+        ("VALUE", "\"VALUE"),
+        ("VALUE", "a: VALUE"),
+        ("phrase: ", "phrase "),
+    ] {
+        dir.write("live.yaml", values.replace(old, new).replace("VALUE", PLANTED));
+        for format in formats("lint") {
+            let ran = dir.run(&["lint", "--format", &format]);
+            assert!(ran.stdout.contains("live.yaml"), "{new} in {format}: {}", ran.stdout);
+            let output = ran.stdout + &ran.stderr;
+            assert!(!output.contains(PLANTED), "{new} in {format}: {output}");
+        }
+        let ran = dir.run(&["check", "--base", "main", "--expand"]);
+        let output = ran.stdout + &ran.stderr;
+        assert!(!output.contains(PLANTED), "{new}: {output}");
+    }
+}

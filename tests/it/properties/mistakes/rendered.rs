@@ -1,0 +1,133 @@
+//! A mistake in Helm values or in a Kustomize patch is reported at its line, as in a manifest.
+//!
+//! `--nocapture` prints the figures, and each mistake that falls short. `CPCAP_BINARY` names another
+//! build to measure.
+
+use std::collections::BTreeMap;
+use std::process::{Command, Stdio};
+use std::sync::{LazyLock, Mutex};
+
+use fastrand::Rng;
+use regex::Regex;
+
+use super::edits::{Kind, Mistake, list_mistakes, list_yaml_mistakes};
+use super::layout::{HEADER_LINES, Layout, read_fixture};
+use crate::common::Dir;
+use crate::common::sweep::check_in_parallel;
+
+#[derive(Clone, Copy, Debug, Default)]
+struct Counts {
+    /// The mistakes that change the output, or that stop the renderer.
+    effective: usize,
+    noticed: usize,
+    marked_by_lint: usize,
+    marked_by_check: usize,
+    ticked: usize,
+}
+
+/// Returns whether the command succeeds, and its output.
+fn run(dir: &Dir, arguments: &[&str]) -> (bool, String) {
+    let binary = std::env::var("CPCAP_BINARY").unwrap_or(env!("CARGO_BIN_EXE_cpcap").to_owned());
+    let mut command = Command::new(binary);
+    command
+        .args(arguments)
+        .args(["--now", "2027-01-01"])
+        .current_dir(dir.path())
+        .stdin(Stdio::null());
+    let output = command.env_clear().env("PATH", std::env::var("PATH").unwrap()).output().unwrap();
+    (output.status.success(), String::from_utf8(output.stdout).unwrap())
+}
+
+/// Returns the file and the zero-based line of the first location in a report.
+fn find_first_location(report: &str) -> Option<(&str, usize)> {
+    static LOCATION: LazyLock<Regex> =
+        LazyLock::new(|| Regex::new(r"([a-z][\w./@#-]*):(\d+):\d+").unwrap());
+    let (_, [file, line]) = LOCATION.captures(report)?.extract();
+    Some((file, line.parse::<usize>().unwrap() - 1))
+}
+
+/// Selects up to `count` mistakes of each kind that `lint` reports in a plain manifest.
+fn select_mistakes(profile: &str, count: usize) -> Vec<Mistake> {
+    let mut random = Rng::with_seed(3);
+    let mut mistakes = list_mistakes(profile, &mut random);
+    mistakes.extend(list_yaml_mistakes(profile, &mut random));
+    random.shuffle(&mut mistakes);
+    let plain = Layout::Plain.create();
+    let mut counts: BTreeMap<Kind, usize> = BTreeMap::new();
+    mistakes.retain(|mistake| {
+        let selected = counts.entry(mistake.kind).or_default();
+        if *selected == count || mistake.replaced.start < HEADER_LINES {
+            return false;
+        }
+        plain.write(Layout::Plain.file(), mistake.apply(profile));
+        let (is_clean, _) = run(&plain, &["lint", "--deny", "warning"]);
+        *selected += usize::from(!is_clean);
+        !is_clean
+    });
+    assert_eq!(counts.len(), 8);
+    mistakes
+}
+
+fn sweep_layout(layout: Layout, profile: &str, mistakes: &[Mistake]) -> Counts {
+    let dir = layout.create();
+    let (is_clean, report) = run(&dir, &["lint", "--deny", "warning"]);
+    assert!(is_clean, "{layout:?} must be clean: {report}");
+    let original = layout.render(&dir);
+    let mut counts = Counts::default();
+    for mistake in mistakes {
+        let text = mistake.apply(profile);
+        // A map of versions has no key `version` and no dash to get wrong.
+        if layout == Layout::Subchart
+            && text.matches("- version: ").count() != profile.matches("- version: ").count()
+        {
+            continue;
+        }
+        dir.write(layout.file(), layout.convert(&text));
+        if layout != Layout::Plain && layout.render(&dir) == original {
+            continue;
+        }
+        let (is_clean, lint) = run(&dir, &["lint", "--deny", "warning"]);
+        let (_, check) = run(&dir, &["check", "--base", "main"]);
+        let locations = [&lint, &check].map(|report| find_first_location(report));
+        let [by_lint, by_check] = locations.map(|location| {
+            location
+                .is_some_and(|(file, line)| file == layout.file() && mistake.marked.contains(&line))
+        });
+        let is_ticked = check.starts_with('✓');
+        counts.effective += 1;
+        counts.noticed += usize::from(!is_clean);
+        counts.marked_by_lint += usize::from(by_lint);
+        counts.marked_by_check += usize::from(by_check);
+        counts.ticked += usize::from(is_ticked);
+        if !by_lint || !by_check || is_ticked {
+            let Mistake { kind, replaced, replacement, .. } = mistake;
+            println!(
+                "{layout:?} {kind:?} {replaced:?} {:?}: {locations:?}, ticked: {is_ticked}",
+                replacement[0]
+            );
+        }
+    }
+    counts
+}
+
+#[test]
+#[ignore = "needs helm and kustomize"]
+fn a_mistake_is_marked_in_every_layout() {
+    let profile = read_fixture("mistakes/aws/profile.yaml");
+    let count = if std::env::var_os("CPCAP_ALL_CASES").is_some() { 16 } else { 6 };
+    let mistakes = select_mistakes(&profile, count);
+    println!("Plain: {:?}", sweep_layout(Layout::Plain, &profile, &mistakes));
+    let results = Mutex::new(Vec::new());
+    check_in_parallel(&Layout::RENDERED, |layout| {
+        let counts = sweep_layout(*layout, &profile, &mistakes);
+        println!("{layout:?}: {counts:?}");
+        results.lock().unwrap().push(counts);
+    });
+    let results = results.into_inner().unwrap();
+    let sum = |count: fn(&Counts) -> usize| results.iter().map(count).sum::<usize>();
+    let effective = sum(|counts| counts.effective);
+    assert!(effective > mistakes.len() * 5, "{results:?}");
+    assert_eq!(sum(|counts| counts.ticked), 0, "{results:?}");
+    assert!(sum(|counts| counts.marked_by_lint) * 100 >= effective * 95, "{results:?}");
+    assert!(sum(|counts| counts.marked_by_check) * 100 >= effective * 95, "{results:?}");
+}
