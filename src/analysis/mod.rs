@@ -11,6 +11,7 @@ pub(crate) mod merged;
 pub mod messages;
 pub(crate) mod namesakes;
 pub(crate) mod neighbors;
+pub(crate) mod probes;
 pub(crate) mod profile_errors;
 pub(crate) mod projects;
 pub mod resolution;

@@ -38,7 +38,10 @@ fn main() -> ExitCode {
     }));
     trials.extend(pages.map(|page| new_trial(page, replay::run_page)));
     let rule_pages = files_below("docs/rules").into_iter();
-    trials.extend(rule_pages.map(|page| new_trial(page, rule_pages::run_rule_page)));
+    trials.extend(rule_pages.map(|page| {
+        let needs_helm = fs::read_to_string(&page).unwrap().contains("```yaml chart/Chart.yaml");
+        new_trial(page, rule_pages::run_rule_page).with_ignored_flag(needs_helm)
+    }));
     trials.extend(
         find_transcripts(&[RENDERED])
             .map(|page| new_trial(page, replay::run_page).with_ignored_flag(true)),

@@ -56,6 +56,15 @@ pub(crate) fn extract_manifests(wrapper: InputFile, sources: &mut Sources) -> Ve
     extractor.manifests.into_iter().map(to_source).collect()
 }
 
+/// Returns the texts of the manifests that are embedded in a document.
+pub(crate) fn extract_texts(document: &str) -> Vec<String> {
+    let mut extractor = ManifestExtractor::default();
+    if may_embed(document) {
+        extractor.visit_text(document);
+    }
+    extractor.manifests.into_iter().map(|manifest| manifest.text).collect()
+}
+
 /// Returns whether a placeholder is one that the extraction has inserted.
 pub(crate) fn is_generated_placeholder(text: &str) -> bool {
     [SYNCHRONIZED_IMAGES, SYNCHRONIZED_VERSIONS, WITHHELD].contains(&text)

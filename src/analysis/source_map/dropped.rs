@@ -15,7 +15,7 @@ impl SourceMap<'_> {
         let FileChange::After { old } = self.sources.change_of(manifest)? else {
             return None;
         };
-        if !self.uses_diff || self.find_edit(entry, &[], Reach::Entry).is_some() {
+        if self.find_edit(entry, &[], Reach::Entry).is_some() {
             return None;
         }
         let name = self.sources.get(entry.file).slice(entry.span);

@@ -44,6 +44,8 @@ struct InputGroups {
 pub(super) struct FileCache<'s> {
     pub sources: &'s Sources,
     documents: Cache<FileId, Vec<YamlDocument<'s>>>,
+    /// By the address of the text.
+    marked: Cache<usize, Vec<YamlDocument<'s>>>,
     lines: Cache<FileId, ChangedLines<'s>>,
     edits: Cache<FileId, Vec<EditedValue>>,
     indexes: Cache<FileId, SourceIndex>,
@@ -59,6 +61,7 @@ impl<'s> FileCache<'s> {
         Self {
             sources,
             documents: Cache::new(),
+            marked: Cache::new(),
             lines: Cache::new(),
             edits: Cache::new(),
             indexes: Cache::new(),
@@ -71,6 +74,10 @@ impl<'s> FileCache<'s> {
     pub(super) fn documents(&self, file: FileId) -> Rc<Vec<YamlDocument<'s>>> {
         let text = self.sources.get(file).text();
         self.documents.get(file, || yaml::read(text))
+    }
+
+    pub(super) fn marked_documents(&self, text: &'s str) -> Rc<Vec<YamlDocument<'s>>> {
+        self.marked.get(text.as_ptr().addr(), || yaml::read(text))
     }
 
     /// Passes the document that contains `place` to `read`.

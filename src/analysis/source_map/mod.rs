@@ -1,6 +1,7 @@
 //! Traces a location in a manifest to the source line that produces it, or that changed it.
 //!
-//! Helm and Kustomize do not record where a value came from, so `origins` compares its text and
+//! Helm and Kustomize do not record where a value came from, so `probed` asks them with markers.
+//! Where that gives no answer, `origins` guesses: it compares the text and
 //! surroundings with the scalars in the renderer's inputs. Between two revisions of a repository,
 //! the diff is further evidence: `value_edits` finds what changed in the manifest, and an edited
 //! value comes from one of the `changed_lines`.
@@ -13,14 +14,16 @@ mod files;
 mod index;
 mod origins;
 mod overlays;
+mod probed;
 mod quoting;
+mod relocation;
 mod rendered_value;
 mod value_edits;
 mod wrapper;
 
 use std::cmp::Reverse;
 
-use crate::base::finding::{Finding, Label};
+use crate::base::finding::Finding;
 use crate::base::source::{Embedding, FileChange, FileId, Place, Sources, Span};
 
 use files::FileCache;
@@ -33,8 +36,8 @@ use value_edits::{EditedValue, Extent};
 pub(crate) struct SourceMap<'s> {
     sources: &'s Sources,
     files: FileCache<'s>,
-    /// Whether the diff is used, and every location is traced to its most likely origin.
-    uses_diff: bool,
+    /// Whether a location without an origin moves to the start of its template or kustomization.
+    needs_file: bool,
 }
 
 /// How far from a location an edit is searched for.
@@ -48,54 +51,12 @@ pub(crate) enum Reach {
 
 impl<'s> SourceMap<'s> {
     pub(crate) fn new(sources: &'s Sources) -> Self {
-        Self { uses_diff: sources.has_revisions(), ..Self::exact(sources) }
+        Self { sources, files: FileCache::new(sources), needs_file: sources.has_revisions() }
     }
 
-    /// Traces every location to its most likely origin, even without a diff.
-    pub(crate) fn likely(sources: &'s Sources) -> Self {
-        Self { uses_diff: true, ..Self::exact(sources) }
-    }
-
-    /// Traces only the values whose origin is certain, for output that quotes the source.
-    pub(crate) fn exact(sources: &'s Sources) -> Self {
-        Self { sources, files: FileCache::new(sources), uses_diff: false }
-    }
-
-    /// Moves a finding in rendered text to its origin, or else adds the source as a related
-    /// location. A finding about a removed entry moves to the place of the removal.
-    pub(crate) fn relocate(&self, finding: &mut Finding) {
-        let place = finding.place;
-        let inputs = self.sources.get(place.file).rendered_from();
-        let origin = self.find_rejected_removal(finding).or_else(|| {
-            inputs?;
-            // A key would be traced to the base, even if a patch changes what is below it.
-            let is_key = self.sources.get(place.file).text().get(place.span.range().end..);
-            let is_key = is_key.is_some_and(|rest| rest.starts_with(':'));
-            let edit = is_key.then(|| self.find_edit(place, &[], Reach::Entry));
-            edit.flatten().or_else(|| self.trace(place))
-        });
-        for label in &mut finding.related {
-            label.place = self.trace(label.place).unwrap_or(label.place);
-        }
-        if let Some(cause) = &mut finding.cause {
-            cause.place = self.trace(cause.place).unwrap_or(cause.place);
-        }
-        let template = || self.search(place, place.file, |search, _| search.template);
-        if let Some(help) = quoting::explain_quotes(finding, origin, template, self.sources)
-            .or_else(|| empty_data::explain_empty_data(finding, origin, template, self.sources))
-        {
-            finding.help = Some(help);
-        }
-        if inputs.is_some() {
-            finding.fix = None;
-        }
-        match origin {
-            Some(origin) => finding.place = origin,
-            None => finding.related.extend(self.find_entry_file(place).map(|file| Label {
-                place: start_of(file),
-                text: "rendered from this file".to_owned(),
-            })),
-        }
+    /// Leaves no location in rendered text, because CI services can annotate only files.
+    pub(crate) fn for_annotations(sources: &'s Sources) -> Self {
+        Self { needs_file: true, ..Self::new(sources) }
     }
 
     /// Returns the origin of a rendered key or value, in the same revision if it is in the base.
@@ -103,16 +64,11 @@ impl<'s> SourceMap<'s> {
         if let Some(outer) = self.unwrap_inline(place) {
             return self.trace(outer).or(Some(outer));
         }
-        if !self.uses_diff {
-            // The lines around an embedded string may be secret.
-            if self.sources.get(place.file).embedding.is_some() {
-                return None;
-            }
-            return self
-                .search(place, place.file, |search, path| search.find_certain(path.last()?));
-        }
-        let origin = self.find_likely_origin(place);
-        let origin = origin.or_else(|| self.find_entry_file(place).map(start_of))?;
+        let origin = match self.find_likely_origin(place) {
+            Some(origin) => origin,
+            None if self.needs_file => start_of(self.find_entry_file(place)?),
+            None => return None,
+        };
         Some(self.narrow(origin))
     }
 
@@ -127,7 +83,7 @@ impl<'s> SourceMap<'s> {
     pub(crate) fn locate_removal(&self, old: Place) -> Option<Place> {
         let old = self.unwrap_inline(old).unwrap_or(old);
         let change = self.sources.change_of(old.file)?;
-        if !self.uses_diff || !change.is_in_base() {
+        if !change.is_in_base() {
             return None;
         }
         self.find_deleted_origin(old).or_else(|| {
@@ -162,9 +118,6 @@ impl<'s> SourceMap<'s> {
 
     fn find_edit(&self, place: Place, fields: &[&str], reach: Reach) -> Option<Place> {
         let place = self.unwrap_inline(place).unwrap_or(place);
-        if !self.uses_diff {
-            return None;
-        }
         let old_file = match self.sources.change_of(place.file)? {
             FileChange::After { old } => old,
             FileChange::Before { .. } | FileChange::Removed => return self.locate_removal(place),
@@ -282,7 +235,8 @@ impl<'s> SourceMap<'s> {
 
     /// Returns the file that has a manifest in a string. Its input is only an empty copy of that.
     fn find_plain_wrapper(&self, embedded: FileId) -> Option<FileId> {
-        if !self.uses_diff {
+        // An excerpt of the extracted manifest shows more than one of a masked Secret.
+        if !self.needs_file {
             return None;
         }
         let source = self.sources.get(embedded);

@@ -112,8 +112,21 @@ impl<'c, 's> OriginSearch<'c, 's> {
         origins
     }
 
-    /// Returns the origin that fits better than any other.
-    pub(super) fn find_certain(&self, value: &RenderedValue<'_>) -> Option<Place> {
+    /// Returns the only scalar of the inputs that has the text of `value`. A short text also needs its key.
+    pub(super) fn find_only(&self, value: &RenderedValue<'_>) -> Option<Place> {
+        match self.list_origins(value)[..] {
+            [only]
+                if (only.has_same_key || value.text.len() >= MIN_DISTINCTIVE_LENGTH)
+                    && !only.fit.is_in_other_item =>
+            {
+                Some(only.place)
+            }
+            _ => None,
+        }
+    }
+
+    /// Returns the origin that fits better than any other. Stored fingerprints depend on the result.
+    pub(super) fn find_best_fit(&self, value: &RenderedValue<'_>) -> Option<Place> {
         let mut origins = self.list_origins(value);
         let is_distinctive = origins.len() == 1 && value.text.len() >= MIN_DISTINCTIVE_LENGTH;
         origins.retain(|origin| {

@@ -3,7 +3,7 @@
 use crate::base::finding::Finding;
 use crate::base::source::{FileId, Place, Source, Sources, Span};
 
-const QUOTES: [char; 2] = ['"', '\''];
+pub(super) const QUOTES: [char; 2] = ['"', '\''];
 
 /// Returns the help for a finding that quotes would fix, if they must change in the template.
 /// `origin` is the source of the rendered value.

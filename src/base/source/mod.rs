@@ -4,6 +4,7 @@ mod field_evidence;
 mod helm_feature;
 mod helm_origin;
 mod line_origins;
+pub(crate) mod rendering;
 mod revisions;
 mod substituted_secrets;
 mod substitution;
@@ -199,7 +200,7 @@ const BLOCK: usize = 1024;
 pub(crate) enum Embedding {
     /// As a YAML map at this location.
     Inline(Place),
-    /// As a string. The surrounding lines may be secret, so findings are not traced back to them.
+    /// As a string. The surrounding lines may be secret, so excerpts do not show them.
     Text,
 }
 
@@ -610,6 +611,8 @@ pub struct Sources {
     pub(crate) gaps: Vec<InputGap>,
     /// How deployers apply the objects.
     pub(crate) units: Arc<units::LandscapeUnits>,
+    pub(crate) renderings: Arc<Vec<Arc<rendering::Rendering>>>,
+    pub(crate) probes: Option<Arc<rendering::Probes>>,
     /// The files that differ, if these are two revisions of a repository.
     changes: Option<Arc<BTreeMap<FileId, FileChange>>>,
 }

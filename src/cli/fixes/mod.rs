@@ -8,6 +8,7 @@ mod verifier;
 use std::collections::{BTreeSet, HashSet};
 use std::io;
 
+use crate::analysis::probes::probe_inputs;
 use crate::base::finding::Finding;
 use crate::base::source::{FileId, Sources};
 use crate::cli::edits::{PatchedFile, print_patch, write_source};
@@ -186,7 +187,7 @@ fn record_source_edits(
         findings.extend(result.fixed.remove(&file).unwrap_or_default());
         if text.is_empty() {
             result.sources.replace(file, before.get(file).text());
-        } else if !transferred.failures.is_empty() {
+        } else {
             result.sources.replace(file, text);
         }
     }
@@ -200,6 +201,9 @@ fn record_source_edits(
         result.sources.replace(file, text);
         result.fixed.entry(file).or_default().append(&mut findings);
     }
+    // The edits have moved the lines that the probes and the comments refer to.
+    probe_inputs(&mut result.sources);
+    result.lint_again(job);
 }
 
 /// Prints the fixes as a unified diff. Returns whether there are any.

@@ -3,6 +3,7 @@
 use std::collections::{HashMap, HashSet};
 
 use super::unfixed::SideEffect;
+use crate::analysis::embedded::wrappers::list_wrappers;
 use crate::base::model::object::GROUP;
 use crate::base::source::{FileId, Source, Sources};
 use crate::edit::{FileTexts, changed_paths};
@@ -131,6 +132,7 @@ impl<'a, 'io> EditVerifier<'a, 'io> {
             let intended = allowed.intended.and_then(|texts| texts.get(key)).unwrap_or(&old);
             if let Some(field) = find_unintended_field(old, after.text(key), intended)
                 && !self.users.differs_only_in_inputs(old, after.text(key))
+                && !differs_only_in_manifests(old, after.text(key))
             {
                 return Err(SideEffect::Field {
                     manifest: name_manifest(source),
@@ -164,4 +166,14 @@ fn find_unintended_field(old: &str, new: &str, intended: &str) -> Option<String>
     changed_paths(old, new)
         .into_iter()
         .find(|field| wrong.contains(field) || !missing.contains(field))
+}
+
+/// Whether an object wraps manifests, which are compared on their own, and is otherwise unchanged.
+fn differs_only_in_manifests(old: &str, new: &str) -> bool {
+    let list_fields = |text| {
+        let fields = list_wrappers(text).into_iter().flat_map(|wrapper| wrapper.fields);
+        Vec::from_iter(fields.map(|(path, (value, _))| (path, value)))
+    };
+    let before = list_fields(old);
+    !before.is_empty() && before == list_fields(new)
 }

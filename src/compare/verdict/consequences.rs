@@ -4,8 +4,10 @@ use std::collections::{BTreeSet, HashMap};
 use std::sync::Arc;
 
 use super::{AssessedItem, Assessment, Category, EditKey, ItemContent};
+use crate::base::coverage::UNRENDERED_EDIT;
 use crate::base::finding::{Finding, FindingCause, Subject};
 use crate::base::model::path::FieldPath;
+use crate::base::source::{Place, Sources};
 use crate::linter::rules;
 
 /// Identifies a finding that both the linter and the simulated API server report.
@@ -123,6 +125,46 @@ impl<'a> Assessment<'a> {
                 self.mark(index, root);
             }
         }
+    }
+
+    /// Marks the warnings and gaps that only follow from a mistake in values or in a patch.
+    pub(crate) fn mark_input_consequences(&mut self, sources: &Sources) {
+        let locate = |place: Place| {
+            let source = sources.get(place.file);
+            (source.name(), source.line_index(place.span.start))
+        };
+        let mut mistakes = HashMap::new();
+        for (index, item) in self.items.iter().enumerate() {
+            if let Some(finding) = item.finding()
+                && finding.field.is_root()
+                && sources.has_input_mistake(finding.place)
+            {
+                mistakes.insert(locate(finding.place), index);
+            }
+        }
+        if mistakes.is_empty() {
+            return;
+        }
+        for index in 0..self.items.len() {
+            let item = &self.items[index];
+            let place = match item.finding() {
+                Some(_) if item.fails => None,
+                Some(gap) if gap.rule == UNRENDERED_EDIT.name => Some(gap.place),
+                Some(finding) => finding.cause.as_ref().map(|cause| cause.place),
+                None => None,
+            };
+            if let Some(&cause) = place.and_then(|place| mistakes.get(&locate(place)))
+                && cause != index
+            {
+                self.mark(index, cause);
+            }
+        }
+    }
+
+    /// Whether a warning is listed above the errors and risks, because it causes one of them.
+    pub(crate) fn explains_failure(&self, warning: &Finding) -> bool {
+        self.failure_causes.contains(&FindingId::new(warning))
+            && self.items.iter().any(|item| item.fails)
     }
 
     /// Whether one of `causes` fails the check, and anything else is left to explain.

@@ -117,6 +117,8 @@ pub(crate) struct Assessment<'a> {
     pub summary: Summary,
     pub risks: risk_index::RiskIndex<'a>,
     pub policy: LandscapePolicy<'a>,
+    /// The new warnings from which an error follows.
+    pub failure_causes: Vec<FindingId>,
     exit: ExitPolicy<'a>,
     /// The files whose gap is due to a template that cpcap cannot evaluate.
     template_gaps: HashSet<FileId>,
@@ -132,7 +134,7 @@ pub(crate) struct AssessedItem<'a> {
     /// What was not checked, if the content is a finding of the comparison.
     gap: Option<CoverageGap>,
     pub content: ItemContent<'a>,
-    /// The failing finding that it only follows from.
+    /// The finding that it only follows from.
     pub follows: Option<FindingCause>,
 }
 
@@ -192,6 +194,7 @@ impl<'a> Assessment<'a> {
             summary: Summary::new(comparison, exit),
             policy,
             exit,
+            failure_causes: Vec::new(),
             template_gaps: sources
                 .gaps
                 .iter()

@@ -2,6 +2,10 @@
 
 use std::{fmt, io};
 
+use crate::base::finding::Finding;
+use crate::base::source::Sources;
+use crate::base::source::rendering::Rendering;
+use crate::host::CliError;
 use crate::host::process::ProcessError;
 use crate::input::repository::{FileTree, SkipReason, is_pattern, is_within, split_path};
 
@@ -143,15 +147,36 @@ pub(crate) struct SourceError {
     pub file: String,
     pub line: usize,
     pub error: Box<RenderError>,
+    pub causes: Option<Box<FailureCauses>>,
+}
+
+/// The mistakes in the inputs because of which a source does not render. There is at least one.
+#[derive(Debug)]
+pub(crate) struct FailureCauses {
+    pub findings: Vec<Finding>,
+    pub sources: Sources,
 }
 
 impl fmt::Display for SourceError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "cannot load {}: {}", self.source, self.error)
+        write!(f, "cannot load {}: ", self.source)?;
+        if let Some(causes) = &self.causes {
+            let first = &causes.findings[0];
+            write!(f, "{}: {}; ", causes.sources.place_of(first.place), first.message)?;
+        }
+        write!(f, "{}", self.error)
     }
 }
 
 impl std::error::Error for SourceError {}
+
+impl SourceError {
+    /// Takes the causes out of an error, for a command that prints them as findings.
+    pub(crate) fn take_causes(error: &mut CliError) -> Option<Box<FailureCauses>> {
+        let CliError::Operation(cause) = error else { return None };
+        cause.downcast_mut::<Self>()?.causes.take()
+    }
+}
 
 /// A source that could not be rendered in one revision.
 pub(super) struct SourceFailure {
@@ -164,6 +189,8 @@ pub(super) struct SourceFailure {
     pub is_changed: bool,
     /// The inputs that the change adds or edits.
     pub changed_inputs: Vec<String>,
+    /// The inputs that may explain the error.
+    pub rendering: Option<Rendering>,
     pub error: RenderError,
 }
 

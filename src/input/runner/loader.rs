@@ -8,6 +8,7 @@ use super::stored::{DryRunClient, NamedPaths, load_stored_objects};
 use super::{InputRequest, LoadedInputs, require_one_landscape};
 use crate::analysis::embedded::synchronized::add_synchronized_entries;
 use crate::analysis::landscape::InputFile;
+use crate::analysis::probes::probe_inputs;
 use crate::base::config::Settings;
 use crate::base::model::time::Time;
 use crate::base::source::{FileId, Sources};
@@ -144,6 +145,9 @@ impl<'a> Loader<'a> {
         io: &mut Io<'_>,
     ) -> CliResult<Vec<LoadedInputs<'a>>> {
         let mut sources = revisions.sources;
+        if self.request.rules.is_some() {
+            probe_inputs(&mut sources);
+        }
         let with = revisions.context;
         let paths = [revisions.context_paths, self.with.clone()].concat();
         let (named, failures) = self.reader.read_context(&paths, &mut sources, io);
@@ -282,9 +286,12 @@ impl<'a> Loader<'a> {
             paths.extend(files);
             ProfileSelection::by_name(names)
         };
-        let Some(rendered) = select_landscapes(&self.reader, &paths, io)? else {
+        let Some(mut rendered) = select_landscapes(&self.reader, &paths, io)? else {
             return Ok(None);
         };
+        if self.request.rules.is_some() {
+            probe_inputs(&mut rendered.sources);
+        }
         let shared =
             self.read_files((&rendered.other_paths, &with), selection, rendered.sources, io);
         let landscapes = rendered.landscapes.iter().map(|manifests| {

@@ -15,6 +15,7 @@ use std::sync::Arc;
 
 use crate::analysis::landscape::shoot_counts::ShootCounts;
 use crate::analysis::landscape::{InputFile, Landscape, parse_files};
+use crate::analysis::probes::list_data_files;
 use crate::base::config::Settings;
 use crate::base::config::baseline::is_baseline;
 use crate::base::progress::Step;
@@ -272,7 +273,8 @@ impl LoadedInputs<'_> {
             Some(input.file) == self.stdin || !is_baseline(self.sources.get(input.file).text())
         });
         // The base revision of a file has the same path, but settings refer to the current one.
-        let inputs = if request.old.is_empty() { self.current_files() } else { self.all() };
+        let mut inputs = if request.old.is_empty() { self.current_files() } else { self.all() };
+        inputs.extend(list_data_files(&self.sources));
         let config = self.reader.config();
         self.settings.choice =
             settings::build_rule_selection(rules, config, &inputs, &self.sources, &io.cwd);

@@ -66,6 +66,8 @@ pub(crate) struct Implications {
     is_accepted: HashMap<Arc<Subject>, bool>,
     /// Points to `migrate` if only a hidden note does.
     pub migration_advice: Option<String>,
+    /// The file that identifies each finding in its fingerprint. Empty if none has been moved.
+    pub fingerprint_files: Vec<FileId>,
 }
 
 impl Implications {

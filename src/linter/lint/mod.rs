@@ -13,8 +13,10 @@ mod fix_evidence;
 pub(crate) mod hidden_profiles;
 mod implications;
 mod indentation;
+mod inputs;
 pub mod namespaced;
 mod object;
+mod origins;
 mod outcome;
 mod patched_fields;
 mod pipeline;
@@ -61,6 +63,8 @@ pub use decoding::{DecodingCheck, check_syntax, check_unknown_kinds};
 pub(crate) use decoding::{find_syntax_errors, find_unknown_kinds};
 pub(crate) use implications::{Implication, Implications, reports_gap};
 pub(crate) use indentation::explain_indentation;
+pub(crate) use inputs::explain_render_failure;
+pub(crate) use origins::move_to_origins;
 pub(crate) use outcome::LintRun;
 pub use outcome::{
     FixCounts, Fixable, LintOutcome, NotShown, ParserCounts, SkippedDocument, Summary,

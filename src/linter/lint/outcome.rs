@@ -6,11 +6,10 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use crate::analysis::landscape::pairing::AmbiguousPairing;
-use crate::analysis::source_map::SourceMap;
 use crate::base::finding::{Finding, Severity};
 use crate::base::reported::{Reported, to_released};
 use crate::base::sort::StableSort as _;
-use crate::base::source::{FileId, Place, Sources};
+use crate::base::source::{FileId, Place};
 use crate::linter::lint::{Implications, LintVerdicts};
 
 /// The findings and statistics of a lint run.
@@ -70,19 +69,6 @@ impl LintOutcome {
         self.summary.ignored += other.summary.ignored;
         self.summary.not_shown.warnings += other.summary.not_shown.warnings;
         self.summary.not_shown.notes += other.summary.not_shown.notes;
-        self.remove_duplicates();
-    }
-
-    /// Moves findings in rendered text to the files that it was rendered from, where possible.
-    pub(crate) fn trace_rendered(&mut self, sources: &Sources) {
-        if self.files.iter().all(|file| sources.get(*file).rendered_from().is_none()) {
-            return;
-        }
-        let map = SourceMap::exact(sources);
-        for finding in &mut self.findings {
-            map.relocate(finding);
-            self.files.push(finding.place.file);
-        }
         self.remove_duplicates();
     }
 

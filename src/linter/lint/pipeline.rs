@@ -7,6 +7,7 @@ use super::causes::{
 };
 use super::fix_evidence::decide_fixes;
 use super::indentation::explain_indentation;
+use super::inputs::report_input_mistakes;
 use super::postprocess::{build_outcome, sort_findings};
 use super::validation::check_snapshot;
 use super::{BatchResult, Conditions, DecisionLookup, LintRun, SearchBudget, cross_object};
@@ -43,8 +44,9 @@ impl Pipeline<'_, '_> {
         let snapshot = self.snapshot;
         let input = snapshot.input;
 
-        // 1. Run the rules.
+        // 1. Run the rules, on the objects and on the values and patches that they are rendered from.
         let BatchResult { mut findings, conditions, partial, possible_users } = self.run_rules();
+        findings.extend(report_input_mistakes(input.files(), snapshot.sources));
         let trials = relint.and_then(|relint| Some((relint, Unfiltered::record(&mut findings)?)));
         extend(&mut findings);
 
@@ -75,7 +77,7 @@ impl Pipeline<'_, '_> {
         (run, conditions)
     }
 
-    /// The first stage, which is all that a trial repeats.
+    /// Validates the objects, which is all that a trial repeats.
     pub(super) fn run_rules(&self) -> BatchResult {
         let Self { snapshot, old, pairs, projects, decisions, settings, progress, revise } = *self;
         let mut result =

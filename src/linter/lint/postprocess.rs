@@ -4,6 +4,7 @@
 use std::collections::{BTreeSet, HashMap, HashSet};
 use std::sync::Arc;
 
+use super::inputs::{list_commented_inputs, parse_inputs};
 use super::verdicts::{FilterReason, FindingTracker};
 use super::{Implications, LintOutcome, NotShown, ParserCounts, SkippedDocument, Summary};
 use crate::analysis::Snapshot;
@@ -54,14 +55,24 @@ pub(super) fn build_outcome(
     tracker.recount(&findings);
     anchor_findings(&mut findings, all_files.iter().copied());
     let items = objects.iter().copied().chain(&landscape.patches).chain(&context.items);
+    let commented =
+        if settings.silences { list_commented_inputs(files, sources) } else { Vec::new() };
+    let inputs = parse_inputs(sources, commented.iter().map(|data| data.file));
     let mut suppressions = if settings.silences {
-        SuppressionIndex::new(files.iter().chain(context.files()).copied(), items, sources)
+        SuppressionIndex::new(
+            files.iter().chain(context.files()).copied().chain(&inputs),
+            items,
+            sources,
+        )
     } else {
         SuppressionIndex::default()
     };
     let mut ignored = remove_in_either_form(&mut findings, |findings| {
         suppressions.remove_suppressed(findings, sources)
     });
+    if !inputs.is_empty() {
+        ignored += suppressions.remove_suppressed_at_origins(&mut findings, sources);
+    }
     tracker.record_filter(&findings, FilterReason::Suppressed);
     let auditor = SuppressionAuditor {
         settings,
@@ -74,10 +85,18 @@ pub(super) fn build_outcome(
         if auditor.files.contains(&suppression.place.file) {
             auditor.classify_selectors(suppression);
             run_suppression_rules(suppression, sources, &mut meta_findings);
+        } else if let Some(data) = commented.iter().find(|data| data.file == suppression.place.file)
+        {
+            auditor.classify_selectors(suppression);
+            // The comment may be needed for an object that this run has not fully validated.
+            if data.is_shared || !partial.is_empty() || feeds_context(data.file, snapshot) {
+                suppression.excuse_unused();
+            }
+            run_suppression_rules(suppression, sources, &mut meta_findings);
         }
     }
     meta_findings.retain(is_selected);
-    anchor_findings(&mut meta_findings, all_files.iter().copied());
+    anchor_findings(&mut meta_findings, all_files.iter().copied().chain(&inputs));
     ignored += suppressions.remove_suppressed(&mut meta_findings, sources);
     findings.append(&mut meta_findings);
     tracker.recount(&findings);
@@ -123,6 +142,15 @@ pub(super) fn build_outcome(
         ..LintOutcome::default()
     };
     LintRun { findings, outcome, implications }
+}
+
+fn feeds_context(input: FileId, snapshot: &Snapshot<'_>) -> bool {
+    snapshot
+        .context
+        .items
+        .iter()
+        .filter_map(|item| item.source.rendered_from())
+        .any(|inputs| inputs.contains(&input))
 }
 
 /// Returns the files that contain several objects.

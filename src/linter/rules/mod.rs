@@ -162,7 +162,7 @@ pub enum RuleCheck {
     Silence(fn(&SuppressionView<'_>, &mut Reporter<'_>)),
     /// Entries of a baseline that match no finding.
     Baseline(fn(&BaselineView<'_>, &mut Reporter<'_>)),
-    /// The rule depends on the apply mode, and its module has functions that report it.
+    /// The rule depends on how manifests are rendered or applied, and its module has functions that report it.
     Apply,
 }
 

@@ -6,8 +6,10 @@ use std::sync::Arc;
 
 use super::directive::{self, Directive, DirectiveError, NAME, SelectorState, SuppressionSelector};
 use crate::analysis::landscape::{DecodedObject, ParsedFile};
+use crate::analysis::source_map::SourceMap;
 use crate::base::config::selector_specificity;
 use crate::base::finding::{Finding, Subject, SubjectId};
+use crate::base::reported::Reported;
 use crate::base::source::{FileId, Place, Source, Sources, Span};
 use crate::base::yaml::{self, Comment, NodeValue};
 
@@ -29,6 +31,17 @@ pub struct Suppression {
     pub fault: Option<DirectiveError>,
     /// Whether the comment is on its own line.
     pub alone: bool,
+}
+
+impl Suppression {
+    /// Records that it is not known whether the selectors without a match are needed.
+    pub(crate) fn excuse_unused(&mut self) {
+        for selector in &mut self.selectors {
+            if selector.state == SelectorState::Unused {
+                selector.state = SelectorState::NotJudged;
+            }
+        }
+    }
 }
 
 #[derive(Clone, Debug)]
@@ -104,13 +117,38 @@ impl SuppressionIndex {
     ) -> usize {
         let before = findings.len();
         if !self.all.is_empty() {
-            findings.retain(|finding| !self.suppresses(finding.borrow(), sources));
+            findings.retain(|finding| {
+                !self.suppresses(finding.borrow(), finding.borrow().place, sources)
+            });
         }
         before - findings.len()
     }
 
-    fn suppresses(&mut self, finding: &Finding, sources: &Sources) -> bool {
-        let Place { file, span } = finding.place;
+    /// Applies the comments in values and patches to the rendered findings that are shown there.
+    pub(crate) fn remove_suppressed_at_origins(
+        &mut self,
+        findings: &mut Vec<Reported>,
+        sources: &Sources,
+    ) -> usize {
+        let before = findings.len();
+        let map = SourceMap::new(sources);
+        findings.retain(|finding| {
+            // Finding the origin can take a render.
+            let mut selectors = self.all.iter().flat_map(|suppression| &suppression.selectors);
+            if !selectors
+                .any(|selector| selector_specificity(&selector.text, finding.rule).is_some())
+            {
+                return true;
+            }
+            !map.list_origins(finding)
+                .into_iter()
+                .any(|place| self.suppresses(finding, place, sources))
+        });
+        before - findings.len()
+    }
+
+    fn suppresses(&mut self, finding: &Finding, place: Place, sources: &Sources) -> bool {
+        let Place { file, span } = place;
         let line = sources.get(file).line_index(span.start);
         let preceding =
             self.by_byte.range(..=(file, span.start)).next_back().map(|(_, index)| *index);

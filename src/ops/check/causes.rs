@@ -1,9 +1,10 @@
 //! Finds what only follows from a mistake in a change, by checking it again with the mistake repaired.
 
-use std::collections::HashMap;
+use std::collections::{HashMap, HashSet};
 
 use super::linting::LintFinding;
 use super::{CheckRequest, CheckStorage, check_change};
+use crate::base::finding::Severity;
 use crate::base::reported::Repair;
 use crate::compare::verdict::{Assessment, FindingId};
 use crate::linter::lint::apply_repairs;
@@ -16,11 +17,19 @@ pub(super) struct Causes {
     /// The new errors that have a repair.
     repaired: Vec<FindingId>,
     repairs: Vec<Repair>,
+    /// The new warnings that mark a mistake from which an error follows.
+    leading: Vec<FindingId>,
 }
 
 impl Causes {
     pub(super) fn new(findings: &[LintFinding], request: CheckRequest<'_>) -> Self {
         let mut causes = Self::default();
+        let errors = findings
+            .iter()
+            .map(|linted| &linted.finding)
+            .filter(|finding| finding.severity == Severity::Error);
+        let behind_errors: HashSet<_> =
+            errors.filter_map(|error| Some(error.cause.as_ref()?.key())).collect();
         for LintFinding { finding, is_in_base, .. } in findings {
             if let Some(cause) = FindingId::of_cause(finding) {
                 causes.links.insert(FindingId::new(finding), cause);
@@ -32,6 +41,10 @@ impl Causes {
             {
                 causes.repaired.push(FindingId::new(finding));
                 causes.repairs.push(repair.clone());
+            } else if finding.repair.is_some() && behind_errors.contains(&finding.key())
+                || request.sources.has_input_mistake(finding.place)
+            {
+                causes.leading.push(FindingId::new(finding));
             }
         }
         causes
@@ -43,6 +56,8 @@ impl Causes {
         request: CheckRequest<'_>,
     ) {
         assessment.mark_linked_findings(&self.links);
+        assessment.mark_input_consequences(request.sources);
+        assessment.failure_causes.clone_from(&self.leading);
         if !assessment.needs_trial(&self.repaired) {
             return;
         }

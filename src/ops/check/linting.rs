@@ -13,6 +13,7 @@ use crate::base::config::Settings;
 use crate::base::finding::{Origin, Severity};
 use crate::base::model::object::ObjectKind;
 use crate::base::reported::Reported;
+use crate::base::source::FileChange;
 use crate::compare::plan::Comparison;
 use crate::linter::lint::stored::{add_stored_findings, find_stored_release_findings};
 use crate::linter::lint::{
@@ -133,7 +134,12 @@ fn lint_base(
         budget: request.budget,
         ..LintRequest::new(request.sources, &input, &context, &settings)
     };
-    lint.list_findings()
+    let mut findings = lint.list_findings();
+    // An unchanged object belongs to both revisions, but the mistakes in its edited values are new.
+    findings.retain(|finding| {
+        request.sources.change_of(finding.place.file).is_none_or(FileChange::is_in_base)
+    });
+    findings
 }
 
 /// Removes and returns the findings that a change of `gardener-version` or of a gate for Shoots

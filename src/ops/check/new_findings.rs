@@ -87,7 +87,12 @@ impl LintComparison {
                 result.errors.push(finding);
             } else if !reported.supersedes(&finding) {
                 // A value that only new Shoots cannot use is how a profile phases something out.
-                if condition != Some(Condition::CreateOnly) {
+                if condition != Some(Condition::CreateOnly)
+                    && !finding
+                        .cause
+                        .as_ref()
+                        .is_some_and(|cause| request.sources.has_input_mistake(cause.place))
+                {
                     result.mistakes.extend(LikelyMistake::from_finding(&finding));
                 }
                 if !reported.has_note(&finding) {

@@ -64,7 +64,8 @@ pub(crate) fn lint_landscape(job: &LintJob<'_>) -> (LintOutcome, Implications) {
     (outcome, implications)
 }
 
-/// Returns the files that may be fixed. Excludes embedded manifests, and files that are also passed to `--old`.
+/// Returns the files that may be fixed. Excludes the manifests that a plain file embeds, and
+/// files that are also passed to `--old`.
 pub(crate) fn fixable_files(
     primary: &[InputFile],
     old: &[InputFile],
@@ -75,6 +76,9 @@ pub(crate) fn fixable_files(
         .iter()
         .map(|input| input.file)
         .filter(|file| !stored.contains(sources.get(*file).name()))
-        .filter(|file| sources.get(*file).embedding.is_none())
+        .filter(|file| {
+            sources.get(*file).embedding.is_none()
+                || sources.list_renderings(*file).next().is_some()
+        })
         .collect()
 }

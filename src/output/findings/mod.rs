@@ -147,9 +147,9 @@ pub(crate) fn write_with_implications(
         FindingFormat::Human => human::write(outcome, implications, sources, options, out),
         FindingFormat::Compact => compact::write(outcome, sources, options, out),
         FindingFormat::Json => json::write(outcome, sources, options, out),
-        FindingFormat::Sarif => sarif::write(outcome, sources, options, out),
+        FindingFormat::Sarif => sarif::write(outcome, implications, sources, options, out),
         FindingFormat::Github => github::write(outcome, sources, options, out),
-        FindingFormat::Gitlab => gitlab::write(outcome, sources, options, out),
+        FindingFormat::Gitlab => gitlab::write(outcome, implications, sources, options, out),
         FindingFormat::Junit => junit::write(outcome, sources, options, out),
         FindingFormat::Markdown => markdown::write(outcome, sources, options, out),
     }

@@ -6,14 +6,14 @@ use crate::analysis::source_map::SourceMap;
 use crate::base::finding::Finding;
 use crate::base::source::{FileChange, FileId, Place, Sources, Span};
 
-/// Moves the locations in rendered text to the lines that most likely produce them. The order of
+/// Moves the locations that are still in rendered text to a file of its source. The order of
 /// the findings stays, so that fingerprints can be computed from the original ones.
 pub(super) fn locate_in_repository<'f>(
     findings: &'f [Finding],
     sources: &Sources,
 ) -> Cow<'f, [Finding]> {
     let is_rendered = |place: Place| sources.get(place.file).rendered_from().is_some();
-    let map = SourceMap::likely(sources);
+    let map = SourceMap::for_annotations(sources);
     let mut located = Cow::Borrowed(findings);
     for (index, finding) in findings.iter().enumerate() {
         if is_rendered(finding.place)

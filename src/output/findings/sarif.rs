@@ -10,7 +10,7 @@ use super::printable_fixes::PrintableFixes;
 use crate::base::finding::{Finding, Fix, Origin, Severity, Subject};
 use crate::base::model::path::FieldPath;
 use crate::base::source::{Place, Source, Sources, Span};
-use crate::linter::lint::LintOutcome;
+use crate::linter::lint::{Implications, LintOutcome};
 use crate::linter::rules::shoot::violations::error_type_name;
 use crate::linter::rules::{self, Rule};
 use crate::output::findings::checkout::has_drive;
@@ -232,6 +232,7 @@ struct ResultProperties<'a> {
 
 pub(super) fn write(
     outcome: &LintOutcome,
+    implications: &Implications,
     sources: &Sources,
     options: FindingDisplayOptions<'_>,
     out: &mut dyn Write,
@@ -243,7 +244,12 @@ pub(super) fn write(
     let severities = outcome.findings.iter().map(|finding| finding.severity);
     let selected = select_most_severe(severities, MAX_RESULTS);
     let findings = locate_in_repository(&outcome.findings, sources);
-    let findings = findings.iter().zip(compute_fingerprints(outcome, sources, options));
+    let findings = findings.iter().zip(compute_fingerprints(
+        outcome,
+        &implications.fingerprint_files,
+        sources,
+        options,
+    ));
     let mut results = Vec::new();
     for ((finding, fingerprint), _) in findings.zip(selected).filter(|(_, selected)| *selected) {
         let source = sources.get(finding.place.file);

@@ -8,6 +8,7 @@ use std::path::{Path, PathBuf};
 
 use crate::analysis::landscape::InputFile;
 use crate::analysis::messages;
+use crate::analysis::probes::list_data_files;
 use crate::base::config::Settings;
 use crate::base::finding::Severity;
 use crate::base::limit::Limit;
@@ -19,9 +20,12 @@ use crate::cli::edits::{EditOutcome, NO_FILES_CHANGED};
 use crate::cli::fixes;
 use crate::host::{CliError, CliResult, Exit, Io, disk, memory};
 use crate::input::flags::OperationArg;
+use crate::input::inputs::has_manifest_extension;
+use crate::input::landscapes::SourceError;
 use crate::input::runner::{self, InputRequest, LoadedInputs, require_one_landscape};
+use crate::input::saved_reports::is_saved_report;
 use crate::input::{baseline, input_errors, settings};
-use crate::linter::lint::{Implications, LintOutcome, SearchBudget};
+use crate::linter::lint::{Implications, LintOutcome, SearchBudget, move_to_origins};
 use crate::ops::lint::fix::FixJob;
 use crate::ops::lint::{LintJob, fixable_files, lint_landscape};
 use crate::output::findings::{self, FindingDisplayOptions, FindingFormat};
@@ -45,14 +49,50 @@ pub(in crate::cli) fn run(args: &LintArgs, io: &mut Io<'_>) -> CliResult {
         ..InputRequest::new(&args.input, &args.paths).with_rules(&args.settings)
     };
     let mut last_line = None;
-    let exit = runner::run_all(&request, io, |loaded, io| {
+    let mut result = runner::run_all(&request, io, |loaded, io| {
         lint_and_report(args, &destinations, loaded, &mut last_line, io)
-    })?;
+    });
+    if let Err(error) = &mut result {
+        report_render_failure(args, &destinations, error, io)?;
+    }
+    let exit = result?;
     if let Some(line) = last_line {
         io.stdout.flush()?;
         io.complain(&line);
     }
     Ok(exit)
+}
+
+/// Prints the mistakes that keep a source from rendering. The renderer's own error follows them.
+fn report_render_failure(
+    args: &LintArgs,
+    destinations: &[Destination],
+    error: &mut CliError,
+    io: &mut Io<'_>,
+) -> io::Result<()> {
+    let Some(causes) = SourceError::take_causes(error) else { return Ok(()) };
+    let mut outcome = LintOutcome { findings: causes.findings, ..LintOutcome::default() };
+    outcome.files = outcome.findings.iter().map(|finding| finding.place.file).collect();
+    outcome.recount();
+    // The run has stopped before it knew all of its inputs, so any manifest may be one.
+    let may_be_input = |file: &PathBuf| {
+        let path = io.cwd.join(file);
+        path.is_file()
+            && has_manifest_extension(&path)
+            && !is_saved_report(&path, args.input.max_file_size)
+    };
+    let mut destinations = destinations.to_vec();
+    destinations.retain(|destination| !destination.file.as_ref().is_some_and(may_be_input));
+    let stream = if args.diff { FindingsStream::Error } else { FindingsStream::Output };
+    write_findings(
+        args,
+        Severity::Error,
+        &destinations,
+        (&outcome, &Implications::default(), &causes.sources),
+        stream,
+        io,
+    )?;
+    io.stdout.flush()
 }
 
 fn lint_and_report(
@@ -75,7 +115,8 @@ fn lint_and_report(
     loaded.selection.warn_about_shared_file(io);
 
     let deny = settings::failing_severity(&args.settings, loaded.reader.config());
-    let LintResult { mut outcome, implications, budget } = lint_landscapes(args, landscapes, io)?;
+    let LintResult { mut outcome, mut implications, budget } =
+        lint_landscapes(args, landscapes, io)?;
     loaded.require_fitting_catalogs()?;
     if args.write_baseline {
         return write_baseline(args, landscapes, &outcome, io);
@@ -93,9 +134,10 @@ fn lint_and_report(
         )?
     } else {
         *last_line = suggest_stored_profile(args, landscapes, &outcome);
-        outcome.trace_rendered(sources);
+
         let names = landscapes.iter().filter_map(LoadedInputs::landscape);
         let mut sources = sources.clone();
+        move_to_origins(&mut outcome, &mut implications, &mut sources);
         sources.deployment_mut().landscapes = names.map(str::to_owned).collect();
         let stream = FindingsStream::Output;
         if write_findings(
@@ -141,7 +183,7 @@ fn apply_fixes(
     last_line: &mut Option<String>,
     io: &mut Io<'_>,
 ) -> CliResult {
-    let LintResult { outcome, implications, budget } = result;
+    let LintResult { outcome, mut implications, budget } = result;
     let sources = &loaded.sources;
     let deny = settings::failing_severity(&args.settings, loaded.reader.config());
     let job = FixJob {
@@ -175,7 +217,7 @@ fn apply_fixes(
     if !names.is_empty() && !args.display.quiet {
         *last_line = Some(EditOutcome::Written(names).describe());
     }
-    fixed.outcome.trace_rendered(&fixed.sources);
+    move_to_origins(&mut fixed.outcome, &mut implications, &mut fixed.sources);
     // When fixing stdin, stdout carries the fixed manifest.
     let stream =
         if loaded.stdin.is_some() { FindingsStream::Error } else { FindingsStream::Output };
@@ -262,7 +304,11 @@ fn write_baseline(
         return Ok(Exit::Failure);
     }
     let name = path.display().to_string();
-    let inputs: Vec<InputFile> = landscapes.iter().flat_map(LoadedInputs::all).collect();
+    let inputs: Vec<InputFile> = landscapes
+        .iter()
+        .flat_map(LoadedInputs::all)
+        .chain(list_data_files(&loaded.sources))
+        .collect();
     baseline::save_baseline(&path, &outcome.findings, &inputs, &loaded.sources, &io.cwd).map_err(
         |error| CliError::operation(disk::describe_write_error(&name, &io.cwd.join(&path), &error)),
     )?;

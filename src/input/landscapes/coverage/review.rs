@@ -3,9 +3,10 @@
 use std::collections::{HashMap, HashSet};
 
 use crate::analysis::landscape::{InputFile, Landscape, parse_files};
+use crate::analysis::probes::list_data_files;
 use crate::base::config::file::NAME;
 use crate::base::revisions::Revisions;
-use crate::base::source::{Place, Sources};
+use crate::base::source::{FileChange, Place, Sources};
 use crate::compare::changed_files::PolicyChange;
 use crate::input::landscapes::loading::loader::ManifestLoader;
 use crate::input::landscapes::loading::manifests::LandscapeManifests;
@@ -49,12 +50,25 @@ pub(crate) fn find_added_suppressions(
     landscape: &LandscapeManifests,
     sources: &Sources,
 ) -> Vec<PolicyChange> {
+    let mut old = landscape.old.clone();
+    let mut new = landscape.new.clone();
+    // A comment in values or in a patch also suppresses the findings of what is rendered from it.
+    for input in list_data_files(sources) {
+        match sources.change_of(input.file) {
+            Some(FileChange::After { old: file }) if !new.contains(&input) => {
+                old.push(InputFile { file, fault: None });
+                new.push(input);
+            }
+            Some(FileChange::Added) if !new.contains(&input) => new.push(input),
+            _ => {}
+        }
+    }
     let mut existing = HashMap::new();
-    for (key, _) in list_suppressions(&landscape.old, &landscape.new, sources) {
+    for (key, _) in list_suppressions(&old, &new, sources) {
         *existing.entry(key).or_insert(0) += 1;
     }
     let mut changes = Vec::new();
-    for (key, place) in list_suppressions(&landscape.new, &landscape.old, sources) {
+    for (key, place) in list_suppressions(&new, &old, sources) {
         match existing.get_mut(&key) {
             Some(count) if *count > 0 => *count -= 1,
             _ => {

@@ -3,8 +3,9 @@
 use std::collections::HashSet;
 
 use crate::base::coverage::UNRENDERED_EDIT;
-use crate::input::landscapes::error::{RenderError, SourceError, SourceFailure};
+use crate::input::landscapes::error::{FailureCauses, RenderError, SourceError, SourceFailure};
 use crate::input::landscapes::loading::loader::{ManifestLoader, UNRENDERED};
+use crate::linter::lint::explain_render_failure;
 
 /// Turns the recorded failures into gaps. Fails if the change breaks or touches a failing source.
 /// `is_new` is whether the base lacks the definition of `landscape`.
@@ -20,14 +21,7 @@ pub(crate) fn resolve_failures(
     };
     let in_head = fingerprints(&head);
     let in_base = fingerprints(&base);
-    let fatal = |loader: &ManifestLoader<'_>, failure: SourceFailure, revision: Option<&String>| {
-        let (path, line) = failure.locate();
-        let line = line.min(loader.head.read_lossy(path).lines().count()).max(1);
-        let file = loader.display_name(path);
-        let mut source = landscape.map_or(failure.file, |name| format!("landscape `{name}`"));
-        source.extend(revision.map(|revision| format!(" at {revision}")));
-        SourceError { source, file, line, error: Box::new(failure.error) }
-    };
+
     let mut noted = HashSet::new();
     for failure in head {
         if matches!(failure.error, RenderError::Undeployable(_))
@@ -42,7 +36,7 @@ pub(crate) fn resolve_failures(
         // A new landscape can also name a source that exists in neither revision.
         let is_misspelled = is_new && matches!(failure.error, RenderError::Missing(_));
         if failure.is_changed || is_misspelled || !in_base.contains(&failure.fingerprint) {
-            return Err(fatal(loader, failure, loader.head.label.as_ref()));
+            return Err(describe_fatal(loader, failure, landscape, loader.head.label.as_ref()));
         }
         let problem = format!("is unchanged and was not rendered: {}", failure.error);
         let help = "make it render from the files in git";
@@ -71,8 +65,34 @@ pub(crate) fn resolve_failures(
             let help = "put the archives of both versions into `charts/`";
             loader.add_gap(file, &problem, help, true);
         } else {
-            return Err(fatal(loader, failure, label));
+            return Err(describe_fatal(loader, failure, landscape, label));
         }
     }
     Ok(())
+}
+
+fn describe_fatal(
+    loader: &ManifestLoader<'_>,
+    failure: SourceFailure,
+    landscape: Option<&str>,
+    revision: Option<&String>,
+) -> SourceError {
+    let sources = &*loader.sources;
+    let findings = failure
+        .rendering
+        .as_ref()
+        .map(|rendering| explain_render_failure(rendering, sources))
+        .unwrap_or_default();
+    let (file, line) = if let Some(first) = findings.first() {
+        let source = sources.get(first.place.file);
+        (source.name().to_owned(), source.line_index(first.place.span.start) + 1)
+    } else {
+        let (path, line) = failure.locate();
+        (loader.display_name(path), line.min(loader.head.read_lossy(path).lines().count()).max(1))
+    };
+    let causes = (!findings.is_empty())
+        .then(|| Box::new(FailureCauses { findings, sources: sources.clone() }));
+    let mut source = landscape.map_or(failure.file, |name| format!("landscape `{name}`"));
+    source.extend(revision.map(|revision| format!(" at {revision}")));
+    SourceError { source, file, line, error: Box::new(failure.error), causes }
 }

@@ -209,6 +209,7 @@ fn add_defect(
         return loader.add_note(&definition.file, UNRENDERED, message, "");
     }
     loader.cache.failures.push(SourceFailure {
+        rendering: None,
         fingerprint: defect.to_owned(),
         file: definition.file.clone(),
         is_head: revision.is_head,

@@ -9,7 +9,7 @@ mod helmignore;
 pub(super) mod kustomize;
 pub(super) mod queries;
 pub(super) mod render;
-mod render_input;
+pub(super) mod render_input;
 pub(super) mod rendered;
 pub(super) mod requirements;
 mod sandbox;

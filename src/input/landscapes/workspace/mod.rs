@@ -120,6 +120,7 @@ impl<'a> Workspace<'a> {
             .and_then(|config| head.relative_path(&normalize_path(&config.dir)))
             .unwrap_or_default();
         let mut cache = LoaderCache::default();
+        cache.has_one_landscape = reader.landscapes().len() == 1;
         cache.configured_releases = list_releases(reader.landscapes(), &config_directory).collect();
         Self {
             loader: ManifestLoader {

@@ -52,6 +52,8 @@ impl<'a> MissingField<'a> {
                 let is_map = marked_node.is_some_and(|node| tree.value(node) == NodeValue::Mapping);
                 if is_map && marked.last_name() == "capabilities" && key == ARCHITECTURE {
                     marked.field(key)
+                } else if key == ARCHITECTURE && is_provider_flavor(&marked.steps()[..=entry]) {
+                    FieldPath::of(&marked.steps()[..=entry]).field("capabilities")
                 } else {
                     FieldPath::of(&marked.steps()[..=entry]).field(key)
                 }
@@ -155,6 +157,12 @@ pub(super) fn move_field(finding: &Finding, item: &DecodedObject<'_>) -> Option<
     let value = tree.to_json(from.find_node(tree, item.object.node)?);
     let insertion = insert_field(item, &to.parent()?, to.last_name(), &value)?;
     Some(Repair { file: item.file, edits: vec![remove_field(&from, item)?, insertion] })
+}
+
+/// Unlike a flavor in `spec.machineImages`, one in `providerConfig` has its architecture below `capabilities`.
+fn is_provider_flavor(entry: &[PathStep]) -> bool {
+    let path = FieldPath::of(entry);
+    path.after(["spec", "providerConfig"]).is_some() && path.last_name() == "capabilityFlavors"
 }
 
 fn find_value(tree: &Tree<'_>, map: NodeId, key: &str) -> Option<NodeId> {

@@ -90,6 +90,7 @@ pub(super) fn link_consequences<'a>(
     stages.repair_definitions();
     stages.link_to_damage();
     stages.repair_references();
+    stages.repair_copies();
     stages.repair_missing_fields();
     stages.repair_others();
 }
@@ -252,6 +253,19 @@ impl<'a> Stages<'_, 'a> {
             .into_iter()
             .flat_map(|(index, finding)| self.spellings.propose_references(index, finding));
         self.tracer.try_all(proposals.collect());
+    }
+
+    /// An entry that was copied and not renamed: `1877.3.0` is listed twice, and `1592.9.0` is missed.
+    fn repair_copies(&mut self) {
+        let open = self.tracer.list_open().take(MAX_SEARCHES);
+        let copies = open.filter(|(_, finding)| self.spellings.marks_repeated_name(finding));
+        let mut proposals = Vec::new();
+        for (index, finding) in copies.take(MAX_FAILED_GUESSES) {
+            for name in self.list_unresolved_names(index).into_iter().take(MAX_FAILED_GUESSES) {
+                proposals.extend(self.spellings.propose_renaming(index, finding, name));
+            }
+        }
+        self.tracer.try_all(proposals);
     }
 
     fn repair_missing_fields(&mut self) {

@@ -71,11 +71,11 @@ pub(crate) fn is_structural(finding: &Reported) -> bool {
 }
 
 /// Whether a finding is worth the cost of a trial. Correct input often has warnings, so a warning
-/// counts only if it suggests another spelling.
+/// counts only if it suggests another spelling, or has a repair.
 pub(super) fn may_be_cause(finding: &Reported) -> bool {
     match finding.severity {
         Severity::Error => true,
-        Severity::Warning => find_suggestion(finding).is_some(),
+        Severity::Warning => find_suggestion(finding).is_some() || finding.repair.is_some(),
         Severity::Note => false,
     }
 }

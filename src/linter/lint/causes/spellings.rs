@@ -113,6 +113,37 @@ impl<'s, 'a> Spellings<'s, 'a> {
         Some(Proposal { finding: index, repair, basis })
     }
 
+    /// Whether a finding marks a name, and points to the same name at the same level above it.
+    pub(super) fn marks_repeated_name(&self, finding: &Reported) -> bool {
+        let sources = self.snapshot.sources;
+        let describe = |place: Place| {
+            Some((
+                place.file,
+                read_name(place, sources)?,
+                sources.get(place.file).position(place.span.start).column,
+            ))
+        };
+        let first = finding.related.first().filter(|label| label.place < finding.place);
+        first
+            .and_then(|first| describe(first.place))
+            .is_some_and(|first| Some(first) == describe(finding.place))
+    }
+
+    pub(super) fn propose_renaming(
+        &self,
+        index: usize,
+        finding: &Reported,
+        name: &str,
+    ) -> Option<Proposal> {
+        let written =
+            read_name(finding.place, self.snapshot.sources).filter(|written| *written != name)?;
+        Some(Proposal {
+            finding: index,
+            repair: self.replace(finding.place, written, name)?,
+            basis: Basis::MissingValue,
+        })
+    }
+
     /// Whether a finding marks a name that occurs once, and is a typo away from another one.
     pub(super) fn marks_typo(&self, finding: &Reported) -> bool {
         read_name(finding.place, self.snapshot.sources)

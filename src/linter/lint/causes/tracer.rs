@@ -270,6 +270,12 @@ impl<'a> Tracer<'a> {
             if !trial.has_removed(finding) || self.states[index] != State::Open {
                 continue;
             }
+            // A trial renders nothing, so it would seem to remove every mistake in the values.
+            let is_in_input =
+                finding.field.is_root() && self.sources.has_input_mistake(finding.place);
+            if is_in_input && proposals.iter().all(|proposal| proposal.finding != index) {
+                continue;
+            }
             // If the parent lacks a `cpu`, a repair that adds it in the child removes only the
             // inherited error. The mistake is still the parent's.
             if inherits_remaining_mistake(finding, &removed_keys) {

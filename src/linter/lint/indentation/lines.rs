@@ -46,7 +46,7 @@ impl<'t> Line<'t> {
         self.content.len() - self.entry().len()
     }
 
-    fn column(&self) -> usize {
+    pub(super) fn column(&self) -> usize {
         let added = if self.has_added_dash { DASH.len() } else { 0 };
         self.indent + added + self.dash_width()
     }
@@ -109,6 +109,10 @@ impl<'t> Lines<'t> {
 
     pub(super) fn get(&self, index: usize) -> Option<&Line<'t>> {
         self.0.get(index)
+    }
+
+    pub(super) fn has_key(&self, key: &str) -> bool {
+        self.0.iter().any(|line| line.key() == Some(key))
     }
 
     /// Returns the index of the line at an offset in the file.
@@ -234,6 +238,22 @@ impl<'t> Lines<'t> {
             }
         }
         enclosing
+    }
+
+    /// Counts the different pairs of a key and the key that encloses it, with their columns.
+    pub(super) fn count_nestings(&self) -> usize {
+        let mut nestings = HashSet::new();
+        let mut enclosing: Vec<&Line<'_>> = Vec::new();
+        for line in &self.0 {
+            enclosing.retain(|outer| outer.column() < line.column());
+            nestings.insert((
+                enclosing.last().and_then(|outer| outer.key()),
+                line.key(),
+                line.column(),
+            ));
+            enclosing.push(line);
+        }
+        nestings.len()
     }
 
     /// Counts the different ways in which values are indented below their keys. A consistent

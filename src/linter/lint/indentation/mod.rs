@@ -12,7 +12,7 @@ mod structure;
 use std::collections::HashMap;
 
 use self::lines::{Line, Lines};
-use self::punctuation::{explain_missing_dashes, explain_missing_spaces};
+use self::punctuation::{explain_broken_key, explain_missing_dashes, explain_missing_spaces};
 use self::search::{Correction, Search};
 use super::SearchBudget;
 use crate::analysis::landscape::ParsedFile;
@@ -101,6 +101,9 @@ fn explain_document(
 ) {
     let mut lines = Lines::new(text, document.span);
     explain_missing_dashes(findings, &mut lines);
+    if explain_broken_key(findings, &lines) {
+        return;
+    }
     explain_missing_spaces(findings, text);
     let unexplained = findings.iter().filter(|finding| is_unexplained(finding));
     let mut targets: Vec<usize> =

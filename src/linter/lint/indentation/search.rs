@@ -72,17 +72,31 @@ impl<'t> Search<'t> {
             {
                 shifts.push_front(Shift { lines: shift.lines.start..*end, ..shift });
             }
-            let is_better = best.as_ref().is_none_or(|(_, best)| rank(&after) < rank(best));
+            let is_better = best
+                .as_ref()
+                .is_none_or(|(known, best)| self.rank(&shift, &after) < self.rank(known, best));
             if !is_better || !self.is_corrected(target, &shift, &after) {
                 continue;
             }
-            let is_clean = after.syntax_error.is_none() && after.problems.is_empty();
+            let is_clean =
+                after.syntax_error.is_none() && after.problems.is_empty() && after.objects > 0;
             best = Some((shift, after));
             if is_clean {
                 break;
             }
         }
         best.map(|(shift, _)| shift)
+    }
+
+    /// Lower is better. Helm values have no schema that rules out a shift, so the one wins that
+    /// leaves the fewest different paths: `capabilities` belongs where the other entries have it.
+    /// A slip also moves few lines.
+    fn rank(&self, shift: &Shift, after: &Structure) -> (bool, usize, usize) {
+        let shifted = if after.objects == 0 { self.lines.shift(shift) } else { None };
+        let irregularity = shifted.map_or(0, |lines| {
+            lines.count_styles() + lines.count_nestings() + shift.lines.len() / 2
+        });
+        (after.syntax_error.is_some(), after.problems.len(), irregularity)
     }
 
     /// Lists the lines whose indentation could cause a problem in `target`, most likely first.
@@ -150,9 +164,4 @@ impl<'t> Search<'t> {
             && after.objects >= before.objects
             && after.problems.iter().all(is_unrelated)
     }
-}
-
-/// Lower is better.
-fn rank(structure: &Structure) -> (bool, usize) {
-    (structure.syntax_error.is_some(), structure.problems.len())
 }

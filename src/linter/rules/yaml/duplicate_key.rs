@@ -1,6 +1,7 @@
 use std::collections::HashSet;
 
 use crate::analysis::landscape::separators;
+use crate::base::finding::Severity;
 use crate::base::message::Message;
 use crate::base::source::Span;
 use crate::base::yaml::ProblemKind;
@@ -41,16 +42,9 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
             Message::new(format!("this map has `{key}` twice"))
                 .append(", so the first one is dropped")
         };
-        let mut report = FindingBuilder::new(problem.span, "", message);
-        report = match problem
-            .related
-            .filter(|first| !view.document.json && begins_entry(view.text, *first))
-        {
-            Some(_) if !*random => report.help(format!(
-                "if this starts a new list entry, write `- {shown}`; otherwise keep one of the two"
-            )),
-            _ => report.help("keep one of the two, or merge their values by hand"),
-        };
+        let is_first_key = problem.related.is_some_and(|first| begins_entry(view.text, first));
+        let help = advise(shown, is_first_key && !view.document.json && !*random);
+        let mut report = FindingBuilder::new(problem.span, "", message).help(help);
         if let Some(first) = problem.related {
             report = report.also(first, "first defined here");
         }
@@ -65,4 +59,27 @@ fn begins_entry(text: &str, key: Span) -> bool {
         .rsplit(['\n', '\r'])
         .next()
         .is_some_and(|line| line.trim_end().ends_with('-') && line.ends_with(' '))
+}
+
+/// Reports a duplicate in the input of a renderer, which keeps the last value.
+pub(crate) fn report_in_input(
+    span: Span,
+    key: &str,
+    first: Span,
+    lacks_dash: bool,
+) -> FindingBuilder {
+    let message =
+        Message::new(format!("this map has `{key}` twice")).append(", so the first one is dropped");
+    FindingBuilder::new(span, "", message)
+        .severity(Severity::Warning)
+        .also(first, "first defined here")
+        .help(advise(key, lacks_dash))
+}
+
+fn advise(key: &str, may_lack_dash: bool) -> String {
+    if may_lack_dash {
+        format!("if this starts a new list entry, write `- {key}`; otherwise keep one of the two")
+    } else {
+        "keep one of the two, or merge their values by hand".to_owned()
+    }
 }

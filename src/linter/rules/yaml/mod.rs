@@ -5,6 +5,7 @@ mod bad_key;
 mod bad_merge;
 mod bad_separator;
 mod bad_tag;
+pub(crate) mod changed_number;
 mod control_character;
 mod directive;
 pub(crate) mod duplicate_key;
@@ -21,6 +22,7 @@ mod too_deep;
 mod unclosed;
 mod unknown_anchor;
 mod unportable_syntax;
+pub(crate) mod unread_key;
 pub(crate) mod unrendered_template;
 
 pub(crate) use ignored_content::RULE as IGNORED_CONTENT;
@@ -53,6 +55,8 @@ rules! {
     alias_bomb,
     bad_tag,
     not_finite_number,
+    changed_number,
+    unread_key,
 }
 
 /// Maps a parser problem to its rule. Duplicate keys caused by a missing separator are handled

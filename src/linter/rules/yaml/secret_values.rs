@@ -32,7 +32,9 @@ pub(crate) fn hide_secret_values(findings: &mut [Reported], source: &Source) {
         let secrets = secrets.get_or_insert_with(|| SecretSpans::find(source.text(), false));
         let is_secret = |start| {
             let line = source.line_span(source.line_index(start));
-            secrets.classify(line.range()) == LineSecrecy::Secret
+            // Any value of a confidential input may feed a Secret.
+            source.is_confidential && source.rendered_from().is_none()
+                || secrets.classify(line.range()) == LineSecrecy::Secret
         };
         let mut places = finding.related.iter().map(|label| label.place).chain([finding.place]);
         if !places.any(|place| is_secret(place.span.start)) {

@@ -195,6 +195,7 @@ impl<'a> ReportContext<'a> {
     /// Lists the findings of rules. Those that repeat one mistake share an entry.
     fn finding_entries(self) -> Vec<ReportEntry> {
         let mut entries = Vec::new();
+        let mut causes = 0;
         for (category, findings) in self.group_findings() {
             let mut unrendered = Vec::new();
             let mut remaining = Vec::new();
@@ -212,7 +213,12 @@ impl<'a> ReportContext<'a> {
                 let mut entry = self.finding_entry(category, group.first);
                 let similar = group.others.iter().map(|other| self.finding_entry(category, other));
                 entry.add_similar(similar.collect());
-                entries.push(entry);
+                if category == Category::Warning && self.assessment.explains_failure(group.first) {
+                    entries.insert(causes, ReportEntry { section: Category::Error, ..entry });
+                    causes += 1;
+                } else {
+                    entries.push(entry);
+                }
             }
         }
         entries

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 use std::rc::Rc;
+use std::sync::Arc;
 
 use crate::analysis::landscape::InputFile;
 use crate::base::config::file::HelmRelease;
@@ -71,6 +72,9 @@ pub(crate) struct LoaderCache {
     /// The values schemas that have been reported as not enforced.
     pub(super) skipped_schemas: HashSet<String>,
     pub failures: Vec<SourceFailure>,
+    /// The inputs of recorded jobs that are no sources, such as archives, by path.
+    pub(super) other_inputs: HashMap<String, Arc<[u8]>>,
+    pub has_one_landscape: bool,
     /// Whether the base of the current landscape lacks objects because a source did not render.
     pub is_repair: bool,
     /// Rendered and substituted texts by path.
@@ -116,6 +120,7 @@ impl LoaderCache {
         *self = Self {
             referenced,
             files: previous.files,
+            has_one_landscape: previous.has_one_landscape,
             summaries: previous.summaries,
             configured_releases: previous.configured_releases,
             answers: previous.answers,

@@ -131,6 +131,7 @@ impl ManifestLoader<'_> {
     /// Records that a source which is not a job cannot be loaded.
     pub(crate) fn add_failure(&mut self, revision: Revision<'_>, path: &str, error: RenderError) {
         self.cache.failures.push(SourceFailure {
+            rendering: None,
             fingerprint: path.to_owned(),
             file: path.to_owned(),
             is_head: revision.is_head,

@@ -9,6 +9,7 @@ use crate::analysis::landscape::InputFile;
 use crate::base::model::object::GROUP;
 use crate::base::secrets::mentions_secrets;
 use crate::base::source::FileId;
+use crate::base::source::rendering::Rendering;
 use crate::host::process::ProcessError;
 use crate::input::landscapes::error::{RenderError, SourceFailure};
 use crate::input::landscapes::files::content::{contains_gardener_objects, is_documentation};
@@ -80,10 +81,12 @@ impl ManifestLoader<'_> {
                 {
                     return Vec::new();
                 }
+                let rendering = self.describe_failed_job(revision, &job, &error);
                 paths.append(&mut job.definitions);
                 paths.retain(|path| self.is_changed(path) && !is_documentation(path));
                 self.cache.failures.push(SourceFailure {
                     changed_inputs: paths,
+                    rendering,
                     fingerprint: key.fingerprint,
                     is_head,
                     is_changed,
@@ -127,8 +130,7 @@ impl ManifestLoader<'_> {
                 self.note_skipped_schema(&job);
             }
         }
-        paths.retain(|path| is_manifest_name(path) || path.ends_with(".tpl"));
-        let files = self.read_origins(revision, &job, &paths);
+        let files = self.read_origins(revision, &job);
         let landscape = Some(&self.cache.landscape).filter(|name| !name.is_empty());
         let suffix = landscape.map(|name| format!("@{name}")).unwrap_or_default();
         let is_helm = job.renderer == Renderer::Helm;
@@ -156,7 +158,33 @@ impl ManifestLoader<'_> {
                 .push(self.add_generated_from(source.rendered(Arc::clone(&files)), definition));
         }
         self.mark_helm_features(revision, &job, &output, &manifests);
+        if self.is_recorded(revision, &job) {
+            self.record_rendering(
+                &job,
+                files,
+                manifests.iter().map(|manifest| manifest.file).collect(),
+            );
+        }
         manifests
+    }
+
+    /// Returns the inputs of a job, if a mistake in one of them can explain its `error`.
+    fn describe_failed_job(
+        &mut self,
+        revision: Revision<'_>,
+        job: &RenderJob,
+        error: &RenderError,
+    ) -> Option<Rendering> {
+        let has_started = match error {
+            RenderError::Renderer(_, ProcessError::Failed(_)) => true,
+            RenderError::InvalidYaml(_) | RenderError::InvalidDependency { .. } => false,
+            _ => return None,
+        };
+        if !self.is_recorded(revision, job) {
+            return None;
+        }
+        let inputs = self.read_origins(revision, job);
+        Some(self.describe_rendering(job, inputs, has_started))
     }
 
     /// Helm names only the chart, which many releases may share.
@@ -200,18 +228,15 @@ impl ManifestLoader<'_> {
     }
 
     /// Reads the files that rendered values can be traced to, starting with the job's entry file.
-    fn read_origins(
-        &mut self,
-        revision: Revision<'_>,
-        job: &RenderJob,
-        inputs: &[String],
-    ) -> Arc<[FileId]> {
+    fn read_origins(&mut self, revision: Revision<'_>, job: &RenderJob) -> Arc<[FileId]> {
+        let mut inputs: Vec<String> = job.inputs.iter().map(|input| input.path.clone()).collect();
+        inputs.retain(|path| is_manifest_name(path) || path.ends_with(".tpl"));
         let entry = Some(&job.entry_file).filter(|path| revision.tree.contains(path));
         let mut seen = HashSet::new();
         let has_secrets = job.may_hold_secrets(revision.tree);
         let templates = job.list_templates();
         // A later file overrides an earlier one, and a deployer's values override the chart's.
-        let mut groups = [job.definitions.as_slice(), inputs];
+        let mut groups = [job.definitions.as_slice(), &inputs];
         if job.renderer == Renderer::Helm {
             groups.reverse();
         }

@@ -6,6 +6,7 @@ mod helm_checks;
 mod helm_features;
 mod jobs;
 mod references;
+mod renderings;
 
 use std::collections::{BTreeSet, HashSet};
 use std::path::Path;

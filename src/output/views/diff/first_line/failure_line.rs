@@ -36,7 +36,12 @@ pub(super) fn describe_failure(outcome: CheckOutcome<'_>) -> String {
         && !error.location.is_empty()
     {
         // An error's message need not say which of a profile's many entries it is about.
-        wordings = wordings.with_optional_suffix(&format!(" ({})", error.location));
+        let first = outcome
+            .entries
+            .iter()
+            .find(|entry| entry.section == Category::Error && entry.marker != EntryMarker::Failure);
+        wordings =
+            wordings.with_optional_suffix(&format!(" ({})", first.unwrap_or(error).location));
     }
     if let FailureKind::Unknown(kind) = kind {
         let gaps = describe_gaps(outcome.summary, |gap| gap.fails && gap.kind == *kind);

@@ -1,5 +1,7 @@
 //! Runs `kustomize build` and `helm template` on untrusted input.
 
+mod repetition;
+
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 use std::rc::Rc;

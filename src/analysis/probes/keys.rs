@@ -1,0 +1,268 @@
+//! Suspects the keys that resemble another one, or that belong one level away.
+
+use std::collections::{BTreeMap, HashSet};
+
+use serde_json::Value;
+
+use super::maps::Map;
+use super::output::list_scalars;
+use super::suspicions::{Suspicion, hide_key};
+use super::vocabulary::{is_gardener_field, list_gardener_fields};
+use crate::base::finding::Edit;
+use crate::base::model::schema::Shape;
+use crate::base::model::spelling::{differs_by_one_typo, near_miss};
+use crate::base::source::rendering::InputMistakeKind;
+use crate::base::source::{Place, Sources, Span};
+use crate::base::yaml::{NodeId, NodeValue};
+
+/// In a shorter key, two different letters make another word, as in `note` and `name`.
+const MIN_LENGTH_FOR_TWO_TYPOS: usize = 10;
+
+/// A map with more different keys than this has names for keys, which are not compared.
+const MAX_COMPARED_KEYS: usize = 200;
+
+const OPERATION_KEYS: [&str; 4] = ["op", "path", "value", "from"];
+
+/// The uses of one key below one owner.
+#[derive(Default)]
+struct KeyUses {
+    /// The position of each map, and of the key in it.
+    entries: Vec<(usize, usize)>,
+    is_default: bool,
+}
+
+/// The keys of all values files of a release.
+pub(super) struct Keys<'t> {
+    maps: &'t [Map<'t>],
+    by_owner: BTreeMap<&'t str, BTreeMap<&'t str, KeyUses>>,
+    template_words: &'t HashSet<&'t str>,
+    sources: &'t Sources,
+}
+
+impl<'t> Keys<'t> {
+    pub(super) fn new(
+        maps: &'t [Map<'t>],
+        template_words: &'t HashSet<&'t str>,
+        sources: &'t Sources,
+    ) -> Self {
+        let mut by_owner: BTreeMap<_, BTreeMap<_, KeyUses>> = BTreeMap::new();
+        for (position, map) in maps.iter().enumerate() {
+            let keys = by_owner.entry(map.owner).or_default();
+            for (index, (key, _)) in map.pairs().iter().enumerate() {
+                let uses = keys.entry(map.tree.key(*key)).or_default();
+                uses.entries.push((position, index));
+                uses.is_default |= map.is_default;
+            }
+        }
+        Self { maps, by_owner, template_words, sources }
+    }
+
+    /// `is_printed` says whether the output has a word, as it has each key that `toYaml` copies.
+    pub(super) fn suspect_unread(
+        &self,
+        is_printed: &dyn Fn(&str) -> bool,
+        suspicions: &mut Vec<Suspicion>,
+    ) {
+        for (&owner, keys) in &self.by_owner {
+            for (&key, uses) in keys {
+                let is_word = self.template_words.contains(key);
+                // The top level need not be a `spec`, so a field counts there only if something uses it.
+                let is_field =
+                    is_gardener_field(owner, key) && (!owner.is_empty() || is_printed(key));
+                if is_field
+                    || key == "<<"
+                    || keys.len() > MAX_COMPARED_KEYS
+                    || is_word && self.is_established(owner, uses)
+                {
+                    continue;
+                }
+                let is_copied = !is_word && is_printed(key);
+                let similar = if is_copied { Vec::new() } else { self.list_similar(owner, key) };
+                for &(position, index) in &uses.entries {
+                    let map = &self.maps[position];
+                    let is_stray =
+                        is_word || !is_copied || uses.entries.len() == 1 && map.is_list_item;
+                    let misplaced =
+                        if is_stray { self.suspect_level(position, index) } else { None };
+                    suspicions.extend(misplaced.or_else(|| suspect_spelling(map, index, &similar)));
+                }
+            }
+        }
+    }
+
+    /// Whether a key is so common where it is that it belongs there.
+    fn is_established(&self, owner: &str, uses: &KeyUses) -> bool {
+        let most = self.by_owner[owner]
+            .values()
+            .map(|other| other.entries.len())
+            .max()
+            .unwrap_or_default();
+        uses.entries.len() > 1 && (uses.entries.len() * 2 > most || uses.is_default)
+    }
+
+    fn is_expected(&self, owner: &str, key: &str) -> bool {
+        self.by_owner.get(owner).is_some_and(|keys| keys.contains_key(key))
+            || is_gardener_field(owner, key)
+                && (!owner.is_empty() || self.template_words.contains(key))
+    }
+
+    /// Lists the similar keys of sibling entries, of the defaults, of Gardener and of the templates.
+    fn list_similar(&self, owner: &str, key: &str) -> Vec<&'t str> {
+        let mut similar: Vec<&str> = self.by_owner[owner].keys().copied().collect();
+        similar.extend(list_gardener_fields(owner).map(|field| field.name));
+        if self.template_words.contains(key) {
+            similar.retain(|other| self.template_words.contains(other));
+        } else {
+            similar.extend(self.template_words);
+        }
+        similar.retain(|other| {
+            near_miss(key, [*other]).is_some()
+                && (other.len() >= MIN_LENGTH_FOR_TWO_TYPOS || differs_by_one_typo(key, other))
+        });
+        // Another entry may have a typo of its own.
+        if similar.iter().any(|other| self.template_words.contains(other)) {
+            similar.retain(|other| self.template_words.contains(other));
+        }
+        if similar.iter().any(|other| self.is_expected(owner, other)) {
+            similar.retain(|other| self.is_expected(owner, other));
+        }
+        similar.sort_unstable();
+        similar
+    }
+
+    /// Looks for a place for a key at the end of the value above it, and in the enclosing map.
+    fn suspect_level(&self, position: usize, index: usize) -> Option<Suspicion> {
+        let map = &self.maps[position];
+        let key = map.tree.key(map.pairs()[index].0);
+        let mut targets = list_maps_above(self.maps, position, index);
+        targets.extend(map.parent.map(|parent| self.maps[parent]));
+        let fits = |target: &&Map<'_>| {
+            target.owner != map.owner && self.is_expected(target.owner, key) && !target.has(key)
+        };
+        suspect_move(map, index, targets.iter().find(fits)?, self.sources)
+    }
+
+    /// Suspects each text under a key that is a list elsewhere. A template cannot loop over it.
+    pub(super) fn suspect_scalars(&self, suspicions: &mut Vec<Suspicion>) {
+        for (&owner, keys) in &self.by_owner {
+            for (&key, uses) in keys {
+                let values = uses.entries.iter().map(|&(position, index)| {
+                    (&self.maps[position], self.maps[position].pairs()[index].1)
+                });
+                let is_list = values
+                    .clone()
+                    .any(|(map, value)| map.tree.value(value) == NodeValue::Sequence)
+                    || list_gardener_fields(owner)
+                        .any(|field| field.name == key && matches!(field.shape, Shape::List(_)));
+                for (map, value) in values {
+                    if is_list && let NodeValue::String(text) = map.tree.value(value) {
+                        let span = map.tree.span(value);
+                        suspicions.push(Suspicion {
+                            place: Place { file: map.file, span },
+                            kind: InputMistakeKind::ScalarForList,
+                            correction: vec![Edit::new(span, Value::from([text]).to_string())],
+                            values: list_scalars(map.tree, key, value),
+                        });
+                    }
+                }
+            }
+        }
+    }
+}
+
+/// Suspects the unknown keys in the operations of JSON patches, which Kustomize ignores.
+pub(super) fn suspect_operations(
+    maps: &[Map<'_>],
+    sources: &Sources,
+    suspicions: &mut Vec<Suspicion>,
+) {
+    for (position, map) in
+        maps.iter().enumerate().filter(|(_, map)| map.parent.is_none() && map.is_list_item)
+    {
+        for (index, (key, _)) in map.pairs().iter().enumerate() {
+            if !OPERATION_KEYS.contains(&map.tree.key(*key)) {
+                let misplaced = || {
+                    suspect_move(
+                        map,
+                        index,
+                        list_maps_above(maps, position, index).first()?,
+                        sources,
+                    )
+                };
+                suspicions.extend(suspect_spelling(map, index, &OPERATION_KEYS).or_else(misplaced));
+            }
+        }
+    }
+}
+
+fn suspect_spelling(map: &Map<'_>, index: usize, similar: &[&str]) -> Option<Suspicion> {
+    let (key, value) = map.pairs()[index];
+    let intended =
+        near_miss(map.tree.key(key), similar.iter().copied().filter(|other| !map.has(other)))?;
+    let span = map.tree.span(key);
+    Some(Suspicion {
+        place: Place { file: map.file, span },
+        kind: InputMistakeKind::MisspelledKey { intended: intended.to_owned() },
+        correction: vec![Edit::new(span, Value::from(intended).to_string())],
+        values: list_scalars(map.tree, intended, value),
+    })
+}
+
+/// Lists the maps that end directly above an entry, outermost first. An empty value counts as one.
+fn list_maps_above<'t>(maps: &[Map<'t>], position: usize, index: usize) -> Vec<Map<'t>> {
+    let map = maps[position];
+    let tree = map.tree;
+    let mut above = Vec::new();
+    let mut last: Option<(NodeId, NodeId)> =
+        index.checked_sub(1).map(|previous| map.pairs()[previous]);
+    while let Some((key, value)) = last {
+        let node = tree.items(value).last().copied().unwrap_or(value);
+        if tree.value(node) == NodeValue::Null {
+            above.push(Map { node: key, key: tree.key(key), owner: tree.key(key), ..map });
+        }
+        if tree.target(node) != node || tree.value(node) != NodeValue::Mapping {
+            break;
+        }
+        let inner = maps[position..].iter().find(|other| other.node == node);
+        above.extend(inner);
+        last = inner.and_then(|inner| inner.pairs().last().copied());
+    }
+    above
+}
+
+/// The node of `target` is a map, or a key without a value. The moved value is written as JSON.
+fn suspect_move(
+    map: &Map<'_>,
+    index: usize,
+    target: &Map<'_>,
+    sources: &Sources,
+) -> Option<Suspicion> {
+    let tree = map.tree;
+    let source = sources.get(map.file);
+    let (key, value) = map.pairs()[index];
+    let entry = format!("{}: {}", Value::from(tree.key(key)), tree.to_json(value));
+    let extent = tree.span(target.node);
+    let insertion = if tree.value(target.node) == NodeValue::Mapping {
+        let start = tree.span(target.pairs().first()?.0).start;
+        let indentation = " ".repeat(source.position(start).column as usize - 1);
+        let separator = if source.slice(extent).starts_with('{') {
+            ", ".to_owned()
+        } else {
+            format!("\n{indentation}")
+        };
+        Edit::new(Span { start, end: start }, entry + &separator)
+    } else {
+        let line = source.line_span(source.line_index(extent.end));
+        Edit::new(Span { start: extent.end, ..line }, format!(": {{{entry}}}"))
+    };
+    let span = tree.span(key);
+    Some(Suspicion {
+        place: Place { file: map.file, span },
+        kind: InputMistakeKind::MisplacedKey {
+            owner: target.key.to_owned(),
+            is_too_deep: extent.start < tree.span(map.node).start,
+        },
+        correction: vec![insertion, hide_key(span)],
+        values: list_scalars(tree, tree.key(key), value),
+    })
+}

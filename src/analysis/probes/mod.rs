@@ -1,0 +1,49 @@
+//! Asks Helm and Kustomize what becomes of the text in values files and patches.
+//!
+//! A chart may call its keys anything, so reading a file only selects what to ask: `suspicions`
+//! proposes corrections, and `confirmation` renders them. `markers` shows where a rendered value
+//! comes from. Together they render a source at most four more times.
+
+mod confirmation;
+mod keys;
+mod maps;
+pub(crate) mod markers;
+mod output;
+mod reading;
+mod suspicions;
+mod vocabulary;
+
+use std::collections::HashSet;
+use std::sync::{Arc, OnceLock};
+
+use crate::analysis::landscape::InputFile;
+use crate::base::source::Sources;
+use crate::base::source::rendering::Probes;
+
+pub(crate) use confirmation::explain_failure;
+
+/// Finds the mistakes that the renderers lose, and lets findings ask for their origin. Call it
+/// again after an input is edited.
+pub(crate) fn probe_inputs(sources: &mut Sources) {
+    if sources.renderings.is_empty() {
+        return;
+    }
+    let mut probes = Probes { mistakes: confirmation::find_mistakes(sources), ..Probes::default() };
+    for (position, rendering) in sources.renderings.iter().enumerate() {
+        probes.marked.push(OnceLock::new());
+        if let Some(entry) = rendering.inputs.first() {
+            probes.by_entry.entry(*entry).or_default().push(position);
+        }
+    }
+    sources.probes = Some(Arc::new(probes));
+}
+
+/// Lists the values, patches and bases of all renderings.
+pub(crate) fn list_data_files(sources: &Sources) -> Vec<InputFile> {
+    let mut seen = HashSet::new();
+    let files = sources.renderings.iter().flat_map(|rendering| &rendering.data);
+    files
+        .filter(|data| seen.insert(data.file))
+        .map(|data| InputFile { file: data.file, fault: None })
+        .collect()
+}

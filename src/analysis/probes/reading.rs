@@ -1,0 +1,112 @@
+//! Reads the inputs of each rendering for suspicions. A file that several of them use is parsed once.
+
+use std::collections::HashMap;
+
+use super::keys::{Keys, suspect_operations};
+use super::maps::{Map, find_editable_root};
+use super::output::has_word;
+use super::suspicions::{Suspicion, suspect_duplicates, suspect_numbers};
+use super::vocabulary::{collect_template_words, list_gardener_fields};
+use crate::base::source::rendering::Rendering;
+use crate::base::source::{FileChange, FileId, Sources};
+use crate::base::yaml::{self, YamlDocument};
+
+pub(super) struct InputReader<'s> {
+    sources: &'s Sources,
+    documents: HashMap<FileId, Vec<YamlDocument<'s>>>,
+}
+
+impl<'s> InputReader<'s> {
+    pub(super) fn new(sources: &'s Sources) -> Self {
+        Self { sources, documents: HashMap::new() }
+    }
+
+    /// In a change, leaves out the suspicions that the base has too.
+    pub(super) fn list_new_suspicions(&mut self, rendering: &Rendering) -> Vec<Suspicion> {
+        let sources = self.sources;
+        if !sources.has_revisions() {
+            return self.list_suspicions(rendering, &|file| file);
+        }
+        if rendering.data.iter().all(|data| sources.change_of(data.file).is_none()) {
+            return Vec::new();
+        }
+        let mut suspicions = self.list_suspicions(rendering, &|file| file);
+        suspicions.retain(|suspicion| sources.change_of(suspicion.place.file).is_some());
+        if suspicions.is_empty() {
+            return suspicions;
+        }
+        let in_base = |file| match sources.change_of(file) {
+            Some(FileChange::After { old }) => old,
+            _ => file,
+        };
+        for old in self.list_suspicions(rendering, &in_base) {
+            let is_same = |new: &Suspicion| {
+                sources.change_of(new.place.file) == Some(FileChange::After { old: old.place.file })
+                    && new.values == old.values
+                    && sources.get(new.place.file).slice(new.place.span)
+                        == sources.get(old.place.file).slice(old.place.span)
+            };
+            if let Some(position) = suspicions.iter().position(is_same) {
+                suspicions.remove(position);
+            }
+        }
+        suspicions
+    }
+
+    /// `select` chooses the revision of each file.
+    fn list_suspicions(
+        &mut self,
+        rendering: &Rendering,
+        select: &dyn Fn(FileId) -> FileId,
+    ) -> Vec<Suspicion> {
+        let sources = self.sources;
+        for file in rendering.data.iter().map(|data| select(data.file)) {
+            self.documents.entry(file).or_insert_with(|| yaml::read(sources.get(file).text()));
+        }
+        let words = collect_template_words(rendering, sources);
+        let is_field =
+            |key: &str| words.contains(key) || list_gardener_fields(key).next().is_some();
+        let output = || rendering.output.iter().map(|file| sources.get(*file).text());
+        let has_exponent =
+            output().any(|text| memchr::memmem::find(text.as_bytes(), b"e+0").is_some());
+        let mut maps = Vec::new();
+        let mut suspicions = Vec::new();
+        for data in &rendering.data {
+            let file = select(data.file);
+            for document in &self.documents[&file] {
+                let Some(node) = find_editable_root(document, rendering) else {
+                    continue;
+                };
+                let known = maps.len();
+                let root = Map {
+                    file,
+                    tree: &document.tree,
+                    node,
+                    key: "",
+                    owner: data.defaults_of.as_deref().unwrap_or_default(),
+                    parent: None,
+                    is_list_item: false,
+                    is_default: data.defaults_of.is_some(),
+                };
+                root.collect(&is_field, &mut maps);
+                for map in &maps[known..] {
+                    suspect_numbers(map, has_exponent, &mut suspicions);
+                    // With another `kind`, Kustomize could take an object for a plugin.
+                    if !document.problems.is_empty() && (rendering.is_helm || !map.has("kind")) {
+                        suspect_duplicates(map, sources, &mut suspicions);
+                    }
+                }
+            }
+        }
+        if rendering.is_helm {
+            let keys = Keys::new(&maps, &words, sources);
+            keys.suspect_unread(&|key| output().any(|text| has_word(text, key)), &mut suspicions);
+            if rendering.output.is_empty() {
+                keys.suspect_scalars(&mut suspicions);
+            }
+        } else {
+            suspect_operations(&maps, sources, &mut suspicions);
+        }
+        suspicions
+    }
+}

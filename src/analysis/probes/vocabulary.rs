@@ -1,0 +1,89 @@
+//! The keys that Gardener defines, and the words that a chart's templates use.
+
+use std::collections::{HashMap, HashSet};
+use std::sync::LazyLock;
+
+use crate::base::model::object::ObjectKind;
+use crate::base::model::schema::{self, Field, Shape, Type};
+use crate::base::source::Sources;
+use crate::base::source::rendering::Rendering;
+
+/// Gardener's types by the name of a field that has them, alone or in a list.
+static TYPES: LazyLock<HashMap<&str, Vec<&Type>>> = LazyLock::new(|| {
+    let mut types: HashMap<&str, Vec<&Type>> = HashMap::new();
+    let roots = ObjectKind::ALL.into_iter().filter_map(|kind| schema::root(kind.as_str()));
+    let mut pending: Vec<&Field> = roots.filter_map(|root| root.field("spec")).collect();
+    while let Some(field) = pending.pop() {
+        if let Shape::Object(object) | Shape::List(&Shape::Object(object)) = field.shape {
+            let known = types.entry(field.name).or_default();
+            if !known.iter().any(|other| std::ptr::eq(*other, object)) {
+                known.push(object);
+                pending.extend(object.fields);
+            }
+        }
+    }
+    types
+});
+
+/// Lists Gardener's fields below the key `owner`. The top level of a values file resembles a `spec`.
+pub(super) fn list_gardener_fields(owner: &str) -> impl Iterator<Item = &'static Field> + use<> {
+    let types = TYPES.get(if owner.is_empty() { "spec" } else { owner });
+    types.into_iter().flatten().flat_map(|object| object.fields)
+}
+
+pub(super) fn is_gardener_field(owner: &str, key: &str) -> bool {
+    list_gardener_fields(owner).any(|field| field.name == key)
+}
+
+/// Whether Gardener reads a field as a quantity, so that `0.50` and `0.5` are the same.
+pub(super) fn is_quantity(key: &str) -> bool {
+    let mut types = TYPES.values().flatten();
+    types
+        .any(|object| object.field(key).is_some_and(|field| matches!(field.shape, Shape::Quantity)))
+}
+
+/// Lists what the templates have between `{{` and `}}`.
+pub(super) fn list_actions<'s>(rendering: &Rendering, sources: &'s Sources) -> Vec<&'s str> {
+    let mut actions = Vec::new();
+    for file in rendering.inputs.iter() {
+        if rendering.is_helm && rendering.data.iter().all(|data| data.file != *file) {
+            let text = sources.get(*file).text();
+            for start in memchr::memmem::find_iter(text.as_bytes(), "{{") {
+                let length = memchr::memchr(b'}', &text.as_bytes()[start..]).unwrap_or_default();
+                actions.push(&text[start..start + length]);
+            }
+        }
+    }
+    actions
+}
+
+/// Collects the names that follow a dot or a quote in the templates, as in `.Values.regions`.
+pub(super) fn collect_template_words<'s>(
+    rendering: &Rendering,
+    sources: &'s Sources,
+) -> HashSet<&'s str> {
+    let mut words = HashSet::new();
+    for action in list_actions(rendering, sources) {
+        for start in memchr::memchr2_iter(b'.', b'"', action.as_bytes()) {
+            let rest = &action[start + 1..];
+            let end = rest.bytes().position(|byte| !byte.is_ascii_alphanumeric() && byte != b'_');
+            words.insert(&rest[..end.unwrap_or(rest.len())]);
+        }
+    }
+    // These are Helm's own objects, and no values.
+    for word in [
+        "",
+        "Values",
+        "Release",
+        "Name",
+        "Namespace",
+        "Chart",
+        "Version",
+        "Files",
+        "Capabilities",
+        "Template",
+    ] {
+        words.remove(word);
+    }
+    words
+}

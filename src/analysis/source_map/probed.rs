@@ -1,0 +1,260 @@
+//! Finds the origin of a rendered key or value in a render with markers.
+//!
+//! Only strings carry a marker. A map comes from where its strings come from, and its keys,
+//! numbers and booleans are then looked up there.
+
+use std::collections::VecDeque;
+
+use super::SourceMap;
+use crate::analysis::embedded::string_field;
+use crate::analysis::probes::markers::{identify_object, remove_markers, render_marked};
+use crate::base::source::rendering::MarkedOutput;
+use crate::base::source::{FileId, Place, Span};
+use crate::base::yaml::{NodeId, NodeValue, Tree, TreeStep};
+
+/// The number of nodes below a map or list that are asked for its origin.
+const MAX_WITNESSES: usize = 64;
+
+/// The votes of a string whose path has the same keys in the input. A renamed one has a single vote.
+const SAME_PATH_VOTES: usize = 2;
+
+/// A node, with the way in which its parent has it.
+#[derive(Clone, Copy)]
+struct Level {
+    step: Option<TreeStep>,
+    node: NodeId,
+}
+
+impl Level {
+    fn key(self) -> Option<NodeId> {
+        match self.step? {
+            TreeStep::Key(key) => Some(key),
+            TreeStep::Item(..) => None,
+        }
+    }
+}
+
+/// A node in an input, with its ancestors.
+struct SourceNode {
+    /// A place in its document.
+    place: Place,
+    levels: Vec<Level>,
+}
+
+/// An object as it is rendered with and without markers.
+struct Probe<'p, 's> {
+    map: &'p SourceMap<'s>,
+    marked: &'p MarkedOutput,
+    plain_tree: &'p Tree<'s>,
+    marked_tree: &'p Tree<'s>,
+}
+
+impl SourceMap<'_> {
+    /// `name` is the key that a finding is about. At any other first key of a list item, it is about the item.
+    pub(super) fn find_probed_origin(&self, place: Place, name: &str) -> Option<Place> {
+        let sources = self.sources;
+        let probes = sources.probes.as_deref()?;
+        self.files.with_tree(place, |plain_tree| {
+            let identity = identify_object(plain_tree)?;
+            sources.list_renderings(place.file).find_map(|(position, rendering)| {
+                let marked = probes.marked[position]
+                    .get_or_init(|| render_marked(rendering, sources))
+                    .as_ref()?;
+                let documents = self.files.marked_documents(marked.objects.get(&identity)?);
+                let marked_tree = &documents.first()?.tree;
+                Probe { map: self, marked, plain_tree, marked_tree }.locate(place.span, name)
+            })
+        })
+    }
+}
+
+impl Probe<'_, '_> {
+    fn locate(&self, span: Span, name: &str) -> Option<Place> {
+        let tree = self.plain_tree;
+        let mut levels = list_levels(tree, span.start)?;
+        let mut key = levels.last()?.key().filter(|key| tree.span(*key).start == span.start);
+        if let (Some(first), [.., item, _]) = (key, levels.as_slice())
+            && matches!(item.step, Some(TreeStep::Item(..)))
+            && tree.span(item.node).start == span.start
+            && name != tree.key(first)
+        {
+            levels.pop();
+            key = None;
+        }
+        // The marked object counts only as far as it has the same structure.
+        let mut twins = vec![self.marked_tree.root()?];
+        for pair in levels.windows(2) {
+            twins.push(self.find_twin(pair[0].node, twins[twins.len() - 1], pair[1].step?)?);
+        }
+        (0..levels.len()).rev().find_map(|depth| {
+            let source = self.find_source(levels[depth].node, twins[depth])?;
+            let file = source.place.file;
+            let span = self.map.files.with_tree(source.place, |input| {
+                self.descend(input, source.levels, &levels[depth..], key, name)
+            })?;
+            Some(Place { file, span })
+        })
+    }
+
+    fn find_twin(&self, parent: NodeId, twin: NodeId, step: TreeStep) -> Option<NodeId> {
+        match step {
+            TreeStep::Key(key) => Some(self.marked_tree.get(twin, self.plain_tree.key(key))?.value),
+            TreeStep::Item(index, _) => {
+                let items = self.marked_tree.items(twin);
+                (items.len() == self.plain_tree.items(parent).len()).then(|| items[index])
+            }
+        }
+    }
+
+    /// Returns the node of an input that the strings in `node` point to, the nearest ones first.
+    fn find_source(&self, node: NodeId, twin: NodeId) -> Option<SourceNode> {
+        let tree = self.plain_tree;
+        let mut ballots: Vec<((FileId, Span), SourceNode, usize)> = Vec::new();
+        let mut pending = VecDeque::from([(node, twin, Vec::new())]);
+        for _ in 0..MAX_WITNESSES {
+            let Some((node, twin, path)) = pending.pop_front() else { break };
+            let entries = tree.entries(node).map(|entry| (TreeStep::Key(entry.key), entry.value));
+            let items = tree
+                .items(node)
+                .iter()
+                .enumerate()
+                .map(|(index, item)| (TreeStep::Item(index, *item), *item));
+            for (step, child) in entries.chain(items.take(MAX_WITNESSES / 8)) {
+                if let Some(child_twin) = self.find_twin(node, twin, step) {
+                    pending.push_back((child, child_twin, [&path[..], &[step]].concat()));
+                }
+            }
+            let (text, places) = remove_markers(self.marked_tree.key(twin), self.marked);
+            if let [place] = places[..]
+                && text == tree.key(node)
+                && let Some((span, source, votes)) = self.climb(place, &path)
+            {
+                match ballots.iter_mut().find(|(known, ..)| *known == (place.file, span)) {
+                    Some((.., total)) => *total += votes,
+                    None => ballots.push(((place.file, span), source, votes)),
+                }
+            }
+        }
+        let (_, source, votes) = ballots.into_iter().rev().max_by_key(|(.., votes)| *votes)?;
+        // One `{{ .Values.name }}` does not make the whole values file the origin of an entry.
+        let required = if source.levels.len() == 1 { 2 * SAME_PATH_VOTES } else { SAME_PATH_VOTES };
+        (votes >= required).then_some(source)
+    }
+
+    /// Goes up from a marked string by as many steps as `path` leads down to it in the object.
+    fn climb(&self, place: Place, path: &[TreeStep]) -> Option<(Span, SourceNode, usize)> {
+        self.map.files.with_tree(place, |input| {
+            let mut levels = list_levels(input, place.span.start)?;
+            let mut votes = SAME_PATH_VOTES;
+            for step in path.iter().rev() {
+                let written = levels.pop()?.key().map(|key| input.key(key));
+                if let TreeStep::Key(key) = step
+                    && written != Some(self.plain_tree.key(*key))
+                {
+                    votes = 1;
+                }
+            }
+            Some((input.span(levels.last()?.node), SourceNode { place, levels }, votes))
+        })
+    }
+
+    /// Follows the `rendered` levels in the input. The first of them is the last of `source`.
+    fn descend(
+        &self,
+        input: &Tree<'_>,
+        mut source: Vec<Level>,
+        rendered: &[Level],
+        key: Option<NodeId>,
+        name: &str,
+    ) -> Option<Span> {
+        let tree = self.plain_tree;
+        let target = rendered.last()?.node;
+        for pair in rendered.windows(2) {
+            let parent = *source.last()?;
+            let child = match pair[1].step? {
+                TreeStep::Key(key) => input
+                    .get(parent.node, tree.key(key))
+                    .map(|entry| Level { step: Some(TreeStep::Key(entry.key)), node: entry.value }),
+                TreeStep::Item(index, _) => {
+                    let items = input.items(parent.node);
+                    if items.len() != tree.items(pair[0].node).len() {
+                        return None;
+                    }
+                    Some(Level { step: pair[1].step, node: items[index] })
+                }
+            };
+            let Some(child) = child else {
+                // The template prints nothing for a field that the entry lacks, or prints the entry's key.
+                let is_own_key = parent.key().is_some_and(|key| input.key(key) == tree.key(target));
+                return (is_blank(tree, target) || is_own_key).then(|| mark_entry(input, parent));
+            };
+            source.push(child);
+        }
+        let found = *source.last()?;
+        let is_equal = input.value(found.node) == tree.value(target)
+            || input.key(found.node) == tree.key(target);
+        if rendered.len() > 1 && !is_equal {
+            return None;
+        }
+        match key {
+            Some(key)
+                if tree.key(key) == name
+                    || found.key().is_some_and(|written| input.key(written) == tree.key(key)) =>
+            {
+                find_key(input, &source, tree.key(key))
+            }
+            Some(_) => Some(mark_entry(input, found)),
+            None if input.is_collection(found.node) || input.span(found.node).is_empty() => {
+                Some(mark_entry(input, found))
+            }
+            None => Some(input.span(found.node)),
+        }
+    }
+}
+
+/// Lists the nodes from the root to an offset. Of two equal keys, it follows the one that is there.
+fn list_levels(tree: &Tree<'_>, offset: u32) -> Option<Vec<Level>> {
+    let mut node = tree.root()?;
+    let mut levels = vec![Level { step: None, node }];
+    for step in tree.way_to(offset) {
+        node = match step {
+            TreeStep::Key(key) => {
+                tree.written_pairs(node).iter().find(|(other, _)| *other == key)?.1
+            }
+            TreeStep::Item(_, item) => item,
+        };
+        levels.push(Level { step: Some(step), node });
+    }
+    Some(levels)
+}
+
+/// Returns the whole key or value at an offset.
+pub(super) fn find_scalar(tree: &Tree<'_>, offset: u32) -> Option<Span> {
+    let level = list_levels(tree, offset)?.pop()?;
+    let key = level.key().map(|key| tree.span(key)).filter(|key| offset < key.end);
+    Some(key.unwrap_or(tree.span(level.node)))
+}
+
+fn is_blank(tree: &Tree<'_>, node: NodeId) -> bool {
+    matches!(tree.value(node), NodeValue::Null | NodeValue::String(""))
+}
+
+/// Returns a key that stands for a map or list. Its values are left out, because one may be secret.
+fn mark_entry(input: &Tree<'_>, entry: Level) -> Span {
+    let first = input.written_pairs(entry.node).first().map(|(key, _)| *key);
+    // The `value` of a JSON patch says nothing about the entry.
+    let key = entry.key().filter(|key| input.key(*key) != "value").or(first).or(entry.key());
+    key.map_or(Span::at(input.span(entry.node).range().start), |key| input.span(key))
+}
+
+/// Returns the key of the last level, unless the template has chosen the rendered `name`.
+fn find_key(input: &Tree<'_>, source: &[Level], name: &str) -> Option<Span> {
+    let [.., parent, entry] = source else { return None };
+    let key = entry.key()?;
+    if input.key(key) == name {
+        return Some(input.span(key));
+    }
+    // A JSON patch has the key at the end of its path.
+    let is_in_path = string_field(input, parent.node, "path")?.rsplit('/').next() == Some(name);
+    is_in_path.then_some(input.span(input.get(parent.node, "path")?.value))
+}

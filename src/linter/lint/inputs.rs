@@ -1,0 +1,194 @@
+//! Reports the mistakes in Helm values and Kustomize patches, which the rendered objects do not show.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use similar::ChangeTag;
+
+use super::decoding::find_syntax_errors;
+use crate::analysis::landscape::ParsedFile;
+use crate::analysis::probes::explain_failure;
+use crate::base::finding::{Edit, Finding, Origin, Severity};
+use crate::base::line_diff::diff_lines;
+use crate::base::model::path::FieldPath;
+use crate::base::reported::{Repair, Reported};
+use crate::base::secrets::{LineSecrecy, SecretSpans};
+use crate::base::source::rendering::{DataFile, InputMistake, InputMistakeKind, Rendering};
+use crate::base::source::{FileId, Sources, Span};
+use crate::base::yaml;
+use crate::linter::rules::FindingBuilder;
+use crate::linter::rules::schema::wrong_type;
+use crate::linter::rules::yaml::{changed_number, duplicate_key, ignored_content, unread_key};
+use crate::linter::suppress::anchor_findings;
+
+/// Returns the positions of the renderings that produce any of the `files`. One that produces nothing counts too.
+fn select_renderings(files: &[&ParsedFile<'_>], sources: &Sources) -> BTreeSet<usize> {
+    let mut positions = BTreeSet::new();
+    if sources.probes.is_some() {
+        for file in files {
+            positions.extend(sources.list_renderings(file.file).map(|(position, _)| position));
+        }
+        positions.extend(
+            (0..sources.renderings.len())
+                .filter(|position| sources.renderings[*position].output.is_empty()),
+        );
+    }
+    positions
+}
+
+/// Lists the values and patches behind `files` that may have a suppression comment.
+pub(super) fn list_commented_inputs<'s>(
+    files: &[&ParsedFile<'_>],
+    sources: &'s Sources,
+) -> Vec<&'s DataFile> {
+    let renderings = select_renderings(files, sources);
+    if renderings.is_empty() {
+        return Vec::new();
+    }
+    let mut seen: BTreeSet<FileId> = files.iter().map(|file| file.file).collect();
+    let inputs = renderings.into_iter().flat_map(|position| &sources.renderings[position].data);
+    inputs
+        .filter(|data| {
+            seen.insert(data.file)
+                && memchr::memmem::find(sources.get(data.file).text().as_bytes(), b"cpcap")
+                    .is_some()
+        })
+        .collect()
+}
+
+/// Parses inputs of a renderer. Any `{{` in them is data, and all of their documents count.
+pub(super) fn parse_inputs(
+    sources: &Sources,
+    files: impl Iterator<Item = FileId>,
+) -> Vec<ParsedFile<'_>> {
+    let mut parsed = Vec::new();
+    for file in files {
+        let source = sources.get(file);
+        let text = source.text();
+        parsed.push(ParsedFile {
+            file,
+            home: file,
+            source,
+            text,
+            documents: yaml::read(text),
+            template: None,
+            strangers: BTreeSet::new(),
+            patch_of: None,
+        });
+    }
+    parsed
+}
+
+/// Reports the confirmed mistakes in the inputs from which `files` are rendered.
+pub(super) fn report_input_mistakes(files: &[&ParsedFile<'_>], sources: &Sources) -> Vec<Reported> {
+    let mistakes = sources.probes.as_ref().map_or(&[][..], |probes| &probes.mistakes);
+    let mut findings = Vec::new();
+    if mistakes.is_empty() {
+        return findings;
+    }
+    let renderings = select_renderings(files, sources);
+    let mut places = BTreeSet::new();
+    for mistake in mistakes {
+        if renderings.contains(&mistake.rendering) && places.insert(mistake.place) {
+            report_mistake(mistake, sources, &mut findings);
+            if let Some(finding) = findings.last_mut() {
+                finding.repair = build_repair(mistake, files);
+            }
+        }
+    }
+    let inputs: BTreeSet<FileId> = places.iter().map(|place| place.file).collect();
+    anchor_findings(&mut findings, parse_inputs(sources, inputs.into_iter()).iter());
+    findings
+}
+
+fn report_mistake(mistake: &InputMistake, sources: &Sources, findings: &mut Vec<Reported>) {
+    let source = sources.get(mistake.place.file);
+    let span = mistake.place.span;
+    let text = source.slice(span).trim_matches(['"', '\'']);
+    let (rule, report) = match &mistake.kind {
+        InputMistakeKind::DuplicateKey { first, lacks_dash } => {
+            (&duplicate_key::RULE, duplicate_key::report_in_input(span, text, *first, *lacks_dash))
+        }
+        InputMistakeKind::ChangedNumber => {
+            let is_secret = SecretSpans::find(source.text(), false).classify(span.range())
+                == LineSecrecy::Secret;
+            (&changed_number::RULE, changed_number::report(span, (!is_secret).then_some(text)))
+        }
+        InputMistakeKind::MisspelledKey { intended } => {
+            (&unread_key::RULE, unread_key::report_misspelled(span, text, intended))
+        }
+        InputMistakeKind::MisplacedKey { owner, is_too_deep } => {
+            (&unread_key::RULE, unread_key::report_misplaced(span, text, owner, *is_too_deep))
+        }
+        InputMistakeKind::ScalarForList => {
+            let report = FindingBuilder::new(
+                Span::at(span.range().start),
+                "",
+                "the chart expects a list here, but this is a string",
+            );
+            (&wrong_type::RULE, report.origin(Origin::Input).help("put the value in `[` and `]`"))
+        }
+    };
+    rule.text_reporter(mistake.place.file, &Arc::default(), &FieldPath::ROOT, findings)
+        .report(report);
+}
+
+/// Returns the edits that the correction makes in the rendered object, which show what follows from the mistake.
+fn build_repair(mistake: &InputMistake, files: &[&ParsedFile<'_>]) -> Option<Repair> {
+    let (before, after) = mistake.correction.as_ref()?;
+    let file = files.iter().find(|file| file.text == before)?.file;
+    let old: Vec<&str> = before.split_inclusive('\n').collect();
+    let new: Vec<&str> = after.split_inclusive('\n').collect();
+    let mut edits = Vec::new();
+    let mut offset = 0;
+    for run in diff_lines(&old, &new)
+        .chunk_by(|a, b| (a.0 == ChangeTag::Equal) == (b.0 == ChangeTag::Equal))
+    {
+        let start = offset;
+        let mut text = String::new();
+        for (tag, line) in run {
+            if *tag == ChangeTag::Insert {
+                text.push_str(line);
+            } else {
+                offset += line.len();
+            }
+        }
+        if run[0].0 != ChangeTag::Equal {
+            edits.push(Edit::new(Span::new(start, offset), text));
+        }
+    }
+    Some(Repair { file, edits })
+}
+
+/// Returns the mistakes that explain why a renderer fails: the first syntax error of each input,
+/// or else a key without which it succeeds.
+pub(crate) fn explain_render_failure(rendering: &Rendering, sources: &Sources) -> Vec<Finding> {
+    let is_parsed = |file: &FileId| {
+        !rendering.is_helm
+            || sources.get(*file).path().ends_with("/Chart.yaml")
+            || rendering.data.iter().any(|data| data.file == *file)
+    };
+    let files = parse_inputs(sources, rendering.inputs.iter().copied().filter(is_parsed));
+    let mut findings = find_syntax_errors(sources, files.iter());
+    // Helm accepts a duplicate key, and any other error is more certain to stop Kustomize.
+    let is_duplicate = |finding: &Reported| finding.rule == duplicate_key::RULE.name;
+    findings.retain(|finding| {
+        finding.severity == Severity::Error || finding.rule == ignored_content::RULE.name
+    });
+    if rendering.is_helm || !findings.iter().all(is_duplicate) {
+        findings.retain(|finding| !is_duplicate(finding));
+    }
+    findings.dedup_by_key(|finding| finding.place.file);
+    if findings.is_empty()
+        && let Some(mistake) = explain_failure(rendering, sources)
+    {
+        report_mistake(&mistake, sources, &mut findings);
+    }
+    anchor_findings(&mut findings, files.iter());
+    let finish = |finding: Reported| Finding {
+        severity: Severity::Error,
+        fix: None,
+        ..finding.into_finding()
+    };
+    findings.into_iter().map(finish).collect()
+}

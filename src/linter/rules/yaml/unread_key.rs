@@ -1,0 +1,37 @@
+//! Decided by [`crate::analysis::probes`].
+
+use crate::base::source::Span;
+use crate::linter::rules::FindingBuilder;
+
+rule! {
+    name: "yaml/unread-key",
+    summary: "A misspelled or misplaced key in Helm values or a JSON patch has no effect.",
+    since: "1.7.0",
+    origin: Input,
+    severity: Warning,
+    verdict: Mistake(NoEffect),
+    check: Apply,
+}
+
+pub(crate) fn report_misspelled(span: Span, key: &str, intended: &str) -> FindingBuilder {
+    FindingBuilder::new(span, "", format!("nothing reads the key `{key}`, so its value is lost"))
+        .help(format!("did you mean `{intended}`?"))
+}
+
+/// `owner` is empty for the top level.
+pub(crate) fn report_misplaced(
+    span: Span,
+    key: &str,
+    owner: &str,
+    is_too_deep: bool,
+) -> FindingBuilder {
+    let action = if is_too_deep { "move it to the left" } else { "indent it" };
+    let place =
+        if owner.is_empty() { "at the top level".to_owned() } else { format!("below `{owner}`") };
+    FindingBuilder::new(
+        span,
+        "",
+        format!("nothing reads the key `{key}` at this level, so its value is lost"),
+    )
+    .help(format!("{action}: it is read {place}"))
+}
