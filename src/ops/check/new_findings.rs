@@ -100,6 +100,7 @@ impl LintComparison {
                 }
             }
         }
+        result.warnings.stable_sort_by_key(|warning| warning.cause.is_some());
         let rejections = &comparison.rejections;
         drop_inherited_errors(&mut result.errors, rejections);
         fold_shared_mistakes(&mut result.errors, rejections);

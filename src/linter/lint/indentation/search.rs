@@ -13,6 +13,9 @@ const DISTANCES: [isize; 8] = [2, -2, 1, -1, 4, -4, 3, -3];
 /// A syntax error within this many lines of the old one shows that a shift is wrong.
 const NEAR_LINES: usize = 3;
 
+/// The irregularities that a shift far above a syntax error must remove to win against one next to it.
+const DISTANCE_PENALTY: usize = 3;
+
 /// A shift that removes a problem.
 pub(super) struct Correction {
     pub shift: Shift,
@@ -72,9 +75,9 @@ impl<'t> Search<'t> {
             {
                 shifts.push_front(Shift { lines: shift.lines.start..*end, ..shift });
             }
-            let is_better = best
-                .as_ref()
-                .is_none_or(|(known, best)| self.rank(&shift, &after) < self.rank(known, best));
+            let is_better = best.as_ref().is_none_or(|(known, best)| {
+                self.rank(target, &shift, &after) < self.rank(target, known, best)
+            });
             if !is_better || !self.is_corrected(target, &shift, &after) {
                 continue;
             }
@@ -90,11 +93,12 @@ impl<'t> Search<'t> {
 
     /// Lower is better. Helm values have no schema that rules out a shift, so the one wins that
     /// leaves the fewest different paths: `capabilities` belongs where the other entries have it.
-    /// A slip also moves few lines.
-    fn rank(&self, shift: &Shift, after: &Structure) -> (bool, usize, usize) {
+    fn rank(&self, target: usize, shift: &Shift, after: &Structure) -> (bool, usize, usize) {
         let shifted = if after.objects == 0 { self.lines.shift(shift) } else { None };
         let irregularity = shifted.map_or(0, |lines| {
-            lines.count_styles() + lines.count_nestings() + shift.lines.len() / 2
+            lines.count_styles()
+                + lines.count_nestings()
+                + if shift.lines.start + 1 < target { DISTANCE_PENALTY } else { 0 }
         });
         (after.syntax_error.is_some(), after.problems.len(), irregularity)
     }

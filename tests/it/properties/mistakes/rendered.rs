@@ -15,15 +15,17 @@ use super::layout::{HEADER_LINES, Layout, read_fixture};
 use crate::common::Dir;
 use crate::common::sweep::check_in_parallel;
 
-#[derive(Clone, Copy, Debug, Default)]
-struct Counts {
-    /// The mistakes that change the output, or that stop the renderer.
-    effective: usize,
-    noticed: usize,
-    marked_by_lint: usize,
-    marked_by_check: usize,
-    ticked: usize,
+/// What the reports say about one mistake.
+#[derive(Clone, Copy)]
+struct Outcome {
+    is_noticed: bool,
+    /// By `lint` and by `check`.
+    is_marked: [bool; 2],
+    is_ticked: bool,
 }
+
+/// By the position of the mistake. One that leaves the rendered output as it is has no entry.
+type Outcomes = BTreeMap<usize, Outcome>;
 
 /// Returns whether the command succeeds, and its output.
 fn run(dir: &Dir, arguments: &[&str]) -> (bool, String) {
@@ -68,13 +70,13 @@ fn select_mistakes(profile: &str, count: usize) -> Vec<Mistake> {
     mistakes
 }
 
-fn sweep_layout(layout: Layout, profile: &str, mistakes: &[Mistake]) -> Counts {
+fn sweep_layout(layout: Layout, profile: &str, mistakes: &[Mistake]) -> Outcomes {
     let dir = layout.create();
     let (is_clean, report) = run(&dir, &["lint", "--deny", "warning"]);
     assert!(is_clean, "{layout:?} must be clean: {report}");
     let original = layout.render(&dir);
-    let mut counts = Counts::default();
-    for mistake in mistakes {
+    let mut outcomes = Outcomes::new();
+    for (index, mistake) in mistakes.iter().enumerate() {
         let text = mistake.apply(profile);
         // A map of versions has no key `version` and no dash to get wrong.
         if layout == Layout::Subchart
@@ -94,11 +96,10 @@ fn sweep_layout(layout: Layout, profile: &str, mistakes: &[Mistake]) -> Counts {
                 .is_some_and(|(file, line)| file == layout.file() && mistake.marked.contains(&line))
         });
         let is_ticked = check.starts_with('✓');
-        counts.effective += 1;
-        counts.noticed += usize::from(!is_clean);
-        counts.marked_by_lint += usize::from(by_lint);
-        counts.marked_by_check += usize::from(by_check);
-        counts.ticked += usize::from(is_ticked);
+        outcomes.insert(
+            index,
+            Outcome { is_noticed: !is_clean, is_marked: [by_lint, by_check], is_ticked },
+        );
         if !by_lint || !by_check || is_ticked {
             let Mistake { kind, replaced, replacement, .. } = mistake;
             println!(
@@ -107,27 +108,43 @@ fn sweep_layout(layout: Layout, profile: &str, mistakes: &[Mistake]) -> Counts {
             );
         }
     }
-    counts
+    let count = |test: fn(&&Outcome) -> bool| outcomes.values().filter(test).count();
+    println!(
+        "{layout:?}: {} mistakes, {} noticed, {} marked by lint, {} by check, {} ticked",
+        outcomes.len(),
+        count(|outcome| outcome.is_noticed),
+        count(|outcome| outcome.is_marked[0]),
+        count(|outcome| outcome.is_marked[1]),
+        count(|outcome| outcome.is_ticked)
+    );
+    outcomes
 }
 
+/// If two lists of a profile disagree, the finding is at one of them and has a label at the other.
+/// No layout changes that, so the floor applies to the mistakes that are marked in the manifest.
 #[test]
 #[ignore = "needs helm and kustomize"]
 fn a_mistake_is_marked_in_every_layout() {
     let profile = read_fixture("mistakes/aws/profile.yaml");
     let count = if std::env::var_os("CPCAP_ALL_CASES").is_some() { 16 } else { 6 };
     let mistakes = select_mistakes(&profile, count);
-    println!("Plain: {:?}", sweep_layout(Layout::Plain, &profile, &mistakes));
+    let plain = sweep_layout(Layout::Plain, &profile, &mistakes);
     let results = Mutex::new(Vec::new());
     check_in_parallel(&Layout::RENDERED, |layout| {
-        let counts = sweep_layout(*layout, &profile, &mistakes);
-        println!("{layout:?}: {counts:?}");
-        results.lock().unwrap().push(counts);
+        let outcomes = sweep_layout(*layout, &profile, &mistakes);
+        results.lock().unwrap().extend(outcomes);
     });
     let results = results.into_inner().unwrap();
-    let sum = |count: fn(&Counts) -> usize| results.iter().map(count).sum::<usize>();
-    let effective = sum(|counts| counts.effective);
-    assert!(effective > mistakes.len() * 5, "{results:?}");
-    assert_eq!(sum(|counts| counts.ticked), 0, "{results:?}");
-    assert!(sum(|counts| counts.marked_by_lint) * 100 >= effective * 95, "{results:?}");
-    assert!(sum(|counts| counts.marked_by_check) * 100 >= effective * 95, "{results:?}");
+    assert!(results.iter().all(|(_, outcome)| !outcome.is_ticked));
+    for (position, command) in ["lint", "check"].into_iter().enumerate() {
+        let comparable =
+            Vec::from_iter(results.iter().filter(|(index, _)| plain[index].is_marked[position]));
+        let marked = comparable.iter().filter(|(_, outcome)| outcome.is_marked[position]).count();
+        println!(
+            "{command} marks {marked} of the {} that it marks in a manifest",
+            comparable.len()
+        );
+        assert!(comparable.len() > mistakes.len() * 5);
+        assert!(marked * 100 >= comparable.len() * 95);
+    }
 }
