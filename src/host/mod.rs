@@ -5,6 +5,7 @@
     reason = "this layer and those above it access files, the clock and the environment"
 )]
 
+pub(crate) mod cutoff;
 pub(crate) mod disk;
 mod error;
 pub(crate) mod io;

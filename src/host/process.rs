@@ -6,6 +6,7 @@ use std::sync::mpsc::{self, Receiver, RecvTimeoutError, SyncSender};
 use std::time::{Duration, Instant};
 use std::{fmt, thread};
 
+use crate::host::cutoff::is_cut_off;
 use crate::host::signals;
 
 /// The number of bytes kept from standard error.
@@ -73,6 +74,9 @@ pub(crate) fn capture_output(
     input: Vec<u8>,
     limits: ProcessLimits,
 ) -> Result<Vec<u8>, ProcessError> {
+    if is_cut_off() {
+        return Err(ProcessError::Io(io::ErrorKind::Interrupted.into()));
+    }
     let started = Instant::now();
     command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
     let mut child = ChildGuard(command.spawn()?);
@@ -94,7 +98,7 @@ pub(crate) fn capture_output(
 
 /// Also fails if cpcap is about to be terminated, so that the caller can clean up.
 fn require_time_left(started: Instant, timeout: Duration) -> Result<(), ProcessError> {
-    if signals::has_deferred_signal() {
+    if signals::has_deferred_signal() || is_cut_off() {
         Err(ProcessError::Io(io::ErrorKind::Interrupted.into()))
     } else if started.elapsed() >= timeout {
         Err(ProcessError::TimedOut(timeout))

@@ -14,7 +14,7 @@ pub(crate) mod flags;
 pub(crate) mod input_errors;
 pub(crate) mod inputs;
 pub(crate) mod landscapes;
-mod patches;
+pub(crate) mod patches;
 pub(crate) mod prerendered;
 pub(crate) mod profile_selection;
 pub(crate) mod reader;

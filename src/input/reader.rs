@@ -9,7 +9,7 @@ use ignore::gitignore::Gitignore;
 
 use crate::analysis::landscape::InputFile;
 use crate::base::config::Gates;
-use crate::base::config::file::{Configuration, LandscapeConfig};
+use crate::base::config::file::{Configuration, LandscapeConfig, ManifestSource};
 use crate::base::model::cursor::Spanned;
 use crate::base::source::Sources;
 use crate::host::paths::identify_path;
@@ -75,6 +75,12 @@ impl<'a> InputReader<'a> {
     /// Whether a flag or the configuration file asks for rendering.
     pub(crate) fn renders(&self) -> bool {
         self.options.landscapes.is_requested() || !self.landscapes().is_empty()
+    }
+
+    /// Whether a landscape has a chart, a kustomization or a deployer.
+    pub(crate) fn lists_rendered_sources(&self) -> bool {
+        let mut sources = self.landscapes().iter().flat_map(|landscape| &landscape.sources);
+        sources.any(|source| !matches!(source, ManifestSource::Path(_)))
     }
 
     /// Returns a reader that uses the Gardener version and feature gates of a landscape.

@@ -4,8 +4,8 @@ use lsp_types::{
     CodeActionKind, CodeActionOptions, CodeActionProviderCapability, CodeLensOptions,
     CompletionOptions, DiagnosticOptions, DiagnosticServerCapabilities, DocumentLinkOptions,
     ExecuteCommandOptions, OneOf, RenameOptions, ServerCapabilities, TextDocumentSyncCapability,
-    TextDocumentSyncKind, WorkDoneProgressOptions, WorkspaceFoldersServerCapabilities,
-    WorkspaceServerCapabilities,
+    TextDocumentSyncKind, TextDocumentSyncOptions, WorkDoneProgressOptions,
+    WorkspaceFoldersServerCapabilities, WorkspaceServerCapabilities,
 };
 use serde::de::DeserializeOwned;
 use serde_json::Value as Json;
@@ -29,6 +29,8 @@ pub(super) struct ClientSupport {
     /// Can watch files inside the workspace, and outside it, respectively.
     pub watches: bool,
     pub watches_anywhere: bool,
+    /// Supports `textDocument/didSave`.
+    pub saves: bool,
     /// Supports snippet completions.
     pub snippets: bool,
     /// Prefers plain text to Markdown in hovers.
@@ -60,6 +62,7 @@ impl ClientSupport {
             versioned: is_set("/workspace/workspaceEdit/documentChanges"),
             watches: is_set("/workspace/didChangeWatchedFiles/dynamicRegistration"),
             watches_anywhere: is_set("/workspace/didChangeWatchedFiles/relativePatternSupport"),
+            saves: is_set("/textDocument/synchronization/didSave"),
             snippets: is_set("/textDocument/completion/completionItem/snippetSupport"),
             plain_hovers: prefers_plain_text("/textDocument/hover/contentFormat"),
             plain_documentation: prefers_plain_text(
@@ -71,13 +74,23 @@ impl ClientSupport {
         }
     }
 
+    fn describe_synchronization(self) -> TextDocumentSyncCapability {
+        if !self.saves {
+            return TextDocumentSyncKind::INCREMENTAL.into();
+        }
+        TextDocumentSyncCapability::Options(TextDocumentSyncOptions {
+            open_close: Some(true),
+            change: Some(TextDocumentSyncKind::INCREMENTAL),
+            save: Some(true.into()),
+            ..TextDocumentSyncOptions::default()
+        })
+    }
+
     /// The capabilities to announce to this client.
     pub(crate) fn server_capabilities(self) -> ServerCapabilities {
         ServerCapabilities {
             position_encoding: Some(self.encoding.kind()),
-            text_document_sync: Some(TextDocumentSyncCapability::Kind(
-                TextDocumentSyncKind::INCREMENTAL,
-            )),
+            text_document_sync: Some(self.describe_synchronization()),
             diagnostic_provider: Some(DiagnosticServerCapabilities::Options(DiagnosticOptions {
                 identifier: Some("cpcap".to_owned()),
                 inter_file_dependencies: true,

@@ -13,6 +13,7 @@ use lsp_types::{
 };
 use serde_json::Value as Json;
 
+use super::folder::AnalysisScope;
 use super::server::{
     CachedFindings, ClientDocuments, INTERNAL_ERROR, LanguageServer, OpenDocument,
 };
@@ -129,7 +130,7 @@ impl LanguageServer<'_> {
         self.open.values().filter(move |open| open.folder == folder)
     }
 
-    fn invalidate(&mut self, folder: usize) {
+    pub(super) fn invalidate(&mut self, folder: usize) {
         self.cached_findings.remove(&folder);
         self.dirty_folders.insert(folder);
     }
@@ -143,7 +144,7 @@ impl LanguageServer<'_> {
             let now = clock();
             CachedFindings {
                 computed_at: now,
-                outcome: folders[folder].lint_open_files(&files, now),
+                outcome: folders[folder].lint_files(&files, now),
                 folder_outcome: None,
             }
         });
@@ -229,13 +230,19 @@ impl LanguageServer<'_> {
         };
         let sources = &self.folders[open.folder].sources;
         let uris = self.document_uris(open.folder);
-        features::diagnostics(
+        let mut diagnostics = features::diagnostics(
             &cached.outcome.findings,
             open.file,
             sources,
             &uris,
             self.client.encoding,
-        )
+        );
+        self.folders[open.folder].rendered.add_diagnostics(
+            sources.get(open.file),
+            self.client.encoding,
+            &mut diagnostics,
+        );
+        diagnostics
     }
 
     pub(super) fn document_uris(&self, folder: usize) -> ClientDocuments<'_> {
@@ -298,7 +305,7 @@ impl LanguageServer<'_> {
             fixed: &|| loaded.fixed(open.file, outcome.clone(), now),
             migrated: &|| loaded.migrated(open.file, now),
         };
-        self.with_analysis(uri, false, |analysis| {
+        self.with_analysis(uri, AnalysisScope::File, |analysis| {
             features::actions(&request, &findings, analysis, &rewrites)
         })
         .unwrap_or_default()
@@ -326,19 +333,30 @@ impl LanguageServer<'_> {
 
     pub(super) fn links(&self, uri: &Uri) -> Option<Vec<lsp_types::DocumentLink>> {
         let uris = self.document_uris(self.open.get(uri.as_str())?.folder);
-        self.with_analysis(uri, true, |analysis| features::links(analysis, &uris))
+        self.with_analysis(uri, AnalysisScope::Folder, |analysis| features::links(analysis, &uris))
     }
 
-    /// Analyses an open document, together with the rest of its folder if `whole` is set.
+    /// Analyses an open document.
     pub(super) fn with_analysis<T>(
         &self,
         uri: &Uri,
-        whole: bool,
+        scope: AnalysisScope,
         consume: impl FnOnce(&DocumentAnalysis<'_>) -> T,
     ) -> Option<T> {
         let open = self.open.get(uri.as_str())?;
         let folder = &self.folders[open.folder];
-        folder.with_analysis(open.file, whole, self.client.encoding, self.now(open.folder), consume)
+        folder.with_analysis(open.file, scope, self.client.encoding, self.now(open.folder), consume)
+    }
+
+    /// Analyses an open document with the rendered profiles, and converts a position to an offset.
+    pub(super) fn in_landscape<T>(
+        &self,
+        params: &TextDocumentPositionParams,
+        consume: impl FnOnce(&DocumentAnalysis<'_>, u32) -> T,
+    ) -> Option<T> {
+        self.with_analysis(&params.text_document.uri, AnalysisScope::Landscape, |analysis| {
+            consume(analysis, analysis.positions.byte(params.position))
+        })
     }
 
     /// Analyses an open document and its folder, and converts a position to an offset.
@@ -349,7 +367,7 @@ impl LanguageServer<'_> {
     ) -> Option<T> {
         let uri = &params.text_document.uri;
         let uris = self.document_uris(self.open.get(uri.as_str())?.folder);
-        self.with_analysis(uri, true, |analysis| {
+        self.with_analysis(uri, AnalysisScope::Folder, |analysis| {
             consume(analysis, analysis.positions.byte(params.position), &uris)
         })
     }

@@ -12,6 +12,7 @@ pub(crate) mod features;
 mod folder;
 mod framing;
 mod plain_text;
+mod rendering;
 mod rule_docs;
 mod self_check;
 mod server;
@@ -70,7 +71,7 @@ pub(crate) fn run(args: &LspArgs, io: &mut Io<'_>) -> io::Result<Exit> {
     let mut queue: VecDeque<IncomingFrame> = VecDeque::new();
     loop {
         if queue.is_empty() {
-            let next = if server.has_pending_diagnostics() {
+            let next = if server.has_pending_diagnostics() || server.renderer.is_busy() {
                 messages.recv_timeout(DEBOUNCE)
             } else {
                 messages.recv().map_err(|_| RecvTimeoutError::Disconnected)
@@ -78,7 +79,10 @@ pub(crate) fn run(args: &LspArgs, io: &mut Io<'_>) -> io::Result<Exit> {
             match next {
                 Ok(message) => queue.push_back(message),
                 Err(RecvTimeoutError::Timeout) => {
-                    server.publish_diagnostics();
+                    server.advance_rendering();
+                    if server.has_pending_diagnostics() {
+                        server.publish_diagnostics();
+                    }
                     send_messages(server.take_outgoing(), stdout)?;
                     continue;
                 }
@@ -93,6 +97,10 @@ pub(crate) fn run(args: &LspArgs, io: &mut Io<'_>) -> io::Result<Exit> {
         let Some(received) = queue.pop_front() else {
             continue;
         };
+        // A client that keeps sending requests must not hold up the renders.
+        if matches!(received, IncomingFrame::Message(Message::Request(_))) {
+            server.advance_rendering();
+        }
         let control = match received {
             IncomingFrame::Message(message) => {
                 let is_cancelled = |id: &_| queue.iter().any(|next| next.cancels(id));

@@ -9,6 +9,7 @@ use lsp_types::request::{self as requests, Request as _};
 use serde_json::{Value as Json, json};
 
 use super::folder::{LoadedFolder, ServerEnvironment};
+use super::rendering::RenderTask;
 use super::server::LanguageServer;
 use super::uris;
 use crate::analysis::Manifests;
@@ -34,6 +35,14 @@ pub(super) fn run(args: &LspArgs, io: &mut Io<'_>) -> io::Result<Exit> {
         json!({"processId": null, "rootUri": root, "capabilities": {}}),
     );
     client.notify(notifications::Initialized::METHOD, json!({}));
+    if let Some(folder) = client.server.folders.first().filter(|folder| folder.renders) {
+        let root = folder.root.clone();
+        let rendered = RenderTask::new(client.server.environment).run(&root);
+        for error in &rendered.errors {
+            io.complain(&format!("warning: {error}"));
+        }
+        client.server.use_rendered(&root, rendered);
+    }
     let Some(folder) = client.server.folders.first() else {
         io.complain(&format!("the name of {} is not UTF-8", cwd.display()));
         return Ok(Exit::Failure);
@@ -142,6 +151,7 @@ fn summarize_folder(
     let skipped = files.iter().filter(|file| !file.strangers.is_empty());
     let skipped = skipped.map(|file| file.source.name().to_owned()).collect();
 
+    let resolved = list_resolved_in_landscapes(folder, args);
     let mut shoots = SuccessCount::default();
     let mut children = SuccessCount::default();
     let mut missing = BTreeSet::new();
@@ -158,6 +168,7 @@ fn summarize_folder(
         success.all += 1;
         match snapshot.locate_profile(item) {
             Ok(_) => success.with += 1,
+            Err(_) if resolved.contains(&(item.file, item.document.index)) => success.with += 1,
             Err(reason) => {
                 missing.insert(describe_uncertainty(&reason, sources));
             }
@@ -193,4 +204,22 @@ fn summarize_folder(
     };
     let is_complete = missing.is_empty() && unreadable == 0;
     (report, samples.into_values().collect(), is_complete)
+}
+
+/// Lists the documents whose profile or parent is found once the listed sources are rendered.
+fn list_resolved_in_landscapes(folder: &LoadedFolder, args: &LspArgs) -> BTreeSet<(FileId, usize)> {
+    let mut resolved = BTreeSet::new();
+    if !folder.renders {
+        return resolved;
+    }
+    for (primary, context) in folder.group_by_landscape(&Vec::from_iter(folder.files())) {
+        let [files, context] =
+            [primary, context].map(|inputs| parse_files(&folder.sources, &inputs));
+        let manifests = Manifests::with_preview(&files, &context, args.preview.enabled());
+        let snapshot = manifests.snapshot(&folder.sources, &folder.settings.provider_rules);
+        let items =
+            snapshot.input.items.iter().filter(|item| snapshot.locate_profile(item).is_ok());
+        resolved.extend(items.map(|item| (item.file, item.document.index)));
+    }
+    resolved
 }

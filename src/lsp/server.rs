@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::path::{Path, PathBuf};
+use std::rc::Rc;
 
 use lsp_server::{ErrorCode, Message, Notification, Request, RequestId, Response};
 use lsp_types::notification::{self as notifications, Notification as _};
@@ -11,11 +12,11 @@ use lsp_types::{
     CodeLens, CodeLensParams, CompletionParams, ConfigurationItem, ConfigurationParams,
     DidChangeConfigurationParams, DidChangeTextDocumentParams, DidChangeWatchedFilesParams,
     DidChangeWorkspaceFoldersParams, DidCloseTextDocumentParams, DidOpenTextDocumentParams,
-    DocumentHighlight, DocumentHighlightParams, DocumentLink, DocumentLinkParams,
-    DocumentSymbolParams, Documentation, ExecuteCommandParams, FoldingRangeParams,
-    GotoDefinitionParams, HoverContents, HoverParams, InlayHintParams, LogMessageParams,
-    MessageType, PrepareRenameResponse, ReferenceParams, RenameParams, SelectionRangeParams,
-    TextDocumentPositionParams, Uri,
+    DidSaveTextDocumentParams, DocumentHighlight, DocumentHighlightParams, DocumentLink,
+    DocumentLinkParams, DocumentSymbolParams, Documentation, ExecuteCommandParams,
+    FoldingRangeParams, GotoDefinitionParams, HoverContents, HoverParams, InlayHintParams,
+    LogMessageParams, MessageType, PrepareRenameResponse, ReferenceParams, RenameParams,
+    SelectionRangeParams, TextDocumentPositionParams, Uri,
 };
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -27,8 +28,9 @@ use crate::linter::lint::LintOutcome;
 use crate::lsp::capabilities::ClientSupport;
 use crate::lsp::catalog_files::CatalogStamp;
 use crate::lsp::features::{self, DocumentUris, HintOptions};
-use crate::lsp::folder::{LoadedFolder, ServerEnvironment};
+use crate::lsp::folder::{AnalysisScope, LoadedFolder, ServerEnvironment};
 use crate::lsp::plain_text::strip_markdown;
+use crate::lsp::rendering::BackgroundRenderer;
 use crate::lsp::rule_docs::RuleDocFiles;
 use crate::lsp::uris;
 
@@ -84,6 +86,7 @@ pub(super) struct LanguageServer<'a> {
     /// The patterns that are watched besides the manifests in the workspace.
     pub watched: Vec<lsp_types::GlobPattern>,
     pub rule_docs: RuleDocFiles,
+    pub renderer: BackgroundRenderer,
     pub folders: Vec<LoadedFolder>,
     /// The open documents, by URI.
     pub open: BTreeMap<String, OpenDocument>,
@@ -120,6 +123,7 @@ impl DocumentUris for ClientDocuments<'_> {
             Some((uri, _)) => Some((*uri).clone()),
             // The text of a stored object is cut from its export, so it has no place in a file.
             None if self.sources.get(file).is_stored() => None,
+            None if self.sources.get(file).rendered_from().is_some() => None,
             None => uris::from_path(self.sources.get(file).path().as_ref()),
         }
     }
@@ -144,6 +148,7 @@ impl<'a> LanguageServer<'a> {
             settings_request: None,
             watched: Vec::new(),
             rule_docs: RuleDocFiles::default(),
+            renderer: BackgroundRenderer::default(),
             folders: Vec::new(),
             open: BTreeMap::new(),
             dirty_folders: BTreeSet::new(),
@@ -269,7 +274,7 @@ impl<'a> LanguageServer<'a> {
                 let params: HoverParams = parse_params(request.params)?;
                 let position = params.text_document_position_params;
                 let mut hover = self
-                    .at_position(&position, |analysis, byte, _| features::hover(analysis, byte))
+                    .in_landscape(&position, |analysis, byte| features::hover(analysis, byte))
                     .flatten();
                 if self.client.plain_hovers
                     && let Some(hover) = &mut hover
@@ -283,7 +288,7 @@ impl<'a> LanguageServer<'a> {
                 let params: CompletionParams = parse_params(request.params)?;
                 let position = params.text_document_position;
                 let with_placeholders = self.client.snippets;
-                let mut items = self.at_position(&position, |analysis, byte, _| {
+                let mut items = self.in_landscape(&position, |analysis, byte| {
                     features::completions(analysis, byte, with_placeholders)
                 });
                 for item in items.iter_mut().flatten() {
@@ -348,11 +353,19 @@ impl<'a> LanguageServer<'a> {
         match request.method.as_str() {
             requests::DocumentSymbolRequest::METHOD => {
                 let params: DocumentSymbolParams = parse_params(request.params)?;
-                to_response(self.with_analysis(&params.text_document.uri, false, features::symbols))
+                to_response(self.with_analysis(
+                    &params.text_document.uri,
+                    AnalysisScope::File,
+                    features::symbols,
+                ))
             }
             requests::FoldingRangeRequest::METHOD => {
                 let params: FoldingRangeParams = parse_params(request.params)?;
-                to_response(self.with_analysis(&params.text_document.uri, false, features::folds))
+                to_response(self.with_analysis(
+                    &params.text_document.uri,
+                    AnalysisScope::File,
+                    features::folds,
+                ))
             }
             requests::DocumentLinkRequest::METHOD => {
                 let params: DocumentLinkParams = parse_params(request.params)?;
@@ -370,8 +383,10 @@ impl<'a> LanguageServer<'a> {
                 let uri = params.text_document.uri;
                 // Hints for Shoots need their profiles from other files.
                 let has_shoots =
-                    self.with_analysis(&uri, false, features::has_shoots) == Some(true);
-                to_response(self.with_analysis(&uri, has_shoots, |analysis| {
+                    self.with_analysis(&uri, AnalysisScope::File, features::has_shoots)
+                        == Some(true);
+                let scope = if has_shoots { AnalysisScope::Landscape } else { AnalysisScope::File };
+                to_response(self.with_analysis(&uri, scope, |analysis| {
                     features::hints(analysis, params.range, self.options)
                 }))
             }
@@ -380,13 +395,19 @@ impl<'a> LanguageServer<'a> {
                 if !self.options.uses {
                     return to_response(Vec::<CodeLens>::new());
                 }
-                to_response(self.with_analysis(&params.text_document.uri, true, features::lenses))
+                to_response(self.with_analysis(
+                    &params.text_document.uri,
+                    AnalysisScope::Folder,
+                    features::lenses,
+                ))
             }
             requests::SelectionRangeRequest::METHOD => {
                 let params: SelectionRangeParams = parse_params(request.params)?;
-                to_response(self.with_analysis(&params.text_document.uri, false, |analysis| {
-                    features::selections(analysis, &params.positions)
-                }))
+                to_response(self.with_analysis(
+                    &params.text_document.uri,
+                    AnalysisScope::File,
+                    |analysis| features::selections(analysis, &params.positions),
+                ))
             }
             method => Err((ErrorCode::MethodNotFound, format!("unsupported method {method}"))),
         }
@@ -414,6 +435,11 @@ impl<'a> LanguageServer<'a> {
                     self.change(params);
                 }
             }
+            notifications::DidSaveTextDocument::METHOD => {
+                if let Ok(params) = parse_params::<DidSaveTextDocumentParams>(notification.params) {
+                    self.render_after_save(&params.text_document.uri);
+                }
+            }
             notifications::DidCloseTextDocument::METHOD => {
                 if let Ok(params) = parse_params::<DidCloseTextDocumentParams>(notification.params)
                 {
@@ -433,6 +459,9 @@ impl<'a> LanguageServer<'a> {
             }
             notifications::DidChangeWatchedFiles::METHOD => {
                 let params = parse_params::<DidChangeWatchedFilesParams>(notification.params);
+                for change in params.iter().flat_map(|params| &params.changes) {
+                    self.render_after_save(&change.uri);
+                }
                 let is_known = |params: DidChangeWatchedFilesParams| {
                     let changes = &params.changes;
                     !changes.is_empty()
@@ -483,7 +512,15 @@ impl<'a> LanguageServer<'a> {
     }
 
     pub(super) fn add_folder(&mut self, path: &Path, searched: bool) -> usize {
-        let (folder, warnings) = LoadedFolder::read(path, searched, self.environment);
+        let (mut folder, warnings) = LoadedFolder::read(path, searched, self.environment);
+        if folder.renders {
+            match self.renderer.results.get(path) {
+                Some(rendered) => folder.set_rendered(Rc::clone(rendered)),
+                None => self.renderer.schedule(path),
+            }
+        } else if searched {
+            self.renderer.results.remove(path);
+        }
         // Do not repeat the same warnings on every reload.
         let previous = self.warnings.insert(path.to_owned(), warnings.clone());
         if previous.as_ref() != Some(&warnings) && !warnings.is_empty() {
@@ -515,6 +552,7 @@ impl<'a> LanguageServer<'a> {
             Some((open.uri.clone(), open.version, source.text().to_owned()))
         };
         let texts: Vec<(Uri, i32, String)> = self.open.values().filter_map(text_of).collect();
+        self.renderer.results.retain(|root, _| roots.contains(root));
         self.folders.clear();
         self.open.clear();
         self.cached_findings.clear();

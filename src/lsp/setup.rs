@@ -28,14 +28,29 @@ const EXTERNAL_WATCHER_ID: &str = "files around";
 #[serde(rename_all = "camelCase")]
 pub(super) struct InitializeParams {
     capabilities: serde_json::Map<String, Json>,
+    #[serde(default)]
+    client_info: Json,
     initialization_options: Option<Json>,
     workspace_folders: Option<Vec<WorkspaceFolder>>,
     /// Older clients know no folders.
     root_uri: Option<Uri>,
 }
 
+impl InitializeParams {
+    /// VS Code opens untrusted workspaces, and older versions of the extension do not say so.
+    fn is_trusted(&self) -> bool {
+        let declared = self
+            .initialization_options
+            .as_ref()
+            .and_then(|options| options["workspaceTrusted"].as_bool());
+        let name = self.client_info["name"].as_str().unwrap_or_default();
+        declared.unwrap_or(!name.starts_with("Visual Studio Code"))
+    }
+}
+
 impl LanguageServer<'_> {
     pub(super) fn initialize(&mut self, params: InitializeParams) -> Json {
+        self.renderer.is_trusted = params.is_trusted();
         self.client = ClientSupport::new(&Json::Object(params.capabilities));
         if let Some(settings) = &params.initialization_options {
             self.configure(settings);

@@ -73,8 +73,9 @@ impl LanguageServer<'_> {
                     continue;
                 };
                 let findings = by_file.remove(&file).unwrap_or_default();
-                let items =
+                let mut items =
                     features::diagnostics(&findings, file, &loaded.sources, &uris, encoding);
+                loaded.rendered.add_diagnostics(loaded.sources.get(file), encoding, &mut items);
                 reports.insert(uri.as_str().to_owned(), (uri, None, items));
             }
         }

@@ -36,6 +36,7 @@ export function activate(context: ExtensionContext): void {
       {
         documentSelector: DOCUMENTS,
         outputChannel: output,
+        initializationOptions: { workspaceTrusted: workspace.isTrusted },
       },
     );
     await client.start();
@@ -65,6 +66,7 @@ export function activate(context: ExtensionContext): void {
     output,
     commands.registerCommand("cpcap.restart", restart),
     commands.registerCommand("cpcap.showOutput", () => output.show()),
+    workspace.onDidGrantWorkspaceTrust(restart),
     workspace.onDidChangeConfiguration((change) => {
       // The client follows `cpcap.trace.server` itself.
       if (["cpcap.path", "cpcap.arguments"].some((name) => change.affectsConfiguration(name))) {

@@ -79,8 +79,11 @@ pub(crate) fn explain_failure(rendering: &Rendering, sources: &Sources) -> Optio
     let mut candidates = suspicions
         .into_iter()
         .filter(|suspicion| suspicion.kind != InputMistakeKind::ChangedNumber);
-    let Suspicion { place, kind, .. } = candidates
-        .find(|suspicion| prober.render_corrected(std::slice::from_ref(suspicion)).is_some())?;
+    let Suspicion { place, kind, .. } = candidates.find(|suspicion| {
+        prober
+            .render_corrected(std::slice::from_ref(suspicion))
+            .is_some_and(|output| !output.objects.is_empty())
+    })?;
     Some(InputMistake { place, kind, rendering: 0, correction: None })
 }
 

@@ -21,8 +21,6 @@ const MIN_LENGTH_FOR_TWO_TYPOS: usize = 10;
 /// A map with more different keys than this has names for keys, which are not compared.
 const MAX_COMPARED_KEYS: usize = 200;
 
-const OPERATION_KEYS: [&str; 4] = ["op", "path", "value", "from"];
-
 /// The uses of one key below one owner.
 #[derive(Default)]
 struct KeyUses {
@@ -36,6 +34,7 @@ pub(super) struct Keys<'t> {
     maps: &'t [Map<'t>],
     by_owner: BTreeMap<&'t str, BTreeMap<&'t str, KeyUses>>,
     template_words: &'t HashSet<&'t str>,
+    subcharts: &'t HashSet<String>,
     sources: &'t Sources,
 }
 
@@ -43,6 +42,7 @@ impl<'t> Keys<'t> {
     pub(super) fn new(
         maps: &'t [Map<'t>],
         template_words: &'t HashSet<&'t str>,
+        subcharts: &'t HashSet<String>,
         sources: &'t Sources,
     ) -> Self {
         let mut by_owner: BTreeMap<_, BTreeMap<_, KeyUses>> = BTreeMap::new();
@@ -54,7 +54,7 @@ impl<'t> Keys<'t> {
                 uses.is_default |= map.is_default;
             }
         }
-        Self { maps, by_owner, template_words, sources }
+        Self { maps, by_owner, template_words, subcharts, sources }
     }
 
     /// `is_printed` says whether the output has a word, as it has each key that `toYaml` copies.
@@ -64,12 +64,19 @@ impl<'t> Keys<'t> {
         suspicions: &mut Vec<Suspicion>,
     ) {
         for (&owner, keys) in &self.by_owner {
+            let moved = self.suspect_version_levels(keys, suspicions);
             for (&key, uses) in keys {
                 let is_word = self.template_words.contains(key);
                 // The top level need not be a `spec`, so a field counts there only if something uses it.
-                let is_field =
-                    is_gardener_field(owner, key) && (!owner.is_empty() || is_printed(key));
+                let is_field = is_gardener_field(owner, key)
+                    && match owner {
+                        "" => (self.subcharts.is_empty() || uses.is_default) && is_printed(key),
+                        "spec" => is_printed(key),
+                        _ => true,
+                    };
                 if is_field
+                    || self.subcharts.contains(key)
+                    || moved.contains(&key)
                     || key == "<<"
                     || keys.len() > MAX_COMPARED_KEYS
                     || is_word && self.is_established(owner, uses)
@@ -80,6 +87,10 @@ impl<'t> Keys<'t> {
                 let similar = if is_copied { Vec::new() } else { self.list_similar(owner, key) };
                 for &(position, index) in &uses.entries {
                     let map = &self.maps[position];
+                    // An alias reads the value, whatever its key is.
+                    if map.tree.anchor(map.pairs()[index].1).is_some() {
+                        continue;
+                    }
                     let is_stray =
                         is_word || !is_copied || uses.entries.len() == 1 && map.is_list_item;
                     let misplaced =
@@ -88,6 +99,50 @@ impl<'t> Keys<'t> {
                 }
             }
         }
+    }
+
+    fn is_known(&self, key: &str) -> bool {
+        self.template_words.contains(key)
+            || self.subcharts.contains(key)
+            || list_gardener_fields(key).next().is_some()
+    }
+
+    /// Where versions are keys, suspects a version among fields and a field among versions. Returns those keys.
+    fn suspect_version_levels(
+        &self,
+        keys: &BTreeMap<&'t str, KeyUses>,
+        suspicions: &mut Vec<Suspicion>,
+    ) -> Vec<&'t str> {
+        let is_version = |key: &str| matches!(key.as_bytes(), [b'0'..=b'9', ..]);
+        let has_versions = |map: &Map<'_>| {
+            map.pairs().first().is_some_and(|(key, _)| is_version(map.tree.key(*key)))
+        };
+        let mut moved = Vec::new();
+        if !keys.keys().copied().any(is_version) {
+            return moved;
+        }
+        for (&key, uses) in keys {
+            for &(position, index) in &uses.entries {
+                let map = &self.maps[position];
+                if has_versions(map) == is_version(key) || key == "<<" {
+                    continue;
+                }
+                let mut targets = list_maps_above(self.maps, position, index);
+                targets.extend(map.parent.map(|parent| self.maps[parent]));
+                let fits =
+                    |target: &&Map<'_>| has_versions(target) == is_version(key) && !target.has(key);
+                if let Some(target) = targets.iter().find(fits)
+                    && let Some(mut suspicion) = suspect_move(map, index, target, self.sources)
+                {
+                    if is_version(key) {
+                        suspicion.values = list_scalars(map.tree, "version", map.pairs()[index].0);
+                    }
+                    suspicions.push(suspicion);
+                    moved.push(key);
+                }
+            }
+        }
+        moved
     }
 
     /// Whether a key is so common where it is that it belongs there.
@@ -135,7 +190,10 @@ impl<'t> Keys<'t> {
         let map = &self.maps[position];
         let key = map.tree.key(map.pairs()[index].0);
         let mut targets = list_maps_above(self.maps, position, index);
-        targets.extend(map.parent.map(|parent| self.maps[parent]));
+        // Below a key that the chart does not know, everything is meant for something else.
+        if self.is_known(map.owner) {
+            targets.extend(map.parent.map(|parent| self.maps[parent]));
+        }
         let fits = |target: &&Map<'_>| {
             target.owner != map.owner && self.is_expected(target.owner, key) && !target.has(key)
         };
@@ -170,32 +228,7 @@ impl<'t> Keys<'t> {
     }
 }
 
-/// Suspects the unknown keys in the operations of JSON patches, which Kustomize ignores.
-pub(super) fn suspect_operations(
-    maps: &[Map<'_>],
-    sources: &Sources,
-    suspicions: &mut Vec<Suspicion>,
-) {
-    for (position, map) in
-        maps.iter().enumerate().filter(|(_, map)| map.parent.is_none() && map.is_list_item)
-    {
-        for (index, (key, _)) in map.pairs().iter().enumerate() {
-            if !OPERATION_KEYS.contains(&map.tree.key(*key)) {
-                let misplaced = || {
-                    suspect_move(
-                        map,
-                        index,
-                        list_maps_above(maps, position, index).first()?,
-                        sources,
-                    )
-                };
-                suspicions.extend(suspect_spelling(map, index, &OPERATION_KEYS).or_else(misplaced));
-            }
-        }
-    }
-}
-
-fn suspect_spelling(map: &Map<'_>, index: usize, similar: &[&str]) -> Option<Suspicion> {
+pub(super) fn suspect_spelling(map: &Map<'_>, index: usize, similar: &[&str]) -> Option<Suspicion> {
     let (key, value) = map.pairs()[index];
     let intended =
         near_miss(map.tree.key(key), similar.iter().copied().filter(|other| !map.has(other)))?;
@@ -209,7 +242,7 @@ fn suspect_spelling(map: &Map<'_>, index: usize, similar: &[&str]) -> Option<Sus
 }
 
 /// Lists the maps that end directly above an entry, outermost first. An empty value counts as one.
-fn list_maps_above<'t>(maps: &[Map<'t>], position: usize, index: usize) -> Vec<Map<'t>> {
+pub(super) fn list_maps_above<'t>(maps: &[Map<'t>], position: usize, index: usize) -> Vec<Map<'t>> {
     let map = maps[position];
     let tree = map.tree;
     let mut above = Vec::new();
@@ -231,7 +264,7 @@ fn list_maps_above<'t>(maps: &[Map<'t>], position: usize, index: usize) -> Vec<M
 }
 
 /// The node of `target` is a map, or a key without a value. The moved value is written as JSON.
-fn suspect_move(
+pub(super) fn suspect_move(
     map: &Map<'_>,
     index: usize,
     target: &Map<'_>,

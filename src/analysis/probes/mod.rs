@@ -8,6 +8,7 @@ mod confirmation;
 mod keys;
 mod maps;
 pub(crate) mod markers;
+mod operations;
 mod output;
 mod reading;
 mod suspicions;

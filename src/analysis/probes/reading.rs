@@ -2,11 +2,12 @@
 
 use std::collections::HashMap;
 
-use super::keys::{Keys, suspect_operations};
+use super::keys::Keys;
 use super::maps::{Map, find_editable_root};
+use super::operations::{suspect_operations, suspect_paths};
 use super::output::has_word;
 use super::suspicions::{Suspicion, suspect_duplicates, suspect_numbers};
-use super::vocabulary::{collect_template_words, list_gardener_fields};
+use super::vocabulary::{Subcharts, collect_template_words, list_gardener_fields};
 use crate::base::source::rendering::Rendering;
 use crate::base::source::{FileChange, FileId, Sources};
 use crate::base::yaml::{self, YamlDocument};
@@ -63,7 +64,9 @@ impl<'s> InputReader<'s> {
         for file in rendering.data.iter().map(|data| select(data.file)) {
             self.documents.entry(file).or_insert_with(|| yaml::read(sources.get(file).text()));
         }
-        let words = collect_template_words(rendering, sources);
+        let subcharts = Subcharts::read(rendering, sources);
+        let mut words = collect_template_words(rendering, sources);
+        words.extend(subcharts.switches.iter().map(String::as_str));
         let is_field =
             |key: &str| words.contains(key) || list_gardener_fields(key).next().is_some();
         let output = || rendering.output.iter().map(|file| sources.get(*file).text());
@@ -99,13 +102,16 @@ impl<'s> InputReader<'s> {
             }
         }
         if rendering.is_helm {
-            let keys = Keys::new(&maps, &words, sources);
+            let keys = Keys::new(&maps, &words, &subcharts.names, sources);
             keys.suspect_unread(&|key| output().any(|text| has_word(text, key)), &mut suspicions);
             if rendering.output.is_empty() {
                 keys.suspect_scalars(&mut suspicions);
             }
         } else {
             suspect_operations(&maps, sources, &mut suspicions);
+            if rendering.output.is_empty() {
+                suspect_paths(&maps, sources, &mut suspicions);
+            }
         }
         suspicions
     }

@@ -3,10 +3,12 @@
 use std::collections::{HashMap, HashSet};
 use std::sync::LazyLock;
 
+use crate::analysis::embedded::string_field;
 use crate::base::model::object::ObjectKind;
 use crate::base::model::schema::{self, Field, Shape, Type};
 use crate::base::source::Sources;
 use crate::base::source::rendering::Rendering;
+use crate::base::yaml;
 
 /// Gardener's types by the name of a field that has them, alone or in a list.
 static TYPES: LazyLock<HashMap<&str, Vec<&Type>>> = LazyLock::new(|| {
@@ -86,4 +88,37 @@ pub(super) fn collect_template_words<'s>(
         words.remove(word);
     }
     words
+}
+
+/// The keys that Helm itself reads for the subcharts of a chart.
+#[derive(Default)]
+pub(super) struct Subcharts {
+    /// Their names and aliases.
+    pub names: HashSet<String>,
+    /// The last key of each condition, such as `enabled`.
+    pub switches: HashSet<String>,
+}
+
+impl Subcharts {
+    pub(super) fn read(rendering: &Rendering, sources: &Sources) -> Self {
+        let mut subcharts = Self::default();
+        subcharts.names.extend(rendering.data.iter().filter_map(|data| data.defaults_of.clone()));
+        for source in rendering.inputs.iter().map(|file| sources.get(*file)) {
+            if !source.path().ends_with("/Chart.yaml") || !source.text().contains("dependencies") {
+                continue;
+            }
+            for document in yaml::read(source.text()) {
+                let tree = &document.tree;
+                let list = tree.root().and_then(|root| tree.get(root, "dependencies"));
+                for dependency in list.iter().flat_map(|list| tree.items(list.value)) {
+                    let field = |name| string_field(tree, *dependency, name);
+                    subcharts.names.extend(field("alias").or(field("name")).map(str::to_owned));
+                    let switch = field("condition").and_then(|path| path.rsplit('.').next());
+                    subcharts.switches.extend(switch.map(str::to_owned));
+                }
+            }
+        }
+        subcharts.names.remove("");
+        subcharts
+    }
 }

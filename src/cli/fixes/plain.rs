@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::unfixed::SideEffect;
-use super::verifier::{AllowedChanges, EditVerifier};
+use super::verifier::{AllowedChanges, EditVerifier, Intentions};
 use crate::base::source::{FileId, Sources};
 use crate::edit::first_difference;
 use crate::host::{CliResult, Io};
@@ -13,6 +13,7 @@ use crate::input::runner::LoadedInputs;
 /// Returns those `files` whose contents in `fixed` would, or might, change another object.
 pub(super) fn find_side_effects(
     loaded: &LoadedInputs<'_>,
+    intentions: &Intentions<'_>,
     fixed: &Sources,
     mut files: Vec<FileId>,
     io: &Io<'_>,
@@ -24,7 +25,7 @@ pub(super) fn find_side_effects(
         let mut batch: Vec<FileId> = files
             .extract_if(.., |file| *file == first || preview.contains(fixed.get(*file)))
             .collect();
-        let verifier = EditVerifier::new(loaded, preview, &batch, io)?;
+        let verifier = EditVerifier::new(loaded, intentions, preview, &batch, io)?;
         for &file in &batch {
             let effect = find_other_landscape(&verifier, fixed, file)
                 .or_else(|| verifier.find_unrendered_user(file));
@@ -43,8 +44,12 @@ fn find_other_landscape(
     file: FileId,
 ) -> Option<SideEffect> {
     let owner = verifier.find_owner(file);
-    let other = verifier.list_landscapes(file).find(|name| *name != owner)?;
     let source = verifier.sources.get(file);
+    let agrees = |name| {
+        verifier.find_intended(name).and_then(|texts| texts.get(source.path()))
+            == Some(&fixed.get(file).text())
+    };
+    let other = verifier.list_landscapes(file).find(|name| *name != owner && !agrees(*name))?;
     Some(SideEffect::Field {
         manifest: source.name().to_owned(),
         field: first_difference(source.text(), fixed.get(file).text())?,
@@ -60,9 +65,12 @@ fn bisect(
 ) {
     let texts = files.iter().map(|file| (*file, fixed.get(*file).text().to_owned())).collect();
     let allow = |name: Option<&str>| {
-        let owned_files = files.iter().filter(|file| verifier.find_owner(**file) == name);
+        let owned_files = files.iter().filter(|file| {
+            verifier.find_owner(**file) == name
+                || verifier.list_landscapes(**file).any(|other| other == name)
+        });
         let exempt = owned_files.map(|file| fixed.get(*file).path()).collect();
-        Some(AllowedChanges { intended: None, exempt })
+        Some(AllowedChanges { intended: verifier.find_intended(name), exempt })
     };
     let Err(effect) = verifier.check_users(&texts, files, &allow) else {
         return;

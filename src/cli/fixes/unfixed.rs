@@ -75,9 +75,13 @@ impl UnfixedField {
                  version in its values file"
             }
             SideEffect::Field { landscape: None, .. } => return None,
+            SideEffect::Field { .. }
+                if loaded.is_partial || loaded.reader.options().landscapes.landscape.is_some() =>
+            {
+                "run `cpcap lint --fix` without a path or --landscape, which makes the fixes that all landscapes agree on"
+            }
             SideEffect::Field { .. } | SideEffect::Destination(_) => {
-                "if the shared source is a manifest, such as a Kustomize base, run \
-                 `cpcap lint --fix FILE` without --landscape; otherwise edit it by hand"
+                "the other users of the value do not get the same fix; override it for this landscape, or edit it by hand"
             }
         })
     }

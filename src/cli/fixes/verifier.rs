@@ -22,7 +22,12 @@ pub(super) struct AllowedChanges<'a> {
     pub exempt: HashSet<&'a str>,
 }
 
+/// The fixed texts of the manifests, by the name of their landscape and by their path. A shared
+/// value may change only as all landscapes intend.
+pub(super) type Intentions<'a> = HashMap<Option<&'a str>, HashMap<String, &'a str>>;
+
 pub(super) struct EditVerifier<'a, 'io> {
+    intentions: &'a Intentions<'a>,
     pub sources: &'a Sources,
     io: &'a Io<'io>,
     preview: LandscapePreview<'a>,
@@ -37,6 +42,7 @@ impl<'a, 'io> EditVerifier<'a, 'io> {
     /// Prepares to verify edits of `files`.
     pub(super) fn new(
         loaded: &'a LoadedInputs<'a>,
+        intentions: &'a Intentions<'a>,
         mut preview: LandscapePreview<'a>,
         files: &[FileId],
         io: &'a Io<'io>,
@@ -60,7 +66,13 @@ impl<'a, 'io> EditVerifier<'a, 'io> {
                 }
             }
         }
-        Ok(Self { sources, io, preview, users, selected: loaded.landscape(), random })
+        Ok(Self { intentions, sources, io, preview, users, selected: loaded.landscape(), random })
+    }
+
+    /// Returns what the fixes of another landscape make of its manifests, if that is being fixed too.
+    pub(super) fn find_intended(&self, name: Option<&str>) -> Option<&'a HashMap<String, &'a str>> {
+        let mut others = self.intentions.iter().filter(|(other, _)| **other != self.selected);
+        others.find(|(other, _)| **other == name).map(|(_, texts)| texts)
     }
 
     /// Lists the names of the landscapes that have a manifest.

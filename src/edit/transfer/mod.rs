@@ -7,6 +7,7 @@
 //! its fields, so the source may have a different shape than the output.
 
 mod changes;
+mod operations;
 mod origins;
 mod rewrite;
 mod templates;
@@ -196,9 +197,10 @@ impl Transfer<'_> {
         {
             let rank = failures.get(&change.path).copied().unwrap_or_default();
             let origins = index.origins(change);
-            let renamed = values::list_renamed_references(change, &documents, &origins);
+            let mut preferred = values::list_renamed_references(change, &documents, &origins);
+            preferred.extend(operations::list_removals(change, &documents));
             let mut candidates =
-                renamed.into_iter().chain(origins.into_iter().filter_map(|origin| {
+                preferred.into_iter().chain(origins.into_iter().filter_map(|origin| {
                     let document = &documents[origin.document];
                     if self.extends_template(change, document, origin.node) {
                         return None;

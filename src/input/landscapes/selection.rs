@@ -21,7 +21,7 @@ pub(crate) struct LandscapeSelection {
 }
 
 /// Loads the landscapes that `paths` belong to. Returns `None` if the paths should be read as plain
-/// files: without `--landscape` or `--render`, only directories select a landscape.
+/// files: without `--landscape` or `--render`, only directories select whole landscapes.
 pub(crate) fn select_landscapes(
     reader: &InputReader<'_>,
     paths: &[PathBuf],
@@ -60,6 +60,7 @@ pub(crate) fn select_landscapes(
         Workspace::new(None, &tree, &cwd, reader, &mut sources, io).load_rendered(&directories)?;
     let mut selected = HashSet::new();
     let mut other_paths = Vec::new();
+    let mut has_empty_release = false;
     for (index, path) in absolute.iter().enumerate() {
         let find_files = |path: &Path| -> Vec<FileId> {
             landscapes.iter().flat_map(|landscape| landscape.files_in(path, &sources)).collect()
@@ -72,12 +73,14 @@ pub(crate) fn select_landscapes(
             files = find_files(&target);
         }
         narrow_to_subchart(&mut files, path, &sources);
-        if files.is_empty() {
+        if files.is_empty() && renders_nothing(path, &sources) {
+            has_empty_release = true;
+        } else if files.is_empty() {
             other_paths.extend(paths.get(index).cloned());
         }
         selected.extend(files);
     }
-    if selected.is_empty() && !is_explicit {
+    if selected.is_empty() && !is_explicit && !has_empty_release {
         return Ok(None);
     }
     let gaps = landscapes.iter().flat_map(|landscape| &landscape.gaps);
@@ -95,7 +98,7 @@ pub(crate) fn select_landscapes(
 }
 
 /// A chart is rendered as a whole. If `path` is one of its subcharts, drops the manifests of the others.
-fn narrow_to_subchart(files: &mut Vec<FileId>, path: &Path, sources: &Sources) {
+pub(super) fn narrow_to_subchart(files: &mut Vec<FileId>, path: &Path, sources: &Sources) {
     let is_own = |file: &FileId| {
         let origin = sources.find_helm_origin(sources.get(*file))?;
         let (subchart, _) = origin.strip_prefix("/charts/")?.split_once('/')?;
@@ -106,4 +109,15 @@ fn narrow_to_subchart(files: &mut Vec<FileId>, path: &Path, sources: &Sources) {
     if is_subchart && files.iter().any(|file| is_own(file) == Some(true)) {
         files.retain(|file| is_own(file) != Some(false));
     }
+}
+
+/// Whether a release without objects has an input in `path`. Its templates are no plain files.
+pub(super) fn renders_nothing(path: &Path, sources: &Sources) -> bool {
+    let empty = sources
+        .renderings
+        .iter()
+        .filter(|rendering| rendering.is_helm && rendering.output.is_empty());
+    empty
+        .flat_map(|rendering| rendering.inputs.iter())
+        .any(|file| Path::new(sources.get(*file).path()).starts_with(path))
 }

@@ -1,6 +1,7 @@
 //! Decides for all commands what to do with a file argument that has no Gardener object of its own.
 
-use std::path::{Path, PathBuf};
+use std::collections::BTreeSet;
+use std::path::Path;
 
 use serde_json::Value;
 
@@ -11,10 +12,8 @@ use crate::analysis::landscape::InputFile;
 use crate::analysis::landscape::kustomize::KUSTOMIZATION_FILE_NAMES;
 use crate::base::config::file::ManifestSource;
 use crate::base::model::object::{GROUP, ObjectKind};
-use crate::host::paths::identify_path;
 use crate::host::{CliError, CliResult, Io};
 use crate::input::landscapes::{CHART_FILE, DeployerKind, find_syntax_error, parse_documents};
-use crate::input::reader::InputReader;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum FileContent {
@@ -57,10 +56,7 @@ pub(super) fn review_named_files(
             Some(FileContent::Values) => {
                 let help = match find_landscape(Path::new(source.path()), loaded) {
                     Some(landscape) => format!("use `--landscape {landscape}` instead of the file"),
-                    None => {
-                        "list it in a `helm` source (`cpcap init` proposes one), and name no file"
-                            .to_owned()
-                    }
+                    None => "list it in a `helm` source (`cpcap init` proposes one)".to_owned(),
                 };
                 (format!("{name} is a Helm values file, and was not rendered; {help}"), is_alone)
             }
@@ -148,24 +144,29 @@ fn classify(input: InputFile, loaded: &LoadedInputs<'_>) -> Option<FileContent> 
     }
 }
 
-/// Removes the templates of charts from the paths of a git hook, if the landscapes render charts.
-pub(super) fn skip_chart_templates(
-    paths: &mut Vec<PathBuf>,
-    reader: &InputReader<'_>,
-    io: &mut Io<'_>,
-) {
-    let mut sources = reader.landscapes().iter().flat_map(|landscape| &landscape.sources);
-    if sources
-        .all(|source| matches!(source, ManifestSource::Path(_) | ManifestSource::Kustomize(_)))
-    {
-        return;
+pub(super) fn are_values_files(loaded: &LoadedInputs<'_>) -> bool {
+    loaded.primary.iter().all(|input| classify(*input, loaded) == Some(FileContent::Values))
+}
+
+/// Removes the templates that were not rendered from the files of a git hook, if the landscapes render charts.
+pub(super) fn skip_chart_templates(landscapes: &mut [LoadedInputs<'_>], io: &mut Io<'_>) {
+    let mut skipped = BTreeSet::new();
+    for loaded in landscapes {
+        let mut listed = loaded.reader.landscapes().iter().flat_map(|landscape| &landscape.sources);
+        if listed
+            .all(|source| matches!(source, ManifestSource::Path(_) | ManifestSource::Kustomize(_)))
+        {
+            return;
+        }
+        let is_template = |input: &mut InputFile| {
+            let source = loaded.sources.get(input.file);
+            source.search_root().is_none() && is_chart_template(Path::new(source.path()))
+        };
+        let templates = loaded.primary.extract_if(.., is_template);
+        skipped.extend(templates.map(|input| loaded.sources.get(input.file).name().to_owned()));
     }
-    let is_template = |path: &mut PathBuf| is_chart_template(&identify_path(&io.cwd, path));
-    for path in paths.extract_if(.., is_template).collect::<Vec<_>>() {
-        io.complain(&format!(
-            "skipped the Helm template {}; `cpcap lint` without a file renders it",
-            path.display()
-        ));
+    for name in skipped {
+        io.complain(&format!("skipped the Helm template {name}, which was not rendered"));
     }
 }
 
@@ -177,7 +178,9 @@ fn find_landscape<'l>(file: &Path, loaded: &'l LoadedInputs<'_>) -> Option<&'l s
             .is_ok_and(|pattern| pattern.matches_path(relative))
     };
     let reads_file = |source: &ManifestSource| match source {
-        ManifestSource::Helm(release) => release.values.iter().any(is_file),
+        ManifestSource::Helm(release) => {
+            release.values.iter().any(is_file) || is_file(&format!("{}/values.yaml", release.chart))
+        }
         _ => false,
     };
     let landscape = loaded

@@ -4,6 +4,7 @@ use std::collections::HashSet;
 use std::path::{Path, PathBuf};
 
 use super::arguments::{review_named_files, skip_chart_templates};
+use super::named_files::add_own_landscapes;
 use super::stored::{DryRunClient, NamedPaths, load_stored_objects};
 use super::{InputRequest, LoadedInputs, require_one_landscape};
 use crate::analysis::embedded::synchronized::add_synchronized_entries;
@@ -17,7 +18,8 @@ use crate::host::{CliError, CliResult, Io, memory};
 use crate::input::flags::STDIN;
 use crate::input::inputs::{STANDARD_INPUT, UnreadablePath};
 use crate::input::landscapes::{
-    LandscapeManifests, select_landscapes, warn_about_unread_templates,
+    JobFilter, LandscapeManifests, LandscapePart, load_parts, open_listed_tree, select_landscapes,
+    warn_about_unread_templates,
 };
 use crate::input::profile_selection::{ProfileSelection, split_paths_and_names};
 use crate::input::reader::InputReader;
@@ -61,9 +63,7 @@ impl<'a> Loader<'a> {
         }
         let mut paths = request.paths.to_vec();
         let mut with = request.with.to_vec();
-        if request.options.skip_unrelated {
-            skip_chart_templates(&mut paths, &reader, io);
-        }
+
         let exports = reader.exports_mut();
         exports.take_exports(&mut with, 0, &io.cwd);
         exports.take_exports(&mut paths, request.options.max_file_size, &io.cwd);
@@ -87,7 +87,7 @@ impl<'a> Loader<'a> {
         let request = &self.request;
         let only_exports = self.paths.is_empty() && !request.paths.is_empty();
         let rendered = if only_exports { None } else { self.read_landscapes(io)? };
-        let landscapes = match rendered {
+        let mut landscapes = match rendered {
             Some(landscapes) => landscapes,
             None => {
                 let mut paths = self.paths.clone();
@@ -107,13 +107,21 @@ impl<'a> Loader<'a> {
                 if is_default && !self.reader.exports().is_empty() {
                     loaded.failures.retain(|failure| failure.path != ".");
                 }
+                let own = if io.are_directories(&paths) {
+                    None
+                } else {
+                    add_own_landscapes(&loaded, request, io)?
+                };
                 // Otherwise the absence of findings would suggest that no stored object has drifted.
-                if request.validates_files && !self.reader.exports().is_empty() {
+                if own.is_none() && request.validates_files && !self.reader.exports().is_empty() {
                     warn_about_unread_templates(&self.reader, &paths, io);
                 }
-                vec![loaded]
+                own.unwrap_or_else(|| vec![loaded])
             }
         };
+        if request.options.skip_unrelated {
+            skip_chart_templates(&mut landscapes, io);
+        }
         self.complete(landscapes, io)
     }
 
@@ -136,6 +144,30 @@ impl<'a> Loader<'a> {
         }
         loaded.audit_folder(io).unwrap_or_else(|error| error.report(io));
         loaded
+    }
+
+    /// Renders all listed sources for the language server. Only the rendered manifests are primary.
+    pub(crate) fn load_listed(
+        &self,
+        io: &mut Io<'_>,
+    ) -> CliResult<Vec<(LoadedInputs<'a>, LandscapePart)>> {
+        let Some(tree) = open_listed_tree(&self.reader)? else { return Ok(Vec::new()) };
+        let mut sources = Sources::default();
+        let filter = JobFilter { admits_all: true, ..JobFilter::default() };
+        let parts = load_parts(&self.reader, &tree, &filter, &mut sources, io);
+        if parts.is_empty() {
+            return Ok(Vec::new());
+        }
+        probe_inputs(&mut sources);
+        let rendered = sources
+            .iter()
+            .filter(|(_, source)| source.rendered_from().is_some_and(|inputs| !inputs.is_empty()));
+        let selected = rendered.map(|(file, _)| file).collect();
+        let shared = self.read_files((&[], &self.with), ProfileSelection::default(), sources, io);
+        let landscapes = parts
+            .iter()
+            .map(|part| shared.with_landscape(&part.manifests, &selected, &self.request));
+        Ok(self.complete(landscapes.collect(), io)?.into_iter().zip(parts).collect())
     }
 
     /// Loads two revisions. The newer one is primary.
@@ -294,14 +326,10 @@ impl<'a> Loader<'a> {
         }
         let shared =
             self.read_files((&rendered.other_paths, &with), selection, rendered.sources, io);
-        let landscapes = rendered.landscapes.iter().map(|manifests| {
-            let mut loaded = shared.clone();
-            loaded.add_landscape(manifests, &rendered.selected);
-            if self.request.validates_files {
-                loaded.sources.gaps.clone_from(&manifests.gaps);
-            }
-            loaded
-        });
+        let landscapes = rendered
+            .landscapes
+            .iter()
+            .map(|manifests| shared.with_landscape(manifests, &rendered.selected, &self.request));
         Ok(Some(landscapes.collect()))
     }
 

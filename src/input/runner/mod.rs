@@ -5,6 +5,7 @@ mod arguments;
 mod catalogs;
 mod examples;
 mod loader;
+mod named_files;
 mod sections;
 mod stored;
 mod unread;
@@ -189,17 +190,28 @@ impl LoadedInputs<'_> {
         }
     }
 
-    fn add_landscape(&mut self, manifests: &LandscapeManifests, selected: &HashSet<FileId>) {
-        self.select_landscape(manifests.name());
-        self.imply_apply_mode(manifests);
-        self.context = manifests.additional_context(&self.context, &self.sources);
+    /// Adds the manifests of a landscape. Those that are not `selected` are context.
+    fn with_landscape(
+        &self,
+        manifests: &LandscapeManifests,
+        selected: &HashSet<FileId>,
+        request: &InputRequest<'_>,
+    ) -> Self {
+        let mut loaded = self.clone();
+        loaded.select_landscape(manifests.name());
+        loaded.imply_apply_mode(manifests);
+        loaded.context = manifests.additional_context(&self.context, &self.sources);
         for input in &manifests.new {
             if selected.contains(&input.file) {
-                self.primary.push(*input);
+                loaded.primary.push(*input);
             } else {
-                self.context.push(*input);
+                loaded.context.push(*input);
             }
         }
+        if request.validates_files {
+            loaded.sources.gaps.clone_from(&manifests.gaps);
+        }
+        loaded
     }
 
     fn configure(&mut self, request: &InputRequest<'_>, io: &mut Io<'_>) -> CliResult<()> {

@@ -10,7 +10,7 @@ use crate::input::flags::{ContextArgs, ProviderArgs};
 use crate::input::values;
 
 /// The settings of commands that report findings.
-#[derive(Debug, Default, Args)]
+#[derive(Clone, Debug, Default, Args)]
 pub(crate) struct SettingsArgs {
     /// Minimum severity that fails the run.
     ///

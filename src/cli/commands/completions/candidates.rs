@@ -56,6 +56,12 @@ pub(super) fn attach_candidates(
             Some("version") if arg.get_action().takes_values() => {
                 arg.add(from_line(profile_names::complete_image_versions))
             }
+            Some("profile") => {
+                let line = Arc::clone(&line);
+                arg.add(ArgValueCompleter::new(move |current: &OsStr| {
+                    profile_names::complete_profiles(&line, current)
+                }))
+            }
             Some("like") => arg.add(from_line(profile_names::complete_existing_versions)),
             Some("region") => arg.add(from_line(profile_names::complete_regions)),
             Some("shoot") => arg.add(from_line(profile_names::complete_shoots)),

@@ -2,6 +2,7 @@
 
 use std::ffi::OsString;
 use std::path::PathBuf;
+use std::time::Instant;
 
 use clap::{Arg, Command};
 
@@ -19,6 +20,9 @@ pub(super) struct CommandLine {
     current: String,
     /// The value of `CPCAP_PROFILE`.
     default_profiles: String,
+    /// The value of `PATH`.
+    pub search_path: Option<String>,
+    pub started: Instant,
     pub cwd: PathBuf,
     pub now: Time,
 }
@@ -35,6 +39,8 @@ impl CommandLine {
             options: Vec::new(),
             current: words.get(cursor).map(text).unwrap_or_default(),
             default_profiles: (io.env)("CPCAP_PROFILE").unwrap_or_default(),
+            search_path: (io.env)("PATH"),
+            started: Instant::now(),
             cwd: io.cwd.clone(),
             now: io.now,
         };

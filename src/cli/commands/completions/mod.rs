@@ -8,6 +8,7 @@ mod bash;
 mod candidates;
 mod command_line;
 mod kubectl;
+mod manifests;
 mod profile_names;
 mod quoting;
 

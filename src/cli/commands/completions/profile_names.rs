@@ -10,8 +10,9 @@ use clap_complete::engine::{CompletionCandidate, PathCompleter, ValueCompleter};
 
 use crate::analysis::landscape::{DecodedObject, Landscape, ObjectSpec, parse_files};
 use crate::base::model::cloudprofile::CloudProfile;
-use crate::base::source::Sources;
+use crate::base::model::object::ObjectKind;
 use crate::cli::commands::completions::command_line::CommandLine;
+use crate::cli::commands::completions::manifests::{PROFILE_KINDS, read_manifests};
 use crate::cli::commands::completions::quoting::is_plain;
 use crate::gardener::matching::NamePattern;
 use crate::host::Io;
@@ -123,8 +124,8 @@ fn complete_image_reference(line: &CommandLine, paths: &[String]) -> Vec<Complet
 /// Completes `NAMESPACE/NAME` from the input paths and the exports.
 pub(super) fn complete_shoots(line: &CommandLine) -> Vec<CompletionCandidate> {
     with_reader(line, MAX_EXPORT_SIZE, |reader, io| {
-        let mut sources = Sources::default();
-        let (inputs, _) = reader.read(&line.profile_paths(&line.positionals), &mut sources, io);
+        let paths = line.profile_paths(&line.positionals);
+        let (sources, inputs) = read_manifests(line, &paths, &[ObjectKind::Shoot], reader, io);
         let exports = sample_exports(line, reader);
         let mut names = BTreeSet::new();
         for (sources, inputs) in [(&sources, &inputs), (&exports.sources, &exports.shoots)] {
@@ -135,6 +136,35 @@ pub(super) fn complete_shoots(line: &CommandLine) -> Vec<CompletionCandidate> {
         }
         to_candidates(names)
     })
+}
+
+/// Completes `--profile`, which takes a name or a path.
+pub(super) fn complete_profiles(line: &CommandLine, current: &OsStr) -> Vec<CompletionCandidate> {
+    let paths = PathCompleter::any().current_dir(&line.cwd).complete(current);
+    let prefix = current.to_string_lossy();
+    if prefix.starts_with(['.', '/', '~']) {
+        return paths;
+    }
+    let mut candidates = with_reader(line, MAX_FILE_SIZE, |reader, io| {
+        let (sources, inputs) =
+            read_manifests(line, &[PathBuf::from(".")], &PROFILE_KINDS, reader, io);
+        let exports = sample_exports(line, reader);
+        let mut names = BTreeSet::new();
+        for (sources, inputs) in [(&sources, &inputs), (&exports.sources, &exports.profiles)] {
+            let files = parse_files(sources, inputs);
+            for item in Landscape::new(&files)
+                .items
+                .iter()
+                .filter(|item| item.body.profile().is_some() && !item.hides_key())
+            {
+                let spellings = [item.object.qualified(), (*item.object.meta.name).to_owned()];
+                names.extend(spellings.into_iter().find(|name| name.starts_with(&*prefix)));
+            }
+        }
+        to_candidates(names)
+    });
+    candidates.extend(paths);
+    candidates
 }
 
 fn sample_exports(line: &CommandLine, reader: &InputReader<'_>) -> ExportSample {
@@ -169,13 +199,14 @@ fn with_reader(
         return Vec::new();
     };
     options.max_file_size = max_file_size;
+    options.landscapes.landscape = line.values("landscape").pop().map(str::to_owned);
     options.file.config = line.values("config").last().map(PathBuf::from);
     options.stored.stored = line.values("stored").into_iter().map(PathBuf::from).collect();
     let mut io = Io {
         stdin: &mut io::empty(),
         stdout: &mut io::sink(),
         stderr: &mut io::sink(),
-        env: &|_| None,
+        env: &|name| if name == "PATH" { line.search_path.clone() } else { None },
         cwd: line.cwd.clone(),
         now: line.now,
         stdout_terminal: false,
@@ -193,9 +224,8 @@ fn load_candidates(
     list: &ProfileList,
 ) -> Vec<CompletionCandidate> {
     with_reader(line, MAX_FILE_SIZE, |reader, io| {
-        let mut sources = Sources::default();
         let paths = line.profile_paths(paths);
-        let (inputs, _) = reader.read(&paths, &mut sources, io);
+        let (sources, inputs) = read_manifests(line, &paths, &PROFILE_KINDS, reader, io);
         let files = parse_files(&sources, &inputs);
         let manifests = Landscape::new(&files);
         // The user has chosen a profile, so the stored ones are of no interest.

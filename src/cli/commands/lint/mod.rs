@@ -17,12 +17,12 @@ use crate::base::source::Sources;
 use crate::base::yaml;
 use crate::cli::destination::{Destination, find_checkout, resolve_destinations};
 use crate::cli::edits::{EditOutcome, NO_FILES_CHANGED};
-use crate::cli::fixes;
+use crate::cli::fixes::{self, LandscapeFixes, VerifiedFixes};
 use crate::host::{CliError, CliResult, Exit, Io, disk, memory};
 use crate::input::flags::OperationArg;
 use crate::input::inputs::has_manifest_extension;
 use crate::input::landscapes::SourceError;
-use crate::input::runner::{self, InputRequest, LoadedInputs, require_one_landscape};
+use crate::input::runner::{self, InputRequest, LoadedInputs};
 use crate::input::saved_reports::is_saved_report;
 use crate::input::{baseline, input_errors, settings};
 use crate::linter::lint::{Implications, LintOutcome, SearchBudget, move_to_origins};
@@ -102,10 +102,6 @@ fn lint_and_report(
     last_line: &mut Option<String>,
     io: &mut Io<'_>,
 ) -> CliResult {
-    if args.fix || args.diff {
-        let names = landscapes.iter().map(LoadedInputs::landscape);
-        require_one_landscape(names, "fixing without a file argument")?;
-    }
     let loaded = &landscapes[0];
     let sources = &loaded.sources;
     reject_overwriting_inputs(args, loaded, destinations, &io.cwd)?;
@@ -115,7 +111,7 @@ fn lint_and_report(
     loaded.selection.warn_about_shared_file(io);
 
     let deny = settings::failing_severity(&args.settings, loaded.reader.config());
-    let LintResult { mut outcome, mut implications, budget } =
+    let LintResult { mut outcome, mut implications, to_fix, budget } =
         lint_landscapes(args, landscapes, io)?;
     loaded.require_fitting_catalogs()?;
     if args.write_baseline {
@@ -127,8 +123,8 @@ fn lint_and_report(
         apply_fixes(
             args,
             destinations,
-            loaded,
-            LintResult { outcome, implications, budget },
+            landscapes,
+            LintResult { outcome, implications, to_fix, budget },
             last_line,
             io,
         )?
@@ -178,25 +174,40 @@ pub(super) fn exit_code(outcome: &LintOutcome, deny: Severity) -> Exit {
 fn apply_fixes(
     args: &LintArgs,
     destinations: &[Destination],
-    loaded: &LoadedInputs<'_>,
+    landscapes: &[LoadedInputs<'_>],
     result: LintResult,
     last_line: &mut Option<String>,
     io: &mut Io<'_>,
 ) -> CliResult {
-    let LintResult { outcome, mut implications, budget } = result;
+    let LintResult { outcome, mut implications, to_fix, budget } = result;
+    let loaded = &landscapes[0];
     let sources = &loaded.sources;
     let deny = settings::failing_severity(&args.settings, loaded.reader.config());
-    let job = FixJob {
-        judged: &loaded.primary,
-        context: &loaded.context,
-        old: &loaded.old,
-        files: &fixable_files(&loaded.primary, &loaded.old, sources),
-        settings: &lint_settings(args, loaded),
-        with_unsafe: args.unsafe_fixes,
-    };
+    let scopes: Vec<_> = landscapes
+        .iter()
+        .map(|loaded| {
+            (
+                fixable_files(&loaded.primary, &loaded.old, &loaded.sources),
+                lint_settings(args, loaded),
+            )
+        })
+        .collect();
+    let mut proposed = Vec::new();
+    for ((loaded, (files, settings)), outcome) in landscapes.iter().zip(&scopes).zip(to_fix) {
+        let job = FixJob {
+            judged: &loaded.primary,
+            context: &loaded.context,
+            old: &loaded.old,
+            files,
+            settings,
+            with_unsafe: args.unsafe_fixes,
+        };
+        proposed.push(LandscapeFixes::new(loaded, outcome, job, &budget));
+    }
     let exit_without_fixes = exit_code(&outcome, deny);
-    let mut fixed = fixes::run(loaded, outcome, job, &budget, io);
+    let mut verified = VerifiedFixes::new(proposed, &budget, io);
     if args.diff {
+        let fixed = verified.finish();
         let color = io.color(io.stdout_terminal, args.display.color);
         let has_changes = fixes::print_fix_diffs(sources, &fixed, color, io)?;
         if !args.display.quiet {
@@ -209,7 +220,10 @@ fn apply_fixes(
         }
         return Ok(if has_changes { Exit::Findings } else { exit_without_fixes });
     }
-    let written = fixes::write_fixed_files(sources, &mut fixed, loaded.stdin, job, io)?;
+    let written = verified.write(io)?;
+    let mut fixed = verified.finish();
+    fixed.sources.deployment_mut().landscapes =
+        landscapes.iter().filter_map(LoadedInputs::landscape).map(str::to_owned).collect();
     let files = fixed.fixed.keys().filter(|file| Some(**file) != loaded.stdin);
     let changed =
         files.filter(|file| sources.get(**file).text() != fixed.sources.get(**file).text());
@@ -238,6 +252,8 @@ fn lint_settings(args: &LintArgs, loaded: &LoadedInputs<'_>) -> Settings {
 struct LintResult {
     outcome: LintOutcome,
     implications: Implications,
+    /// The findings of each landscape, if they are to be fixed.
+    to_fix: Vec<LintOutcome>,
     /// What is left for the fixes.
     budget: SearchBudget,
 }
@@ -249,6 +265,7 @@ fn lint_landscapes(
     io: &mut Io<'_>,
 ) -> CliResult<LintResult> {
     let budget = SearchBudget::default();
+    let mut to_fix = Vec::new();
     let mut outcomes = landscapes.iter().enumerate().map(|(index, loaded)| {
         let _step = Step::enter_landscape(loaded.landscape(), index, landscapes.len());
         let settings = lint_settings(args, loaded);
@@ -268,7 +285,11 @@ fn lint_landscapes(
             coverage: loaded.coverage_recorder(),
             budget: &budget,
         };
-        CliResult::Ok(lint_landscape(&job))
+        let (outcome, implications) = lint_landscape(&job);
+        if args.fix || args.diff {
+            to_fix.push(outcome.clone());
+        }
+        CliResult::Ok((outcome, implications))
     });
     let (mut outcome, mut implications) = outcomes.next().transpose()?.unwrap_or_default();
     for other in outcomes {
@@ -276,7 +297,7 @@ fn lint_landscapes(
         outcome.merge(other_outcome);
         implications.merge(other_implications);
     }
-    Ok(LintResult { outcome, implications, budget })
+    Ok(LintResult { outcome, implications, to_fix, budget })
 }
 
 /// The stream for the format that is not written to a file.

@@ -10,7 +10,7 @@ use std::collections::btree_map::Entry;
 use std::collections::{HashMap, HashSet};
 
 use super::unfixed::{SideEffect, UnfixedField};
-use super::verifier::{AllowedChanges, EditVerifier};
+use super::verifier::{AllowedChanges, EditVerifier, Intentions};
 use crate::base::source::FileId;
 use crate::edit::{FileTexts, Transfer, first_difference, input_files};
 use crate::host::{CliResult, Io};
@@ -34,9 +34,10 @@ pub(super) struct TransferredFixes {
     pub failures: Vec<UnfixedField>,
 }
 
-/// Edits the source files of `manifests`, starting from the fixed plain manifests in `texts`.
+/// Edits the source files of `manifests`, starting from the edits so far in `texts`.
 pub(super) fn transfer_fixes(
     loaded: &LoadedInputs<'_>,
+    intentions: &Intentions<'_>,
     manifests: &[FixedManifest<'_>],
     texts: FileTexts,
     io: &Io<'_>,
@@ -46,7 +47,7 @@ pub(super) fn transfer_fixes(
     let inputs: Vec<_> =
         manifests.iter().map(|manifest| input_files(sources.get(manifest.file), sources)).collect();
     let preview = LandscapePreview::new(&loaded.reader, sources.get(first), &io.cwd)?;
-    let verifier = EditVerifier::new(loaded, preview, &inputs.concat(), io)?;
+    let verifier = EditVerifier::new(loaded, intentions, preview, &inputs.concat(), io)?;
     let landscape = verifier.find_owner(first);
     let current = verifier.render(landscape, &texts)?;
     let mut targets = Vec::new();
@@ -128,7 +129,11 @@ impl SourceEditor<'_, '_> {
         self.verifier.compare(self.landscape, &self.current, after, allowed)?;
         let mut edited: Vec<FileId> = texts.keys().copied().collect();
         edited.retain(|file| self.texts.get(file) != texts.get(file));
-        let allow = |name: Option<&str>| (name != self.landscape).then(AllowedChanges::default);
+        let allow = |name: Option<&str>| {
+            let intended = self.verifier.find_intended(name);
+            (name != self.landscape)
+                .then(|| AllowedChanges { intended, ..AllowedChanges::default() })
+        };
         self.verifier.check_users(texts, &edited, &allow)
     }
 

@@ -71,7 +71,7 @@ pub(crate) fn resolve_failures(
     Ok(())
 }
 
-fn describe_fatal(
+pub(in crate::input::landscapes) fn describe_fatal(
     loader: &ManifestLoader<'_>,
     failure: SourceFailure,
     landscape: Option<&str>,

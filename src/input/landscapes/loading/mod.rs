@@ -5,6 +5,7 @@ pub(super) mod failures;
 pub(super) mod globs;
 pub(super) mod inline_objects;
 pub(super) mod installations;
+pub(super) mod job_filter;
 pub(super) mod loaded;
 pub(super) mod loader;
 pub(super) mod manifests;

@@ -1,5 +1,6 @@
 //! Decides what to load from one or two revisions, based on the flags and the configuration file.
 
+pub(crate) mod parts;
 pub(crate) mod target_branch;
 
 use std::collections::{BTreeSet, HashSet};

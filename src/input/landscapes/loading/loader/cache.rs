@@ -11,6 +11,7 @@ use crate::base::source::{FileId, InputGap};
 use crate::input::landscapes::error::SourceFailure;
 use crate::input::landscapes::files::inline_files::InlineFiles;
 use crate::input::landscapes::files::outline::DocumentOutline;
+use crate::input::landscapes::loading::job_filter::JobFilter;
 use crate::input::landscapes::loading::preview_monitor::PreviewMonitor;
 use crate::input::landscapes::loading::probe_monitor::ProbeMonitor;
 use crate::input::landscapes::rendering::queries::RenderAnswers;
@@ -35,6 +36,8 @@ pub(crate) struct LoaderCache {
     pub is_plain: bool,
     /// Whether only the differences between the revisions are needed.
     pub skips_unchanged_jobs: bool,
+    /// Set if only a part of the landscape is needed.
+    pub filter: Option<JobFilter>,
     /// The paths that were read as plain manifests, and the targets of links among them.
     pub loaded_paths: BTreeSet<String>,
     /// The paths that were passed to a renderer.
@@ -135,6 +138,11 @@ impl LoaderCache {
     /// Returns the samples of the chart in `directory`.
     pub(crate) fn find_samples(&self, is_head: bool, directory: &str) -> &[SampleRelease] {
         self.samples.get(&(is_head, directory.to_owned())).map_or(&[], Vec::as_slice)
+    }
+
+    /// Uses a file of the newer revision that the command has read already.
+    pub(crate) fn adopt_file(&mut self, path: String, input: InputFile) {
+        self.files.insert((true, path), Ok(input));
     }
 
     pub(crate) fn forget_files(&mut self, is_outdated: &dyn Fn(&str) -> bool) {

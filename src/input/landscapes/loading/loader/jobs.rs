@@ -10,6 +10,7 @@ use crate::base::model::object::GROUP;
 use crate::base::secrets::mentions_secrets;
 use crate::base::source::FileId;
 use crate::base::source::rendering::Rendering;
+use crate::host::cutoff::is_cut_off;
 use crate::host::process::ProcessError;
 use crate::input::landscapes::error::{RenderError, SourceFailure};
 use crate::input::landscapes::files::content::{contains_gardener_objects, is_documentation};
@@ -56,6 +57,11 @@ impl ManifestLoader<'_> {
             self.cache.values_paths.extend(values);
         }
         if self.cache.preview.as_mut().is_some_and(|preview| !preview.admit_job(&job)) {
+            return Vec::new();
+        }
+        if is_cut_off()
+            || self.cache.filter.as_ref().is_some_and(|filter| !filter.admits(&job, tree))
+        {
             return Vec::new();
         }
         // Archives that git ignores are in neither revision, and so count as unchanged.

@@ -1,7 +1,10 @@
 //! A workspace folder: its files on disk, overlaid with the open buffers.
 
+mod landscapes;
+
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
+use std::rc::Rc;
 
 use crate::analysis::landscape::InputFile;
 use crate::base::config::Settings;
@@ -11,13 +14,15 @@ use crate::base::yaml::decode_text;
 use crate::host::Io;
 use crate::host::paths::normalize_path;
 use crate::input::inputs::{self, absolute_name};
+use crate::input::patches::find_kustomization;
 use crate::input::runner::{InputRequest, LoadedInputs, Loader};
 use crate::input::settings;
 use crate::input::settings::LoadedConfig;
-use crate::linter::lint::{LintOutcome, lint_with_context};
+use crate::linter::lint::LintOutcome;
 use crate::lsp::args::LspArgs;
 use crate::lsp::catalog_files::CatalogStamp;
 use crate::lsp::features::{DocumentAnalysis, PositionEncoding, analyze_document};
+use crate::lsp::rendering::RenderedFolder;
 use crate::ops::lint::fix::{FixJob, fix};
 use crate::ops::migrate::{MigrationInputs, MigrationRequest, plan_migration};
 
@@ -30,6 +35,16 @@ pub(super) struct ServerEnvironment<'a> {
     pub clock: &'a dyn Fn() -> Time,
     /// The working directory.
     pub cwd: &'a Path,
+}
+
+/// The files with which a document is analysed.
+#[derive(Clone, Copy)]
+pub(super) enum AnalysisScope {
+    File,
+    /// All files as they are written, which is what navigation and edits need.
+    Folder,
+    /// The files of its landscape, with the rendered profiles in place of their sources.
+    Landscape,
 }
 
 /// The files and settings of one workspace folder.
@@ -53,6 +68,11 @@ pub(super) struct LoadedFolder {
     /// Whether the configuration file is invalid and ignored.
     pub is_config_invalid: bool,
     pub settings: Settings,
+    /// Whether it is a workspace folder whose settings list something to render.
+    pub renders: bool,
+    pub rendered: Rc<RenderedFolder>,
+    /// The profiles of each landscape in `rendered`.
+    rendered_profiles: Vec<Vec<InputFile>>,
 }
 
 impl LoadedFolder {
@@ -103,6 +123,9 @@ impl LoadedFolder {
             config: None,
             is_config_invalid,
             settings: Settings::at(io.now),
+            renders: false,
+            rendered: Rc::default(),
+            rendered_profiles: Vec::new(),
         };
         if let Ok(loader) = loader {
             folder.catalogs =
@@ -135,6 +158,7 @@ impl LoadedFolder {
             .filter(|path| !path.starts_with(&self.root))
             .collect();
         self.config = loaded.reader.config().cloned();
+        self.renders = self.is_workspace && loaded.reader.lists_rendered_sources();
         self.settings = loaded.settings;
         self.sources = loaded.sources;
         self.inputs = loaded.primary;
@@ -143,6 +167,7 @@ impl LoadedFolder {
         let is_embedded = |input: &mut InputFile| self.sources.get(input.file).embedding.is_some();
         self.context_inputs.extend(self.inputs.extract_if(.., is_embedded));
         self.on_disk = self.inputs.iter().map(|input| input.file).collect();
+        self.mark_patches();
     }
 
     /// Recomputes the rule selection after files were added or removed.
@@ -207,16 +232,25 @@ impl LoadedFolder {
         let name = absolute_name(&settings::relative_path(&self.root, path));
         let root = absolute_name(&self.root);
         let source = Source::new(name, "").at(absolute).found(true).below(Some(root));
-        let file = match self.unused.pop() {
+        let file = self.add_source(source.patch_of(find_kustomization(path)));
+        self.inputs.push(InputFile { file, fault: None });
+        self.update_rule_selection(environment);
+        file
+    }
+
+    fn add_source(&mut self, source: Source) -> FileId {
+        match self.unused.pop() {
             Some(file) => {
                 self.sources.reuse(file, source);
                 file
             }
             None => self.sources.add(source),
-        };
-        self.inputs.push(InputFile { file, fault: None });
-        self.update_rule_selection(environment);
-        file
+        }
+    }
+
+    fn remove_source(&mut self, file: FileId) {
+        self.sources.reuse(file, Source::new("", ""));
+        self.unused.push(file);
     }
 
     /// Replaces a file's contents with those of a buffer.
@@ -225,6 +259,9 @@ impl LoadedFolder {
         let inputs = self.inputs.iter_mut().chain(&mut self.context_inputs);
         for input in inputs.filter(|input| input.file == file) {
             input.fault = None;
+        }
+        if self.is_kustomization(file) {
+            self.mark_patches();
         }
     }
 
@@ -245,8 +282,7 @@ impl LoadedFolder {
                 self.inputs.retain(|input| input.file != file);
                 self.context_inputs.retain(|input| input.file != file);
                 self.on_disk.remove(&file);
-                self.sources.reuse(file, Source::new("", ""));
-                self.unused.push(file);
+                self.remove_source(file);
                 self.update_rule_selection(environment);
             }
         }
@@ -261,17 +297,9 @@ impl LoadedFolder {
         [texts, bytes.sum(), places, self.on_disk.len()]
     }
 
-    /// Lints the open files, with the rest of the folder as context.
-    pub(crate) fn lint_open_files(&self, open: &[FileId], now: Time) -> LintOutcome {
-        let (primary, context) = self.split_inputs(open);
-        let settings = self.settings_at(now);
-        lint_with_context(&self.sources, &primary, &context, &[], &settings)
-    }
-
     /// Lints all files.
     pub(crate) fn lint_all_files(&self, now: Time) -> LintOutcome {
-        let settings = self.settings_at(now);
-        lint_with_context(&self.sources, &self.inputs, &self.context_inputs, &[], &settings)
+        self.lint_files(&Vec::from_iter(self.files()), now)
     }
 
     /// The folder's files.
@@ -281,7 +309,7 @@ impl LoadedFolder {
 
     /// A file with all safe fixes applied, or `None` if there are none.
     pub(crate) fn fixed(&self, file: FileId, outcome: LintOutcome, now: Time) -> Option<String> {
-        let (primary, context) = self.split_inputs(&[file]);
+        let (primary, context) = self.split_around(file);
         let files = [file].into();
         let job = FixJob {
             judged: &primary,
@@ -298,7 +326,7 @@ impl LoadedFolder {
     /// A file as `cpcap migrate --write` would write it, or `None` if migration or verification
     /// fails.
     pub(crate) fn migrated(&self, file: FileId, now: Time) -> Option<String> {
-        let (inputs, context) = self.split_inputs(&[file]);
+        let (inputs, context) = self.split_around(file);
         let migration_inputs =
             MigrationInputs { sources: &self.sources, inputs: &inputs, context: &context };
         let plan =
@@ -311,27 +339,27 @@ impl LoadedFolder {
         (text != self.sources.get(file).text()).then_some(text)
     }
 
-    /// Analyses one file, together with the rest of the folder if `whole` is set.
+    /// Analyses one file.
     pub(crate) fn with_analysis<T>(
         &self,
         file: FileId,
-        whole: bool,
+        scope: AnalysisScope,
         encoding: PositionEncoding,
         now: Time,
         consume: impl FnOnce(&DocumentAnalysis<'_>) -> T,
     ) -> Option<T> {
         let single_file = [InputFile { file, fault: None }];
-        let inputs: [&[InputFile]; 2] =
-            if whole { [&self.inputs, &self.context_inputs] } else { [&single_file, &[]] };
+        let split;
+        let inputs: [&[InputFile]; 2] = match scope {
+            AnalysisScope::File => [&single_file, &[]],
+            AnalysisScope::Landscape if !self.list_landscapes(file).is_empty() => {
+                split = self.split_around(file);
+                [&split.0, &split.1]
+            }
+            AnalysisScope::Folder | AnalysisScope::Landscape => self.inputs(),
+        };
         let settings = self.settings_at(now);
         analyze_document(&self.sources, inputs, file, encoding, &settings, consume)
-    }
-
-    fn split_inputs(&self, open: &[FileId]) -> (Vec<InputFile>, Vec<InputFile>) {
-        let (primary, mut context): (Vec<InputFile>, Vec<InputFile>) =
-            self.inputs.iter().partition(|input| open.contains(&input.file));
-        context.extend(&self.context_inputs);
-        (primary, context)
     }
 
     fn settings_at(&self, now: Time) -> Settings {

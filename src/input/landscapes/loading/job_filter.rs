@@ -1,0 +1,58 @@
+//! Selects the render jobs for a run that needs only a part of a landscape.
+
+use std::collections::BTreeSet;
+
+use crate::base::model::object::ObjectKind;
+use crate::input::landscapes::files::mentions::Mentions;
+use crate::input::landscapes::rendering::archives::is_archive;
+use crate::input::landscapes::rendering::render::RenderJob;
+use crate::input::repository::FileTree;
+
+/// The kind and the name of an object. An empty name stands for any.
+pub(crate) type WantedObject = (ObjectKind, String);
+
+/// The default admits no listed chart or kustomization.
+#[derive(Clone, Default)]
+pub(crate) struct JobFilter {
+    /// Admits the jobs that read one of these real paths.
+    pub paths: BTreeSet<String>,
+    /// Admits the jobs that may make one of these objects.
+    pub objects: BTreeSet<WantedObject>,
+    pub admits_all: bool,
+}
+
+impl JobFilter {
+    pub(crate) fn admits(&self, job: &RenderJob, tree: &FileTree) -> bool {
+        let inputs = job.inputs.iter().map(|input| &input.path);
+        let is_named = |path: &String| self.paths.contains(tree.real_path(path));
+        if self.admits_all || inputs.clone().chain(&job.definitions).any(is_named) {
+            return true;
+        }
+        if self.objects.is_empty() {
+            return false;
+        }
+        // The text only decides what is worth rendering. An object that it misses is reported as missing.
+        let texts: Vec<String> = inputs.clone().map(|path| tree.read_lossy(path)).collect();
+        let is_opaque = job.problem.is_some() || inputs.clone().any(|path| is_archive(path));
+        let kinds: BTreeSet<ObjectKind> =
+            texts.iter().flat_map(|text| list_written_kinds(text)).collect();
+        let has_group = texts.iter().any(|text| Mentions::read_groups(text).has_gardener_group);
+        self.objects.iter().any(|(kind, name)| {
+            let may_have_kind = kinds.contains(kind) || kinds.is_empty() && has_group;
+            is_opaque && name.is_empty()
+                || may_have_kind && texts.iter().any(|text| text.contains(name))
+        })
+    }
+}
+
+/// Lists the kinds of the objects in a manifest or template, but not those that they refer to.
+fn list_written_kinds(text: &str) -> impl Iterator<Item = ObjectKind> {
+    let lines = || text.lines().map(|line| line.trim_start_matches([' ', '-']));
+    lines().zip(lines().skip(1)).filter_map(|(first, second)| {
+        let kind = match (first.split_once(':')?, second.split_once(':')?) {
+            (("apiVersion", _), ("kind", kind)) | (("kind", kind), ("apiVersion", _)) => kind,
+            _ => return None,
+        };
+        ObjectKind::from_name(kind.trim_matches([' ', '"', '\'']))
+    })
+}

@@ -1,0 +1,147 @@
+//! Loads parts of the listed sources. A source that fails does not stop the others.
+
+use std::collections::BTreeSet;
+
+use super::{Workspace, open_work_tree};
+use crate::base::config::file::LandscapeConfig;
+use crate::base::revisions::Revisions;
+use crate::base::source::Sources;
+use crate::host::{CliResult, Io};
+use crate::input::inputs::absolute_name;
+use crate::input::landscapes::assembly::revisions::assemble;
+use crate::input::landscapes::deployers::find_configured;
+use crate::input::landscapes::error::SourceError;
+use crate::input::landscapes::loading::failures::describe_fatal;
+use crate::input::landscapes::loading::job_filter::JobFilter;
+use crate::input::landscapes::loading::loaded::LoadedSources;
+use crate::input::landscapes::loading::manifests::LandscapeManifests;
+use crate::input::landscapes::loading::sources::load_landscape;
+use crate::input::landscapes::scanning::inventory::values_files;
+use crate::input::reader::InputReader;
+use crate::input::repository::FileTree;
+
+/// The plain manifests of a landscape, and the output of some of its jobs. All paths are absolute.
+pub(crate) struct LandscapePart {
+    pub manifests: LandscapeManifests,
+    pub failures: Vec<PartFailure>,
+    /// The files that are read as they are.
+    pub plain_paths: BTreeSet<String>,
+    /// The inputs of all jobs, including those that were not run.
+    pub input_paths: BTreeSet<String>,
+}
+
+pub(crate) struct PartFailure {
+    pub error: SourceError,
+    /// The real paths of the inputs, from the root of the repository.
+    pub inputs: BTreeSet<String>,
+    /// Whether the renderer rejects the inputs, and does not merely lack something on this machine.
+    pub is_rejection: bool,
+}
+
+impl LandscapePart {
+    pub(crate) fn lists(&self, path: &str) -> bool {
+        self.plain_paths.contains(path) || self.input_paths.contains(path)
+    }
+}
+
+/// Returns the work tree of the configuration file, if that lists landscapes.
+pub(crate) fn open_listed_tree(reader: &InputReader<'_>) -> CliResult<Option<FileTree>> {
+    let config = reader.config().filter(|config| !config.file.landscapes.is_empty());
+    config.map(|config| open_work_tree(&config.dir, reader.options().max_file_size)).transpose()
+}
+
+/// Loads what `filter` admits in each selected landscape.
+pub(crate) fn load_parts(
+    reader: &InputReader<'_>,
+    tree: &FileTree,
+    filter: &JobFilter,
+    sources: &mut Sources,
+    io: &Io<'_>,
+) -> Vec<LandscapePart> {
+    let selected = reader.options().landscapes.landscape.as_ref();
+    let mut workspace = Workspace::new(None, tree, &io.cwd, reader, sources, io);
+    let landscapes = reader
+        .landscapes()
+        .iter()
+        .filter(|landscape| selected.is_none_or(|name| *name == landscape.name));
+    landscapes.map(|landscape| workspace.load_part(landscape, filter)).collect()
+}
+
+pub(crate) fn has_deployer(landscape: &LandscapeConfig) -> bool {
+    landscape.sources.iter().any(|source| find_configured(source).is_some())
+}
+
+impl Workspace<'_> {
+    /// A landscape with a deployer is rendered as a whole, because the output of one job can define another.
+    pub(crate) fn load_part(
+        &mut self,
+        landscape: &LandscapeConfig,
+        filter: &JobFilter,
+    ) -> LandscapePart {
+        let is_whole = has_deployer(landscape);
+        self.allow_surveys(is_whole);
+        let loader = &mut self.loader;
+        loader.cache.filter = (!is_whole).then(|| filter.clone());
+        let head = loader.head_revision();
+        let new = load_landscape(loader, head, &self.config_directory, landscape, false);
+        let mut manifests = assemble(
+            loader,
+            Some(landscape.name.clone()),
+            Revisions::new(LoadedSources::default(), new),
+        );
+        manifests.gaps = loader.take_gaps();
+
+        let mut failures = Vec::new();
+        for failure in std::mem::take(&mut loader.cache.failures) {
+            failures.push(PartFailure {
+                inputs: failure
+                    .changed_inputs
+                    .iter()
+                    .map(|path| head.tree.real_path(path).to_owned())
+                    .collect(),
+                is_rejection: failure.rendering.is_some(),
+                error: describe_fatal(loader, failure, Some(&landscape.name), None),
+            });
+        }
+        let take_absolute = |paths: &mut BTreeSet<String>| {
+            std::mem::take(paths)
+                .iter()
+                .map(|path| absolute_name(&head.tree.root.join(path)))
+                .collect()
+        };
+        LandscapePart {
+            manifests,
+            failures,
+            plain_paths: take_absolute(&mut loader.cache.loaded_paths),
+            input_paths: take_absolute(&mut loader.cache.rendered_paths),
+        }
+    }
+
+    /// Whether a deployer may make Gardener objects from a file. No renderer is started to find out.
+    pub(crate) fn may_be_deployed(&mut self, path: &str) -> bool {
+        self.allow_surveys(false);
+        let head = self.loader.head_revision();
+        let inventory = self.loader.inventory(head, "");
+        let mut builds =
+            inventory.kustomizations.iter().filter(|(directory, _)| inventory.is_needed(directory));
+        inventory.is_needed(path)
+            || inventory
+                .charts
+                .iter()
+                .any(|chart| chart.inputs.iter().any(|input| head.tree.real_path(input) == path))
+            || builds.any(|(_, build)| build.fragments().any(|fragment| fragment == path))
+            || inventory
+                .deployers
+                .iter()
+                .any(|deployer| values_files(head.tree, deployer).contains(&path))
+    }
+
+    /// A survey renders the sources that it finds, listed or not, to see what they make.
+    fn allow_surveys(&mut self, is_allowed: bool) {
+        let cache = &mut self.loader.cache;
+        if cache.is_plain == is_allowed {
+            cache.is_plain = !is_allowed;
+            cache.inventories.clear();
+        }
+    }
+}
