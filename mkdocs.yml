@@ -13,6 +13,7 @@ validation:
 
 exclude_docs: |
   /man/
+  /development/evidence.md
   /images/pages.txt
 not_in_nav: /rules/
 
@@ -52,6 +53,7 @@ nav:
       - installation.md
       - getting-started.md
       - troubleshooting.md
+      - glossary.md
       - changelog.md
   - Validate:
       - linting.md
@@ -132,8 +134,6 @@ nav:
           - development/architecture.md
           - development/decisions.md
           - development/testing.md
-          - development/guarantee-tests.md
-          - development/evidence.md
           - development/benchmarks.md
           - development/manual.md
           - development/dependencies.md
