@@ -204,6 +204,7 @@ fn find_wrong_unit<'c>(
 
 /// Such a column has something else than its heading says, such as cores under `CPUs`. The fields
 /// of a cloud's JSON have a fixed meaning. `compare` returns `None` for a type that does not count.
+/// A type disputes no cell if it is implausible, contradicts its own name or claims every value.
 fn find_disputed_column<'c>(
     catalog: &'c MachineCatalog,
     subject: ColumnSubject,

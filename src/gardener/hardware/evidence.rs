@@ -64,6 +64,8 @@ pub(super) fn assess_relevance(
             is_known || 2 * machine_types.iter().filter(is_listed).count() > machine_types.len()
         }
         // Names such as `m1.large` exist in several clouds, and each OpenStack cloud has its own.
+        // They match by coincidence if most of the shared types have other sizes, and the shared
+        // types are at most half of the catalog and at most half of the profile.
         _ => {
             let count = shared.clone().count();
             let has_other_sizes = |(machine_type, facts): &(&MachineType<'_>, &MachineFacts)| {

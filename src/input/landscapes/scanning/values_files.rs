@@ -61,6 +61,10 @@ impl ValuesFile {
     }
 
     /// Whether there is strong evidence that the file was written for `chart`.
+    ///
+    /// It is beside a listed values file, has a key such as `machineImages`, or the chart knows
+    /// more than two thirds of its keys. Half are enough in a sibling of a listed file's directory.
+    /// Many unrelated files have `COMMON_KEYS`, so those are weak evidence on their own.
     pub(super) fn belongs_to(&self, chart: &Chart) -> bool {
         let is_test = join_path(&chart.directory, "tests")
             .is_some_and(|directory| is_within(&self.path, &directory));
