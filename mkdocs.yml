@@ -13,7 +13,6 @@ validation:
 
 exclude_docs: |
   /man/
-  /development/evidence.md
   /images/pages.txt
 not_in_nav: /rules/
 

@@ -169,6 +169,8 @@ impl ProfileSelection {
                     Some(profile) => profile,
                     // It may be a stored profile, which is read later.
                     None if !reader.exports().is_empty() => continue,
+                    // So may a rendered one.
+                    None if self.is_context && reader.lists_rendered_sources() => continue,
                     None => return Err(build_unknown_name_error(&landscape.items, name)),
                 };
                 files.push(profile.source.name().into());

@@ -208,3 +208,25 @@ impl LanguageServer<'_> {
         });
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn vs_code_has_to_declare_its_trust() {
+        for (client, trust, expected) in [
+            ("Neovim", None, true),
+            ("VSCodium", Some(false), false),
+            ("Visual Studio Code", None, false),
+            ("Visual Studio Code", Some(true), true),
+        ] {
+            let params = json!({"capabilities": {}, "clientInfo": {"name": client}, "initializationOptions": {"workspaceTrusted": trust}});
+            assert_eq!(
+                serde_json::from_value::<InitializeParams>(params).unwrap().is_trusted(),
+                expected,
+                "{client}"
+            );
+        }
+    }
+}

@@ -251,6 +251,7 @@ const window = {
 const workspace = {
   textDocuments: texts,
   notebookDocuments: [],
+  isTrusted: true,
   workspaceFolders: [{ uri: URI.file(process.cwd()), name: "folder", index: 0 }],
   getConfiguration,
   onDidOpenTextDocument: opened.event,

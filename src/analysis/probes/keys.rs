@@ -6,12 +6,12 @@ use serde_json::Value;
 
 use super::maps::Map;
 use super::output::list_scalars;
-use super::suspicions::{Suspicion, hide_key};
-use super::vocabulary::{is_gardener_field, list_gardener_fields};
+use super::suspicions::Suspicion;
+use super::vocabulary::{is_gardener_field, list_actions, list_gardener_fields};
 use crate::base::finding::Edit;
 use crate::base::model::schema::Shape;
 use crate::base::model::spelling::{differs_by_one_typo, near_miss};
-use crate::base::source::rendering::InputMistakeKind;
+use crate::base::source::rendering::{InputMistakeKind, Rendering};
 use crate::base::source::{Place, Sources, Span};
 use crate::base::yaml::{NodeId, NodeValue};
 
@@ -35,6 +35,7 @@ pub(super) struct Keys<'t> {
     by_owner: BTreeMap<&'t str, BTreeMap<&'t str, KeyUses>>,
     template_words: &'t HashSet<&'t str>,
     subcharts: &'t HashSet<String>,
+    rendering: &'t Rendering,
     sources: &'t Sources,
 }
 
@@ -43,6 +44,7 @@ impl<'t> Keys<'t> {
         maps: &'t [Map<'t>],
         template_words: &'t HashSet<&'t str>,
         subcharts: &'t HashSet<String>,
+        rendering: &'t Rendering,
         sources: &'t Sources,
     ) -> Self {
         let mut by_owner: BTreeMap<_, BTreeMap<_, KeyUses>> = BTreeMap::new();
@@ -54,7 +56,7 @@ impl<'t> Keys<'t> {
                 uses.is_default |= map.is_default;
             }
         }
-        Self { maps, by_owner, template_words, subcharts, sources }
+        Self { maps, by_owner, template_words, subcharts, rendering, sources }
     }
 
     /// `is_printed` says whether the output has a word, as it has each key that `toYaml` copies.
@@ -71,7 +73,7 @@ impl<'t> Keys<'t> {
                 let is_field = is_gardener_field(owner, key)
                     && match owner {
                         "" => (self.subcharts.is_empty() || uses.is_default) && is_printed(key),
-                        "spec" => is_printed(key),
+                        "spec" => is_word || is_printed(key),
                         _ => true,
                     };
                 if is_field
@@ -137,6 +139,11 @@ impl<'t> Keys<'t> {
                     if is_version(key) {
                         suspicion.values = list_scalars(map.tree, "version", map.pairs()[index].0);
                     }
+                    // A template that loops over the versions would take any key for one.
+                    let (name, value) = map.pairs()[index];
+                    suspicion
+                        .correction
+                        .push(Edit::deletion(map.tree.span(name).to(map.tree.span(value))));
                     suspicions.push(suspicion);
                     moved.push(key);
                 }
@@ -197,7 +204,17 @@ impl<'t> Keys<'t> {
         let fits = |target: &&Map<'_>| {
             target.owner != map.owner && self.is_expected(target.owner, key) && !target.has(key)
         };
-        suspect_move(map, index, targets.iter().find(fits)?, self.sources)
+        let target = targets.iter().find(fits)?;
+        // A subchart reads its own keys as `.Values.KEY`.
+        let parent = if self.subcharts.contains(map.key) { "Values" } else { map.key };
+        let reference = format!(".{parent}.{key}");
+        let is_read = |action: &&str| {
+            action.split(&reference).skip(1).any(|rest| !rest.starts_with(char::is_alphanumeric))
+        };
+        if list_actions(self.rendering, self.sources).iter().any(is_read) {
+            return None;
+        }
+        suspect_move(map, index, target, self.sources)
     }
 
     /// Suspects each text under a key that is a list elsewhere. A template cannot loop over it.
@@ -263,7 +280,7 @@ pub(super) fn list_maps_above<'t>(maps: &[Map<'t>], position: usize, index: usiz
     above
 }
 
-/// The node of `target` is a map, or a key without a value. The moved value is written as JSON.
+/// The node of `target` is a map, or a key without a value. The value is copied there as JSON.
 pub(super) fn suspect_move(
     map: &Map<'_>,
     index: usize,
@@ -295,7 +312,8 @@ pub(super) fn suspect_move(
             owner: target.key.to_owned(),
             is_too_deep: extent.start < tree.span(map.node).start,
         },
-        correction: vec![insertion, hide_key(span)],
+        // The key stays, in case it is right: without it, the other corrections might have no effect.
+        correction: vec![insertion],
         values: list_scalars(tree, tree.key(key), value),
     })
 }

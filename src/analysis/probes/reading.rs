@@ -102,7 +102,7 @@ impl<'s> InputReader<'s> {
             }
         }
         if rendering.is_helm {
-            let keys = Keys::new(&maps, &words, &subcharts.names, sources);
+            let keys = Keys::new(&maps, &words, &subcharts.names, rendering, sources);
             keys.suspect_unread(&|key| output().any(|text| has_word(text, key)), &mut suspicions);
             if rendering.output.is_empty() {
                 keys.suspect_scalars(&mut suspicions);

@@ -21,7 +21,7 @@ pub(super) fn add_own_landscapes<'a>(
         primary: &plain.primary,
         context: &plain.context,
         resolves_shoots: plain.old.is_empty() && is_about_shoots,
-        needs_users: request.needs_shoots && !request.validates_files,
+        needs_users: request.needs_shoots && !is_about_shoots,
         must_render: are_values_files(plain),
     };
     let Some(mut selection) = load_named_files(files, &plain.reader, io)? else { return Ok(None) };

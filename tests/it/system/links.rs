@@ -135,8 +135,7 @@ fn comments_refer_to_existing_pages() {
     assert!(count > 100 && dead.is_empty(), "{count} pages; dead: {dead:#?}");
 }
 
-/// The files, rules, conformance areas and tests that the Gardener reference and its evidence page
-/// cite must exist.
+/// The files, rules, conformance areas and tests that the Gardener reference cites must exist.
 #[test]
 fn evidence_in_the_reference_exists() {
     let tests = texts("tests", ".rs");
@@ -165,17 +164,7 @@ fn evidence_in_the_reference_exists() {
             || tests[Path::new("tests/it/conformance.rs")].contains(&format!("\"{area}\""))
             || names.iter().any(|name| name.contains(&format!("_{}_", word.trim_matches('_'))))
     };
-    let evidence = std::fs::read_to_string(root().join("docs/development/evidence.md")).unwrap();
-    let cited: Vec<&str> = prose(&evidence)
-        .filter(|line| line.starts_with("| ["))
-        .flat_map(|line| pieces(line, 1))
-        .collect();
-    assert!(cited.len() > 200, "{}", cited.len());
-    let mut missing: Vec<String> = cited
-        .into_iter()
-        .filter(|word| !exists(word))
-        .map(|word| format!("docs/development/evidence.md: {word}"))
-        .collect();
+    let mut missing = Vec::new();
     for (file, text) in texts("docs/gardener", ".md") {
         for paragraph in prose(&text).collect::<Vec<_>>().split(|line| line.is_empty()) {
             let rows = paragraph

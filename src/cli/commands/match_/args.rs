@@ -168,6 +168,6 @@ Examples:
   cpcap match --image gardenlinux:1592                 # List machine types for 1592.x
   cpcap match -m m5.large -i gardenlinux -r eu-west-1  # Show the AMI in a region
   cpcap match -m 'm5.*' -i '*' --explain --profile aws
-  cpcap match -m m5.large -i gardenlinux -q | head -1  # Print the newest version
+  cpcap match -m m5.large -i gardenlinux -q            # List the versions, newest first
   cpcap match -m m5.large --now 2027-01-01             # Check a future date
   cpcap match --bastion --region eu-west-1";

@@ -9,6 +9,8 @@ mod noise;
 #[cfg(unix)]
 mod probes;
 mod rendered;
+#[cfg(unix)]
+mod workflow;
 
 use std::collections::BTreeMap;
 

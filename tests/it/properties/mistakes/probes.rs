@@ -6,7 +6,7 @@ use super::layout::{Layout, read_fixture};
 use crate::common::{Dir, formats, git};
 
 /// Runs a command, and counts the renderers that it starts.
-fn count_renders(dir: &Dir, command: &str) -> usize {
+pub(super) fn count_renders(dir: &Dir, command: &str) -> usize {
     let path = std::env::var("PATH").unwrap();
     let bin = Dir::new();
     let log = bin.path().join("log");
@@ -21,8 +21,12 @@ fn count_renders(dir: &Dir, command: &str) -> usize {
         std::fs::set_permissions(bin.path().join(program), std::fs::Permissions::from_mode(0o755))
             .unwrap();
     }
-    dir.run_with(&[command], "", &[("PATH", bin.path().to_str().unwrap())]);
-    std::fs::read(log).unwrap().len()
+    dir.run_with(
+        &Vec::from_iter(command.split(' ')),
+        "",
+        &[("PATH", bin.path().to_str().unwrap())],
+    );
+    std::fs::read(log).unwrap_or_default().len()
 }
 
 #[test]
