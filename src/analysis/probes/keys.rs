@@ -73,7 +73,11 @@ impl<'t> Keys<'t> {
                 let is_field = is_gardener_field(owner, key)
                     && match owner {
                         "" => (self.subcharts.is_empty() || uses.is_default) && is_printed(key),
-                        "spec" => is_word || is_printed(key),
+                        "spec" => {
+                            is_word
+                                || is_printed(key)
+                                || near_miss(key, self.template_words.iter().copied()).is_none()
+                        }
                         _ => true,
                     };
                 if is_field
