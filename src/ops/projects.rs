@@ -7,6 +7,7 @@ use crate::analysis::Snapshot;
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::answers::describe_answer;
 use crate::analysis::messages::image_version;
+use crate::analysis::messages::kubelets::{describe_restriction, name_restricted_versions};
 use crate::analysis::messages::losses::describe_regions;
 use crate::analysis::resolution::effective_profile::{EffectiveProfile, ProfileObjects};
 use crate::analysis::resolution::indexed_profile::IndexedProfile;
@@ -14,6 +15,7 @@ use crate::base::grouping::group_by_key;
 use crate::base::model::cloudprofile::ExpirableVersion;
 use crate::base::model::time::Time;
 use crate::gardener::flavor_map::comparison::MappedPair;
+use crate::gardener::flavor_map::kubelets::list_kubelet_restrictions;
 use crate::gardener::flavor_map::{Answer, FlavorMap};
 use crate::gardener::matching::{IndexedImageVersion, Matcher, select_bastion};
 use crate::ops::editing::expiration_date;
@@ -45,6 +47,11 @@ pub(crate) enum Difference {
         version: String,
         reason: String,
         machine_types: MachineTypes,
+    },
+    /// Versions of the project exclude an offered Kubernetes version.
+    Restricted {
+        versions: String,
+        reason: String,
     },
     /// An inherited version has other provider images than in the parent.
     OtherImage {
@@ -96,7 +103,7 @@ impl ProjectStatus {
     pub(crate) fn new(differences: &[Difference]) -> Self {
         let statuses = differences.iter().map(|difference| match difference {
             Difference::UnservedType(_) | Difference::Default { version: None, .. } => Self::Fails,
-            Difference::Failure { .. } => Self::PartlyFails,
+            Difference::Failure { .. } | Difference::Restricted { .. } => Self::PartlyFails,
             _ => Self::Runs,
         });
         statuses.min().unwrap_or(Self::Runs)
@@ -277,6 +284,16 @@ fn compare_pairs(
     let mut images: Vec<&str> = edited.iter().map(|index| *versions[*index].image.name).collect();
     images.dedup();
     edited.retain(|index| map.matcher.current(*index, now).is_active());
+    // The parent's answer has the constraints of the versions that are active there.
+    let only_in_project = edited.iter().copied().filter(|index| {
+        find_in_parent(*index).is_none_or(|same| !parent.matcher.current(same, now).is_active())
+    });
+    for restriction in list_kubelet_restrictions(map.matcher, only_in_project, now) {
+        differences.push(Difference::Restricted {
+            versions: name_restricted_versions(&restriction, false),
+            reason: describe_restriction(&restriction, false),
+        });
+    }
     let classes = map.matcher.classify_machine_types(inherited.iter().copied(), |index| {
         map.hardware_group(&machines[index])
     });

@@ -5,6 +5,7 @@ pub mod artifacts;
 pub mod bastion;
 pub(crate) mod codes;
 pub(crate) mod flavors;
+pub(crate) mod kubelets;
 pub(crate) mod losses;
 pub(crate) mod machine_types;
 pub(crate) mod maintenance;

@@ -1,14 +1,81 @@
 //! Which Kubernetes versions an image version can be used with. A pool's Kubernetes version has to be in
 //! the profile, and has to meet the `kubeletVersionConstraint` of its image version.
 
+use std::collections::BTreeMap;
+
+use schemars::JsonSchema;
+use serde::Serialize;
+
 use super::FlavorMap;
+use crate::base::grouping::group_by_key;
 use crate::base::model::cloudprofile::{CloudProfile, ExpirableVersion, MachineImageVersion};
 use crate::base::model::constraint::Constraint;
 use crate::base::model::time::Time;
 use crate::base::model::version::Version;
+use crate::gardener::matching::Matcher;
 
 /// The Kubernetes versions that meet a constraint. `None` if nothing is known to restrict them.
 pub(crate) type AllowedKubernetes<'p, 't> = Option<Vec<&'p ExpirableVersion<'t>>>;
+
+/// Image versions whose `kubeletVersionConstraint` excludes a Kubernetes version that the profile offers.
+#[derive(Clone, Debug, Serialize, JsonSchema)]
+pub(crate) struct KubeletRestriction<'t> {
+    /// The image.
+    pub image: &'t str,
+    /// Its active versions with this constraint.
+    pub versions: Vec<&'t str>,
+    /// The constraint as written.
+    pub constraint: &'t str,
+    /// The active Kubernetes versions that meet it. If there are none, no new pool can use the image versions.
+    pub allowed: Vec<&'t str>,
+    /// The active Kubernetes versions that do not meet it.
+    pub excluded: Vec<&'t str>,
+}
+
+/// Groups the active ones among some image versions by their constraint, if it excludes anything.
+pub(crate) fn list_kubelet_restrictions<'t>(
+    matcher: &Matcher<'_, 't>,
+    versions: impl IntoIterator<Item = usize>,
+    now: Time,
+) -> Vec<KubeletRestriction<'t>> {
+    let mut constrained = BTreeMap::new();
+    for index in versions {
+        let entry = &matcher.versions()[index];
+        if let Some(constraint) = entry.version.kubelet_version_constraint.value
+            && matcher.current(index, now).is_active()
+        {
+            constrained.insert(index, ((*entry.image.name, constraint), entry.version));
+        }
+    }
+    let profile = matcher.profile();
+    let mut restrictions = Vec::new();
+    for ((image, constraint), members) in group_by_key(constrained.into_values()) {
+        let Some(meeting) = list_allowed_kubernetes(profile, members[0]) else { continue };
+        let (allowed, excluded): (Vec<_>, Vec<_>) = list_offered_kubernetes(profile, now)
+            .partition(|name| meeting.iter().any(|entry| *entry.version == *name));
+        if !excluded.is_empty() {
+            let versions = members.iter().map(|member| *member.version()).collect();
+            restrictions.push(KubeletRestriction {
+                image,
+                versions,
+                constraint,
+                allowed,
+                excluded,
+            });
+        }
+    }
+    restrictions
+}
+
+fn list_offered_kubernetes<'t>(
+    profile: &CloudProfile<'t>,
+    now: Time,
+) -> impl Iterator<Item = &'t str> {
+    let versions = profile.kubernetes_versions.iter();
+    versions
+        .filter(move |entry| entry.classification_at(now).is_active())
+        .map(|entry| *entry.version)
+}
 
 /// An invalid constraint or Kubernetes version is an error of its own, and restricts nothing.
 pub(crate) fn list_allowed_kubernetes<'p, 't>(

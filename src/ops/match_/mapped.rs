@@ -1,9 +1,11 @@
 //! The result of a query, together with the flavor map of its profile.
 
 use std::ops::Deref;
+use std::sync::OnceLock;
 
 use super::query::QueryResult;
 use crate::analysis::profile_errors::{AnswerKind, ProfileErrors, UnknownAnswer};
+use crate::gardener::flavor_map::kubelets::{KubeletRestriction, list_kubelet_restrictions};
 use crate::gardener::flavor_map::{Answer, FlavorMap, MapCell, MapEvidence, Replacement};
 use crate::gardener::hardware::BootIndex;
 
@@ -14,6 +16,7 @@ pub(crate) struct MappedResult<'v> {
     /// The answers that were removed from `result`.
     pub unknown: &'v [UnknownAnswer],
     errors: Option<&'v ProfileErrors>,
+    restrictions: OnceLock<Vec<KubeletRestriction<'v>>>,
 }
 
 impl<'v> Deref for MappedResult<'v> {
@@ -36,7 +39,7 @@ impl<'v> MappedResult<'v> {
         let decode_error = result.artifacts.and_then(|context| context.undecodable);
         let evidence = MapEvidence { catalog, decode_error, boot_index };
         let map = FlavorMap::new(result.matcher, evidence, regions.to_vec());
-        Self { result, map, unknown: &[], errors: None }
+        Self { result, map, unknown: &[], errors: None, restrictions: OnceLock::new() }
     }
 
     pub(super) fn with_unknown(
@@ -57,6 +60,32 @@ impl<'v> MappedResult<'v> {
             && self.map.answer_if_compatible(&self.matcher.machines()[machine], version)
                 == Some(Answer::Runs)
             && self.can_start(machine, version)
+            && !self.lacks_kubernetes(version)
+    }
+
+    /// Returns the constraint of a version, if it excludes an offered Kubernetes version.
+    pub(crate) fn find_restriction(&self, version: usize) -> Option<&KubeletRestriction<'v>> {
+        let versions = self.matcher.versions();
+        let entry = &versions[version];
+        let constraint = entry.version.kubelet_version_constraint.value?;
+        let restrictions = self.restrictions.get_or_init(|| {
+            list_kubelet_restrictions(self.matcher, 0..versions.len(), self.answers.now)
+        });
+        restrictions.iter().find(|restriction| {
+            restriction.constraint == constraint && restriction.image == *entry.image.name
+        })
+    }
+
+    /// Whether the constraint of a version excludes every offered Kubernetes version.
+    pub(crate) fn lacks_kubernetes(&self, version: usize) -> bool {
+        self.find_restriction(version).is_some_and(|restriction| restriction.allowed.is_empty())
+    }
+
+    /// Lists the constraints of the requested versions that are compatible with a machine type.
+    pub(crate) fn list_restrictions(&self) -> Vec<KubeletRestriction<'v>> {
+        let images = self.answers.machines.iter().flat_map(|group| &group.images);
+        let versions = images.flat_map(|image| image.fitting.iter().copied());
+        list_kubelet_restrictions(self.matcher, versions, self.answers.now)
     }
 
     /// Returns the version of an image that best replaces a version or prefix, which the image need

@@ -1,5 +1,6 @@
 //! The compatibility matrix: machine types by image versions, or by the flavors of image versions.
 
+use crate::gardener::flavor_map::kubelets::list_kubelet_restrictions;
 use crate::gardener::matching::{IndexedMachineType, Matcher, VersionClass};
 use crate::ops::table::cells::CellBuilder;
 use crate::ops::table::filter::is_usable;
@@ -33,6 +34,8 @@ pub(super) fn build_compatibility_table<'t>(
     let mut table = empty_table(matcher, options, rows, columns);
     table.column_keys = classes.len();
     table.version_count = positions.len();
+    table.kubelet_restrictions =
+        list_kubelet_restrictions(matcher, positions.iter().copied(), options.now);
     if is_by_flavor {
         split_by_flavor(&mut table, &classes);
     }

@@ -2,8 +2,9 @@
 
 use std::collections::BTreeMap;
 
+use crate::gardener::flavor_map::kubelets::list_kubelet_restrictions;
 use crate::gardener::matching::{
-    self, ImageRequest, IndexedMachineType, count_occurrence, default_image,
+    self, ImageRequest, IndexedImageVersion, IndexedMachineType, count_occurrence, default_image,
 };
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
 use crate::ops::table::cells::{Cell, CellBuilder, CellDetails};
@@ -52,7 +53,19 @@ pub(super) fn build_image_table<'t>(
                 build_cell(builder, machine, column, options);
         }
     }
+    let defaults = (0..matcher.versions().len()).filter(|index| {
+        let entry = &matcher.versions()[*index];
+        entry.version.kubelet_version_constraint.is_some() && is_default(&table, entry)
+    });
+    table.kubelet_restrictions = list_kubelet_restrictions(matcher, defaults, options.now);
     Ok(table)
+}
+
+/// Whether a cell in the column of its image shows a version.
+fn is_default(table: &ProfileTable<'_>, entry: &IndexedImageVersion<'_, '_>) -> bool {
+    let name = *entry.version.version();
+    let mut column = table.cells.iter().skip(entry.image_index).step_by(table.column_keys);
+    column.any(|cell| matches!(cell, CellValue::Default { version, .. } if *version == name))
 }
 
 fn build_cell<'t>(

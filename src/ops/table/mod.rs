@@ -28,6 +28,7 @@ use crate::analysis::profile_errors::UnknownAnswer;
 use crate::analysis::resolution::effective_profile::ProfileName;
 use crate::base::model::lifecycle::CurrentClassification;
 use crate::base::model::time::Time;
+use crate::gardener::flavor_map::kubelets::KubeletRestriction;
 use crate::gardener::matching::Matcher;
 
 pub(crate) use build::TableRequest;
@@ -150,6 +151,8 @@ pub struct ProfileTable<'t> {
     pub(crate) machine_types: Vec<MachineTypeDetails<'t>>,
     /// Used only by [`TableKind::MachineTypes`].
     pub(crate) kubernetes_versions: Vec<KubernetesVersionDetails<'t>>,
+    /// Used only by compatibility tables.
+    pub(crate) kubelet_restrictions: Vec<KubeletRestriction<'t>>,
     /// The cells, indexed by row key and column key.
     pub(crate) cells: Vec<CellValue<'t>>,
     /// Parallel to `cells` in a compatibility table, and otherwise empty.
@@ -318,6 +321,7 @@ fn empty_table<'t>(
         flavors: Vec::new(),
         machine_types: Vec::new(),
         kubernetes_versions: Vec::new(),
+        kubelet_restrictions: Vec::new(),
         cells: Vec::new(),
         details: Vec::new(),
         version_count: 0,

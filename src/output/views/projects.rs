@@ -105,6 +105,7 @@ fn describe_difference(difference: &Difference) -> String {
         Difference::AddedType { name, running, versions } => {
             format!("adds {name}, which runs {running} of {}", pluralize(*versions, "version"))
         }
+        Difference::Restricted { versions, reason } => format!("{versions}: {reason}"),
         Difference::AddedVersion(version, schedule) => {
             format!("adds {version} ({})", describe_schedule(schedule))
         }

@@ -2,6 +2,7 @@
 //! why that flavor wins, and the versions whose answer differs.
 
 use crate::analysis::messages::answers::describe_answer;
+use crate::analysis::messages::kubelets::NO_KUBERNETES;
 use crate::analysis::messages::{group_by_key, join_with_and, pluralize};
 use crate::base::model::lifecycle::Classification;
 use crate::base::sort::StableSort as _;
@@ -29,6 +30,8 @@ struct VersionAnswer<'v> {
     flavor: Option<&'v str>,
     /// The regions that do not get that flavor.
     gaps: Vec<RegionalGap<'v>>,
+    /// Whether the machine could be created, but the version excludes every Kubernetes version.
+    lacks_kubernetes: bool,
 }
 
 /// Regions without the preferred flavor, and the flavor that they get instead.
@@ -130,6 +133,7 @@ impl<'v> PairAnswer<'_, 'v> {
     fn works(&self, version: usize) -> bool {
         self.image.fitting.contains(&version)
             && self.view.can_start(self.machine, version)
+            && !self.view.lacks_kubernetes(version)
             && self.view.answer(self.machine, version).creates_machine()
     }
 
@@ -139,8 +143,9 @@ impl<'v> PairAnswer<'_, 'v> {
         let machine = &matcher.machines()[self.machine];
         let entry = &matcher.versions()[version];
         let answer = view.answer(self.machine, version);
-        if !answer.creates_machine() {
-            return VersionAnswer { answer, flavor: None, gaps: Vec::new() };
+        let lacks_kubernetes = answer.creates_machine() && view.lacks_kubernetes(version);
+        if !answer.creates_machine() || lacks_kubernetes {
+            return VersionAnswer { answer, flavor: None, gaps: Vec::new(), lacks_kubernetes };
         }
         let flavor = view.name_flavor(self.machine, version);
         let results = view.map.list_regional_results(machine.class, version);
@@ -152,7 +157,7 @@ impl<'v> PairAnswer<'_, 'v> {
             }
             RegionalResult::NoImage => Some((None, regions)),
         });
-        VersionAnswer { answer, flavor, gaps: gaps.collect() }
+        VersionAnswer { answer, flavor, gaps: gaps.collect(), lacks_kubernetes }
     }
 
     /// Returns `1877.9.0 (default; supported)`.
@@ -194,7 +199,7 @@ impl<'v> PairAnswer<'_, 'v> {
         match answer.answer {
             Answer::Runs if !self.works(lead) => {
                 let is_active = view.matcher.current(lead, view.answers.now).is_active();
-                let status = if is_active { MatchStatus::Yes } else { MatchStatus::Inactive };
+                let status = if is_active { answer.status() } else { MatchStatus::Inactive };
                 write_status_line(out, 2, status, &format!("{version}: {}.", answer.describe()));
             }
             // The lines about its provider images have the reason for each region.
@@ -204,7 +209,9 @@ impl<'v> PairAnswer<'_, 'v> {
                 write_status_line(out, 2, answer.status(), &text);
             }
         }
-        if !matches!(answer.answer, Answer::Incompatible(_) | Answer::Ambiguous(_)) {
+        if !matches!(answer.answer, Answer::Incompatible(_) | Answer::Ambiguous(_))
+            && !answer.lacks_kubernetes
+        {
             artifacts::write(view, self.machine, &[lead], self.options, out);
         }
         let matcher = view.matcher;
@@ -239,7 +246,7 @@ impl<'v> PairAnswer<'_, 'v> {
     ) {
         let view = self.view;
         let list = self.summarize_versions(versions);
-        let runs = answer.answer == Answer::Runs;
+        let runs = answer.answer == Answer::Runs && !answer.lacks_kubernetes;
         let is_same = is_same && answer.gaps.is_empty();
         let text = if runs && answer.flavor.is_none() && answer.gaps.is_empty() {
             format!("Also compatible: {list}.")
@@ -272,7 +279,7 @@ impl<'v> PairAnswer<'_, 'v> {
                 shared_property: None,
             };
             versions::write(view, &list, self.options, 4, out);
-            if !matches!(answer.answer, Answer::Incompatible(_)) {
+            if !matches!(answer.answer, Answer::Incompatible(_)) && !answer.lacks_kubernetes {
                 artifacts::write(view, self.machine, versions, self.options, out);
             }
         }
@@ -302,11 +309,12 @@ impl<'v> PairAnswer<'_, 'v> {
 
 impl VersionAnswer<'_> {
     fn status(&self) -> MatchStatus {
-        MatchStatus::for_answer(&self.answer)
+        if self.lacks_kubernetes { MatchStatus::No } else { MatchStatus::for_answer(&self.answer) }
     }
 
     fn describe(&self) -> String {
         match self.flavor {
+            _ if self.lacks_kubernetes => NO_KUBERNETES.to_owned(),
             Some(name) if self.answer == Answer::Runs => format!("flavor {name}"),
             _ => describe_answer(&self.answer),
         }

@@ -2,6 +2,7 @@
 //! exclusion.
 
 use crate::analysis::messages::answers::describe_answer;
+use crate::analysis::messages::kubelets::NO_KUBERNETES;
 use crate::analysis::messages::{capitalize, group_by_key, image_version, pluralize};
 use crate::base::sort::StableSort as _;
 use crate::gardener::flavor_map::Answer;
@@ -59,6 +60,7 @@ fn write_provider_images(
             && image.fitting.contains(&version)
             && matches!(view.answer(machine, version), Answer::Runs)
             && view.can_start(machine, version)
+            && !view.lacks_kubernetes(version)
         {
             let name = image_version(
                 view.image_name(image.image),
@@ -145,6 +147,7 @@ fn group_by_reason(
         answer if answer.creates_machine() && !view.can_start(machine, version) => {
             (MatchStatus::No, None)
         }
+        _ if view.lacks_kubernetes(version) => (MatchStatus::No, Some(NO_KUBERNETES.to_owned())),
         Answer::Runs => (MatchStatus::Yes, None),
         answer => (MatchStatus::for_answer(&answer), Some(describe_answer(&answer))),
     };

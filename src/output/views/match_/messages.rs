@@ -2,8 +2,11 @@
 
 use crate::analysis::messages::answers::OTHER_VARIANT;
 use crate::analysis::messages::artifacts::describe_consequence;
+use crate::analysis::messages::kubelets::{
+    NO_KUBERNETES, describe_restriction, name_restricted_versions,
+};
 use crate::analysis::messages::variants::suggest_migration;
-use crate::analysis::messages::{capitalize, format_document, join_with_and};
+use crate::analysis::messages::{capitalize, format_document, join_with_and, quoted};
 use crate::base::model::lifecycle::Classification;
 use crate::gardener::flavor_map::Answer;
 use crate::gardener::flavor_map::versions::NoDefaultVersion;
@@ -12,7 +15,9 @@ use crate::gardener::matching::{
 };
 use crate::ops::match_::MappedResult;
 use crate::output::views::match_::artifacts;
-use crate::output::views::match_::printer::{MatchStatus, machine_name, version_name};
+use crate::output::views::match_::printer::{
+    MatchStatus, machine_name, version_name, write_status_line,
+};
 use crate::output::{Document, StyledText, TextStyle};
 
 /// Writes the heading for a profile.
@@ -38,6 +43,21 @@ pub(super) fn write_heading(view: &MappedResult<'_>, out: &mut Document) {
     }
     if let Some(advice) = suggest_migration(view.matcher.profile()) {
         out.paragraph(0, format!("{advice}."));
+    }
+}
+
+/// Names the constraints that exclude an offered Kubernetes version.
+pub(super) fn write_restrictions(view: &MappedResult<'_>, expand: bool, out: &mut Document) {
+    let restrictions = view.list_restrictions();
+    if !restrictions.is_empty() {
+        out.blank();
+    }
+    for restriction in &restrictions {
+        let status =
+            if restriction.allowed.is_empty() { MatchStatus::No } else { MatchStatus::Caveat };
+        let versions = name_restricted_versions(restriction, expand);
+        let text = format!("{versions}: {}.", describe_restriction(restriction, expand));
+        write_status_line(out, 0, status, &text);
     }
 }
 
@@ -100,6 +120,9 @@ pub(super) fn describe_default(
         _ if state == Classification::Expired || state == Classification::Unavailable => {
             (MatchStatus::No, format!(", which is {state}, so the API server rejects it"))
         }
+        _ if view.lacks_kubernetes(index) => {
+            (MatchStatus::No, format!(", which is {NO_KUBERNETES}"))
+        }
         Answer::Ambiguous(tie) => {
             let consequence = describe_consequence(tie.webhook);
             (MatchStatus::Caveat, format!(", whose flavors are ambiguous, so {consequence}"))
@@ -111,7 +134,13 @@ pub(super) fn describe_default(
         Answer::Runs if only_deprecated => {
             (MatchStatus::Caveat, format!(", which is {state}: no supported version is compatible"))
         }
-        Answer::Runs => (MatchStatus::Yes, String::new()),
+        Answer::Runs => match view.find_restriction(index) {
+            Some(restriction) => (
+                MatchStatus::Caveat,
+                format!(", which needs Kubernetes {}", quoted(restriction.constraint)),
+            ),
+            None => (MatchStatus::Yes, String::new()),
+        },
     };
     let image = *version.image.name;
     let version = *version.version.version();

@@ -84,6 +84,7 @@ pub(crate) fn render_text(view: &MappedResult<'_>, options: MatchDisplayOptions)
             listing::write_machine_types(view, options, &mut out);
         }
     }
+    messages::write_restrictions(view, options.expand, &mut out);
     write_unknown(view.unknown, &mut out);
     out
 }

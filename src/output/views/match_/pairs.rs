@@ -2,6 +2,7 @@
 //! selected flavor.
 
 use crate::analysis::messages::answers::{describe_answer, summarize_answer};
+use crate::analysis::messages::kubelets::NO_KUBERNETES;
 use crate::analysis::messages::{capitalize, group_by_key};
 use crate::base::sort::StableSort as _;
 use crate::gardener::flavor_map::Answer;
@@ -77,6 +78,9 @@ pub(super) fn write_pair(
     for versions in &image.groups {
         out.blank();
         let statuses = versions.versions.iter().map(|version| {
+            if view.lacks_kubernetes(*version) {
+                return (MatchStatus::No, *version);
+            }
             (MatchStatus::for_answer(&view.answer(group.machines[0], *version)), *version)
         });
         let mut by_status = group_by_key(statuses);
@@ -131,16 +135,23 @@ fn summarize_versions(
     let Some(newest) = image.groups.first() else {
         return (MatchStatus::No, "the image has no versions".to_owned());
     };
-    if let Some(best) = image.fitting.iter().map(|version| view.answer(machine, *version)).min() {
+    let usable = image.fitting.iter().filter(|version| !view.lacks_kubernetes(**version));
+    if let Some(best) = usable.map(|version| view.answer(machine, *version)).min() {
         let default = default_index(view.matcher, &image.default);
         let default = default.filter(|version| image.fitting.contains(version));
         return match (&best, default.map(|version| view.answer(machine, version))) {
             (Answer::Runs, Some(Answer::Doubtful(_))) => {
                 (MatchStatus::Caveat, "the default version does not boot".to_owned())
             }
+            (Answer::Runs, _) if default.is_some_and(|version| view.lacks_kubernetes(version)) => {
+                (MatchStatus::Caveat, "no pool can use the default version".to_owned())
+            }
             (Answer::Runs, _) => (MatchStatus::Yes, summarize_answer(&best)),
             _ => (MatchStatus::Caveat, summarize_answer(&best)),
         };
+    }
+    if !image.fitting.is_empty() {
+        return (MatchStatus::No, NO_KUBERNETES.to_owned());
     }
     let matcher = view.matcher;
     let count: usize = image.groups.iter().map(|group| group.versions.len()).sum();

@@ -7,6 +7,7 @@ use serde::Serialize;
 
 use crate::analysis::profile_errors::UnknownAnswer;
 use crate::base::model::time::Time;
+use crate::gardener::flavor_map::kubelets::KubeletRestriction;
 use crate::ops::table::{
     ArtifactAvailability, CellValue, FlavorText, KubernetesVersionDetails, MachineTypeDetails,
     ProfileTable, RegionRowDetails, RegionalArtifact, TableColumn, TableKind, TableRow,
@@ -50,6 +51,9 @@ struct JsonTable<'a> {
     region: Option<&'a str>,
     /// Rows and columns.
     table: Content<'a>,
+    /// The constraints of image versions that exclude an offered Kubernetes version. Omitted if empty.
+    #[serde(rename = "kubeletConstraints", skip_serializing_if = "<[_]>::is_empty")]
+    kubelet_constraints: &'a [KubeletRestriction<'a>],
     /// The answers that are left out, because they depend on an entry that Gardener rejects.
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
     unknown: &'a [UnknownAnswer],
@@ -343,6 +347,7 @@ fn convert_table<'a>(table: &'a ProfileTable<'_>) -> JsonTable<'a> {
         legacy: table.legacy,
         region: table.region.as_ref().map(|region| region.name),
         table: content,
+        kubelet_constraints: &table.kubelet_restrictions,
         unknown: &table.unknown,
     }
 }

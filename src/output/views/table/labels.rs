@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::mem::discriminant;
 
 use crate::analysis::messages::answers::describe_answer;
+use crate::analysis::messages::kubelets::{describe_restriction, name_restricted_versions};
 use crate::analysis::messages::{group_by_key, join_truncated, numbered_name};
 use crate::base::limit::Limit;
 use crate::base::sanitize::{escape_line, escape_name};
@@ -93,6 +94,12 @@ impl TableTexts {
             let term = format!("Not offered in {}", escape_name(region.name));
             exceptions
                 .push(DefinitionEntry::name(term, join_names(table, &region.unavailable_types)));
+        }
+        for restriction in &table.kubelet_restrictions {
+            exceptions.push(DefinitionEntry::name(
+                name_restricted_versions(restriction, table.is_expanded),
+                describe_restriction(restriction, table.is_expanded),
+            ));
         }
         let mut footnotes = list_footnotes(table, notation);
         footnotes.extend(list_expired(table));

@@ -13,6 +13,7 @@ use crate::analysis::messages::artifacts;
 use crate::analysis::profile_errors::{AnswerKind, UnknownAnswer};
 use crate::base::model::time::Time;
 use crate::gardener::capability::{self, CapabilityRow, EliminationStep, FlavorSelection};
+use crate::gardener::flavor_map::kubelets::KubeletRestriction;
 use crate::gardener::matching::{
     CapabilityComparison, ComparedValues, DefaultFault, DefaultImageVersion, ImageAnswer,
     MachineGroup, PairVerdict, QueriedSide, TieBreak, ValuesOrigin, VersionGroup,
@@ -74,6 +75,9 @@ struct JsonProfile<'a> {
     answers: Vec<JsonAnswer<'a>>,
     /// The defaults for worker pools that omit the image or version.
     defaults: Vec<JsonDefault<'a>>,
+    /// The constraints of image versions that exclude an offered Kubernetes version. Omitted if empty.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    kubelet_constraints: Vec<KubeletRestriction<'a>>,
     /// The answers that are left out, because they depend on an entry that Gardener rejects.
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
     unknown: &'a [UnknownAnswer],
@@ -298,7 +302,8 @@ struct Gets<'a> {
     classification: &'a str,
     /// Whether all compatible candidates are deprecated.
     only_deprecated: bool,
-    /// Whether admission accepts the version. It rejects expired and unavailable ones.
+    /// Whether admission accepts the version. It rejects expired and unavailable ones, and those
+    /// that exclude every offered Kubernetes version.
     admitted: bool,
 }
 
@@ -403,6 +408,7 @@ fn convert_profile<'v>(view: &MappedResult<'v>, options: MatchDisplayOptions) ->
         machine_types: regions::describe_machine_types(view),
         answers,
         defaults,
+        kubelet_constraints: view.list_restrictions(),
         unknown: view.unknown,
         bastion: view
             .result
@@ -577,7 +583,8 @@ fn convert_default<'v>(
             version: *version.version.version(),
             classification: state.as_str(),
             only_deprecated: *only_deprecated,
-            admitted: state.is_active(),
+            admitted: state.is_active()
+                && !view.lacks_kubernetes(view.matcher.position_of(version)),
         });
     }
     JsonDefault {
