@@ -12,13 +12,14 @@ use crate::analysis::machine_catalog::coverage::CoverageRecorder;
 use crate::analysis::neighbors::Neighbors;
 use crate::analysis::resolution::projects::ProjectNames;
 use crate::analysis::{Manifests, Snapshot};
-use crate::base::config::Settings;
+use crate::base::config::{Operation, Settings};
 use crate::base::reported::Reported;
 use crate::base::revisions::Revisions;
 use crate::base::source::{FileId, Sources};
 use crate::linter::lint::outcome::LintRun;
 use crate::linter::neighbors::{NeighborScope, check_neighbors};
 use crate::linter::rules::design::catalog_mismatch;
+use crate::linter::rules::shoot::name_too_long::is_refuted_by_export;
 
 /// The files to lint, by role.
 #[derive(Clone, Copy)]
@@ -124,7 +125,7 @@ impl<'a> LintRequest<'a> {
             &|sources, edited| self.lint_edited(sources, edited, decisions, revise);
         self.decode(decisions, revise, |pipeline| {
             pipeline.run(
-                |findings| findings.extend(self.check_neighbors(pipeline.snapshot.input)),
+                |findings| self.check_neighbors(pipeline.snapshot.input, findings),
                 self.traces_causes.then_some(relint),
                 self.budget.unwrap_or(&SearchBudget::default()),
             )
@@ -225,12 +226,9 @@ impl<'a> LintRequest<'a> {
         })
     }
 
-    fn check_neighbors(self, input: &Landscape<'_>) -> Vec<Reported> {
-        let files: HashSet<_> = self.input.iter().map(|file| file.file).collect();
-        let objects = input.items.iter();
-        let scope = NeighborScope::Files(&files);
+    fn check_neighbors(self, input: &Landscape<'_>, findings: &mut Vec<Reported>) {
         if let Some(neighbors) = self.neighbors {
-            return check_neighbors(objects, neighbors, scope);
+            return self.check_against(neighbors, input, findings);
         }
         // The context may have another copy of a file in the input.
         let paths: HashSet<_> = self.input.iter().map(|file| file.source.path()).collect();
@@ -238,7 +236,24 @@ impl<'a> LintRequest<'a> {
         context.retain(|file| !paths.contains(file.source.path()));
         let [current, base] = [self.input, self.old].map(|files| [files, &context[..]].concat());
         let base = (!self.old.is_empty()).then_some(&base[..]);
-        check_neighbors(objects, &Neighbors::new(self.sources, &current, base), scope)
+        self.check_against(&Neighbors::new(self.sources, &current, base), input, findings);
+    }
+
+    fn check_against(
+        self,
+        neighbors: &Neighbors<'_>,
+        input: &Landscape<'_>,
+        findings: &mut Vec<Reported>,
+    ) {
+        if self.settings.operation != Operation::Create {
+            findings.retain(|finding| !is_refuted_by_export(finding, neighbors));
+        }
+        let files: HashSet<_> = self.input.iter().map(|file| file.file).collect();
+        findings.extend(check_neighbors(
+            input.items.iter(),
+            neighbors,
+            NeighborScope::Files(&files),
+        ));
     }
 }
 

@@ -25,6 +25,7 @@ use crate::linter::lint::decoding::{
     find_broken_templates, run_document_rules, run_other_kind_rules,
 };
 use crate::linter::lint::patched_fields::ShootPatches;
+use crate::linter::rules::shoot::name_too_long::assumes_new_shoot;
 use crate::linter::rules::{self};
 
 /// The number of objects that a thread validates per batch.
@@ -185,9 +186,14 @@ fn lint_item<'a>(
     if let Some(decision) = decision {
         add_conditions(item, decision, &out.findings, run, &mut out.conditions);
         if decision.is_new_shoot {
+            out.findings.retain(|finding| !assumes_new_shoot(finding));
             for warning in find_creation_warnings(item, &out.findings, run) {
                 out.conditions.insert(&warning, Condition::NewShoot);
                 out.findings.push(warning);
+            }
+        } else {
+            for warning in out.findings.iter().filter(|finding| assumes_new_shoot(finding)) {
+                out.conditions.insert(warning, Condition::Simulated);
             }
         }
     }

@@ -105,20 +105,36 @@ fn validate_name_length(context: &ValidationContext<'_, '_>) {
     }
 }
 
-/// Without the Project, its name can only be guessed from the namespace, so this is not an error.
+/// A long name is no certain error if the Shoot may exist already, or if the name of the Project can
+/// only be guessed from the namespace.
 pub(super) fn warn_about_name_length(context: &ValidationContext<'_, '_>) {
-    if !context.request.is_create || context.environment.project.is_some() {
+    if context.old.is_some() || context.request.is_stored {
         return;
     }
-    let (field, name) = effective_name(context.new.metadata);
-    let namespace = context.new.metadata.get("namespace").text();
-    if let Some(project) = namespace.strip_prefix("garden-")
-        && name.len() < MAX_NAME_LENGTH
+    let is_create = context.request.is_create;
+    let metadata = context.new.metadata;
+    let (field, name) = effective_name(metadata);
+    let known = context.environment.project;
+    let condition = if name.len() + known.map_or(1, str::len) > MAX_NAME_LENGTH {
+        if is_create {
+            return;
+        }
+        known.map_or_else(String::new, |project| format!(" in the project `{project}`"))
+    } else if known.is_none()
+        && let Some(project) = metadata.get("namespace").text().strip_prefix("garden-")
         && name.len() + project.len() > MAX_NAME_LENGTH
     {
-        field
-            .flag(NameTooLong, format!("is too long if the project is called `{project}`"))
-            .help("the Shoot name and the project name are limited to 21 characters together");
+        format!(" if the project is called `{project}`")
+    } else {
+        return;
+    };
+    let limit = "the Shoot name and the project name are limited to 21 characters together";
+    if is_create {
+        field.flag(NameTooLong, format!("is too long{condition}")).help(limit);
+    } else if !metadata.has("creationTimestamp") && !metadata.has("resourceVersion") {
+        let help =
+            format!("{limit}. If the Shoot exists, keep its name and use `--operation update`");
+        field.flag(NameTooLong, format!("is too long for a new Shoot{condition}")).help(help);
     }
 }
 

@@ -3,6 +3,11 @@
 //! - [`crate::gardener::shoot::validation::admission::validate_name_length`]
 //! - [`crate::gardener::shoot::validation::admission::warn_about_name_length`]
 
+use crate::analysis::neighbors::Neighbors;
+use crate::analysis::neighbors::object::SHOOT;
+use crate::base::finding::Severity;
+use crate::base::reported::Reported;
+
 rule! {
     name: "shoot/name-too-long",
     summary: "The name of a new Shoot exceeds the length limit.",
@@ -11,4 +16,21 @@ rule! {
     severity: Error,
     check: ShootError,
     scope: Part,
+}
+
+/// Whether a finding is the warning, which does not apply to a Shoot that exists.
+pub(crate) fn assumes_new_shoot(finding: &Reported) -> bool {
+    finding.severity == Severity::Warning && finding.rule == RULE.name
+}
+
+/// Whether a finding is that warning, and an export has the Shoot.
+pub(crate) fn is_refuted_by_export(finding: &Reported, neighbors: &Neighbors<'_>) -> bool {
+    if !assumes_new_shoot(finding) {
+        return false;
+    }
+    let namespace = finding.subject.namespace.as_deref().unwrap_or_default();
+    let name = finding.subject.name.as_deref().unwrap_or_default();
+    let mut copies = neighbors.manifests.find(SHOOT, namespace, name).iter();
+    !neighbors.stored.find(SHOOT, namespace, name).is_empty()
+        || copies.any(|copy| copy.get("metadata.uid").is_set())
 }
