@@ -3,6 +3,7 @@
 use std::collections::HashSet;
 use std::sync::Arc;
 
+use super::expirations::explain_expirations;
 use super::{
     DocumentLocation, FlavorNames, FleetSimulator, ForecastOptions, MaintainReport, ShootForecast,
     VariantChange, VersionCalendar, build_calendar, profile,
@@ -46,6 +47,8 @@ pub(crate) struct SimulatedShoot<'v> {
     pub undefaulted: Vec<(Span, FieldPath)>,
     pub flavor_names: Arc<FlavorNames<'v>>,
     pub variant_changes: Vec<VariantChange>,
+    /// The first date on which one of its resulting versions expires. A timeline has none.
+    pub next_expiration: Option<Time>,
 }
 
 enum ShootResult<'v> {
@@ -128,8 +131,12 @@ fn simulate_group<'v, 'a>(
             return ShootResult::Unanswered(UnresolvedShoot::Unread(object, path));
         }
         let admitted = profile.stored(&written);
-        let (forecast, unsuitable) =
+        let (mut forecast, unsuitable) =
             simulator.forecast_with_remarks(item, &admitted.shoot, profile);
+        let next_expiration = match options.until {
+            None => explain_expirations(&mut forecast, &profile.offer),
+            Some(_) => None,
+        };
         let forecast = ShootForecast {
             profile: objects.name(),
             profile_place: DocumentLocation::of(objects.item, snapshot.sources),
@@ -142,6 +149,7 @@ fn simulate_group<'v, 'a>(
             undefaulted: undefaulted.collect(),
             flavor_names: Arc::default(),
             variant_changes: unsuitable.variants,
+            next_expiration,
         };
         ShootResult::Simulated(Box::new(forecast), shoot)
     };

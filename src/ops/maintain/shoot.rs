@@ -41,6 +41,7 @@ pub struct ForecastOptions {
 pub(super) fn report_shoot<'v>(
     ForecastSubject { item, shoot }: ForecastSubject<'_, 'v>,
     windows: &[ForecastWindow<'v>],
+    later: Option<Time>,
     profile: &'v PreparedProfile<'v>,
     options: ForecastOptions,
     sources: &'v Sources,
@@ -73,7 +74,7 @@ pub(super) fn report_shoot<'v>(
         windows: windows.iter().map(report_window).collect(),
         profile_place: DocumentLocation::of(profile.usable.item, sources),
         has_pools: !cluster.pools.is_empty(),
-        later: windows.last().and_then(|last| last.find_next_event(maintenance)),
+        later,
     }
 }
 

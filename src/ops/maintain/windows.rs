@@ -9,6 +9,7 @@ use crate::analysis::landscape::pairing::ObjectId;
 use crate::analysis::resolution::prepared::PreparedProfile;
 use crate::base::memo::Memo;
 use crate::base::model::shoot::Shoot;
+use crate::base::model::time::Time;
 use crate::base::source::Sources;
 use crate::ops::maintain::cleanup::explain_cleanups;
 use crate::ops::maintain::nodes::explain_node_effects;
@@ -16,10 +17,13 @@ use crate::ops::maintain::shoot::report_shoot;
 use crate::ops::maintain::variants::{UnsuitableUpdates, explain_unsuitable_updates};
 use crate::ops::maintain::{ForecastOptions, ShootForecast, SimulationMode};
 
+/// The windows of equivalent Shoots, and the date of the first update or failure after them.
+type SharedWindows<'v> = (Arc<[ForecastWindow<'v>]>, Option<Time>);
+
 /// The forecasts of one profile, by the equivalence key of their Shoots.
 struct ProfileForecasts<'v> {
     forecaster: Forecaster<'v, 'v>,
-    windows: Memo<Vec<u8>, Arc<[ForecastWindow<'v>]>>,
+    windows: Memo<Vec<u8>, SharedWindows<'v>>,
 }
 
 /// Simulates the maintenance of many Shoots. Equivalent ones share their windows.
@@ -65,10 +69,12 @@ impl<'v> FleetSimulator<'v> {
         let forecasts =
             self.profiles.entry(profile.usable.item.object_id()).or_insert_with(prepare);
         let subject = ForecastSubject { item, shoot };
-        let windows = forecasts.windows.get_or_compute(equivalence_key(item), || {
-            select_windows(&forecasts.forecaster, subject, options)
+        let (windows, later) = forecasts.windows.get_or_compute(equivalence_key(item), || {
+            let windows = select_windows(&forecasts.forecaster, subject, options);
+            let later = windows.last().and_then(|last| last.find_next_event(&profile.maintenance));
+            (windows, later)
         });
-        let mut forecast = report_shoot(subject, &windows, profile, options, self.sources);
+        let mut forecast = report_shoot(subject, &windows, later, profile, options, self.sources);
         let unsuitable = explain_unsuitable_updates(
             &mut forecast,
             &windows,

@@ -6,7 +6,7 @@ use std::collections::{HashMap, HashSet};
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::analysis::messages::{join_truncated, pluralize};
+use crate::analysis::messages::{format_date, join_truncated, pluralize};
 use crate::analysis::profile_errors::UnknownAnswer;
 use crate::base::limit::Limit;
 use crate::base::model::time::Time;
@@ -35,6 +35,9 @@ pub(crate) struct MaintenanceSummary<'a> {
     shoots: ShootCounts,
     /// Failures, then forced updates, then automatic updates, each ordered by date and size.
     groups: Vec<UpdateGroup<'a>>,
+    /// The first forced update after these windows. Omitted for a timeline, or if no version expires.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    next_expiration: Option<NextExpiration>,
     /// The nodes that the updates drain, by date.
     nodes: Vec<NodesOnDate>,
     /// The settings that maintenance removes or rewrites, by date.
@@ -61,6 +64,32 @@ struct ShootCounts {
     unchanged: usize,
     /// The Shoot could not be simulated.
     unknown: usize,
+}
+
+/// The first date on which a version in use expires.
+#[derive(Debug, Serialize, JsonSchema)]
+struct NextExpiration {
+    /// The expiration date.
+    #[schemars(with = "String")]
+    date: Time,
+    /// The affected Shoots, as `NAMESPACE/NAME`.
+    shoots: Vec<String>,
+}
+
+impl NextExpiration {
+    fn find(forecast: &FleetForecast<'_>) -> Option<Self> {
+        let date = forecast.shoots.iter().filter_map(|shoot| shoot.next_expiration).min()?;
+        let affected = forecast.shoots.iter().filter(|shoot| shoot.next_expiration == Some(date));
+        Some(Self { date, shoots: affected.map(|shoot| shoot.item.object.qualified()).collect() })
+    }
+
+    fn describe(&self) -> String {
+        format!(
+            "The next expiration, on {}, forces an update of {} (--until shows later windows)",
+            format_date(self.date),
+            pluralize(self.shoots.len(), "Shoot")
+        )
+    }
 }
 
 /// The Shoots that get the same update on the same date.
@@ -142,6 +171,7 @@ impl<'a> MaintenanceSummary<'a> {
             schema_version: SCHEMA_VERSION,
             shoots,
             groups,
+            next_expiration: NextExpiration::find(forecast),
             nodes: forecast.nodes_by_date(),
             settings: list_changed_settings(forecast),
             unknown: &forecast.unknown,
@@ -163,6 +193,9 @@ impl<'a> MaintenanceSummary<'a> {
                  {automatic} updated automatically, {unchanged} unchanged{unknown}"
             ),
         );
+        if let Some(expiration) = &self.next_expiration {
+            out.wrapped(0, expiration.describe());
+        }
         out
     }
 
