@@ -16,6 +16,7 @@ use super::pairs::stored_shoots::{SimulatedShoots, StoredShoots, index_shoots};
 use super::pairs::{added_profiles, deletions, shadows};
 use super::provider_lists::examine_provider_lists;
 use super::rejections::findings::{self, ComparisonExtent};
+use super::rejections::project_users::add_project_users;
 use super::rejections::repeated_errors::{self, drop_effects_of_rejected_removals};
 use super::results::diagnostics::{Diagnostic, Diagnostics};
 use super::results::rendering::account_for_rendering;
@@ -134,6 +135,7 @@ pub(super) fn analyze_pairs<'a>(
         }
     };
     let (mut objects, mut details) = compute_impacts(compared, pairs, &mut storage.impacts);
+    add_project_users(&objects, &mut details, pairs, compared, explained);
     drop_effects_of_rejected_removals(&mut objects, &mut details, compared, explained);
     let planned = recreated.exclude_from(pairs);
     let mut nodes = NodePlan::new(&planned, compared, exports, &rejected);

@@ -64,6 +64,8 @@ pub(crate) struct Summary {
     pub profiles: EditedProfiles,
     /// Whether the input is known to have no Shoots, which makes an all-clear meaningless.
     pub lacks_shoots: bool,
+    /// The names of the merged landscapes to which that applies.
+    pub landscapes_without_shoots: Vec<String>,
     pub nodes: NodeTotals,
     pub timeline: Timeline,
     /// The number of objects that were linted.
@@ -156,7 +158,7 @@ impl Summary {
     }
 
     /// Adds the summary of another landscape.
-    pub(crate) fn merge(&mut self, other: &Self) {
+    pub(crate) fn merge(&mut self, other: &Self, landscape: Option<&str>) {
         for (key, count) in &other.counts {
             *self.counts.entry(*key).or_default() += count;
         }
@@ -179,7 +181,10 @@ impl Summary {
         self.changed_objects += other.changed_objects;
         self.shoots.merge(&other.shoots);
         self.profiles.merge(&other.profiles);
-        self.lacks_shoots |= other.lacks_shoots && other.changed_objects > 0;
+        if other.lacks_shoots && other.changed_objects > 0 {
+            self.lacks_shoots = true;
+            self.landscapes_without_shoots.extend(landscape.map(str::to_owned));
+        }
         self.nodes.merge(&other.nodes);
         self.timeline.merge(&other.timeline);
         self.linted_objects += other.linted_objects;

@@ -96,7 +96,7 @@ impl CheckReport {
         self.matrices.extend(diff::list_matrices(assessment, sources));
         self.findings.extend(diff::list_findings(assessment, sources));
         self.reviews.extend(diff::list_review_findings(assessment));
-        self.summary.merge(&assessment.summary);
+        self.summary.merge(&assessment.summary, name);
         let comparison = self
             .has_json
             .then(|| serde_json::to_value(DiffReport::new(assessment, sources).without_findings()));

@@ -8,10 +8,14 @@ use super::profile_edits::describe_removal;
 use super::routine_clauses::{describe_profile_edits, describe_shoot_edits};
 use super::shoot_edits::{describe_neighbors, describe_reviews};
 use super::wording::Wordings;
+use crate::analysis::messages::{join_with_and, pluralize};
 use crate::base::coverage::CoverageGap;
 use crate::base::model::object::ObjectKind;
 use crate::compare::verdict::{GapSubject, RecordedGap, ShootEdit, Statement, Summary};
 use crate::output::views::diff::list_gap_wordings;
+
+/// More landscapes are counted instead of named.
+const MAX_LANDSCAPES: usize = 3;
 
 /// Adds one clause for each kind of gap, and for each edit to review.
 pub(super) fn add_gaps(outcome: CheckOutcome<'_>, statement: Statement, clauses: &mut Clauses) {
@@ -27,8 +31,12 @@ pub(super) fn add_gaps(outcome: CheckOutcome<'_>, statement: Statement, clauses:
         let edit = name_unchecked_edit(outcome, gaps);
         let names_edit = edit.is_some();
         let mut wordings = edit.unwrap_or_default();
-        for text in list_gap_wordings(gaps) {
+        if let Some(text) = name_landscape_gap(summary, gaps[0].kind) {
             wordings = wordings.or(text);
+        } else {
+            for text in list_gap_wordings(gaps) {
+                wordings = wordings.or(text);
+            }
         }
         clauses.insert(Clause { topic: select_topic(gaps[0].kind), wordings, names_edit });
     }
@@ -89,13 +97,34 @@ fn name_unchecked_edit(outcome: CheckOutcome<'_>, gaps: &[&RecordedGap]) -> Opti
             let edit = describe_removal(&summary.profiles)
                 .or_else(|| risk().map(|(_, scope)| scope.cause.clone().into()))
                 .or_else(profile_edit);
-            ("no Shoots were given", edit)
+            return name_missing_shoots(summary, edit);
         }
         CoverageGap::PartialFleet if summary.lacks_shoots => {
-            ("no Shoots were given", profile_edit())
+            return name_missing_shoots(summary, profile_edit());
         }
         CoverageGap::PartialFleet => ("not all Shoots were checked", profile_edit()),
         _ => return None,
     };
     Some(edit?.map(|edit| format!("{gap}: {edit}")))
+}
+
+fn name_missing_shoots(summary: &Summary, edit: Option<Wordings>) -> Option<Wordings> {
+    let gap = describe_missing_shoots(summary);
+    Some(edit?.map(|edit| format!("{gap}: {edit}")))
+}
+
+/// Landscapes often share the name of a profile, so that name does not say where Shoots are missing.
+fn name_landscape_gap(summary: &Summary, kind: CoverageGap) -> Option<String> {
+    let is_about_shoots = matches!(kind, CoverageGap::NoShoots | CoverageGap::PartialFleet);
+    (is_about_shoots && !summary.landscapes_without_shoots.is_empty())
+        .then(|| describe_missing_shoots(summary))
+}
+
+pub(super) fn describe_missing_shoots(summary: &Summary) -> String {
+    let landscapes = match &summary.landscapes_without_shoots[..] {
+        [] => return "no Shoots were given".to_owned(),
+        names if names.len() <= MAX_LANDSCAPES => join_with_and(names),
+        names => pluralize(names.len(), "landscape"),
+    };
+    format!("no Shoots were given for {landscapes}")
 }

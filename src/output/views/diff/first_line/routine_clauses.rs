@@ -2,6 +2,7 @@
 
 use super::CheckOutcome;
 use super::clause::{Clauses, Topic};
+use super::gap_clauses::describe_missing_shoots;
 use super::profile_edits::describe_profiles;
 use super::shoot_edits::describe_shoots;
 use super::wording::Wordings;
@@ -17,7 +18,7 @@ pub(super) fn add_routine_edits(outcome: CheckOutcome<'_>, clauses: &mut Clauses
         None => clauses.add(Topic::Routine, describe_routine_edits(outcome)),
     }
     let all_clear = describe_restarts(&summary.timeline);
-    let all_clear = all_clear.unwrap_or_else(|| describe_all_clear(outcome).to_owned());
+    let all_clear = all_clear.unwrap_or_else(|| describe_all_clear(outcome));
     clauses.add(Topic::AllClear, [all_clear]);
 }
 
@@ -67,9 +68,12 @@ fn list_restarted_shoots(summary: &Summary) -> Vec<&ShootId> {
     shoots
 }
 
-fn describe_all_clear(outcome: CheckOutcome<'_>) -> &'static str {
+fn describe_all_clear(outcome: CheckOutcome<'_>) -> String {
     let summary = outcome.summary;
-    if summary.changed_objects > 0 && summary.lacks_shoots {
+    if !summary.landscapes_without_shoots.is_empty() {
+        return format!("no new errors; {}", describe_missing_shoots(summary));
+    }
+    let text = if summary.changed_objects > 0 && summary.lacks_shoots {
         "no new errors; there were no Shoots to check"
     } else if summary.changed_objects > 0 {
         "no new errors, and no Shoot in the input is disturbed"
@@ -81,5 +85,6 @@ fn describe_all_clear(outcome: CheckOutcome<'_>) -> &'static str {
         "no Gardener object changed, and none was found"
     } else {
         "no Gardener object changed"
-    }
+    };
+    text.to_owned()
 }
