@@ -1,8 +1,14 @@
 //! Reads what a CredentialsBinding or SecretBinding refers to.
 
-use super::object::{InputObject, SECRET, SECRET_BINDING, has_placeholder, literal};
+use super::object::{
+    CREDENTIALS_BINDING, InputObject, SECRET, SECRET_BINDING, has_placeholder, literal,
+};
+use super::references::ReferenceTarget;
+use crate::analysis::landscape::ParsedFile;
 use crate::base::model::cursor::Cursor;
 use crate::base::model::object::qualified_name;
+use crate::base::source::{Place, Span};
+use crate::base::yaml::template;
 
 /// A Secret, WorkloadIdentity or Quota.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -58,4 +64,47 @@ impl<'a> InputObject<'a> {
         }
         Some(BoundObject { kind, namespace, name: literal(reference.field("name"))? })
     }
+}
+
+/// A document with a syntax error that may be a binding. The error can hide its kind and name.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct UnreadableBinding<'a> {
+    /// The syntax error, or the kind of a skipped document.
+    pub place: Place,
+    /// Whether a directory search has passed over it, so that its error is not reported.
+    pub is_skipped: bool,
+    text: &'a str,
+}
+
+impl UnreadableBinding<'_> {
+    pub(crate) fn may_define(self, target: ReferenceTarget<'_>) -> bool {
+        self.has_word(target.kind) && self.has_word(target.name)
+    }
+
+    fn has_word(self, word: &str) -> bool {
+        let mut words = self.text.split(|c: char| !c.is_alphanumeric() && !matches!(c, '-' | '.'));
+        words.any(|other| other == word)
+    }
+}
+
+pub(super) fn list_unreadable_bindings<'a>(
+    file: &'a ParsedFile<'a>,
+) -> impl Iterator<Item = UnreadableBinding<'a>> {
+    file.documents.iter().filter_map(|document| {
+        let is_skipped = file.strangers.contains(&document.index);
+        if !is_skipped && document.readable() && !document.incomplete {
+            return None;
+        }
+        let text = file.source.slice(document.span);
+        let kind = text.find(CREDENTIALS_BINDING).or_else(|| text.find(SECRET_BINDING))?;
+        // A template that a directory search comes across is no mistake.
+        if is_skipped && template(text).is_some() {
+            return None;
+        }
+        let span = match document.problems.last() {
+            Some(problem) => problem.span,
+            None => Span::at(document.span.range().start + kind),
+        };
+        Some(UnreadableBinding { place: Place { file: file.file, span }, is_skipped, text })
+    })
 }

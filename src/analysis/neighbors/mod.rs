@@ -13,6 +13,7 @@ use crate::analysis::landscape::ParsedFile;
 use crate::base::sort::StableSort as _;
 use crate::base::source::Sources;
 
+use bindings::{UnreadableBinding, list_unreadable_bindings};
 use object::{
     CONFIG_MAP, InputObject, SECRET, SHOOT, generates_secret, has_placeholder, list_objects,
     literal,
@@ -25,14 +26,19 @@ pub(crate) struct ObjectIndex<'a> {
     objects: Vec<InputObject<'a>>,
     /// Those from which a controller creates a Secret.
     generators: Vec<InputObject<'a>>,
+    pub unreadable_bindings: Vec<UnreadableBinding<'a>>,
     /// The objects that have namesakes, by their file.
     by_path: HashMap<SortKey<'a>, HashMap<&'a str, Vec<InputObject<'a>>>>,
 }
 
 impl<'a> ObjectIndex<'a> {
     fn new(files: impl Iterator<Item = &'a ParsedFile<'a>>) -> Self {
-        let objects = files.flat_map(list_objects);
-        let mut objects: Vec<_> = objects.filter(|object| object.is_neighbor).collect();
+        let mut objects = Vec::new();
+        let mut unreadable_bindings = Vec::new();
+        for file in files {
+            objects.extend(list_objects(file).filter(|object| object.is_neighbor));
+            unreadable_bindings.extend(list_unreadable_bindings(file));
+        }
         objects.stable_sort_by(|a, b| sort_key(a).cmp(&sort_key(b)));
         let generators =
             objects.iter().copied().filter(|object| generates_secret(object.kind)).collect();
@@ -42,7 +48,7 @@ impl<'a> ObjectIndex<'a> {
             let files = by_path.entry(sort_key(object)).or_default();
             files.entry(object.source.path()).or_default().push(*object);
         }
-        Self { objects, generators, by_path }
+        Self { objects, generators, unreadable_bindings, by_path }
     }
 
     pub(crate) fn all(&self) -> &[InputObject<'a>] {

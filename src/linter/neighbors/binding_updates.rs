@@ -1,5 +1,6 @@
 //! A binding cannot be edited, and a Shoot keeps its Secret when it moves to a CredentialsBinding.
 
+use super::credentials_refs::has_invalid_reference;
 use super::{NeighborCheck, report_in};
 use crate::analysis::messages::quoted;
 use crate::analysis::neighbors::object::{
@@ -134,7 +135,8 @@ fn describe_replaced_credentials(
     shoot: InputObject<'_>,
     bindings: Revisions<InputObject<'_>>,
 ) -> Option<FindingBuilder> {
-    if !bindings.old.is_readable || !bindings.new.is_readable {
+    if !bindings.old.is_readable || !bindings.new.is_readable || has_invalid_reference(bindings.new)
+    {
         return None;
     }
     let Revisions { old, new } = bindings.map(InputObject::read_credentials).transpose()?;

@@ -4,9 +4,11 @@
 mod binding_updates;
 mod bindings;
 mod config_maps;
+mod credentials_refs;
 mod domains;
 mod extensions;
 mod subnets;
+mod unreadable_bindings;
 
 use std::collections::HashSet;
 
@@ -49,6 +51,8 @@ pub(crate) fn check_neighbors<'a>(
     bindings::check_bindings(check, &mut findings);
     binding_updates::check_binding_edits(check, &mut findings);
     binding_updates::check_binding_moves(check, &mut findings);
+    credentials_refs::check_credentials_refs(check, &mut findings);
+    unreadable_bindings::check_unreadable_bindings(check, &mut findings);
     extensions::check_extension_types(check, &mut findings);
     config_maps::check_config_maps(check, &mut findings);
     findings

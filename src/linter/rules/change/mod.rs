@@ -15,6 +15,7 @@ mod first_migration;
 pub(crate) mod immutable_binding;
 pub(crate) mod immutable_metadata;
 pub(crate) mod implicit_update;
+pub(crate) mod invalid_credentials_ref;
 pub(crate) mod landscape_mismatch;
 mod limit_below_nodes;
 pub(super) mod lowered_node_limit;
@@ -45,6 +46,7 @@ rules! {
     immutable_metadata,
     immutable_binding,
     replaced_credentials,
+    invalid_credentials_ref,
     lowered_node_limit,
     made_unavailable,
     removed_in_use,

@@ -82,6 +82,7 @@ pub(crate) mod unknown_region;
 pub(super) mod unknown_volume_type;
 pub(crate) mod unknown_zone;
 pub(super) mod unmet_kubelet_constraint;
+pub(crate) mod unreadable_binding;
 pub(crate) mod unregistered_type;
 pub(super) mod unresolvable_kubernetes_version;
 pub(crate) mod unsupported_cri;
@@ -135,6 +136,7 @@ rules! {
     unknown_access_restriction,
     pinned_control_plane_zones,
     other_provider_type,
+    unreadable_binding,
     internal_provider_config,
     node_limit_exceeded,
     unknown_machine_type,
