@@ -7,6 +7,8 @@
   types_or: [yaml, json]
   # Objects refer to each other, so one process must see all files.
   require_serial: true
+  # Otherwise a hook that passes would not show what it has skipped.
+  verbose: true
 - id: cpcap-fix
   name: cpcap lint --fix
   description: Apply safe fixes to Gardener manifests and report the remaining findings.
@@ -14,3 +16,4 @@
   language: rust
   types_or: [yaml, json]
   require_serial: true
+  verbose: true

@@ -75,10 +75,8 @@ impl UnfixedField {
                  version in its values file"
             }
             SideEffect::Field { landscape: None, .. } => return None,
-            SideEffect::Field { .. }
-                if loaded.is_partial || loaded.reader.options().landscapes.landscape.is_some() =>
-            {
-                "run `cpcap lint --fix` without a path or --landscape, which makes the fixes that all landscapes agree on"
+            SideEffect::Field { .. } if loaded.reader.options().landscapes.landscape.is_some() => {
+                "run `cpcap lint --fix` without --landscape, which makes the fixes that all landscapes agree on"
             }
             SideEffect::Field { .. } | SideEffect::Destination(_) => {
                 "the other users of the value do not get the same fix; override it for this landscape, or edit it by hand"

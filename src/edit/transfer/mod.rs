@@ -199,7 +199,7 @@ impl Transfer<'_> {
             let origins = index.origins(change);
             let mut preferred = values::list_renamed_references(change, &documents, &origins);
             preferred.extend(operations::list_removals(change, &documents));
-            let mut candidates =
+            let candidates =
                 preferred.into_iter().chain(origins.into_iter().filter_map(|origin| {
                     let document = &documents[origin.document];
                     if self.extends_template(change, document, origin.node) {
@@ -207,6 +207,9 @@ impl Transfer<'_> {
                     }
                     Some((origin, rewrite::build_edit(change, document, origin.node)?))
                 }));
+            let inserted =
+                std::iter::once_with(|| values::list_inserted_strings(change, &documents));
+            let mut candidates = candidates.chain(inserted.flatten());
             let candidate = if rank < MAX_ATTEMPTS { candidates.nth(rank) } else { None };
             let (origin, edit) = candidate.ok_or_else(|| UnresolvedChange::new(&change.path))?;
             let file_edits = edits.entry(documents[origin.document].file).or_default();

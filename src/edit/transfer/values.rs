@@ -175,6 +175,28 @@ pub(super) fn list_renamed_references(
     if origins.iter().any(has_same_key) {
         return Vec::new();
     }
+    list_equal_strings(change, documents, &value)
+}
+
+/// Returns the edits for a string that a template takes from anywhere in the values, as in
+/// `{{ .Values.strategy }}`. If the object has it twice, the other field may come from there too.
+pub(super) fn list_inserted_strings(
+    change: &Change<'_>,
+    documents: &[SourceDocument<'_>],
+) -> Vec<(Origin, Edit)> {
+    let tree = change.current;
+    let is_unique = |value: &ReplacedValue<'_>| {
+        tree.ids().all(|node| node == value.node || read_string(tree, node) != Some(value.old))
+    };
+    let value = ReplacedValue::from_change(change).filter(is_unique);
+    value.map(|value| list_equal_strings(change, documents, &value)).unwrap_or_default()
+}
+
+fn list_equal_strings(
+    change: &Change<'_>,
+    documents: &[SourceDocument<'_>],
+    value: &ReplacedValue<'_>,
+) -> Vec<(Origin, Edit)> {
     let context = RenderedValue::for_node(change.current, value.node);
     let mut edits = Vec::new();
     for (index, document) in documents.iter().enumerate() {

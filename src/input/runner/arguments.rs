@@ -112,7 +112,7 @@ fn review_named_directories(
     }
 }
 
-fn may_have_objects(text: &str) -> bool {
+pub(super) fn may_have_objects(text: &str) -> bool {
     text.contains(GROUP) || text.contains(MANAGED_PROFILE)
 }
 

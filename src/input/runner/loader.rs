@@ -381,6 +381,7 @@ impl<'a> Loader<'a> {
             coverage: None,
             catalog_audit: None,
             is_partial: false,
+            is_from_named_files: false,
             is_limited: false,
             settings: Settings::at(Time::MIN),
         }

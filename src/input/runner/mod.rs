@@ -157,6 +157,8 @@ pub(crate) struct LoadedInputs<'a> {
     coverage: Option<ShootCounts>,
     /// Whether the arguments name only some of the manifests in the working directory.
     pub is_partial: bool,
+    /// Whether the landscape was loaded because it uses a file argument.
+    is_from_named_files: bool,
     /// Whether the paths name particular Shoots, so that the other stored Shoots are only context.
     pub is_limited: bool,
     pub settings: Settings,

@@ -1,9 +1,9 @@
 //! Reads the files that the command line names together with their landscapes.
 
-use super::arguments::are_values_files;
+use super::arguments::{are_values_files, may_have_objects};
 use super::{InputRequest, LoadedInputs};
 use crate::analysis::probes::probe_inputs;
-use crate::host::{CliResult, Io};
+use crate::host::{CliError, CliResult, Io};
 use crate::input::landscapes::{NamedFiles, load_named_files};
 
 /// Returns the landscapes that use the files of `plain`, or `None` if those are read as they are.
@@ -28,7 +28,23 @@ pub(super) fn add_own_landscapes<'a>(
     if request.rules.is_some() {
         probe_inputs(&mut selection.sources);
     }
-    let mut shared = LoadedInputs { sources: selection.sources, ..plain.clone() };
+    // The command would otherwise pass, or answer for the exports.
+    let has_objects =
+        selection.selected.iter().any(|file| may_have_objects(selection.sources.get(*file).text()));
+    let has_mistakes =
+        selection.sources.probes.as_ref().is_some_and(|probes| !probes.mistakes.is_empty());
+    if files.must_render
+        && !has_objects
+        && !has_mistakes
+        && let Some(first) = plain.primary.first()
+    {
+        let name = plain.sources.get(first.file).name();
+        return Err(CliError::input(format!(
+            "{name} feeds no CloudProfile, NamespacedCloudProfile or Shoot"
+        )));
+    }
+    let mut shared =
+        LoadedInputs { sources: selection.sources, is_from_named_files: true, ..plain.clone() };
     shared.primary.retain(|input| !selection.replaced.contains(&input.file));
     shared.context.retain(|input| !selection.replaced.contains(&input.file));
     let landscapes = selection

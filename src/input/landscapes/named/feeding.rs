@@ -75,7 +75,13 @@ fn list_templated(rendering: &Rendering, template: &str, sources: &Sources) -> H
 
 /// Lists the documents that a resource becomes, or that a patch applies to.
 fn list_targeted(rendering: &Rendering, input: &Source, sources: &Sources) -> HashSet<FileId> {
-    let mut targets = list_patch_targets(rendering, input, sources);
+    let mut kustomizations: Vec<&Source> =
+        rendering.inputs.iter().map(|file| sources.get(*file)).collect();
+    kustomizations.retain(|source| is_kustomization(source.path()));
+    if kustomizations.iter().any(|source| is_replacement_source(input, source.text())) {
+        return HashSet::new();
+    }
+    let mut targets = list_patch_targets(&kustomizations, input);
     if targets.is_empty() {
         targets = parse_documents(input.text()).iter().map(Target::from_object).collect();
     }
@@ -125,13 +131,27 @@ impl Target {
     }
 }
 
-fn list_patch_targets(rendering: &Rendering, patch: &Source, sources: &Sources) -> Vec<Target> {
+pub(super) fn is_kustomization(path: &str) -> bool {
+    KUSTOMIZATION_FILE_NAMES.contains(&split_path(path).1)
+}
+
+/// Whether the `replacements` of a kustomization may copy a value from an object in `input`.
+pub(super) fn is_replacement_source(input: &Source, kustomization: &str) -> bool {
+    let documents = parse_documents(kustomization);
+    documents.iter().flat_map(|document| list_at(document, "/replacements")).any(|replacement| {
+        let source = Target::new(&replacement["source"]["kind"], &replacement["source"]["name"]);
+        // A replacement in a file of its own is not read. It usually copies from a ConfigMap.
+        let kind = if source.kind.is_empty() { "ConfigMap" } else { &source.kind };
+        parse_documents(input.text()).iter().map(Target::from_object).any(|object| {
+            object.kind == kind && (source.name.is_empty() || source.name.contains(&object.name))
+        })
+    })
+}
+
+fn list_patch_targets(kustomizations: &[&Source], patch: &Source) -> Vec<Target> {
     let mut targets = Vec::new();
-    for source in rendering.inputs.iter().map(|file| sources.get(*file)) {
-        let (directory, name) = split_path(source.path());
-        if !KUSTOMIZATION_FILE_NAMES.contains(&name) {
-            continue;
-        }
+    for source in kustomizations {
+        let (directory, _) = split_path(source.path());
         let is_patch = |path: &str| {
             normalize_path(&Path::new(directory).join(path)) == Path::new(patch.path())
         };

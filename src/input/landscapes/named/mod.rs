@@ -22,7 +22,7 @@ use crate::input::landscapes::workspace::Workspace;
 use crate::input::landscapes::workspace::parts::{LandscapePart, has_deployer, open_listed_tree};
 use crate::input::reader::InputReader;
 use crate::input::repository::FileTree;
-use feeding::narrow_to_fed;
+use feeding::{is_kustomization, is_replacement_source, narrow_to_fed};
 use needs::{Need, Needs};
 use references::KnownProfiles;
 
@@ -122,7 +122,14 @@ impl NamedLoader<'_> {
             }
             (Some(outline), Need::Profile) => outline.lists(path),
             (Some(outline), Need::Renderer) => outline.input_paths.contains(path),
-            (Some(_), Need::Deployer) => false,
+            (Some(outline), Need::Reader) => {
+                let kustomizations =
+                    outline.input_paths.iter().filter(|path| is_kustomization(path));
+                let mut texts = kustomizations
+                    .filter_map(|path| Some(self.tree.read_lossy(&self.find_real_path(path)?)));
+                outline.input_paths.contains(path)
+                    && texts.any(|text| is_replacement_source(self.files.sources.get(file), &text))
+            }
         }
     }
 
@@ -146,6 +153,13 @@ impl NamedLoader<'_> {
         for file in named {
             if let Some(fed) = self.list_fed(file, &part) {
                 replaced.push(file);
+                if fed.is_empty() {
+                    self.warnings.insert(format!(
+                        "{} renders no object in landscape `{}`",
+                        files.sources.get(file).name(),
+                        landscape.name
+                    ));
+                }
                 if primary.contains(&file) {
                     selected.extend(fed);
                 }

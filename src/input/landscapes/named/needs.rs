@@ -20,8 +20,8 @@ const MAX_EXPORT_SIZE: u64 = 8 << 20;
 pub(super) enum Need {
     /// It is no manifest, so it may be a values file, a patch or a template.
     Renderer,
-    /// It has other kinds of objects, which may define a release or hold its values.
-    Deployer,
+    /// It has other kinds of objects, from which a deployer or Kustomize may take values.
+    Reader,
     /// The profile or parent of one of its objects is missing.
     Profile,
 }
@@ -49,7 +49,7 @@ impl Needs {
         for other in &landscape.others {
             if matches!(&other.what, OtherKind::Foreign(object) if object.kind.is_some() && object.api_version.is_some())
             {
-                by_file.insert(other.file, Need::Deployer);
+                by_file.insert(other.file, Need::Reader);
             }
         }
         for item in &landscape.items {

@@ -63,6 +63,10 @@ pub(super) fn load_stored_objects(
     let needs_version =
         landscapes.iter().any(|loaded| chosen_release(&flags, loaded.reader.config()).is_none());
     let mut source = ExportSource::new(reader, &indexes, command, needs_version);
+    // A git hook must not start to fail because its files turn out to have a landscape.
+    let is_optional = command.validates_files
+        && reader.landscapes().len() > 1
+        && landscapes.iter().all(|loaded| loaded.is_from_named_files);
     let mut selected = Vec::new();
     for name in &names {
         let mut exports: Vec<&ExportRequest> = Vec::new();
@@ -76,7 +80,7 @@ pub(super) fn load_stored_objects(
             if let Some(message) = describe_missing_setting(request, &io.cwd) {
                 if has(Precedence::StoredFlag) {
                     continue;
-                } else if command.needs_shoots {
+                } else if command.needs_shoots && !is_optional {
                     return Err(CliError::input(message));
                 }
                 io.complain(&format!("warning: {message}"));
