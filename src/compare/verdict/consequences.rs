@@ -6,6 +6,7 @@ use std::sync::Arc;
 use super::{AssessedItem, Assessment, Category, EditKey, ItemContent};
 use crate::base::coverage::UNRENDERED_EDIT;
 use crate::base::finding::{Finding, FindingCause, Subject};
+use crate::base::model::object::ObjectKind;
 use crate::base::model::path::FieldPath;
 use crate::base::source::{Place, Sources};
 use crate::linter::rules;
@@ -190,8 +191,8 @@ impl<'a> Assessment<'a> {
                 continue;
             }
             let subject = item.subject();
-            let is_same_object = |cause: &&usize| self.items[**cause].subject() == subject;
-            if let Some(cause) = positions.iter().find(is_same_object).or(positions.first()) {
+            let distance = |cause: &&usize| rank_relation(self.items[**cause].subject(), subject);
+            if let Some(cause) = positions.iter().min_by_key(distance) {
                 self.mark(index, *cause);
             }
         }
@@ -210,5 +211,16 @@ impl<'a> Assessment<'a> {
             field: cause.field.clone(),
             place: cause.place,
         });
+    }
+}
+
+/// Lower is nearer: the object itself, a profile of its project, a CloudProfile, and then any other.
+fn rank_relation(cause: Option<&Arc<Subject>>, affected: Option<&Arc<Subject>>) -> u8 {
+    match cause.zip(affected) {
+        Some((cause, affected)) if cause == affected => 0,
+        Some((cause, _)) if cause.kind() == ObjectKind::Shoot.as_str() => 3,
+        Some((cause, affected)) if cause.namespace == affected.namespace => 1,
+        Some((cause, _)) if cause.namespace.is_none() => 2,
+        _ => 3,
     }
 }

@@ -5,7 +5,7 @@ use std::collections::{HashMap, HashSet};
 use super::linting::LintFinding;
 use super::{CheckRequest, CheckStorage, check_change};
 use crate::base::finding::Severity;
-use crate::base::reported::Repair;
+use crate::base::reported::{Repair, Reported};
 use crate::compare::verdict::{Assessment, FindingId};
 use crate::linter::lint::apply_repairs;
 
@@ -70,5 +70,21 @@ impl Causes {
         let (comparison, findings) = check_change(request, &mut storage);
         let repaired = findings.collect_items(&comparison, &sources, assessment.policy);
         assessment.mark_repaired(&self.repaired, &repaired);
+    }
+}
+
+/// Gives the simulated `rejections` the help that the linter's trials have found for them.
+pub(super) fn copy_help(findings: &[LintFinding], rejections: &mut [Reported]) {
+    let repaired =
+        findings.iter().map(|linted| &linted.finding).filter(|finding| finding.repair.is_some());
+    let help: HashMap<_, _> = repaired
+        .map(|finding| ((FindingId::new(finding), &finding.message), &finding.help))
+        .collect();
+    for rejection in rejections {
+        let found =
+            help.get(&(FindingId::new(rejection), &rejection.message)).map(|help| (*help).clone());
+        if let Some(help) = found {
+            rejection.help = help;
+        }
     }
 }

@@ -168,6 +168,7 @@ pub(crate) fn check_change<'a>(
     let current = [&files.new[..], &files.context].concat();
     let neighbors = Neighbors::new(sources, &current, Some(&files.list_base()));
     let linted = lint_change(request, &files, &neighbors, &comparison);
+    causes::copy_help(&linted.findings, &mut comparison.rejections);
     let answers = dry_run.as_deref_mut().unwrap_or_default();
     let causes = Causes::new(&linted.findings, request);
     let mut lint = LintComparison::new(request, linted, &comparison, existing, answers);

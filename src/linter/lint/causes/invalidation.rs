@@ -4,21 +4,23 @@ use super::fields::MissingField;
 use super::proposal::is_structural;
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::profile_errors::{EntryName, ErrorScope, ImagePart};
-use crate::base::finding::{Origin, Severity};
+use crate::base::finding::{ErrorType, Origin, Severity};
+use crate::base::model::cursor::Cursor;
 use crate::base::model::object::ObjectKind;
 use crate::base::model::path::{FieldPath, PathStep, element};
 use crate::base::reported::Reported;
+use crate::base::yaml::NodeValue;
 use crate::linter::lint::relative_path;
-use crate::linter::rules::shoot::{no_artifact, unknown_profile};
+use crate::linter::rules::shoot::{no_artifact, unknown_profile, zone_without_subnet};
 use crate::linter::rules::{Invalidation, find_invalidation};
 
 /// What an error in a profile leaves unknown.
 pub(super) enum Damage {
     /// A value cannot be read, so some checks of the profile's Shoots are skipped.
     UnreadableValue,
-    /// A whole list of `spec` is missing.
+    /// A whole list of `spec` is missing or empty.
     MissingList(ErrorScope),
-    /// A whole list of `providerConfig` is missing.
+    /// A whole list of `providerConfig` is missing or empty.
     MissingProviderImages(ErrorScope),
 }
 
@@ -28,8 +30,12 @@ impl Damage {
             let is_unreadable = profile.unread.hides(&relative_path(&error.field, profile));
             return is_unreadable.then_some(Self::UnreadableValue);
         }
-        let missing = MissingField::find(error, profile)?;
-        let scope = locate(profile, &missing.path)?;
+        let path = match MissingField::find(error, profile) {
+            Some(missing) if missing.is_name() => return None,
+            Some(missing) => missing.path,
+            None => find_empty_list(error, profile)?,
+        };
+        let scope = locate(profile, &path)?;
         let is_whole_list = matches!(
             scope,
             ErrorScope::MachineType(EntryName::Any)
@@ -37,9 +43,9 @@ impl Damage {
                 | ErrorScope::KubernetesVersion(EntryName::Any)
                 | ErrorScope::Region(EntryName::Any)
         );
-        if missing.is_name() || !is_whole_list {
+        if !is_whole_list {
             None
-        } else if missing.path.after(["spec", "providerConfig"]).is_some() {
+        } else if path.after(["spec", "providerConfig"]).is_some() {
             Some(Self::MissingProviderImages(scope))
         } else {
             Some(Self::MissingList(scope))
@@ -60,6 +66,40 @@ impl Damage {
     }
 }
 
+/// Returns the path of the list that an error requires, if it is `[]` or `null`.
+fn find_empty_list(error: &Reported, profile: &DecodedObject<'_>) -> Option<FieldPath> {
+    let tree = &profile.document.tree;
+    let path = find_marked_path(error, profile);
+    let node = path.find_node(tree, profile.object.node)?;
+    let is_empty = matches!(tree.value(node), NodeValue::Null | NodeValue::Sequence)
+        && tree.items(node).is_empty();
+    let is_name = matches!(path.last_name(), "name" | "version") || path.is_element();
+    (error.error_type == Some(ErrorType::Required) && is_empty && !is_name).then_some(path)
+}
+
+/// Returns the worker pool that a finding is about.
+pub(super) fn find_pool<'a>(
+    finding: &Reported,
+    shoot: &'a DecodedObject<'a>,
+) -> Option<Cursor<'a>> {
+    let path = relative_path(&finding.field, shoot);
+    let (index, _) = element(path.after(["spec", "provider"])?, "workers")?;
+    let pools = shoot.cursor().field("spec").field("provider").field("workers");
+    pools.list(|pool| pool).get(index).copied()
+}
+
+/// Returns the entry of a pool's machine type in the last of the `profiles` that lists it.
+pub(super) fn find_machine_type<'a>(
+    pool: Cursor<'a>,
+    profiles: &[&'a DecodedObject<'a>],
+) -> Option<Cursor<'a>> {
+    let name = *pool.field("machine").field("type").string();
+    profiles.iter().rev().find_map(|profile| {
+        let entries = profile.cursor().field("spec").field("machineTypes").list(|entry| entry);
+        entries.iter().copied().find(|entry| *entry.field("name").string() == name)
+    })
+}
+
 fn reads_provider_images(finding: &Reported) -> bool {
     finding.rule == no_artifact::RULE.name
         || find_invalidation(finding.rule) == Invalidation::UnmappedName
@@ -71,7 +111,7 @@ fn locate(profile: &DecodedObject<'_>, path: &FieldPath) -> Option<ErrorScope> {
 }
 
 /// The path in the manifest is more reliable than the one that the API server reports after a merge.
-fn find_marked_path(finding: &Reported, item: &DecodedObject<'_>) -> FieldPath {
+pub(super) fn find_marked_path(finding: &Reported, item: &DecodedObject<'_>) -> FieldPath {
     if finding.place.file == item.file {
         relative_path(&FieldPath::at(&item.document.tree, finding.place.span.start), item)
     } else {
@@ -80,13 +120,25 @@ fn find_marked_path(finding: &Reported, item: &DecodedObject<'_>) -> FieldPath {
 }
 
 /// Returns the entries that were looked up for a finding, unless it is about its own value alone.
-pub(super) fn find_lookup(finding: &Reported, item: &DecodedObject<'_>) -> Option<ErrorScope> {
+pub(super) fn find_lookup<'a>(
+    finding: &Reported,
+    lineage: &[&'a DecodedObject<'a>],
+) -> Option<ErrorScope> {
+    let (item, profiles) = lineage.split_last()?;
     if is_structural(finding) || finding.origin == Origin::Static {
         return None;
     }
     let path = find_marked_path(finding, item);
     if item.is_shoot() {
-        return find_shoot_lookup(&path, item);
+        let scope = find_shoot_lookup(&path, item)?;
+        let is_independent = match scope {
+            // The project may list the machine type itself.
+            ErrorScope::MachineType(_) => find_pool(finding, item)
+                .is_some_and(|pool| find_machine_type(pool, profiles).is_some()),
+            // This rule compares two parts of the Shoot.
+            _ => finding.rule == zone_without_subnet::RULE.name,
+        };
+        return (!is_independent).then_some(scope);
     }
     let is_lookup = finding.origin == Origin::Admission
         || finding.severity != Severity::Error

@@ -7,27 +7,34 @@
 //!
 //! Only the findings that a run shows take part, so a hidden cause hides nothing else.
 
+mod attribution;
 mod budget;
 mod fields;
 mod invalidation;
+mod objects;
 mod proposal;
 pub(crate) mod rule_pairs;
 mod spellings;
 mod tracer;
 mod trial;
+mod unknown_keys;
+mod unmapped_images;
 
 use std::collections::{HashMap, HashSet};
 
 use self::budget::Budget;
 use self::fields::{MissingField, move_field};
 use self::invalidation::{Damage, find_lookup};
+use self::objects::Objects;
 use self::proposal::{Basis, Proposal, may_be_cause};
 use self::spellings::{Spellings, read_name};
 use self::tracer::{State, Tracer};
 use self::trial::Identity;
+use self::unknown_keys::{AbsentField, UnknownKey};
+use self::unmapped_images::ImageEntry;
 use super::SearchBudget;
 use crate::analysis::Snapshot;
-use crate::analysis::landscape::DecodedObject;
+use crate::analysis::messages::group_by_key;
 use crate::base::finding::{FindingCause, Severity, SubjectId};
 use crate::base::model::object::ObjectKind;
 use crate::base::reported::Reported;
@@ -45,6 +52,8 @@ const MAX_SEARCHES: usize = 32;
 const MAX_MISTAKES: usize = 500;
 /// If no guess at a missing field explains anything in this many entries, similar ones get no trial.
 const MAX_FAILED_GUESSES: usize = 2;
+/// The maximum number of fields that an unknown key is tried as.
+const MAX_ABSENT_FIELDS: usize = 4;
 
 /// The findings of a run before they are filtered.
 pub(super) struct Unfiltered(Vec<Identity>);
@@ -76,23 +85,23 @@ pub(super) fn link_consequences<'a>(
     let files = snapshot.input.files().iter().chain(snapshot.context.files());
     let bytes: usize = files.map(|file| file.text.len()).sum();
     let budget = Budget::new(bytes, budget);
-    let objects = snapshot.input.items.iter();
+    let objects = Objects::new(snapshot);
     let mut stages = Stages {
-        tracer: Tracer::new(findings, &unfiltered.0, snapshot.sources, relint, budget),
-        objects: objects
-            .filter_map(|item| Some((SubjectId::new(item.known_subject()?), item)))
-            .collect(),
+        tracer: Tracer::new(findings, &unfiltered.0, snapshot.sources, &objects, relint, budget),
+        objects: &objects,
         spellings: Spellings::new(snapshot),
         snapshot,
     };
     stages.repair_levels();
     stages.repair_fields();
+    stages.repair_unknown_keys();
     stages.repair_definitions();
     stages.link_to_damage();
     stages.repair_references();
     stages.repair_copies();
     stages.repair_missing_fields();
     stages.repair_others();
+    stages.link_to_unmapped_images();
 }
 
 /// Removes the fix of each consequence, so that its cause is fixed first. A typo in an anchor is
@@ -122,8 +131,8 @@ fn has_many_mistakes(findings: &[Reported]) -> bool {
 
 /// The kinds of mistake. An earlier kind can cause a later one, but not the other way around.
 struct Stages<'t, 'a> {
-    tracer: Tracer<'t>,
-    objects: HashMap<SubjectId, &'a DecodedObject<'a>>,
+    tracer: Tracer<'t, 'a>,
+    objects: &'t Objects<'t, 'a>,
     spellings: Spellings<'t, 'a>,
     snapshot: &'t Snapshot<'a>,
 }
@@ -133,7 +142,7 @@ impl<'a> Stages<'_, 'a> {
     fn repair_levels(&mut self) {
         let mut proposals = Vec::new();
         for (index, finding) in self.tracer.list_open() {
-            let moved = || move_field(finding, self.find_object(finding)?);
+            let moved = || move_field(finding, self.objects.find(finding)?);
             if let Some(repair) = finding.repair.clone().or_else(moved) {
                 proposals.push(Proposal { finding: index, repair, basis: Basis::Structure });
             }
@@ -162,6 +171,45 @@ impl<'a> Stages<'_, 'a> {
         }));
     }
 
+    /// Unknown keys that are no typo, but another word for a field. Equal keys share their trials.
+    fn repair_unknown_keys(&mut self) {
+        let mut keys = Vec::new();
+        let mut reported = HashSet::new();
+        for (index, finding) in self.tracer.list_open() {
+            match self.objects.find(finding).and_then(|item| UnknownKey::find(index, finding, item))
+            {
+                Some(key) => keys.push((finding.field.pattern(), key)),
+                None => reported.extend([finding.field.last_name().to_owned()]),
+            }
+        }
+        let mut failures = 0;
+        for (_, equal) in group_by_key(keys).into_iter().take(MAX_SEARCHES) {
+            let fields = equal[0].rank_fields(&reported);
+            if let Some(field) = AbsentField::find_evident(&fields) {
+                self.try_as_field(&equal, field, Basis::Structure);
+                continue;
+            }
+            for field in fields.into_iter().take(MAX_ABSENT_FIELDS) {
+                // Keys that are simply unknown must leave trials for the later stages.
+                let is_promising = failures < MAX_ABSENT_FIELDS || reported.contains(field.name);
+                if !reported.is_empty() && is_promising {
+                    self.try_as_field(&equal, field, Basis::MissingValue);
+                    failures += usize::from(self.tracer.is_open(equal[0].finding));
+                }
+            }
+        }
+    }
+
+    fn try_as_field(&mut self, keys: &[UnknownKey<'_>], field: AbsentField, basis: Basis) {
+        let open = Vec::from_iter(keys.iter().filter(|key| self.tracer.is_open(key.finding)));
+        self.tracer.try_together(open.iter().filter_map(|key| key.propose(field, basis)).collect());
+        for key in open {
+            if self.tracer.states[key.finding] == State::Repaired {
+                self.tracer.findings[key.finding].help = key.suggest(field);
+            }
+        }
+    }
+
     fn repair_definitions(&mut self) {
         let proposals = self
             .list_searched()
@@ -176,7 +224,7 @@ impl<'a> Stages<'_, 'a> {
     fn link_to_damage(&mut self) {
         let mut damages: HashMap<SubjectId, Vec<(usize, Damage)>> = HashMap::new();
         for (index, finding) in self.tracer.list_open() {
-            if let Some(profile) = self.find_object(finding)
+            if let Some(profile) = self.objects.find(finding)
                 && !profile.is_shoot()
                 && finding.severity == Severity::Error
                 && let Some(damage) = Damage::find(finding, profile)
@@ -201,13 +249,10 @@ impl<'a> Stages<'_, 'a> {
         damages: &HashMap<SubjectId, Vec<(usize, Damage)>>,
     ) {
         let finding = &self.tracer.findings[index];
-        let Some(item) = self.find_object(finding) else {
-            return;
-        };
-        let profiles = self.snapshot.list_lineage(item);
+        let profiles = self.objects.list_lineage(finding);
         let ids = profiles.iter().filter_map(|profile| profile.known_subject()).map(SubjectId::new);
         let mut candidates = ids.filter_map(|id| damages.get(&id)).flatten();
-        let lookup = find_lookup(finding, item);
+        let lookup = find_lookup(finding, &profiles);
         let Some((cause, damage)) = candidates
             .find(|(cause, damage)| *cause != index && damage.is_read_by(finding, lookup.as_ref()))
         else {
@@ -225,13 +270,45 @@ impl<'a> Stages<'_, 'a> {
         }
     }
 
+    /// Links the pools that get no provider image to the error of their profile that says so. A
+    /// misspelled name has the same symptoms, so this comes after the repairs.
+    fn link_to_unmapped_images(&mut self) {
+        let mut unmapped: HashMap<SubjectId, Vec<_>> = HashMap::new();
+        for (index, error) in self.tracer.list_unconfirmed() {
+            if let Some(entry) = self
+                .objects
+                .find(error)
+                .and_then(|profile| ImageEntry::find_unmapped(error, profile))
+            {
+                unmapped.entry(error.subject_id()).or_default().push((index, entry));
+            }
+        }
+        if unmapped.is_empty() {
+            return;
+        }
+        let mut links = Vec::new();
+        for (index, finding) in self.tracer.list_open() {
+            let lineage = self.objects.list_lineage(finding);
+            let mut errors =
+                lineage.iter().filter_map(|item| unmapped.get(&item.subject_id())).flatten();
+            if let Some(requested) = ImageEntry::find_requested(finding, &lineage)
+                && let Some((cause, _)) = errors.find(|(_, entry)| entry.includes(&requested))
+            {
+                links.push((index, *cause));
+            }
+        }
+        for (index, cause) in links {
+            self.tracer.link(index, cause);
+        }
+    }
+
     /// Links the required fields of a section that is missing as a whole to the first of them.
     /// Without `machine`, for example, a pool lacks both its type and its image.
     fn link_missing_sections(&mut self) {
         let mut firsts = HashMap::new();
         let mut links = Vec::new();
         for (index, finding) in self.tracer.list_open() {
-            let item = self.find_object(finding);
+            let item = self.objects.find(finding);
             if let Some(missing) = item.and_then(|item| MissingField::find(finding, item)) {
                 let section =
                     (finding.subject_id(), finding.place, missing.find_outermost().to_vec());
@@ -271,7 +348,7 @@ impl<'a> Stages<'_, 'a> {
     fn repair_missing_fields(&mut self) {
         let mut missing = Vec::new();
         for (index, finding) in self.list_searched() {
-            if let Some(profile) = self.find_object(finding)
+            if let Some(profile) = self.objects.find(finding)
                 && !profile.is_shoot()
                 && let Some(field) = MissingField::find(finding, profile)
             {
@@ -288,7 +365,7 @@ impl<'a> Stages<'_, 'a> {
         let first_shoot = self
             .tracer
             .list_open()
-            .filter_map(|(_, finding)| self.find_object(finding))
+            .filter_map(|(_, finding)| self.objects.find(finding))
             .find(|item| item.is_shoot());
         objects.retain(|item| !item.is_shoot());
         objects.extend(first_shoot);
@@ -345,9 +422,5 @@ impl<'a> Stages<'_, 'a> {
         }
         let causes = self.tracer.list_open().filter(|(_, finding)| may_be_cause(finding));
         causes.take(MAX_SEARCHES).collect()
-    }
-
-    fn find_object(&self, finding: &Reported) -> Option<&'a DecodedObject<'a>> {
-        self.objects.get(&finding.subject_id()).copied()
     }
 }

@@ -1,11 +1,13 @@
 //! A repair that is worth a trial.
 
+use super::spellings::read_name;
 use crate::base::finding::{Origin, Severity};
 use crate::base::reported::{Repair, Reported};
-use crate::base::source::{Place, Span};
+use crate::base::source::{Place, Sources, Span};
 use crate::edit::patch::spans_conflict;
 use crate::linter::rules;
 
+#[derive(Clone)]
 pub(super) struct Proposal {
     /// The index of the finding that the repair has to remove.
     pub finding: usize,
@@ -20,7 +22,7 @@ pub(super) enum Basis {
     Structure,
     /// The finding's fix.
     Fix,
-    /// A guess at the value of a missing field.
+    /// A guess at the value of a missing field, or at the field that an unknown key stands for.
     MissingValue,
     /// The finding's name is spelled differently in this place, which is taken to be right.
     MisspelledReference(Place),
@@ -54,6 +56,15 @@ impl Proposal {
     pub(super) fn rewrites(&self, place: Place) -> bool {
         let mut edits = self.repair.edits.iter().filter(|edit| !edit.text.trim().is_empty());
         place.file == self.repair.file && edits.any(|edit| spans_conflict(edit.span, place.span))
+    }
+
+    /// Returns the old and the new text, if the repair replaces one word.
+    pub(super) fn find_replacement<'s>(&self, sources: &'s Sources) -> Option<(&'s str, String)> {
+        let [edit] = self.repair.edits.as_slice() else {
+            return None;
+        };
+        let old = read_name(self.site(), sources)?;
+        Some((old, edit.text.trim_matches(['"', '\'']).to_owned()))
     }
 
     /// The first place that the repair edits.

@@ -2,7 +2,9 @@
 
 use std::collections::{BTreeSet, HashMap, HashSet};
 
+use super::attribution::Attribution;
 use super::budget::Budget;
+use super::objects::Objects;
 use super::proposal::{Basis, Proposal};
 use super::spellings::read_name;
 use super::trial::{Identity, Relint, Trial};
@@ -28,12 +30,13 @@ pub(super) enum State {
     Kept,
 }
 
-pub(super) struct Tracer<'a> {
+pub(super) struct Tracer<'a, 'o> {
     pub findings: &'a mut [Reported],
     pub states: Vec<State>,
     /// The findings before they were filtered.
     original: &'a [Identity],
     sources: &'a Sources,
+    objects: &'a Objects<'a, 'o>,
     relint: Relint<'a>,
     /// The repairs that have worked. Each trial includes them.
     repairs: Vec<Repair>,
@@ -65,11 +68,12 @@ impl Uncovered {
     }
 }
 
-impl<'a> Tracer<'a> {
+impl<'a, 'o> Tracer<'a, 'o> {
     pub(super) fn new(
         findings: &'a mut [Reported],
         original: &'a [Identity],
         sources: &'a Sources,
+        objects: &'a Objects<'a, 'o>,
         relint: Relint<'a>,
         budget: Budget<'a>,
     ) -> Self {
@@ -78,6 +82,7 @@ impl<'a> Tracer<'a> {
             findings,
             original,
             sources,
+            objects,
             relint,
             repairs: Vec::new(),
             uncovered: HashSet::new(),
@@ -99,7 +104,7 @@ impl<'a> Tracer<'a> {
         self.budget.allows_trial()
     }
 
-    fn is_open(&self, index: usize) -> bool {
+    pub(super) fn is_open(&self, index: usize) -> bool {
         self.states[index] == State::Open && self.findings[index].cause.is_none()
     }
 
@@ -113,6 +118,7 @@ impl<'a> Tracer<'a> {
     pub(super) fn try_all(&mut self, proposals: Vec<Proposal>) {
         let (in_shoots, in_profiles): (Vec<_>, Vec<_>) =
             proposals.into_iter().partition(|proposal| self.edits_shoot(proposal));
+        self.try_repeated(&in_profiles);
         let kinds = in_profiles.into_iter().map(|proposal| {
             let finding = &self.findings[proposal.finding];
             ((finding.rule, finding.field.pattern()), proposal)
@@ -135,12 +141,31 @@ impl<'a> Tracer<'a> {
         }
     }
 
+    /// Tries equal replacements in one trial. Correcting only one `x86_64` of thirty would leave the
+    /// consequences, and make `spec` disagree with `providerConfig`.
+    fn try_repeated(&mut self, proposals: &[Proposal]) {
+        let replacements = proposals
+            .iter()
+            .filter(|proposal| matches!(proposal.basis, Basis::Fix | Basis::MisspelledReference(_)))
+            .filter_map(|proposal| {
+                Some((proposal.find_replacement(self.sources)?, proposal.clone()))
+            });
+        for (_, mut equal) in group_by_key(replacements) {
+            let mut sites = BTreeSet::new();
+            equal.retain(|proposal| sites.insert(proposal.site()));
+            equal.dedup_by_key(|proposal| proposal.finding);
+            if equal.len() > 1 {
+                self.try_together(equal);
+            }
+        }
+    }
+
     fn edits_shoot(&self, proposal: &Proposal) -> bool {
         self.findings[proposal.finding].subject.kind() == ObjectKind::Shoot.as_str()
             && proposal.basis != Basis::MisspelledDefinition
     }
 
-    fn try_together(&mut self, mut proposals: Vec<Proposal>) {
+    pub(super) fn try_together(&mut self, mut proposals: Vec<Proposal>) {
         proposals.retain(|proposal| self.is_open(proposal.finding));
         if proposals.is_empty() || !self.has_trials() {
             return;
@@ -157,7 +182,7 @@ impl<'a> Tracer<'a> {
         self.budget.charge(trial.findings, self.original.len());
         let uncovered: Vec<&Reported> =
             trial.uncovered.iter().filter(|finding| !self.was_uncovered(finding)).collect();
-        let removed = self.assign_removed(&trial, &proposals);
+        let (removed, unrelated) = self.assign_removed(&trial, &proposals);
         let uncovered = Uncovered::new(&uncovered);
         let known_repairs = self.repairs.len();
         let is_guess = proposals.iter().any(|proposal| proposal.basis.is_guess());
@@ -168,6 +193,10 @@ impl<'a> Tracer<'a> {
             }
         }
         if self.repairs.len() > known_repairs {
+            // Otherwise the next trial would seem to remove them.
+            for index in unrelated {
+                self.states[index] = State::Kept;
+            }
             if !is_guess {
                 self.unlink_remaining(&trial);
             }
@@ -257,23 +286,27 @@ impl<'a> Tracer<'a> {
         self.uncovered.contains(&(locate(finding), finding.rule))
     }
 
-    /// Returns the findings that each proposal removes. Of several, the nearest one is responsible.
-    fn assign_removed(&self, trial: &Trial, proposals: &[Proposal]) -> Vec<Vec<usize>> {
-        let mut by_document: HashMap<Document, Vec<usize>> = HashMap::new();
-        for (position, proposal) in proposals.iter().enumerate() {
-            by_document.entry(locate(&self.findings[proposal.finding])).or_default().push(position);
-        }
+    /// Returns the findings that each proposal removes, and those that cannot be attributed to one.
+    fn assign_removed(
+        &self,
+        trial: &Trial,
+        proposals: &[Proposal],
+    ) -> (Vec<Vec<usize>>, Vec<usize>) {
+        let causes = proposals.iter().map(|proposal| proposal.finding);
+        let attribution =
+            Attribution::new(causes.clone().map(|cause| &self.findings[cause]).collect());
+        let positions: HashMap<usize, usize> = causes.zip(0..).collect();
+        let mut unrelated = Vec::new();
         let removed_keys = self.collect_removed_keys(trial);
         let mut removed = vec![Vec::new(); proposals.len()];
         for (index, finding) in self.findings.iter().enumerate() {
-            let document = locate(finding);
             if !trial.has_removed(finding) || self.states[index] != State::Open {
                 continue;
             }
             // A trial renders nothing, so it would seem to remove every mistake in the values.
             let is_in_input =
                 finding.field.is_root() && self.sources.has_input_mistake(finding.place);
-            if is_in_input && proposals.iter().all(|proposal| proposal.finding != index) {
+            if is_in_input && !positions.contains_key(&index) {
                 continue;
             }
             // If the parent lacks a `cpu`, a repair that adds it in the child removes only the
@@ -281,17 +314,16 @@ impl<'a> Tracer<'a> {
             if inherits_remaining_mistake(finding, &removed_keys) {
                 continue;
             }
-            let distance = |position: &&usize| {
-                let cause = proposals[**position].finding;
-                let start = self.findings[cause].place.span.start;
-                (cause != index, start.abs_diff(finding.place.span.start))
-            };
-            let nearest = by_document
-                .get(&document)
-                .and_then(|positions| positions.iter().min_by_key(distance));
-            removed[nearest.copied().unwrap_or(0)].push(index);
+            match positions
+                .get(&index)
+                .copied()
+                .or_else(|| attribution.find_repair(finding, self.objects))
+            {
+                Some(position) => removed[position].push(index),
+                None => unrelated.push(index),
+            }
         }
-        removed
+        (removed, unrelated)
     }
 
     fn collect_removed_keys(&self, trial: &Trial) -> HashSet<CauseKey<'_>> {

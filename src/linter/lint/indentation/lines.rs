@@ -189,6 +189,15 @@ impl<'t> Lines<'t> {
         Some(shifted)
     }
 
+    /// Gives a line another text. Its offsets in the file no longer apply.
+    pub(super) fn replace(&mut self, index: usize, indent: usize, content: &'t str) {
+        self.0[index] = Line { content, indent, ..self.0[index] };
+    }
+
+    pub(super) fn count_bytes(&self) -> usize {
+        self.0.iter().map(|line| line.range().len()).sum()
+    }
+
     /// Writes a dash in place of the last spaces before a key.
     pub(super) fn add_dash(&mut self, index: usize) {
         let line = &mut self.0[index];

@@ -1,4 +1,4 @@
-//! Reports wrong indentation as that.
+//! Reports wrong indentation and punctuation as that.
 //!
 //! A shifted line shows up as a syntax error, an unknown field or a duplicate key, often in another
 //! line. This module shifts the lines nearby and reads the document again. If one shift removes the
@@ -7,20 +7,24 @@
 mod lines;
 mod punctuation;
 mod search;
+mod slips;
+mod split_entries;
 mod structure;
 
 use std::collections::HashMap;
 
 use self::lines::{Line, Lines};
-use self::punctuation::{explain_broken_key, explain_missing_dashes, explain_missing_spaces};
+use self::punctuation::{explain_missing_dashes, explain_missing_spaces};
 use self::search::{Correction, Search};
+use self::slips::{explain_decoding_errors, explain_syntax_error};
+use self::split_entries::{explain_split_entries, may_be_split};
 use super::SearchBudget;
 use crate::analysis::landscape::ParsedFile;
 use crate::analysis::messages::{group_by_key, pluralize};
 use crate::base::finding::{Label, Severity};
 use crate::base::message::Message;
 use crate::base::reported::{Repair, Reported};
-use crate::base::source::Place;
+use crate::base::source::{FileId, Place};
 use crate::base::yaml::YamlDocument;
 use crate::linter::rules::provider::unwrapped_flavor;
 use crate::linter::rules::schema::{misplaced_field, renamed_field, unknown_field, wrong_type};
@@ -29,6 +33,8 @@ use crate::linter::rules::yaml::{duplicate_key, ignored_content, syntax_error};
 
 /// The maximum number of problems in one document for which a shift is searched.
 const MAX_SEARCHES: usize = 4;
+
+type Files<'f, 's> = HashMap<FileId, &'f ParsedFile<'s>>;
 
 /// How wrong indentation can show.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -65,21 +71,17 @@ pub(crate) fn explain_indentation<'f, 's: 'f>(
     files: impl Iterator<Item = &'f ParsedFile<'s>>,
     budget: &SearchBudget,
 ) {
+    if !findings.iter().any(|finding| Symptom::of(finding).is_some() || may_be_split(finding)) {
+        return;
+    }
+    let files = files.filter(|file| file.template.is_none());
+    let files: Files<'_, '_> = files.map(|file| (file.file, file)).collect();
+    explain_split_entries(findings, &files);
     let symptoms = findings.iter_mut().filter(|finding| Symptom::of(finding).is_some());
     let documents = group_by_key(
         symptoms.map(|finding| ((finding.place.file, finding.subject.document), finding)),
     );
-    if documents.is_empty() {
-        return;
-    }
-    let files = files.filter(|file| file.template.is_none());
-    let files: HashMap<_, _> = files.map(|file| (file.file, file)).collect();
-
     for ((id, _), mut findings) in documents {
-        // A finding with a fix has a better explanation, unless the document does not parse.
-        if !findings.iter().any(|finding| is_unexplained(finding)) {
-            continue;
-        }
         if let Some(file) = files.get(&id)
             && let Some(document) = file.document_at(findings[0].place.span.start)
             && !document.json
@@ -101,11 +103,17 @@ fn explain_document(
 ) {
     let mut lines = Lines::new(text, document.span);
     explain_missing_dashes(findings, &mut lines);
-    if explain_broken_key(findings, &lines) {
+    if explain_syntax_error(findings, &lines, budget) {
+        return;
+    }
+    explain_decoding_errors(findings, &lines, budget);
+    // A finding with a fix has a better explanation.
+    if !findings.iter().any(|finding| is_unexplained(finding)) {
         return;
     }
     explain_missing_spaces(findings, text);
-    let unexplained = findings.iter().filter(|finding| is_unexplained(finding));
+    let unexplained =
+        findings.iter().filter(|finding| is_unexplained(finding) && finding.repair.is_none());
     let mut targets: Vec<usize> =
         unexplained.map(|finding| lines.index_at(finding.place.span.range().start)).collect();
     // Further to the right, a list entry without a key would only continue the text above it.

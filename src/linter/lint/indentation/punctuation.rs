@@ -1,4 +1,4 @@
-//! Finds the forgotten dashes, colons and spaces that would otherwise look like wrong indentation.
+//! Finds the forgotten dashes and spaces that would otherwise look like wrong indentation.
 
 use super::lines::{DASH, Line, Lines};
 use super::{Symptom, move_to_line};
@@ -34,59 +34,6 @@ pub(super) fn explain_missing_dashes(findings: &mut [&mut Reported], lines: &mut
         finding.repair = Some(Repair { file: finding.place.file, edits: vec![edit] });
         lines.add_dash(entry);
     }
-}
-
-/// Names the missing colon in `- name small`, or the missing space in `- name:small`. Either is one
-/// text, so the parser stops only at the key below it. Returns whether that is the syntax error.
-pub(super) fn explain_broken_key(findings: &mut [&mut Reported], lines: &Lines<'_>) -> bool {
-    let Some(finding) =
-        findings.iter_mut().find(|finding| Symptom::of(finding) == Some(Symptom::Syntax))
-    else {
-        return false;
-    };
-    let index = lines.index_at(finding.place.span.range().start);
-    let Some((line, below)) =
-        index.checked_sub(1).and_then(|above| lines.get(above)).zip(lines.get(index))
-    else {
-        return false;
-    };
-    let starts_map = line.has_dash() || lines.is_first_entry(index - 1);
-    let entry = line.entry();
-    let (key, rest) = entry.split_at(
-        entry.find(|character: char| !character.is_ascii_alphanumeric()).unwrap_or(entry.len()),
-    );
-    // A line that was meant as a text could be a secret, so its first word must be a key elsewhere.
-    let is_key = matches!(key, "name" | "version") || lines.has_key(key);
-    if !starts_map
-        || !is_key
-        || line.key().is_some()
-        || below.key().is_none()
-        || below.column() < line.column()
-    {
-        return false;
-    }
-    let start = line.range().end - entry.len();
-    let end = start + key.len();
-    let (message, edit) = match rest.chars().next() {
-        Some(':') => {
-            (format!("a space is missing after `{key}:`"), Edit::new(Span::at(end + 1), " "))
-        }
-        Some(' ') | None => {
-            (format!("a colon is missing after `{key}`"), Edit::new(Span::at(end), ":"))
-        }
-        Some(_) => return false,
-    };
-    move_to_line(finding, line);
-    finding.place.span = Span::new(start, end);
-    finding.set_message(message);
-    finding.help = Some(if rest.is_empty() {
-        format!("write `{key}:`")
-    } else {
-        format!("write `{key}: ` before the value")
-    });
-    finding.fix = None;
-    finding.repair = Some(Repair { file: finding.place.file, edits: vec![edit] });
-    true
 }
 
 /// Gives a repair to `name:value`, which is one text. The key below it is then a syntax error.

@@ -11,7 +11,7 @@ use crate::linter::lint::search_budget::{SearchBudget, Shift};
 /// The distances that are tried, most common first.
 const DISTANCES: [isize; 8] = [2, -2, 1, -1, 4, -4, 3, -3];
 /// A syntax error within this many lines of the old one shows that a shift is wrong.
-const NEAR_LINES: usize = 3;
+pub(super) const NEAR_LINES: usize = 3;
 
 /// The irregularities that a shift far above a syntax error must remove to win against one next to it.
 const DISTANCE_PENALTY: usize = 3;

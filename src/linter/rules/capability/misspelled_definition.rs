@@ -6,6 +6,7 @@ use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::cursor::Spanned;
 use crate::base::model::path::FieldPath;
 use crate::base::model::spelling::near_miss;
+use crate::edit::replace_name;
 use crate::gardener::capability::{ARCHITECTURE, ARCHITECTURES};
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, edit, messages};
 
@@ -30,6 +31,8 @@ pub(crate) struct Misspelling<'t> {
     path: FieldPath,
     used: &'t str,
     uses: usize,
+    /// Whether the names are not similar, so that only the values show what is meant.
+    is_renamed: bool,
 }
 
 /// The misspelled definitions of a profile, which are found on first use.
@@ -43,17 +46,24 @@ type UseCounts<'t> = BTreeMap<Option<&'t str>, BTreeMap<&'t str, usize>>;
 
 fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     for misspelling in find_misspellings(view.profile) {
-        let Misspelling { defined, path, used, uses, .. } = misspelling;
+        let Misspelling { defined, path, used, uses, is_renamed, .. } = misspelling;
+        let relation = if is_renamed { "another name for" } else { "a misspelling of" };
         let message = Message::new(format!(
-            "{} is probably a misspelling of {}, which {uses} machine types and flavors use",
+            "{} is probably {relation} {}, which {uses} machine types and flavors use",
             messages::quoted(*defined),
             messages::quoted(used)
         ))
         .explain("The API server rejects each of them");
+        let alternative = if used == ARCHITECTURE { "" } else { ", or rename it everywhere" };
         let report = FindingBuilder::new(defined.span, path, message)
             .value(*defined)
-            .help(format!("write {} here, or rename it everywhere", messages::quoted(used)));
-        reporter.report(edit::add_name_fix(report, view.item.text, defined, Some(used)));
+            .help(format!("write {} here{alternative}", messages::quoted(used)));
+        // A new name may be intended, so undoing it is no fix.
+        reporter.report(if is_renamed && used != ARCHITECTURE {
+            report.repair(replace_name(view.item.text, defined.span, *defined, used))
+        } else {
+            edit::add_name_fix(report, view.item.text, defined, Some(used))
+        });
     }
 }
 
@@ -75,11 +85,14 @@ impl<'a> Misspellings<'a> {
 impl Misspelling<'_> {
     /// Points an error about one of the uses to the definition.
     pub(crate) fn explain(&self, report: FindingBuilder) -> FindingBuilder {
-        report.also(self.defined.span, "the definition is probably misspelled").help(format!(
-            "change {} to {} in `spec.machineCapabilities`",
-            messages::quoted(*self.defined),
-            messages::quoted(self.used)
-        ))
+        let mistake = if self.is_renamed { "renamed" } else { "misspelled" };
+        report.also(self.defined.span, format!("the definition is probably {mistake}")).help(
+            format!(
+                "change {} to {} in `spec.machineCapabilities`",
+                messages::quoted(*self.defined),
+                messages::quoted(self.used)
+            ),
+        )
     }
 }
 
@@ -90,6 +103,7 @@ fn find_misspellings<'t>(profile: &CloudProfile<'t>) -> Vec<Misspelling<'t>> {
     let names: Vec<_> = definitions.iter().map(|definition| definition.name).collect();
     let name_path = |index| definition_path(index).field("name");
     collect_misspellings(&counts, None, &names, &name_path, &mut misspellings);
+    collect_renamed(&counts, profile, &mut misspellings);
     for (position, definition) in definitions.iter().enumerate() {
         let value_path = |index| definition_path(position).field("values").index(index);
         let capability = Some(*definition.name);
@@ -132,7 +146,56 @@ fn collect_misspellings<'t>(
         if !is_correct && let Some(used) = near_miss(*defined, undefined.keys().copied()) {
             let path = entry_path(index);
             let uses = counts[used];
-            misspellings.push(Misspelling { capability, defined, path, used, uses });
+            misspellings.push(Misspelling {
+                capability,
+                defined,
+                path,
+                used,
+                uses,
+                is_renamed: false,
+            });
+        }
+    }
+}
+
+/// Adds each unused definition that alone has all the values of an undefined capability.
+fn collect_renamed<'t>(
+    counts: &UseCounts<'t>,
+    profile: &CloudProfile<'t>,
+    misspellings: &mut Vec<Misspelling<'t>>,
+) {
+    let Some(names) = counts.get(&None) else {
+        return;
+    };
+    let definitions = &profile.machine_capabilities;
+    let mut unused = Vec::from_iter(definitions.iter().enumerate());
+    unused.retain(|(_, definition)| {
+        let name = *definition.name;
+        !name.is_empty() && name != ARCHITECTURE && !names.contains_key(name)
+    });
+    for (&used, &uses) in names {
+        let values = &counts[&Some(used)];
+        let mut matching = unused.iter().filter(|(_, definition)| {
+            values.keys().all(|used| definition.values.iter().any(|value| value.value == *used))
+        });
+        if uses >= MIN_USES
+            && !values.is_empty()
+            && let (Some((index, definition)), None) = (matching.next(), matching.next())
+            && definitions.iter().all(|definition| *definition.name != used)
+            && misspellings
+                .iter()
+                .all(|known| known.used != used && *known.defined != *definition.name)
+        {
+            let path = definition_path(*index).field("name");
+            let defined = definition.name;
+            misspellings.push(Misspelling {
+                capability: None,
+                defined,
+                path,
+                used,
+                uses,
+                is_renamed: true,
+            });
         }
     }
 }

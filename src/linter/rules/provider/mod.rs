@@ -33,7 +33,7 @@ pub(crate) mod not_in_child;
 pub(crate) mod not_in_profile;
 mod not_one_architecture;
 mod only_in_parent;
-mod overwritten_flavors;
+pub(crate) mod overwritten_flavors;
 mod region_gaps;
 mod region_mapping;
 mod region_setting;

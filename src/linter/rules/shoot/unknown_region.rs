@@ -18,9 +18,12 @@ pub(crate) fn report(view: &ErrorView<'_>, names: &[&str]) -> FindingBuilder {
     let near =
         messages::did_you_mean(messages::closest_matches(view.value(), names.iter().copied()));
     let message = format!("{} has no region {}", view.profile_name(), view.quoted_value());
-    let report = view
-        .report(message)
-        .help(format!("{near}available: {}", messages::quoted_list(names.iter().copied())));
+    let help = if names.is_empty() {
+        "add the region to `spec.regions` of the CloudProfile, which lists none".to_owned()
+    } else {
+        format!("{near}available: {}", messages::quoted_list(names.iter().copied()))
+    };
+    let report = view.report(message).help(help);
     let typos = names.iter().copied().filter(|name| is_location_typo(view.value(), name));
     view.suggest_closest(report, typos)
 }

@@ -14,6 +14,13 @@ pub(super) enum Kind {
     Syntax,
     Duplicate,
     UnquotedVersion,
+    OtherWord,
+    ExtraDash,
+    Punctuation,
+    EmptyList,
+    MissingProviderImage,
+    RepeatedValue,
+    RenamedCapability,
 }
 
 #[derive(Clone, Debug)]
@@ -38,12 +45,12 @@ impl Mistake {
 }
 
 /// A line of the form `key: value` or `- key: value`.
-struct Line<'t> {
-    text: &'t str,
+pub(super) struct Line<'t> {
+    pub(super) text: &'t str,
     /// The column of the key.
-    column: usize,
-    key: &'t str,
-    value: &'t str,
+    pub(super) column: usize,
+    pub(super) key: &'t str,
+    pub(super) value: &'t str,
 }
 
 impl<'t> Line<'t> {
@@ -53,33 +60,37 @@ impl<'t> Line<'t> {
         Self { text, column: text.len() - entry.len(), key, value: value.trim_start() }
     }
 
-    fn prefix(&self) -> &'t str {
+    pub(super) fn prefix(&self) -> &'t str {
         &self.text[..self.column]
     }
 
-    fn has_dash(&self) -> bool {
+    pub(super) fn has_dash(&self) -> bool {
         self.prefix().contains('-')
     }
 
-    fn with_value(&self, value: &str) -> String {
+    pub(super) fn with_value(&self, value: &str) -> String {
         format!("{}{}: {value}", self.prefix(), self.key)
     }
 }
 
-struct Manifest<'t> {
-    lines: Vec<Line<'t>>,
+pub(super) struct Manifest<'t> {
+    pub(super) lines: Vec<Line<'t>>,
 }
 
-impl Manifest<'_> {
+impl<'t> Manifest<'t> {
+    pub(super) fn parse(text: &'t str) -> Self {
+        Self { lines: text.lines().map(Line::parse).collect() }
+    }
+
     /// The line of a key, and the lines of its value.
-    fn field(&self, index: usize) -> Range<usize> {
+    pub(super) fn field(&self, index: usize) -> Range<usize> {
         let column = self.lines[index].column;
         let nested = self.lines[index + 1..].iter().take_while(|line| line.column > column);
         index..index + 1 + nested.count()
     }
 
     /// The list entry that has the key, or else the map with the key above it.
-    fn entry(&self, index: usize) -> Range<usize> {
+    pub(super) fn entry(&self, index: usize) -> Range<usize> {
         let column = self.lines[index].column;
         let starts_entry =
             |line: &Line<'_>| line.column < column || line.column == column && line.has_dash();
@@ -88,7 +99,7 @@ impl Manifest<'_> {
         start..index + 1 + rest.count()
     }
 
-    fn replace(&self, kind: Kind, index: usize, replacement: Vec<String>) -> Mistake {
+    pub(super) fn replace(&self, kind: Kind, index: usize, replacement: Vec<String>) -> Mistake {
         let replaced = index..index + replacement.len();
         Mistake { kind, marked: replaced.clone(), replaced, replacement, entry: self.entry(index) }
     }
@@ -193,7 +204,7 @@ fn misspell(word: &str, random: &mut Rng) -> Option<String> {
 
 /// Lists the mistakes of each kind on each line.
 pub(super) fn list_mistakes(text: &str, random: &mut Rng) -> Vec<Mistake> {
-    let manifest = Manifest { lines: text.lines().map(Line::parse).collect() };
+    let manifest = Manifest::parse(text);
     let mut mistakes = Vec::new();
     for index in 0..manifest.lines.len() {
         mistakes.extend(manifest.misspell_key(index, random));
@@ -207,7 +218,7 @@ pub(super) fn list_mistakes(text: &str, random: &mut Rng) -> Vec<Mistake> {
 
 /// Lists the mistakes that a renderer rejects or hides.
 pub(super) fn list_yaml_mistakes(text: &str, random: &mut Rng) -> Vec<Mistake> {
-    let manifest = Manifest { lines: text.lines().map(Line::parse).collect() };
+    let manifest = Manifest::parse(text);
     let mut mistakes = Vec::new();
     for index in 0..manifest.lines.len() {
         mistakes.push(manifest.break_syntax(index, random));

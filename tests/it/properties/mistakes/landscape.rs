@@ -6,8 +6,9 @@ use fastrand::Rng;
 use serde_json::Value;
 use similar::{ChangeTag, TextDiff};
 
-use super::edits::{Mistake, list_mistakes};
+use super::edits::Mistake;
 use super::noise::Noise;
+use super::structure::sort_keys;
 use crate::common::{Dir, root};
 
 const FILES: [&str; 3] = ["profile.yaml", "project.yaml", "shoot.yaml"];
@@ -15,10 +16,12 @@ const FILES: [&str; 3] = ["profile.yaml", "project.yaml", "shoot.yaml"];
 const NOISE: &str = "noise.yaml";
 const NOW: &str = "2027-01-01";
 
+pub(super) type ListMistakes = fn(&str, &mut Rng) -> Vec<Mistake>;
+
 /// A mistake in one of the files.
 #[derive(Clone)]
 pub(super) struct Case {
-    pub landscape: &'static str,
+    pub landscape: String,
     pub file: &'static str,
     pub mistake: Mistake,
 }
@@ -46,7 +49,7 @@ pub(super) struct Finding {
 }
 
 pub(super) struct Landscape {
-    name: &'static str,
+    name: String,
     texts: [String; 3],
     dir: Dir,
 }
@@ -55,17 +58,27 @@ impl Landscape {
     pub(super) fn open(name: &'static str) -> Self {
         let directory = root().join("testdata/fixtures/mistakes").join(name);
         let texts = FILES.map(|file| std::fs::read_to_string(directory.join(file)).unwrap());
-        let landscape = Self { name, texts, dir: Dir::new() };
+        let landscape = Self { name: name.to_owned(), texts, dir: Dir::new() };
         landscape.make(&[]);
         assert_eq!(landscape.list_findings(), [], "{name} must be clean");
         landscape
     }
 
-    pub(super) fn list_cases(&self, random: &mut Rng) -> Vec<Case> {
+    /// Like [`Self::open`], with the keys in the order in which kubectl prints them.
+    pub(super) fn open_sorted(name: &'static str) -> Self {
+        let Self { texts, dir, .. } = Self::open(name);
+        let landscape =
+            Self { name: format!("{name}-sorted"), texts: texts.map(|text| sort_keys(&text)), dir };
+        landscape.make(&[]);
+        assert_eq!(landscape.list_findings(), [], "{name} must be clean");
+        landscape
+    }
+
+    pub(super) fn list_cases(&self, list_mistakes: ListMistakes, random: &mut Rng) -> Vec<Case> {
         let mut cases = Vec::new();
         for (file, text) in FILES.into_iter().zip(&self.texts) {
             for mistake in list_mistakes(text, random) {
-                cases.push(Case { landscape: self.name, file, mistake });
+                cases.push(Case { landscape: self.name.clone(), file, mistake });
             }
         }
         cases

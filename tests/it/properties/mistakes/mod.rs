@@ -11,14 +11,16 @@ mod probes;
 mod rendered;
 #[cfg(unix)]
 mod workflow;
+mod structure;
 
 use std::collections::BTreeMap;
 
 use fastrand::Rng;
 
-use self::edits::Kind;
-use self::landscape::{Case, Finding, Landscape};
+use self::edits::{Kind, list_mistakes};
+use self::landscape::{Case, Finding, Landscape, ListMistakes};
 use self::noise::Noise;
+use self::structure::list_slips;
 
 const LANDSCAPES: [&str; 5] = ["aws", "aws-legacy", "azure", "gcp-legacy", "openstack-legacy"];
 
@@ -40,14 +42,21 @@ impl Counts {
     }
 }
 
-/// Makes every `step`th mistake.
-fn sweep_single_mistakes(step: usize) {
+fn open_in_both_orders() -> Vec<Landscape> {
+    LANDSCAPES
+        .into_iter()
+        .flat_map(|name| [Landscape::open(name), Landscape::open_sorted(name)])
+        .collect()
+}
+
+/// Makes every `step`th mistake. Returns the counts, and the number of kinds.
+fn sweep(landscapes: &[Landscape], list: ListMistakes, step: usize) -> (Counts, usize) {
     let mut random = Rng::with_seed(1);
     let mut total = Counts::default();
     let mut by_kind: BTreeMap<Kind, Counts> = BTreeMap::new();
     let mut wrong_fixes = Vec::new();
-    for landscape in LANDSCAPES.map(Landscape::open) {
-        let mut cases = landscape.list_cases(&mut random);
+    for landscape in landscapes {
+        let mut cases = landscape.list_cases(list, &mut random);
         random.shuffle(&mut cases);
         for case in cases.iter().step_by(step) {
             landscape.make(&[case]);
@@ -71,7 +80,19 @@ fn sweep_single_mistakes(step: usize) {
     }
     println!("{by_kind:#?}\n{total:?}");
     assert!(wrong_fixes.is_empty(), "{}", wrong_fixes.join("\n"));
-    assert!(total.reported * step > 2_000 && by_kind.len() == 5, "{by_kind:?}");
+    (total, by_kind.len())
+}
+
+fn sweep_slips(step: usize) {
+    let (total, kinds) = sweep(&open_in_both_orders(), list_slips, step);
+    assert!(total.reported * step > 2_000 && (step > 1 || kinds == 7), "{total:?}");
+    assert!(total.marked_first * 100 >= total.reported * 95, "{total:?}");
+    assert!(total.single * 100 >= total.reported * 92, "{total:?}");
+}
+
+fn sweep_single_mistakes(step: usize) {
+    let (total, kinds) = sweep(&LANDSCAPES.map(Landscape::open), list_mistakes, step);
+    assert!(total.reported * step > 2_000 && kinds == 5, "{total:?}");
     assert!(total.marked_first * 100 >= total.reported * 95, "{total:?}");
     assert!(total.single * 100 >= total.reported * 85, "{total:?}");
 }
@@ -91,24 +112,25 @@ fn list_own_findings(landscape: &Landscape, case: &Case) -> Vec<Finding> {
     findings.into_iter().map(|(finding, _)| finding).collect()
 }
 
-/// Makes `count` pairs of mistakes in each landscape.
-fn sweep_pairs(count: usize) {
+/// Makes `count` pairs of mistakes in each landscape. The first of each pair is from `list`.
+fn sweep_pairs(landscapes: &[Landscape], list: ListMistakes, count: usize) {
     let mut random = Rng::with_seed(2);
     let mut shown = 0;
     let mut unchecked = 0;
     let mut hidden = Vec::new();
     let mut wrong_fixes = Vec::new();
     let mut noises = Noise::ALL.into_iter().cycle();
-    for landscape in LANDSCAPES.map(Landscape::open) {
-        let cases = landscape.list_cases(&mut random);
+    for landscape in landscapes {
+        let firsts = landscape.list_cases(list, &mut random.clone());
+        let cases = landscape.list_cases(list_mistakes, &mut random);
         for _ in 0..count {
-            let first = &cases[random.usize(..cases.len())];
+            let first = &firsts[random.usize(..firsts.len())];
             let second = &cases[random.usize(..cases.len())];
             let pair = [first, second];
             if !are_apart(pair[0], pair[1]) {
                 continue;
             }
-            let alone = pair.map(|case| list_own_findings(&landscape, case));
+            let alone = pair.map(|case| list_own_findings(landscape, case));
             if alone.iter().any(Vec::is_empty) {
                 continue;
             }
@@ -149,11 +171,28 @@ fn every_mistake_gives_one_finding() {
 
 #[test]
 fn a_sample_of_pairs_shows_both_mistakes() {
-    sweep_pairs(10);
+    sweep_pairs(&LANDSCAPES.map(Landscape::open), list_mistakes, 10);
 }
 
 #[test]
 #[ignore = "slow sweep"]
 fn many_pairs_show_both_mistakes() {
-    sweep_pairs(200);
+    sweep_pairs(&LANDSCAPES.map(Landscape::open), list_mistakes, 200);
+}
+
+#[test]
+fn a_sample_of_slips_gives_one_finding_each() {
+    sweep_slips(20);
+}
+
+#[test]
+#[ignore = "slow sweep"]
+fn every_slip_gives_one_finding() {
+    sweep_slips(1);
+}
+
+#[test]
+#[ignore = "slow sweep"]
+fn no_slip_hides_another_mistake() {
+    sweep_pairs(&open_in_both_orders(), list_slips, 80);
 }
