@@ -273,9 +273,7 @@ impl<'a> LanguageServer<'a> {
             requests::HoverRequest::METHOD => {
                 let params: HoverParams = parse_params(request.params)?;
                 let position = params.text_document_position_params;
-                let mut hover = self
-                    .in_landscape(&position, |analysis, byte| features::hover(analysis, byte))
-                    .flatten();
+                let mut hover = self.in_landscape(&position, features::hover).flatten();
                 if self.client.plain_hovers
                     && let Some(hover) = &mut hover
                     && let HoverContents::Markup(content) = &mut hover.contents

@@ -147,7 +147,7 @@ impl Prober<'_> {
         for (place, key) in keys {
             match self.rendering.data.iter().find(|data| data.file == place.file) {
                 Some(data) if data.charts.iter().all(|chart| self.is_rendered(chart)) => {
-                    open.push(*key)
+                    open.push(*key);
                 }
                 Some(_) => read.push(*place),
                 None => {}

@@ -159,8 +159,7 @@ pub(super) fn analyze_pairs<'a>(
     neighbor_hazards.extend(find_lost_variants(pairs, compared, &details, &rejected));
 
     gaps.append(paired.pairing_gaps);
-    let missing = stored_coverage::find_missing_shoots(pairs, exports, shared, sources);
-    gaps.append(missing);
+    gaps.append(stored_coverage::find_missing_shoots(pairs, exports, shared, sources));
     let unseen = unseen_shoots::find_unseen_users(pairs, &objects, &details, compared, &rejected);
     gaps.append(unseen);
     let assumptions = stored_coverage::report_outdated_exports(simulated.outdated, exports, pairs);

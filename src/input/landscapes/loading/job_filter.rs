@@ -49,9 +49,12 @@ impl JobFilter {
 fn list_written_kinds(text: &str) -> impl Iterator<Item = ObjectKind> {
     let lines = || text.lines().map(|line| line.trim_start_matches([' ', '-']));
     lines().zip(lines().skip(1)).filter_map(|(first, second)| {
-        let kind = match (first.split_once(':')?, second.split_once(':')?) {
-            (("apiVersion", _), ("kind", kind)) | (("kind", kind), ("apiVersion", _)) => kind,
-            _ => return None,
+        let kind = if first.starts_with("apiVersion:") {
+            second.strip_prefix("kind:")?
+        } else if second.starts_with("apiVersion:") {
+            first.strip_prefix("kind:")?
+        } else {
+            return None;
         };
         ObjectKind::from_name(kind.trim_matches([' ', '"', '\'']))
     })

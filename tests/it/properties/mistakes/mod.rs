@@ -9,9 +9,9 @@ mod noise;
 #[cfg(unix)]
 mod probes;
 mod rendered;
+mod structure;
 #[cfg(unix)]
 mod workflow;
-mod structure;
 
 use std::collections::BTreeMap;
 

@@ -136,7 +136,17 @@ impl ManifestLoader<'_> {
                 self.note_skipped_schema(&job);
             }
         }
-        let files = self.read_origins(revision, &job);
+        self.add_output(revision, &job, &output)
+    }
+
+    /// Makes a source of each document in the output of a job.
+    fn add_output(
+        &mut self,
+        revision: Revision<'_>,
+        job: &RenderJob,
+        output: &str,
+    ) -> Vec<InputFile> {
+        let files = self.read_origins(revision, job);
         let landscape = Some(&self.cache.landscape).filter(|name| !name.is_empty());
         let suffix = landscape.map(|name| format!("@{name}")).unwrap_or_default();
         let is_helm = job.renderer == Renderer::Helm;
@@ -145,7 +155,7 @@ impl ManifestLoader<'_> {
         let path_suffix = if is_helm || !job.definitions.is_empty() { &suffix } else { "" };
         let target = self.display_name_in(revision.tree, &job.target);
         let mut manifests = Vec::new();
-        for mut text in split_documents(&output) {
+        for mut text in split_documents(output) {
             if let Some(namespace) = &job.namespace {
                 text = with_default_namespace(&text, namespace);
             }
@@ -163,10 +173,10 @@ impl ManifestLoader<'_> {
             manifests
                 .push(self.add_generated_from(source.rendered(Arc::clone(&files)), definition));
         }
-        self.mark_helm_features(revision, &job, &output, &manifests);
-        if self.is_recorded(revision, &job) {
+        self.mark_helm_features(revision, job, output, &manifests);
+        if self.is_recorded(revision, job) {
             self.record_rendering(
-                &job,
+                job,
                 files,
                 manifests.iter().map(|manifest| manifest.file).collect(),
             );
