@@ -4,7 +4,7 @@ use std::collections::{HashMap, HashSet};
 
 use super::linting::LintFinding;
 use super::{CheckRequest, CheckStorage, check_change};
-use crate::base::finding::Severity;
+use crate::base::finding::{ErrorType, Severity};
 use crate::base::reported::{Repair, Reported};
 use crate::compare::verdict::{Assessment, FindingId};
 use crate::linter::lint::apply_repairs;
@@ -73,10 +73,12 @@ impl Causes {
     }
 }
 
-/// Gives the simulated `rejections` the help that the linter's trials have found for them.
+/// Gives the simulated `rejections` the help that the linter's trials have found for them. A trial
+/// adds nothing to the help for a missing field.
 pub(super) fn copy_help(findings: &[LintFinding], rejections: &mut [Reported]) {
-    let repaired =
-        findings.iter().map(|linted| &linted.finding).filter(|finding| finding.repair.is_some());
+    let repaired = findings.iter().map(|linted| &linted.finding).filter(|finding| {
+        finding.repair.is_some() && finding.error_type != Some(ErrorType::Required)
+    });
     let help: HashMap<_, _> = repaired
         .map(|finding| ((FindingId::new(finding), &finding.message), &finding.help))
         .collect();

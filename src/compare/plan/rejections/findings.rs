@@ -11,9 +11,10 @@ use crate::apply::{
 };
 use crate::base::config::Settings;
 use crate::base::diagnostic::DiagnosticKind;
-use crate::base::finding::{Origin, Severity};
+use crate::base::finding::{ErrorType, Origin, Severity};
 use crate::base::reported::Reported;
 use crate::base::revisions::Revisions;
+use crate::base::sort::StableSort as _;
 use crate::base::source::Sources;
 use crate::compare::plan::ChangeState;
 use crate::compare::plan::pairs::objects::ObjectPair;
@@ -163,13 +164,20 @@ pub(crate) fn partition_findings(
     let has_role = |finding: &Reported, role| rules::role(finding.rule) == Some(role);
     let (unchecked, checked): (Vec<_>, Vec<_>) =
         findings.into_iter().partition(|finding| has_role(finding, RuleRole::Unchecked));
-    let (errors, notes): (Vec<_>, Vec<_>) =
+    let (mut rejections, notes): (Vec<_>, Vec<_>) =
         checked.into_iter().partition(|finding| finding.severity == Severity::Error);
-    // Rejections that require a change to another object come first.
-    let (mut rejections, others): (Vec<_>, Vec<_>) = errors.into_iter().partition(|finding| {
-        finding.origin == Origin::Admission && has_role(finding, RuleRole::Change)
+    // Rejections that require a change to another object come first. If the object lacks a
+    // required value, they come last, because they may only follow from that.
+    let required = rejections.iter().filter(|error| error.error_type == Some(ErrorType::Required));
+    let incomplete: HashSet<_> = required.map(|error| error.subject_id()).collect();
+    rejections.stable_sort_by_key(|finding| {
+        let is_about_users =
+            finding.origin == Origin::Admission && has_role(finding, RuleRole::Change);
+        (
+            is_about_users && finding.afterwards && incomplete.contains(&finding.subject_id()),
+            !is_about_users,
+        )
     });
-    rejections.extend(others);
     let classify = |finding: Reported| {
         let kind = match drifted_versions.get(&finding) {
             Some(drift) => DiagnosticKind::SideEffect(drift),

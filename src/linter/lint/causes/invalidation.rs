@@ -11,8 +11,11 @@ use crate::base::model::path::{FieldPath, PathStep, element};
 use crate::base::reported::Reported;
 use crate::base::yaml::NodeValue;
 use crate::linter::lint::relative_path;
-use crate::linter::rules::shoot::{no_artifact, unknown_profile, zone_without_subnet};
-use crate::linter::rules::{Invalidation, find_invalidation};
+use crate::linter::rules::selection::{machine_type_without_image, unreachable_flavor};
+use crate::linter::rules::shoot::{
+    no_artifact, no_default_image, unknown_profile, zone_without_subnet,
+};
+use crate::linter::rules::{Invalidation, find_invalidation, provider};
 
 /// What an error in a profile leaves unknown.
 pub(super) enum Damage {
@@ -67,7 +70,7 @@ impl Damage {
 }
 
 /// Returns the path of the list that an error requires, if it is `[]` or `null`.
-fn find_empty_list(error: &Reported, profile: &DecodedObject<'_>) -> Option<FieldPath> {
+pub(super) fn find_empty_list(error: &Reported, profile: &DecodedObject<'_>) -> Option<FieldPath> {
     let tree = &profile.document.tree;
     let path = find_marked_path(error, profile);
     let node = path.find_node(tree, profile.object.node)?;
@@ -101,7 +104,7 @@ pub(super) fn find_machine_type<'a>(
 }
 
 fn reads_provider_images(finding: &Reported) -> bool {
-    finding.rule == no_artifact::RULE.name
+    [no_artifact::RULE.name, provider::no_artifact::RULE.name].contains(&finding.rule)
         || find_invalidation(finding.rule) == Invalidation::UnmappedName
 }
 
@@ -128,7 +131,18 @@ pub(super) fn find_lookup<'a>(
     if is_structural(finding) || finding.origin == Origin::Static {
         return None;
     }
-    let path = find_marked_path(finding, item);
+    // These rules search a whole list that they do not mark.
+    if finding.rule == unreachable_flavor::RULE.name {
+        return Some(ErrorScope::MachineType(EntryName::Any));
+    }
+    if finding.rule == machine_type_without_image::RULE.name {
+        return Some(ErrorScope::Image(EntryName::Any, EntryName::Any, ImagePart::Selection));
+    }
+    let path = if finding.rule == no_default_image::RULE.name {
+        relative_path(&finding.field, item).field("machine")
+    } else {
+        find_marked_path(finding, item)
+    };
     if item.is_shoot() {
         let scope = find_shoot_lookup(&path, item)?;
         let is_independent = match scope {

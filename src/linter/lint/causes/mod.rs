@@ -193,7 +193,7 @@ impl<'a> Stages<'_, 'a> {
                 // Keys that are simply unknown must leave trials for the later stages.
                 let is_promising = failures < MAX_ABSENT_FIELDS || reported.contains(field.name);
                 if !reported.is_empty() && is_promising {
-                    self.try_as_field(&equal, field, Basis::MissingValue);
+                    self.try_as_field(&equal, field, Basis::AbsentField);
                     failures += usize::from(self.tracer.is_open(equal[0].finding));
                 }
             }

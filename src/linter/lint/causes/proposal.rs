@@ -22,8 +22,10 @@ pub(super) enum Basis {
     Structure,
     /// The finding's fix.
     Fix,
-    /// A guess at the value of a missing field, or at the field that an unknown key stands for.
+    /// A guess at the value of a missing field.
     MissingValue,
+    /// A guess at the field that an unknown key stands for.
+    AbsentField,
     /// The finding's name is spelled differently in this place, which is taken to be right.
     MisspelledReference(Place),
     /// The finding's name is taken to be right, and the repair edits its only other spelling.
@@ -33,7 +35,7 @@ pub(super) enum Basis {
 impl Basis {
     /// Whether the repair may be wrong even if it removes its finding.
     pub(super) fn is_guess(self) -> bool {
-        matches!(self, Self::MissingValue | Self::MisspelledDefinition)
+        matches!(self, Self::MissingValue | Self::AbsentField | Self::MisspelledDefinition)
     }
 }
 

@@ -11,6 +11,7 @@ use super::trial::{Identity, Relint, Trial};
 use crate::analysis::messages::group_by_key;
 use crate::base::finding::{CauseKey, FindingCause, Label, Severity};
 use crate::base::model::object::ObjectKind;
+use crate::base::model::path::FieldPath;
 use crate::base::reported::{Repair, Reported};
 use crate::base::source::{FileId, Place, Sources};
 use crate::linter::rules::{RuleSpec, find_spec};
@@ -52,16 +53,29 @@ struct Uncovered {
     rules: Vec<(Document, &'static str)>,
     /// The documents with a new error.
     errors: BTreeSet<Document>,
+    /// The fields of those errors.
+    fields: Vec<(Document, FieldPath)>,
     /// The documents that are no longer fully checked, so that a finding may only seem to be gone.
     gaps: HashSet<Document>,
 }
 
 impl Uncovered {
+    /// Whether a new error may be in the same map as `finding`. A merged profile has its errors
+    /// below `status`, with other indices.
+    fn has_error_beside(&self, finding: &Reported) -> bool {
+        let map = finding.field.parent().unwrap_or_default();
+        self.fields.iter().any(|(document, field)| {
+            *document == locate(finding)
+                && (field.below(&map).is_some() || field.after(["status"]).is_some())
+        })
+    }
+
     fn new(findings: &[&Reported]) -> Self {
         let errors = findings.iter().filter(|finding| finding.severity == Severity::Error);
         let gaps = findings.iter().filter(|finding| is_gap(finding));
         Self {
             rules: findings.iter().map(|finding| (locate(finding), finding.rule)).collect(),
+            fields: errors.clone().map(|error| (locate(error), error.field.clone())).collect(),
             errors: errors.map(|error| locate(error)).collect(),
             gaps: gaps.map(|gap| locate(gap)).collect(),
         }
@@ -218,6 +232,11 @@ impl<'a, 'o> Tracer<'a, 'o> {
             && match proposal.basis {
                 Basis::Structure => true,
                 Basis::MissingValue => !adds_error && removes_others,
+                // An unknown key can keep the rest of `providerConfig` from being validated.
+                Basis::AbsentField => {
+                    !uncovered.has_error_beside(&self.findings[proposal.finding])
+                        && removed.len() > 1
+                }
                 _ => !adds_error,
             }
     }

@@ -3,6 +3,7 @@
 use std::cmp::Reverse;
 use std::collections::HashSet;
 
+use super::invalidation::find_marked_path;
 use super::proposal::{Basis, Proposal};
 use crate::analysis::landscape::DecodedObject;
 use crate::base::finding::Severity;
@@ -47,7 +48,7 @@ pub(super) struct AbsentField {
 }
 
 impl AbsentField {
-    pub(super) fn score(self) -> u8 {
+    fn score(self) -> u8 {
         2 * self.likeness + self.demand
     }
 
@@ -55,7 +56,7 @@ impl AbsentField {
     pub(super) fn find_evident(ranked: &[Self]) -> Option<Self> {
         let (best, others) = ranked.split_first()?;
         let is_ahead = others.iter().all(|other| other.score() < best.score());
-        (is_ahead && best.likeness > 0 && best.score() > 2).then_some(*best)
+        (is_ahead && best.likeness > 0).then_some(*best)
     }
 }
 
@@ -74,7 +75,7 @@ impl<'a> UnknownKey<'a> {
             return None;
         }
         let tree = &item.document.tree;
-        let path = finding.field.strip_prefix(&item.object.prefix)?;
+        let path = find_marked_path(finding, item);
         let name = path.steps().last()?.name()?;
         let parent = path.parent()?;
         let mut sections = list_sections(item.object.kind, item.cursor()).into_iter();
@@ -137,7 +138,7 @@ impl<'a> UnknownKey<'a> {
     }
 
     fn lacks(&self, name: &str) -> bool {
-        self.item.document.tree.get(self.map, name).is_none()
+        self.owner.field(name).is_some() && self.item.document.tree.get(self.map, name).is_none()
     }
 
     fn is_in_sibling(&self, field: &Field) -> bool {

@@ -1,6 +1,6 @@
 //! Finds the worker pools that fail because of a provider image that their profile is rejected for.
 
-use super::invalidation::{find_machine_type, find_marked_path, find_pool};
+use super::invalidation::{find_empty_list, find_machine_type, find_marked_path, find_pool};
 use crate::analysis::landscape::DecodedObject;
 use crate::base::model::cursor::Cursor;
 use crate::base::model::path::{FieldPath, element};
@@ -21,6 +21,11 @@ pub(super) struct ImageEntry<'a> {
 impl<'a> ImageEntry<'a> {
     /// Returns the entry that `providerConfig` lacks according to an error.
     pub(super) fn find_unmapped(error: &Reported, profile: &'a DecodedObject<'a>) -> Option<Self> {
+        if let Some(list) =
+            find_empty_list(error, profile).filter(|list| list.last_name() == "regions")
+        {
+            return Self::read(profile, &list);
+        }
         let is_flavor = error.rule == unmapped_flavor::RULE.name;
         if !is_flavor && find_invalidation(error.rule) != Invalidation::UnmappedName {
             return None;
@@ -63,6 +68,10 @@ impl<'a> ImageEntry<'a> {
     fn read(profile: &'a DecodedObject<'a>, path: &FieldPath) -> Option<Self> {
         let mut steps = path.after(["spec"])?;
         let mut cursor = profile.cursor().field("spec");
+        if let Some(below) = path.after(["spec", "providerConfig"]) {
+            steps = below;
+            cursor = cursor.field("providerConfig");
+        }
         let [image, version, flavor] =
             ["machineImages", "versions", "capabilityFlavors"].map(|list| {
                 let (index, below) = element(steps, list)?;
@@ -73,7 +82,9 @@ impl<'a> ImageEntry<'a> {
         Some(Self {
             image: *image?.field("name").string(),
             version: version.map(|version| *version.field("version").string()),
-            architecture: flavor.and_then(read_capability),
+            architecture: flavor.and_then(|flavor| {
+                read_capability(flavor).or_else(|| read_capability(flavor.field("capabilities")))
+            }),
         })
     }
 }

@@ -141,6 +141,17 @@ fn explain_document(
         let Some(correction) = search.correct(target, budget) else {
             continue;
         };
+        // A line with an extra dash could also be moved to where a list entry is valid.
+        let is_explained = search.lines.get(correction.shift.lines.start).is_some_and(|line| {
+            findings.iter().any(|finding| {
+                finding.rule == misplaced_field::RULE.name
+                    && finding.repair.is_some()
+                    && is_in_line(finding, line)
+            })
+        });
+        if is_explained {
+            return;
+        }
         if !describe_shifted_line(findings, &correction, &search.lines) {
             describe_other_line(findings, target, &correction, &search.lines);
         }

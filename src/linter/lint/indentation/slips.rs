@@ -5,11 +5,12 @@
 use super::lines::{DASH, Line, Lines};
 use super::search::NEAR_LINES;
 use super::structure::Structure;
-use super::{Symptom, move_to_line};
+use super::{MAX_SEARCHES, Symptom, move_to_line};
 use crate::base::finding::Edit;
 use crate::base::reported::{Repair, Reported};
 use crate::base::source::Span;
 use crate::linter::lint::SearchBudget;
+use crate::linter::rules::schema::misplaced_field;
 
 struct Slip {
     span: Span,
@@ -43,7 +44,10 @@ pub(super) fn explain_syntax_error(
     let mut indices = vec![symptom];
     if let Some(above) = symptom.checked_sub(1) {
         indices.push(above);
-        indices.extend(lines.list_enclosing(above));
+        // A dash before the first key of a map makes a list, which the entries of its value continue.
+        indices
+            .extend(lines.list_enclosing(above).into_iter().flat_map(|outer| [outer + 1, outer]));
+        indices.dedup();
     }
     for index in indices {
         let Some(&line) = lines.get(index) else { continue };
@@ -64,18 +68,25 @@ pub(super) fn explain_decoding_errors(
     lines: &Lines<'_>,
     budget: &SearchBudget,
 ) {
-    for finding in findings {
+    let mut failures = 0;
+    for finding in findings.iter_mut().filter(|finding| finding.repair.is_none()) {
         let index = lines.index_at(finding.place.span.range().start);
         let Some(&line) = lines.get(index) else { continue };
         let suspect = Suspect { lines, index, line, symptom: index, budget };
-        let slip = match Symptom::of(finding) {
-            _ if finding.repair.is_some() => None,
-            Some(Symptom::UnknownField) => suspect.find_joined_dash(),
-            Some(Symptom::Other) => suspect.find_slip(),
-            Some(Symptom::Syntax) | None => None,
+        let is_searched = failures < MAX_SEARCHES
+            && (line.has_dash() || line.key().is_none())
+            && (Symptom::of(finding) == Some(Symptom::Other)
+                || finding.rule == misplaced_field::RULE.name);
+        let slip = if is_searched {
+            suspect.find_slip()
+        } else if line.key().is_some() {
+            suspect.find_joined_dash()
+        } else {
+            None
         };
-        if let Some(slip) = slip {
-            slip.describe(finding);
+        match slip {
+            Some(slip) => slip.describe(finding),
+            None => failures += usize::from(is_searched),
         }
     }
 }
@@ -127,6 +138,10 @@ impl Suspect<'_, '_> {
         let (key, rest) = split_word(line.entry());
         let starts_map = line.has_dash() || self.lines.is_first_entry(self.index);
         if !starts_map || key.is_empty() || line.key().is_some() {
+            return None;
+        }
+        // The parser's own message names a character that only looks like a space.
+        if !rest.chars().take(2).all(|character| character == ' ' || character.is_ascii_graphic()) {
             return None;
         }
         let end = line.range().end - rest.len();
@@ -184,6 +199,7 @@ impl Suspect<'_, '_> {
 
     /// Whether the schema has a place for the line with this content, and the symptom is then gone.
     fn is_corrected_by(&self, indent: usize, content: &str) -> bool {
+        // Even the excerpt takes a pass over all lines.
         if !self.budget.charge_parse(0) {
             return false;
         }
@@ -195,7 +211,9 @@ impl Suspect<'_, '_> {
             return false;
         }
         let after = Structure::read(&lines, index);
-        let near = index..=symptom + NEAR_LINES;
+        // A line that already has a key may be shifted instead, which the lines below it show.
+        let below = if self.line.key().is_some() { NEAR_LINES } else { 0 };
+        let near = index..=symptom + below;
         after.known_path.is_some()
             && !after.problems.iter().chain(&after.syntax_error).any(|line| near.contains(line))
     }

@@ -3,9 +3,9 @@
 //! The document is still valid YAML, and each half lacks the fields of the other. Real entries of a
 //! list share at least their name key, so two neighbours without a common key are one entry.
 
-use std::collections::HashSet;
+use std::collections::{BTreeSet, HashSet};
 
-use super::Files;
+use super::{Files, Symptom};
 use crate::base::finding::{Edit, ErrorType, Origin, Severity};
 use crate::base::model::path::{FieldPath, PathStep};
 use crate::base::reported::{Repair, Reported};
@@ -44,12 +44,14 @@ pub(super) fn may_be_split(finding: &Reported) -> bool {
 
 /// Makes one finding of each split entry mark the dash, and gives it a repair.
 pub(super) fn explain_split_entries(findings: &mut [Reported], files: &Files<'_, '_>) {
+    let symptoms = findings.iter().filter(|finding| Symptom::of(finding).is_some());
+    let undecodable: BTreeSet<Place> = symptoms.map(|finding| finding.place).collect();
     let mut splits = Vec::new();
     for finding in findings.iter_mut().filter(|finding| may_be_split(finding)) {
         let split = if finding.rule == overwritten_flavors::RULE.name {
-            finding.related.iter().find_map(|label| find_split(label.place, files))
+            finding.related.iter().find_map(|label| find_split(label.place, files, &undecodable))
         } else {
-            find_split(finding.place, files)
+            find_split(finding.place, files, &undecodable)
         };
         splits.extend(split.map(|split| (finding, split)));
     }
@@ -87,7 +89,11 @@ fn describe_split(finding: &mut Reported, split: &SplitEntry<'_>) {
         Some(Repair { file: finding.place.file, edits: vec![Edit::new(split.dash, " ")] });
 }
 
-fn find_split<'f>(place: Place, files: &Files<'f, '_>) -> Option<SplitEntry<'f>> {
+fn find_split<'f>(
+    place: Place,
+    files: &Files<'f, '_>,
+    undecodable: &BTreeSet<Place>,
+) -> Option<SplitEntry<'f>> {
     let file = *files.get(&place.file)?;
     let document = file.document_at(place.span.start).filter(|document| !document.incomplete)?;
     let tree = &document.tree;
@@ -101,6 +107,11 @@ fn find_split<'f>(place: Place, files: &Files<'f, '_>) -> Option<SplitEntry<'f>>
     let pairs = above.into_iter().chain(below).filter(|pair| are_halves(tree, *pair));
     // People write the name first, but kubectl sorts the keys.
     let halves = pairs.min_by_key(|pair| has_sorted_spec(tree) && !is_sorted(tree, pair))?;
+    // An entry with a misspelled or misplaced key may share none with its neighbour either.
+    let mut fields = halves.iter().flat_map(|half| tree.written_pairs(*half));
+    if fields.any(|(key, _)| undecodable.contains(&Place { span: tree.span(*key), ..place })) {
+        return None;
+    }
     let (key, _) = *tree.written_pairs(halves[1]).first()?;
     let key_span = tree.span(key);
     let dash =

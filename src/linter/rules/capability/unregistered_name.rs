@@ -3,7 +3,8 @@ use crate::base::model::cloudprofile::Capability;
 use crate::base::model::cursor::Spanned;
 use crate::base::model::path::Path;
 use crate::base::release::Behavior;
-use crate::gardener::capability::RESERVED_PREFIX;
+use crate::edit::replace_name;
+use crate::gardener::capability::{ARCHITECTURE, ARCHITECTURES, RESERVED_PREFIX};
 use crate::gardener::provider::azure::NETWORKING;
 use crate::linter::rules::capability::misspelled_definition::Misspellings;
 use crate::linter::rules::capability::{
@@ -87,8 +88,25 @@ fn report_name(
     }
     if let Some(near) = messages::closest_unused_match(*name, view.vocabulary.names(), is_listed) {
         report = report.propose_name(format!("rename it to `{near}`"), view.item.text, name, near);
+    } else if is_architecture_alias(*name, capabilities)
+        && view.vocabulary.get(ARCHITECTURE).is_some()
+    {
+        report = report.help(format!("did you mean `{ARCHITECTURE}`?")).repair(replace_name(
+            view.item.text,
+            name.span,
+            *name,
+            ARCHITECTURE,
+        ));
     }
     depend_on_unnamed_definition(report, view)
+}
+
+/// Whether `name` lists architectures in place of `architecture`, as in `arch: [amd64]`.
+fn is_architecture_alias(name: &str, capabilities: &[Capability<'_>]) -> bool {
+    let named = capabilities.iter().filter(|capability| *capability.name == name);
+    let mut values = named.flat_map(|capability| capability.values.iter());
+    values.any(|value| ARCHITECTURES.contains(&value.value))
+        && capabilities.iter().all(|capability| *capability.name != ARCHITECTURE)
 }
 
 /// Returns the help that lists the capabilities which could be used instead of `name`.

@@ -21,7 +21,7 @@ mod projects;
 mod ties;
 mod unavailable_bastion_machine_type;
 mod unexpected_selection;
-mod unreachable_flavor;
+pub(crate) mod unreachable_flavor;
 mod unreached;
 mod version_without_kubernetes;
 mod version_without_machine_type;

@@ -53,7 +53,7 @@ pub(crate) mod missing_profile;
 pub(crate) mod missing_value;
 pub(crate) mod name_too_long;
 pub(crate) mod no_artifact;
-pub(super) mod no_default_image;
+pub(crate) mod no_default_image;
 pub(crate) mod no_room_for_system_components;
 pub(super) mod node_limit_exceeded;
 pub(crate) mod other_provider_type;
