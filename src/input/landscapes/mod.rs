@@ -27,7 +27,7 @@ pub(crate) use files::content::{
 pub(crate) use init::proposal::{Proposal, propose_landscapes};
 pub(crate) use loading::globs::SourcePattern;
 pub(crate) use loading::job_filter::JobFilter;
-pub(crate) use loading::manifests::LandscapeManifests;
+pub(crate) use loading::manifests::{LandscapeManifests, move_gaps_to_mistakes};
 pub(crate) use mentions::find_unevaluated_mentions;
 pub(crate) use named::{NamedFiles, load_named_files};
 pub(crate) use preview::{FileUsers, LandscapePreview, RenderedLandscape, UnrenderedUser};

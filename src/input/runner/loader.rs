@@ -18,8 +18,8 @@ use crate::host::{CliError, CliResult, Io, memory};
 use crate::input::flags::STDIN;
 use crate::input::inputs::{STANDARD_INPUT, UnreadablePath};
 use crate::input::landscapes::{
-    JobFilter, LandscapeManifests, LandscapePart, load_parts, open_listed_tree, select_landscapes,
-    warn_about_unread_templates,
+    JobFilter, LandscapeManifests, LandscapePart, load_parts, move_gaps_to_mistakes,
+    open_listed_tree, select_landscapes, warn_about_unread_templates,
 };
 use crate::input::profile_selection::{ProfileSelection, split_paths_and_names};
 use crate::input::reader::InputReader;
@@ -173,12 +173,13 @@ impl<'a> Loader<'a> {
     /// Loads two revisions. The newer one is primary.
     pub(crate) fn load_revisions(
         &self,
-        revisions: RevisionManifests,
+        mut revisions: RevisionManifests,
         io: &mut Io<'_>,
     ) -> CliResult<Vec<LoadedInputs<'a>>> {
         let mut sources = revisions.sources;
         if self.request.rules.is_some() {
             probe_inputs(&mut sources);
+            move_gaps_to_mistakes(&mut revisions.landscapes, &sources);
         }
         let with = revisions.context;
         let paths = [revisions.context_paths, self.with.clone()].concat();

@@ -58,7 +58,8 @@ impl Pipeline<'_, '_> {
 
         // 4. Apply the rule settings, the suppressions and the baseline.
         let partial = BTreeSet::from_iter(partial);
-        let mut run = build_outcome(snapshot, self.old, &partial, findings, self.settings);
+        let (mut run, tracker) =
+            build_outcome(snapshot, self.old, &partial, findings, self.settings);
 
         // 5. Link each consequence to its cause.
         let files = [input.files(), snapshot.context.files(), self.old.files()].concat();
@@ -69,6 +70,8 @@ impl Pipeline<'_, '_> {
             link_consequences(&mut run.findings, &unfiltered, snapshot, relint, budget);
         }
         drop_fixes_of_consequences(&mut run.findings);
+        // The verdicts refer to the findings by position, so those must be in their final order.
+        run.outcome.answers = tracker.finish(&run.findings);
 
         // 6. List the objects that could not be compared with the old ones.
         run.outcome.unread_users = cross_object::find_unreadable_users(snapshot, self.pairs);

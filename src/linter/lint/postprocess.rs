@@ -32,7 +32,7 @@ pub(super) fn build_outcome(
     partial: &BTreeSet<(FileId, usize)>,
     mut findings: Vec<Reported>,
     settings: &Settings,
-) -> LintRun {
+) -> (LintRun, FindingTracker) {
     let sources = snapshot.sources;
     let landscape = snapshot.input;
     let context = snapshot.context;
@@ -134,14 +134,14 @@ pub(super) fn build_outcome(
     };
     let outcome = LintOutcome {
         crowded: find_crowded_files(&objects),
-        answers: tracker.finish(&findings),
+
         summary,
         files: files.iter().map(|file| file.file).collect(),
         skipped,
         readers: count_parsers(files),
         ..LintOutcome::default()
     };
-    LintRun { findings, outcome, implications }
+    (LintRun { findings, outcome, implications }, tracker)
 }
 
 fn feeds_context(input: FileId, snapshot: &Snapshot<'_>) -> bool {

@@ -9,7 +9,7 @@ use crate::base::model::time::Time;
 use crate::gardener::shoot::ProfileCatalog;
 
 /// Adds the expiration dates to the reasons in the last window, and returns the earliest.
-pub(super) fn explain_expirations(
+pub(in crate::ops) fn explain_expirations(
     forecast: &mut ShootForecast<'_>,
     catalog: &ProfileCatalog<'_>,
 ) -> Option<Time> {

@@ -5,7 +5,7 @@ mod admission;
 mod artifact;
 mod calendar;
 mod cleanup;
-mod expirations;
+pub(super) mod expirations;
 mod flavor_names;
 mod fleet;
 mod node_totals;

@@ -11,6 +11,7 @@ use crate::base::model::time::Time;
 use crate::base::pool::Detach as _;
 use crate::base::revisions::Revisions;
 use crate::gardener::maintenance::just_after;
+use crate::ops::maintain::expirations::explain_expirations;
 use crate::ops::maintain::{
     FleetSimulator, ForecastOptions, ShootForecast, UnbootableTarget, UpdateOutcome,
     VersionComponent, VersionForecast, WindowForecast,
@@ -107,8 +108,11 @@ impl AffectedShoots<'_, '_> {
                 let forecasts = group.iter().map(|shoot| {
                     // The stored Shoot was defaulted before the edit.
                     let stored = prepared.old.stored(&Shoot::read(shoot.item.cursor())).shoot;
-                    let (maintenance, unsuitable) =
+                    let (mut maintenance, unsuitable) =
                         simulator.forecast_with_remarks(shoot.item, &stored, &prepared.new);
+                    if plan.until.is_none() {
+                        explain_expirations(&mut maintenance, &prepared.new.offer);
+                    }
                     Some(UserForecast {
                         item: shoot.item,
                         control_plane: shoot.control_plane,

@@ -8,6 +8,7 @@ use crate::base::model::object::qualified_name;
 use crate::base::model::time::Time;
 use crate::base::revisions::Revisions;
 use crate::compare::impact::{Change, Impact, ImpactKind};
+use crate::ops::maintain::expirations::explain_expirations;
 use crate::ops::retire::{
     AffectedShoots, Retirement, RetirementDetails, RetirementShoot, UserForecast,
 };
@@ -40,12 +41,18 @@ impl<'a> Retirement<'a> {
     /// Forecasts [`Self::shoots`].
     pub(crate) fn forecast_shoots(&'a self, now: Time) -> Vec<UserForecast<'a>> {
         let mut simulator = self.simulator(now);
-        let forecast = |shoot: &'a RetirementShoot<'a>| UserForecast {
-            unbootable: Vec::new(),
-            item: shoot.item,
-            control_plane: shoot.whole,
-            pools: &shoot.pools,
-            maintenance: simulator.forecast(shoot.item, &shoot.stored, shoot.profile),
+        let forecast = |shoot: &'a RetirementShoot<'a>| {
+            let mut maintenance = simulator.forecast(shoot.item, &shoot.stored, shoot.profile);
+            if self.until.is_none() {
+                explain_expirations(&mut maintenance, &shoot.profile.offer);
+            }
+            UserForecast {
+                unbootable: Vec::new(),
+                item: shoot.item,
+                control_plane: shoot.whole,
+                pools: &shoot.pools,
+                maintenance,
+            }
         };
         self.shoots.iter().map(forecast).collect()
     }

@@ -285,6 +285,7 @@ fn new_findings(
                 // So it is for a child, if its damaged parent gets no findings of its own.
                 let is_context = args.windows(2).any(|pair| pair == ["--with", name]);
                 let unchecked = reported.0 == "shoot/unknown-profile"
+                    || reported.0 == "shoot/unreadable-binding"
                     || reported.0 == "namespaced/unknown-parent" && is_context
                     || reported.0 == "change/version-drift" && is_in_export;
                 if reported.0.starts_with("yaml/") || there || alias || unchecked {

@@ -58,6 +58,7 @@ fn binding(name: &str) -> Value {
         "kind": "CredentialsBinding",
         "metadata": {"name": name, "namespace": "garden-shop"},
         "provider": {"type": "demo"},
+        "credentialsRef": {"apiVersion": "v1", "kind": "Secret", "name": "cloud"},
     })
 }
 

@@ -5,6 +5,7 @@ use std::path::Path;
 use std::sync::Arc;
 
 use crate::analysis::landscape::InputFile;
+use crate::base::coverage::UNRENDERED_EDIT;
 use crate::base::deployment::ApplyMode;
 use crate::base::source::units::LandscapeUnits;
 use crate::base::source::{FileId, InputGap, Sources};
@@ -85,5 +86,26 @@ impl LandscapeManifests {
                 })
         });
         selected.collect()
+    }
+}
+
+/// The first landscape has the gaps for all edits without an effect. Moves those that a mistake in
+/// values explains to a landscape that reports the mistake, where they are folded.
+pub(crate) fn move_gaps_to_mistakes(landscapes: &mut [LandscapeManifests], sources: &Sources) {
+    for mistake in sources.probes.iter().flat_map(|probes| &probes.mistakes) {
+        let source = sources.get(mistake.place.file);
+        let line = source.line_index(mistake.place.span.start) + 1;
+        let uses_file = |landscape: &LandscapeManifests| {
+            !landscape.files_in(Path::new(source.path()), sources).is_empty()
+        };
+        if let Some(owner @ 1..) = landscapes.iter().position(uses_file) {
+            let is_explained = |gap: &mut InputGap| {
+                gap.code == UNRENDERED_EDIT
+                    && gap.line == line
+                    && sources.get(gap.file).name() == source.name()
+            };
+            let gaps: Vec<InputGap> = landscapes[0].gaps.extract_if(.., is_explained).collect();
+            landscapes[owner].gaps.extend(gaps);
+        }
     }
 }

@@ -11,6 +11,7 @@ use crate::base::reported::{Repair, Reported};
 use crate::base::source::Span;
 use crate::linter::lint::SearchBudget;
 use crate::linter::rules::schema::misplaced_field;
+use crate::linter::rules::shoot::invalid_provider_config;
 
 struct Slip {
     span: Span,
@@ -94,7 +95,12 @@ pub(super) fn explain_decoding_errors(
 impl Slip {
     fn describe(self, finding: &mut Reported) {
         let edits = vec![self.edit];
-        finding.set_message(self.message);
+        // The message of a provider config says which one is rejected.
+        if finding.rule == invalid_provider_config::RULE.name {
+            finding.set_message(format!("{} ({})", finding.message, self.message));
+        } else {
+            finding.set_message(self.message);
+        }
         finding.help = Some(self.help);
         finding.fix.take_if(|fix| fix.edits != edits);
         finding.repair = Some(Repair { file: finding.place.file, edits });

@@ -210,6 +210,14 @@ fn a_misspelled_key_is_found_although_another_landscape_has_its_value() {
         dir.write(file, format!("version: {wrong}\n"));
     }
     let report = dir.run(&["check", "--base", "main"]).stdout;
+    assert_eq!(report.matches("help: did you mean `maximum`?").count(), 1);
+    assert!(!report.contains("changes no rendered object"), "{report}");
+
+    // A key that resembles none has only its gap.
+    for file in ["a.yaml", "b.yaml"] {
+        dir.write(file, "version: 1.33.4\nlimit: 7\n");
+    }
+    let report = dir.run(&["check", "--base", "main"]).stdout;
     assert_eq!(report.matches("help: look for a misspelled").count(), 1);
     assert!(report.contains("also: b.yaml:2"), "{report}");
 }

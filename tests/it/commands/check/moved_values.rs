@@ -16,7 +16,7 @@ fn check_values(values: &str) -> String {
     commit(&dir);
     dir.write("chart/values.yaml", values);
     let path = std::env::var("PATH").unwrap();
-    let ran = dir.run_with(&["check", "--base", "main"], "", &[("PATH", &path)]);
+    let ran = dir.run_with(&["check", "--base", "main", "--expand"], "", &[("PATH", &path)]);
     ran.stdout + &ran.stderr
 }
 
@@ -35,5 +35,9 @@ fn a_misspelled_key_is_unused_although_the_object_changes() {
         report.contains("the new key in line 1 of chart/values.yaml (`taem`) changes no"),
         "{report}"
     );
-    assert!(report.starts_with('?') && report.contains("shop → none"), "{report}");
+    assert!(
+        report.starts_with("! Passed: nothing reads the key `taem`")
+            && report.contains("shop → none"),
+        "{report}"
+    );
 }
