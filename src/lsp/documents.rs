@@ -14,9 +14,8 @@ use lsp_types::{
 use serde_json::Value as Json;
 
 use super::folder::AnalysisScope;
-use super::server::{
-    CachedFindings, ClientDocuments, INTERNAL_ERROR, LanguageServer, OpenDocument,
-};
+use super::server::{CachedFindings, INTERNAL_ERROR, LanguageServer, OpenDocument};
+use super::uris::ClientDocuments;
 use crate::base::model::time::Time;
 use crate::base::source::FileId;
 use crate::linter::lint::LintOutcome;

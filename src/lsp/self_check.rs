@@ -8,7 +8,7 @@ use lsp_types::notification::{self as notifications, Notification as _};
 use lsp_types::request::{self as requests, Request as _};
 use serde_json::{Value as Json, json};
 
-use super::folder::{LoadedFolder, ServerEnvironment};
+use super::folder::LoadedFolder;
 use super::rendering::RenderTask;
 use super::server::LanguageServer;
 use super::uris;
@@ -20,6 +20,7 @@ use crate::host::{Exit, Io};
 use crate::input::values::TimeArg;
 use crate::linter::lint::describe_uncertainty;
 use crate::lsp::args::LspArgs;
+use crate::lsp::environment::ServerEnvironment;
 use crate::lsp::features::check::{FolderReport, SuccessCount};
 
 pub(super) fn run(args: &LspArgs, io: &mut Io<'_>) -> io::Result<Exit> {

@@ -23,12 +23,13 @@ use serde::de::DeserializeOwned;
 use serde_json::Value as Json;
 
 use crate::base::model::time::Time;
-use crate::base::source::{FileId, Sources};
+use crate::base::source::FileId;
 use crate::linter::lint::LintOutcome;
 use crate::lsp::capabilities::ClientSupport;
 use crate::lsp::catalog_files::CatalogStamp;
+use crate::lsp::environment::ServerEnvironment;
 use crate::lsp::features::{self, DocumentUris, HintOptions};
-use crate::lsp::folder::{AnalysisScope, LoadedFolder, ServerEnvironment};
+use crate::lsp::folder::{AnalysisScope, LoadedFolder};
 use crate::lsp::plain_text::strip_markdown;
 use crate::lsp::rendering::BackgroundRenderer;
 use crate::lsp::rule_docs::RuleDocFiles;
@@ -109,33 +110,6 @@ pub(super) struct LanguageServer<'a> {
 
 /// A result or a JSON-RPC error.
 type RequestResult = Result<Json, (ErrorCode, String)>;
-
-/// Maps files to URIs, keeping the client's spelling for open documents.
-pub(super) struct ClientDocuments<'s> {
-    pub open: BTreeMap<FileId, (&'s Uri, i32)>,
-    pub versioned: bool,
-    pub sources: &'s Sources,
-}
-
-impl DocumentUris for ClientDocuments<'_> {
-    fn uri(&self, file: FileId) -> Option<Uri> {
-        match self.open.get(&file) {
-            Some((uri, _)) => Some((*uri).clone()),
-            // The text of a stored object is cut from its export, so it has no place in a file.
-            None if self.sources.get(file).is_stored() => None,
-            None if self.sources.get(file).rendered_from().is_some() => None,
-            None => uris::from_path(self.sources.get(file).path().as_ref()),
-        }
-    }
-
-    fn version(&self, file: FileId) -> Option<i32> {
-        self.open.get(&file).map(|(_, version)| *version)
-    }
-
-    fn is_versioned(&self) -> bool {
-        self.versioned
-    }
-}
 
 impl<'a> LanguageServer<'a> {
     pub(crate) fn new(environment: ServerEnvironment<'a>) -> Self {

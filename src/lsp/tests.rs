@@ -9,7 +9,7 @@ use lsp_server::{ErrorCode, Message, Notification, Request, Response};
 use serde_json::{Value as Json, json};
 
 use super::args::LspArgs;
-use super::folder::ServerEnvironment;
+use super::environment::ServerEnvironment;
 use super::server::LanguageServer;
 use super::uris;
 use crate::base::model::time::Time;

@@ -1,5 +1,9 @@
 //! Converts between paths and `file:` URIs (RFC 8089).
 
+use crate::base::source::{FileId, Sources};
+use crate::lsp::features::DocumentUris;
+
+use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
 use lsp_types::Uri;
@@ -51,6 +55,33 @@ fn encode_path(path: &str, windows: bool) -> String {
         _ => "///",
     };
     format!("file:{slashes}{}", utf8_percent_encode(&path, ESCAPED))
+}
+
+/// Maps files to URIs, keeping the client's spelling for open documents.
+pub(super) struct ClientDocuments<'s> {
+    pub open: BTreeMap<FileId, (&'s Uri, i32)>,
+    pub versioned: bool,
+    pub sources: &'s Sources,
+}
+
+impl DocumentUris for ClientDocuments<'_> {
+    fn uri(&self, file: FileId) -> Option<Uri> {
+        match self.open.get(&file) {
+            Some((uri, _)) => Some((*uri).clone()),
+            // The text of a stored object is cut from its export, so it has no place in a file.
+            None if self.sources.get(file).is_stored() => None,
+            None if self.sources.get(file).rendered_from().is_some() => None,
+            None => from_path(self.sources.get(file).path().as_ref()),
+        }
+    }
+
+    fn version(&self, file: FileId) -> Option<i32> {
+        self.open.get(&file).map(|(_, version)| *version)
+    }
+
+    fn is_versioned(&self) -> bool {
+        self.versioned
+    }
 }
 
 #[cfg(test)]

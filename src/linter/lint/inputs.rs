@@ -5,20 +5,18 @@ use std::sync::Arc;
 
 use similar::ChangeTag;
 
-use super::decoding::find_syntax_errors;
 use crate::analysis::landscape::ParsedFile;
-use crate::analysis::probes::explain_failure;
-use crate::base::finding::{Edit, Finding, Origin, Severity};
+use crate::base::finding::{Edit, Origin};
 use crate::base::line_diff::diff_lines;
 use crate::base::model::path::FieldPath;
 use crate::base::reported::{Repair, Reported};
 use crate::base::secrets::{LineSecrecy, SecretSpans};
-use crate::base::source::rendering::{DataFile, InputMistake, InputMistakeKind, Rendering};
+use crate::base::source::rendering::{DataFile, InputMistake, InputMistakeKind};
 use crate::base::source::{FileId, Sources, Span};
 use crate::base::yaml;
 use crate::linter::rules::FindingBuilder;
 use crate::linter::rules::schema::wrong_type;
-use crate::linter::rules::yaml::{changed_number, duplicate_key, ignored_content, unread_key};
+use crate::linter::rules::yaml::{changed_number, duplicate_key, unread_key};
 use crate::linter::suppress::anchor_findings;
 
 /// Returns the positions of the renderings that produce any of the `files`. One that produces nothing counts too.
@@ -101,7 +99,11 @@ pub(super) fn report_input_mistakes(files: &[&ParsedFile<'_>], sources: &Sources
     findings
 }
 
-fn report_mistake(mistake: &InputMistake, sources: &Sources, findings: &mut Vec<Reported>) {
+pub(super) fn report_mistake(
+    mistake: &InputMistake,
+    sources: &Sources,
+    findings: &mut Vec<Reported>,
+) {
     let source = sources.get(mistake.place.file);
     let span = mistake.place.span;
     let text = source.slice(span).trim_matches(['"', '\'']);
@@ -158,37 +160,4 @@ fn build_repair(mistake: &InputMistake, files: &[&ParsedFile<'_>]) -> Option<Rep
         }
     }
     Some(Repair { file, edits })
-}
-
-/// Returns the mistakes that explain why a renderer fails: the first syntax error of each input,
-/// or else a key without which it succeeds.
-pub(crate) fn explain_render_failure(rendering: &Rendering, sources: &Sources) -> Vec<Finding> {
-    let is_parsed = |file: &FileId| {
-        !rendering.is_helm
-            || sources.get(*file).path().ends_with("/Chart.yaml")
-            || rendering.data.iter().any(|data| data.file == *file)
-    };
-    let files = parse_inputs(sources, rendering.inputs.iter().copied().filter(is_parsed));
-    let mut findings = find_syntax_errors(sources, files.iter());
-    // Helm accepts a duplicate key, and any other error is more certain to stop Kustomize.
-    let is_duplicate = |finding: &Reported| finding.rule == duplicate_key::RULE.name;
-    findings.retain(|finding| {
-        finding.severity == Severity::Error || finding.rule == ignored_content::RULE.name
-    });
-    if rendering.is_helm || !findings.iter().all(is_duplicate) {
-        findings.retain(|finding| !is_duplicate(finding));
-    }
-    findings.dedup_by_key(|finding| finding.place.file);
-    if findings.is_empty()
-        && let Some(mistake) = explain_failure(rendering, sources)
-    {
-        report_mistake(&mistake, sources, &mut findings);
-    }
-    anchor_findings(&mut findings, files.iter());
-    let finish = |finding: Reported| Finding {
-        severity: Severity::Error,
-        fix: None,
-        ..finding.into_finding()
-    };
-    findings.into_iter().map(finish).collect()
 }

@@ -25,6 +25,7 @@ mod profile_errors;
 mod projects;
 mod provider;
 mod public;
+mod render_failures;
 mod request;
 mod search_budget;
 mod shoot;
@@ -63,7 +64,6 @@ pub use decoding::{DecodingCheck, check_syntax, check_unknown_kinds};
 pub(crate) use decoding::{find_syntax_errors, find_unknown_kinds};
 pub(crate) use implications::{Implication, Implications, reports_gap};
 pub(crate) use indentation::explain_indentation;
-pub(crate) use inputs::explain_render_failure;
 pub(crate) use origins::move_to_origins;
 pub(crate) use outcome::LintRun;
 pub use outcome::{
@@ -73,6 +73,7 @@ pub use outcome::{
 pub(crate) use postprocess::sort_findings;
 pub(crate) use profile_errors::{ValidatedProfiles, validate_profiles};
 pub use public::{lint, lint_paired, lint_parsed, lint_with_context, lint_with_progress};
+pub(crate) use render_failures::explain_render_failure;
 pub(crate) use request::{LintRequest, LintedUpdate, lint_snapshot};
 pub(crate) use search_budget::SearchBudget;
 pub use uncertainty::describe_uncertainty;

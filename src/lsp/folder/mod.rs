@@ -21,21 +21,11 @@ use crate::input::settings::LoadedConfig;
 use crate::linter::lint::LintOutcome;
 use crate::lsp::args::LspArgs;
 use crate::lsp::catalog_files::CatalogStamp;
+use crate::lsp::environment::ServerEnvironment;
 use crate::lsp::features::{DocumentAnalysis, PositionEncoding, analyze_document};
 use crate::lsp::rendering::RenderedFolder;
 use crate::ops::lint::fix::{FixJob, fix};
 use crate::ops::migrate::{MigrationInputs, MigrationRequest, plan_migration};
-
-/// The server's arguments and process environment.
-#[derive(Clone, Copy)]
-pub(super) struct ServerEnvironment<'a> {
-    pub args: &'a LspArgs,
-    pub env: &'a dyn Fn(&str) -> Option<String>,
-    /// Returns the current time. The server can run for days.
-    pub clock: &'a dyn Fn() -> Time,
-    /// The working directory.
-    pub cwd: &'a Path,
-}
 
 /// The files with which a document is analysed.
 #[derive(Clone, Copy)]

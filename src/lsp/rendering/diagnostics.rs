@@ -9,7 +9,7 @@ use super::RenderedFolder;
 use crate::base::line_diff::diff_lines;
 use crate::base::source::Source;
 use crate::lsp::features::{self, PositionEncoding};
-use crate::lsp::server::ClientDocuments;
+use crate::lsp::uris::ClientDocuments;
 
 impl RenderedFolder {
     /// Appends the findings in `buffer` that `diagnostics` lacks. Those on an edited line wait for the next render.

@@ -15,7 +15,7 @@ use crate::input::landscapes::LandscapePart;
 use crate::input::runner::{InputRequest, LoadedInputs, Loader};
 use crate::input::settings::args::SettingsArgs;
 use crate::linter::lint::{Implications, LintOutcome, SearchBudget, move_to_origins};
-use crate::lsp::folder::ServerEnvironment;
+use crate::lsp::environment::ServerEnvironment;
 use crate::ops::lint::{LintJob, lint_landscape};
 
 /// All paths are absolute.

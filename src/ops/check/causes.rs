@@ -8,6 +8,7 @@ use crate::base::finding::{ErrorType, Severity};
 use crate::base::reported::{Repair, Reported};
 use crate::compare::verdict::{Assessment, FindingId};
 use crate::linter::lint::apply_repairs;
+use crate::linter::rules::schema::wrong_type;
 
 /// What the linter found out about the mistakes in the new revision.
 #[derive(Default)]
@@ -74,10 +75,12 @@ impl Causes {
 }
 
 /// Gives the simulated `rejections` the help that the linter's trials have found for them. A trial
-/// adds nothing to the help for a missing field.
+/// adds nothing to the help for a missing field, and that for a wrong type may already name a template.
 pub(super) fn copy_help(findings: &[LintFinding], rejections: &mut [Reported]) {
     let repaired = findings.iter().map(|linted| &linted.finding).filter(|finding| {
-        finding.repair.is_some() && finding.error_type != Some(ErrorType::Required)
+        finding.repair.is_some()
+            && finding.error_type != Some(ErrorType::Required)
+            && finding.rule != wrong_type::RULE.name
     });
     let help: HashMap<_, _> = repaired
         .map(|finding| ((FindingId::new(finding), &finding.message), &finding.help))

@@ -100,7 +100,7 @@ pub(crate) fn move_gaps_to_mistakes(landscapes: &mut [LandscapeManifests], sourc
         };
         if let Some(owner @ 1..) = landscapes.iter().position(uses_file) {
             let is_explained = |gap: &mut InputGap| {
-                gap.code == UNRENDERED_EDIT
+                gap.code.name == UNRENDERED_EDIT.name
                     && gap.line == line
                     && sources.get(gap.file).name() == source.name()
             };

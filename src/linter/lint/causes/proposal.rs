@@ -1,9 +1,9 @@
 //! A repair that is worth a trial.
 
-use super::spellings::read_name;
 use crate::base::finding::{Origin, Severity};
 use crate::base::reported::{Repair, Reported};
 use crate::base::source::{Place, Sources, Span};
+use crate::edit::is_simple_name;
 use crate::edit::patch::spans_conflict;
 use crate::linter::rules;
 
@@ -102,4 +102,10 @@ pub(crate) fn find_suggestion(finding: &Reported) -> Option<&str> {
     let span = finding.place.span;
     let is_replacement = !edit.span.is_empty() && !edit.text.is_empty();
     (is_replacement && span.to(edit.span) == span).then(|| edit.text.trim_matches(['"', '\'']))
+}
+
+/// Returns the name at a place, without its quotes.
+pub(super) fn read_name(place: Place, sources: &Sources) -> Option<&str> {
+    let name = sources.get(place.file).slice(place.span).trim_matches(['"', '\'']);
+    is_simple_name(name).then_some(name)
 }

@@ -6,14 +6,14 @@
 use std::cell::OnceCell;
 use std::collections::HashMap;
 
-use super::proposal::{Basis, Proposal, find_suggestion};
+use super::proposal::{Basis, Proposal, find_suggestion, read_name};
 use crate::analysis::Snapshot;
 
 use crate::base::model::spelling::{Typo, classify_typo, split_words};
 use crate::base::reported::{Repair, Reported};
-use crate::base::source::{Place, Sources};
+use crate::base::source::Place;
 use crate::base::yaml::NodeKind;
-use crate::edit::{is_simple_name, replace_name};
+use crate::edit::replace_name;
 
 /// A key or value in the input.
 #[derive(Clone, Copy)]
@@ -228,10 +228,4 @@ fn index_spellings<'a>(snapshot: &Snapshot<'a>) -> SpellingIndex<'a> {
         }
     }
     index
-}
-
-/// Returns the name at a place, without its quotes.
-pub(super) fn read_name(place: Place, sources: &Sources) -> Option<&str> {
-    let name = sources.get(place.file).slice(place.span).trim_matches(['"', '\'']);
-    is_simple_name(name).then_some(name)
 }

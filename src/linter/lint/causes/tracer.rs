@@ -5,8 +5,8 @@ use std::collections::{BTreeSet, HashMap, HashSet};
 use super::attribution::Attribution;
 use super::budget::Budget;
 use super::objects::Objects;
-use super::proposal::{Basis, Proposal};
-use super::spellings::read_name;
+use super::proposal::{Basis, Proposal, read_name};
+
 use super::trial::{Identity, Relint, Trial};
 use crate::analysis::messages::group_by_key;
 use crate::base::finding::{CauseKey, FindingCause, Label, Severity};

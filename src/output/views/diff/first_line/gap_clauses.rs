@@ -5,17 +5,15 @@ use std::collections::HashSet;
 use super::CheckOutcome;
 use super::clause::{Clause, Clauses, Topic};
 use super::profile_edits::describe_removal;
-use super::routine_clauses::{describe_profile_edits, describe_shoot_edits};
+use super::routine_clauses::{
+    describe_missing_shoots, describe_profile_edits, describe_shoot_edits,
+};
 use super::shoot_edits::{describe_neighbors, describe_reviews};
 use super::wording::Wordings;
-use crate::analysis::messages::{join_with_and, pluralize};
 use crate::base::coverage::CoverageGap;
 use crate::base::model::object::ObjectKind;
 use crate::compare::verdict::{GapSubject, RecordedGap, ShootEdit, Statement, Summary};
 use crate::output::views::diff::list_gap_wordings;
-
-/// More landscapes are counted instead of named.
-const MAX_LANDSCAPES: usize = 3;
 
 /// Adds one clause for each kind of gap, and for each edit to review.
 pub(super) fn add_gaps(outcome: CheckOutcome<'_>, statement: Statement, clauses: &mut Clauses) {
@@ -118,13 +116,4 @@ fn name_landscape_gap(summary: &Summary, kind: CoverageGap) -> Option<String> {
     let is_about_shoots = matches!(kind, CoverageGap::NoShoots | CoverageGap::PartialFleet);
     (is_about_shoots && !summary.landscapes_without_shoots.is_empty())
         .then(|| describe_missing_shoots(summary))
-}
-
-pub(super) fn describe_missing_shoots(summary: &Summary) -> String {
-    let landscapes = match &summary.landscapes_without_shoots[..] {
-        [] => return "no Shoots were given".to_owned(),
-        names if names.len() <= MAX_LANDSCAPES => join_with_and(names),
-        names => pluralize(names.len(), "landscape"),
-    };
-    format!("no Shoots were given for {landscapes}")
 }

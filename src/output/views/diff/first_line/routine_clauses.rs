@@ -2,14 +2,16 @@
 
 use super::CheckOutcome;
 use super::clause::{Clauses, Topic};
-use super::gap_clauses::describe_missing_shoots;
 use super::profile_edits::describe_profiles;
 use super::shoot_edits::describe_shoots;
 use super::wording::Wordings;
-use crate::analysis::messages::pluralize;
+use crate::analysis::messages::{join_with_and, pluralize};
 use crate::base::coverage::CoverageGap;
 use crate::compare::verdict::{EditedShoot, EventKind, ShootId, Summary};
 use crate::output::views::diff::{describe_restarts, describe_updates};
+
+/// More landscapes are counted instead of named.
+const MAX_LANDSCAPES: usize = 3;
 
 pub(super) fn add_routine_edits(outcome: CheckOutcome<'_>, clauses: &mut Clauses) {
     let summary = outcome.summary;
@@ -87,4 +89,13 @@ fn describe_all_clear(outcome: CheckOutcome<'_>) -> String {
         "no Gardener object changed"
     };
     text.to_owned()
+}
+
+pub(super) fn describe_missing_shoots(summary: &Summary) -> String {
+    let landscapes = match &summary.landscapes_without_shoots[..] {
+        [] => return "no Shoots were given".to_owned(),
+        names if names.len() <= MAX_LANDSCAPES => join_with_and(names),
+        names => pluralize(names.len(), "landscape"),
+    };
+    format!("no Shoots were given for {landscapes}")
 }
