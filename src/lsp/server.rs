@@ -28,7 +28,7 @@ use crate::linter::lint::LintOutcome;
 use crate::lsp::capabilities::ClientSupport;
 use crate::lsp::catalog_files::CatalogStamp;
 use crate::lsp::environment::ServerEnvironment;
-use crate::lsp::features::{self, DocumentUris, HintOptions};
+use crate::lsp::features::{self, HintOptions};
 use crate::lsp::folder::{AnalysisScope, LoadedFolder};
 use crate::lsp::plain_text::strip_markdown;
 use crate::lsp::rendering::BackgroundRenderer;

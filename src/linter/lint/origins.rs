@@ -95,8 +95,15 @@ fn move_findings(findings: Vec<Finding>, sources: &Sources) -> Vec<Moved> {
         }
     }
     // What the renderer has lost comes first, because it may explain what is wrong with its output.
+    let mistaken: HashSet<FileId> = sources
+        .probes
+        .iter()
+        .flat_map(|probes| &probes.mistakes)
+        .map(|mistake| mistake.place.file)
+        .collect();
     moved.stable_sort_by_key(|Moved { finding, from, .. }| {
-        (finding.place.file, from.file != finding.place.file, finding.place.span.start)
+        let Place { file, span } = finding.place;
+        (!mistaken.contains(&file), file, from.file != file, span.start)
     });
     moved
 }
