@@ -259,7 +259,7 @@ impl NamedLoader<'_> {
         needs_all: bool,
     ) -> CliResult<()> {
         let sources = self.files.sources;
-        for failure in part.failures.drain(..) {
+        for mut failure in part.failures.drain(..) {
             let is_input = |file: &FileId| {
                 self.find_real_path(sources.get(*file).path())
                     .is_some_and(|path| failure.inputs.contains(&path))
@@ -268,6 +268,10 @@ impl NamedLoader<'_> {
             let unchecked = inputs.iter().filter(|file| needs.by_file[*file] != Need::Profile);
             let names: Vec<&str> = unchecked.map(|file| sources.get(*file).name()).collect();
             if needs_all || !names.is_empty() && (failure.is_rejection || self.files.must_render) {
+                if !failure.is_rejection && !names.is_empty() {
+                    failure.error.source =
+                        format!("{} in {}", names.join(", "), failure.error.source);
+                }
                 return Err(CliError::operation(failure.error));
             }
             if !names.is_empty() {
