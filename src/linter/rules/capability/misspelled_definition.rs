@@ -32,7 +32,7 @@ pub(crate) struct Misspelling<'t> {
     used: &'t str,
     uses: usize,
     /// Whether the names are not similar, so that only the values show what is meant.
-    is_renamed: bool,
+    pub is_renamed: bool,
 }
 
 /// The misspelled definitions of a profile, which are found on first use.
@@ -86,12 +86,16 @@ impl Misspelling<'_> {
     /// Points an error about one of the uses to the definition.
     pub(crate) fn explain(&self, report: FindingBuilder) -> FindingBuilder {
         let mistake = if self.is_renamed { "renamed" } else { "misspelled" };
-        report.also(self.defined.span, format!("the definition is probably {mistake}")).help(
-            format!(
-                "change {} to {} in `spec.machineCapabilities`",
-                messages::quoted(*self.defined),
-                messages::quoted(self.used)
-            ),
+        report
+            .also(self.defined.span, format!("the definition is probably {mistake}"))
+            .help(self.advise())
+    }
+
+    pub(crate) fn advise(&self) -> String {
+        format!(
+            "change {} to {} in `spec.machineCapabilities`",
+            messages::quoted(*self.defined),
+            messages::quoted(self.used)
         )
     }
 }

@@ -68,7 +68,14 @@ fn report_name(
     let report =
         FindingBuilder::new(name.span, path, message).error(ErrorType::NotSupported).value(*name);
     if let Some(misspelling) = misspellings.find(None, *name) {
-        return misspelling.explain(report);
+        let report = misspelling.explain(report);
+        if !misspelling.is_renamed {
+            return report;
+        }
+        // The new name may be intended.
+        let defined = messages::quoted_list(view.vocabulary.names());
+        return report
+            .help(format!("{}; the defined capabilities are {defined}", misspelling.advise()));
     }
     if let Some(help) = suggest_worker_preview(*name, view.settings) {
         return report.help(help);
