@@ -120,6 +120,10 @@ pub(super) fn remove_directive_problems(problems: &mut Vec<ShapeProblem>) {
     problems.retain(|problem| !matches!(&problem.kind, ShapeKind::UnknownField { name, .. } if is_directive(name)));
 }
 
+pub(crate) fn is_kustomization(path: &str) -> bool {
+    KUSTOMIZATION_FILE_NAMES.contains(&split_path(path).1)
+}
+
 // Names from earlier releases.
 #[doc(hidden)]
 pub use self::{

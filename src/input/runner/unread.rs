@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use serde_json::Value;
 
 use super::{InputRequest, LoadedInputs};
-use crate::analysis::landscape::kustomize::KUSTOMIZATION_FILE_NAMES;
+use crate::analysis::landscape::kustomize::{KUSTOMIZATION_FILE_NAMES, is_kustomization};
 use crate::base::model::object::ObjectKind;
 use crate::base::source::Source;
 use crate::host::Io;
@@ -121,7 +121,7 @@ fn is_json_patch(patch: &Source) -> bool {
 
 /// Whether a file is a kustomization with a patch whose `target` is a profile or a Shoot.
 fn targets_gardener_objects(source: &Source) -> bool {
-    if !KUSTOMIZATION_FILE_NAMES.iter().any(|name| source.path().ends_with(name)) {
+    if !is_kustomization(source.path()) {
         return false;
     }
     let documents = parse_documents(source.text());

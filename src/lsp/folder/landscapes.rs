@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, HashMap, HashSet};
 use std::rc::Rc;
 
 use super::LoadedFolder;
-use crate::analysis::landscape::kustomize::{KUSTOMIZATION_FILE_NAMES, listed_patches};
+use crate::analysis::landscape::kustomize::{is_kustomization, listed_patches};
 use crate::analysis::landscape::{InputFile, Landscape, parse_files};
 use crate::base::model::time::Time;
 use crate::base::source::FileId;
@@ -14,7 +14,7 @@ use crate::lsp::rendering::RenderedFolder;
 
 impl LoadedFolder {
     pub(super) fn is_kustomization(&self, file: FileId) -> bool {
-        KUSTOMIZATION_FILE_NAMES.iter().any(|name| self.sources.get(file).path().ends_with(name))
+        is_kustomization(self.sources.get(file).path())
     }
 
     /// Marks the patches, because a patch and its kustomization are seldom both open.

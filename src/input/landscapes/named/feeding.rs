@@ -5,7 +5,7 @@ use std::path::Path;
 
 use serde_json::Value;
 
-use crate::analysis::landscape::kustomize::KUSTOMIZATION_FILE_NAMES;
+use crate::analysis::landscape::kustomize::is_kustomization;
 use crate::base::source::rendering::Rendering;
 use crate::base::source::{FileId, Source, Sources};
 use crate::host::paths::normalize_path;
@@ -24,11 +24,14 @@ pub(super) fn narrow_to_fed(manifests: &mut Vec<FileId>, path: &str, sources: &S
         let input = rendering.inputs.iter().find(|file| sources.get(**file).path() == path);
         let Some(&input) = input.filter(|_| manifests.iter().any(is_own)) else { continue };
         let is_data = rendering.data.iter().any(|data| data.file == input);
-        let fed = match (rendering.is_helm, is_data) {
-            (true, true) => list_configured(rendering, input, sources),
-            (true, false) => list_templated(rendering, path, sources),
-            (false, true) => list_targeted(rendering, sources.get(input), sources),
-            (false, false) => continue,
+        let fed = if rendering.is_helm && is_data {
+            list_configured(rendering, input, sources)
+        } else if rendering.is_helm {
+            list_templated(rendering, path, sources)
+        } else if is_data {
+            list_targeted(rendering, sources.get(input), sources)
+        } else {
+            continue;
         };
         if fed.is_empty() {
             continue;
@@ -129,10 +132,6 @@ impl Target {
     fn from_object(object: &Value) -> Self {
         Self::new(&object["kind"], &object["metadata"]["name"])
     }
-}
-
-pub(super) fn is_kustomization(path: &str) -> bool {
-    KUSTOMIZATION_FILE_NAMES.contains(&split_path(path).1)
 }
 
 /// Whether the `replacements` of a kustomization may copy a value from an object in `input`.

@@ -1,4 +1,4 @@
-//! Loads as much of their landscapes as the files on the command line need.
+//! Loads the parts of the landscapes that the file arguments need.
 //!
 //! A values file, patch or template needs the sources that use it. A manifest needs the source of
 //! its profile or parent. If the files are complete as they are, no renderer starts.
@@ -10,6 +10,7 @@ mod references;
 use std::collections::{BTreeSet, HashSet};
 use std::path::Path;
 
+use crate::analysis::landscape::kustomize::is_kustomization;
 use crate::analysis::landscape::{InputFile, Landscape, parse_files};
 use crate::base::config::file::LandscapeConfig;
 use crate::base::progress::Step;
@@ -22,7 +23,7 @@ use crate::input::landscapes::workspace::Workspace;
 use crate::input::landscapes::workspace::parts::{LandscapePart, has_deployer, open_listed_tree};
 use crate::input::reader::InputReader;
 use crate::input::repository::FileTree;
-use feeding::{is_kustomization, is_replacement_source, narrow_to_fed};
+use feeding::{is_replacement_source, narrow_to_fed};
 use needs::{Need, Needs};
 use references::KnownProfiles;
 
@@ -47,7 +48,7 @@ pub(crate) struct NamedSelection {
     pub landscapes: Vec<LandscapeManifests>,
     /// The manifests that the primary files feed.
     pub selected: HashSet<FileId>,
-    /// The primary and context files for which the landscapes stand in.
+    /// The primary and context files that the manifests of the landscapes replace.
     pub replaced: HashSet<FileId>,
 }
 

@@ -5,7 +5,7 @@ use std::path::Path;
 
 use super::NamedFiles;
 use super::references::KnownProfiles;
-use crate::analysis::landscape::kustomize::KUSTOMIZATION_FILE_NAMES;
+use crate::analysis::landscape::kustomize::is_kustomization;
 use crate::analysis::landscape::{InputFile, Landscape, OtherKind, ParsedFile, parse_files};
 use crate::base::source::FileId;
 use crate::input::exports::{ExportOrigin, ExportSample};
@@ -116,8 +116,8 @@ impl Needs {
 
 /// Whether a file is a patch, a kustomization or a template, whatever objects it seems to have.
 fn is_fragment(file: &ParsedFile<'_>) -> bool {
-    let (directory, name) = split_path(file.source.path());
+    let (directory, _) = split_path(file.source.path());
     let is_template =
         directory.split('/').any(|part| part == "templates") && file.text.contains("{{");
-    is_template || file.patch_of.is_some() || KUSTOMIZATION_FILE_NAMES.contains(&name)
+    is_template || file.patch_of.is_some() || is_kustomization(file.source.path())
 }
