@@ -117,18 +117,15 @@ nav:
           - gardener/providers/alicloud.md
           - gardener/providers/aws.md
           - gardener/providers/azure.md
-          - gardener/providers/equinixmetal.md
           - gardener/providers/gcp.md
-          - gardener/providers/hcloud.md
-          - gardener/providers/ionos.md
           - gardener/providers/ironcore-metal.md
           - gardener/providers/ironcore.md
-          - gardener/providers/kubevirt.md
           - gardener/providers/local.md
           - gardener/providers/metal.md
           - gardener/providers/openstack.md
           - gardener/providers/stackit.md
           - gardener/providers/vsphere.md
+          - gardener/providers/others.md
       - Development:
           - development/architecture.md
           - development/decisions.md

@@ -1,5 +1,5 @@
 //! The equinixmetal provider, which references operating systems by ID or iPXE script
-//! (`docs/gardener/providers/equinixmetal.md`). Its validation code is never called, so workers use
+//! (`docs/gardener/providers/others.md`). Its validation code is never called, so workers use
 //! the entries unchecked.
 
 use crate::base::model::cursor::Spanned;

@@ -1,5 +1,5 @@
 //! The hcloud provider, which uses named or public cloud images
-//! (`docs/gardener/providers/hcloud.md`). The webhook checks only zones and reports no field path.
+//! (`docs/gardener/providers/others.md`). The webhook checks only zones and reports no field path.
 //! `providerConfig` is not decoded until a worker is created.
 
 use crate::gardener::provider::checks::{Decoding, ProviderChecks, ValidatingComponent};

@@ -1,5 +1,5 @@
 //! The ionos provider. Its webhook decodes `providerConfig` strictly but performs no further
-//! validation (`docs/gardener/providers/ionos.md`).
+//! validation (`docs/gardener/providers/others.md`).
 
 use crate::gardener::provider::checks::ProviderChecks;
 use crate::gardener::provider::lookup::syntax::ReferenceSyntax;

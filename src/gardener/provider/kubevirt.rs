@@ -1,4 +1,4 @@
-//! The kubevirt provider, with one source URL per version (`docs/gardener/providers/kubevirt.md`).
+//! The kubevirt provider, with one source URL per version (`docs/gardener/providers/others.md`).
 //! Its webhook ignores unknown fields and reports paths relative to `providerConfig`.
 
 use crate::base::model::path::Path;

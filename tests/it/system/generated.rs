@@ -77,6 +77,8 @@ fn provider_page() {
          | Generates flavors | Image lookup | Rejects pools without an image | Other profile \
          constraints on Shoots |\n| --- | --- | --- | --- | --- | --- | --- | --- | --- |\n",
     );
+    let others_page = read("docs/gardener/providers/others.md");
+    let others: Vec<&str> = others_page.split("\n## ").skip(1).collect();
     let yes = |holds: bool| if holds { "yes" } else { "no" };
     for provider in cpcap::gardener::provider::ALL {
         let decoding = match provider.checks.decoding {
@@ -111,22 +113,21 @@ fn provider_page() {
             yes(provider.shoots.is_some())
         )
         .unwrap();
-        let path = format!("docs/gardener/providers/{}.md", provider.name);
-        let own = std::fs::read_to_string(crate::common::root().join(&path)).unwrap_or_default();
-        let section = own.split_once("\n## Coverage\n").map_or("", |(_, section)| section);
+        let name = provider.name;
+        let shared = others.iter().find(|section| section.starts_with(&format!("{name}\n")));
+        let (link, text) = match shared {
+            Some(section) => (format!("others.md#{name}"), (*section).to_owned()),
+            None => (format!("{name}.md"), read(&format!("docs/gardener/providers/{name}.md"))),
+        };
         assert!(
-            section.contains("\nChecked: ") && section.contains("\nNot checked: "),
-            "{path} has no Coverage section"
+            text.contains("\nChecked: ") && text.contains("\nNot checked: "),
+            "{link} does not say what is checked"
         );
-        assert!(
-            page.contains(&format!("]({}.md)", provider.name)),
-            "the provider index does not link to {}",
-            provider.name
-        );
+        assert!(page.contains(&format!("]({link})")), "the provider index does not link to {link}");
     }
     let pages =
         std::fs::read_dir(crate::common::root().join("docs/gardener/providers")).unwrap().count();
-    assert_eq!(pages, cpcap::gardener::provider::ALL.len() + 1);
+    assert_eq!(pages, cpcap::gardener::provider::ALL.len() - others.len() + 2);
     golden(
         "docs/gardener/providers/README.md",
         &format!("{before}<!-- table -->\n{table}<!-- /table -->\n{after}"),
