@@ -26,6 +26,8 @@ pub(crate) struct Reported {
     pub candidate: Option<Box<NameCandidate>>,
     /// The rule and place under which stored suppressions and baselines may know the finding.
     pub former: Option<(&'static str, Place)>,
+    /// The place that identifies the finding in baselines and fingerprints, if it marks another one.
+    pub identity: Option<Place>,
     /// Its position among the unfiltered findings of its run, if it can be compared with another run.
     pub ordinal: Option<usize>,
 }
@@ -134,6 +136,7 @@ impl From<Finding> for Reported {
             repair: None,
             candidate: None,
             former: None,
+            identity: None,
             ordinal: None,
         }
     }

@@ -9,6 +9,7 @@ pub mod cursor;
 pub mod duration;
 pub(crate) mod edit_path;
 pub mod lifecycle;
+pub(crate) mod likeness;
 pub mod name;
 pub mod namespaced;
 pub mod natural;

@@ -7,7 +7,7 @@ use std::sync::Arc;
 use crate::analysis::landscape::DecodedObject;
 use crate::base::finding::{Finding, Origin, Severity, Subject};
 use crate::base::reported::{MissingInput, Reported};
-use crate::base::source::FileId;
+use crate::base::source::{FileId, Place};
 use crate::linter::rules::{RuleImplication, RuleSpec, find_spec};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -66,6 +66,8 @@ pub(crate) struct Implications {
     is_accepted: HashMap<Arc<Subject>, bool>,
     /// Points to `migrate` if only a hidden note does.
     pub migration_advice: Option<String>,
+    /// The places that identify findings, by the other places that those mark.
+    pub identities: HashMap<Place, Place>,
     /// The file that identifies each finding in its fingerprint. Empty if none has been moved.
     pub fingerprint_files: Vec<FileId>,
 }
@@ -122,6 +124,7 @@ impl Implications {
     pub(crate) fn merge(&mut self, other: Self) {
         self.migration_advice = self.migration_advice.take().or(other.migration_advice);
         self.recorded.extend(other.recorded);
+        self.identities.extend(other.identities);
         #[expect(clippy::iter_over_hash_type, reason = "the result does not depend on the order")]
         for (subject, is_accepted) in other.is_accepted {
             self.add_object(&subject, is_accepted);

@@ -27,7 +27,8 @@ pub(crate) fn move_to_origins(
         return;
     }
     let wrapped = list_wrapped_inputs(&outcome.findings, sources);
-    let mut moved = move_findings(std::mem::take(&mut outcome.findings), sources);
+    let findings = std::mem::take(&mut outcome.findings);
+    let mut moved = move_findings(findings, &implications.identities, sources);
     link_repetitions(&mut moved);
     let mut files: HashSet<FileId> = outcome.files.iter().copied().collect();
     let mut users = HashMap::new();
@@ -78,7 +79,11 @@ fn list_wrapped_inputs(findings: &[Finding], sources: &Sources) -> BTreeSet<File
 }
 
 /// Returns the findings in the order of their origins. Those of several landscapes can become equal.
-fn move_findings(findings: Vec<Finding>, sources: &Sources) -> Vec<Moved> {
+fn move_findings(
+    findings: Vec<Finding>,
+    identities: &HashMap<Place, Place>,
+    sources: &Sources,
+) -> Vec<Moved> {
     let map = SourceMap::new(sources);
     let mut seen = HashSet::new();
     let mut moved = Vec::new();
@@ -91,7 +96,9 @@ fn move_findings(findings: Vec<Finding>, sources: &Sources) -> Vec<Moved> {
             finding.subject.qualified(),
             finding.field_and_message(),
         )) {
-            moved.push(Moved { finding, from, fingerprint_file: map.find_fingerprint_file(from) });
+            let identity = identities.get(&from).copied().unwrap_or(from);
+            let fingerprint_file = map.find_fingerprint_file(identity);
+            moved.push(Moved { finding, from, fingerprint_file });
         }
     }
     // What the renderer has lost comes first, because it may explain what is wrong with its output.

@@ -115,6 +115,9 @@ pub(super) fn build_outcome(
             implications.record(finding);
         }
         finding.severity = severity.unwrap_or(finding.severity);
+        if let Some(identity) = finding.identity {
+            implications.identities.insert(finding.place, identity);
+        }
     }
     rules::yaml::unrendered_template::advise_on_charts(&mut findings, sources);
     implications.migration_advice = advise_on_hidden_variants(&findings, &objects, settings);

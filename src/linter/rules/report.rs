@@ -20,6 +20,7 @@ use crate::linter::rules::lookalike;
 #[derive(Clone, Debug)]
 pub struct FindingBuilder {
     span: Span,
+    focus: Option<Span>,
     field: FieldPath,
     message: Message,
     error_type: Option<ErrorType>,
@@ -47,6 +48,7 @@ impl FindingBuilder {
     pub fn new(span: Span, field: impl Into<FieldPath>, message: impl Into<Message>) -> Self {
         Self {
             span,
+            focus: None,
             field: field.into(),
             message: message.into(),
             error_type: None,
@@ -81,6 +83,12 @@ impl FindingBuilder {
     pub(crate) fn summary(mut self, summary: impl Into<String>) -> Self {
         self.message = self.message.summarize(summary);
         self
+    }
+
+    /// Shows the finding where the mistake most likely is. Its own span still identifies it, so
+    /// stored suppressions and baselines keep their effect.
+    pub(crate) fn focus(self, span: Span) -> Self {
+        Self { focus: Some(span), ..self }
     }
 
     /// Marks a finding that only asks for more input. `lint` lists it in the summary, without an excerpt.
@@ -525,6 +533,14 @@ impl<'a> Reporter<'a> {
         finding.missing_input = report.missing_input;
         finding.members = report.members;
         finding.candidate = report.candidate;
+        if let Some(span) = report.focus
+            && !span.is_elsewhere()
+            && place.file == self.file
+        {
+            finding.former = Some((finding.rule, place));
+            finding.identity = Some(place);
+            finding.place.span = span;
+        }
         finding.repair = report.repair.map(|edit| Repair { file: place.file, edits: vec![edit] });
         let item = match self.target {
             FindingTarget::Object(item) => Some(item),

@@ -32,8 +32,9 @@ pub(crate) fn anchor_findings<'f, 's: 'f>(
 ) {
     let files: HashMap<FileId, &ParsedFile<'_>> = files.map(|file| (file.file, file)).collect();
     for finding in findings {
-        if let Some(file) = files.get(&finding.place.file) {
-            finding.anchor = build_anchor(file, finding.place.span);
+        let place = finding.identity.unwrap_or(finding.place);
+        if let Some(file) = files.get(&place.file) {
+            finding.anchor = build_anchor(file, place.span);
         }
     }
 }

@@ -216,15 +216,11 @@ fn overwritten_flavors_show_where_they_differ() {
             .unwrap()
             .iter()
             .find(|finding| finding["rule"] == "provider/overwritten-flavors");
-        let related =
-            finding.unwrap_or_else(|| panic!("{report:#}"))["related"].as_array().unwrap().clone();
-        let byte = |value: &Value, end: &str| {
-            usize::try_from(value["span"][end]["byte"].as_u64().unwrap()).unwrap()
-        };
-        let label =
-            related.iter().find(|label| label["message"].as_str().unwrap().contains(output));
-        let label = label.unwrap_or_else(|| panic!("{output}: {related:#?}"));
-        assert!(text[byte(label, "start")..byte(label, "end")].starts_with(at), "{label:#}");
+        let finding = finding.unwrap_or_else(|| panic!("{report:#}"));
+        let byte =
+            |end: &str| usize::try_from(finding["span"][end]["byte"].as_u64().unwrap()).unwrap();
+        assert!(finding["message"].as_str().unwrap().contains(output), "{finding:#}");
+        assert!(text[byte("start")..byte("end")].starts_with(at), "{finding:#}");
     }
 }
 

@@ -1,6 +1,6 @@
 //! Proposes repairs that add a missing field, or move one that is in the wrong place.
 
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use super::proposal::{Basis, Proposal};
 use crate::analysis::landscape::DecodedObject;
@@ -115,9 +115,22 @@ impl<'a> MissingField<'a> {
         proposals
     }
 
+    fn list_examples(&self, owner: &FieldPath, objects: &[&DecodedObject<'_>]) -> Vec<Value> {
+        // A flavor in `providerConfig` is like one in `spec.machineImages`, which has no `capabilities`.
+        let mut examples = Vec::new();
+        if let Some(flavor) = owner.parent()
+            && owner.last_name() == "capabilities"
+            && is_provider_flavor(flavor.steps())
+        {
+            examples.extend(self.list_similar_values(&flavor, objects).into_iter().take(1));
+        }
+        examples.extend(self.list_similar_values(owner, objects));
+        examples
+    }
+
     /// Lists the field's values in other entries of lists with the same name. Entries at the same
     /// position come first, because they are most alike.
-    fn list_examples(&self, owner: &FieldPath, objects: &[&DecodedObject<'_>]) -> Vec<Value> {
+    fn list_similar_values(&self, owner: &FieldPath, objects: &[&DecodedObject<'_>]) -> Vec<Value> {
         let position = owner.steps().last().and_then(PathStep::position).unwrap_or_default();
         let mut examples = Vec::new();
         for object in objects {
@@ -155,8 +168,23 @@ pub(super) fn move_field(finding: &Finding, item: &DecodedObject<'_>) -> Option<
         return None;
     }
     let value = tree.to_json(from.find_node(tree, item.object.node)?);
-    let insertion = insert_field(item, &to.parent()?, to.last_name(), &value)?;
-    Some(Repair { file: item.file, edits: vec![remove_field(&from, item)?, insertion] })
+    let owner = to.parent()?;
+    if let Some(insertion) = insert_field(item, &owner, to.last_name(), &value) {
+        return Some(Repair {
+            file: item.file,
+            edits: vec![remove_field(&from, item)?, insertion],
+        });
+    }
+    // The owner is empty or absent, so it takes the place of the field.
+    if owner.parent() != from.parent() {
+        return None;
+    }
+    let entry = tree.get(from.parent()?.find_node(tree, item.object.node)?, from.last_name())?;
+    let wrapped = json!({to.last_name(): value});
+    let text = format!("{}: {wrapped}", Value::from(owner.last_name()));
+    let mut edits = vec![Edit::new(tree.span(entry.key).to(tree.span(entry.value)), text)];
+    edits.extend(remove_field(&owner, item));
+    Some(Repair { file: item.file, edits })
 }
 
 /// Unlike a flavor in `spec.machineImages`, one in `providerConfig` has its architecture below `capabilities`.

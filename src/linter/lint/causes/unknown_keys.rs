@@ -7,23 +7,19 @@ use super::invalidation::find_marked_path;
 use super::proposal::{Basis, Proposal};
 use crate::analysis::landscape::DecodedObject;
 use crate::base::finding::Severity;
+use crate::base::model::likeness::{are_similar, can_hold, is_typical_value};
 use crate::base::model::path::{FieldPath, PathStep};
-use crate::base::model::schema::{Field, Omit, Shape, Type};
-use crate::base::model::shape::{ShapeKind, ShapeProblem, has_shape};
+use crate::base::model::schema::{Field, Omit, Type};
+use crate::base::model::shape::{ShapeKind, ShapeProblem};
 use crate::base::reported::{Repair, Reported};
 use crate::base::sort::StableSort as _;
-use crate::base::yaml::{MappingEntry, NodeId, NodeValue, Tree};
+use crate::base::yaml::{MappingEntry, NodeId};
 use crate::edit::rename_key;
 use crate::gardener::field_support::{DecodedSection, join_advice};
 use crate::gardener::release_fields::find_field_change;
 use crate::gardener::unknown_fields::list_sections;
 use crate::linter::rules::schema::{misplaced_field, unknown_field};
 use crate::linter::rules::shoot::invalid_provider_config;
-
-/// Names that start with this many equal letters resemble each other: `expiryDate`, `expirationDate`.
-const MIN_STEM: usize = 5;
-/// The length of the shortest abbreviation, such as `max`.
-const MIN_ABBREVIATION: usize = 3;
 
 /// A key that the schema of its map lacks.
 pub(super) struct UnknownKey<'a> {
@@ -151,37 +147,4 @@ impl<'a> UnknownKey<'a> {
             tree.items(list).iter().any(|entry| tree.get(*entry, field.name).is_some())
         })
     }
-}
-
-fn can_hold(tree: &Tree<'_>, value: NodeId, shape: &Shape) -> bool {
-    match shape {
-        Shape::Raw => tree.value(value) == NodeValue::Mapping,
-        _ => tree.value(value) != NodeValue::Null && has_shape(tree, value, shape),
-    }
-}
-
-/// Whether few other shapes would fit the value. It may have mistakes of its own.
-fn is_typical_value(tree: &Tree<'_>, value: NodeId, shape: &Shape) -> bool {
-    match shape {
-        Shape::Time => can_hold(tree, value, shape),
-        Shape::Raw => tree.get(value, "apiVersion").is_some(),
-        Shape::List(inner) => {
-            tree.items(value).first().is_some_and(|item| is_typical_value(tree, *item, inner))
-        }
-        Shape::Object(owner) => {
-            let known =
-                tree.entries(value).filter(|entry| owner.field(tree.key(entry.key)).is_some());
-            2 * known.count() > tree.entries(value).len()
-        }
-        _ => false,
-    }
-}
-
-fn are_similar(key: &str, field: &str) -> bool {
-    let key = key.to_ascii_lowercase().replace(['_', '-'], "");
-    let field = field.to_ascii_lowercase();
-    let stem = key.bytes().zip(field.bytes()).take_while(|(left, right)| left == right).count();
-    stem >= MIN_STEM
-        || key.len().min(field.len()) >= MIN_ABBREVIATION
-            && (key.contains(&field) || field.contains(&key))
 }

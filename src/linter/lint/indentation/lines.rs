@@ -249,17 +249,15 @@ impl<'t> Lines<'t> {
         enclosing
     }
 
-    /// Counts the different pairs of a key and the key that encloses it, with their columns.
+    /// Counts the different pairs of a key and the key that encloses it, with their distance.
     pub(super) fn count_nestings(&self) -> usize {
         let mut nestings = HashSet::new();
         let mut enclosing: Vec<&Line<'_>> = Vec::new();
         for line in &self.0 {
             enclosing.retain(|outer| outer.column() < line.column());
-            nestings.insert((
-                enclosing.last().and_then(|outer| outer.key()),
-                line.key(),
-                line.column(),
-            ));
+            let outer = enclosing.last();
+            let distance = line.column() - outer.map_or(0, |outer| outer.column());
+            nestings.insert((outer.and_then(|outer| outer.key()), line.key(), distance));
             enclosing.push(line);
         }
         nestings.len()

@@ -3,7 +3,7 @@ use crate::base::model::cloudprofile::{Flavor, MachineImageVersion};
 use crate::base::model::cursor::Spanned;
 use crate::base::model::path::Path;
 use crate::base::source::Span;
-use crate::gardener::capability::{BitLayout, CapabilityRow};
+use crate::gardener::capability::{BitLayout, CapabilityRow, Vocabulary};
 use crate::linter::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
 
 rule! {
@@ -19,6 +19,20 @@ rule! {
 
 /// Maximum number of flavors listed.
 const SHOWN: usize = 4;
+
+/// Something that only one of the two lists of flavors has.
+struct Difference {
+    span: Span,
+    text: String,
+    /// Where an edit is most likely needed: at an unknown name, or else in the flavor that lacks it.
+    mistake: Span,
+}
+
+impl Difference {
+    fn new(span: Span, text: impl Into<String>) -> Self {
+        Self { span, text: text.into(), mistake: span }
+    }
+}
 
 fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
     let Some(mutated) = view.mutated else { return };
@@ -55,41 +69,44 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
                     ),
                 )
             };
-            let message = Message::new(format!(
+            let mut message = Message::new(format!(
                 "the {} webhook {verb} the flavors of version {} of image {}",
                 view.title(),
                 messages::quoted(*before.version()),
                 messages::quoted(*written.name)
             ))
             .append(effective);
-            let mut report = FindingBuilder::new(
-                before.capability_flavors.span,
-                path.field("capabilityFlavors"),
-                message,
-            )
-            .help(
-                "write the same flavors here and in `providerConfig`, or omit \
-                 `capabilityFlavors` here",
-            );
-            if after.capability_flavors.is_empty() {
-                report = report.also(first.at, "this flavor is never used");
-            } else {
-                report = label_differences(&layout, before, after)
-                    .into_iter()
-                    .fold(report, |report, (span, text)| report.also(span, text));
+            let mut focus = before.capability_flavors.span;
+            let mut labels = vec![Difference::new(first.at, "this flavor is never used")];
+            if !after.capability_flavors.is_empty() {
+                labels = list_differences(&layout, view.vocabulary, before, after);
+                focus = labels.first().map_or(focus, |first| first.mistake);
+                if labels.first().is_some_and(|first| first.span == focus) {
+                    message = message.explain(labels.remove(0).text);
+                }
+            }
+            let field = path.field("capabilityFlavors");
+            let mut report = FindingBuilder::new(before.capability_flavors.span, field, message)
+                .focus(focus)
+                .help(
+                    "write the same flavors in `spec.machineImages` and in `providerConfig`, or omit \
+                     `capabilityFlavors` in `spec.machineImages`",
+                );
+            for Difference { span, text, .. } in labels {
+                report = report.also(span, text);
             }
             reporter.report(report);
         }
     }
 }
 
-/// Labels the differences between the written and effective flavors, comparing each unmatched
-/// flavor with the most similar one.
-fn label_differences(
+/// Compares each written flavor that has no equal among the effective ones with the most similar one.
+fn list_differences(
     layout: &BitLayout<'_>,
+    vocabulary: &Vocabulary<'_>,
     before: &MachineImageVersion<'_>,
     after: &MachineImageVersion<'_>,
-) -> Vec<(Span, String)> {
+) -> Vec<Difference> {
     let mut remaining: Vec<&Flavor<'_>> = after.capability_flavors.iter().collect();
     let mut unmatched = Vec::new();
     for flavor in before.capability_flavors.iter() {
@@ -99,71 +116,77 @@ fn label_differences(
             None => unmatched.push(flavor),
         }
     }
-    let mut labels = Vec::new();
+    let mut differences = Vec::new();
     for flavor in unmatched {
         let nearest = (0..remaining.len())
-            .min_by_key(|position| compare_flavors(flavor, remaining[*position]).len());
+            .min_by_key(|position| compare_flavors(flavor, remaining[*position], vocabulary).len());
         match nearest.map(|position| remaining.remove(position)) {
-            Some(other) => labels.append(&mut compare_flavors(flavor, other)),
-            None => {
-                labels.push((flavor.at, "`providerConfig` does not have this flavor".to_owned()));
-            }
+            Some(other) => differences.append(&mut compare_flavors(flavor, other, vocabulary)),
+            None => differences
+                .push(Difference::new(flavor.at, "`providerConfig` does not have this flavor")),
         }
     }
-    labels.extend(
-        remaining
-            .into_iter()
-            .map(|other| (other.at, "no matching flavor in `spec.machineImages`".to_owned())),
-    );
-    labels.truncate(2 * SHOWN);
-    labels
+    for other in remaining {
+        differences
+            .push(Difference::new(other.at, "`spec.machineImages` does not have this flavor"));
+    }
+    differences.truncate(2 * SHOWN);
+    differences
 }
 
-/// Labels the capabilities and values that only one of two flavors has, with suggestions.
-fn compare_flavors(flavor: &Flavor<'_>, other: &Flavor<'_>) -> Vec<(Span, String)> {
-    let mut labels = Vec::new();
+/// Lists the capabilities and values that only one of two flavors has. `other` is in `providerConfig`.
+fn compare_flavors(
+    flavor: &Flavor<'_>,
+    other: &Flavor<'_>,
+    vocabulary: &Vocabulary<'_>,
+) -> Vec<Difference> {
+    let mut differences = Vec::new();
     let subject = "the flavor in `spec.machineImages`";
     for capability in &flavor.capabilities {
         let name = capability.name;
         let Some(same) = other.capabilities.iter().find(|other| *other.name == *name) else {
             let known = other.capabilities.iter().map(|other| *other.name);
-            labels.push(label_missing("set", name, known));
+            let mut difference = describe_missing("set", name, known);
+            if vocabulary.get(*name).is_some() {
+                difference.mistake = other.at;
+            }
+            differences.push(difference);
             continue;
         };
         let [values, other_values] =
             [capability, same].map(|capability| capability.values.iter().map(|value| value.value));
         for value in capability.values.iter() {
             if !other_values.clone().any(|other| other == value.value) {
-                labels.push(label_missing("have", *value, other_values.clone()));
+                differences.push(describe_missing("have", *value, other_values.clone()));
             }
         }
         for value in same.values.iter() {
             if !values.clone().any(|listed| listed == value.value) {
                 let text = format!("{subject} does not have {}", messages::quoted(value.value));
-                labels.push((value.span, text));
+                differences.push(Difference { span: value.span, text, mistake: name.span });
             }
         }
     }
     for name in other.capabilities.iter().map(|capability| capability.name) {
         if !flavor.capabilities.iter().any(|capability| *capability.name == *name) {
             let text = format!("{subject} does not set {}", messages::quoted(*name));
-            labels.push((name.span, text));
+            differences.push(Difference { span: name.span, text, mistake: flavor.at });
         }
     }
-    labels
+    differences
 }
 
-/// Labels a name that the flavor in `providerConfig` lacks, with the closest one that it has.
-fn label_missing<'n>(
+/// Describes a name that the flavor in `providerConfig` lacks, with the closest one that it has.
+fn describe_missing<'n>(
     verb: &str,
     name: Spanned<&str>,
     known: impl Iterator<Item = &'n str>,
-) -> (Span, String) {
+) -> Difference {
     let suggestion = messages::closest_match(*name, known)
         .map_or_else(String::new, |near| format!(" (it has {})", messages::quoted(near)));
     let quoted = messages::quoted(*name);
     let text = format!("`providerConfig` does not {verb} {quoted} here{suggestion}");
-    (name.span, text)
+    Difference::new(name.span, text)
 }
 
 /// Whether the effective flavors come from a different source location than the written ones.

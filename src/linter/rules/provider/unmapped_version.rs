@@ -3,6 +3,8 @@
 //! - [`crate::gardener::provider::mapping::CoreVersion::unmapped`]
 //! - [`crate::gardener::provider::legacy_only::KnownVersions::validate_image`]
 
+use crate::base::model::spelling::differs_by_one_typo;
+use crate::base::model::version::Version;
 use crate::edit::replace_scalar;
 use crate::gardener::provider::fault::{ImageVersionName, WebhookErrorKind};
 use crate::linter::rules::{FindingBuilder, messages};
@@ -87,6 +89,22 @@ fn report_version(context: &ErrorContext<'_, '_>, key: ImageVersionName<'_>) -> 
         let edit = replace_scalar(context.view.item.text, equivalent.version, key.version);
         let title = format!("write `{}` in `providerConfig`", key.version);
         return report.maybe_unsafe_fix(title, edit);
+    }
+    let is_unlisted = |version| {
+        let other = ImageVersionName { version, ..key };
+        context.index().core(other).is_none() && context.index().parent(other).is_none()
+    };
+    // A valid version may be left over from a removal, and its images must not be reused.
+    let malformed = image.versions.iter().map(|entry| entry.version).find(|version| {
+        differs_by_one_typo(version.value, key.version)
+            && Version::parse(version.value).is_none()
+            && is_unlisted(version.value)
+    });
+    if let Some(malformed) = malformed {
+        return report.also(malformed.span, "this is not a valid version").help(format!(
+            "`providerConfig` has {}: correct it if it stands for this version, or else add an entry",
+            messages::quoted(malformed.value)
+        ));
     }
     let versions = image.versions.iter().map(|entry| *entry.version);
     let versions = messages::quoted_short_list(versions.filter(|name| !name.is_empty()), 5);

@@ -1,6 +1,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::finding::Severity;
+use crate::base::model::likeness::is_typical_value;
 use crate::base::model::path::FieldPath;
 use crate::base::model::schema::{Field, Shape};
 use crate::base::model::shape::{ShapeKind, ShapeProblem};
@@ -211,6 +212,10 @@ fn report(
             None => report,
         };
     }
+    if let Some(owner) = find_empty_owner(tree, step, name, problem.node) {
+        let path = step.path.clone().field(owner.name).field(name);
+        return report.help(format!("move it to `{path}`")).intended_field(path);
+    }
     let places = find_field_paths(kind, name);
     // A preview field is intentional, so point to the flag that enables it.
     if let Some(preview) = step.object_type.preview_field(name) {
@@ -254,6 +259,27 @@ fn find_field_above<'t>(
         Some((step.object_type.field(tree.key(entry.key))?, tree.value(entry.value)))
     });
     known.last()
+}
+
+/// Returns the only empty or absent field next to the unknown field `name` that could hold it.
+/// Renderers sort keys and drop empty ones, so a key that has slipped out of its map need not follow it.
+fn find_empty_owner(
+    tree: &Tree<'_>,
+    step: &EnclosingObject,
+    name: &str,
+    value: NodeId,
+) -> Option<&'static Field> {
+    let mut owners = Vec::new();
+    for field in step.object_type.fields {
+        let entry = tree.get(step.node, field.name);
+        if let Shape::Object(inner) = field.shape
+            && entry.is_none_or(|entry| tree.value(entry.value) == NodeValue::Null)
+            && inner.field(name).is_some_and(|inner| is_typical_value(tree, value, &inner.shape))
+        {
+            owners.push(field);
+        }
+    }
+    if owners.len() == 1 { owners.pop() } else { None }
 }
 
 /// The path of a sibling field.

@@ -30,8 +30,9 @@ pub(crate) fn report(
         let index = catalog.version(image, version);
         index.is_some_and(|index| catalog.matcher.current(index, catalog.now).is_active())
     };
-    let (mut unusable, expired): (Vec<&str>, Vec<&str>) =
-        supported.iter().copied().partition(is_active);
+    // An entry that lacks its `version` has an empty one.
+    let named = supported.iter().copied().filter(|version| !version.is_empty());
+    let (mut unusable, expired): (Vec<&str>, Vec<&str>) = named.partition(is_active);
     let pool = view.pool().zip(catalog.image(image));
     let alternatives = pool.map(|(worker, image)| images::list_alternatives(view, worker, image));
     let alternatives = alternatives.unwrap_or_default();

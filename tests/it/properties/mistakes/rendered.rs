@@ -120,8 +120,6 @@ fn sweep_layout(layout: Layout, profile: &str, mistakes: &[Mistake]) -> Outcomes
     outcomes
 }
 
-/// If two lists of a profile disagree, the finding is at one of them and has a label at the other.
-/// No layout changes that, so the floor applies to the mistakes that are marked in the manifest.
 #[test]
 #[ignore = "needs helm and kustomize"]
 fn a_mistake_is_marked_in_every_layout() {
@@ -129,22 +127,18 @@ fn a_mistake_is_marked_in_every_layout() {
     let count = if std::env::var_os("CPCAP_ALL_CASES").is_some() { 16 } else { 6 };
     let mistakes = select_mistakes(&profile, count);
     let plain = sweep_layout(Layout::Plain, &profile, &mistakes);
+    assert!(plain.values().all(|outcome| outcome.is_noticed));
     let results = Mutex::new(Vec::new());
     check_in_parallel(&Layout::RENDERED, |layout| {
         let outcomes = sweep_layout(*layout, &profile, &mistakes);
         results.lock().unwrap().extend(outcomes);
     });
     let results = results.into_inner().unwrap();
+    assert!(results.len() > mistakes.len() * 5);
     assert!(results.iter().all(|(_, outcome)| !outcome.is_ticked));
     for (position, command) in ["lint", "check"].into_iter().enumerate() {
-        let comparable =
-            Vec::from_iter(results.iter().filter(|(index, _)| plain[index].is_marked[position]));
-        let marked = comparable.iter().filter(|(_, outcome)| outcome.is_marked[position]).count();
-        println!(
-            "{command} marks {marked} of the {} that it marks in a manifest",
-            comparable.len()
-        );
-        assert!(comparable.len() > mistakes.len() * 5);
-        assert!(marked * 100 >= comparable.len() * 95);
+        let marked = results.iter().filter(|(_, outcome)| outcome.is_marked[position]).count();
+        println!("{command} marks {marked} of {}", results.len());
+        assert!(marked * 100 >= results.len() * 95);
     }
 }
