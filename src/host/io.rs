@@ -83,6 +83,21 @@ pub struct Io<'a> {
 }
 
 impl Io<'_> {
+    /// Returns the same streams and settings, with another destination for messages.
+    pub(crate) fn with_stderr<'s>(&'s mut self, stderr: &'s mut dyn Write) -> Io<'s> {
+        Io {
+            stdin: &mut *self.stdin,
+            stdout: &mut *self.stdout,
+            stderr,
+            env: self.env,
+            cwd: self.cwd.clone(),
+            now: self.now,
+            stdout_terminal: self.stdout_terminal,
+            stderr_terminal: self.stderr_terminal,
+            width: self.width,
+        }
+    }
+
     /// Whether to write colours to a stream: the flag, then `NO_COLOR`, then `CLICOLOR_FORCE`, then
     /// `CLICOLOR=0`, then whether it is a terminal.
     #[must_use]

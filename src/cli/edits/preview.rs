@@ -1,11 +1,14 @@
 //! Prints the reports of a command that writes nothing, and finds out whether `--write` would work.
 
+use std::collections::VecDeque;
+
 use super::resolution::LandscapeEdits;
 use super::{
     EditCommand, EditOutcome, FileEdits, PendingEdits, ReportFormat, SourceEditError,
     print_warnings,
 };
-use crate::host::{CliResult, Io};
+use crate::base::progress::Step;
+use crate::host::{CliResult, Exit, Io};
 use crate::input::runner::{self, InputRequest, LoadedInputs};
 use crate::output::views::edit_review::WriteObstacle;
 
@@ -18,34 +21,44 @@ impl EditCommand {
         io: &mut Io<'_>,
         plan: &mut dyn FnMut(&LoadedInputs<'_>, &mut PendingEdits, &mut Io<'_>) -> CliResult,
     ) -> CliResult {
-        let mut planned = Vec::new();
-        let mut refusal = None;
-        let exit = runner::run_each(request, landscapes, io, &mut |loaded, io| {
+        runner::require_sections(request, landscapes)?;
+        // Whether an edit can be written depends on all landscapes, so each is planned before any is printed.
+        let mut plans = Vec::new();
+        let mut results = VecDeque::new();
+        for (index, loaded) in landscapes.iter().enumerate() {
+            let _step = Step::enter_landscape(loaded.landscape(), index, landscapes.len());
             let mut edits = PendingEdits::new(&loaded.sources);
-            let exit = plan(loaded, &mut edits, io)?;
-            outcome.add_plan(&edits);
-            let mut plans = [(loaded, edits)];
-            // Several landscapes are printed one by one, before their edits can be combined.
-            if landscapes.len() == 1 {
-                refusal = self.predict_outcome(&plans, outcome, io);
+            let mut messages = Vec::new();
+            let result = if landscapes.len() == 1 {
+                plan(loaded, &mut edits, io)
+            } else {
+                plan(loaded, &mut edits, &mut io.with_stderr(&mut messages))
+            };
+            if result.is_ok() {
+                outcome.add_plan(&edits);
+                plans.push((loaded, edits));
             }
-            self.present_reviews(
-                &mut plans,
-                refusal.is_some().then_some(WriteObstacle::Sources),
-                io,
-            );
-            self.print_reports(&mut plans[0].1, io)?;
-            print_warnings(&plans, &[], io);
-            let [(_, edits)] = plans;
-            planned.push(edits);
-            Ok(exit)
-        })?;
-        let plans = Vec::from_iter(landscapes.iter().zip(planned));
+            results.push_back((result, messages));
+        }
+        let mut refusal = None;
         if plans.len() < landscapes.len() {
             *outcome = EditOutcome::Blocked;
-        } else if plans.len() > 1 {
+        } else {
             refusal = self.predict_outcome(&plans, outcome, io);
         }
+        let obstacle = refusal.is_some().then_some(WriteObstacle::Sources);
+        let mut unprinted = plans.chunks_mut(1);
+        let exit = runner::for_each_landscape(landscapes, io, &mut |_, io| {
+            let Some((result, messages)) = results.pop_front() else { return Ok(Exit::Success) };
+            drop(io.stderr.write_all(&messages));
+            let exit = result?;
+            if let Some(plan) = unprinted.next() {
+                self.present_reviews(plan, obstacle, io);
+                self.print_reports(&mut plan[0].1, io)?;
+                print_warnings(plan, &[], io);
+            }
+            Ok(exit)
+        })?;
         if let Some(error) = refusal {
             self.print_refusal("warning: this edit cannot be written: ", &error, &plans, io);
         }

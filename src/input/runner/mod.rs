@@ -310,23 +310,24 @@ pub(crate) fn run(
     io: &mut Io<'_>,
     mut command: impl FnMut(&LoadedInputs<'_>, &mut Io<'_>) -> CliResult,
 ) -> CliResult {
-    run_all(request, io, |landscapes, io| run_each(request, landscapes, io, &mut command))
+    run_all(request, io, |landscapes, io| {
+        require_sections(request, landscapes)?;
+        for_each_landscape(landscapes, io, &mut command)
+    })
 }
 
-/// Runs `command` for each landscape. Fails if there are several, and the output has no sections.
-pub(crate) fn run_each(
+/// Fails if there are several landscapes, and the output has no sections.
+pub(crate) fn require_sections(
     request: &InputRequest<'_>,
     landscapes: &[LoadedInputs<'_>],
-    io: &mut Io<'_>,
-    command: &mut dyn FnMut(&LoadedInputs<'_>, &mut Io<'_>) -> CliResult,
-) -> CliResult {
-    if !request.per_landscape {
-        require_one_landscape(
-            landscapes.iter().map(LoadedInputs::landscape),
-            "this command or output format",
-        )?;
+) -> CliResult<()> {
+    if request.per_landscape {
+        return Ok(());
     }
-    for_each_landscape(landscapes, io, command)
+    require_one_landscape(
+        landscapes.iter().map(LoadedInputs::landscape),
+        "this command or output format",
+    )
 }
 
 impl InputRequest<'_> {
