@@ -4,7 +4,8 @@
   description: Validate Gardener CloudProfiles, NamespacedCloudProfiles and Shoots.
   entry: cpcap lint --skip-unrelated
   language: rust
-  types_or: [yaml, json]
+  files: '\.(ya?ml|json|tpl)$'
+  types: [text]
   # Objects refer to each other, so one process must see all files.
   require_serial: true
   # Otherwise a hook that passes would not show what it has skipped.
@@ -14,6 +15,7 @@
   description: Apply safe fixes to Gardener manifests and report the remaining findings.
   entry: cpcap lint --skip-unrelated --fix
   language: rust
-  types_or: [yaml, json]
+  files: '\.(ya?ml|json|tpl)$'
+  types: [text]
   require_serial: true
   verbose: true

@@ -24,6 +24,8 @@ pub(crate) struct ProfileSelection {
     is_context: bool,
     /// The values that are names, as `NAME` or `NAMESPACE/NAME`.
     names: Vec<String>,
+    /// The names of context profiles that no file has, and that a landscape may render.
+    unresolved: Vec<String>,
     /// The absolute paths of the other values.
     paths: Vec<PathBuf>,
     /// A selected file that also contains profiles that are not selected.
@@ -170,7 +172,10 @@ impl ProfileSelection {
                     // It may be a stored profile, which is read later.
                     None if !reader.exports().is_empty() => continue,
                     // So may a rendered one.
-                    None if self.is_context && reader.lists_rendered_sources() => continue,
+                    None if self.is_context && reader.lists_rendered_sources() => {
+                        self.unresolved.push(name.clone());
+                        continue;
+                    }
                     None => return Err(build_unknown_name_error(&landscape.items, name)),
                 };
                 files.push(profile.source.name().into());
@@ -186,6 +191,25 @@ impl ProfileSelection {
         } else {
             paths.extend(files);
             self.names = names;
+        }
+        Ok(())
+    }
+
+    /// Fails if a name that no file has is not among the rendered `inputs` either.
+    pub(crate) fn require_rendered(
+        &self,
+        inputs: &[InputFile],
+        sources: &Sources,
+    ) -> CliResult<()> {
+        if self.unresolved.is_empty() {
+            return Ok(());
+        }
+        let parsed = parse_files(sources, inputs);
+        let items = Landscape::new(&parsed).items;
+        for name in &self.unresolved {
+            if !items.iter().any(|item| has_name(item, name)) {
+                return Err(build_unknown_name_error(&items, name));
+            }
         }
         Ok(())
     }

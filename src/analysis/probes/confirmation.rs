@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, HashSet};
 use super::output::{Difference, Output, Scalar, has_word};
 use super::reading::InputReader;
 use super::suspicions::{HIDDEN_KEY, Suspicion, hide_key};
-use super::vocabulary::is_quantity;
+use super::vocabulary::{collect_template_words, is_quantity};
 use crate::base::finding::Edit;
 use crate::base::sort::StableSort as _;
 use crate::base::source::rendering::{InputMistake, InputMistakeKind, Rendering};
@@ -74,8 +74,12 @@ pub(crate) fn explain_failure(rendering: &Rendering, sources: &Sources) -> Optio
     let mut prober = Prober { rendering, sources, renders: 0 };
     let mut suspicions = InputReader::new(sources).list_new_suspicions(rendering);
     // Without an output to compare with, many keys look unread. The renders go to the best suspicions.
-    suspicions
-        .stable_sort_by_key(|suspicion| (suspicion.is_about_unread_key(), is_move(suspicion)));
+    let words = collect_template_words(rendering, sources);
+    suspicions.stable_sort_by_key(|suspicion| {
+        let key = sources.get(suspicion.place.file).slice(suspicion.place.span);
+        let is_copied = is_move(suspicion) && !words.contains(key);
+        (suspicion.is_about_unread_key(), is_move(suspicion), is_copied)
+    });
     let mut candidates = suspicions
         .into_iter()
         .filter(|suspicion| suspicion.kind != InputMistakeKind::ChangedNumber);

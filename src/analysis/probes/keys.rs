@@ -2,14 +2,14 @@
 
 use std::collections::{BTreeMap, HashSet};
 
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use super::maps::Map;
 use super::output::list_scalars;
+use super::spellings::{suspect_missing_space, suspect_other_word, suspect_spelling};
 use super::suspicions::Suspicion;
-use super::vocabulary::{is_gardener_field, list_actions, list_gardener_fields};
+use super::vocabulary::{is_gardener_field, is_list_field, list_actions, list_gardener_fields};
 use crate::base::finding::Edit;
-use crate::base::model::schema::Shape;
 use crate::base::model::spelling::{differs_by_one_typo, near_miss};
 use crate::base::source::rendering::{InputMistakeKind, Rendering};
 use crate::base::source::{Place, Sources, Span};
@@ -20,6 +20,9 @@ const MIN_LENGTH_FOR_TWO_TYPOS: usize = 10;
 
 /// A map with more different keys than this has names for keys, which are not compared.
 const MAX_COMPARED_KEYS: usize = 200;
+
+/// The key of the values that all subcharts see.
+const GLOBAL: &str = "global";
 
 /// The uses of one key below one owner.
 #[derive(Default)]
@@ -72,7 +75,11 @@ impl<'t> Keys<'t> {
                 // The top level need not be a `spec`, so a field counts there only if something uses it.
                 let is_field = is_gardener_field(owner, key)
                     && match owner {
-                        "" => (self.subcharts.is_empty() || uses.is_default) && is_printed(key),
+                        "" => {
+                            let is_nested =
+                                !self.subcharts.is_empty() || self.template_words.contains(GLOBAL);
+                            (!is_nested || uses.is_default) && is_printed(key)
+                        }
                         "spec" => {
                             is_word
                                 || is_printed(key)
@@ -101,7 +108,13 @@ impl<'t> Keys<'t> {
                         is_word || !is_copied || uses.entries.len() == 1 && map.is_list_item;
                     let misplaced =
                         if is_stray { self.suspect_level(position, index) } else { None };
-                    suspicions.extend(misplaced.or_else(|| suspect_spelling(map, index, &similar)));
+                    let mut suspicion =
+                        misplaced.or_else(|| suspect_spelling(map, index, &similar));
+                    if suspicion.is_none() && !is_word && !is_copied {
+                        suspicion = suspect_missing_space(map, index)
+                            .or_else(|| suspect_other_word(map, index));
+                    }
+                    suspicions.extend(suspicion);
                 }
             }
         }
@@ -196,7 +209,7 @@ impl<'t> Keys<'t> {
         similar
     }
 
-    /// Looks for a place for a key at the end of the value above it, and in the enclosing map.
+    /// Looks for a place for a key at the end of the value above it, in the enclosing map, and in `global`.
     fn suspect_level(&self, position: usize, index: usize) -> Option<Suspicion> {
         let map = &self.maps[position];
         let key = map.tree.key(map.pairs()[index].0);
@@ -208,17 +221,56 @@ impl<'t> Keys<'t> {
         let fits = |target: &&Map<'_>| {
             target.owner != map.owner && self.is_expected(target.owner, key) && !target.has(key)
         };
-        let target = targets.iter().find(fits)?;
+        let Some(outermost) = targets.iter().find(fits) else {
+            return self.suspect_global(position, index);
+        };
+        // A map from versions to entries has the same owner as its entries, but not their fields.
+        let target = targets.iter().filter(fits).rfind(|target| target.owner == outermost.owner)?;
         // A subchart reads its own keys as `.Values.KEY`.
         let parent = if self.subcharts.contains(map.key) { "Values" } else { map.key };
-        let reference = format!(".{parent}.{key}");
-        let is_read = |action: &&str| {
-            action.split(&reference).skip(1).any(|rest| !rest.starts_with(char::is_alphanumeric))
-        };
-        if list_actions(self.rendering, self.sources).iter().any(is_read) {
+        if self.is_referenced(parent, key) {
             return None;
         }
         suspect_move(map, index, target, self.sources)
+    }
+
+    /// Suspects a key at the top level that the templates have only below `global`.
+    fn suspect_global(&self, position: usize, index: usize) -> Option<Suspicion> {
+        let map = &self.maps[position];
+        let (name, value) = map.pairs()[index];
+        let key = map.tree.key(name);
+        if map.parent.is_some()
+            || map.is_default
+            || !self.template_words.contains(GLOBAL)
+            || !self.is_referenced(GLOBAL, key)
+            || self.is_referenced("Values", key)
+        {
+            return None;
+        }
+        let span = map.tree.span(name);
+        let mut inner = self.maps[position..].iter().filter(|other| other.parent == Some(position));
+        let correction = match inner.find(|other| other.key == GLOBAL) {
+            Some(global) if global.has(key) => return None,
+            Some(global) => suspect_move(map, index, global, self.sources)?.correction,
+            None => {
+                let global = json!({key: map.tree.to_json(value)});
+                vec![Edit::new(span.to(map.tree.span(value)), format!("{GLOBAL}: {global}"))]
+            }
+        };
+        Some(Suspicion {
+            place: Place { file: map.file, span },
+            kind: InputMistakeKind::MisplacedKey { owner: GLOBAL.to_owned(), is_too_deep: false },
+            correction,
+            values: list_scalars(map.tree, key, value),
+        })
+    }
+
+    /// Whether a template has `.PARENT.KEY`.
+    fn is_referenced(&self, parent: &str, key: &str) -> bool {
+        let reference = format!(".{parent}.{key}");
+        list_actions(self.rendering, self.sources).iter().any(|action| {
+            action.split(&reference).skip(1).any(|rest| !rest.starts_with(char::is_alphanumeric))
+        })
     }
 
     /// Suspects each text under a key that is a list elsewhere. A template cannot loop over it.
@@ -228,11 +280,9 @@ impl<'t> Keys<'t> {
                 let values = uses.entries.iter().map(|&(position, index)| {
                     (&self.maps[position], self.maps[position].pairs()[index].1)
                 });
-                let is_list = values
-                    .clone()
-                    .any(|(map, value)| map.tree.value(value) == NodeValue::Sequence)
-                    || list_gardener_fields(owner)
-                        .any(|field| field.name == key && matches!(field.shape, Shape::List(_)));
+                let is_list =
+                    values.clone().any(|(map, value)| map.tree.value(value) == NodeValue::Sequence)
+                        || is_list_field(owner, key);
                 for (map, value) in values {
                     if is_list && let NodeValue::String(text) = map.tree.value(value) {
                         let span = map.tree.span(value);
@@ -247,19 +297,6 @@ impl<'t> Keys<'t> {
             }
         }
     }
-}
-
-pub(super) fn suspect_spelling(map: &Map<'_>, index: usize, similar: &[&str]) -> Option<Suspicion> {
-    let (key, value) = map.pairs()[index];
-    let intended =
-        near_miss(map.tree.key(key), similar.iter().copied().filter(|other| !map.has(other)))?;
-    let span = map.tree.span(key);
-    Some(Suspicion {
-        place: Place { file: map.file, span },
-        kind: InputMistakeKind::MisspelledKey { intended: intended.to_owned() },
-        correction: vec![Edit::new(span, Value::from(intended).to_string())],
-        values: list_scalars(map.tree, intended, value),
-    })
 }
 
 /// Lists the maps that end directly above an entry, outermost first. An empty value counts as one.

@@ -11,6 +11,7 @@ pub(crate) mod markers;
 mod operations;
 mod output;
 mod reading;
+mod spellings;
 mod suspicions;
 mod vocabulary;
 
@@ -22,6 +23,7 @@ use crate::base::source::Sources;
 use crate::base::source::rendering::Probes;
 
 pub(crate) use confirmation::explain_failure;
+pub(crate) use vocabulary::is_list_field;
 
 /// Finds the mistakes that the renderers lose, and lets findings ask for their origin. Call it
 /// again after an input is edited.

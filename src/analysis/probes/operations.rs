@@ -1,7 +1,8 @@
 //! Suspects the keys and the paths in the operations of JSON patches.
 
-use super::keys::{list_maps_above, suspect_move, suspect_spelling};
+use super::keys::{list_maps_above, suspect_move};
 use super::maps::Map;
+use super::spellings::suspect_spelling;
 use super::suspicions::Suspicion;
 use super::vocabulary::{is_gardener_field, list_gardener_fields};
 use crate::base::finding::Edit;

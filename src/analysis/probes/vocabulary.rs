@@ -37,6 +37,11 @@ pub(super) fn is_gardener_field(owner: &str, key: &str) -> bool {
     list_gardener_fields(owner).any(|field| field.name == key)
 }
 
+pub(crate) fn is_list_field(owner: &str, key: &str) -> bool {
+    list_gardener_fields(owner)
+        .any(|field| field.name == key && matches!(field.shape, Shape::List(_)))
+}
+
 /// Whether Gardener reads a field as a quantity, so that `0.50` and `0.5` are the same.
 pub(super) fn is_quantity(key: &str) -> bool {
     let mut types = TYPES.values().flatten();

@@ -6,6 +6,7 @@
 //! the diff is further evidence: `value_edits` finds what changed in the manifest, and an edited
 //! value comes from one of the `changed_lines`.
 
+mod appending;
 mod causing_line;
 mod changed_lines;
 mod dropped;

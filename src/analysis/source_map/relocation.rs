@@ -51,6 +51,7 @@ impl SourceMap<'_> {
             return;
         };
         finding.place = origin.place;
+        self.explain_missing_index(finding);
         if origin.is_guess && is_probed && self.sources.probes.is_some() {
             finding.message += " (this line is cpcap's best guess)";
         }
@@ -113,6 +114,12 @@ impl SourceMap<'_> {
             origin.place.span.end = origin.place.span.start;
         }
         Some(origin)
+    }
+
+    /// Returns the line of the values or patch that a finding in rendered text certainly comes from.
+    pub(crate) fn find_certain_origin(&self, finding: &Finding) -> Option<Place> {
+        self.sources.get(finding.place.file).rendered_from()?;
+        self.find_known_origin(finding.place, self.name_key(finding))
     }
 
     /// Asks the renderer, unless only one value of the inputs can be the origin.

@@ -2,6 +2,7 @@
 
 use std::{fmt, io};
 
+use crate::base::coverage::UNRENDERED;
 use crate::base::finding::Finding;
 use crate::base::source::Sources;
 use crate::base::source::rendering::Rendering;
@@ -160,8 +161,11 @@ pub(crate) struct FailureCauses {
 impl fmt::Display for SourceError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "cannot load {}: ", self.source)?;
-        if let Some(causes) = &self.causes {
-            let first = &causes.findings[0];
+        // Helm's error already names the line of a template.
+        if let Some(causes) = &self.causes
+            && let first = &causes.findings[0]
+            && first.rule != UNRENDERED.name
+        {
             write!(f, "{}: {}; ", causes.sources.place_of(first.place), first.message)?;
         }
         write!(f, "{}", self.error)

@@ -12,7 +12,10 @@ use crate::analysis::landscape::InputFile;
 use crate::analysis::landscape::kustomize::KUSTOMIZATION_FILE_NAMES;
 use crate::base::config::file::ManifestSource;
 use crate::base::model::object::{GROUP, ObjectKind};
+use crate::base::source::Source;
+use crate::base::yaml::may_be_template;
 use crate::host::{CliError, CliResult, Io};
+use crate::input::inputs::has_manifest_extension;
 use crate::input::landscapes::{CHART_FILE, DeployerKind, find_syntax_error, parse_documents};
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -148,26 +151,43 @@ pub(super) fn are_values_files(loaded: &LoadedInputs<'_>) -> bool {
     loaded.primary.iter().all(|input| classify(*input, loaded) == Some(FileContent::Values))
 }
 
-/// Removes the templates that were not rendered from the files of a git hook, if the landscapes render charts.
-pub(super) fn skip_chart_templates(landscapes: &mut [LoadedInputs<'_>], io: &mut Io<'_>) {
+/// Removes the templates that were not rendered from the files of a git hook. A YAML file stays
+/// unless the landscapes render charts, so that its finding leads to `cpcap init`.
+pub(super) fn skip_templates(landscapes: &mut [LoadedInputs<'_>], io: &mut Io<'_>) {
     let mut skipped = BTreeSet::new();
     for loaded in landscapes {
         let mut listed = loaded.reader.landscapes().iter().flat_map(|landscape| &landscape.sources);
-        if listed
-            .all(|source| matches!(source, ManifestSource::Path(_) | ManifestSource::Kustomize(_)))
-        {
-            return;
+        let renders_charts = !listed
+            .all(|source| matches!(source, ManifestSource::Path(_) | ManifestSource::Kustomize(_)));
+        let sources = &loaded.sources;
+        for input in std::mem::take(&mut loaded.primary) {
+            let source = sources.get(input.file);
+            let path = Path::new(source.path());
+            let is_named = source.search_root().is_none() && source.rendered_from().is_none();
+            if is_named && renders_charts && is_chart_template(path) {
+                skipped
+                    .insert(format!("the Helm template {}, which was not rendered", source.name()));
+            } else if is_named && is_other_text(source) {
+                skipped
+                    .insert(format!("{}, which is not YAML and was not rendered", source.name()));
+            } else {
+                loaded.primary.push(input);
+            }
         }
-        let is_template = |input: &mut InputFile| {
-            let source = loaded.sources.get(input.file);
-            source.search_root().is_none() && is_chart_template(Path::new(source.path()))
-        };
-        let templates = loaded.primary.extract_if(.., is_template);
-        skipped.extend(templates.map(|input| loaded.sources.get(input.file).name().to_owned()));
     }
-    for name in skipped {
-        io.complain(&format!("skipped the Helm template {name}, which was not rendered"));
+    for description in skipped {
+        io.complain(&format!("skipped {description}"));
     }
+}
+
+/// Whether a file such as `profile.tpl` mentions Gardener objects, but is no manifest by its name or its text.
+fn is_other_text(source: &Source) -> bool {
+    let path = Path::new(source.path());
+    let text = source.text();
+    path.extension().is_some()
+        && !has_manifest_extension(path)
+        && may_have_objects(text)
+        && (may_be_template(text) || find_syntax_error(text).is_some())
 }
 
 /// Returns the first landscape that passes `file` to a chart.

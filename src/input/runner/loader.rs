@@ -3,7 +3,7 @@
 use std::collections::HashSet;
 use std::path::{Path, PathBuf};
 
-use super::arguments::{review_named_files, skip_chart_templates};
+use super::arguments::{review_named_files, skip_templates};
 use super::named_files::add_own_landscapes;
 use super::stored::{DryRunClient, NamedPaths, load_stored_objects};
 use super::{InputRequest, LoadedInputs, require_one_landscape};
@@ -116,11 +116,15 @@ impl<'a> Loader<'a> {
                 if own.is_none() && request.validates_files && !self.reader.exports().is_empty() {
                     warn_about_unread_templates(&self.reader, &paths, io);
                 }
-                own.unwrap_or_else(|| vec![loaded])
+                let landscapes = own.unwrap_or_else(|| vec![loaded]);
+                let inputs: Vec<InputFile> =
+                    landscapes.iter().flat_map(LoadedInputs::all).collect();
+                landscapes[0].selection.require_rendered(&inputs, &landscapes[0].sources)?;
+                landscapes
             }
         };
         if request.options.skip_unrelated {
-            skip_chart_templates(&mut landscapes, io);
+            skip_templates(&mut landscapes, io);
         }
         self.complete(landscapes, io)
     }

@@ -3,7 +3,9 @@
 use super::arguments::{are_values_files, may_have_objects};
 use super::{InputRequest, LoadedInputs};
 use crate::analysis::probes::probe_inputs;
+use crate::base::source::FileId;
 use crate::host::{CliError, CliResult, Io};
+use crate::input::baseline::{configured_path, list_accepted_files};
 use crate::input::landscapes::{NamedFiles, load_named_files};
 
 /// Returns the landscapes that use the files of `plain`, or `None` if those are read as they are.
@@ -16,10 +18,12 @@ pub(super) fn add_own_landscapes<'a>(
         return Ok(None);
     }
     let is_about_shoots = request.validates_files || request.profiles_are_context;
+    let final_form = list_files_in_final_form(plain, request, io);
     let files = NamedFiles {
         sources: &plain.sources,
         primary: &plain.primary,
         context: &plain.context,
+        final_form: &final_form,
         resolves_shoots: plain.old.is_empty() && is_about_shoots,
         needs_users: request.needs_shoots && !is_about_shoots,
         must_render: are_values_files(plain),
@@ -52,4 +56,24 @@ pub(super) fn add_own_landscapes<'a>(
         .iter()
         .map(|manifests| shared.with_landscape(manifests, &selection.selected, request));
     Ok(Some(landscapes.collect()))
+}
+
+/// Lists the files that are validated with their overlays. A baseline or `--old` can refer to a file
+/// as it is written, which the rendered objects would not match.
+fn list_files_in_final_form(
+    plain: &LoadedInputs<'_>,
+    request: &InputRequest<'_>,
+    io: &Io<'_>,
+) -> Vec<FileId> {
+    let Some(rules) = request.rules else { return Vec::new() };
+    if !request.validates_files || !plain.old.is_empty() || !plain.reader.lists_rendered_sources() {
+        return Vec::new();
+    }
+    let mut files: Vec<FileId> = plain.primary.iter().map(|input| input.file).collect();
+    if let Some(path) = configured_path(rules, plain.reader.config(), &io.cwd) {
+        let limit = request.options.max_file_size;
+        let accepted = list_accepted_files(&path, &plain.primary, limit, &plain.sources, &io.cwd);
+        files.retain(|file| !accepted.contains(file));
+    }
+    files
 }

@@ -15,6 +15,7 @@ use crate::analysis::profile_errors::{
     list_split_fields,
 };
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
+use crate::analysis::source_map::SourceMap;
 use crate::base::config::{Operation, Settings};
 use crate::base::finding::{ErrorType, Origin};
 use crate::base::model::object::ObjectKind;
@@ -83,7 +84,9 @@ pub(crate) fn validate_profiles<'a>(
                 && item.unread.values().all(|path| reported.contains(path)),
         };
         if let Some(first) = findings.iter().min_by_key(|finding| finding.place.span.start) {
-            validated.first_errors.insert(item.object_id(), (first.place, first.rule));
+            let origin = SourceMap::new(snapshot.sources).find_certain_origin(first);
+            let place = origin.unwrap_or(first.place);
+            validated.first_errors.insert(item.object_id(), (place, first.rule));
         }
         if !findings.is_empty() {
             validated.rejected.push(*item);
@@ -228,6 +231,7 @@ fn convert_findings<'a>(
         find_invalidation(finding.rule) == Invalidation::UnusedName
             && finding.field.steps().iter().any(|step| step.name() == Some("machineImages"))
     });
+    let map = SourceMap::new(snapshot.sources);
     let mut errors = Vec::with_capacity(findings.len());
     for finding in findings {
         let written = &fields[&locate_symptom(finding)];
@@ -240,7 +244,8 @@ fn convert_findings<'a>(
         if finding.origin == Origin::Provider && finding.rule != missing_config::RULE.name {
             scopes.extend(underived.iter().cloned());
         }
-        errors.push(build_error(finding, scopes, snapshot.sources));
+        let shown = map.find_certain_origin(finding).unwrap_or(finding.place);
+        errors.push(build_error(finding, shown, scopes, snapshot.sources));
     }
     errors
 }
@@ -284,9 +289,14 @@ fn locate_scopes(
         .collect()
 }
 
-fn build_error(finding: &Reported, scopes: Vec<ErrorScope>, sources: &Sources) -> ProfileError {
-    let source = sources.get(finding.place.file);
-    let position = source.position(finding.place.span.start);
+fn build_error(
+    finding: &Reported,
+    shown: Place,
+    scopes: Vec<ErrorScope>,
+    sources: &Sources,
+) -> ProfileError {
+    let source = sources.get(shown.file);
+    let position = source.position(shown.span.start);
     ProfileError {
         rule: finding.rule,
         file: source.name().to_owned(),

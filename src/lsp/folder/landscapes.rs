@@ -10,6 +10,7 @@ use crate::base::model::time::Time;
 use crate::base::source::FileId;
 use crate::base::yaml;
 use crate::linter::lint::{LintOutcome, lint_with_context};
+use crate::linter::rules::yaml::unrendered_template;
 use crate::lsp::rendering::RenderedFolder;
 
 impl LoadedFolder {
@@ -75,9 +76,7 @@ impl LoadedFolder {
     /// Whether only a render can tell what is wrong with a file.
     fn is_rendered_template(&self, file: FileId) -> bool {
         let source = self.sources.get(file);
-        self.rendered.inputs.contains(source.path())
-            && source.path().contains("/templates/")
-            && source.text().contains("{{")
+        self.rendered.templates.contains(source.path()) && yaml::may_be_template(source.text())
     }
 
     /// Returns the primary and the context files of one lint run for each landscape of the `files`.
@@ -107,6 +106,11 @@ impl LoadedFolder {
         });
         let mut outcome = outcomes.next().unwrap_or_default();
         outcomes.for_each(|other| outcome.merge(other));
+        // A landscape fills in the placeholders of its inputs, and its own run reports what is left.
+        outcome.findings.retain(|finding| {
+            finding.rule != unrendered_template::RULE.name
+                || !self.rendered.inputs.contains(self.sources.get(finding.place.file).path())
+        });
         outcome
     }
 

@@ -26,6 +26,8 @@ pub(in crate::lsp) struct RenderedFolder {
     pub findings: Vec<(Vec<Finding>, Sources)>,
     /// The files that are rendered, and not read as they are.
     pub inputs: HashSet<String>,
+    /// The inputs that Helm does not read as values.
+    pub templates: HashSet<String>,
     /// The plain manifests with Shoots and nothing else, on which no rendered finding depends.
     pub plain_shoots: HashSet<String>,
     pub errors: BTreeSet<String>,
@@ -138,6 +140,13 @@ impl RenderedFolder {
             shoots.difference(&profiles).map(|file| loaded.sources.get(*file).path().to_owned()),
         );
         self.inputs.extend(part.input_paths.difference(&part.plain_paths).cloned());
+        for rendering in loaded.sources.renderings.iter().filter(|rendering| rendering.is_helm) {
+            for file in rendering.inputs.iter() {
+                if rendering.data.iter().all(|data| data.file != *file) {
+                    self.templates.insert(loaded.sources.get(*file).path().to_owned());
+                }
+            }
+        }
 
         let rendered = loaded.primary.iter().filter(|input| profiles.contains(&input.file));
         let profiles = rendered.map(|input| detach(loaded.sources.get(input.file))).collect();

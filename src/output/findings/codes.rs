@@ -181,7 +181,7 @@ pub(crate) const CODES: &[CodeDescription] = &[
     row(
         "input/not-rendered",
         "A chart, kustomization or template was not rendered.",
-        "Add it to a landscape in .cpcap.yaml, or to `exclude` if it has no Gardener objects.",
+        "If the renderer fails, correct the marked line. Otherwise add the source to a landscape in .cpcap.yaml, or to `exclude` if it has no Gardener objects.",
     ),
     row(
         "input/outdated-export",

@@ -154,7 +154,8 @@ its image are available.
   MACHINE-TYPE                If you pass --image without --machine-type
 
 With several profiles, each line starts with the profile name. If two profiles have the same name, \
-the line starts with NAME:FILE.
+the line starts with NAME:FILE. With several landscapes, each gets a heading, unless \
+--landscape selects one.
 
 Exit codes:
   0  At least one combination is compatible

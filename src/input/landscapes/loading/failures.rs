@@ -5,6 +5,7 @@ use std::collections::HashSet;
 use crate::base::coverage::UNRENDERED_EDIT;
 use crate::input::landscapes::error::{FailureCauses, RenderError, SourceError, SourceFailure};
 use crate::input::landscapes::loading::loader::{ManifestLoader, UNRENDERED};
+use crate::input::landscapes::loading::template_errors::report_template_line;
 use crate::linter::lint::explain_render_failure;
 
 /// Turns the recorded failures into gaps. Fails if the change breaks or touches a failing source.
@@ -78,11 +79,13 @@ pub(in crate::input::landscapes) fn describe_fatal(
     revision: Option<&String>,
 ) -> SourceError {
     let sources = &*loader.sources;
-    let findings = failure
-        .rendering
-        .as_ref()
-        .map(|rendering| explain_render_failure(rendering, sources))
-        .unwrap_or_default();
+    let mut findings = Vec::new();
+    if let Some(rendering) = &failure.rendering {
+        findings = explain_render_failure(rendering, sources);
+        if findings.is_empty() {
+            findings.extend(report_template_line(&failure.error, rendering, sources));
+        }
+    }
     let (file, line) = if let Some(first) = findings.first() {
         let source = sources.get(first.place.file);
         (source.name().to_owned(), source.line_index(first.place.span.start) + 1)

@@ -17,6 +17,7 @@ pub(super) mod probe_monitor;
 pub(super) mod roots;
 pub(super) mod search;
 pub(super) mod sources;
+mod template_errors;
 pub(super) mod unit_loading;
 pub(super) mod walk;
 pub(super) mod withdrawn;

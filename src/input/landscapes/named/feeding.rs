@@ -3,15 +3,17 @@
 use std::collections::{BTreeMap, HashSet};
 use std::path::Path;
 
-use serde_json::Value;
+use serde_json::{Value, json};
 
+use super::kustomizations::is_replacement_source;
 use crate::analysis::landscape::kustomize::is_kustomization;
 use crate::base::source::rendering::Rendering;
 use crate::base::source::{FileId, Source, Sources};
-use crate::host::paths::normalize_path;
-use crate::input::landscapes::files::content::{list_at, parse_documents};
+use crate::input::landscapes::files::content::parse_documents;
 use crate::input::landscapes::selection::narrow_to_subchart;
-use crate::input::repository::split_path;
+
+/// A field that no object has.
+const PROBE_FIELD: &str = "cpcapProbe";
 
 /// Keeps those of the `manifests` that the input at `path` feeds. If that is unknown, it feeds all.
 pub(super) fn narrow_to_fed(manifests: &mut Vec<FileId>, path: &str, sources: &Sources) {
@@ -29,7 +31,7 @@ pub(super) fn narrow_to_fed(manifests: &mut Vec<FileId>, path: &str, sources: &S
         } else if rendering.is_helm {
             list_templated(rendering, path, sources)
         } else if is_data {
-            list_targeted(rendering, sources.get(input), sources)
+            list_targeted(rendering, input, sources)
         } else {
             continue;
         };
@@ -76,96 +78,49 @@ fn list_templated(rendering: &Rendering, template: &str, sources: &Sources) -> H
     rendering.output.iter().copied().filter(is_from_template).collect()
 }
 
-/// Lists the documents that a resource becomes, or that a patch applies to.
-fn list_targeted(rendering: &Rendering, input: &Source, sources: &Sources) -> HashSet<FileId> {
-    let mut kustomizations: Vec<&Source> =
-        rendering.inputs.iter().map(|file| sources.get(*file)).collect();
-    kustomizations.retain(|source| is_kustomization(source.path()));
-    if kustomizations.iter().any(|source| is_replacement_source(input, source.text())) {
+/// Lists the documents that a resource becomes, or that a patch applies to. Kustomize passes a
+/// further field of the input on to them.
+fn list_targeted(rendering: &Rendering, input: FileId, sources: &Sources) -> HashSet<FileId> {
+    let source = sources.get(input);
+    let mut inputs = rendering.inputs.iter().map(|file| sources.get(*file));
+    if is_kustomization(source.path())
+        || inputs.any(|other| {
+            is_kustomization(other.path()) && is_replacement_source(source, other.text())
+        })
+    {
         return HashSet::new();
     }
-    let mut targets = list_patch_targets(&kustomizations, input);
-    if targets.is_empty() {
-        targets = parse_documents(input.text()).iter().map(Target::from_object).collect();
-    }
-    let mut objects = Vec::new();
-    for file in &rendering.output {
-        objects.extend(
-            parse_documents(sources.get(*file).text())
-                .first()
-                .map(|object| (*file, Target::from_object(object))),
-        );
-    }
-    // Kustomize can add a prefix or a suffix to a name, and the name in a `target` can be a pattern.
-    let name_tests: [fn(&str, &str) -> bool; 3] =
-        [|name, target| name == target, |name, target| name.contains(target), |_, _| true];
-    let mut fed = HashSet::new();
-    for target in &targets {
-        for has_name in name_tests {
-            let fits = |object: &Target| {
-                (target.kind.is_empty() || object.kind == target.kind)
-                    && has_name(&object.name, &target.name)
-            };
-            let matches: Vec<FileId> =
-                objects.iter().filter(|(_, object)| fits(object)).map(|(file, _)| *file).collect();
-            if !matches.is_empty() {
-                fed.extend(matches);
-                break;
+    let mut text = String::new();
+    for mut document in parse_documents(source.text()) {
+        // The configuration of a plugin can name files, and must stay as it was checked.
+        let is_plugin = document["apiVersion"] == "builtin";
+        match &mut document {
+            Value::Null => continue,
+            Value::Array(operations) if operations.iter().all(|item| item["op"].is_string()) => {
+                operations
+                    .push(json!({"op": "add", "path": format!("/{PROBE_FIELD}"), "value": ""}));
             }
-        }
-    }
-    fed
-}
-
-/// Each field is empty if it is not given.
-struct Target {
-    kind: String,
-    name: String,
-}
-
-impl Target {
-    fn new(kind: &Value, name: &Value) -> Self {
-        let [kind, name] = [kind, name].map(|value| value.as_str().unwrap_or_default().to_owned());
-        Self { kind, name }
-    }
-
-    fn from_object(object: &Value) -> Self {
-        Self::new(&object["kind"], &object["metadata"]["name"])
-    }
-}
-
-/// Whether the `replacements` of a kustomization may copy a value from an object in `input`.
-pub(super) fn is_replacement_source(input: &Source, kustomization: &str) -> bool {
-    let documents = parse_documents(kustomization);
-    documents.iter().flat_map(|document| list_at(document, "/replacements")).any(|replacement| {
-        let source = Target::new(&replacement["source"]["kind"], &replacement["source"]["name"]);
-        // A replacement in a file of its own is not read. It usually copies from a ConfigMap.
-        let kind = if source.kind.is_empty() { "ConfigMap" } else { &source.kind };
-        parse_documents(input.text()).iter().map(Target::from_object).any(|object| {
-            object.kind == kind && (source.name.is_empty() || source.name.contains(&object.name))
-        })
-    })
-}
-
-fn list_patch_targets(kustomizations: &[&Source], patch: &Source) -> Vec<Target> {
-    let mut targets = Vec::new();
-    for source in kustomizations {
-        let (directory, _) = split_path(source.path());
-        let is_patch = |path: &str| {
-            normalize_path(&Path::new(directory).join(path)) == Path::new(patch.path())
-        };
-        for kustomization in parse_documents(source.text()) {
-            for entry in list_at(&kustomization, "/patches")
-                .iter()
-                .chain(list_at(&kustomization, "/patchesJson6902"))
+            Value::Object(object)
+                if !is_plugin && object.contains_key("kind") && !object.contains_key("items") =>
             {
-                if entry["path"].as_str().is_some_and(is_patch)
-                    && let Some(target) = entry.get("target")
-                {
-                    targets.push(Target::new(&target["kind"], &target["name"]));
-                }
+                object.insert(PROBE_FIELD.to_owned(), Value::from(""));
             }
+            _ => return HashSet::new(),
         }
+        // Kustomize reads a JSON patch that starts with `[` as JSON, which has no separators.
+        if !text.is_empty() {
+            text.push_str("\n---\n");
+        }
+        text.push_str(&document.to_string());
     }
-    targets
+    let edited = BTreeMap::from([(input, text)]);
+    let probed = rendering.renderer.render(sources, &edited, false).unwrap_or_default();
+    if probed.len() != rendering.output.len() {
+        return HashSet::new();
+    }
+    let has_field = |text: &str| {
+        parse_documents(text).first().is_some_and(|object| object.get(PROBE_FIELD).is_some())
+    };
+    let outputs = rendering.output.iter().zip(&probed);
+    outputs.filter(|(_, text)| has_field(text)).map(|(file, _)| *file).collect()
 }

@@ -1,9 +1,10 @@
 //! Loads the parts of the landscapes that the file arguments need.
 //!
-//! A values file, patch or template needs the sources that use it. A manifest needs the source of
-//! its profile or parent. If the files are complete as they are, no renderer starts.
+//! A values file, patch or template needs the sources that use it, and so does a base that `lint`
+//! validates. A manifest needs the source of its profile or parent. If the files are complete as they are, no renderer starts.
 
 mod feeding;
+mod kustomizations;
 mod needs;
 mod references;
 
@@ -13,6 +14,7 @@ use std::path::Path;
 use crate::analysis::landscape::kustomize::is_kustomization;
 use crate::analysis::landscape::{InputFile, Landscape, parse_files};
 use crate::base::config::file::LandscapeConfig;
+use crate::base::coverage::UNRENDERED;
 use crate::base::progress::Step;
 use crate::base::source::{FileId, Sources};
 use crate::host::{CliError, CliResult, Io};
@@ -20,10 +22,13 @@ use crate::input::landscapes::loading::job_filter::JobFilter;
 use crate::input::landscapes::loading::manifests::LandscapeManifests;
 use crate::input::landscapes::selection::renders_nothing;
 use crate::input::landscapes::workspace::Workspace;
-use crate::input::landscapes::workspace::parts::{LandscapePart, has_deployer, open_listed_tree};
+use crate::input::landscapes::workspace::parts::{
+    LandscapePart, PartFailure, has_deployer, open_listed_tree,
+};
 use crate::input::reader::InputReader;
 use crate::input::repository::FileTree;
-use feeding::{is_replacement_source, narrow_to_fed};
+use feeding::narrow_to_fed;
+use kustomizations::{changes_objects, is_replacement_source};
 use needs::{Need, Needs};
 use references::KnownProfiles;
 
@@ -33,6 +38,8 @@ pub(crate) struct NamedFiles<'a> {
     pub sources: &'a Sources,
     pub primary: &'a [InputFile],
     pub context: &'a [InputFile],
+    /// The primary files whose objects count as they are deployed, with the changes of their overlays.
+    pub final_form: &'a [FileId],
     /// Whether the result for a Shoot depends on its profile.
     pub resolves_shoots: bool,
     /// Whether the result for a profile depends on all Shoots of its landscape.
@@ -59,7 +66,7 @@ pub(crate) fn load_named_files(
     io: &mut Io<'_>,
 ) -> CliResult<Option<NamedSelection>> {
     let mut needs = Needs::find(files, reader, &io.cwd);
-    if needs.by_file.is_empty() {
+    if needs.by_file.is_empty() && needs.possible_bases.is_empty() {
         return Ok(None);
     }
     let Some(tree) = open_listed_tree(reader)? else { return Ok(None) };
@@ -83,6 +90,11 @@ pub(crate) fn load_named_files(
     needs.settle_with_search(files, &|path| {
         outlines.iter().flatten().any(|outline| outline.input_paths.contains(path))
     });
+    for outline in outlines.iter().flatten() {
+        for file in loader.list_changed_bases(&needs.possible_bases, outline) {
+            needs.by_file.insert(file, Need::Overlay);
+        }
+    }
     for (landscape, outline) in reader.landscapes().iter().zip(&outlines) {
         if needs.by_file.iter().any(|(file, need)| loader.may_meet(*need, *file, outline.as_ref()))
         {
@@ -121,17 +133,33 @@ impl NamedLoader<'_> {
             (None, _) => {
                 self.find_real_path(path).is_some_and(|path| self.workspace.may_be_deployed(&path))
             }
-            (Some(outline), Need::Profile) => outline.lists(path),
+            (Some(outline), Need::Profile | Need::Overlay) => outline.lists(path),
             (Some(outline), Need::Renderer) => outline.input_paths.contains(path),
             (Some(outline), Need::Reader) => {
-                let kustomizations =
-                    outline.input_paths.iter().filter(|path| is_kustomization(path));
-                let mut texts = kustomizations
-                    .filter_map(|path| Some(self.tree.read_lossy(&self.find_real_path(path)?)));
+                let source = self.files.sources.get(file);
                 outline.input_paths.contains(path)
-                    && texts.any(|text| is_replacement_source(self.files.sources.get(file), &text))
+                    && self
+                        .read_kustomizations(outline)
+                        .any(|text| is_replacement_source(source, &text))
             }
         }
+    }
+
+    /// Lists the `files` that a landscape builds, if its kustomizations do more than list resources.
+    fn list_changed_bases(&self, files: &[FileId], outline: &LandscapePart) -> Vec<FileId> {
+        let mut bases = files.to_vec();
+        bases.retain(|file| outline.input_paths.contains(self.files.sources.get(*file).path()));
+        if !bases.is_empty()
+            && !self.read_kustomizations(outline).any(|text| changes_objects(&text))
+        {
+            bases.clear();
+        }
+        bases
+    }
+
+    fn read_kustomizations(&self, outline: &LandscapePart) -> impl Iterator<Item = String> {
+        let paths = outline.input_paths.iter().filter(|path| is_kustomization(path));
+        paths.filter_map(|path| Some(self.tree.read_lossy(&self.find_real_path(path)?)))
     }
 
     fn find_real_path(&self, absolute: &str) -> Option<String> {
@@ -268,7 +296,8 @@ impl NamedLoader<'_> {
             let inputs: Vec<FileId> = needs.by_file.keys().copied().filter(is_input).collect();
             let unchecked = inputs.iter().filter(|file| needs.by_file[*file] != Need::Profile);
             let names: Vec<&str> = unchecked.map(|file| sources.get(*file).name()).collect();
-            if needs_all || !names.is_empty() && (failure.is_rejection || self.files.must_render) {
+            let is_to_blame = failure.is_rejection && !self.is_other_mistake(&failure, &inputs);
+            if needs_all || !names.is_empty() && (is_to_blame || self.files.must_render) {
                 if !failure.is_rejection && !names.is_empty() {
                     failure.error.source =
                         format!("{} in {}", names.join(", "), failure.error.source);
@@ -287,6 +316,18 @@ impl NamedLoader<'_> {
             }
         }
         Ok(())
+    }
+
+    /// Whether the renderer fails because of mistakes in other files than the `named` ones. A
+    /// template can fail because of any of its values.
+    fn is_other_mistake(&self, failure: &PartFailure, named: &[FileId]) -> bool {
+        let Some(causes) = &failure.error.causes else { return false };
+        causes.findings.iter().all(|finding| {
+            let path = self.find_real_path(causes.sources.get(finding.place.file).path());
+            let is_named =
+                |file: &FileId| self.find_real_path(self.files.sources.get(*file).path()) == path;
+            finding.rule != UNRENDERED.name && !named.iter().any(is_named)
+        })
     }
 
     fn replace_searched_context(&mut self, part: &LandscapePart) {

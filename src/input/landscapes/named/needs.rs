@@ -5,12 +5,13 @@ use std::path::Path;
 
 use super::NamedFiles;
 use super::references::KnownProfiles;
-use crate::analysis::landscape::kustomize::is_kustomization;
+use crate::analysis::landscape::kustomize::{KUSTOMIZATION_FILE_NAMES, is_kustomization};
 use crate::analysis::landscape::{InputFile, Landscape, OtherKind, ParsedFile, parse_files};
 use crate::base::source::FileId;
+use crate::base::yaml::TemplateEngine;
 use crate::input::exports::{ExportOrigin, ExportSample};
+use crate::input::landscapes::CHART_FILE;
 use crate::input::reader::InputReader;
-use crate::input::repository::split_path;
 
 /// The part of an export that is searched for profiles. kubectl lists them before the Shoots.
 const MAX_EXPORT_SIZE: u64 = 8 << 20;
@@ -22,12 +23,16 @@ pub(super) enum Need {
     Renderer,
     /// It has other kinds of objects, from which a deployer or Kustomize may take values.
     Reader,
+    /// It is a resource of a kustomization that changes its objects.
+    Overlay,
     /// The profile or parent of one of its objects is missing.
     Profile,
 }
 
 pub(super) struct Needs {
     pub by_file: BTreeMap<FileId, Need>,
+    /// The manifests that need an overlay, if one uses them.
+    pub possible_bases: Vec<FileId>,
     /// The profiles that the user has named.
     pub given: KnownProfiles,
 }
@@ -80,7 +85,18 @@ impl Needs {
             open.retain(|item| known.find_missing(item).is_some());
             by_file.extend(open.iter().map(|item| (item.file, Need::Profile)));
         }
-        Self { by_file, given }
+        let mut possible_bases = Vec::new();
+        if reader.lists_rendered_sources() {
+            for file in files.final_form.iter().copied() {
+                let has_objects = by_file.get(&file).is_none_or(|need| *need == Need::Profile);
+                if has_objects
+                    && is_below(files.sources.get(file).path(), &KUSTOMIZATION_FILE_NAMES)
+                {
+                    possible_bases.push(file);
+                }
+            }
+        }
+        Self { by_file, possible_bases, given }
     }
 
     /// Drops the needs that a search for context has met. A profile that is an input of a renderer
@@ -116,8 +132,17 @@ impl Needs {
 
 /// Whether a file is a patch, a kustomization or a template, whatever objects it seems to have.
 fn is_fragment(file: &ParsedFile<'_>) -> bool {
-    let (directory, _) = split_path(file.source.path());
-    let is_template =
-        directory.split('/').any(|part| part == "templates") && file.text.contains("{{");
-    is_template || file.patch_of.is_some() || is_kustomization(file.source.path())
+    let path = file.source.path();
+    // A manifest with a quoted `{{ … }}` is complete, unless it is part of a chart.
+    let is_template = file.template.is_some_and(|template| {
+        template.marker.engine == TemplateEngine::Go
+            && (template.broken || is_below(path, &[CHART_FILE]))
+    });
+    is_template || file.patch_of.is_some() || is_kustomization(path)
+}
+
+/// Whether a directory above a file has a file with one of these names.
+fn is_below(path: &str, names: &[&str]) -> bool {
+    let mut directories = Path::new(path).ancestors().skip(1);
+    directories.any(|directory| names.iter().any(|name| directory.join(name).is_file()))
 }

@@ -291,7 +291,11 @@ fn hooks_have_what_pre_commit_needs() {
             assert!(hook[key].as_str().is_some_and(|text| !text.is_empty()), "{hook}");
         }
         assert_eq!(hook["language"], "rust");
-        assert!(hook["types_or"].as_array().unwrap().contains(&Value::from("yaml")));
+        let files = regex::Regex::new(hook["files"].as_str().unwrap()).unwrap();
+        for name in ["a.yaml", "a.yml", "a.json", "chart/templates/_helpers.tpl"] {
+            assert!(files.is_match(name), "{name}");
+        }
+        assert!(!files.is_match("README.md"));
         assert!(hook["require_serial"].as_bool().unwrap());
     }
     // As pre-commit calls it: the entry, the arguments, the files.

@@ -1,0 +1,66 @@
+//! Suspects a key that is meant as another one of the same map.
+
+use serde_json::Value;
+
+use super::maps::Map;
+use super::output::{Scalar, list_scalars};
+use super::suspicions::Suspicion;
+use super::vocabulary::{is_gardener_field, list_gardener_fields};
+use crate::base::finding::Edit;
+use crate::base::model::likeness::{are_similar, is_typical_value};
+use crate::base::model::spelling::near_miss;
+use crate::base::source::Place;
+use crate::base::source::rendering::InputMistakeKind;
+use crate::base::yaml::NodeValue;
+
+pub(super) fn suspect_spelling(map: &Map<'_>, index: usize, similar: &[&str]) -> Option<Suspicion> {
+    let (key, _) = map.pairs()[index];
+    let absent = similar.iter().copied().filter(|other| !map.has(other));
+    Some(suspect_renaming(map, index, near_miss(map.tree.key(key), absent)?))
+}
+
+/// Suspects another word for a field of Gardener, such as `expiration` with a date. A key that
+/// contains the whole field, such as `expirationDateOld`, is set aside on purpose.
+pub(super) fn suspect_other_word(map: &Map<'_>, index: usize) -> Option<Suspicion> {
+    let (key, value) = map.pairs()[index];
+    let key = map.tree.key(key);
+    let field = list_gardener_fields(map.owner).find(|field| {
+        !map.has(field.name)
+            && are_similar(key, field.name)
+            && !key.to_lowercase().contains(&field.name.to_lowercase())
+            && is_typical_value(map.tree, value, &field.shape)
+    })?;
+    Some(suspect_renaming(map, index, field.name))
+}
+
+/// Suspects `{gpu:1}`, which is the key `gpu:1` without a value.
+pub(super) fn suspect_missing_space(map: &Map<'_>, index: usize) -> Option<Suspicion> {
+    let (key, value) = map.pairs()[index];
+    let (name, text) = map.tree.key(key).split_once(':')?;
+    if map.tree.value(value) != NodeValue::Null || !is_gardener_field(map.owner, name) {
+        return None;
+    }
+    let intended = format!("{name}: {text}");
+    let span = map.tree.span(key);
+    Some(Suspicion {
+        place: Place { file: map.file, span },
+        correction: vec![Edit::new(span, &intended)],
+        kind: InputMistakeKind::MisspelledKey { intended },
+        values: vec![Scalar {
+            key: name.to_owned(),
+            text: text.trim_matches(['"', '\'']).to_owned(),
+            is_string: true,
+        }],
+    })
+}
+
+fn suspect_renaming(map: &Map<'_>, index: usize, intended: &str) -> Suspicion {
+    let (key, value) = map.pairs()[index];
+    let span = map.tree.span(key);
+    Suspicion {
+        place: Place { file: map.file, span },
+        kind: InputMistakeKind::MisspelledKey { intended: intended.to_owned() },
+        correction: vec![Edit::new(span, Value::from(intended).to_string())],
+        values: list_scalars(map.tree, intended, value),
+    }
+}
