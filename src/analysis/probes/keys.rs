@@ -186,7 +186,17 @@ impl<'t> Keys<'t> {
     }
 
     /// Lists the similar keys of sibling entries, of the defaults, of Gardener and of the templates.
+    /// At the top level, the name of a subchart comes first.
     fn list_similar(&self, owner: &str, key: &str) -> Vec<&'t str> {
+        if owner.is_empty() {
+            let names = self.subcharts.iter().map(String::as_str);
+            let mut subcharts: Vec<&str> =
+                names.filter(|name| differs_by_one_typo(key, name)).collect();
+            if !subcharts.is_empty() {
+                subcharts.sort_unstable();
+                return subcharts;
+            }
+        }
         let mut similar: Vec<&str> = self.by_owner[owner].keys().copied().collect();
         similar.extend(list_gardener_fields(owner).map(|field| field.name));
         if self.template_words.contains(key) {

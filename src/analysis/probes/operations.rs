@@ -56,7 +56,7 @@ pub(super) fn suspect_paths(maps: &[Map<'_>], sources: &Sources, suspicions: &mu
             {
                 suspicions.push(Suspicion {
                     place: Place { file: map.file, span },
-                    kind: InputMistakeKind::MisspelledKey { intended: intended.to_owned() },
+                    kind: InputMistakeKind::MisspelledPath { intended: intended.to_owned() },
                     correction: vec![Edit::new(span, intended)],
                     values: Vec::new(),
                 });

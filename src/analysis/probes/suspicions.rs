@@ -24,7 +24,9 @@ impl Suspicion {
     pub(super) fn is_about_unread_key(&self) -> bool {
         matches!(
             self.kind,
-            InputMistakeKind::MisspelledKey { .. } | InputMistakeKind::MisplacedKey { .. }
+            InputMistakeKind::MisspelledKey { .. }
+                | InputMistakeKind::MisspelledPath { .. }
+                | InputMistakeKind::MisplacedKey { .. }
         )
     }
 }

@@ -13,6 +13,7 @@ mod dropped;
 mod empty_data;
 mod files;
 mod index;
+mod literals;
 mod origins;
 mod overlays;
 mod probed;

@@ -8,7 +8,7 @@ use super::rendered_value::{RenderedValue, Word};
 use crate::base::source::{FileChange, FileId, Place, Source, Span};
 
 /// Shorter values are too common to be recognized under a different key, or as part of another.
-const MIN_DISTINCTIVE_LENGTH: usize = 5;
+pub(super) const MIN_DISTINCTIVE_LENGTH: usize = 5;
 const SAME_KEY_SCORE: i32 = 4;
 const SAME_TEXT_SCORE: i32 = 6;
 /// How many changed lines of a file that cannot be parsed are searched for a value.

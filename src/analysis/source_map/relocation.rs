@@ -138,7 +138,7 @@ impl SourceMap<'_> {
         if only.is_some() && !is_key {
             return only;
         }
-        self.find_probed_origin(place, name).or(only)
+        self.find_probed_origin(place, name).or(only).or_else(|| self.find_literal(outer))
     }
 
     fn is_in_diff(&self, place: Place) -> bool {

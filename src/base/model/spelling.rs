@@ -118,6 +118,19 @@ pub fn differs_by_one_typo(a: &str, b: &str) -> bool {
         && strsim::damerau_levenshtein(&a.to_lowercase(), &b.to_lowercase()) <= 1
 }
 
+/// Whether a third name among `texts` has a word of `name` that `other` lacks, as `m5.large` has one
+/// of `m6g.large` that `m6g.lrge` lacks.
+pub(crate) fn has_known_word(
+    name: &str,
+    other: &str,
+    texts: &mut dyn Iterator<Item = &str>,
+) -> bool {
+    let mut words: Vec<&str> = split_words(name).collect();
+    words.retain(|word| split_words(other).all(|shared| shared != *word));
+    let thirds = texts.filter(|third| *third != name && *third != other);
+    !words.is_empty() && thirds.flat_map(split_words).any(|word| words.contains(&word))
+}
+
 /// How a name differs from the intended one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Typo {

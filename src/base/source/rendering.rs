@@ -87,6 +87,10 @@ pub(crate) enum InputMistakeKind {
     MisspelledKey {
         intended: String,
     },
+    /// A part of the `path` of a JSON patch, because of which Kustomize fails.
+    MisspelledPath {
+        intended: String,
+    },
     /// `owner` is the key of the map or list in which it is read, and empty for the top level.
     MisplacedKey {
         owner: String,

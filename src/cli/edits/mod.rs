@@ -82,6 +82,8 @@ pub(super) fn focus_inputs(
 #[derive(PartialEq)]
 enum WarningLine {
     Message(String),
+    /// What `check` would say. Its counts are those of one landscape.
+    Verdict(String),
     /// Indented below the previous message.
     Detail(String),
 }
@@ -480,6 +482,10 @@ fn print_warnings(plans: &[LandscapeEdits<'_>], others: &[String], io: &mut Io<'
         for warning in &edits.warnings {
             match warning {
                 WarningLine::Message(message) => io.complain(&format!("{prefix}{message}")),
+                WarningLine::Verdict(verdict) if are_equal && plans.len() > 1 => {
+                    io.complain(&format!("in each of {} landscapes: {verdict}", plans.len()));
+                }
+                WarningLine::Verdict(verdict) => io.complain(&format!("{prefix}{verdict}")),
                 WarningLine::Detail(detail) => io.print_detail(detail),
             }
         }

@@ -1,6 +1,6 @@
 //! Runs `check` on the pending edits of a landscape, and prints its result.
 
-use super::{EditCommand, PendingEdits, ReportFormat, landscape_policy};
+use super::{EditCommand, PendingEdits, ReportFormat, WarningLine, landscape_policy};
 use crate::base::config::Settings;
 use crate::base::source::Sources;
 use crate::gardener::flavor_map::comparison::EditTrust;
@@ -224,7 +224,7 @@ fn has_earlier_stage(loaded: &LoadedInputs<'_>) -> bool {
 }
 
 fn add_warnings(review: &EditReview, hints: &[String], edits: &mut PendingEdits, io: &Io<'_>) {
-    edits.warn(review.headline.clone());
+    edits.warnings.push(WarningLine::Verdict(review.headline.clone()));
     let options =
         TerminalOptions { width: io.columns() - DETAIL_INDENT, ..io.render_options(false) };
     let details = review.details(ReviewDetail::Warnings).text(options);

@@ -119,6 +119,9 @@ pub(super) fn report_mistake(
         InputMistakeKind::MisspelledKey { intended } => {
             (&unread_key::RULE, unread_key::report_misspelled(span, text, intended))
         }
+        InputMistakeKind::MisspelledPath { intended } => {
+            (&unread_key::RULE, unread_key::report_misspelled_path(span, text, intended))
+        }
         InputMistakeKind::MisplacedKey { owner, is_too_deep } => {
             (&unread_key::RULE, unread_key::report_misplaced(span, text, owner, *is_too_deep))
         }

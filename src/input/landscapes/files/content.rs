@@ -71,7 +71,9 @@ pub(crate) fn object_identities(text: &str) -> Vec<ObjectIdentity> {
                 && let Some(metadata) = tree.get(object.node, "metadata")
             {
                 let field = |key| string_field(tree, metadata.value, key).unwrap_or_default();
-                identities.push((object.kind, field("namespace").into(), field("name").into()));
+                // Kustomize gives a CloudProfile the namespace of its overlay, which the API server ignores.
+                let namespace = if object.kind.namespaced() { field("namespace") } else { "" };
+                identities.push((object.kind, namespace.into(), field("name").into()));
             }
         }
     }

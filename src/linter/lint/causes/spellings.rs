@@ -9,7 +9,7 @@ use std::collections::HashMap;
 use super::proposal::{Basis, Proposal, find_suggestion, read_name};
 use crate::analysis::Snapshot;
 
-use crate::base::model::spelling::{Typo, classify_typo, split_words};
+use crate::base::model::spelling::{Typo, classify_typo, has_known_word};
 use crate::base::reported::{Repair, Reported};
 use crate::base::source::Place;
 use crate::base::yaml::NodeKind;
@@ -154,9 +154,9 @@ impl<'s, 'a> Spellings<'s, 'a> {
     fn is_typo_of(&self, name: &str, count: usize, other: &Spelling<'_>) -> bool {
         let correct = other.first.text;
         let typo = classify_typo(name, correct);
-        if self.has_common_word(name, correct) {
+        if self.has_known_word(name, correct) {
             false
-        } else if self.has_common_word(correct, name) {
+        } else if self.has_known_word(correct, name) {
             // `xlarge` is as much a word as `large`.
             typo != Some(Typo::Added)
         } else {
@@ -166,14 +166,9 @@ impl<'s, 'a> Spellings<'s, 'a> {
         }
     }
 
-    /// Whether a third name has a word of `name` that `other` lacks, as `m5.large` has one of
-    /// `m6g.large` that `m6g.lrge` lacks.
-    fn has_common_word(&self, name: &str, other: &str) -> bool {
-        let mut words: Vec<&str> = split_words(name).collect();
-        words.retain(|word| split_words(other).all(|shared| shared != *word));
-        let texts = self.index().spellings.iter().map(|spelling| spelling.first.text);
-        let thirds = texts.filter(|third| *third != name && *third != other);
-        !words.is_empty() && thirds.flat_map(split_words).any(|word| words.contains(&word))
+    fn has_known_word(&self, name: &str, other: &str) -> bool {
+        let mut texts = self.index().spellings.iter().map(|spelling| spelling.first.text);
+        has_known_word(name, other, &mut texts)
     }
 
     /// Lists the spellings that are one typo away from `name`, and the `suggested` one. A replaced

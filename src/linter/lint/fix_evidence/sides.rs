@@ -6,7 +6,7 @@ use super::definitions::Definition;
 use crate::analysis::Snapshot;
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::landscape::pairing::ObjectId;
-use crate::base::model::spelling::{Typo, classify_typo, split_words};
+use crate::base::model::spelling::{Typo, classify_typo, has_known_word};
 use crate::base::model::version::Version;
 use crate::base::reported::NameCandidate;
 use crate::base::yaml::{NodeId, NodeValue, Tree};
@@ -97,18 +97,14 @@ impl<'a> NameUses<'a> {
         }
     }
 
-    /// Whether a third name in the profile has a word of `name` that `other` lacks, as `m5.large`
-    /// has one of `m6g.large` that `m6g.lrge` lacks.
+    /// Like [`has_known_word`], with the names in the profile.
     fn has_known_word(&mut self, name: &str, other: &str, definition: &Definition<'a>) -> bool {
-        let mut words: Vec<&str> = split_words(name).collect();
-        words.retain(|word| split_words(other).all(|shared| shared != *word));
         for object in [definition.object].into_iter().chain(definition.root) {
             let texts = self
                 .texts
                 .entry(object.object_id())
                 .or_insert_with(|| HashSet::from_iter(list_texts(object)));
-            let thirds = texts.iter().filter(|text| **text != name && **text != other);
-            if thirds.flat_map(|text| split_words(text)).any(|word| words.contains(&word)) {
+            if has_known_word(name, other, &mut texts.iter().copied()) {
                 return true;
             }
         }

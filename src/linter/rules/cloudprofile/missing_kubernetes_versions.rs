@@ -28,8 +28,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
     } else {
         (
             "the CloudProfile must list at least one Kubernetes version".to_owned(),
-            "list at least one version under `spec.kubernetes.versions`, such as `- version: \
-             1.33.1`",
+            "under `spec.kubernetes.versions`, list at least the versions that your Shoots use",
         )
     };
     let spec = view.spec();

@@ -23,8 +23,16 @@ fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
         "metadata.namespace",
         "a CloudProfile is cluster-scoped, so the API server ignores its namespace",
     )
-    .value(*namespace)
-    .help(
+    .value(*namespace);
+    // A kustomization sets one namespace for all of its resources, so removing it would move the others.
+    if view.item.source.rendered_from().is_some() {
+        reporter.report(report.help(
+            "remove the namespace from the profile. If Kustomize adds it to all resources, it does no \
+             harm: ignore this rule, or build the profile without `namespace`",
+        ));
+        return;
+    }
+    let report = report.help(
         "remove the namespace, or use a NamespacedCloudProfile to restrict the profile to one \
          project",
     );

@@ -79,7 +79,7 @@ fn report_missing(
                 names::describe_version(key)
             );
             let report = context.report_legacy_field(message);
-            report.help("list each region with its provider image in `regions`")
+            report.help("add `regions`, with the `name` of each region and its provider image for this version")
         }
         MissingProviderField::OneOf(fields) => {
             let fields = messages::quoted_list(fields.iter().copied());

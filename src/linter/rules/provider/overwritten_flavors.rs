@@ -156,7 +156,18 @@ fn compare_flavors(
         let [values, other_values] =
             [capability, same].map(|capability| capability.values.iter().map(|value| value.value));
         for value in capability.values.iter() {
-            if !other_values.clone().any(|other| other == value.value) {
+            if other_values.clone().any(|other| other == value.value) {
+                continue;
+            }
+            if vocabulary.get(*name).is_some_and(|definition| !definition.has(value.value)) {
+                let text = format!(
+                    "{} is not a value of {} in this profile; `providerConfig` has {}",
+                    messages::quoted(value.value),
+                    messages::quoted(*name),
+                    messages::quoted_short_list(other_values.clone(), SHOWN)
+                );
+                differences.push(Difference::new(value.span, text));
+            } else {
                 differences.push(describe_missing("have", *value, other_values.clone()));
             }
         }

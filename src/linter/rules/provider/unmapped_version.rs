@@ -110,7 +110,7 @@ fn report_version(context: &ErrorContext<'_, '_>, key: ImageVersionName<'_>) -> 
     let versions = messages::quoted_short_list(versions.filter(|name| !name.is_empty()), 5);
     let known = if versions.is_empty() { String::new() } else { format!("; it has {versions}") };
     report.also(image.name.span, "the image is mapped here").help(format!(
-        "add the version to the image {} of `providerConfig`{known}",
+        "add the version, with its own provider images, to the image {} of `providerConfig`{known}",
         messages::quoted(key.image)
     ))
 }

@@ -18,6 +18,11 @@ pub(crate) fn report_misspelled(span: Span, key: &str, intended: &str) -> Findin
         .help(format!("did you mean `{intended}`?"))
 }
 
+pub(crate) fn report_misspelled_path(span: Span, key: &str, intended: &str) -> FindingBuilder {
+    let message = format!("the object has no field `{key}`, so the patch cannot be applied");
+    FindingBuilder::new(span, "", message).help(format!("did you mean `{intended}`?"))
+}
+
 /// `owner` is empty for the top level.
 pub(crate) fn report_misplaced(
     span: Span,
