@@ -1,5 +1,6 @@
 //! Suspects the keys that resemble another one, or that belong one level away.
 
+use std::cell::LazyCell;
 use std::collections::{BTreeMap, HashSet};
 
 use serde_json::{Value, json};
@@ -8,7 +9,9 @@ use super::maps::Map;
 use super::output::list_scalars;
 use super::spellings::{suspect_missing_space, suspect_other_word, suspect_spelling};
 use super::suspicions::Suspicion;
-use super::vocabulary::{is_gardener_field, is_list_field, list_actions, list_gardener_fields};
+use super::vocabulary::{
+    is_gardener_field, is_list_field, list_actions, list_gardener_fields, list_mentioned_fields,
+};
 use crate::base::finding::Edit;
 use crate::base::model::spelling::{differs_by_one_typo, near_miss};
 use crate::base::source::rendering::{InputMistakeKind, Rendering};
@@ -68,6 +71,7 @@ impl<'t> Keys<'t> {
         is_printed: &dyn Fn(&str) -> bool,
         suspicions: &mut Vec<Suspicion>,
     ) {
+        let mentioned = LazyCell::new(|| list_mentioned_fields(self.template_words));
         for (&owner, keys) in &self.by_owner {
             let moved = self.suspect_version_levels(keys, suspicions);
             for (&key, uses) in keys {
@@ -112,7 +116,7 @@ impl<'t> Keys<'t> {
                         misplaced.or_else(|| suspect_spelling(map, index, &similar));
                     if suspicion.is_none() && !is_word && !is_copied {
                         suspicion = suspect_missing_space(map, index)
-                            .or_else(|| suspect_other_word(map, index));
+                            .or_else(|| suspect_other_word(map, index, &mentioned));
                     }
                     suspicions.extend(suspicion);
                 }

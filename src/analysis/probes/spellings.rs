@@ -5,9 +5,10 @@ use serde_json::Value;
 use super::maps::Map;
 use super::output::{Scalar, list_scalars};
 use super::suspicions::Suspicion;
-use super::vocabulary::{is_gardener_field, list_gardener_fields};
+use super::vocabulary::is_gardener_field;
 use crate::base::finding::Edit;
 use crate::base::model::likeness::{are_similar, is_typical_value};
+use crate::base::model::schema::Field;
 use crate::base::model::spelling::near_miss;
 use crate::base::source::Place;
 use crate::base::source::rendering::InputMistakeKind;
@@ -19,12 +20,16 @@ pub(super) fn suspect_spelling(map: &Map<'_>, index: usize, similar: &[&str]) ->
     Some(suspect_renaming(map, index, near_miss(map.tree.key(key), absent)?))
 }
 
-/// Suspects another word for a field of Gardener, such as `expiration` with a date. A key that
+/// Suspects another word for one of the `fields`, such as `expiration` with a date. A key that
 /// contains the whole field, such as `expirationDateOld`, is set aside on purpose.
-pub(super) fn suspect_other_word(map: &Map<'_>, index: usize) -> Option<Suspicion> {
+pub(super) fn suspect_other_word(
+    map: &Map<'_>,
+    index: usize,
+    fields: &[&Field],
+) -> Option<Suspicion> {
     let (key, value) = map.pairs()[index];
     let key = map.tree.key(key);
-    let field = list_gardener_fields(map.owner).find(|field| {
+    let field = fields.iter().find(|field| {
         !map.has(field.name)
             && are_similar(key, field.name)
             && !key.to_lowercase().contains(&field.name.to_lowercase())

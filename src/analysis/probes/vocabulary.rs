@@ -6,6 +6,7 @@ use std::sync::LazyLock;
 use crate::analysis::embedded::string_field;
 use crate::base::model::object::ObjectKind;
 use crate::base::model::schema::{self, Field, Shape, Type};
+use crate::base::sort::StableSort as _;
 use crate::base::source::Sources;
 use crate::base::source::rendering::Rendering;
 use crate::base::yaml;
@@ -35,6 +36,14 @@ pub(super) fn list_gardener_fields(owner: &str) -> impl Iterator<Item = &'static
 
 pub(super) fn is_gardener_field(owner: &str, key: &str) -> bool {
     list_gardener_fields(owner).any(|field| field.name == key)
+}
+
+/// Lists Gardener's fields that the templates mention, wherever they are. A chart can have its own layout.
+pub(super) fn list_mentioned_fields(words: &HashSet<&str>) -> Vec<&'static Field> {
+    let fields = TYPES.values().flatten().flat_map(|object| object.fields);
+    let mut mentioned: Vec<&Field> = fields.filter(|field| words.contains(field.name)).collect();
+    mentioned.stable_sort_by_key(|field| field.name);
+    mentioned
 }
 
 pub(crate) fn is_list_field(owner: &str, key: &str) -> bool {

@@ -85,6 +85,43 @@ fn a_finding_appears_on_save_and_follows_its_line() {
 }
 
 #[test]
+#[ignore = "needs kustomize"]
+fn a_variable_that_flux_sets_has_no_finding_in_the_editor() {
+    let dir = Layout::Plain.create();
+    let shoot = read_fixture("mistakes/aws/shoot.yaml").replacen(
+        "region: eu-west-1",
+        "region: ${REGION}",
+        1,
+    );
+    dir.write("garden/shoot.yaml", &shoot);
+    dir.write("garden/kustomization.yaml", "resources: [shoot.yaml]\n");
+    dir.write(
+        "cluster/flux.yaml",
+        "apiVersion: kustomize.toolkit.fluxcd.io/v1\nkind: Kustomization\n\
+         metadata: {name: garden, namespace: flux-system}\nspec:\n  path: ./garden\n  \
+         sourceRef: {kind: GitRepository, name: flux-system}\n  \
+         postBuild: {substitute: {REGION: eu-west-1}}\n",
+    );
+    dir.write(
+        ".cpcap.yaml",
+        "landscapes:\n- name: live\n  sources: [{path: profile.yaml}, {path: project.yaml}, {flux: cluster}]\n",
+    );
+    std::fs::remove_file(dir.path().join("shoot.yaml")).unwrap();
+    let unrendered = dir.run(&["lint", "--no-config", "garden/shoot.yaml"]).stdout;
+    assert!(unrendered.contains("yaml/unrendered-template"), "{unrendered}");
+
+    let mut client = Client::new(dir.path(), &json!({}));
+    let uri = client.open(&dir.path().join("garden/shoot.yaml"), &shoot);
+    // The findings before the render are replaced. Waiting fails after a time limit.
+    loop {
+        let published = &client.wait_for_notification("textDocument/publishDiagnostics")["params"];
+        if published["uri"] == uri && published["diagnostics"] == json!([]) {
+            break;
+        }
+    }
+}
+
+#[test]
 fn a_correct_patch_has_no_error_in_the_editor() {
     let dir = Layout::MergePatch.create();
     let patch = "apiVersion: core.gardener.cloud/v1beta1\nkind: CloudProfile\nmetadata: {name: aws}\nspec: {type: aws}\n";
