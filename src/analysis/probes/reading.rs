@@ -9,7 +9,7 @@ use super::output::has_word;
 use super::suspicions::{Suspicion, suspect_duplicates, suspect_numbers};
 use super::vocabulary::{Subcharts, collect_template_words, list_gardener_fields};
 use crate::base::source::rendering::Rendering;
-use crate::base::source::{FileChange, FileId, Sources};
+use crate::base::source::{FileChange, FileId, Place, Sources};
 use crate::base::yaml::{self, YamlDocument};
 
 pub(super) struct InputReader<'s> {
@@ -44,8 +44,7 @@ impl<'s> InputReader<'s> {
             let is_same = |new: &Suspicion| {
                 sources.change_of(new.place.file) == Some(FileChange::After { old: old.place.file })
                     && new.values == old.values
-                    && sources.get(new.place.file).slice(new.place.span)
-                        == sources.get(old.place.file).slice(old.place.span)
+                    && read_unquoted(new.place, sources) == read_unquoted(old.place, sources)
             };
             if let Some(position) = suspicions.iter().position(is_same) {
                 suspicions.remove(position);
@@ -115,4 +114,9 @@ impl<'s> InputReader<'s> {
         }
         suspicions
     }
+}
+
+/// Quotes do not make another key, as when a file is converted to JSON.
+fn read_unquoted(place: Place, sources: &Sources) -> &str {
+    sources.get(place.file).slice(place.span).trim_matches(['"', '\''])
 }

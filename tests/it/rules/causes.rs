@@ -199,7 +199,7 @@ fn overwritten_flavors_show_where_they_differ() {
         (
             same.replacen("- architecture: [amd64]", "- architecture: [amd46]", 1),
             "amd46",
-            "(it has `amd64`)",
+            "is not a value of `architecture` in this profile; `providerConfig` has `amd64`",
         ),
         (
             same.replacen("- architecture: [amd64]", "- architectur: [amd64]", 1),

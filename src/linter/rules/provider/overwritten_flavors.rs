@@ -2,6 +2,7 @@ use crate::base::message::Message;
 use crate::base::model::cloudprofile::{Flavor, MachineImageVersion};
 use crate::base::model::cursor::Spanned;
 use crate::base::model::path::Path;
+use crate::base::sort::StableSort as _;
 use crate::base::source::Span;
 use crate::gardener::capability::{BitLayout, CapabilityRow, Vocabulary};
 use crate::linter::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
@@ -142,7 +143,10 @@ fn compare_flavors(
 ) -> Vec<Difference> {
     let mut differences = Vec::new();
     let subject = "the flavor in `spec.machineImages`";
-    for capability in &flavor.capabilities {
+    // The first difference is part of the message, which must not depend on the order of the keys.
+    let mut capabilities = Vec::from_iter(&flavor.capabilities);
+    capabilities.stable_sort_by_key(|capability| *capability.name);
+    for capability in capabilities {
         let name = capability.name;
         let Some(same) = other.capabilities.iter().find(|other| *other.name == *name) else {
             let known = other.capabilities.iter().map(|other| *other.name);

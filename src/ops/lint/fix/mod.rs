@@ -195,7 +195,15 @@ fn apply_fixes(
         draft_names::rename_draft_fields(&mut versions, job, verifier);
     }
     let mut result = fix_in_rounds(&versions.sources, versions.outcome, job, verifier);
-    for (file, findings) in versions.fixed {
+    let mut earlier = Vec::from_iter(versions.fixed);
+    // After the other fixes, a finding may no longer follow from its cause. A second `--fix` would then correct it.
+    if verifier.has_withheld_fixes() && !result.fixed.is_empty() {
+        result.trace_causes(job, budget);
+        let verifier = &FixVerifier::new(&result.outcome, budget);
+        earlier.extend(result.fixed);
+        result = fix_in_rounds(&result.sources, result.outcome, job, verifier);
+    }
+    for (file, findings) in earlier {
         result.fixed.entry(file).or_default().extend(findings);
     }
     result

@@ -1,5 +1,6 @@
 //! Lints the files again while they are being fixed.
 
+use std::cell::Cell;
 use std::collections::{HashMap, HashSet};
 
 use super::FixJob;
@@ -12,6 +13,8 @@ use crate::linter::lint::{LintOutcome, SearchBudget};
 pub(super) struct FixVerifier<'a> {
     budget: &'a SearchBudget,
     causes: HashMap<FindingKey, FindingCause>,
+    /// Whether the latest run has taken a fix from a consequence.
+    has_withheld: Cell<bool>,
 }
 
 impl<'a> FixVerifier<'a> {
@@ -19,12 +22,17 @@ impl<'a> FixVerifier<'a> {
         let unfixable = first.findings.iter().filter(|finding| finding.fix.is_none());
         let causes =
             unfixable.filter_map(|finding| Some((finding_key(finding), finding.cause.clone()?)));
-        Self { budget, causes: causes.collect() }
+        Self { budget, causes: causes.collect(), has_withheld: Cell::new(false) }
+    }
+
+    pub(super) fn has_withheld_fixes(&self) -> bool {
+        self.has_withheld.get()
     }
 
     /// A consequence stays without a fix as long as its cause remains.
     pub(super) fn lint(&self, sources: &Sources, job: FixJob<'_>) -> LintOutcome {
         let mut run = job.lint_files(sources, self.budget).lint_without_trials();
+        self.has_withheld.set(false);
         if !self.causes.is_empty() {
             let remaining: HashSet<_> = run
                 .findings
@@ -36,6 +44,7 @@ impl<'a> FixVerifier<'a> {
                     && remaining.contains(&(cause.place.file, cause.rule, cause.field.clone()))
                 {
                     finding.fix = None;
+                    self.has_withheld.set(true);
                 }
             }
         }

@@ -34,7 +34,10 @@ fn a_password_does_not_change_an_error_that_lacks_it() {
         ("templates/broken.yaml", "\n{{ .Values.a.b }}", "broken.yaml:2"),
     ] {
         let error = render_error(&format!("{values}{PASSWORD}"), name, text);
-        assert!(error.contains(part) && !error.contains("***"), "{error}");
+        // The excerpt of a template, which comes first, is masked as a whole.
+        let (_, message) = error.split_once("cpcap: cannot load").unwrap();
+        assert!(message.contains(part) && !message.contains("***"), "{error}");
+        assert!(!error.contains("hunter2"), "{error}");
     }
 }
 
