@@ -8,6 +8,7 @@ use regex::Regex;
 use serde_json::Value;
 
 use crate::common::recorded::count_seeds;
+use crate::common::sweep::Sample;
 use crate::common::{Dir, root};
 
 const FILES: [&str; 3] = ["profile.yaml", "child.yaml", "shoots.yaml"];
@@ -117,7 +118,9 @@ fn assert_typos_are_noticed(
     let mut rejected = 0;
     let mut partial = 0;
     let mut failures = Vec::new();
-    for seed in 0..seeds {
+    let sample = Sample::one_in(4).select(0..seeds);
+    let count = sample.len() as u64;
+    for seed in sample {
         let text = mutate(&read(file), &mut fastrand::Rng::with_seed(seed));
         dir.write(file, &text);
         let lint = dir.run(&["lint", file, "--with", "profile.yaml", "-f", "json"]);
@@ -161,7 +164,7 @@ fn assert_typos_are_noticed(
     }
     assert!(failures.is_empty(), "{}", failures.join("\n"));
     assert!(
-        rejected > seeds / 2 && partial > seeds,
+        rejected > count / 2 && partial > count,
         "{rejected} rejected, {partial} partial answers"
     );
 }

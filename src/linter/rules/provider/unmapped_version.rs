@@ -3,6 +3,7 @@
 //! - [`crate::gardener::provider::mapping::CoreVersion::unmapped`]
 //! - [`crate::gardener::provider::legacy_only::KnownVersions::validate_image`]
 
+use crate::base::model::cursor::Spanned;
 use crate::base::model::spelling::differs_by_one_typo;
 use crate::base::model::version::Version;
 use crate::edit::replace_scalar;
@@ -90,17 +91,19 @@ fn report_version(context: &ErrorContext<'_, '_>, key: ImageVersionName<'_>) -> 
         let title = format!("write `{}` in `providerConfig`", key.version);
         return report.maybe_unsafe_fix(title, edit);
     }
-    let is_unlisted = |version| {
+    let is_unlisted = |version: &str| {
         let other = ImageVersionName { version, ..key };
         context.index().core(other).is_none() && context.index().parent(other).is_none()
     };
     // A valid version may be left over from a removal, and its images must not be reused.
-    let malformed = image.versions.iter().map(|entry| entry.version).find(|version| {
-        differs_by_one_typo(version.value, key.version)
-            && Version::parse(version.value).is_none()
+    let is_malformed = |version: &Spanned<&str>| {
+        Version::parse(version.value).is_none()
+            && differs_by_one_typo(version.value, key.version)
             && is_unlisted(version.value)
-    });
-    if let Some(malformed) = malformed {
+    };
+    if context.index().spend_explanation()
+        && let Some(malformed) = image.versions.iter().map(|entry| entry.version).find(is_malformed)
+    {
         return report.also(malformed.span, "this is not a valid version").help(format!(
             "`providerConfig` has {}: correct it if it stands for this version, or else add an entry",
             messages::quoted(malformed.value)

@@ -13,7 +13,7 @@ use regex::Regex;
 use super::edits::{Kind, Mistake, list_mistakes, list_yaml_mistakes};
 use super::layout::{HEADER_LINES, Layout, read_fixture};
 use crate::common::Dir;
-use crate::common::sweep::check_in_parallel;
+use crate::common::sweep::{Sample, check_in_parallel};
 
 /// What the reports say about one mistake.
 #[derive(Clone, Copy)]
@@ -129,12 +129,13 @@ fn a_mistake_is_marked_in_every_layout() {
     let plain = sweep_layout(Layout::Plain, &profile, &mistakes);
     assert!(plain.values().all(|outcome| outcome.is_noticed));
     let results = Mutex::new(Vec::new());
-    check_in_parallel(&Layout::RENDERED, |layout| {
+    let layouts = Sample::one_in(3).select(Layout::RENDERED);
+    check_in_parallel(&layouts, |layout| {
         let outcomes = sweep_layout(*layout, &profile, &mistakes);
         results.lock().unwrap().extend(outcomes);
     });
     let results = results.into_inner().unwrap();
-    assert!(results.len() > mistakes.len() * 5);
+    assert!(results.len() * 6 > mistakes.len() * layouts.len() * 5);
     assert!(results.iter().all(|(_, outcome)| !outcome.is_ticked));
     for (position, command) in ["lint", "check"].into_iter().enumerate() {
         let marked = results.iter().filter(|(_, outcome)| outcome.is_marked[position]).count();

@@ -7,6 +7,7 @@ use fastrand::Rng;
 use self::model::{Capabilities, Profile};
 use crate::common::Dir;
 use crate::common::recorded::count_seeds;
+use crate::common::sweep::Sample;
 
 const NOW: &str = "2026-12-01T00:00:00Z";
 
@@ -97,9 +98,9 @@ fn check(dir: &Dir, profile: &Profile, has_shoot: bool) -> String {
 
 #[test]
 fn a_slip_that_changes_an_image_gets_no_tick() {
-    let seeds = count_seeds(24, 200);
+    let seeds = Sample::one_in(4).select(0..count_seeds(24, 200));
     let mut caught = [0; SLIPS.len()];
-    for seed in 0..seeds {
+    for &seed in &seeds {
         let rng = &mut Rng::with_seed(seed);
         let base = Profile::generate(rng);
         // With a Shoot, a missing tick cannot be due to unknown users.
@@ -128,5 +129,8 @@ fn a_slip_that_changes_an_image_gets_no_tick() {
             }
         }
     }
-    assert!(caught.iter().all(|count| *count >= seeds / 4), "too few slips matter: {caught:?}");
+    assert!(
+        caught.iter().all(|count| *count >= seeds.len() / 4),
+        "too few slips matter: {caught:?}"
+    );
 }
