@@ -4,7 +4,7 @@ use std::fs;
 
 use serde_json::{Value, json};
 
-use super::{bash, example_files, file, gitlab_pipeline, text, yaml};
+use super::{bash, example_files, file, text, yaml};
 use crate::common::Dir;
 
 const COMMENT: &str = "<!-- cpcap check -->\n\nreport\n";
@@ -72,7 +72,7 @@ fn the_github_workflow_updates_only_its_own_comment() {
 #[test]
 #[ignore = "requires jq"]
 fn the_gitlab_job_updates_only_its_own_note() {
-    let pipeline = gitlab_pipeline();
+    let pipeline = yaml(&example_files(&file("docs/ci.md"))[".gitlab-ci.yml"]);
     // The job would install jq if it were missing.
     assert!(bash(Dir::new().path(), "command -v jq", &[]).status.success());
     let script = &pipeline["cpcap"]["after_script"][0];

@@ -6,7 +6,7 @@ use std::fs;
 use serde_json::Value;
 
 use super::runner::Runner;
-use super::{example_files, file, gitlab_pipeline, pull_request, yaml};
+use super::{example_files, file, pull_request, yaml};
 use crate::common::Dir;
 
 /// Serves only the artifacts that the default branch saved in `~/artifacts/JOB`.
@@ -176,7 +176,7 @@ fn the_github_gate_builds_once_per_version() {
 
 #[test]
 fn the_gitlab_pipelines_build_once_per_version() {
-    let long = gitlab_pipeline();
+    let long = yaml(&example_files(&file("docs/ci.md"))[".gitlab-ci.yml"]);
     for (pipeline, build, check) in
         [(short_gitlab_pipeline(), "cpcap-check", "cpcap-check"), (long, "cpcap-build", "cpcap")]
     {
@@ -186,8 +186,7 @@ fn the_gitlab_pipelines_build_once_per_version() {
         let checkout = pull_request().0;
         let temp = Dir::new();
         let mut runner = new_runner(&checkout, &temp);
-        let mut variables = runner.expand_all(&pipeline["variables"]);
-        variables.extend(runner.expand_all(&pipeline[build]["variables"]));
+        let variables = runner.expand_all(&pipeline[build]["variables"]);
         let artifact = pipeline[build]["artifacts"]["paths"][0].as_str().unwrap();
         let upload = format!("mkdir -p ~/artifacts/{build}; mv {artifact} ~/artifacts/{build}");
         for _ in 0..2 {
@@ -206,7 +205,7 @@ fn the_gitlab_pipelines_build_once_per_version() {
 
 #[test]
 fn the_gitlab_workflows_skip_only_the_duplicate_pipeline_of_an_unprotected_branch() {
-    let long = gitlab_pipeline();
+    let long = yaml(&example_files(&file("docs/ci.md"))[".gitlab-ci.yml"]);
     assert_eq!(long["workflow"], short_gitlab_pipeline()["workflow"]);
     let rules = long["workflow"]["rules"].as_array().unwrap();
     let temp = Dir::new();

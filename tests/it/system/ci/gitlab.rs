@@ -1,15 +1,15 @@
-//! Runs the job of the GitLab template.
+//! Runs the GitLab job in the guide.
 
 use std::fs;
 use std::process::Output;
 
 use serde_json::Value;
 
-use super::{gitlab_pipeline, mock_installers, publish_release, pull_request, run, text};
+use super::{example_files, file, mock_installers, publish_release, pull_request, run, text, yaml};
 use crate::common::Dir;
 
 fn job() -> Value {
-    gitlab_pipeline()["cpcap"].clone()
+    yaml(&example_files(&file("docs/ci.md"))[".gitlab-ci.yml"])["cpcap"].clone()
 }
 
 /// Runs sections of the job in one shell, as the runner does.
@@ -29,7 +29,7 @@ fn run_sections(dir: &Dir, env: &[(&'static str, String)], sections: &[&str]) ->
     ];
     env.extend(variables.map(|(name, value)| (name, value.to_owned())));
     for name in ["CPCAP_SOURCE", "CPCAP_TAG"] {
-        env.push((name, gitlab_pipeline()["variables"][name].as_str().unwrap().to_owned()));
+        env.push((name, job["variables"][name].as_str().unwrap().to_owned()));
     }
     let lines: Vec<&str> = sections
         .iter()

@@ -60,17 +60,6 @@ fn example_files(page: &str) -> BTreeMap<String, String> {
     files
 }
 
-/// Returns the GitLab template, with the variables of the `.gitlab-ci.yml` that includes it.
-fn gitlab_pipeline() -> Value {
-    let example = yaml(&example_files(&file("docs/ci.md"))[".gitlab-ci.yml"]);
-    let path = example["include"][0]["file"].as_str().unwrap();
-    let mut pipeline = yaml(&file(path.trim_start_matches('/')));
-    for (name, value) in example["variables"].as_object().unwrap() {
-        pipeline["variables"][name] = value.clone();
-    }
-    pipeline
-}
-
 /// A profile whose only mistake is the classification `suported`.
 fn misspelled_profile() -> String {
     file("testdata/fixtures/ci/misspelled.yaml")

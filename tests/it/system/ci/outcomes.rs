@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 
 use super::runner::Runner;
-use super::{example_files, file, gitlab_pipeline, yaml};
+use super::{example_files, file, yaml};
 use crate::common::Dir;
 
 const GITLAB: &str = ".gitlab-ci.yml";
@@ -107,7 +107,7 @@ fn assert_outcome(recipe: &str, scenario: Scenario, should_pass: bool, reason: &
     assert!(runner.run_script(&setup, &BTreeMap::new()), "{}", runner.log);
     let page = file("docs/ci.md");
     let is_passed = match example_files(&page).get(recipe) {
-        Some(_) if recipe == GITLAB => runner.run_gitlab(&gitlab_pipeline(), "cpcap"),
+        Some(text) if recipe == GITLAB => runner.run_gitlab(&yaml(text), "cpcap"),
         Some(text) => runner.run_github(&yaml(text)),
         None => {
             let block = page.split_once(recipe).unwrap().1.split("```").nth(1).unwrap();
