@@ -6,6 +6,7 @@ use crate::analysis::landscape::unreadable_fields::UnreadableFields;
 use crate::analysis::landscape::{DecodedObject, Landscape, ObjectSpec};
 use crate::analysis::resolution::extension::{self, ProfileExtension};
 use crate::base::config::{Operation, ProviderRules, Settings};
+use crate::base::memo::Memo;
 use crate::base::model::cloudprofile::CloudProfile;
 
 use crate::base::model::namespaced::NamespacedCloudProfile;
@@ -14,6 +15,9 @@ use crate::base::source::{FileId, Sources};
 use crate::gardener::capability::Vocabulary;
 use crate::gardener::effective;
 use crate::gardener::merge::{self, DroppedVersions, MergeResult, PreviousState};
+
+/// The result of a lookup is small, so that of every child is kept.
+const CACHED_LOOKUPS: usize = 100_000;
 
 /// A CloudProfile in its role as a parent. Its spans are marked as belonging to another file.
 #[derive(Debug)]
@@ -66,11 +70,26 @@ impl<'a> ParentProfile<'a> {
 /// The CloudProfiles that are referenced as parents, by name.
 #[derive(Debug, Default)]
 pub struct ParentIndex<'a> {
-    by_name: HashMap<&'a str, Vec<ParentProfile<'a>>>,
+    by_name: HashMap<&'a str, ParentCandidates<'a>>,
     /// The first CloudProfile with each name, including unreferenced ones.
     profiles: BTreeMap<&'a str, &'a DecodedObject<'a>>,
     /// The provider rules to apply.
     pub rules: ProviderRules,
+}
+
+/// The CloudProfiles with one name.
+#[derive(Debug)]
+struct ParentCandidates<'a> {
+    profiles: Vec<ParentProfile<'a>>,
+    /// By the file of a child: the position of the nearest profile, and whether another is as near.
+    /// Each profile looks for its children, so a lookup is repeated for every one of them.
+    nearest: Memo<FileId, Option<(usize, bool)>>,
+}
+
+impl Default for ParentCandidates<'_> {
+    fn default() -> Self {
+        Self { profiles: Vec::new(), nearest: Memo::with_capacity(CACHED_LOOKUPS) }
+    }
 }
 
 /// The result of a parent lookup.
@@ -96,7 +115,7 @@ impl<'a> ParentIndex<'a> {
         let objects = landscape.all().into_iter().chain(&context.items);
         let named: HashSet<&str> =
             objects.filter_map(|item| Some(*as_namespaced(item)?.parent.name)).collect();
-        let mut by_name: HashMap<&str, Vec<ParentProfile<'_>>> = HashMap::new();
+        let mut by_name: HashMap<&str, ParentCandidates<'_>> = HashMap::new();
         let mut profiles = BTreeMap::new();
         for item in items() {
             let name = *item.object.meta.name;
@@ -107,7 +126,7 @@ impl<'a> ParentIndex<'a> {
                 && named.contains(name)
                 && let Some(parent) = ParentProfile::with_provider(item, rules)
             {
-                by_name.entry(name).or_default().push(parent);
+                by_name.entry(name).or_default().profiles.push(parent);
             }
         }
         Self { by_name, profiles, rules: rules.clone() }
@@ -146,11 +165,26 @@ impl<'a> ParentIndex<'a> {
         child: &NamespacedCloudProfile<'_>,
         sources: &Sources,
     ) -> Option<ParentMatch<'_, 'a>> {
-        let candidates = self.by_name.get(*child.parent.name)?;
-        let home = |candidate: &ParentProfile<'a>| candidate.item.home;
-        let nearest = find_nearest(item.home, candidates, home, sources)?;
-        Some(ParentMatch { parent: nearest.best, tied: !nearest.tied.is_empty(), candidates })
+        let ParentCandidates { profiles, nearest } = self.by_name.get(*child.parent.name)?;
+        let (position, tied) = match profiles.as_slice() {
+            [_] => (0, false),
+            _ => {
+                nearest.get_or_compute(item.home, || rank_parents(item.home, profiles, sources))?
+            }
+        };
+        Some(ParentMatch { parent: &profiles[position], tied, candidates: profiles })
     }
+}
+
+/// Returns the position of the profile that is nearest to `child`, and whether another is as near.
+fn rank_parents(
+    child: FileId,
+    profiles: &[ParentProfile<'_>],
+    sources: &Sources,
+) -> Option<(usize, bool)> {
+    let nearest = find_nearest(child, profiles, |profile| profile.item.home, sources)?;
+    let position = profiles.iter().position(|profile| std::ptr::eq(profile, nearest.best))?;
+    Some((position, !nearest.tied.is_empty()))
 }
 
 /// The result of a search for the nearest candidate.
