@@ -61,6 +61,8 @@ pub(crate) fn select_landscapes(
     let mut selected = HashSet::new();
     let mut other_paths = Vec::new();
     let mut has_empty_release = false;
+    // Beside an empty release, manifests that no landscape lists are read as plain files.
+    let has_gaps = landscapes.iter().any(|landscape| !landscape.gaps.is_empty());
     for (index, path) in absolute.iter().enumerate() {
         let find_files = |path: &Path| -> Vec<FileId> {
             landscapes.iter().flat_map(|landscape| landscape.files_in(path, &sources)).collect()
@@ -73,7 +75,7 @@ pub(crate) fn select_landscapes(
             files = find_files(&target);
         }
         narrow_to_subchart(&mut files, path, &sources);
-        if files.is_empty() && renders_nothing(path, &sources) {
+        if files.is_empty() && !has_gaps && renders_nothing(path, &sources) {
             has_empty_release = true;
         } else if files.is_empty() {
             other_paths.extend(paths.get(index).cloned());
