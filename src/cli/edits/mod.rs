@@ -438,9 +438,11 @@ impl EditCommand {
                 "run the command without --write to compare the plans of the landscapes"
             }
             SourceEditError::Embedded { .. } => "--diff shows the edit",
-            SourceEditError::Untraceable { obstacle, .. }
-                if *obstacle != TransferObstacle::Unknown =>
-            {
+            SourceEditError::Untraceable { obstacle: TransferObstacle::ShiftedPatch, .. } => {
+                "make the edit by hand, and update the index in the patch; --diff for one \
+                 landscape shows the intended result"
+            }
+            SourceEditError::Untraceable { obstacle, .. } if obstacle.is_in_template() => {
                 "edit the template so that it passes the field on or writes the new form, and \
                  repeat the command; --diff for one landscape shows the intended result"
             }

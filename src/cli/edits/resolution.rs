@@ -85,9 +85,7 @@ impl SourceEditError {
         // One line of a template is one obstacle, however many profiles it renders.
         let mut lines = BTreeSet::new();
         singles.retain(|error| match error {
-            Self::Untraceable { location, obstacle, .. }
-                if *obstacle != TransferObstacle::Unknown =>
-            {
+            Self::Untraceable { location, obstacle, .. } if obstacle.is_in_template() => {
                 lines.insert(location.clone())
             }
             _ => true,
@@ -126,6 +124,16 @@ impl fmt::Display for SourceEditError {
                 f,
                 "the template of {manifest} does not take {field} from a value of that name; \
                  see {location}"
+            ),
+            Self::Untraceable {
+                manifest,
+                field,
+                location,
+                obstacle: TransferObstacle::ShiftedPatch,
+            } => write!(
+                f,
+                "the edit shifts the list index at {location}, which would change {field} of \
+                 {manifest}"
             ),
             Self::Untraceable { manifest, field, location, .. } => write!(
                 f,

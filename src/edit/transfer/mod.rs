@@ -55,7 +55,15 @@ pub(crate) enum TransferObstacle {
     MissingFromTemplate,
     /// The template writes the field, but not from a value of that name.
     WrittenByTemplate,
+    /// A JSON patch addresses a list item by an index, and the edit moves that item.
+    ShiftedPatch,
     Unknown,
+}
+
+impl TransferObstacle {
+    pub(crate) fn is_in_template(self) -> bool {
+        matches!(self, Self::MissingFromTemplate | Self::WrittenByTemplate)
+    }
 }
 
 impl UnresolvedChange {
@@ -239,10 +247,20 @@ impl Transfer<'_> {
         let masked = self.mask(&unedited);
         let documents = self.parse(&unedited, &masked);
         let change = changes.iter().find(|change| path.starts_with(&change.path));
+        let find_line = |(file, offset)| (file, self.sources.get(file).position(offset).line);
+        // A change that was not planned is the side effect of another one in its list.
+        let mut neighbors = changes.iter().filter(|other| path.starts_with(&other.section));
+        if change.is_none()
+            && let Some(operation) =
+                neighbors.find_map(|other| operations::find_shifted(other, &documents))
+        {
+            let origin = Some(find_line(operation));
+            return UnresolvedChange { path, origin, obstacle: TransferObstacle::ShiftedPatch };
+        }
         let origin = change
             .or(changes.first())
             .and_then(|change| OriginIndex::new(&documents).best_location(change))
-            .map(|(file, offset)| (file, self.sources.get(file).position(offset).line));
+            .map(find_line);
         UnresolvedChange { path, origin, obstacle: TransferObstacle::Unknown }
     }
 

@@ -1,9 +1,10 @@
-//! Removes a list item by removing the operation of a JSON patch that adds it.
+//! Finds the operations of JSON patches that add a list item, or that depend on its position.
 
-use super::changes::{Change, Operation, Step, identity_node};
+use super::changes::{Change, Operation, Step, identify_items, identity_node};
 use super::origins::{Origin, SourceDocument};
 use crate::analysis::embedded::string_field;
 use crate::base::finding::Edit;
+use crate::base::source::FileId;
 use crate::base::yaml::{NodeId, Tree};
 
 /// Lists the edits that remove an operation which adds the item that `change` deletes.
@@ -49,4 +50,47 @@ fn find_addition<'t>(tree: &'t Tree<'t>, operation: NodeId) -> Option<(&'t str, 
     let list = string_field(tree, operation, "path")?.rsplit('/').nth(1)?;
     let name = identity_node(tree, tree.get(operation, "value")?.value)?;
     Some((list, tree.key(name)))
+}
+
+/// Returns the position of a `path` with the index of a list item that `change` moves.
+pub(super) fn find_shifted(
+    change: &Change<'_>,
+    documents: &[SourceDocument<'_>],
+) -> Option<(FileId, u32)> {
+    let (_, list) = change.ancestors.last()?;
+    let first_moved = match change.operation {
+        Operation::Insert { index, .. } => index,
+        Operation::Delete(deleted) => {
+            identify_items(change.current, *list).iter().find(|(name, _)| *name == deleted)?.1
+        }
+        _ => return None,
+    };
+    let pointer = format_pointer(change)? + "/";
+    for document in documents {
+        let tree = document.tree();
+        for operation in tree.root().map_or(&[][..], |root| tree.items(root)) {
+            let Some(path) = tree.get(*operation, "path") else { continue };
+            let rest = tree.key(path.value).strip_prefix(&pointer);
+            let index = rest.and_then(|rest| rest.split('/').next()?.parse::<usize>().ok());
+            if index.is_some_and(|index| index >= first_moved) {
+                return Some((document.file, document.to_file_span(tree.span(path.value)).start));
+            }
+        }
+    }
+    None
+}
+
+/// Returns the JSON pointer of the changed collection.
+fn format_pointer(change: &Change<'_>) -> Option<String> {
+    let mut pointer = String::new();
+    for ((_, parent), (step, node)) in change.ancestors.iter().zip(&change.ancestors[1..]) {
+        pointer.push('/');
+        if let Step::Key(key) = step {
+            pointer.push_str(key);
+        } else {
+            let index = change.current.items(*parent).iter().position(|item| item == node)?;
+            pointer.push_str(&index.to_string());
+        }
+    }
+    Some(pointer)
 }
