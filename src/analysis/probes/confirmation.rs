@@ -43,7 +43,7 @@ pub(super) fn find_mistakes(sources: &Sources) -> Vec<InputMistake> {
     // A key is unread only if no release that uses its file reads it.
     let mut keys = BTreeMap::new();
     for suspicion in effective.iter().flat_map(|effective| &effective.suspicions) {
-        if suspicion.is_about_unread_key() {
+        if suspicion.is_about_unread_text() {
             keys.insert(suspicion.place, suspicion);
         }
     }
@@ -78,7 +78,7 @@ pub(crate) fn explain_failure(rendering: &Rendering, sources: &Sources) -> Optio
     suspicions.stable_sort_by_key(|suspicion| {
         let key = sources.get(suspicion.place.file).slice(suspicion.place.span);
         let is_copied = is_move(suspicion) && !words.contains(key);
-        (suspicion.is_about_unread_key(), is_move(suspicion), is_copied)
+        (suspicion.is_about_unread_text(), is_move(suspicion), is_copied)
     });
     let mut candidates = suspicions
         .into_iter()
@@ -113,8 +113,8 @@ impl Prober<'_> {
     fn select_effective(&mut self, mut suspicions: Vec<Suspicion>) -> Effective {
         let count = suspicions.len();
         let corrected = self.render_corrected(&suspicions).or_else(|| {
-            // A move is the boldest correction, and so the likeliest to break a template.
-            suspicions.retain(|suspicion| !is_move(suspicion));
+            // These are the boldest corrections, and so the likeliest to break a template or patch.
+            suspicions.retain(|suspicion| !is_move(suspicion) && !is_target(suspicion));
             if suspicions.len() < count { self.render_corrected(&suspicions) } else { None }
         });
         let Some(corrected) = corrected else {
@@ -188,8 +188,13 @@ impl Prober<'_> {
     }
 }
 
+/// The target of a patch counts, because it switches the patch on.
 fn is_switch(suspicion: &Suspicion) -> bool {
-    !suspicion.values.is_empty() && suspicion.values.iter().all(is_boolean)
+    is_target(suspicion) || !suspicion.values.is_empty() && suspicion.values.iter().all(is_boolean)
+}
+
+fn is_target(suspicion: &Suspicion) -> bool {
+    matches!(suspicion.kind, InputMistakeKind::UnmatchedTarget { .. })
 }
 
 fn is_boolean(value: &Scalar) -> bool {

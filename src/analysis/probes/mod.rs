@@ -13,6 +13,7 @@ mod output;
 mod reading;
 mod spellings;
 mod suspicions;
+mod targets;
 mod vocabulary;
 
 use std::collections::HashSet;

@@ -7,7 +7,9 @@ use super::maps::{Map, find_editable_root};
 use super::operations::{suspect_operations, suspect_paths};
 use super::output::has_word;
 use super::suspicions::{Suspicion, suspect_duplicates, suspect_numbers};
+use super::targets::suspect_targets;
 use super::vocabulary::{Subcharts, collect_template_words, list_gardener_fields};
+use crate::analysis::landscape::kustomize::is_kustomization;
 use crate::base::source::rendering::Rendering;
 use crate::base::source::{FileChange, FileId, Place, Sources};
 use crate::base::yaml::{self, YamlDocument};
@@ -75,7 +77,12 @@ impl<'s> InputReader<'s> {
         let mut suspicions = Vec::new();
         for data in &rendering.data {
             let file = select(data.file);
+            let is_built = rendering.inputs.first() == Some(&data.file)
+                && is_kustomization(sources.get(data.file).path());
             for document in &self.documents[&file] {
+                if is_built && document.readable() {
+                    suspect_targets(file, &document.tree, rendering, sources, &mut suspicions);
+                }
                 let Some(node) = find_editable_root(document, rendering) else {
                     continue;
                 };

@@ -21,12 +21,14 @@ pub(super) struct Suspicion {
 }
 
 impl Suspicion {
-    pub(super) fn is_about_unread_key(&self) -> bool {
+    /// Whether it holds only if hiding the suspected text changes nothing.
+    pub(super) fn is_about_unread_text(&self) -> bool {
         matches!(
             self.kind,
             InputMistakeKind::MisspelledKey { .. }
                 | InputMistakeKind::MisspelledPath { .. }
                 | InputMistakeKind::MisplacedKey { .. }
+                | InputMistakeKind::UnmatchedTarget { .. }
         )
     }
 }

@@ -96,6 +96,10 @@ pub(crate) enum InputMistakeKind {
         owner: String,
         is_too_deep: bool,
     },
+    /// A value in the `target` of a Kustomize patch, because of which it selects no object.
+    UnmatchedTarget {
+        intended: String,
+    },
     /// Only reported if the renderer fails because of it.
     ScalarForList,
 }

@@ -16,7 +16,7 @@ use crate::base::source::{FileId, Sources, Span};
 use crate::base::yaml;
 use crate::linter::rules::FindingBuilder;
 use crate::linter::rules::schema::wrong_type;
-use crate::linter::rules::yaml::{changed_number, duplicate_key, unread_key};
+use crate::linter::rules::yaml::{changed_number, duplicate_key, unmatched_target, unread_key};
 use crate::linter::suppress::anchor_findings;
 
 /// Returns the positions of the renderings that produce any of the `files`. One that produces nothing counts too.
@@ -124,6 +124,9 @@ pub(super) fn report_mistake(
         }
         InputMistakeKind::MisplacedKey { owner, is_too_deep } => {
             (&unread_key::RULE, unread_key::report_misplaced(span, text, owner, *is_too_deep))
+        }
+        InputMistakeKind::UnmatchedTarget { intended } => {
+            (&unmatched_target::RULE, unmatched_target::report(span, text, intended))
         }
         InputMistakeKind::ScalarForList => {
             let report = FindingBuilder::new(

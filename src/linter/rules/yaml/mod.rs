@@ -21,6 +21,7 @@ pub(crate) mod syntax_error;
 mod too_deep;
 mod unclosed;
 mod unknown_anchor;
+pub(crate) mod unmatched_target;
 mod unportable_syntax;
 pub(crate) mod unread_key;
 pub(crate) mod unrendered_template;
@@ -57,6 +58,7 @@ rules! {
     not_finite_number,
     changed_number,
     unread_key,
+    unmatched_target,
 }
 
 /// Maps a parser problem to its rule. Duplicate keys caused by a missing separator are handled

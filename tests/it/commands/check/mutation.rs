@@ -230,8 +230,9 @@ pub(super) fn check(dir: &Dir, input: &[&str]) -> Report {
 fn find_mistake(old: &Fields, new: Option<&Fields>, report: &Report) -> Option<String> {
     let Some(new) = new.filter(|new| *new != old) else {
         // Nothing happens to a Shoot, so only an edit that is not applied or not read is a finding.
-        let is_finding =
-            ["check/not-applied", "yaml/unread-key"].iter().any(|rule| report.text.contains(rule));
+        let is_finding = ["check/not-applied", "yaml/unread-key", "yaml/unmatched-target"]
+            .iter()
+            .any(|rule| report.text.contains(rule));
         let expected = if is_finding { '!' } else { '?' };
         let is_right = !report.is_green && [expected, '✗'].contains(&report.mark);
         return (!is_right).then(|| format!("no object changes, but the mark is not {expected}"));

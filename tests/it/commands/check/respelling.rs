@@ -324,8 +324,9 @@ fn check_spellings((layout, deployments): (&str, &[Deployment])) {
             let title = format!("{layout}, {}, {title}", spelling.name);
             assert_eq!(respelled_objects, *objects, "{title}");
             // An edit that changes no object was not seen, and is a gap rather than a finding.
-            let is_explained =
-                ["check/not-applied", "yaml/unread-key"].iter().any(|rule| report.contains(rule));
+            let is_explained = ["check/not-applied", "yaml/unread-key", "yaml/unmatched-target"]
+                .iter()
+                .any(|rule| report.contains(rule));
             let is_unseen = index > 0 && *objects == original && !is_explained;
             if respelled.chars().next() != report.chars().next()
                 || is_unseen && !respelled.starts_with(['?', '✗']) && !is_harmless(&files, changed)
