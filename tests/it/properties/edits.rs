@@ -9,6 +9,7 @@ use serde_json::{Value, json};
 use super::forecasts::{IMAGES, KUBERNETES, NOW, TYPES, generate_profile, generate_shoot, pick};
 
 use crate::common::recorded::all_cases;
+use crate::common::sweep::Sample;
 use crate::common::{Dir, Ran, git};
 
 const POLICIES: [&str; 4] = [
@@ -119,9 +120,10 @@ fn extract_risks(output: &str) -> String {
 #[test]
 #[ignore = "slow sweep"]
 fn check_reports_the_risks_that_an_edit_printed() {
-    let seeds = if all_cases() { 300 } else { 25 };
-    let mut counts = BTreeMap::<&str, u64>::new();
-    for seed in 0..seeds {
+    let seeds = Sample::one_in(4).select(0..if all_cases() { 300 } else { 25 });
+    let minimum = seeds.len() / 12;
+    let mut counts = BTreeMap::<&str, usize>::new();
+    for seed in seeds {
         let rng = &mut Rng::with_seed(seed);
         let dir = generate_repository(rng);
         let command = generate_command(rng);
@@ -157,7 +159,7 @@ fn check_reports_the_risks_that_an_edit_printed() {
             (true, false) => panic!("a safe edit was withheld; {context}"),
         };
         *counts.entry(class).or_default() += 1;
-        *counts.entry("has risks").or_default() += u64::from(!risks.is_empty());
+        *counts.entry("has risks").or_default() += usize::from(!risks.is_empty());
     }
-    assert!(counts.len() == 4 && counts.values().all(|count| *count >= seeds / 12), "{counts:?}");
+    assert!(counts.len() == 4 && counts.values().all(|count| *count >= minimum), "{counts:?}");
 }

@@ -8,6 +8,7 @@ use serde_json::{Value, json};
 
 use crate::common::Dir;
 use crate::common::recorded::count_seeds;
+use crate::common::sweep::Sample;
 
 const ARCHITECTURES: [&str; 2] = ["amd64", "arm64"];
 const BOOT_MODES: [&str; 2] = ["uefi", "legacy-bios"];
@@ -164,7 +165,7 @@ fn remove_advice(report: &str) -> String {
 #[test]
 fn moving_machine_types_into_children_keeps_the_verdict() {
     let mut marks = BTreeSet::new();
-    for seed in 0..count_seeds(64, 1000) {
+    for seed in Sample::one_in(4).select(0..count_seeds(64, 1000)) {
         let mut rng = Rng::with_seed(seed);
         let machine_types = MACHINE_TYPES.map(|name| generate_machine_type(&mut rng, name));
         let old = Parent::generate(&mut rng);

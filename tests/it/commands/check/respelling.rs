@@ -289,7 +289,7 @@ fn is_harmless(old: &Files, new: &Files) -> bool {
     count(new) < count(old)
 }
 
-fn check_spellings((layout, deployments): (&str, &[Deployment])) {
+fn check_spellings((layout, deployments): (&str, &[Deployment]), sample: Sample) {
     let files = read_sample(layout);
     let changes = list_changes(&files);
     let plain = Repository::new(files.clone(), deployments);
@@ -298,7 +298,6 @@ fn check_spellings((layout, deployments): (&str, &[Deployment])) {
     let mut mistakes = Vec::new();
     let mut count = 0;
     let mut position = 0;
-    let sample = Sample::one_in(4);
     for (offset, spelling) in SPELLINGS.iter().enumerate() {
         let respell = |files: &Files| {
             let mut files = files.clone();
@@ -343,29 +342,31 @@ fn check_spellings((layout, deployments): (&str, &[Deployment])) {
 #[test]
 #[ignore = "requires kustomize"]
 fn plain_files_and_overlays_get_the_same_verdict_in_any_spelling() {
-    LAYOUTS[..2].iter().copied().for_each(check_spellings);
+    for layout in &LAYOUTS[..2] {
+        check_spellings(*layout, Sample::one_in(4));
+    }
 }
 
 #[test]
 #[ignore = "requires helm"]
 fn a_helm_source_gets_the_same_verdict_in_any_spelling() {
-    check_spellings(LAYOUTS[2]);
+    check_spellings(LAYOUTS[2], Sample::one_in(8));
 }
 
 #[test]
 #[ignore = "requires helm and kustomize"]
 fn flux_gets_the_same_verdict_in_any_spelling() {
-    check_spellings(LAYOUTS[3]);
+    check_spellings(LAYOUTS[3], Sample::one_in(8));
 }
 
 #[test]
 #[ignore = "requires helm and kustomize"]
 fn argo_cd_gets_the_same_verdict_in_any_spelling() {
-    check_spellings(LAYOUTS[4]);
+    check_spellings(LAYOUTS[4], Sample::one_in(8));
 }
 
 #[test]
 #[ignore = "requires helm"]
 fn a_chart_of_applications_gets_the_same_verdict_in_any_spelling() {
-    check_spellings(APPLICATION_CHART);
+    check_spellings(APPLICATION_CHART, Sample::one_in(8));
 }

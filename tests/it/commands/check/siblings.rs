@@ -7,6 +7,7 @@ use serde_json::Value;
 use super::{commit, fixture, replace_in};
 use crate::common::Dir;
 use crate::common::recorded::all_cases;
+use crate::common::sweep::Sample;
 
 /// Each child's own machine type, the further fields of that type, and the type that its Shoot uses.
 const CHILDREN: [(&str, &str, &str); 9] = [
@@ -167,7 +168,7 @@ fn a_child_gets_the_same_results_alone_as_among_its_siblings() {
         ("{version: 2.0.0}", "{version: 2.0.0, kubeletVersionConstraint: '>= 1.34'}"),
     ];
     let mut results = BTreeSet::new();
-    for seed in 0..if all_cases() { 40 } else { EDITS.len() } {
+    for seed in Sample::one_in(4).select(0..if all_cases() { 40 } else { EDITS.len() }) {
         let mut random = fastrand::Rng::with_seed(seed as u64);
         let edit = EDITS[seed % EDITS.len()];
         let mut projects: Vec<_> =

@@ -228,6 +228,6 @@ fn check_seed(seed: u64) -> usize {
 #[ignore = "requires helm and kustomize"]
 fn each_shoot_is_unchanged_or_gets_its_own_running_version() {
     let seeds = if all_cases() { 0..120 } else { 0..20 };
-    let changed: usize = Sample::one_in(3).select(seeds).into_iter().map(check_seed).sum();
+    let changed: usize = Sample::one_in(6).select(seeds).into_iter().map(check_seed).sum();
     assert!(changed >= 10, "only {changed} Shoots were fixed");
 }

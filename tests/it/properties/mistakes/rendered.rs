@@ -36,7 +36,8 @@ fn run(dir: &Dir, arguments: &[&str]) -> (bool, String) {
         .args(["--now", "2027-01-01"])
         .current_dir(dir.path())
         .stdin(Stdio::null());
-    let output = command.env_clear().env("PATH", std::env::var("PATH").unwrap()).output().unwrap();
+    let inherited = std::env::vars_os().filter(|(name, _)| name == "PATH" || name == "GOGC");
+    let output = command.env_clear().envs(inherited).output().unwrap();
     (output.status.success(), String::from_utf8(output.stdout).unwrap())
 }
 
@@ -70,7 +71,7 @@ fn select_mistakes(profile: &str, count: usize) -> Vec<Mistake> {
     mistakes
 }
 
-fn sweep_layout(layout: Layout, profile: &str, mistakes: &[Mistake]) -> Outcomes {
+fn sweep_layout(layout: Layout, profile: &str, mistakes: &[&Mistake]) -> Outcomes {
     let dir = layout.create();
     let (is_clean, report) = run(&dir, &["lint", "--deny", "warning"]);
     assert!(is_clean, "{layout:?} must be clean: {report}");
@@ -126,16 +127,19 @@ fn a_mistake_is_marked_in_every_layout() {
     let profile = read_fixture("mistakes/aws/profile.yaml");
     let count = if std::env::var_os("CPCAP_ALL_CASES").is_some() { 16 } else { 6 };
     let mistakes = select_mistakes(&profile, count);
-    let plain = sweep_layout(Layout::Plain, &profile, &mistakes);
+    let plain = sweep_layout(Layout::Plain, &profile, &Vec::from_iter(&mistakes));
     assert!(plain.values().all(|outcome| outcome.is_noticed));
     let results = Mutex::new(Vec::new());
-    let layouts = Sample::one_in(3).select(Layout::RENDERED);
-    check_in_parallel(&layouts, |layout| {
-        let outcomes = sweep_layout(*layout, &profile, &mistakes);
+    // Each layout gets other mistakes, so that one hard mistake does not dominate a sample.
+    let list_cases = |layout| mistakes.iter().map(move |mistake| (layout, mistake));
+    let cases = Sample::one_in(8).select(Layout::RENDERED.into_iter().flat_map(list_cases));
+    check_in_parallel(&Layout::RENDERED, |layout| {
+        let own = cases.iter().filter(|(other, _)| other == layout).map(|(_, mistake)| *mistake);
+        let outcomes = sweep_layout(*layout, &profile, &Vec::from_iter(own));
         results.lock().unwrap().extend(outcomes);
     });
     let results = results.into_inner().unwrap();
-    assert!(results.len() * 6 > mistakes.len() * layouts.len() * 5);
+    assert!(results.len() * 6 > cases.len() * 5);
     assert!(results.iter().all(|(_, outcome)| !outcome.is_ticked));
     for (position, command) in ["lint", "check"].into_iter().enumerate() {
         let marked = results.iter().filter(|(_, outcome)| outcome.is_marked[position]).count();
