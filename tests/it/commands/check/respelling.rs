@@ -342,6 +342,7 @@ fn check_spellings((layout, deployments): (&str, &[Deployment]), sample: Sample)
 #[test]
 #[ignore = "requires kustomize"]
 fn plain_files_and_overlays_get_the_same_verdict_in_any_spelling() {
+    // A smaller sample of the plain layout would have fewer than the minimum of eight cases.
     for layout in &LAYOUTS[..2] {
         check_spellings(*layout, Sample::one_in(4));
     }

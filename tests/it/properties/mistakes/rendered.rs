@@ -13,6 +13,7 @@ use regex::Regex;
 use super::edits::{Kind, Mistake, list_mistakes, list_yaml_mistakes};
 use super::layout::{HEADER_LINES, Layout, read_fixture};
 use crate::common::Dir;
+use crate::common::recorded::all_cases;
 use crate::common::sweep::{Sample, check_in_parallel};
 
 /// What the reports say about one mistake.
@@ -23,9 +24,6 @@ struct Outcome {
     is_marked: [bool; 2],
     is_ticked: bool,
 }
-
-/// By the position of the mistake. One that leaves the rendered output as it is has no entry.
-type Outcomes = BTreeMap<usize, Outcome>;
 
 /// Returns whether the command succeeds, and its output.
 fn run(dir: &Dir, arguments: &[&str]) -> (bool, String) {
@@ -71,13 +69,14 @@ fn select_mistakes(profile: &str, count: usize) -> Vec<Mistake> {
     mistakes
 }
 
-fn sweep_layout(layout: Layout, profile: &str, mistakes: &[&Mistake]) -> Outcomes {
+/// Skips mistakes that the layout cannot express, or that leave its rendered output unchanged.
+fn sweep_layout(layout: Layout, profile: &str, mistakes: &[&Mistake]) -> Vec<Outcome> {
     let dir = layout.create();
     let (is_clean, report) = run(&dir, &["lint", "--deny", "warning"]);
     assert!(is_clean, "{layout:?} must be clean: {report}");
     let original = layout.render(&dir);
-    let mut outcomes = Outcomes::new();
-    for (index, mistake) in mistakes.iter().enumerate() {
+    let mut outcomes = Vec::new();
+    for mistake in mistakes {
         let text = mistake.apply(profile);
         // A map of versions has no key `version` and no dash to get wrong.
         if layout == Layout::Subchart
@@ -97,10 +96,7 @@ fn sweep_layout(layout: Layout, profile: &str, mistakes: &[&Mistake]) -> Outcome
                 .is_some_and(|(file, line)| file == layout.file() && mistake.marked.contains(&line))
         });
         let is_ticked = check.starts_with('✓');
-        outcomes.insert(
-            index,
-            Outcome { is_noticed: !is_clean, is_marked: [by_lint, by_check], is_ticked },
-        );
+        outcomes.push(Outcome { is_noticed: !is_clean, is_marked: [by_lint, by_check], is_ticked });
         if !by_lint || !by_check || is_ticked {
             let Mistake { kind, replaced, replacement, .. } = mistake;
             println!(
@@ -109,7 +105,7 @@ fn sweep_layout(layout: Layout, profile: &str, mistakes: &[&Mistake]) -> Outcome
             );
         }
     }
-    let count = |test: fn(&&Outcome) -> bool| outcomes.values().filter(test).count();
+    let count = |test: fn(&&Outcome) -> bool| outcomes.iter().filter(test).count();
     println!(
         "{layout:?}: {} mistakes, {} noticed, {} marked by lint, {} by check, {} ticked",
         outcomes.len(),
@@ -125,12 +121,12 @@ fn sweep_layout(layout: Layout, profile: &str, mistakes: &[&Mistake]) -> Outcome
 #[ignore = "needs helm and kustomize"]
 fn a_mistake_is_marked_in_every_layout() {
     let profile = read_fixture("mistakes/aws/profile.yaml");
-    let count = if std::env::var_os("CPCAP_ALL_CASES").is_some() { 16 } else { 6 };
+    let count = if all_cases() { 16 } else { 6 };
     let mistakes = select_mistakes(&profile, count);
     let plain = sweep_layout(Layout::Plain, &profile, &Vec::from_iter(&mistakes));
-    assert!(plain.values().all(|outcome| outcome.is_noticed));
+    assert!(plain.iter().all(|outcome| outcome.is_noticed));
     let results = Mutex::new(Vec::new());
-    // Each layout gets other mistakes, so that one hard mistake does not dominate a sample.
+    // Sample pairs rather than mistakes: a mistake that every layout misses would count six times.
     let list_cases = |layout| mistakes.iter().map(move |mistake| (layout, mistake));
     let cases = Sample::one_in(8).select(Layout::RENDERED.into_iter().flat_map(list_cases));
     check_in_parallel(&Layout::RENDERED, |layout| {
@@ -140,9 +136,9 @@ fn a_mistake_is_marked_in_every_layout() {
     });
     let results = results.into_inner().unwrap();
     assert!(results.len() * 6 > cases.len() * 5);
-    assert!(results.iter().all(|(_, outcome)| !outcome.is_ticked));
+    assert!(results.iter().all(|outcome| !outcome.is_ticked));
     for (position, command) in ["lint", "check"].into_iter().enumerate() {
-        let marked = results.iter().filter(|(_, outcome)| outcome.is_marked[position]).count();
+        let marked = results.iter().filter(|outcome| outcome.is_marked[position]).count();
         println!("{command} marks {marked} of {}", results.len());
         assert!(marked * 100 >= results.len() * 95);
     }
