@@ -8,9 +8,9 @@ use serde_json::Value;
 
 use crate::common::{Dir, files_below, root};
 
-const RELEASES: [&str; 13] = [
+const RELEASES: [&str; 14] = [
     "e5947b3", "48b4a7ca", "099c63f2", "de64ea63", "5f55fd69", "7fc3f477", "abcc3ea6", "33ed94a1",
-    "18bdcb15", "bd1ca595", "3261f5dc", "eb4ca989", "ac909bba",
+    "18bdcb15", "bd1ca595", "3261f5dc", "eb4ca989", "ac909bba", "bb4142fe",
 ];
 
 fn released_lines(file: &str) -> String {
