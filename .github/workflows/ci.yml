@@ -33,8 +33,8 @@ jobs:
       matrix:
         steps: >-
           ${{ fromJSON((github.event_name == 'schedule' || inputs.release)
-          && '["lint test scripts docs extended", "platforms packages", "exhaustive", "installations"]'
-          || '["lint test scripts docs extended", "platforms packages"]') }}
+          && '["lint test scripts docs extended", "compatibility platforms packages", "exhaustive", "installations"]'
+          || '["lint test scripts docs extended", "compatibility platforms packages"]') }}
     runs-on: ubuntu-24.04
     container: rust:1.95-bookworm
     timeout-minutes: 120
@@ -44,6 +44,8 @@ jobs:
       - uses: actions/checkout@v4
         with:
           persist-credentials: false
+          # The step `compatibility` builds the last release.
+          fetch-depth: 0
       - run: rustup component add clippy rustfmt
       # git rejects a checkout that the container user does not own.
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
