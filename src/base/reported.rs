@@ -28,6 +28,8 @@ pub(crate) struct Reported {
     pub former: Option<(&'static str, Place)>,
     /// The place that identifies the finding in baselines and fingerprints, if it marks another one.
     pub identity: Option<Place>,
+    /// The user's files whose settings apply to a finding in rendered text.
+    pub origin_files: Vec<FileId>,
     /// Its position among the unfiltered findings of its run, if it can be compared with another run.
     pub ordinal: Option<usize>,
 }
@@ -137,6 +139,7 @@ impl From<Finding> for Reported {
             candidate: None,
             former: None,
             identity: None,
+            origin_files: Vec::new(),
             ordinal: None,
         }
     }

@@ -17,6 +17,8 @@ const CHUNK_SIZE: usize = 64 << 10;
 const SIGNAL_INTERVAL: Duration = Duration::from_millis(50);
 /// How long to wait for the rest of a program's output once its result is known.
 const GRACE_PERIOD: Duration = Duration::from_secs(2);
+/// The exit codes of a shell for a program that is not executable, and for one that is missing.
+const CANNOT_START: [i32; 2] = [126, 127];
 
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct ProcessLimits {
@@ -27,6 +29,8 @@ pub(crate) struct ProcessLimits {
 #[derive(Debug)]
 pub(crate) enum ProcessError {
     NotInstalled,
+    /// A wrapper script has not found the program, with the script's standard error.
+    CannotStart(String),
     TimedOut(Duration),
     TooMuchOutput,
     /// A non-zero exit status, with the program's standard error.
@@ -38,6 +42,8 @@ impl fmt::Display for ProcessError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::NotInstalled => f.write_str("was not found in PATH"),
+            Self::CannotStart(stderr) if stderr.is_empty() => f.write_str("could not start"),
+            Self::CannotStart(stderr) => write!(f, "could not start: {stderr}"),
             Self::TimedOut(limit) => write!(f, "did not finish within {}s", limit.as_secs()),
             Self::TooMuchOutput => f.write_str("exceeded the output limit"),
             Self::Failed(stderr) if stderr.is_empty() => f.write_str("failed without a message"),
@@ -68,18 +74,56 @@ impl Drop for ChildGuard {
     }
 }
 
+/// A process group that is killed when it is dropped.
+#[cfg(unix)]
+struct GroupGuard(rustix::process::Pid);
+
+#[cfg(unix)]
+impl Drop for GroupGuard {
+    fn drop(&mut self) {
+        // The group is usually empty by now.
+        let _ = rustix::process::kill_process_group(self.0, rustix::process::Signal::KILL);
+    }
+}
+
 /// Runs `command` with `input` on standard input, and returns its standard output.
 pub(crate) fn capture_output(
     command: &mut Command,
     input: Vec<u8>,
     limits: ProcessLimits,
 ) -> Result<Vec<u8>, ProcessError> {
+    collect_output(&mut spawn_piped(command)?, input, limits)
+}
+
+/// Like [`capture_output`], but also ends the processes that the program starts.
+///
+/// They can neither prompt on the terminal nor receive its Ctrl-C, so the caller must defer signals.
+pub(crate) fn capture_group_output(
+    command: &mut Command,
+    limits: ProcessLimits,
+) -> Result<Vec<u8>, ProcessError> {
+    #[cfg(unix)]
+    std::os::unix::process::CommandExt::process_group(command, 0);
+    let mut child = spawn_piped(command)?;
+    #[cfg(unix)]
+    let _group = GroupGuard(rustix::process::Pid::from_child(&child.0));
+    collect_output(&mut child, Vec::new(), limits)
+}
+
+fn spawn_piped(command: &mut Command) -> Result<ChildGuard, ProcessError> {
     if is_cut_off() {
         return Err(ProcessError::Io(io::ErrorKind::Interrupted.into()));
     }
-    let started = Instant::now();
     command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
-    let mut child = ChildGuard(command.spawn()?);
+    Ok(ChildGuard(command.spawn()?))
+}
+
+fn collect_output(
+    child: &mut ChildGuard,
+    input: Vec<u8>,
+    limits: ProcessLimits,
+) -> Result<Vec<u8>, ProcessError> {
+    let started = Instant::now();
     if let Some(mut stdin) = child.0.stdin.take()
         && !input.is_empty()
     {
@@ -92,7 +136,7 @@ pub(crate) fn capture_output(
     if output.len() as u64 > limits.max_output {
         return Err(ProcessError::TooMuchOutput);
     }
-    wait_for_success(&mut child, &stderr, (started, limits.timeout))?;
+    wait_for_success(child, &stderr, (started, limits.timeout))?;
     Ok(output)
 }
 
@@ -127,17 +171,21 @@ fn wait_for_success(
     stderr: &Receiver<io::Result<Vec<u8>>>,
     (started, timeout): (Instant, Duration),
 ) -> Result<(), ProcessError> {
-    loop {
+    let status = loop {
         match child.0.try_wait()? {
             Some(status) if status.success() => return Ok(()),
-            Some(_) => break,
+            Some(status) => break status,
             None => require_time_left(started, timeout)?,
         }
         thread::sleep(Duration::from_millis(1));
-    }
+    };
     let message = receive_output(stderr, started, timeout)?;
     let message = String::from_utf8_lossy(&message);
-    Err(ProcessError::Failed(message.split_whitespace().collect::<Vec<_>>().join(" ")))
+    let message = message.split_whitespace().collect::<Vec<_>>().join(" ");
+    if status.code().is_some_and(|code| CANNOT_START.contains(&code)) {
+        return Err(ProcessError::CannotStart(message));
+    }
+    Err(ProcessError::Failed(message))
 }
 
 /// Runs `command`, and passes its standard output to `consume` and its standard error to `relay` as

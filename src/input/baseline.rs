@@ -88,31 +88,6 @@ fn read_baseline(
     }
 }
 
-/// Lists the `inputs` for which a baseline has an entry. Its errors are reported when it is loaded.
-pub(crate) fn list_accepted_files(
-    path: &Path,
-    inputs: &[InputFile],
-    limit: u64,
-    sources: &Sources,
-    cwd: &Path,
-) -> HashSet<FileId> {
-    let absolute = cwd.join(path);
-    let mut own_sources = Sources::default();
-    let mut files = HashSet::new();
-    if Confinement::new(cwd).check(&absolute).is_ok()
-        && let Ok(baseline) = inputs::read_file(&absolute, path, limit, &mut own_sources)
-        && let Ok(accepted) = read(&yaml::read(own_sources.get(baseline.file).text()))
-    {
-        let listed: HashSet<&String> = accepted.keys().map(|entry| &entry.file).collect();
-        for (file, name) in relative_input_names(path, inputs, sources, cwd) {
-            if listed.contains(&name) {
-                files.insert(file);
-            }
-        }
-    }
-    files
-}
-
 /// Renames the entries that reach an input through a symbolic link. Before 1.0.0, an entry had the
 /// path of its file as it was typed, relative to `unresolved`, the baseline's own path as typed.
 fn resolve_links(baseline: &mut Baseline, unresolved: &Path, sources: &Sources, cwd: &Path) {

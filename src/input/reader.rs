@@ -224,10 +224,14 @@ impl<'a> InputReader<'a> {
     ) -> CliResult<Gates> {
         let (gates, warnings) = configure_server(flags, self.config(), inputs, sources)?;
         for warning in warnings {
-            if self.warned.borrow_mut().insert(warning.clone()) {
-                io.complain(&format!("warning: {warning}"));
-            }
+            self.warn_once(&warning, io);
         }
         Ok(gates)
+    }
+
+    pub(crate) fn warn_once(&self, warning: &str, io: &mut Io<'_>) {
+        if self.warned.borrow_mut().insert(warning.to_owned()) {
+            io.complain(&format!("warning: {warning}"));
+        }
     }
 }

@@ -21,7 +21,7 @@ impl LanguageServer<'_> {
             let is_inside =
                 path.starts_with(&folder.root) || folder.rendered.inputs.contains(&name);
             if is_inside && folder.rendered.depends_on(&name) {
-                self.renderer.schedule(&folder.root);
+                self.renderer.schedule(&folder.root, Some(&name));
             }
         }
     }

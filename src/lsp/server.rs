@@ -488,7 +488,7 @@ impl<'a> LanguageServer<'a> {
         if folder.renders {
             match self.renderer.results.get(path) {
                 Some(rendered) => folder.set_rendered(Rc::clone(rendered)),
-                None => self.renderer.schedule(path),
+                None => self.renderer.schedule(path, None),
             }
         } else if searched {
             self.renderer.results.remove(path);

@@ -43,8 +43,18 @@ impl InitializeParams {
             .initialization_options
             .as_ref()
             .and_then(|options| options["workspaceTrusted"].as_bool());
-        let name = self.client_info["name"].as_str().unwrap_or_default();
-        declared.unwrap_or(!name.starts_with("Visual Studio Code"))
+        declared.unwrap_or(!self.is_vs_code())
+    }
+
+    /// Each build of VS Code has its own name, but all use one client library, which names its Markdown parser.
+    fn is_vs_code(&self) -> bool {
+        let name = self.client_info["name"].as_str().unwrap_or_default().to_lowercase();
+        let markdown = self.capabilities.get("general").map(|general| &general["markdown"]);
+        name.contains("code")
+            || name.contains("codium")
+            || markdown.is_some_and(|markdown| {
+                markdown["parser"] == "marked" && markdown["version"] == "1.1.0"
+            })
     }
 }
 
@@ -128,7 +138,9 @@ impl LanguageServer<'_> {
         if !self.client.watches {
             return;
         }
-        let patterns = [FILES, "**/.cpcap.yaml"].map(|glob| GlobPattern::String(glob.to_owned()));
+        // An editor reports no saves of a template or a `Kustomization`, whose language is not YAML.
+        let globs = [FILES, "**/.cpcap.yaml", "**/*.tpl", "**/Kustomization"];
+        let patterns = globs.map(|glob| GlobPattern::String(glob.to_owned()));
         self.register_files("files", patterns.to_vec());
         self.watch_other_files();
     }
@@ -217,7 +229,9 @@ mod tests {
     fn vs_code_has_to_declare_its_trust() {
         for (client, trust, expected) in [
             ("Neovim", None, true),
-            ("VSCodium", Some(false), false),
+            ("Neovim", Some(false), false),
+            ("VSCodium", None, false),
+            ("Code - OSS", None, false),
             ("Visual Studio Code", None, false),
             ("Visual Studio Code", Some(true), true),
         ] {
@@ -228,5 +242,12 @@ mod tests {
                 "{client}"
             );
         }
+    }
+
+    #[test]
+    fn a_build_of_vs_code_is_recognized_by_its_client_library() {
+        let general = json!({"markdown": {"parser": "marked", "version": "1.1.0"}});
+        let params = json!({"capabilities": {"general": general}, "clientInfo": {"name": "Other"}});
+        assert!(!serde_json::from_value::<InitializeParams>(params).unwrap().is_trusted());
     }
 }

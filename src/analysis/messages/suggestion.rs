@@ -16,3 +16,13 @@ pub(crate) fn format_suggestion<'a>(text: &str, names: impl Iterator<Item = &'a 
         None => format!(" (available: {})", join_truncated(names, MAX_LISTED / 2, MAX_LISTED)),
     }
 }
+
+/// Advises `--landscape` for one of `names`, of which there is at least one.
+pub(crate) fn suggest_landscapes(names: &[impl AsRef<str>]) -> String {
+    match names {
+        [only] => format!("use `--landscape {}`", only.as_ref()),
+        _ => {
+            format!("select a landscape with --landscape ({})", super::join_truncated(names, 3, 5))
+        }
+    }
+}

@@ -16,12 +16,12 @@ mod suspicions;
 mod targets;
 mod vocabulary;
 
-use std::collections::HashSet;
+use std::collections::{BTreeSet, HashSet};
 use std::sync::{Arc, OnceLock};
 
 use crate::analysis::landscape::InputFile;
-use crate::base::source::Sources;
 use crate::base::source::rendering::Probes;
+use crate::base::source::{FileId, Sources};
 
 pub(crate) use confirmation::explain_failure;
 pub(crate) use vocabulary::is_list_field;
@@ -50,4 +50,14 @@ pub(crate) fn list_data_files(sources: &Sources) -> Vec<InputFile> {
         .filter(|data| seen.insert(data.file))
         .map(|data| InputFile { file: data.file, fault: None })
         .collect()
+}
+
+/// Lists all files of the user that the renderings read, including templates and deployer objects.
+pub(crate) fn list_renderer_inputs(sources: &Sources) -> Vec<InputFile> {
+    let mut files: BTreeSet<FileId> = BTreeSet::new();
+    for rendering in sources.renderings.iter() {
+        files.extend(rendering.inputs.iter());
+        files.extend(rendering.data.iter().map(|data| data.file));
+    }
+    files.into_iter().map(|file| InputFile { file, fault: None }).collect()
 }

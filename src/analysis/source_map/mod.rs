@@ -7,6 +7,7 @@
 //! value comes from one of the `changed_lines`.
 
 mod appending;
+mod bases;
 mod causing_line;
 mod changed_lines;
 mod dropped;

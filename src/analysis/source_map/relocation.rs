@@ -57,13 +57,13 @@ impl SourceMap<'_> {
         }
     }
 
-    /// Lists the line at which a finding is shown, and its origin if a change shows it at an edit instead.
+    /// Lists the places whose settings and comments apply to a finding: the line at which it is shown,
+    /// its origin if a change shows it at an edit instead, and the manifest that its object is built from.
     pub(crate) fn list_origins(&self, finding: &Finding) -> Vec<Place> {
-        let shown = self.find_origin(finding).map(|origin| origin.place);
-        shown
-            .into_iter()
-            .chain(self.find_known_origin(finding.place, self.name_key(finding)))
-            .collect()
+        let mut origins = Vec::from_iter(self.find_origin(finding).map(|origin| origin.place));
+        origins.extend(self.find_known_origin(finding.place, self.name_key(finding)));
+        origins.extend(self.find_base(finding));
+        origins
     }
 
     fn find_origin(&self, finding: &Finding) -> Option<FindingOrigin> {

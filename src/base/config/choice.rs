@@ -30,41 +30,44 @@ impl RuleSelection {
     /// Whether findings of a rule are shown in a file.
     #[must_use]
     pub fn shows(&self, rule: &str, file: FileId) -> bool {
-        self.for_file(file).find_map(|layer| layer.enables(&[rule])).unwrap_or(true)
+        self.for_files(file, &[]).find_map(|layer| layer.enables(&[rule])).unwrap_or(true)
     }
 
     /// Whether the rule was selected by name or group, rather than by `all`.
     #[must_use]
     pub fn selects(&self, rule: &str, file: FileId) -> bool {
-        self.selects_any(&[rule], file)
-    }
-
-    fn selects_any(&self, names: &[&str], file: FileId) -> bool {
-        let deciding = self.for_file(file).find(|layer| layer.enables(names).is_some());
-        deciding.is_some_and(|layer| {
-            layer.select.iter().any(|selector| match_names(selector, names) > Some(1))
-        })
+        is_selected_by_name(self.for_files(file, &[]), &[rule])
     }
 
     /// The severity that a rule's findings get in a file, where the user changed it.
     #[must_use]
     pub fn severity(&self, rule: &str, file: FileId) -> Option<Severity> {
-        self.for_file(file).find_map(|layer| layer.severity(&[rule]))
+        self.for_files(file, &[]).find_map(|layer| layer.severity(&[rule]))
     }
 
     /// Like [`Self::shows`]. A setting for the rule that a finding was split from covers it too.
     pub(crate) fn shows_finding(&self, finding: &Reported) -> bool {
         let names = self.list_names(finding, SelectionLayer::switches);
-        self.for_file(finding.place.file).find_map(|layer| layer.enables(&names)).unwrap_or(true)
+        self.for_finding(finding).find_map(|layer| layer.enables(&names)).unwrap_or(true)
     }
 
     pub(crate) fn selects_finding(&self, finding: &Reported) -> bool {
-        self.selects_any(&self.list_names(finding, SelectionLayer::switches), finding.place.file)
+        let names = self.list_names(finding, SelectionLayer::switches);
+        is_selected_by_name(self.for_finding(finding), &names)
     }
 
     pub(crate) fn finding_severity(&self, finding: &Reported) -> Option<Severity> {
         let names = self.list_names(finding, |layer, rule| layer.severities.contains_key(rule));
-        self.for_file(finding.place.file).find_map(|layer| layer.severity(&names))
+        self.for_finding(finding).find_map(|layer| layer.severity(&names))
+    }
+
+    /// Whether an override for one of `files` has a setting for the rule of a finding.
+    pub(crate) fn has_override(&self, finding: &Reported, files: &[FileId]) -> bool {
+        let names = [finding.rule, finding.former_rule()];
+        self.layers.iter().any(|layer| {
+            layer.files.as_ref().is_some_and(|own| files.iter().any(|file| own.contains(file)))
+                && (layer.enables(&names).is_some() || layer.severity(&names).is_some())
+        })
     }
 
     /// The rule of a finding and its former one, which no longer counts once a layer names the new one.
@@ -73,19 +76,42 @@ impl RuleSelection {
         finding: &Reported,
         names_rule: fn(&SelectionLayer, &str) -> bool,
     ) -> [&'static str; 2] {
-        if self.for_file(finding.place.file).any(|layer| names_rule(layer, finding.rule)) {
+        if self.for_finding(finding).any(|layer| names_rule(layer, finding.rule)) {
             [finding.rule; 2]
         } else {
             [finding.rule, finding.former_rule()]
         }
     }
 
-    fn for_file(&self, file: FileId) -> impl Iterator<Item = &SelectionLayer> {
-        self.layers
-            .iter()
-            .rev()
-            .filter(move |layer| layer.files.as_ref().is_none_or(|files| files.contains(&file)))
+    fn for_finding<'a>(
+        &'a self,
+        finding: &'a Reported,
+    ) -> impl Iterator<Item = &'a SelectionLayer> {
+        self.for_files(finding.place.file, &finding.origin_files)
     }
+
+    /// Lists the layers for a file or one of its `origins`, in decreasing precedence.
+    fn for_files<'a>(
+        &'a self,
+        file: FileId,
+        origins: &'a [FileId],
+    ) -> impl Iterator<Item = &'a SelectionLayer> {
+        self.layers.iter().rev().filter(move |layer| {
+            layer.files.as_ref().is_none_or(|files| {
+                files.contains(&file) || origins.iter().any(|origin| files.contains(origin))
+            })
+        })
+    }
+}
+
+fn is_selected_by_name<'a>(
+    mut layers: impl Iterator<Item = &'a SelectionLayer>,
+    names: &[&str],
+) -> bool {
+    let deciding = layers.find(|layer| layer.enables(names).is_some());
+    deciding.is_some_and(|layer| {
+        layer.select.iter().any(|selector| match_names(selector, names) > Some(1))
+    })
 }
 
 impl SelectionLayer {

@@ -674,6 +674,11 @@ impl Sources {
         FileId(Span::at(self.files.len() - 1).start)
     }
 
+    /// Takes the files of a clone to which more have been added, and none of its other state.
+    pub(crate) fn add_files_of(&mut self, clone: &Self) {
+        self.files.clone_from(&clone.files);
+    }
+
     /// Returns a file. `id` must come from this collection.
     #[must_use]
     pub fn get(&self, id: FileId) -> &Source {

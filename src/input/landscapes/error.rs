@@ -73,7 +73,7 @@ impl RenderError {
     }
 
     pub(crate) fn is_not_installed(&self) -> bool {
-        matches!(self, Self::Renderer(_, ProcessError::NotInstalled))
+        matches!(self, Self::Renderer(_, ProcessError::NotInstalled | ProcessError::CannotStart(_)))
     }
 }
 

@@ -22,18 +22,23 @@ pub(crate) use deployers::DeployerKind;
 pub(crate) use error::SourceError;
 pub(crate) use files::content::contains_gardener_objects;
 pub(crate) use files::content::{
-    find_syntax_error, has_nested_object, has_object_document, parse_documents,
+    find_syntax_error, has_nested_object, has_object_document, object_identities, parse_documents,
 };
 pub(crate) use init::proposal::{Proposal, propose_landscapes};
 pub(crate) use loading::globs::SourcePattern;
 pub(crate) use loading::job_filter::JobFilter;
 pub(crate) use loading::manifests::{LandscapeManifests, move_gaps_to_mistakes};
 pub(crate) use mentions::find_unevaluated_mentions;
-pub(crate) use named::{NamedFiles, load_named_files};
+pub(crate) use named::{
+    NamedFiles, NamedSelection, PathRole, list_missing_profiles, load_named_files,
+};
 pub(crate) use preview::{FileUsers, LandscapePreview, RenderedLandscape, UnrenderedUser};
+pub(crate) use rendering::kustomize::is_overlay;
 pub(crate) use rendering::rendered::name_manifest;
 pub(crate) use rendering::requirements::CHART_FILE;
-pub(crate) use selection::select_landscapes;
+pub(crate) use selection::{LandscapeSelection, select_landscapes};
 pub(crate) use workspace::Workspace;
-pub(crate) use workspace::parts::{LandscapePart, load_parts, open_listed_tree};
+pub(crate) use workspace::parts::{
+    LandscapePart, list_possible_users, load_parts, open_listed_tree,
+};
 pub(crate) use workspace::target_branch::MovedTarget;

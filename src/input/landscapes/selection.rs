@@ -10,6 +10,7 @@ use crate::input::landscapes::loading::loader::SKIPPED;
 use crate::input::landscapes::loading::manifests::LandscapeManifests;
 use crate::input::landscapes::workspace::{Workspace, open_work_tree};
 use crate::input::reader::InputReader;
+use crate::input::repository::is_within;
 
 pub(crate) struct LandscapeSelection {
     pub sources: Sources,
@@ -22,9 +23,13 @@ pub(crate) struct LandscapeSelection {
 
 /// Loads the landscapes that `paths` belong to. Returns `None` if the paths should be read as plain
 /// files: without `--landscape` or `--render`, only directories select whole landscapes.
+///
+/// Without configured landscapes, the sources in the absolute directories of `context` are rendered too.
 pub(crate) fn select_landscapes(
     reader: &InputReader<'_>,
     paths: &[PathBuf],
+    context: &[PathBuf],
+    mut sources: Sources,
     io: &mut Io<'_>,
 ) -> CliResult<Option<LandscapeSelection>> {
     let is_explicit = reader.options().landscapes.is_requested();
@@ -46,16 +51,19 @@ pub(crate) fn select_landscapes(
     }
     let mut directories: Vec<String> = absolute
         .iter()
+        .chain(context)
         .filter(|path| path.is_dir())
         .filter_map(|path| tree.relative_path(path))
         .collect();
+    if !context.is_empty() {
+        remove_nested(&mut directories);
+    }
     if directories.is_empty() {
         if !is_explicit {
             return Ok(None);
         }
         directories.extend(tree.relative_path(&cwd));
     }
-    let mut sources = Sources::default();
     let mut landscapes =
         Workspace::new(None, &tree, &cwd, reader, &mut sources, io).load_rendered(&directories)?;
     let mut selected = HashSet::new();
@@ -90,13 +98,20 @@ pub(crate) fn select_landscapes(
         if gap.code == SKIPPED {
             return Err(CliError::input(format!("{}; {}", gap.message, gap.help)));
         }
-        io.complain(&format!("warning: {}; {}", gap.message, gap.help));
+        reader.warn_once(&format!("{}; {}", gap.message, gap.help), io);
     }
     if !selected.is_empty() {
         landscapes
             .retain(|landscape| landscape.new.iter().any(|input| selected.contains(&input.file)));
     }
     Ok(Some(LandscapeSelection { sources, landscapes, selected, other_paths }))
+}
+
+fn remove_nested(directories: &mut Vec<String>) {
+    directories.sort_unstable();
+    directories.dedup();
+    let all = directories.clone();
+    directories.retain(|inner| !all.iter().any(|outer| outer != inner && is_within(inner, outer)));
 }
 
 /// A chart is rendered as a whole. If `path` is one of its subcharts, drops the manifests of the others.

@@ -58,6 +58,10 @@ pub(super) fn review_named_files(
         let (message, is_error) = match content {
             Some(FileContent::Values) => {
                 let help = match find_landscape(Path::new(source.path()), loaded) {
+                    _ if !loaded.old.is_empty() => {
+                        "compare the output of `helm template`, or use `cpcap diff --git`"
+                            .to_owned()
+                    }
                     Some(landscape) => format!("use `--landscape {landscape}` instead of the file"),
                     None => "list it in a `helm` source (`cpcap init` proposes one)".to_owned(),
                 };

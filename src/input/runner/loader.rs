@@ -4,8 +4,8 @@ use std::collections::HashSet;
 use std::path::{Path, PathBuf};
 
 use super::arguments::{review_named_files, skip_templates};
-use super::named_files::add_own_landscapes;
 use super::stored::{DryRunClient, NamedPaths, load_stored_objects};
+use super::unapplied::describe_context_patches;
 use super::{InputRequest, LoadedInputs, require_one_landscape};
 use crate::analysis::embedded::synchronized::add_synchronized_entries;
 use crate::analysis::landscape::InputFile;
@@ -15,18 +15,18 @@ use crate::base::model::time::Time;
 use crate::base::source::{FileId, Sources};
 use crate::host::paths::{identify_path, matches_patterns, normalize_path};
 use crate::host::{CliError, CliResult, Io, memory};
+use crate::input::baseline::configured_path;
 use crate::input::flags::STDIN;
 use crate::input::inputs::{STANDARD_INPUT, UnreadablePath};
 use crate::input::landscapes::{
     JobFilter, LandscapeManifests, LandscapePart, load_parts, move_gaps_to_mistakes,
-    open_listed_tree, select_landscapes, warn_about_unread_templates,
+    open_listed_tree,
 };
-use crate::input::profile_selection::{ProfileSelection, split_paths_and_names};
+use crate::input::profile_selection::ProfileSelection;
 use crate::input::reader::InputReader;
 use crate::input::repository::FileTree;
 use crate::input::runner::catalogs::{CatalogFile, list_catalogs, load_catalogs};
 use crate::input::runner::examples::convert_examples;
-use crate::input::runner::unread::mark_chart_templates;
 use crate::input::settings;
 
 /// The manifests of two revisions, as `check` and `diff` find them.
@@ -38,17 +38,19 @@ pub(crate) struct RevisionManifests {
     pub context: LandscapeManifests,
     /// The other paths of the `with` setting.
     pub context_paths: Vec<PathBuf>,
+    /// The files of those paths and of `--with`, if they have been read, and the unreadable ones.
+    pub read_context: Option<(Vec<InputFile>, Vec<UnreadablePath>)>,
     /// Whether a context file is dropped if the revisions have a file with its path.
     pub are_complete: bool,
 }
 
 /// Loads the manifests, context, stored objects and settings of each landscape.
 pub(crate) struct Loader<'a> {
-    request: InputRequest<'a>,
+    pub(super) request: InputRequest<'a>,
     pub reader: InputReader<'a>,
     /// The positional paths and the paths of `--with`, without the exports among them.
-    paths: Vec<PathBuf>,
-    with: Vec<PathBuf>,
+    pub(super) paths: Vec<PathBuf>,
+    pub(super) with: Vec<PathBuf>,
     pub catalogs: Vec<CatalogFile>,
 }
 
@@ -84,46 +86,11 @@ impl<'a> Loader<'a> {
 
     /// Loads the files that the request names, or the landscapes that they belong to.
     pub(super) fn load(&self, io: &mut Io<'_>) -> CliResult<Vec<LoadedInputs<'a>>> {
-        let request = &self.request;
-        let only_exports = self.paths.is_empty() && !request.paths.is_empty();
-        let rendered = if only_exports { None } else { self.read_landscapes(io)? };
-        let mut landscapes = match rendered {
-            Some(landscapes) => landscapes,
-            None => {
-                let mut paths = self.paths.clone();
-                let mut with = self.with.clone();
-                let mut selection =
-                    ProfileSelection::new(request.profiles, request.profiles_are_context);
-                selection.add_paths(&mut paths, &mut with, &self.reader, io)?;
-                let is_default = paths.is_empty() && !only_exports;
-                paths.extend(is_default.then(|| PathBuf::from(".")));
-                let mut loaded =
-                    self.read_files((&paths, &with), selection, Sources::default(), io);
-                loaded.is_partial = !paths.iter().chain(&with).any(|path| contains_cwd(path, io));
-                if self.reader.config().is_none() {
-                    mark_chart_templates(&mut loaded);
-                }
-                // Stored objects are enough, so the current directory needs no manifests.
-                if is_default && !self.reader.exports().is_empty() {
-                    loaded.failures.retain(|failure| failure.path != ".");
-                }
-                let own = if io.are_directories(&paths) {
-                    None
-                } else {
-                    add_own_landscapes(&loaded, request, io)?
-                };
-                // Otherwise the absence of findings would suggest that no stored object has drifted.
-                if own.is_none() && request.validates_files && !self.reader.exports().is_empty() {
-                    warn_about_unread_templates(&self.reader, &paths, io);
-                }
-                let landscapes = own.unwrap_or_else(|| vec![loaded]);
-                let inputs: Vec<InputFile> =
-                    landscapes.iter().flat_map(LoadedInputs::all).collect();
-                landscapes[0].selection.require_rendered(&inputs, &landscapes[0].sources)?;
-                landscapes
-            }
-        };
-        if request.options.skip_unrelated {
+        let mut landscapes = self.read_paths(io)?;
+        if let [only] = &mut landscapes[..] {
+            self.render_old(only, self.request.old, io)?;
+        }
+        if self.request.options.skip_unrelated {
             skip_templates(&mut landscapes, io);
         }
         self.complete(landscapes, io)
@@ -150,15 +117,16 @@ impl<'a> Loader<'a> {
         loaded
     }
 
-    /// Renders all listed sources for the language server. Only the rendered manifests are primary.
+    /// Renders the listed sources for the language server. Only the rendered manifests are primary.
     pub(crate) fn load_listed(
         &self,
+        is_wanted: &dyn Fn(&str) -> bool,
         io: &mut Io<'_>,
     ) -> CliResult<Vec<(LoadedInputs<'a>, LandscapePart)>> {
         let Some(tree) = open_listed_tree(&self.reader)? else { return Ok(Vec::new()) };
         let mut sources = Sources::default();
         let filter = JobFilter { admits_all: true, ..JobFilter::default() };
-        let parts = load_parts(&self.reader, &tree, &filter, &mut sources, io);
+        let parts = load_parts(&self.reader, &tree, &filter, is_wanted, &mut sources, io);
         if parts.is_empty() {
             return Ok(Vec::new());
         }
@@ -174,6 +142,17 @@ impl<'a> Loader<'a> {
         Ok(self.complete(landscapes.collect(), io)?.into_iter().zip(parts).collect())
     }
 
+    /// Whether all landscapes read an absolute path: the settings, the baseline, context or an export.
+    pub(crate) fn is_shared_input(&self, path: &Path, io: &Io<'_>) -> bool {
+        let config = self.reader.config();
+        let mut shared =
+            [self.reader.configured_context_paths(&io.cwd), self.with.clone()].concat();
+        shared.extend_from_slice(self.reader.exports().paths());
+        shared.extend(config.map(|config| PathBuf::from(config.name())));
+        shared.extend(self.request.rules.and_then(|rules| configured_path(rules, config, &io.cwd)));
+        shared.iter().any(|shared| path.starts_with(identify_path(&io.cwd, shared)))
+    }
+
     /// Loads two revisions. The newer one is primary.
     pub(crate) fn load_revisions(
         &self,
@@ -187,7 +166,9 @@ impl<'a> Loader<'a> {
         }
         let with = revisions.context;
         let paths = [revisions.context_paths, self.with.clone()].concat();
-        let (named, failures) = self.reader.read_context(&paths, &mut sources, io);
+        let (named, failures) = revisions
+            .read_context
+            .unwrap_or_else(|| self.reader.read_context(&paths, &mut sources, io));
         // Context that the change edits is compared like a manifest.
         let [in_old, in_new] = [&with.old, &with.new].map(|inputs| file_ids(inputs));
         let (mut context, changed_new): (Vec<_>, Vec<_>) =
@@ -217,7 +198,11 @@ impl<'a> Loader<'a> {
             settings::mark_create_only(self.reader.config(), &files, &mut loaded.sources);
             loaded
         });
-        self.complete(landscapes.collect(), io)
+        let landscapes = self.complete(landscapes.collect(), io)?;
+        if let Some(note) = describe_context_patches(&landscapes, &self.request, io) {
+            io.complain(&format!("note: {note}"));
+        }
+        Ok(landscapes)
     }
 
     /// Returns a client for the cluster that `--live` reads.
@@ -308,38 +293,8 @@ impl<'a> Loader<'a> {
         }
     }
 
-    /// Renders the landscapes that the request refers to, if any.
-    pub(crate) fn read_landscapes(
-        &self,
-        io: &mut Io<'_>,
-    ) -> CliResult<Option<Vec<LoadedInputs<'a>>>> {
-        let (files, names) = split_paths_and_names(self.request.profiles, &io.cwd);
-        let mut paths = self.paths.clone();
-        let mut with = self.with.clone();
-        let selection = if self.request.profiles_are_context {
-            with.extend(files);
-            ProfileSelection::default()
-        } else {
-            paths.extend(files);
-            ProfileSelection::by_name(names)
-        };
-        let Some(mut rendered) = select_landscapes(&self.reader, &paths, io)? else {
-            return Ok(None);
-        };
-        if self.request.rules.is_some() {
-            probe_inputs(&mut rendered.sources);
-        }
-        let shared =
-            self.read_files((&rendered.other_paths, &with), selection, rendered.sources, io);
-        let landscapes = rendered
-            .landscapes
-            .iter()
-            .map(|manifests| shared.with_landscape(manifests, &rendered.selected, &self.request));
-        Ok(Some(landscapes.collect()))
-    }
-
     /// Reads plain files into `sources`.
-    fn read_files(
+    pub(super) fn read_files(
         &self,
         (paths, with): (&[PathBuf], &[PathBuf]),
         selection: ProfileSelection,
@@ -361,7 +316,7 @@ impl<'a> Loader<'a> {
         }
     }
 
-    fn without_files(
+    pub(super) fn without_files(
         &self,
         mut sources: Sources,
         failures: Vec<UnreadablePath>,
@@ -387,13 +342,14 @@ impl<'a> Loader<'a> {
             catalog_audit: None,
             is_partial: false,
             is_from_named_files: false,
+            has_render_messages: false,
             is_limited: false,
             settings: Settings::at(Time::MIN),
         }
     }
 }
 
-fn contains_cwd(path: &Path, io: &Io<'_>) -> bool {
+pub(super) fn contains_cwd(path: &Path, io: &Io<'_>) -> bool {
     normalize_path(&io.cwd).starts_with(identify_path(&io.cwd, path))
 }
 

@@ -6,8 +6,11 @@ mod catalogs;
 mod examples;
 mod loader;
 mod named_files;
+mod paths;
+mod revisions;
 mod sections;
 mod stored;
+mod unapplied;
 mod unread;
 
 use std::collections::HashSet;
@@ -16,7 +19,7 @@ use std::sync::Arc;
 
 use crate::analysis::landscape::shoot_counts::ShootCounts;
 use crate::analysis::landscape::{InputFile, Landscape, parse_files};
-use crate::analysis::probes::list_data_files;
+use crate::analysis::probes::list_renderer_inputs;
 use crate::base::config::Settings;
 use crate::base::config::baseline::is_baseline;
 use crate::base::progress::Step;
@@ -32,6 +35,7 @@ use crate::input::values::TimeArg;
 use crate::input::{baseline, input_errors, settings};
 
 pub(crate) use loader::{Loader, RevisionManifests};
+pub(crate) use revisions::ComparedPaths;
 pub(crate) use sections::{for_each_landscape, require_one_landscape};
 
 /// What a command operates on. The stored objects of other kinds are only context.
@@ -86,6 +90,8 @@ pub(crate) struct InputRequest<'a> {
     pub skip_baseline: bool,
     /// Set if the output is text that can be printed once for each landscape.
     pub per_landscape: bool,
+    /// Set if the command fails for several landscapes.
+    pub needs_one_landscape: bool,
     /// The estimated bytes of memory that the command needs per byte of input.
     pub memory_factor: u64,
 }
@@ -117,6 +123,7 @@ impl<'a> InputRequest<'a> {
             consults_catalogs: false,
             skip_baseline: false,
             per_landscape: false,
+            needs_one_landscape: false,
             memory_factor: memory::REPORT_FACTOR,
         }
     }
@@ -159,6 +166,8 @@ pub(crate) struct LoadedInputs<'a> {
     pub is_partial: bool,
     /// Whether the landscape was loaded because it uses a file argument.
     is_from_named_files: bool,
+    /// Whether a message has named the files that were not rendered.
+    has_render_messages: bool,
     /// Whether the paths name particular Shoots, so that the other stored Shoots are only context.
     pub is_limited: bool,
     pub settings: Settings,
@@ -288,7 +297,7 @@ impl LoadedInputs<'_> {
         });
         // The base revision of a file has the same path, but settings refer to the current one.
         let mut inputs = if request.old.is_empty() { self.current_files() } else { self.all() };
-        inputs.extend(list_data_files(&self.sources));
+        inputs.extend(list_renderer_inputs(&self.sources));
         let config = self.reader.config();
         self.settings.choice =
             settings::build_rule_selection(rules, config, &inputs, &self.sources, &io.cwd);
@@ -310,6 +319,7 @@ pub(crate) fn run(
     io: &mut Io<'_>,
     mut command: impl FnMut(&LoadedInputs<'_>, &mut Io<'_>) -> CliResult,
 ) -> CliResult {
+    let request = &InputRequest { needs_one_landscape: !request.per_landscape, ..*request };
     run_all(request, io, |landscapes, io| {
         require_sections(request, landscapes)?;
         for_each_landscape(landscapes, io, &mut command)
@@ -383,7 +393,7 @@ pub(crate) fn run_all(
         }
     }
     let inputs = &landscapes[0];
-    unread::report_unread_input(inputs, request, io);
+    unread::report_unread_input(&landscapes, request, io);
     if inputs.failures.is_empty() {
         return result;
     }

@@ -1,35 +1,63 @@
 //! Reads the files that the command line names together with their landscapes.
 
 use super::arguments::{are_values_files, may_have_objects};
+use super::stored::find_unscoped_flag;
 use super::{InputRequest, LoadedInputs};
+use crate::analysis::messages::suggestion::suggest_landscapes;
 use crate::analysis::probes::probe_inputs;
-use crate::base::source::FileId;
 use crate::host::{CliError, CliResult, Io};
-use crate::input::baseline::{configured_path, list_accepted_files};
-use crate::input::landscapes::{NamedFiles, load_named_files};
+use crate::input::landscapes::{
+    LandscapeManifests, NamedFiles, NamedSelection, PathRole, load_named_files,
+};
 
 /// Returns the landscapes that use the files of `plain`, or `None` if those are read as they are.
 pub(super) fn add_own_landscapes<'a>(
-    plain: &LoadedInputs<'a>,
+    plain: &mut LoadedInputs<'a>,
+    role: PathRole,
     request: &InputRequest<'_>,
     io: &mut Io<'_>,
 ) -> CliResult<Option<Vec<LoadedInputs<'a>>>> {
-    if plain.reader.landscapes().is_empty() || plain.stdin.is_some() {
+    if plain.reader.landscapes().is_empty()
+        || plain.stdin.is_some()
+        || role == PathRole::UnlistedDirectories && plain.context.is_empty()
+    {
         return Ok(None);
     }
     let is_about_shoots = request.validates_files || request.profiles_are_context;
-    let final_form = list_files_in_final_form(plain, request, io);
     let files = NamedFiles {
         sources: &plain.sources,
         primary: &plain.primary,
         context: &plain.context,
-        final_form: &final_form,
-        resolves_shoots: plain.old.is_empty() && is_about_shoots,
-        needs_users: request.needs_shoots && !is_about_shoots,
-        must_render: are_values_files(plain),
+        role,
+        // `--old` can have a base as it is written, which the rendered objects would not match.
+        validates_overlays: request.rules.is_some()
+            && request.validates_files
+            && plain.old.is_empty(),
+        resolves_shoots: is_about_shoots,
+        needs_users: role == PathRole::NewRevision || request.needs_shoots && !is_about_shoots,
+        must_render: role == PathRole::Arguments && are_values_files(plain),
     };
-    let Some(mut selection) = load_named_files(files, &plain.reader, io)? else { return Ok(None) };
-    if request.rules.is_some() {
+    let must_render = files.must_render;
+    let mut selection = load_named_files(files, &plain.reader, io)?;
+    plain.has_render_messages |= selection.has_messages;
+    select_named_landscape(&mut selection, request);
+    if selection.landscapes.is_empty() {
+        return Ok(None);
+    }
+    if selection.landscapes.len() > 1
+        && !must_render
+        && let Some(obstacle) = find_obstacle(plain, role, request)
+    {
+        let names: Vec<&str> =
+            selection.landscapes.iter().filter_map(LandscapeManifests::name).collect();
+        io.complain(&format!(
+            "note: the files were read without their landscapes, because {obstacle} applies to only one; {}",
+            suggest_landscapes(&names)
+        ));
+        plain.has_render_messages = true;
+        return Ok(None);
+    }
+    if request.rules.is_some() && role != PathRole::OldRevision {
         probe_inputs(&mut selection.sources);
     }
     // The command would otherwise pass, or answer for the exports.
@@ -37,7 +65,7 @@ pub(super) fn add_own_landscapes<'a>(
         selection.selected.iter().any(|file| may_have_objects(selection.sources.get(*file).text()));
     let has_mistakes =
         selection.sources.probes.as_ref().is_some_and(|probes| !probes.mistakes.is_empty());
-    if files.must_render
+    if must_render
         && !has_objects
         && !has_mistakes
         && let Some(first) = plain.primary.first()
@@ -58,22 +86,25 @@ pub(super) fn add_own_landscapes<'a>(
     Ok(Some(landscapes.collect()))
 }
 
-/// Lists the files that are validated with their overlays. A baseline or `--old` can refer to a file
-/// as it is written, which the rendered objects would not match.
-fn list_files_in_final_form(
+/// The two sides of a comparison can be in different landscapes, so `--landscape` only chooses among several.
+fn select_named_landscape(selection: &mut NamedSelection, request: &InputRequest<'_>) {
+    let name = request.options.landscapes.landscape.as_deref();
+    if name.is_some() && selection.landscapes.iter().any(|landscape| landscape.name() == name) {
+        selection.landscapes.retain(|landscape| landscape.name() == name);
+    }
+}
+
+/// Returns the part of the call that cannot be used with several landscapes.
+fn find_obstacle(
     plain: &LoadedInputs<'_>,
+    role: PathRole,
     request: &InputRequest<'_>,
-    io: &Io<'_>,
-) -> Vec<FileId> {
-    let Some(rules) = request.rules else { return Vec::new() };
-    if !request.validates_files || !plain.old.is_empty() || !plain.reader.lists_rendered_sources() {
-        return Vec::new();
+) -> Option<&'static str> {
+    if matches!(role, PathRole::OldRevision | PathRole::NewRevision) || !request.old.is_empty() {
+        Some("a comparison")
+    } else if request.needs_one_landscape {
+        Some("this output")
+    } else {
+        find_unscoped_flag(&plain.reader)
     }
-    let mut files: Vec<FileId> = plain.primary.iter().map(|input| input.file).collect();
-    if let Some(path) = configured_path(rules, plain.reader.config(), &io.cwd) {
-        let limit = request.options.max_file_size;
-        let accepted = list_accepted_files(&path, &plain.primary, limit, &plain.sources, &io.cwd);
-        files.retain(|file| !accepted.contains(file));
-    }
-    files
 }

@@ -2,15 +2,12 @@
 
 use std::path::{Path, PathBuf};
 
-use serde_json::Value;
-
+use super::unapplied::describe_unapplied_patches;
 use super::{InputRequest, LoadedInputs};
-use crate::analysis::landscape::kustomize::{KUSTOMIZATION_FILE_NAMES, is_kustomization};
-use crate::base::model::object::ObjectKind;
 use crate::base::source::Source;
 use crate::host::Io;
 use crate::host::unread_stdin::has_unread_input;
-use crate::input::landscapes::{CHART_FILE, contains_gardener_objects, parse_documents};
+use crate::input::landscapes::{CHART_FILE, contains_gardener_objects};
 use crate::linter::rules::yaml::unrendered_template::CHART_HELP;
 
 /// Marks the files that are templates of a chart, so that findings advise its rendering.
@@ -57,17 +54,15 @@ pub(super) fn is_chart_template(file: &Path) -> bool {
 
 /// Call this after the command, when a pipe has had the most time to fill.
 pub(super) fn report_unread_input(
-    loaded: &LoadedInputs<'_>,
+    landscapes: &[LoadedInputs<'_>],
     request: &InputRequest<'_>,
     io: &mut Io<'_>,
 ) {
-    if loaded.reader.config().is_none() && !loaded.reader.renders() {
-        let note =
-            describe_chart(loaded, request).or_else(|| describe_kustomization(loaded, request, io));
-        if let Some(note) = note {
-            drop(io.stdout.flush());
-            io.complain(&format!("note: {note}"));
-        }
+    let note = describe_chart(&landscapes[0], request)
+        .or_else(|| describe_unapplied_patches(landscapes, request, io));
+    if let Some(note) = note {
+        drop(io.stdout.flush());
+        io.complain(&format!("note: {note}"));
     }
     if request.paths.is_empty() && !request.names_stdin() && has_unread_input(io.stderr_terminal) {
         drop(io.stdout.flush());
@@ -81,52 +76,10 @@ fn list_sources<'l>(loaded: &'l LoadedInputs<'_>) -> impl Iterator<Item = &'l So
 
 /// `lint` has a finding for such a template.
 fn describe_chart(loaded: &LoadedInputs<'_>, request: &InputRequest<'_>) -> Option<String> {
-    if request.validates_files {
+    if request.validates_files || loaded.reader.config().is_some() || loaded.reader.renders() {
         return None;
     }
     let template = list_sources(loaded)
         .find(|source| source.is_chart_template && contains_gardener_objects(source.text()))?;
     Some(format!("{} is a template of a Helm chart; {CHART_HELP}", template.name()))
-}
-
-/// Describes a kustomization that has objects only when it is rendered, or that patches them.
-fn describe_kustomization(
-    loaded: &LoadedInputs<'_>,
-    request: &InputRequest<'_>,
-    io: &Io<'_>,
-) -> Option<String> {
-    const HELP: &str = "pass --render, or run `cpcap init` to set up its rendering";
-    let mut patches = list_sources(loaded).filter(|source| source.is_patch_of().is_some());
-    if let Some(patch) = patches.find(|source| {
-        contains_gardener_objects(source.text()) || !source.was_searched() && is_json_patch(source)
-    }) {
-        return Some(format!("{} is a Kustomize patch, and was not applied; {HELP}", patch.name()));
-    }
-    if let Some(overlay) = list_sources(loaded).find(|source| targets_gardener_objects(source)) {
-        return Some(format!("the patches of {} were not applied; {HELP}", overlay.name()));
-    }
-    let current = [PathBuf::new()];
-    let directories = if request.paths.is_empty() { &current[..] } else { request.paths };
-    let mut files = directories
-        .iter()
-        .flat_map(|directory| KUSTOMIZATION_FILE_NAMES.iter().map(|name| directory.join(name)));
-    let file = files.find(|file| io.cwd.join(file).is_file())?;
-    let has_objects = list_sources(loaded).any(|source| contains_gardener_objects(source.text()));
-    (!has_objects).then(|| format!("{} was not rendered; {HELP}", file.display()))
-}
-
-fn is_json_patch(patch: &Source) -> bool {
-    parse_documents(patch.text()).iter().any(Value::is_array)
-}
-
-/// Whether a file is a kustomization with a patch whose `target` is a profile or a Shoot.
-fn targets_gardener_objects(source: &Source) -> bool {
-    if !is_kustomization(source.path()) {
-        return false;
-    }
-    let documents = parse_documents(source.text());
-    let lists =
-        documents.iter().flat_map(|document| [&document["patches"], &document["patchesJson6902"]]);
-    let mut patches = lists.filter_map(Value::as_array).flatten();
-    patches.any(|patch| patch["target"]["kind"].as_str().and_then(ObjectKind::from_name).is_some())
 }

@@ -13,6 +13,7 @@ mod fix_evidence;
 pub(crate) mod hidden_profiles;
 mod implications;
 mod indentation;
+mod input_settings;
 mod inputs;
 pub mod namespaced;
 mod object;
@@ -64,6 +65,7 @@ pub use decoding::{DecodingCheck, check_syntax, check_unknown_kinds};
 pub(crate) use decoding::{find_syntax_errors, find_unknown_kinds};
 pub(crate) use implications::{Implication, Implications, reports_gap};
 pub(crate) use indentation::explain_indentation;
+pub(crate) use input_settings::record_origin_files;
 pub(crate) use origins::move_to_origins;
 pub(crate) use outcome::LintRun;
 pub use outcome::{

@@ -4,6 +4,7 @@
 use std::collections::{BTreeSet, HashMap, HashSet};
 use std::sync::Arc;
 
+use super::input_settings::{InputBaseline, record_origin_files};
 use super::inputs::{list_commented_inputs, parse_inputs};
 use super::verdicts::{FilterReason, FindingTracker};
 use super::{Implications, LintOutcome, NotShown, ParserCounts, SkippedDocument, Summary};
@@ -49,11 +50,12 @@ pub(super) fn build_outcome(
     } else {
         Implications::new(&findings, &objects, partial)
     };
+    anchor_findings(&mut findings, all_files.iter().copied());
+    record_origin_files(&mut findings, selection, sources);
     findings.retain(is_selected);
     tracker.record_filter(&findings, FilterReason::NotSelected);
     drop_rejected_shadows(&mut findings);
     tracker.recount(&findings);
-    anchor_findings(&mut findings, all_files.iter().copied());
     let items = objects.iter().copied().chain(&landscape.patches).chain(&context.items);
     let commented =
         if settings.silences { list_commented_inputs(files, sources) } else { Vec::new() };
@@ -100,9 +102,12 @@ pub(super) fn build_outcome(
     ignored += suppressions.remove_suppressed(&mut meta_findings, sources);
     findings.append(&mut meta_findings);
     tracker.recount(&findings);
-    if let Some(mut baseline) = settings.baseline.clone() {
-        ignored +=
-            remove_in_either_form(&mut findings, |findings| baseline.remove_accepted(findings));
+    if let Some(stored) = &settings.baseline {
+        let mut baseline = stored.clone();
+        let mut of_inputs = InputBaseline::new(stored, sources);
+        ignored += remove_in_either_form(&mut findings, |findings| {
+            baseline.remove_accepted(findings) + of_inputs.remove_accepted(findings)
+        });
         tracker.record_filter(&findings, FilterReason::Suppressed);
         auditor.report_stale_entries(&baseline, &mut meta_findings);
         meta_findings.retain(is_selected);

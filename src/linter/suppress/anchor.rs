@@ -39,7 +39,7 @@ pub(crate) fn anchor_findings<'f, 's: 'f>(
     }
 }
 
-fn build_anchor(file: &ParsedFile<'_>, span: Span) -> String {
+pub(crate) fn build_anchor(file: &ParsedFile<'_>, span: Span) -> String {
     let document = file.document_at(span.start);
     let mut out = document
         .map_or_else(String::new, |document| key_path(&document.tree, file.text, span.start));

@@ -5,8 +5,8 @@ mod anchor;
 mod directive;
 mod index;
 
-pub(crate) use anchor::anchor_findings;
 pub use anchor::set_anchors;
+pub(crate) use anchor::{anchor_findings, build_anchor};
 pub use directive::{DirectiveError, FOREIGN_DIRECTIVES, SelectorState, SuppressionSelector};
 pub use index::{Suppression, SuppressionIndex, SuppressionScope};
 

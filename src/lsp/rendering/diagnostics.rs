@@ -19,7 +19,8 @@ impl RenderedFolder {
         encoding: PositionEncoding,
         diagnostics: &mut Vec<Diagnostic>,
     ) {
-        for (findings, sources) in &self.findings {
+        for (findings, sources) in self.landscapes.iter().flat_map(|landscape| &landscape.findings)
+        {
             let mut files = findings.iter().map(|finding| finding.place.file);
             let Some(file) = files.find(|file| sources.get(*file).path() == buffer.path()) else {
                 continue;

@@ -23,7 +23,8 @@ const STACK_SIZE: usize = 8 << 20;
 pub(super) struct BackgroundRenderer {
     pub is_trusted: bool,
     pub results: BTreeMap<PathBuf, Rc<RenderedFolder>>,
-    waiting: BTreeSet<PathBuf>,
+    /// Each folder with the files that were saved in it.
+    waiting: BTreeMap<PathBuf, BTreeSet<String>>,
     running: Option<(PathBuf, JoinHandle<RenderedFolder>)>,
     is_stopping: Arc<AtomicBool>,
 }
@@ -42,9 +43,12 @@ impl BackgroundRenderer {
     /// Starts the next scheduled render, unless one is running.
     pub(super) fn start_next(&mut self, environment: ServerEnvironment<'_>) -> io::Result<()> {
         if self.running.is_none()
-            && let Some(root) = self.waiting.pop_first()
+            && let Some((root, saved)) = self.waiting.pop_first()
         {
-            let task = RenderTask::new(environment);
+            let mut task = RenderTask::new(environment);
+            if let Some(previous) = self.results.get(&root) {
+                task = task.after(previous, saved);
+            }
             let is_stopping = Arc::clone(&self.is_stopping);
             let is_over = Box::new(move || is_stopping.load(Ordering::SeqCst));
             let directory = root.clone();
@@ -55,9 +59,9 @@ impl BackgroundRenderer {
         Ok(())
     }
 
-    pub(super) fn schedule(&mut self, root: &Path) {
+    pub(super) fn schedule(&mut self, root: &Path, saved: Option<&str>) {
         if self.is_trusted {
-            self.waiting.insert(root.to_owned());
+            self.waiting.entry(root.to_owned()).or_default().extend(saved.map(str::to_owned));
         }
     }
 }

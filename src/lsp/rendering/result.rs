@@ -8,36 +8,42 @@ use crate::analysis::landscape::{Landscape, parse_files};
 use crate::base::config::{Preview, Settings};
 use crate::base::finding::Finding;
 use crate::base::model::time::Time;
+use crate::base::sort::StableSort as _;
 use crate::base::source::{Source, Sources};
 use crate::host::{CliResult, Io};
 use crate::input::flags::InputArgs;
-use crate::input::landscapes::LandscapePart;
+use crate::input::landscapes::{LandscapePart, list_possible_users};
 use crate::input::runner::{InputRequest, LoadedInputs, Loader};
 use crate::input::settings::args::SettingsArgs;
-use crate::linter::lint::{Implications, LintOutcome, SearchBudget, move_to_origins};
+use crate::linter::lint::{Implications, SearchBudget, move_to_origins};
 use crate::lsp::environment::ServerEnvironment;
 use crate::ops::lint::{LintJob, lint_landscape};
 
 /// All paths are absolute.
 #[derive(Default)]
 pub(in crate::lsp) struct RenderedFolder {
-    pub landscapes: Vec<RenderedProfiles>,
-    /// The findings at their origins, with the texts that they refer to.
-    pub findings: Vec<(Vec<Finding>, Sources)>,
+    pub landscapes: Vec<Arc<RenderedLandscape>>,
     /// The files that are rendered, and not read as they are.
     pub inputs: HashSet<String>,
     /// The inputs that Helm does not read as values.
     pub templates: HashSet<String>,
-    /// The plain manifests with Shoots and nothing else, on which no rendered finding depends.
-    pub plain_shoots: HashSet<String>,
     pub errors: BTreeSet<String>,
 }
 
-/// What one landscape has for the manifests that are being edited.
-pub(in crate::lsp) struct RenderedProfiles {
+/// The result for one landscape, which stays valid until one of its files is saved.
+#[derive(Default)]
+pub(in crate::lsp) struct RenderedLandscape {
+    name: String,
     /// Its plain manifests and the inputs of its sources.
     pub paths: BTreeSet<String>,
     pub profiles: Vec<Source>,
+    /// The findings at their origins, with the texts that they refer to.
+    pub findings: Vec<(Vec<Finding>, Sources)>,
+    inputs: HashSet<String>,
+    templates: HashSet<String>,
+    /// The plain manifests with Shoots and nothing else, on which no rendered finding depends.
+    plain_shoots: HashSet<String>,
+    errors: BTreeSet<String>,
 }
 
 /// The part of the [`ServerEnvironment`] that another thread needs.
@@ -47,6 +53,9 @@ pub(in crate::lsp) struct RenderTask {
     preview: Preview,
     search_path: Option<String>,
     now: Time,
+    /// The result of the last render, and the files that have been saved since.
+    previous: Vec<Arc<RenderedLandscape>>,
+    saved: BTreeSet<String>,
 }
 
 impl RenderTask {
@@ -60,7 +69,14 @@ impl RenderTask {
             preview: environment.args.preview.enabled(),
             search_path: (environment.env)("PATH"),
             now: (environment.clock)(),
+            previous: Vec::new(),
+            saved: BTreeSet::new(),
         }
+    }
+
+    /// Limits the task to the landscapes that use one of the `saved` files.
+    pub(super) fn after(self, previous: &RenderedFolder, saved: BTreeSet<String>) -> Self {
+        Self { previous: previous.landscapes.clone(), saved, ..self }
     }
 
     pub(in crate::lsp) fn run(&self, root: &Path) -> RenderedFolder {
@@ -87,11 +103,11 @@ impl RenderTask {
             needs_shoots: false,
             ..InputRequest::new(&self.options, &[]).with_rules(&self.rules)
         };
-        let mut folder = RenderedFolder::default();
-        let mut outcome = LintOutcome::default();
-        let mut sources = Sources::default();
+        let loader = Loader::new(&request, io)?;
+        let mut landscapes = self.list_current(&loader, io)?;
+        let is_outdated = |name: &str| landscapes.iter().all(|landscape| landscape.name != name);
         let budget = &SearchBudget::default();
-        for (loaded, part) in Loader::new(&request, io)?.load_listed(io)? {
+        for (loaded, part) in loader.load_listed(&is_outdated, io)? {
             let job = LintJob {
                 sources: &loaded.sources,
                 primary: &loaded.primary,
@@ -104,23 +120,75 @@ impl RenderTask {
                 coverage: None,
                 budget,
             };
-            outcome.merge(lint_landscape(&job).0);
-            folder.add_landscape(&loaded, part);
-            sources = loaded.sources;
+            let (mut outcome, _) = lint_landscape(&job);
+            let mut landscape = RenderedLandscape::new(&loaded, part);
+            let mut sources = loaded.sources;
+            move_to_origins(&mut outcome, &mut Implications::default(), &mut sources);
+            landscape.findings.push((outcome.findings, sources));
+            landscapes.push(Arc::new(landscape));
         }
-        move_to_origins(&mut outcome, &mut Implications::default(), &mut sources);
-        folder.findings.push((outcome.findings, sources));
-        Ok(folder)
+        let configured = loader.reader.landscapes();
+        landscapes.stable_sort_by_key(|landscape| {
+            configured.iter().position(|config| config.name == landscape.name)
+        });
+        Ok(RenderedFolder::new(landscapes))
+    }
+
+    /// Returns the previous results that no saved file can affect.
+    fn list_current(
+        &self,
+        loader: &Loader<'_>,
+        io: &Io<'_>,
+    ) -> CliResult<Vec<Arc<RenderedLandscape>>> {
+        let mut current = self.previous.clone();
+        let mut unknown = Vec::new();
+        for path in &self.saved {
+            if self.previous.iter().any(|landscape| landscape.paths.contains(path)) {
+                current.retain(|landscape| !landscape.depends_on(path));
+            } else if loader.is_shared_input(Path::new(path), io) {
+                current.clear();
+            } else {
+                unknown.push(path.as_str());
+            }
+        }
+        if !unknown.is_empty() && !current.is_empty() {
+            // A new file can match a pattern, or be the one that a source was missing.
+            let users = list_possible_users(&loader.reader, &unknown, io)?;
+            current.retain(|landscape| {
+                landscape.errors.is_empty() && !users.contains(&landscape.name)
+            });
+        }
+        Ok(current)
     }
 }
 
 impl RenderedFolder {
-    fn add_landscape(&mut self, loaded: &LoadedInputs<'_>, mut part: LandscapePart) {
+    fn new(landscapes: Vec<Arc<RenderedLandscape>>) -> Self {
+        let mut folder = Self::default();
+        for landscape in &landscapes {
+            folder.inputs.extend(landscape.inputs.iter().cloned());
+            folder.templates.extend(landscape.templates.iter().cloned());
+            folder.errors.extend(landscape.errors.iter().cloned());
+        }
+        Self { landscapes, ..folder }
+    }
+
+    /// Whether saving a file may change the result.
+    pub(in crate::lsp) fn depends_on(&self, path: &str) -> bool {
+        let mut users = self.landscapes.iter().filter(|landscape| landscape.paths.contains(path));
+        users.clone().next().is_none() || users.any(|landscape| landscape.depends_on(path))
+    }
+}
+
+impl RenderedLandscape {
+    fn new(loaded: &LoadedInputs<'_>, mut part: LandscapePart) -> Self {
+        let name = loaded.landscape().unwrap_or_default().to_owned();
+        let mut landscape = Self { name, ..Self::default() };
         for mut failure in part.failures {
-            self.findings.extend(
+            landscape.findings.extend(
                 failure.error.causes.take().map(|causes| (causes.findings, causes.sources)),
             );
-            self.errors.insert(failure.error.to_string());
+            landscape.errors.insert(failure.error.to_string());
         }
         let files = parse_files(&loaded.sources, &part.manifests.new);
         let objects = Landscape::new(&files);
@@ -136,27 +204,29 @@ impl RenderedFolder {
         for other in &objects.others {
             shoots.remove(&other.file);
         }
-        self.plain_shoots.extend(
+        landscape.plain_shoots.extend(
             shoots.difference(&profiles).map(|file| loaded.sources.get(*file).path().to_owned()),
         );
-        self.inputs.extend(part.input_paths.difference(&part.plain_paths).cloned());
+        landscape.inputs.extend(part.input_paths.difference(&part.plain_paths).cloned());
         for rendering in loaded.sources.renderings.iter().filter(|rendering| rendering.is_helm) {
             for file in rendering.inputs.iter() {
                 if rendering.data.iter().all(|data| data.file != *file) {
-                    self.templates.insert(loaded.sources.get(*file).path().to_owned());
+                    landscape.templates.insert(loaded.sources.get(*file).path().to_owned());
                 }
             }
         }
 
         let rendered = loaded.primary.iter().filter(|input| profiles.contains(&input.file));
-        let profiles = rendered.map(|input| detach(loaded.sources.get(input.file))).collect();
+        landscape.profiles = rendered.map(|input| detach(loaded.sources.get(input.file))).collect();
         part.plain_paths.append(&mut part.input_paths);
-        self.landscapes.push(RenderedProfiles { paths: part.plain_paths, profiles });
+        Self { paths: part.plain_paths, ..landscape }
     }
 
-    /// Whether saving a file may change the result.
-    pub(in crate::lsp) fn depends_on(&self, path: &str) -> bool {
-        !self.errors.is_empty() || !self.plain_shoots.contains(path) || self.inputs.contains(path)
+    fn depends_on(&self, path: &str) -> bool {
+        self.paths.contains(path)
+            && (!self.errors.is_empty()
+                || !self.plain_shoots.contains(path)
+                || self.inputs.contains(path))
     }
 }
 

@@ -10,6 +10,9 @@ pub(crate) mod fast_parser;
 pub(crate) mod hostile;
 mod live;
 pub(crate) mod markers;
+mod path_roles;
+#[cfg(target_os = "linux")]
+mod renderer_processes;
 pub(crate) mod robustness;
 mod shared_pools;
 pub(crate) mod truncated;

@@ -67,13 +67,13 @@ fn render(
         ..JobFilter::default()
     };
     if !filter.paths.is_empty() {
-        let parts = load_parts(reader, &tree, &filter, sources, io);
+        let parts = load_parts(reader, &tree, &filter, &|_| true, sources, io);
         if parts.iter().any(|part| has_kind(&part.manifests.new, kinds[0], sources)) {
             return parts;
         }
     }
     filter.objects = kinds.iter().map(|kind| (*kind, String::new())).collect();
-    load_parts(reader, &tree, &filter, sources, io)
+    load_parts(reader, &tree, &filter, &|_| true, sources, io)
 }
 
 fn has_kind(inputs: &[InputFile], kind: ObjectKind, sources: &Sources) -> bool {

@@ -6,12 +6,13 @@ use std::path::PathBuf;
 use crate::analysis::landscape::InputFile;
 use crate::base::source::FileId;
 use crate::cli::commands::diff::args::DiffArgs;
-use crate::host::paths::identify_path;
+use crate::host::paths::{identify_path, normalize_path};
 use crate::host::{CliError, CliResult, Io};
-use crate::input::landscapes::{LandscapeManifests, Workspace};
+use crate::input::inputs::absolute_name;
+use crate::input::landscapes::{Workspace, is_overlay, list_possible_users};
 use crate::input::reader::InputReader;
 use crate::input::repository::{Commit, FileTree, Repository};
-use crate::input::runner::{Loader, RevisionManifests};
+use crate::input::runner::{ComparedPaths, Loader, RevisionManifests};
 
 #[derive(Default)]
 pub(super) struct DiffInputs {
@@ -29,7 +30,7 @@ impl DiffInputs {
         inputs.revisions.are_complete = reader.renders();
         match &args.git {
             Some(range) => inputs.load_git(range, &args.paths, loader, io)?,
-            None => inputs.load_paths(&args.paths, reader, io)?,
+            None => inputs.load_paths(&args.paths, loader, io)?,
         }
         Ok(inputs)
     }
@@ -109,7 +110,7 @@ impl DiffInputs {
     fn load_paths(
         &mut self,
         paths: &[PathBuf],
-        reader: &InputReader<'_>,
+        loader: &Loader<'_>,
         io: &mut Io<'_>,
     ) -> CliResult<()> {
         let [old, new] = paths else {
@@ -117,6 +118,7 @@ impl DiffInputs {
                 "expected two files or directories, OLD and NEW, or --git BASE...HEAD",
             ));
         };
+        let reader = &loader.reader;
         let options = reader.options();
         let cwd = io.cwd.clone();
         let roots = [old, new].map(|path| identify_path(&cwd, path));
@@ -124,30 +126,48 @@ impl DiffInputs {
             .iter()
             .all(|root| root.is_dir())
             .then(|| roots.map(|root| FileTree::from_directory(&root, options.max_file_size)));
-        let mut manifests = LandscapeManifests::default();
-        if let Some([old, new]) = &trees {
+        if let Some([old, new]) = &trees
+            && options.landscapes.is_requested()
+            && are_checkouts([old, new], reader, io)?
+        {
             let mut workspace =
                 Workspace::new(Some(old), new, &cwd, reader, &mut self.revisions.sources, io);
-            if options.landscapes.is_requested() {
-                self.revisions.landscapes = workspace.load_rendered(&[String::new()])?;
-                return Ok(());
-            }
-            manifests.gaps = workspace.unrendered_files(&[]);
-        } else if options.landscapes.is_requested() {
-            return Err(CliError::usage(
-                "--render and --landscape require two directories or --git",
-            ));
+            self.revisions.landscapes = workspace.load_rendered(&[String::new()])?;
+            return Ok(());
         }
-        let sources = &mut self.revisions.sources;
-        let (old_failures, new_failures);
-        (manifests.old, old_failures) = reader.read_old(std::slice::from_ref(old), sources, io);
-        (manifests.new, new_failures) = reader.read(std::slice::from_ref(new), sources, io);
-        if let Some(failure) = old_failures.first().or(new_failures.first()) {
+        let ComparedPaths { revisions, is_rendered, failure } =
+            loader.read_compared_paths(&paths[..1], &paths[1..], io)?;
+        if let Some(failure) = failure {
             return Err(CliError::input(failure.to_string()));
         }
-        self.revisions.landscapes = vec![manifests];
+        self.revisions = revisions;
+        if let Some([old, new]) = &trees
+            && !is_rendered
+        {
+            let mut workspace =
+                Workspace::new(Some(old), new, &cwd, reader, &mut self.revisions.sources, io);
+            self.revisions.landscapes[0].gaps = workspace.unrendered_files(&[]);
+        }
         Ok(())
     }
+}
+
+/// Whether two directories can each be rendered on their own, and are no parts of one repository.
+fn are_checkouts(trees: [&FileTree; 2], reader: &InputReader<'_>, io: &Io<'_>) -> CliResult<bool> {
+    let Some(config) = reader.config().filter(|_| !reader.landscapes().is_empty()) else {
+        return Ok(!trees.into_iter().any(is_overlay));
+    };
+    let root = normalize_path(&config.dir);
+    if trees.iter().any(|tree| root.starts_with(&tree.root)) {
+        return Ok(true);
+    }
+    let mut files = Vec::new();
+    for tree in trees {
+        files
+            .extend(tree.files_in("").into_iter().map(|path| absolute_name(&tree.root.join(path))));
+    }
+    let files: Vec<&str> = files.iter().map(String::as_str).collect();
+    Ok(list_possible_users(reader, &files, io)?.is_empty())
 }
 
 /// Resolves `A..B`, `A...B` or `A` as `git diff` does. A head of `None` is the work tree.

@@ -149,8 +149,9 @@ fn collect_findings<'a>(
 
     let files = || [new, context, old].into_iter().flat_map(|side| side.files().iter().copied());
     lint::explain_indentation(&mut findings, files(), &lint::SearchBudget::default());
-    findings.retain(|finding| settings.choice.shows_finding(finding));
     anchor_findings(&mut findings, files());
+    lint::record_origin_files(&mut findings, &settings.choice, sources);
+    findings.retain(|finding| settings.choice.shows_finding(finding));
     lint::link_by_rule_pairs(&mut findings, files(), manifests.into_iter());
     lint::sort_findings(&mut findings, sources);
     findings

@@ -22,8 +22,9 @@ pub(crate) struct JobFilter {
 }
 
 impl JobFilter {
-    pub(crate) fn admits(&self, job: &RenderJob, tree: &FileTree) -> bool {
-        let inputs = job.inputs.iter().map(|input| &input.path);
+    /// `inputs` has the paths that the job reads.
+    pub(crate) fn admits(&self, job: &RenderJob, inputs: &[String], tree: &FileTree) -> bool {
+        let inputs = inputs.iter();
         let is_named = |path: &String| self.paths.contains(tree.real_path(path));
         if self.admits_all || inputs.clone().chain(&job.definitions).any(is_named) {
             return true;

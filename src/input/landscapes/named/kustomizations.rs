@@ -2,7 +2,9 @@
 
 use serde_json::Value;
 
+use crate::base::model::time::Time;
 use crate::base::source::Source;
+use crate::base::yaml::{self, NodeKind, NodeValue, Style};
 use crate::input::landscapes::files::content::{list_at, parse_documents};
 
 /// The fields of a kustomization that leave its resources as they are.
@@ -12,6 +14,38 @@ pub(super) fn changes_objects(kustomization: &str) -> bool {
     let documents = parse_documents(kustomization);
     let mut fields = documents.iter().filter_map(Value::as_object).flat_map(|map| map.keys());
     fields.any(|field| !LISTING_FIELDS.contains(&field.as_str()))
+}
+
+/// Whether a kustomization only lists files in and below its own directory.
+pub(super) fn is_plain_list(kustomization: &str) -> bool {
+    let documents = parse_documents(kustomization);
+    let lists = documents
+        .iter()
+        .flat_map(|document| ["/resources", "/bases"].map(|list| list_at(document, list)));
+    let mut paths = lists.flatten().filter_map(Value::as_str);
+    !changes_objects(kustomization) && !paths.any(|path| path.split('/').any(|part| part == ".."))
+}
+
+/// Whether Kustomize reads a value of a manifest differently from kubectl. It completes an unquoted
+/// date to a timestamp, and takes `yes` and `off` for strings.
+pub(super) fn is_rewritten(manifest: &str) -> bool {
+    yaml::read(manifest).iter().any(|document| {
+        let tree = &document.tree;
+        tree.ids().any(|node| match (tree.node(node).kind, tree.value(node)) {
+            (NodeKind::Scalar { text, .. }, NodeValue::Bool(_)) => {
+                !text.eq_ignore_ascii_case("true") && !text.eq_ignore_ascii_case("false")
+            }
+            (NodeKind::Scalar { text, style: Style::Plain }, NodeValue::String(_)) => {
+                starts_with_date(text) && Time::parse(text).is_err()
+            }
+            _ => false,
+        })
+    })
+}
+
+fn starts_with_date(text: &str) -> bool {
+    let year = text.split('-').next().unwrap_or_default();
+    year.len() == 4 && year.parse::<u16>().is_ok() && text.matches('-').count() >= 2
 }
 
 /// Whether the `replacements` of a kustomization may copy a value from an object in `input`.

@@ -1,8 +1,10 @@
-//! Loads the parts of the landscapes that the file arguments need.
+//! Loads the parts of the landscapes that the paths on the command line need.
 //!
 //! A values file, patch or template needs the sources that use it, and so does a base that `lint`
 //! validates. A manifest needs the source of its profile or parent. If the files are complete as they are, no renderer starts.
 
+mod context;
+mod failures;
 mod feeding;
 mod kustomizations;
 mod needs;
@@ -13,24 +15,41 @@ use std::path::Path;
 
 use crate::analysis::landscape::kustomize::is_kustomization;
 use crate::analysis::landscape::{InputFile, Landscape, parse_files};
+use crate::analysis::messages::suggestion::suggest_landscapes;
 use crate::base::config::file::LandscapeConfig;
-use crate::base::coverage::UNRENDERED;
 use crate::base::progress::Step;
 use crate::base::source::{FileId, Sources};
-use crate::host::{CliError, CliResult, Io};
+use crate::host::{CliResult, Io};
 use crate::input::landscapes::loading::job_filter::JobFilter;
 use crate::input::landscapes::loading::manifests::LandscapeManifests;
 use crate::input::landscapes::selection::renders_nothing;
 use crate::input::landscapes::workspace::Workspace;
-use crate::input::landscapes::workspace::parts::{
-    LandscapePart, PartFailure, has_deployer, open_listed_tree,
-};
+use crate::input::landscapes::workspace::parts::{LandscapePart, open_listed_tree};
 use crate::input::reader::InputReader;
 use crate::input::repository::FileTree;
 use feeding::narrow_to_fed;
-use kustomizations::{changes_objects, is_replacement_source};
+use kustomizations::{changes_objects, is_replacement_source, is_rewritten};
 use needs::{Need, Needs};
 use references::KnownProfiles;
+pub(crate) use references::list_missing_profiles;
+
+/// What the primary files are to the command.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum PathRole {
+    Arguments,
+    /// Directories of which no landscape uses a file. Only their context can need a renderer.
+    UnlistedDirectories,
+    /// The paths of `--old`, or the first one of `diff`.
+    OldRevision,
+    /// The second path of `diff`.
+    NewRevision,
+}
+
+impl PathRole {
+    fn is_revision(self) -> bool {
+        matches!(self, Self::OldRevision | Self::NewRevision)
+    }
+}
 
 /// The files that a command has read as they are.
 #[derive(Clone, Copy)]
@@ -38,8 +57,9 @@ pub(crate) struct NamedFiles<'a> {
     pub sources: &'a Sources,
     pub primary: &'a [InputFile],
     pub context: &'a [InputFile],
-    /// The primary files whose objects count as they are deployed, with the changes of their overlays.
-    pub final_form: &'a [FileId],
+    pub role: PathRole,
+    /// Whether a primary base counts as it is deployed, with the changes of its overlays.
+    pub validates_overlays: bool,
     /// Whether the result for a Shoot depends on its profile.
     pub resolves_shoots: bool,
     /// Whether the result for a profile depends on all Shoots of its landscape.
@@ -50,26 +70,39 @@ pub(crate) struct NamedFiles<'a> {
 
 #[derive(Default)]
 pub(crate) struct NamedSelection {
-    /// Has the named files under the same IDs.
+    /// Has the named files under the same IDs, if there are landscapes.
     pub sources: Sources,
+    /// Empty if the landscapes have nothing to add.
     pub landscapes: Vec<LandscapeManifests>,
     /// The manifests that the primary files feed.
     pub selected: HashSet<FileId>,
     /// The primary and context files that the manifests of the landscapes replace.
     pub replaced: HashSet<FileId>,
+    /// Whether a message has said what was not rendered.
+    pub has_messages: bool,
 }
 
-/// Returns `None` if the landscapes have nothing to add.
+/// What one landscape has for the named files.
+struct NamedPart {
+    manifests: LandscapeManifests,
+    selected: HashSet<FileId>,
+    replaced: Vec<FileId>,
+    /// Whether it renders a named file, and does not only supply profiles.
+    is_rendered: bool,
+    /// Whether it uses a file of the context.
+    uses_context: bool,
+}
+
 pub(crate) fn load_named_files(
     files: NamedFiles<'_>,
     reader: &InputReader<'_>,
     io: &mut Io<'_>,
-) -> CliResult<Option<NamedSelection>> {
+) -> CliResult<NamedSelection> {
     let mut needs = Needs::find(files, reader, &io.cwd);
     if needs.by_file.is_empty() && needs.possible_bases.is_empty() {
-        return Ok(None);
+        return Ok(NamedSelection::default());
     }
-    let Some(tree) = open_listed_tree(reader)? else { return Ok(None) };
+    let Some(tree) = open_listed_tree(reader)? else { return Ok(NamedSelection::default()) };
     let mut sources = files.sources.clone();
     let cwd = io.cwd.clone();
     let mut workspace = Workspace::new(None, &tree, &cwd, reader, &mut sources, io);
@@ -78,55 +111,85 @@ pub(crate) fn load_named_files(
             workspace.loader.cache.adopt_file(path, *input);
         }
     }
+    let landscapes: Vec<Outline<'_>> = reader
+        .landscapes()
+        .iter()
+        .map(|config| Outline { config, files: workspace.outline(config) })
+        .collect();
     let mut loader = NamedLoader {
         files,
         workspace,
         tree: &tree,
-        selection: NamedSelection::default(),
+        listed_context: HashSet::new(),
         warnings: BTreeSet::new(),
+        note: None,
     };
-    let outlines: Vec<_> =
-        reader.landscapes().iter().map(|landscape| loader.outline(landscape)).collect();
+    let outlines = || landscapes.iter().filter_map(|landscape| landscape.files.as_ref());
     needs.settle_with_search(files, &|path| {
-        outlines.iter().flatten().any(|outline| outline.input_paths.contains(path))
+        outlines().any(|outline| outline.input_paths.contains(path))
     });
-    for outline in outlines.iter().flatten() {
-        for file in loader.list_changed_bases(&needs.possible_bases, outline) {
+    if files.validates_overlays {
+        let mut bases = needs.possible_bases.clone();
+        bases.retain(|file| files.primary.iter().any(|input| input.file == *file));
+        for file in outlines().flat_map(|outline| loader.list_changed_bases(&bases, outline)) {
             needs.by_file.insert(file, Need::Overlay);
         }
     }
-    for (landscape, outline) in reader.landscapes().iter().zip(&outlines) {
-        if needs.by_file.iter().any(|(file, need)| loader.may_meet(*need, *file, outline.as_ref()))
-        {
-            loader.add_landscape(landscape, &needs)?;
+    let mut parts = Vec::new();
+    for landscape in &landscapes {
+        let outline = landscape.files.as_ref();
+        if needs.by_file.iter().any(|(file, need)| loader.may_meet(*need, *file, outline)) {
+            parts.extend(loader.load_landscape(landscape.config, &needs, &[])?);
         }
     }
+    // A git hook passes the whole repository as context, and has to be quick.
+    if !reader.options().skip_unrelated {
+        loader.select_by_context(&mut parts, &landscapes, &needs)?;
+    }
     // A search for context also finds templates, and the profiles of the other landscapes.
-    for outline in outlines.iter().flatten() {
-        loader.replace_searched_context(outline);
+    for outline in outlines() {
+        loader.record_listed_context(outline);
     }
-    let NamedLoader { selection, warnings, .. } = loader;
-    for warning in warnings {
-        io.complain(&format!("warning: {warning}"));
+    let mut selection = NamedSelection::default();
+    if !parts.is_empty() {
+        selection.replaced = std::mem::take(&mut loader.listed_context);
     }
-    Ok((!selection.landscapes.is_empty()).then_some(NamedSelection { sources, ..selection }))
+    for part in parts {
+        selection.landscapes.push(part.manifests);
+        selection.selected.extend(part.selected);
+        selection.replaced.extend(part.replaced);
+    }
+    needs.possible_bases.retain(|file| !selection.replaced.contains(file));
+    loader.note_written_bases(&needs.possible_bases, &landscapes);
+    let NamedLoader { warnings, note, .. } = loader;
+    selection.has_messages = !warnings.is_empty() || note.is_some();
+    for warning in &warnings {
+        reader.warn_once(warning, io);
+    }
+    if let Some(note) = note {
+        io.complain(&format!("note: {note}"));
+    }
+    Ok(NamedSelection { sources, ..selection })
+}
+
+/// A landscape with its files, unless it takes a renderer to list them.
+struct Outline<'a> {
+    config: &'a LandscapeConfig,
+    files: Option<LandscapePart>,
 }
 
 struct NamedLoader<'a> {
     files: NamedFiles<'a>,
     workspace: Workspace<'a>,
     tree: &'a FileTree,
-    selection: NamedSelection,
+    /// The files of a landscape that a search for context has found.
+    listed_context: HashSet<FileId>,
     warnings: BTreeSet<String>,
+    /// Says how to select one of the landscapes that were not rendered.
+    note: Option<String>,
 }
 
 impl NamedLoader<'_> {
-    /// Lists the files of a landscape, if that needs no renderer.
-    fn outline(&mut self, landscape: &LandscapeConfig) -> Option<LandscapePart> {
-        (!has_deployer(landscape))
-            .then(|| self.workspace.load_part(landscape, &JobFilter::default()))
-    }
-
     fn may_meet(&mut self, need: Need, file: FileId, outline: Option<&LandscapePart>) -> bool {
         let path = self.files.sources.get(file).path();
         match (outline, need) {
@@ -145,16 +208,38 @@ impl NamedLoader<'_> {
         }
     }
 
-    /// Lists the `files` that a landscape builds, if its kustomizations do more than list resources.
+    /// Lists the `files` that a landscape builds, unless its output is certain to be equal to them.
     fn list_changed_bases(&self, files: &[FileId], outline: &LandscapePart) -> Vec<FileId> {
+        let sources = self.files.sources;
         let mut bases = files.to_vec();
-        bases.retain(|file| outline.input_paths.contains(self.files.sources.get(*file).path()));
+        bases.retain(|file| outline.input_paths.contains(sources.get(*file).path()));
         if !bases.is_empty()
             && !self.read_kustomizations(outline).any(|text| changes_objects(&text))
         {
-            bases.clear();
+            bases.retain(|file| is_rewritten(sources.get(*file).text()));
         }
         bases
+    }
+
+    /// Names a base that the answer reads without the changes of its overlays.
+    fn note_written_bases(&mut self, bases: &[FileId], landscapes: &[Outline<'_>]) {
+        if self.note.is_some() || !self.warnings.is_empty() {
+            return;
+        }
+        let mut users = Vec::new();
+        let mut first = None;
+        for landscape in landscapes {
+            let Some(outline) = &landscape.files else { continue };
+            let changed = self.list_changed_bases(bases, outline);
+            first = first.or(changed.first().copied());
+            if first.is_some_and(|base| changed.contains(&base)) {
+                users.push(landscape.config.name.as_str());
+            }
+        }
+        self.note = first.map(|base| {
+            let name = self.files.sources.get(base).name();
+            format!("{name} was not rendered with its overlays; {}", suggest_landscapes(&users))
+        });
     }
 
     fn read_kustomizations(&self, outline: &LandscapePart) -> impl Iterator<Item = String> {
@@ -167,10 +252,20 @@ impl NamedLoader<'_> {
         Some(self.tree.real_path(&path).to_owned())
     }
 
-    fn add_landscape(&mut self, landscape: &LandscapeConfig, needs: &Needs) -> CliResult<()> {
+    /// Returns `None` if the landscape has nothing to add. It also supplies the profiles of the
+    /// `unlisted` files, which are not part of it.
+    fn load_landscape(
+        &mut self,
+        landscape: &LandscapeConfig,
+        needs: &Needs,
+        unlisted: &[InputFile],
+    ) -> CliResult<Option<NamedPart>> {
         let _step = Step::start(format_args!("rendering {}", landscape.name));
         let files = self.files;
-        let primary: BTreeSet<FileId> = files.primary.iter().map(|input| input.file).collect();
+        let mut primary: BTreeSet<FileId> = files.primary.iter().map(|input| input.file).collect();
+        if files.role == PathRole::UnlistedDirectories {
+            primary.clear();
+        }
         let named: BTreeSet<FileId> = primary.iter().chain(needs.by_file.keys()).copied().collect();
         let paths =
             named.iter().filter_map(|file| self.find_real_path(files.sources.get(*file).path()));
@@ -197,36 +292,33 @@ impl NamedLoader<'_> {
         let is_rendered = replaced
             .iter()
             .any(|file| needs.by_file.get(file).is_some_and(|need| *need != Need::Profile));
+        let is_used = !replaced.is_empty() || !unlisted.is_empty();
         let mut has_profiles = false;
-        if !replaced.is_empty() {
+        if is_used {
             let mut known = needs.given.clone();
-            while self.widen(&mut filter, &part, &selected, &mut known) {
+            while self.widen(&mut filter, &part, &selected, unlisted, &mut known) {
                 part = self.workspace.load_part(landscape, &filter);
             }
             has_profiles = !known.is_empty();
         }
-        self.report_failures(
-            &mut part,
-            needs,
-            !replaced.is_empty(),
-            is_rendered && filter.admits_all,
-        )?;
-        self.replace_searched_context(&part);
-        if is_rendered || has_profiles {
-            let sources = &*self.workspace.loader.sources;
-            let is_named = |file: FileId| {
-                self.find_real_path(sources.get(file).path())
-                    .is_some_and(|path| filter.paths.contains(&path))
-            };
-            part.manifests.gaps.retain(|gap| filter.admits_all || is_named(gap.file));
-            self.warnings.extend(
-                part.manifests.gaps.iter().map(|gap| format!("{}; {}", gap.message, gap.help)),
-            );
-            self.selection.landscapes.push(part.manifests);
-            self.selection.selected.extend(selected);
-            self.selection.replaced.extend(replaced);
+        let needs_all = is_rendered && filter.admits_all && !files.role.is_revision();
+        self.report_failures(&mut part, needs, is_used, needs_all)?;
+        self.record_listed_context(&part);
+        if !is_rendered && !has_profiles {
+            return Ok(None);
         }
-        Ok(())
+        let sources = &*self.workspace.loader.sources;
+        let is_named = |file: FileId| {
+            self.find_real_path(sources.get(file).path())
+                .is_some_and(|path| filter.paths.contains(&path))
+        };
+        part.manifests.gaps.retain(|gap| filter.admits_all || is_named(gap.file));
+        self.warnings
+            .extend(part.manifests.gaps.iter().map(|gap| format!("{}; {}", gap.message, gap.help)));
+        let uses_context =
+            files.context.iter().any(|input| part.lists(files.sources.get(input.file).path()));
+        let manifests = part.manifests;
+        Ok(Some(NamedPart { manifests, selected, replaced, is_rendered, uses_context }))
     }
 
     /// Lists the manifests that a named file is or feeds. Returns `None` if the part does not use it.
@@ -241,28 +333,38 @@ impl NamedLoader<'_> {
         let mut fed = Vec::new();
         for path in links.map(String::as_str).chain([path]) {
             let mut manifests = part.manifests.files_in(Path::new(path), sources);
-            narrow_to_fed(&mut manifests, path, sources);
+            // An object that only one of two revisions had would seem to be added or removed.
+            if !self.files.role.is_revision() {
+                narrow_to_fed(&mut manifests, path, sources);
+            }
             fed.append(&mut manifests);
         }
         (!fed.is_empty() || part.lists(path) && renders_nothing(Path::new(path), sources))
             .then_some(fed)
     }
 
-    /// Admits the jobs that the `selected` manifests still need. Returns whether there may be any.
+    /// Admits the jobs that the `selected` and `unlisted` manifests still need. Returns whether there may be any.
     fn widen(
         &self,
         filter: &mut JobFilter,
         part: &LandscapePart,
         selected: &HashSet<FileId>,
+        unlisted: &[InputFile],
         known: &mut KnownProfiles,
     ) -> bool {
-        let parsed = parse_files(self.workspace.loader.sources, &part.manifests.new);
+        if self.files.role == PathRole::OldRevision {
+            return false;
+        }
+        let inputs = [&part.manifests.new, unlisted].concat();
+        let parsed = parse_files(self.workspace.loader.sources, &inputs);
         let objects = Landscape::new(&parsed).items;
         known.add_objects(&objects);
         if filter.admits_all {
             return false;
         }
-        let objects = objects.iter().filter(|item| selected.contains(&item.file));
+        let objects = objects.iter().filter(|item| {
+            selected.contains(&item.file) || unlisted.iter().any(|input| input.file == item.file)
+        });
         if self.files.needs_users && objects.clone().any(|item| item.body.profile().is_some()) {
             filter.admits_all = true;
             return true;
@@ -279,62 +381,11 @@ impl NamedLoader<'_> {
         filter.objects.len() > count
     }
 
-    /// Fails if a renderer rejects a named input. A source that is unavailable, or only context, gets a warning.
-    fn report_failures(
-        &mut self,
-        part: &mut LandscapePart,
-        needs: &Needs,
-        is_used: bool,
-        needs_all: bool,
-    ) -> CliResult<()> {
-        let sources = self.files.sources;
-        for mut failure in part.failures.drain(..) {
-            let is_input = |file: &FileId| {
-                self.find_real_path(sources.get(*file).path())
-                    .is_some_and(|path| failure.inputs.contains(&path))
-            };
-            let inputs: Vec<FileId> = needs.by_file.keys().copied().filter(is_input).collect();
-            let unchecked = inputs.iter().filter(|file| needs.by_file[*file] != Need::Profile);
-            let names: Vec<&str> = unchecked.map(|file| sources.get(*file).name()).collect();
-            let is_to_blame = failure.is_rejection && !self.is_other_mistake(&failure, &inputs);
-            if needs_all || !names.is_empty() && (is_to_blame || self.files.must_render) {
-                if !failure.is_rejection && !names.is_empty() {
-                    failure.error.source =
-                        format!("{} in {}", names.join(", "), failure.error.source);
-                }
-                return Err(CliError::operation(failure.error));
-            }
-            if !names.is_empty() {
-                self.warnings.insert(format!(
-                    "skipped the objects of {}: {}",
-                    names.join(", "),
-                    failure.error.error
-                ));
-            } else if is_used || !inputs.is_empty() {
-                self.warnings
-                    .insert(format!("skipped a source that may have a profile: {}", failure.error));
-            }
-        }
-        Ok(())
-    }
-
-    /// Whether the renderer fails because of mistakes in other files than the `named` ones. A
-    /// template can fail because of any of its values.
-    fn is_other_mistake(&self, failure: &PartFailure, named: &[FileId]) -> bool {
-        let Some(causes) = &failure.error.causes else { return false };
-        causes.findings.iter().all(|finding| {
-            let path = self.find_real_path(causes.sources.get(finding.place.file).path());
-            let is_named =
-                |file: &FileId| self.find_real_path(self.files.sources.get(*file).path()) == path;
-            finding.rule != UNRENDERED.name && !named.iter().any(is_named)
-        })
-    }
-
-    fn replace_searched_context(&mut self, part: &LandscapePart) {
+    fn record_listed_context(&mut self, part: &LandscapePart) {
         for input in self.files.context {
             let source = self.files.sources.get(input.file);
             if source.search_root().is_some() && part.lists(source.path()) {
-                self.selection.replaced.insert(input.file);
+                self.listed_context.insert(input.file);
             }
         }
     }

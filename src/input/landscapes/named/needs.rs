@@ -1,16 +1,19 @@
 //! Finds the named files that are incomplete on their own.
 
-use std::collections::{BTreeMap, HashSet};
+use std::collections::{BTreeMap, BTreeSet, HashSet};
 use std::path::Path;
 
-use super::NamedFiles;
+use super::kustomizations::is_plain_list;
 use super::references::KnownProfiles;
+use super::{NamedFiles, PathRole};
 use crate::analysis::landscape::kustomize::{KUSTOMIZATION_FILE_NAMES, is_kustomization};
 use crate::analysis::landscape::{InputFile, Landscape, OtherKind, ParsedFile, parse_files};
 use crate::base::source::FileId;
 use crate::base::yaml::TemplateEngine;
 use crate::input::exports::{ExportOrigin, ExportSample};
 use crate::input::landscapes::CHART_FILE;
+use crate::input::landscapes::files::content::object_identities;
+use crate::input::landscapes::loading::job_filter::WantedObject;
 use crate::input::reader::InputReader;
 
 /// The part of an export that is searched for profiles. kubectl lists them before the Shoots.
@@ -31,8 +34,10 @@ pub(super) enum Need {
 
 pub(super) struct Needs {
     pub by_file: BTreeMap<FileId, Need>,
-    /// The manifests that need an overlay, if one uses them.
+    /// The manifests that the answer reads, and that an overlay may change.
     pub possible_bases: Vec<FileId>,
+    /// The profiles and parents that no named file or export has.
+    pub missing: BTreeSet<WantedObject>,
     /// The profiles that the user has named.
     pub given: KnownProfiles,
 }
@@ -64,10 +69,20 @@ impl Needs {
         given.add_objects(&landscape.items);
 
         let primary: HashSet<FileId> = files.primary.iter().map(|input| input.file).collect();
+        if files.role == PathRole::UnlistedDirectories {
+            by_file.retain(|file, _| !primary.contains(file));
+        } else if files.role.is_revision() {
+            // Otherwise a base would be compared as one of its overlays.
+            by_file.retain(|file, _| {
+                let source = files.sources.get(*file);
+                !is_kustomization(source.path()) || !is_plain_list(source.text())
+            });
+        }
         let mut open: Vec<_> =
             landscape.items.iter().filter(|item| primary.contains(&item.file)).collect();
         open.retain(|item| {
-            (files.resolves_shoots || item.body.profile().is_some())
+            files.role != PathRole::OldRevision
+                && (files.resolves_shoots || item.body.profile().is_some())
                 && given.find_missing(item).is_some()
         });
         // A pipe or a cluster is read only once, so it is assumed to have the profiles.
@@ -78,25 +93,36 @@ impl Needs {
             }
             _ => true,
         };
+        let mut missing = BTreeSet::new();
         if !open.is_empty() && !origins.any(is_stream) {
             let exports = ExportSample::read(reader.exports(), None, MAX_EXPORT_SIZE, cwd);
             let mut known = given.clone();
             known.add_files(&exports.profiles, &exports.sources);
             open.retain(|item| known.find_missing(item).is_some());
             by_file.extend(open.iter().map(|item| (item.file, Need::Profile)));
+            missing.extend(open.iter().filter_map(|item| known.find_missing(item)));
         }
         let mut possible_bases = Vec::new();
-        if reader.lists_rendered_sources() {
-            for file in files.final_form.iter().copied() {
-                let has_objects = by_file.get(&file).is_none_or(|need| *need == Need::Profile);
-                if has_objects
-                    && is_below(files.sources.get(file).path(), &KUSTOMIZATION_FILE_NAMES)
-                {
-                    possible_bases.push(file);
-                }
+        if reader.lists_rendered_sources() && !files.role.is_revision() {
+            let mut manifests: BTreeSet<FileId> =
+                landscape.items.iter().map(|item| item.file).collect();
+            if files.role == PathRole::UnlistedDirectories {
+                manifests.retain(|file| !primary.contains(file));
             }
+            manifests.extend(find_searched_profiles(files, &missing));
+            possible_bases.extend(manifests);
+            possible_bases.retain(|file| {
+                is_below(files.sources.get(*file).path(), &KUSTOMIZATION_FILE_NAMES)
+            });
         }
-        Self { by_file, possible_bases, given }
+        Self { by_file, possible_bases, missing, given }
+    }
+
+    /// Lists the primary files whose profile or parent a landscape has to supply.
+    pub(super) fn list_unresolved(&self, files: NamedFiles<'_>) -> Vec<InputFile> {
+        let mut unresolved = files.primary.to_vec();
+        unresolved.retain(|input| self.by_file.get(&input.file) == Some(&Need::Profile));
+        unresolved
     }
 
     /// Drops the needs that a search for context has met. A profile that is an input of a renderer
@@ -106,12 +132,7 @@ impl Needs {
         files: NamedFiles<'_>,
         is_input: &dyn Fn(&str) -> bool,
     ) {
-        let open: Vec<InputFile> = files
-            .primary
-            .iter()
-            .copied()
-            .filter(|input| self.by_file.get(&input.file) == Some(&Need::Profile))
-            .collect();
+        let open = self.list_unresolved(files);
         let mut context = files.context.to_vec();
         context.retain(|input| !is_input(files.sources.get(input.file).path()));
         if open.is_empty() || context.is_empty() {
@@ -128,6 +149,25 @@ impl Needs {
             .collect();
         self.by_file.retain(|file, need| *need != Need::Profile || unmet.contains(file));
     }
+}
+
+/// Lists the files that a search for context has found, and that have one of the `wanted` profiles.
+fn find_searched_profiles(files: NamedFiles<'_>, wanted: &BTreeSet<WantedObject>) -> Vec<FileId> {
+    let mut found = Vec::new();
+    for input in files.context {
+        let source = files.sources.get(input.file);
+        // The search in the text only saves parsing the other files.
+        if source.search_root().is_some()
+            && wanted.iter().any(|(_, name)| source.text().contains(name))
+            && is_below(source.path(), &KUSTOMIZATION_FILE_NAMES)
+            && object_identities(source.text())
+                .into_iter()
+                .any(|(kind, _, name)| wanted.contains(&(kind, name)))
+        {
+            found.push(input.file);
+        }
+    }
+    found
 }
 
 /// Whether a file is a patch, a kustomization or a template, whatever objects it seems to have.

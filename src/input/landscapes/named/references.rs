@@ -1,6 +1,6 @@
 //! Finds the profiles and parents that objects refer to, and that the input lacks.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::analysis::landscape::{DecodedObject, InputFile, Landscape, ObjectSpec, parse_files};
 use crate::base::model::object::ObjectKind;
@@ -67,4 +67,18 @@ fn find_reference(item: &DecodedObject<'_>) -> Option<ProfileKey> {
 fn build_key(kind: ObjectKind, namespace: &str, name: &str) -> ProfileKey {
     let namespace = if kind == ObjectKind::CloudProfile { "" } else { namespace };
     (kind, namespace.to_owned(), name.to_owned())
+}
+
+/// Lists the profiles and parents that the objects of `primary` refer to, and that neither they nor `context` have.
+pub(crate) fn list_missing_profiles(
+    primary: &[InputFile],
+    context: &[InputFile],
+    sources: &Sources,
+) -> BTreeSet<WantedObject> {
+    let parsed = parse_files(sources, primary);
+    let objects = Landscape::new(&parsed).items;
+    let mut known = KnownProfiles::default();
+    known.add_objects(&objects);
+    known.add_files(context, sources);
+    objects.iter().filter_map(|item| known.find_missing(item)).collect()
 }

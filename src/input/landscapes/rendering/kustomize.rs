@@ -74,6 +74,14 @@ pub(crate) struct Kustomization {
     pub problems: Vec<RenderError>,
 }
 
+/// Whether the kustomization at the root of a tree refers to a file outside it.
+pub(crate) fn is_overlay(tree: &FileTree) -> bool {
+    Kustomization::find(tree, "").is_some_and(|file| {
+        let problems = Kustomization::scan(tree, &file, &BTreeMap::new()).problems;
+        problems.iter().any(|problem| matches!(problem, RenderError::OutsideRepository(_)))
+    })
+}
+
 impl Kustomization {
     /// Returns the kustomization file in `directory`.
     pub(crate) fn find(tree: &FileTree, directory: &str) -> Option<String> {

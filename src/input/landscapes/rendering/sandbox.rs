@@ -1,11 +1,12 @@
 //! Runs a renderer in a temporary directory that holds plain copies of its inputs and nothing else.
 
 use std::fs;
+use std::io::IsTerminal as _;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use crate::base::progress::count_render;
-use crate::host::process::{ProcessError, ProcessLimits, capture_output};
+use crate::host::process::{ProcessError, ProcessLimits, capture_group_output, capture_output};
 use crate::host::{disk, signals};
 use crate::input::landscapes::error::RenderError;
 use crate::input::landscapes::rendering::resolve_path;
@@ -39,6 +40,12 @@ impl Sandbox<'_> {
             let temporary = directory.path();
             action(&Sandbox { temporary, root: temporary.join("source"), options })
         })
+    }
+
+    /// Whether a program runs at all. The shim of a version manager may fail like a renderer.
+    pub(super) fn can_start(&self, program: &'static str) -> bool {
+        let mut command = self.command(program, &["--help"], "");
+        self.run(program, command.current_dir(self.temporary)).is_ok()
     }
 
     /// Returns the location of the copy of `path`.
@@ -78,7 +85,13 @@ impl Sandbox<'_> {
         name: &'static str,
         command: &mut Command,
     ) -> Result<String, RenderError> {
-        match capture_output(command, Vec::new(), self.options.limits) {
+        // For a remote base, ssh may have to ask for a passphrase.
+        let output = if self.options.allow_remote && std::io::stdin().is_terminal() {
+            capture_output(command, Vec::new(), self.options.limits)
+        } else {
+            capture_group_output(command, self.options.limits)
+        };
+        match output {
             Ok(bytes) => Ok(String::from_utf8_lossy(&bytes).into_owned()),
             Err(mut error) => {
                 if let (ProcessError::Failed(message), Ok(real)) =

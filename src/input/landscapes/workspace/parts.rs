@@ -1,6 +1,7 @@
 //! Loads parts of the listed sources. A source that fails does not stop the others.
 
 use std::collections::BTreeSet;
+use std::path::Path;
 
 use super::{Workspace, open_work_tree};
 use crate::base::config::file::LandscapeConfig;
@@ -50,28 +51,57 @@ pub(crate) fn open_listed_tree(reader: &InputReader<'_>) -> CliResult<Option<Fil
     config.map(|config| open_work_tree(&config.dir, reader.options().max_file_size)).transpose()
 }
 
-/// Loads what `filter` admits in each selected landscape.
+/// Loads what `filter` admits in each landscape that `--landscape` and `is_wanted` select.
 pub(crate) fn load_parts(
     reader: &InputReader<'_>,
     tree: &FileTree,
     filter: &JobFilter,
+    is_wanted: &dyn Fn(&str) -> bool,
     sources: &mut Sources,
     io: &Io<'_>,
 ) -> Vec<LandscapePart> {
     let selected = reader.options().landscapes.landscape.as_ref();
     let mut workspace = Workspace::new(None, tree, &io.cwd, reader, sources, io);
-    let landscapes = reader
-        .landscapes()
-        .iter()
-        .filter(|landscape| selected.is_none_or(|name| *name == landscape.name));
+    let landscapes = reader.landscapes().iter().filter(|landscape| {
+        selected.is_none_or(|name| *name == landscape.name) && is_wanted(&landscape.name)
+    });
     landscapes.map(|landscape| workspace.load_part(landscape, filter)).collect()
 }
 
-pub(crate) fn has_deployer(landscape: &LandscapeConfig) -> bool {
+/// Lists the landscapes that may read one of the absolute `paths`. No renderer is started.
+pub(crate) fn list_possible_users(
+    reader: &InputReader<'_>,
+    paths: &[&str],
+    io: &Io<'_>,
+) -> CliResult<Vec<String>> {
+    let mut users = Vec::new();
+    let Some(tree) = open_listed_tree(reader)? else { return Ok(users) };
+    let mut sources = Sources::default();
+    let mut workspace = Workspace::new(None, &tree, &io.cwd, reader, &mut sources, io);
+    for landscape in reader.landscapes() {
+        let is_user = if let Some(outline) = workspace.outline(landscape) {
+            paths.iter().any(|path| outline.lists(path))
+        } else {
+            let mut relative = paths.iter().filter_map(|path| tree.relative_path(Path::new(path)));
+            relative.any(|path| workspace.may_be_deployed(tree.real_path(&path)))
+        };
+        if is_user {
+            users.push(landscape.name.clone());
+        }
+    }
+    Ok(users)
+}
+
+fn has_deployer(landscape: &LandscapeConfig) -> bool {
     landscape.sources.iter().any(|source| find_configured(source).is_some())
 }
 
 impl Workspace<'_> {
+    /// Lists the files of a landscape, if that needs no renderer.
+    pub(crate) fn outline(&mut self, landscape: &LandscapeConfig) -> Option<LandscapePart> {
+        (!has_deployer(landscape)).then(|| self.load_part(landscape, &JobFilter::default()))
+    }
+
     /// A landscape with a deployer is rendered as a whole, because the output of one job can define another.
     pub(crate) fn load_part(
         &mut self,

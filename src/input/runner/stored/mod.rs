@@ -112,29 +112,35 @@ pub(super) fn load_stored_objects(
     Ok(())
 }
 
+/// Returns a flag that supplies the stored objects of a single landscape without naming it.
+pub(super) fn find_unscoped_flag(reader: &InputReader<'_>) -> Option<&'static str> {
+    reader.exports().requests.iter().find_map(|request| {
+        match (&request.landscape, request.precedence) {
+            (None, Precedence::Live) => Some("--live"),
+            (None, Precedence::StoredFlag) => {
+                Some("--stored FILE, unlike --stored LANDSCAPE=FILE,")
+            }
+            _ => None,
+        }
+    })
+}
+
 /// Fails if a flag names an unknown landscape, or none although there are several.
 fn validate_requests(reader: &InputReader<'_>, landscapes: &[LoadedInputs<'_>]) -> CliResult<()> {
     let configured: Vec<&str> =
         reader.landscapes().iter().map(|landscape| landscape.name.as_str()).collect();
-    for request in &reader.exports().requests {
-        let subject = match (&request.landscape, request.precedence) {
-            (Some(name), _) if !configured.contains(&name.as_str()) => {
-                return Err(CliError::usage(if configured.is_empty() {
-                    format!("--stored {name}=FILE requires a `landscapes` section in {NAME}")
-                } else {
-                    format!(
-                        "--stored: unknown landscape `{name}` (available: {})",
-                        configured.join(", ")
-                    )
-                }));
-            }
-            (None, Precedence::Live) => "--live",
-            (None, Precedence::StoredFlag) => "--stored FILE, unlike --stored LANDSCAPE=FILE,",
-            _ => continue,
-        };
-        require_one_landscape(landscapes.iter().map(LoadedInputs::landscape), subject)?;
+    let mut names = reader.exports().requests.iter().flat_map(|request| &request.landscape);
+    if let Some(name) = names.find(|name| !configured.contains(&name.as_str())) {
+        return Err(CliError::usage(if configured.is_empty() {
+            format!("--stored {name}=FILE requires a `landscapes` section in {NAME}")
+        } else {
+            format!("--stored: unknown landscape `{name}` (available: {})", configured.join(", "))
+        }));
     }
-    Ok(())
+    match find_unscoped_flag(reader) {
+        Some(flag) => require_one_landscape(landscapes.iter().map(LoadedInputs::landscape), flag),
+        None => Ok(()),
+    }
 }
 
 /// Returns the landscape whose exports apply. For plain files, that is the one that contains them.

@@ -9,6 +9,7 @@ mod noise;
 #[cfg(unix)]
 mod probes;
 mod rendered;
+mod stored_files;
 mod structure;
 #[cfg(unix)]
 mod workflow;

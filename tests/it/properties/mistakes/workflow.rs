@@ -205,3 +205,38 @@ fn tab_completes_rendered_names() {
         }
     }
 }
+
+#[test]
+#[ignore = "needs helm"]
+fn a_save_renders_only_the_landscapes_that_use_the_file() {
+    let dir = Layout::Secret.create();
+    let correct = Layout::Secret.convert(&read_fixture("mistakes/aws/profile.yaml"));
+    let mistaken = correct.replacen("memory: ", "memory: x", 1);
+    let source = |name| {
+        format!("- name: {name}\n  sources: [{{helm: {{chart: chart, values: [{name}.yaml]}}}}]\n")
+    };
+    dir.write(".cpcap.yaml", format!("landscapes:\n{}{}", source("dev"), source("live")));
+    dir.write("dev.yaml", &mistaken);
+    dir.write("live.yaml", &mistaken);
+    let mut client = Client::new(dir.path(), &json!({}));
+    let dev = client.open(&dir.path().join("dev.yaml"), &mistaken);
+    let live = client.open(&dir.path().join("live.yaml"), &mistaken);
+    wait_for_errors(&mut client, &live, true);
+
+    // The server is told only about one of the two corrections.
+    dir.write("dev.yaml", &correct);
+    dir.write("live.yaml", &correct);
+    client.notify("textDocument/didSave", &json!({"textDocument": {"uri": live}}));
+    wait_for_errors(&mut client, &live, false);
+    let report = client.call("textDocument/diagnostic", &json!({"textDocument": {"uri": dev}}));
+    assert_ne!(report["result"]["items"][0], Value::Null, "{report}");
+
+    // Both use the template, which an editor does not open as YAML.
+    client.pending.clear();
+    let template = crate::lsp::client::uri(&dir.path().join("chart/profile.tpl"));
+    client.notify(
+        "workspace/didChangeWatchedFiles",
+        &json!({"changes": [{"uri": template, "type": 2}]}),
+    );
+    wait_for_errors(&mut client, &dev, false);
+}

@@ -281,7 +281,9 @@ fn hooks_have_what_pre_commit_needs() {
         }
         assert_eq!(hook["language"], "rust");
         let files = regex::Regex::new(hook["files"].as_str().unwrap()).unwrap();
-        for name in ["a.yaml", "a.yml", "a.json", "chart/templates/_helpers.tpl"] {
+        for name in
+            ["a.yaml", "a.yml", "a.json", "chart/templates/_helpers.tpl", "live/Kustomization"]
+        {
             assert!(files.is_match(name), "{name}");
         }
         assert!(!files.is_match("README.md"));

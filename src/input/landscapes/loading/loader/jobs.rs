@@ -22,7 +22,7 @@ use crate::input::landscapes::rendering::rendered::{
     object_label, split_documents, with_default_namespace,
 };
 use crate::input::landscapes::scanning::values_trials::SampleRelease;
-use crate::input::repository::{FileTree, is_manifest_name, join_path};
+use crate::input::repository::{FileTree, is_manifest_name, join_path, split_path};
 
 /// Limits the releases of one chart that a file is tried with.
 const MAX_SAMPLES: usize = 4;
@@ -42,6 +42,9 @@ impl ManifestLoader<'_> {
     pub(crate) fn render(&mut self, revision: Revision<'_>, mut job: RenderJob) -> Vec<InputFile> {
         let Revision { tree, is_head } = revision;
         let mut paths: Vec<String> = job.inputs.iter().map(|input| input.path.clone()).collect();
+        if self.cache.filter.is_some() {
+            paths.retain(|path| !self.is_values_of_others(&job, path));
+        }
         let is_pinned = self.is_pinned(revision);
         if !is_pinned {
             for path in &paths {
@@ -60,7 +63,7 @@ impl ManifestLoader<'_> {
             return Vec::new();
         }
         if is_cut_off()
-            || self.cache.filter.as_ref().is_some_and(|filter| !filter.admits(&job, tree))
+            || self.cache.filter.as_ref().is_some_and(|filter| !filter.admits(&job, &paths, tree))
         {
             return Vec::new();
         }
@@ -137,6 +140,14 @@ impl ManifestLoader<'_> {
             }
         }
         self.add_output(revision, &job, &output)
+    }
+
+    /// Whether a chart contains a file only because other releases keep their values beside it.
+    fn is_values_of_others(&self, job: &RenderJob, path: &str) -> bool {
+        job.renderer == Renderer::Helm
+            && split_path(path).1 != "values.yaml"
+            && job.values_files.iter().all(|own| own != path)
+            && self.list_configured_users(path).next().is_some()
     }
 
     /// Makes a source of each document in the output of a job.

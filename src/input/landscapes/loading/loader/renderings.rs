@@ -4,6 +4,7 @@ use std::collections::HashMap;
 use std::sync::Arc;
 
 use super::{ManifestLoader, Revision};
+use crate::base::config::file::HelmRelease;
 use crate::base::source::FileId;
 use crate::base::source::rendering::{DataFile, Rendering};
 use crate::input::landscapes::rendering::render::{RenderJob, Renderer};
@@ -71,6 +72,17 @@ impl ManifestLoader<'_> {
         }
     }
 
+    /// Lists the `helm` sources that get a file as values.
+    pub(super) fn list_configured_users(&self, file: &str) -> impl Iterator<Item = &HelmRelease> {
+        let is_file = move |path: &String| {
+            path == file
+                || is_pattern(path)
+                    && glob::Pattern::new(path).is_ok_and(|pattern| pattern.matches(file))
+        };
+        let releases = self.cache.configured_releases.iter();
+        releases.filter(move |release| release.values.iter().any(is_file))
+    }
+
     /// Returns `None` for a file of a chart that Helm does not read as values.
     fn describe_data_file(
         &self,
@@ -92,17 +104,7 @@ impl ManifestLoader<'_> {
         if name == "values.yaml" && directory == job.target {
             data.defaults_of = Some(String::new());
         } else if job.values_files.contains(&input.path) {
-            let is_file = |path: &String| {
-                *path == input.path
-                    || is_pattern(path)
-                        && glob::Pattern::new(path)
-                            .is_ok_and(|pattern| pattern.matches(&input.path))
-            };
-            let releases = self
-                .cache
-                .configured_releases
-                .iter()
-                .filter(|release| release.values.iter().any(is_file));
+            let releases = self.list_configured_users(&input.path);
             data.charts = releases.map(|release| release.chart.clone()).collect();
             data.is_shared &= data.charts.len() != 1;
             data.charts.retain(|chart| !is_pattern(chart));

@@ -78,6 +78,13 @@ impl RenderOptions {
         }
     }
 
+    /// Whether a renderer fails because it cannot start, whatever its input is.
+    pub(crate) fn is_unusable(&self, error: &RenderError) -> bool {
+        let RenderError::Renderer(program, ProcessError::Failed(_)) = error else { return false };
+        Sandbox::enter(self.for_sandbox(), |sandbox| Ok(!sandbox.can_start(program)))
+            .unwrap_or_default()
+    }
+
     fn for_sandbox(&self) -> SandboxOptions<'_> {
         SandboxOptions {
             allow_remote: self.allow_remote,

@@ -1,0 +1,164 @@
+//! Turns the arguments, `--profile` and `--with` into the manifests of each landscape.
+//!
+//! Directories and the flags for rendering select whole landscapes. Other paths are read as they
+//! are, and then replaced with what the landscapes render from them.
+
+use std::collections::HashSet;
+use std::path::{Path, PathBuf};
+
+use super::loader::contains_cwd;
+use super::named_files::add_own_landscapes;
+use super::unread::mark_chart_templates;
+use super::{LoadedInputs, Loader};
+use crate::analysis::landscape::InputFile;
+use crate::analysis::landscape::kustomize::KUSTOMIZATION_FILE_NAMES;
+use crate::analysis::probes::probe_inputs;
+use crate::base::source::Sources;
+use crate::host::paths::identify_path;
+use crate::host::{CliResult, Io};
+use crate::input::inputs::search_directories;
+use crate::input::landscapes::{
+    LandscapeSelection, PathRole, list_missing_profiles, object_identities, select_landscapes,
+    warn_about_unread_templates,
+};
+use crate::input::patches::find_kustomization;
+use crate::input::profile_selection::{ProfileSelection, split_paths_and_names};
+
+impl<'a> Loader<'a> {
+    /// Returns at least one landscape.
+    pub(super) fn read_paths(&self, io: &mut Io<'_>) -> CliResult<Vec<LoadedInputs<'a>>> {
+        let request = &self.request;
+        let only_exports = self.paths.is_empty() && !request.paths.is_empty();
+        if !only_exports && let Some(landscapes) = self.read_landscapes(io)? {
+            return Ok(landscapes);
+        }
+        let mut paths = self.paths.clone();
+        let mut with = self.with.clone();
+        let mut selection = ProfileSelection::new(request.profiles, request.profiles_are_context);
+        selection.add_paths(&mut paths, &mut with, &self.reader, io)?;
+        let is_default = paths.is_empty() && !only_exports;
+        paths.extend(is_default.then(|| PathBuf::from(".")));
+        let mut loaded = self.read_files((&paths, &with), selection, Sources::default(), io);
+        loaded.is_partial = !paths.iter().chain(&with).any(|path| contains_cwd(path, io));
+        if self.reader.config().is_none() {
+            mark_chart_templates(&mut loaded);
+        }
+        // Stored objects are enough, so the current directory needs no manifests.
+        if is_default && !self.reader.exports().is_empty() {
+            loaded.failures.retain(|failure| failure.path != ".");
+        }
+        let role = if io.are_directories(&paths) {
+            PathRole::UnlistedDirectories
+        } else {
+            PathRole::Arguments
+        };
+        let rendered = add_own_landscapes(&mut loaded, role, request, io)?;
+        // Otherwise the absence of findings would suggest that no stored object has drifted.
+        if rendered.is_none() && request.validates_files && !self.reader.exports().is_empty() {
+            warn_about_unread_templates(&self.reader, &paths, io);
+        }
+        let landscapes = rendered.unwrap_or_else(|| vec![loaded]);
+        let inputs: Vec<InputFile> = landscapes.iter().flat_map(LoadedInputs::all).collect();
+        landscapes[0].selection.require_rendered(&inputs, &landscapes[0].sources)?;
+        Ok(landscapes)
+    }
+
+    /// Renders the whole landscapes that the request refers to, if any.
+    pub(crate) fn read_landscapes(
+        &self,
+        io: &mut Io<'_>,
+    ) -> CliResult<Option<Vec<LoadedInputs<'a>>>> {
+        let (files, names) = split_paths_and_names(self.request.profiles, &io.cwd);
+        let mut paths = self.paths.clone();
+        let mut with = self.with.clone();
+        let selection = if self.request.profiles_are_context {
+            with.extend(files);
+            ProfileSelection::default()
+        } else {
+            paths.extend(files);
+            ProfileSelection::by_name(names)
+        };
+        let rendered = match self.render_with_context(&paths, &with, io) {
+            Some(rendered) => Some(rendered),
+            None => select_landscapes(&self.reader, &paths, &[], Sources::default(), io)?,
+        };
+        let Some(mut rendered) = rendered else { return Ok(None) };
+        if self.request.rules.is_some() {
+            probe_inputs(&mut rendered.sources);
+        }
+        let shared =
+            self.read_files((&rendered.other_paths, &with), selection, rendered.sources, io);
+        let landscapes = rendered
+            .landscapes
+            .iter()
+            .map(|manifests| shared.with_landscape(manifests, &rendered.selected, &self.request));
+        Ok(Some(landscapes.collect()))
+    }
+
+    /// With `--render`, builds the overlays in `with` as if they were arguments. Returns `None` if
+    /// they do not define each object once, so that only the arguments decide what is rendered.
+    fn render_with_context(
+        &self,
+        paths: &[PathBuf],
+        with: &[PathBuf],
+        io: &mut Io<'_>,
+    ) -> Option<LandscapeSelection> {
+        if !self.request.options.landscapes.render || !self.reader.landscapes().is_empty() {
+            return None;
+        }
+        let overlays: Vec<PathBuf> =
+            with.iter().filter_map(|path| self.find_overlays(path, io)).collect();
+        if overlays.is_empty() {
+            return None;
+        }
+        let rendered =
+            select_landscapes(&self.reader, paths, &overlays, Sources::default(), io).ok()??;
+        let [landscape] = &rendered.landscapes[..] else { return None };
+        let mut seen = HashSet::new();
+        let texts = landscape.new.iter().map(|input| rendered.sources.get(input.file).text());
+        if !texts.flat_map(object_identities).all(|identity| seen.insert(identity)) {
+            return None;
+        }
+        // Without a directory among the arguments, the current one may render what is still missing.
+        if !paths.is_empty() && !paths.iter().any(|path| io.cwd.join(path).is_dir()) {
+            let mut sources = rendered.sources.clone();
+            let (named, _) =
+                self.reader.read(&list_regular_files(paths, &io.cwd), &mut sources, io);
+            let (mut known, _) =
+                self.reader.read_context(&list_regular_files(with, &io.cwd), &mut sources, io);
+            known.extend(&landscape.new);
+            if !list_missing_profiles(&named, &known, &sources).is_empty() {
+                return None;
+            }
+        }
+        Some(rendered)
+    }
+
+    /// Returns the absolute directory that has to be built for a path, if it has a kustomization.
+    pub(super) fn find_overlays(&self, path: &Path, io: &Io<'_>) -> Option<PathBuf> {
+        let absolute = identify_path(&io.cwd, path);
+        if absolute.is_dir() {
+            let reader = &self.reader;
+            let is_wanted = |_: &Path, file: &Path| is_kustomization_file(file);
+            let paths = [path.to_owned()];
+            let found =
+                search_directories(&paths, is_wanted, reader.options(), reader.exclude(), &io.cwd);
+            return (!found.is_empty()).then_some(absolute);
+        }
+        let kustomization = if is_kustomization_file(&absolute) {
+            absolute
+        } else {
+            identify_path(absolute.parent()?, find_kustomization(&absolute)?)
+        };
+        kustomization.parent().map(Path::to_owned)
+    }
+}
+
+fn is_kustomization_file(path: &Path) -> bool {
+    KUSTOMIZATION_FILE_NAMES.iter().any(|name| path.ends_with(name))
+}
+
+/// A pipe can be read only once.
+fn list_regular_files(paths: &[PathBuf], cwd: &Path) -> Vec<PathBuf> {
+    paths.iter().filter(|path| cwd.join(path).is_file()).cloned().collect()
+}

@@ -1,0 +1,192 @@
+//! Renders the paths of `--old` and the two sides of `diff` as if they were arguments.
+
+use std::collections::HashSet;
+use std::path::PathBuf;
+use std::sync::Arc;
+
+use super::arguments::may_have_objects;
+use super::named_files::add_own_landscapes;
+use super::unapplied::find_patch;
+use super::{LoadedInputs, Loader, RevisionManifests};
+use crate::analysis::landscape::InputFile;
+use crate::base::source::Sources;
+use crate::host::paths::{identify_path, normalize_path};
+use crate::host::{CliResult, Io};
+use crate::input::inputs::UnreadablePath;
+use crate::input::landscapes::{LandscapeManifests, PathRole, parse_documents, select_landscapes};
+
+/// The two sides of `diff`, with the context.
+pub(crate) struct ComparedPaths {
+    pub revisions: RevisionManifests,
+    /// Whether a side has been replaced with the output of a renderer.
+    pub is_rendered: bool,
+    /// The first side that cannot be read.
+    pub failure: Option<UnreadablePath>,
+}
+
+impl<'a> Loader<'a> {
+    /// Replaces the old files with the manifests that they render, if there are any.
+    pub(super) fn render_old(
+        &self,
+        loaded: &mut LoadedInputs<'a>,
+        paths: &[PathBuf],
+        io: &mut Io<'_>,
+    ) -> CliResult<()> {
+        if loaded.old.is_empty() {
+            return Ok(());
+        }
+        let mut side = LoadedInputs {
+            primary: loaded.old.clone(),
+            context: Vec::new(),
+            stdin: None,
+            ..loaded.clone()
+        };
+        let rendered = self.render_side(&mut side, paths, PathRole::OldRevision, io)?;
+        loaded.has_render_messages = side.has_render_messages;
+        if let Some(rendered) = rendered {
+            loaded.old = rendered.primary;
+            loaded.sources.add_files_of(&rendered.sources);
+        }
+        Ok(())
+    }
+
+    /// Reads and renders both sides. Unless each of them is then complete, both stay as they are written.
+    pub(crate) fn read_compared_paths(
+        &self,
+        old_paths: &[PathBuf],
+        new_paths: &[PathBuf],
+        io: &mut Io<'_>,
+    ) -> CliResult<ComparedPaths> {
+        let mut sources = Sources::default();
+        let (old_files, old_failures) = self.reader.read_old(old_paths, &mut sources, io);
+        let (new_files, new_failures) = self.reader.read(new_paths, &mut sources, io);
+        let with = [self.reader.configured_context_paths(&io.cwd), self.with.clone()].concat();
+        let (context, context_failures) = self.reader.read_context(&with, &mut sources, io);
+        let failure = old_failures.into_iter().chain(new_failures).next();
+        let written = LoadedInputs {
+            old: old_files,
+            primary: new_files,
+            context,
+            ..self.without_files(sources, Vec::new())
+        };
+        let rendered = match failure {
+            Some(_) => None,
+            None => self.render_sides(&written, old_paths, new_paths, io)?,
+        };
+        let is_rendered = rendered.as_ref().is_some_and(|rendered| {
+            rendered.old != written.old
+                || !written.primary.iter().all(|input| rendered.primary.contains(input))
+        });
+        let loaded = rendered.unwrap_or(written);
+        let manifests = LandscapeManifests {
+            name: loaded.landscape,
+            old: loaded.old,
+            new: loaded.primary,
+            units: Arc::clone(&loaded.sources.units),
+            ..LandscapeManifests::default()
+        };
+        let revisions = RevisionManifests {
+            sources: loaded.sources,
+            landscapes: vec![manifests],
+            read_context: Some((loaded.context, context_failures)),
+            are_complete: self.reader.renders(),
+            ..RevisionManifests::default()
+        };
+        Ok(ComparedPaths { revisions, is_rendered, failure })
+    }
+
+    fn render_sides(
+        &self,
+        written: &LoadedInputs<'a>,
+        old_paths: &[PathBuf],
+        new_paths: &[PathBuf],
+        io: &mut Io<'_>,
+    ) -> CliResult<Option<LoadedInputs<'a>>> {
+        if !self.reader.renders() {
+            return Ok(None);
+        }
+        let mut loaded = written.clone();
+        let compared = list_paths(&loaded.primary, &written.sources);
+        loaded.context.retain(|input| !compared.contains(written.sources.get(input.file).path()));
+        self.render_old(&mut loaded, old_paths, io)?;
+        if !is_complete(&loaded.old, &loaded.sources) {
+            return Ok(None);
+        }
+        let loaded =
+            self.render_side(&mut loaded, new_paths, PathRole::NewRevision, io)?.unwrap_or(loaded);
+        if !is_complete(&loaded.primary, &loaded.sources) {
+            return Ok(None);
+        }
+        let is_same_source = loaded.old != written.old
+            && list_paths(&loaded.old, &loaded.sources)
+                == list_paths(&loaded.primary, &loaded.sources)
+            && list_inputs(&loaded.old, &loaded.sources)
+                == list_inputs(&loaded.primary, &loaded.sources);
+        if is_same_source && list_paths(&written.old, &written.sources) != compared {
+            io.complain(
+                "note: both paths are inputs of the same source, so they were not rendered",
+            );
+            return Ok(None);
+        }
+        Ok(Some(loaded))
+    }
+
+    /// Returns `None` if the primary files of `side` are read as they are.
+    fn render_side(
+        &self,
+        side: &mut LoadedInputs<'a>,
+        paths: &[PathBuf],
+        role: PathRole,
+        io: &mut Io<'_>,
+    ) -> CliResult<Option<LoadedInputs<'a>>> {
+        if let Some(config) = self.reader.config()
+            && !self.reader.landscapes().is_empty()
+        {
+            // A whole checkout is compared with another one, of which the settings list no file.
+            let root = normalize_path(&config.dir);
+            if paths.iter().any(|path| root.starts_with(identify_path(&io.cwd, path))) {
+                return Ok(None);
+            }
+            let rendered = add_own_landscapes(side, role, &self.request, io)?;
+            return Ok(rendered.and_then(|mut landscapes| landscapes.pop()));
+        }
+        let overlays: Vec<PathBuf> =
+            paths.iter().filter_map(|path| self.find_overlays(path, io)).collect();
+        if !self.request.options.landscapes.render || overlays.is_empty() {
+            return Ok(None);
+        }
+        // A source that does not render leaves the files as they are, and a note names its patches.
+        let rendered =
+            match select_landscapes(&self.reader, &overlays, &[], side.sources.clone(), io) {
+                Ok(rendered) => rendered,
+                Err(error) => {
+                    self.reader.warn_once(&error.to_string(), io);
+                    side.has_render_messages = true;
+                    None
+                }
+            };
+        let Some(rendered) = rendered else { return Ok(None) };
+        let [landscape] = &rendered.landscapes[..] else { return Ok(None) };
+        let mut primary = landscape.new.clone();
+        primary.extend(landscape.additional_context(&side.primary, &rendered.sources));
+        Ok(Some(LoadedInputs { primary, sources: rendered.sources, ..side.clone() }))
+    }
+}
+
+/// Whether the files are manifests, or empty. Otherwise, the objects of the other side would seem to be added or removed.
+fn is_complete(inputs: &[InputFile], sources: &Sources) -> bool {
+    let texts = || inputs.iter().map(|input| sources.get(input.file).text());
+    let is_empty = || texts().flat_map(parse_documents).all(|document| document.is_null());
+    (texts().any(may_have_objects) || is_empty())
+        && find_patch(inputs, sources, &|_| true).is_none()
+}
+
+fn list_paths<'s>(inputs: &[InputFile], sources: &'s Sources) -> HashSet<&'s str> {
+    inputs.iter().map(|input| sources.get(input.file).path()).collect()
+}
+
+/// Lists the paths of the files from which manifests are rendered.
+fn list_inputs<'s>(manifests: &[InputFile], sources: &'s Sources) -> HashSet<&'s str> {
+    let origins = manifests.iter().filter_map(|input| sources.get(input.file).rendered_from());
+    origins.flatten().map(|file| sources.get(*file).path()).collect()
+}

@@ -1,0 +1,172 @@
+//! Names the Kustomize patches that a command has read, but not applied.
+
+use std::collections::HashMap;
+use std::path::{Path, PathBuf};
+
+use serde_json::Value;
+
+use super::{InputRequest, LoadedInputs};
+use crate::analysis::landscape::InputFile;
+use crate::analysis::landscape::kustomize::{
+    KUSTOMIZATION_FILE_NAMES, is_kustomization, listed_patches, normalize_path,
+};
+use crate::analysis::messages::suggestion::suggest_landscapes;
+use crate::base::config::file::NAME;
+use crate::base::model::object::ObjectKind;
+use crate::base::source::{Source, Sources};
+use crate::base::yaml;
+use crate::host::Io;
+use crate::input::landscapes::{
+    contains_gardener_objects, list_missing_profiles, list_possible_users, parse_documents,
+};
+
+/// Describes a kustomization that has objects only when it is rendered, or that patches them.
+pub(super) fn describe_unapplied_patches(
+    landscapes: &[LoadedInputs<'_>],
+    request: &InputRequest<'_>,
+    io: &Io<'_>,
+) -> Option<String> {
+    let loaded = &landscapes[0];
+    if loaded.has_render_messages {
+        return None;
+    }
+    let compared = [&loaded.primary[..], &loaded.old].concat();
+    find_patch(&compared, &loaded.sources, &|_| true)
+        .map(|patch| describe_patch(patch, loaded, io))
+        .or_else(|| describe_unbuilt_directory(loaded, request, io))
+        .or_else(|| describe_context_patches(landscapes, request, io))
+}
+
+/// Describes a patch in the context that may change an object on which the answer depends.
+pub(super) fn describe_context_patches(
+    landscapes: &[LoadedInputs<'_>],
+    request: &InputRequest<'_>,
+    io: &Io<'_>,
+) -> Option<String> {
+    let loaded = landscapes.first()?;
+    let sources = &loaded.sources;
+    let mut context = loaded.context.clone();
+    find_patch(&context, sources, &|_| true)?;
+    // The other overlays of a directory do not count once one of them has been selected.
+    let mut is_selected = HashMap::new();
+    context.retain(|input| {
+        let source = sources.get(input.file);
+        let root = source.search_root().unwrap_or(source.path());
+        !*is_selected
+            .entry(root)
+            .or_insert_with(|| landscapes.iter().any(|landscape| is_built_in(root, landscape)))
+    });
+    let missing = list_missing_profiles(&loaded.primary, &[], sources);
+    let needs_users = if request.validates_files {
+        !loaded.old.is_empty()
+    } else {
+        request.needs_shoots && !request.profiles_are_context
+    };
+    // A CloudProfile can be the parent of a missing profile.
+    let is_needed = |kind| {
+        missing.iter().any(|(wanted, _)| kind == *wanted || kind == ObjectKind::CloudProfile)
+            || needs_users && kind != ObjectKind::CloudProfile
+    };
+    find_patch(&context, sources, &is_needed).map(|patch| describe_patch(patch, loaded, io))
+}
+
+/// Whether a landscape is defined or rendered in a directory.
+fn is_built_in(directory: &str, loaded: &LoadedInputs<'_>) -> bool {
+    let sources = &loaded.sources;
+    let config = loaded.reader.config().filter(|_| loaded.landscape().is_some());
+    let manifests = loaded.primary.iter().chain(&loaded.context);
+    let entries = manifests.filter_map(|input| sources.get(input.file).rendered_from()?.first());
+    let mut paths = entries.map(|file| Path::new(sources.get(*file).path()));
+    config.is_some_and(|config| config.dir.starts_with(directory))
+        || paths.any(|path| path.starts_with(directory))
+}
+
+/// Returns a patch for one of the wanted kinds, or the kustomization that has it.
+pub(super) fn find_patch<'s>(
+    inputs: &[InputFile],
+    sources: &'s Sources,
+    is_wanted: &dyn Fn(ObjectKind) -> bool,
+) -> Option<&'s Source> {
+    let files = || inputs.iter().map(|input| sources.get(input.file));
+    let has_kind = |text: &str| parse_documents(text).iter().filter_map(read_kind).any(is_wanted);
+    let named = files().find(|source| {
+        source.is_patch_of().is_some()
+            && (has_kind(source.text()) || !source.was_searched() && is_json_patch(source))
+    });
+    named.or_else(|| {
+        files().filter(|source| is_kustomization(source.path())).find(|source| {
+            let documents = parse_documents(source.text());
+            let patches = list_patch_entries(&documents);
+            let mut inline =
+                patches.iter().filter_map(|patch| patch["patch"].as_str().or(patch.as_str()));
+            let paths = listed_patches(source.path(), source.text(), &yaml::read(source.text()));
+            patches.iter().filter_map(|patch| read_kind(&patch["target"])).any(is_wanted)
+                || inline.any(has_kind)
+                || !paths.is_empty()
+                    && files().any(|file| {
+                        paths.contains(&normalize_path(file.path())) && has_kind(file.text())
+                    })
+        })
+    })
+}
+
+fn list_patch_entries(documents: &[Value]) -> Vec<&Value> {
+    let mut entries = Vec::new();
+    for document in documents {
+        for key in ["patches", "patchesJson6902", "patchesStrategicMerge"] {
+            entries.extend(document[key].as_array().into_iter().flatten());
+        }
+    }
+    entries
+}
+
+fn read_kind(object: &Value) -> Option<ObjectKind> {
+    ObjectKind::from_name(object["kind"].as_str()?)
+}
+
+fn is_json_patch(patch: &Source) -> bool {
+    parse_documents(patch.text()).iter().any(Value::is_array)
+}
+
+fn describe_patch(patch: &Source, loaded: &LoadedInputs<'_>, io: &Io<'_>) -> String {
+    let help = suggest_rendering(patch.path(), loaded, io);
+    if is_kustomization(patch.path()) {
+        format!("the patches of {} were not applied; {help}", patch.name())
+    } else {
+        format!("{} is a Kustomize patch, and was not applied; {help}", patch.name())
+    }
+}
+
+fn describe_unbuilt_directory(
+    loaded: &LoadedInputs<'_>,
+    request: &InputRequest<'_>,
+    io: &Io<'_>,
+) -> Option<String> {
+    let current = [PathBuf::new()];
+    let directories = if request.paths.is_empty() { &current[..] } else { request.paths };
+    let mut files = directories
+        .iter()
+        .flat_map(|directory| KUSTOMIZATION_FILE_NAMES.iter().map(|name| directory.join(name)));
+    let file = files.find(|file| io.cwd.join(file).is_file())?;
+    let mut texts = loaded.primary.iter().map(|input| loaded.sources.get(input.file).text());
+    if loaded.reader.renders() || texts.any(contains_gardener_objects) {
+        return None;
+    }
+    Some(format!("{} was not rendered; {}", file.display(), suggest_rendering("", loaded, io)))
+}
+
+fn suggest_rendering(path: &str, loaded: &LoadedInputs<'_>, io: &Io<'_>) -> String {
+    let reader = &loaded.reader;
+    let users = list_possible_users(reader, &[path], io).unwrap_or_default();
+    if !users.is_empty() {
+        suggest_landscapes(&users)
+    } else if !reader.landscapes().is_empty() {
+        format!("add its directory to a landscape in {NAME}, as a `kustomize` source")
+    } else if reader.renders() {
+        "name the directory of a single overlay in this repository".to_owned()
+    } else if reader.config().is_some() {
+        format!("pass --render, or add `landscapes` to {NAME}")
+    } else {
+        "pass --render, or run `cpcap init` to set up its rendering".to_owned()
+    }
+}
