@@ -99,6 +99,15 @@ impl<'a> InputReader<'a> {
         reader
     }
 
+    /// Returns a reader that finds the sources itself, as `--render` does without settings.
+    pub(crate) fn without_landscapes(&self) -> Self {
+        let mut reader = self.clone();
+        if let Some(config) = &mut reader.config {
+            config.file.landscapes.clear();
+        }
+        reader
+    }
+
     /// Returns a reader with other flags.
     pub(crate) fn with_options(&self, options: &'a InputArgs) -> Self {
         Self { options, ..self.clone() }

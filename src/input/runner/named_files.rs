@@ -33,6 +33,7 @@ pub(super) fn add_own_landscapes<'a>(
         validates_overlays: request.rules.is_some()
             && request.validates_files
             && plain.old.is_empty(),
+        is_compared: !plain.old.is_empty(),
         resolves_shoots: is_about_shoots,
         needs_users: role == PathRole::NewRevision || request.needs_shoots && !is_about_shoots,
         must_render: role == PathRole::Arguments && are_values_files(plain),

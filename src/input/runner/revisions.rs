@@ -9,11 +9,13 @@ use super::named_files::add_own_landscapes;
 use super::unapplied::find_patch;
 use super::{LoadedInputs, Loader, RevisionManifests};
 use crate::analysis::landscape::InputFile;
-use crate::base::source::Sources;
+use crate::base::source::{Source, Sources};
 use crate::host::paths::{identify_path, normalize_path};
 use crate::host::{CliResult, Io};
 use crate::input::inputs::UnreadablePath;
-use crate::input::landscapes::{LandscapeManifests, PathRole, parse_documents, select_landscapes};
+use crate::input::landscapes::{
+    LandscapeManifests, PathRole, is_partial_object, parse_documents, select_landscapes,
+};
 
 /// The two sides of `diff`, with the context.
 pub(crate) struct ComparedPaths {
@@ -117,6 +119,15 @@ impl<'a> Loader<'a> {
         if !is_complete(&loaded.primary, &loaded.sources) {
             return Ok(None);
         }
+        let is_one_rendered = (loaded.old == written.old) != (loaded.primary == written.primary);
+        let sides = [&loaded.old[..], &loaded.primary].concat();
+        if is_one_rendered && let Some(patch) = find_partial_object(&sides, &loaded.sources) {
+            io.complain(&format!(
+                "note: {} is not a complete manifest and was not rendered, so the other path was not either",
+                patch.name()
+            ));
+            return Ok(None);
+        }
         let is_same_source = loaded.old != written.old
             && list_paths(&loaded.old, &loaded.sources)
                 == list_paths(&loaded.primary, &loaded.sources)
@@ -148,23 +159,25 @@ impl<'a> Loader<'a> {
                 return Ok(None);
             }
             let rendered = add_own_landscapes(side, role, &self.request, io)?;
-            return Ok(rendered.and_then(|mut landscapes| landscapes.pop()));
+            if let Some(mut landscapes) = rendered {
+                return Ok(landscapes.pop());
+            }
         }
+        let reader = self.reader.without_landscapes();
         let overlays: Vec<PathBuf> =
             paths.iter().filter_map(|path| self.find_overlays(path, io)).collect();
         if !self.request.options.landscapes.render || overlays.is_empty() {
             return Ok(None);
         }
         // A source that does not render leaves the files as they are, and a note names its patches.
-        let rendered =
-            match select_landscapes(&self.reader, &overlays, &[], side.sources.clone(), io) {
-                Ok(rendered) => rendered,
-                Err(error) => {
-                    self.reader.warn_once(&error.to_string(), io);
-                    side.has_render_messages = true;
-                    None
-                }
-            };
+        let rendered = match select_landscapes(&reader, &overlays, &[], side.sources.clone(), io) {
+            Ok(rendered) => rendered,
+            Err(error) => {
+                self.reader.warn_once(&error.to_string(), io);
+                side.has_render_messages = true;
+                None
+            }
+        };
         let Some(rendered) = rendered else { return Ok(None) };
         let [landscape] = &rendered.landscapes[..] else { return Ok(None) };
         let mut primary = landscape.new.clone();
@@ -179,6 +192,14 @@ fn is_complete(inputs: &[InputFile], sources: &Sources) -> bool {
     let is_empty = || texts().flat_map(parse_documents).all(|document| document.is_null());
     (texts().any(may_have_objects) || is_empty())
         && find_patch(inputs, sources, &|_| true).is_none()
+}
+
+/// Finds a patch that no kustomization lists, such as an earlier copy of one.
+fn find_partial_object<'s>(inputs: &[InputFile], sources: &'s Sources) -> Option<&'s Source> {
+    inputs.iter().map(|input| sources.get(input.file)).find(|source| {
+        source.rendered_from().is_none()
+            && parse_documents(source.text()).iter().any(is_partial_object)
+    })
 }
 
 fn list_paths<'s>(inputs: &[InputFile], sources: &'s Sources) -> HashSet<&'s str> {

@@ -196,3 +196,28 @@ fn a_hook_reads_a_date_in_a_base_as_kustomize_does() {
         assert_eq!(code, 0, "{command}: {output}");
     }
 }
+
+#[test]
+#[ignore = "needs kustomize"]
+fn a_manifest_is_compared_with_its_copy_as_it_is_written() {
+    let dir = open("overlays");
+    dir.write("base/web.yaml", std::fs::read(dir.path().join("drafts/api.yaml")).unwrap());
+    dir.write(
+        "base/kustomization.yaml",
+        "resources: [profile.yaml, web.yaml]\nlabels: [{pairs: {a: b}}]\n",
+    );
+    dir.write("copy.yaml", std::fs::read(dir.path().join("live/images.yaml")).unwrap());
+    for paths in ["drafts/api.yaml base/web.yaml --landscape live", "copy.yaml live/images.yaml"] {
+        let (code, output, _) = run(&dir, &format!("diff {paths} {NOW}"));
+        assert!(code == 0 && output.contains("No changes"), "{paths}: {output}");
+    }
+}
+
+#[test]
+#[ignore = "needs kustomize"]
+fn an_unlisted_overlay_is_compared_on_request() {
+    let dir = open("overlays");
+    dir.write("stage/kustomization.yaml", "resources: [../dev]\n");
+    let expected = answer(&dir, &format!("diff dev live {NOW}"));
+    assert_eq!(answer(&dir, &format!("diff stage live --render {NOW}")), expected);
+}

@@ -140,6 +140,14 @@ impl DiffInputs {
         if let Some(failure) = failure {
             return Err(CliError::input(failure.to_string()));
         }
+        if options.landscapes.is_requested()
+            && !is_rendered
+            && revisions.landscapes[0].name.is_none()
+        {
+            return Err(CliError::usage(
+                "--render and --landscape require --git, two checkouts, or paths that are part of a landscape or an overlay",
+            ));
+        }
         self.revisions = revisions;
         if let Some([old, new]) = &trees
             && !is_rendered
@@ -154,8 +162,11 @@ impl DiffInputs {
 
 /// Whether two directories can each be rendered on their own, and are no parts of one repository.
 fn are_checkouts(trees: [&FileTree; 2], reader: &InputReader<'_>, io: &Io<'_>) -> CliResult<bool> {
+    if trees.into_iter().any(is_overlay) {
+        return Ok(false);
+    }
     let Some(config) = reader.config().filter(|_| !reader.landscapes().is_empty()) else {
-        return Ok(!trees.into_iter().any(is_overlay));
+        return Ok(true);
     };
     let root = normalize_path(&config.dir);
     if trees.iter().any(|tree| root.starts_with(&tree.root)) {

@@ -60,6 +60,8 @@ pub(crate) struct NamedFiles<'a> {
     pub role: PathRole,
     /// Whether a primary base counts as it is deployed, with the changes of its overlays.
     pub validates_overlays: bool,
+    /// Whether the primary files are compared with others, which a renderer has not changed either.
+    pub is_compared: bool,
     /// Whether the result for a Shoot depends on its profile.
     pub resolves_shoots: bool,
     /// Whether the result for a profile depends on all Shoots of its landscape.
@@ -275,7 +277,9 @@ impl NamedLoader<'_> {
         let mut selected = HashSet::new();
         let mut replaced = Vec::new();
         for file in named {
-            if let Some(fed) = self.list_fed(file, &part) {
+            let is_whole =
+                files.role.is_revision() && needs.by_file.get(&file) == Some(&Need::Renderer);
+            if let Some(fed) = self.list_fed(file, &part, is_whole) {
                 replaced.push(file);
                 if fed.is_empty() {
                     self.warnings.insert(format!(
@@ -317,12 +321,19 @@ impl NamedLoader<'_> {
             .extend(part.manifests.gaps.iter().map(|gap| format!("{}; {}", gap.message, gap.help)));
         let uses_context =
             files.context.iter().any(|input| part.lists(files.sources.get(input.file).path()));
-        let manifests = part.manifests;
+        let mut manifests = part.manifests;
+        if files.is_compared && !is_rendered {
+            manifests.new.retain(|input| !selected.contains(&input.file));
+            selected.clear();
+            replaced.clear();
+        }
         Ok(Some(NamedPart { manifests, selected, replaced, is_rendered, uses_context }))
     }
 
     /// Lists the manifests that a named file is or feeds. Returns `None` if the part does not use it.
-    fn list_fed(&self, file: FileId, part: &LandscapePart) -> Option<Vec<FileId>> {
+    /// `is_whole` asks for all output of its jobs, since an object that only one of two revisions had
+    /// would seem to be added or removed.
+    fn list_fed(&self, file: FileId, part: &LandscapePart, is_whole: bool) -> Option<Vec<FileId>> {
         let sources = &*self.workspace.loader.sources;
         let path = sources.get(file).path();
         let real_path = self.find_real_path(path)?;
@@ -333,8 +344,7 @@ impl NamedLoader<'_> {
         let mut fed = Vec::new();
         for path in links.map(String::as_str).chain([path]) {
             let mut manifests = part.manifests.files_in(Path::new(path), sources);
-            // An object that only one of two revisions had would seem to be added or removed.
-            if !self.files.role.is_revision() {
+            if !is_whole {
                 narrow_to_fed(&mut manifests, path, sources);
             }
             fed.append(&mut manifests);
