@@ -101,6 +101,11 @@ pub(crate) fn map_each<'i, T: Sync, R: Send>(
     results
 }
 
+/// Locks a cache. A panic leaves it usable, because each entry is added in one step.
+pub(crate) fn lock<T>(mutex: &std::sync::Mutex<T>) -> std::sync::MutexGuard<'_, T> {
+    mutex.lock().unwrap_or_else(std::sync::PoisonError::into_inner)
+}
+
 #[cfg(test)]
 mod tests {
     use super::parallel_map;

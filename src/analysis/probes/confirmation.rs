@@ -1,230 +1,245 @@
-//! Lets the renderer decide about suspicions. All those of a source share each render.
+//! Lets the renderer decide about suspicions.
+//!
+//! All those of a source are tried together. If that changes something, they are split until each
+//! has an outcome of its own.
 
-use std::collections::{BTreeMap, HashSet};
+use std::collections::{BTreeMap, BTreeSet};
 
-use super::output::{Difference, Output, Scalar, has_word};
+use super::outcome::Outcome;
+use super::question::{Answer, Questioner, Scope, read_output};
 use super::reading::InputReader;
-use super::suspicions::{HIDDEN_KEY, Suspicion, hide_key};
-use super::vocabulary::{collect_template_words, is_quantity};
+use super::suspicions::{Suspicion, hide_key};
+use super::texts::is_object;
+use super::vocabulary::collect_template_words;
+use crate::analysis::messages::group_by_key;
 use crate::base::finding::Edit;
 use crate::base::sort::StableSort as _;
 use crate::base::source::rendering::{InputMistake, InputMistakeKind, Rendering};
 use crate::base::source::{FileId, Place, Sources};
+use crate::base::yaml;
 
-/// The number of renders for the suspicions of one source. The origins of its findings take one more.
-const MAX_RENDERS: usize = 3;
+/// The renders of a source that its corrections leave for hiding the keys.
+const RENDERS_FOR_HIDING: usize = 3;
+/// A source that fails may be slow to do so, and already has the renderer's own message.
+const MAX_FAILURE_TRIALS: usize = 6;
 
-/// The further renders of one source.
-struct Prober<'s> {
-    rendering: &'s Rendering,
-    sources: &'s Sources,
-    renders: usize,
+/// Equal suspicions, such as one typo in many entries. They share an outcome.
+type Group = Vec<Suspicion>;
+
+/// The edits with which a question is asked.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Trial {
+    /// Does the correction change a profile or Shoot?
+    Correct,
+    /// Does any object depend on the text as it is written?
+    Hide,
 }
 
-/// The suspicions whose correction changes a Gardener object.
-#[derive(Default)]
-struct Effective {
-    suspicions: Vec<Suspicion>,
-    /// The first object that changes, before and after.
-    correction: Option<(String, String)>,
+/// Finds the groups for which a trial has an effect.
+struct Search<'q, 's> {
+    questioner: &'q mut Questioner<'s>,
+    trial: Trial,
+    effective: Vec<(Group, Answer)>,
+    undecided: Vec<Suspicion>,
+}
+
+impl<'q, 's> Search<'q, 's> {
+    fn run(
+        questioner: &'q mut Questioner<'s>,
+        trial: Trial,
+        mut suspicions: Vec<Suspicion>,
+    ) -> Self {
+        suspicions.stable_sort_by_key(Suspicion::rank);
+        let keyed = suspicions.into_iter().map(|suspicion| (suspicion.identity.clone(), suspicion));
+        let groups = group_by_key(keyed).into_iter().map(|(_, group)| group).collect();
+        let mut search = Self { questioner, trial, effective: Vec::new(), undecided: Vec::new() };
+        search.examine(groups, false);
+        search
+    }
+
+    /// Returns whether the groups have no effect together. `has_effect` is set if that is known already.
+    fn examine(&mut self, mut groups: Vec<Group>, has_effect: bool) -> bool {
+        if groups.is_empty() {
+            return true;
+        }
+        if !has_effect || groups.len() == 1 {
+            let answer = self.ask(&groups);
+            let count = groups.len();
+            match &answer.outcome {
+                Outcome::Same => return true,
+                Outcome::Undetermined => {
+                    self.undecided.extend(groups.into_iter().flatten());
+                    return false;
+                }
+                Outcome::Different(changed) if self.trial == Trial::Correct => {
+                    for group in &mut groups {
+                        group.retain_mut(|suspicion| suspicion.may_explain(changed));
+                    }
+                    groups.retain(|group| !group.is_empty());
+                }
+                Outcome::Different(_) | Outcome::Broken => {}
+            }
+            if count == 1 {
+                self.effective.extend(groups.pop().map(|group| (group, answer)));
+                return false;
+            }
+            // The difference may have come from a scalar that arrives as it is written.
+            if groups.len() < count {
+                self.examine(groups, false);
+                return false;
+            }
+        }
+        let second = groups.split_off(groups.len() / 2);
+        let is_first_harmless = self.examine(groups, false);
+        self.examine(second, is_first_harmless);
+        false
+    }
+
+    fn ask(&mut self, groups: &[Group]) -> Answer {
+        let suspicions = groups.iter().flatten();
+        match self.trial {
+            Trial::Correct if self.questioner.renders_left <= RENDERS_FOR_HIDING => {
+                Answer { outcome: Outcome::Undetermined, output: Vec::new() }
+            }
+            Trial::Correct => {
+                self.questioner.ask(list_corrections(suspicions), Scope::GardenerObjects)
+            }
+            Trial::Hide => {
+                let edits = suspicions.map(|key| (key.place.file, hide_key(key.place.span)));
+                self.questioner.ask(edits.collect(), Scope::AllObjects)
+            }
+        }
+    }
+}
+
+fn list_corrections<'a>(suspicions: impl Iterator<Item = &'a Suspicion>) -> Vec<(FileId, Edit)> {
+    let mut edits = Vec::new();
+    for suspicion in suspicions {
+        edits.extend(suspicion.correction.iter().map(|edit| (suspicion.place.file, edit.clone())));
+    }
+    edits
 }
 
 pub(super) fn find_mistakes(sources: &Sources) -> Vec<InputMistake> {
     let mut reader = InputReader::new(sources);
-    let mut probers = Vec::new();
-    let mut effective = Vec::new();
-    for rendering in sources.renderings.iter() {
-        let mut prober = Prober { rendering, sources, renders: 0 };
+    let mut questioners = Vec::new();
+    let mut mistakes = Vec::new();
+    let mut undecided = Vec::new();
+    let mut keys = BTreeMap::new();
+    for (position, rendering) in sources.renderings.iter().enumerate() {
+        let mut questioner = Questioner::new(rendering, sources);
         let mut suspicions = reader.list_new_suspicions(rendering);
         suspicions.retain(|suspicion| suspicion.kind != InputMistakeKind::ScalarForList);
-        effective.push(prober.select_effective(suspicions));
-        probers.push(prober);
-    }
-    // A key is unread only if no release that uses its file reads it.
-    let mut keys = BTreeMap::new();
-    for suspicion in effective.iter().flat_map(|effective| &effective.suspicions) {
-        if suspicion.is_about_unread_text() {
-            keys.insert(suspicion.place, suspicion);
-        }
-    }
-    let read: HashSet<Place> =
-        probers.iter_mut().flat_map(|prober| prober.list_read(&keys)).collect();
-    let mut mistakes = Vec::new();
-    for (rendering, Effective { suspicions, mut correction }) in effective.into_iter().enumerate() {
-        // The correction of a key that is right would blame its effects on the mistakes.
-        if suspicions.iter().any(|suspicion| read.contains(&suspicion.place)) {
-            correction = None;
-        }
-        for Suspicion { place, kind, .. } in suspicions {
-            if !read.contains(&place) {
+        let search = Search::run(&mut questioner, Trial::Correct, suspicions);
+        undecided.extend(search.undecided.iter().map(|suspicion| (suspicion.place, position)));
+        // A correction that keeps the source from rendering is wrong.
+        for (group, answer) in search.effective {
+            if !answer.outcome.is_different() {
+                continue;
+            }
+            let mut correction = find_correction(&read_output(rendering, sources), &answer, &group);
+            for suspicion in group {
                 mistakes.push(InputMistake {
-                    place,
-                    kind,
-                    rendering,
+                    place: suspicion.place,
+                    kind: suspicion.kind.clone(),
+                    rendering: position,
                     correction: correction.take(),
                 });
+                if suspicion.is_about_unread_text() {
+                    keys.insert(suspicion.place, suspicion);
+                }
             }
         }
+        questioners.push(questioner);
+    }
+    // A key is unread only if no release that uses its file reads it.
+    let mut read = BTreeSet::new();
+    let mut open = BTreeSet::new();
+    for questioner in &mut questioners {
+        let own = list_own_keys(questioner, &keys, &mut read);
+        let search = Search::run(questioner, Trial::Hide, own);
+        read.extend(search.effective.iter().flat_map(|(group, _)| group).map(|key| key.place));
+        open.extend(search.undecided.iter().map(|key| key.place));
+    }
+    mistakes.retain(|mistake| !read.contains(&mistake.place));
+    let unconfirmed = mistakes.extract_if(.., |mistake| open.contains(&mistake.place));
+    undecided.extend(unconfirmed.map(|mistake| (mistake.place, mistake.rendering)));
+    undecided.retain(|(place, _)| {
+        !read.contains(place) && mistakes.iter().all(|known| known.place != *place)
+    });
+    undecided.sort_unstable();
+    for (rendering, places) in
+        group_by_key(undecided.into_iter().map(|(place, rendering)| (rendering, place)))
+    {
+        let kind = InputMistakeKind::Unchecked { count: places.len() };
+        mistakes.push(InputMistake { place: places[0], kind, rendering, correction: None });
     }
     mistakes
 }
 
+/// Lists the `keys` in the inputs of a source. Those that a chart may read which was not rendered count as `read`.
+fn list_own_keys(
+    questioner: &Questioner<'_>,
+    keys: &BTreeMap<Place, Suspicion>,
+    read: &mut BTreeSet<Place>,
+) -> Vec<Suspicion> {
+    let renderings = &questioner.sources.renderings;
+    let is_rendered =
+        |chart: &String| renderings.iter().any(|rendering| rendering.target == *chart);
+    let mut own = Vec::new();
+    for (place, key) in keys {
+        let Some(data) = questioner.rendering.data.iter().find(|data| data.file == place.file)
+        else {
+            continue;
+        };
+        if !data.charts.iter().all(is_rendered) {
+            read.insert(*place);
+        } else if !read.contains(place) {
+            own.push(key.clone());
+        }
+    }
+    own
+}
+
+/// Returns the first profile or Shoot that a group changes, before and after its correction.
+fn find_correction(
+    original: &[String],
+    answer: &Answer,
+    group: &Group,
+) -> Option<(String, String)> {
+    if original.len() != answer.output.len() {
+        return None;
+    }
+    let has_object = |text: &str| yaml::read(text).iter().any(|document| is_object(&document.tree));
+    let mut pairs = original.iter().zip(&answer.output);
+    let (before, after) = pairs.find(|(before, after)| before != after && has_object(before))?;
+    let mut after = after.clone();
+    for scalar in group.iter().filter_map(|suspicion| suspicion.scalar.as_ref()) {
+        after = after.replace(&scalar.substitute, &scalar.written);
+    }
+    Some((before.clone(), after))
+}
+
 /// Returns the mistake without which a failing source renders.
 pub(crate) fn explain_failure(rendering: &Rendering, sources: &Sources) -> Option<InputMistake> {
-    let mut prober = Prober { rendering, sources, renders: 0 };
     let mut suspicions = InputReader::new(sources).list_new_suspicions(rendering);
+    suspicions.retain(|suspicion| suspicion.scalar.is_none());
     // Without an output to compare with, many keys look unread. The renders go to the best suspicions.
     let words = collect_template_words(rendering, sources);
     suspicions.stable_sort_by_key(|suspicion| {
         let key = sources.get(suspicion.place.file).slice(suspicion.place.span);
-        let is_copied = is_move(suspicion) && !words.contains(key);
-        (suspicion.is_about_unread_text(), is_move(suspicion), is_copied)
+        let is_move = matches!(suspicion.kind, InputMistakeKind::MisplacedKey { .. });
+        (suspicion.is_about_unread_text(), is_move, is_move && !words.contains(key))
     });
-    let mut candidates = suspicions
-        .into_iter()
-        .filter(|suspicion| suspicion.kind != InputMistakeKind::ChangedNumber);
-    let Suspicion { place, kind, .. } = candidates.find(|suspicion| {
-        prober
-            .render_corrected(std::slice::from_ref(suspicion))
-            .is_some_and(|output| !output.objects.is_empty())
-    })?;
+    let mut questioner = Questioner::new(rendering, sources);
+    let keyed = suspicions.into_iter().map(|suspicion| (suspicion.identity.clone(), suspicion));
+    let (_, mut group) =
+        group_by_key(keyed).into_iter().take(MAX_FAILURE_TRIALS).find(|(_, group)| {
+            questioner
+                .ask(list_corrections(group.iter()), Scope::GardenerObjects)
+                .outcome
+                .is_different()
+        })?;
+    let Suspicion { place, kind, .. } = group.swap_remove(0);
     Some(InputMistake { place, kind, rendering: 0, correction: None })
-}
-
-impl Prober<'_> {
-    fn render(&mut self, edits: Vec<(FileId, Edit)>) -> Option<Output> {
-        if edits.is_empty() || self.renders == MAX_RENDERS {
-            return None;
-        }
-        self.renders += 1;
-        Output::render(self.rendering, self.sources, edits)
-    }
-
-    fn render_corrected(&mut self, suspicions: &[Suspicion]) -> Option<Output> {
-        let mut edits = Vec::new();
-        for suspicion in suspicions {
-            edits.extend(
-                suspicion.correction.iter().map(|edit| (suspicion.place.file, edit.clone())),
-            );
-        }
-        self.render(edits)
-    }
-
-    fn select_effective(&mut self, mut suspicions: Vec<Suspicion>) -> Effective {
-        let count = suspicions.len();
-        let corrected = self.render_corrected(&suspicions).or_else(|| {
-            // These are the boldest corrections, and so the likeliest to break a template or patch.
-            suspicions.retain(|suspicion| !is_move(suspicion) && !is_target(suspicion));
-            if suspicions.len() < count { self.render_corrected(&suspicions) } else { None }
-        });
-        let Some(corrected) = corrected else {
-            return Effective::default();
-        };
-        let original = Output::original(self.rendering, self.sources);
-        let difference = Difference::between(&original.objects, &corrected.objects);
-        // A switch such as `enabled` is not printed. It explains a difference that nothing else does.
-        if !difference.is_empty()
-            && !suspicions.iter().any(|suspicion| has_effect(suspicion, &difference))
-        {
-            suspicions.retain(is_switch);
-            if suspicions.windows(2).any(|pair| pair[0].kind != pair[1].kind) {
-                suspicions.clear();
-            }
-        } else {
-            suspicions.retain(|suspicion| has_effect(suspicion, &difference));
-        }
-        let mut correction = None;
-        if original.objects.len() == corrected.objects.len() {
-            correction = original
-                .objects
-                .into_iter()
-                .zip(corrected.objects)
-                .find(|(before, after)| before != after);
-        }
-        Effective { suspicions, correction }
-    }
-
-    /// Returns those of the `keys` in its inputs that the source reads, or may read.
-    fn list_read(&mut self, keys: &BTreeMap<Place, &Suspicion>) -> Vec<Place> {
-        let mut read = Vec::new();
-        let mut open = Vec::new();
-        for (place, key) in keys {
-            match self.rendering.data.iter().find(|data| data.file == place.file) {
-                Some(data) if data.charts.iter().all(|chart| self.is_rendered(chart)) => {
-                    open.push(*key);
-                }
-                Some(_) => read.push(*place),
-                None => {}
-            }
-        }
-        while let Some(hidden) =
-            self.render(open.iter().map(|key| (key.place.file, hide_key(key.place.span))).collect())
-        {
-            let original = Output::original(self.rendering, self.sources);
-            let objects = Difference::between(&original.objects, &hidden.objects);
-            let others = Difference::between(&original.others, &hidden.others);
-            let known = read.len();
-            let is_missed = |key: &mut &Suspicion| {
-                let name = format!("{HIDDEN_KEY}{}", key.place.span.start);
-                has_values(&objects.removed, key)
-                    || has_values(&others.removed, key)
-                    || hidden.objects.iter().any(|text| has_word(text, &name))
-            };
-            read.extend(open.extract_if(.., is_missed).map(|key| key.place));
-            // Other objects can have random values, such as passwords, but no random number of them.
-            if objects.is_empty() && others.removed.len() == others.added.len() {
-                return read;
-            }
-            if read.len() == known {
-                break;
-            }
-        }
-        read.extend(open.iter().map(|key| key.place));
-        read
-    }
-
-    fn is_rendered(&self, chart: &str) -> bool {
-        self.sources.renderings.iter().any(|rendering| rendering.target == chart)
-    }
-}
-
-/// The target of a patch counts, because it switches the patch on.
-fn is_switch(suspicion: &Suspicion) -> bool {
-    is_target(suspicion) || !suspicion.values.is_empty() && suspicion.values.iter().all(is_boolean)
-}
-
-fn is_target(suspicion: &Suspicion) -> bool {
-    matches!(suspicion.kind, InputMistakeKind::UnmatchedTarget { .. })
-}
-
-fn is_boolean(value: &Scalar) -> bool {
-    matches!(&*value.text, "true" | "false")
-}
-
-/// Whether one of `scalars` prints a value of the suspicion. `true` is too common to count under another key.
-fn has_values(scalars: &[Scalar], suspicion: &Suspicion) -> bool {
-    suspicion.values.iter().any(|value| {
-        scalars.iter().any(|scalar| {
-            has_word(&scalar.text, &value.text) && (!is_boolean(value) || scalar.key == value.key)
-        })
-    })
-}
-
-fn has_effect(suspicion: &Suspicion, difference: &Difference) -> bool {
-    if suspicion.kind != InputMistakeKind::ChangedNumber {
-        return has_values(&difference.added, suspicion);
-    }
-    // The spelling matters in a text, but not where Gardener reads a number.
-    let mut restored =
-        difference.added.iter().filter(|scalar| has_word(&scalar.text, &suspicion.values[0].text));
-    restored.any(|new| {
-        let is_changed = |old: &Scalar| {
-            old.key == new.key && old.text != new.text && (old.is_string || old.key == "version")
-        };
-        !is_quantity(&new.key) && difference.removed.iter().any(is_changed)
-    })
-}
-
-fn is_move(suspicion: &Suspicion) -> bool {
-    matches!(suspicion.kind, InputMistakeKind::MisplacedKey { .. })
 }

@@ -3,19 +3,20 @@
 use std::cell::LazyCell;
 use std::collections::{BTreeMap, HashSet};
 
-use serde_json::{Value, json};
+use serde_json::Value;
 
+use super::edits::{format_entry, insert_entry};
 use super::maps::Map;
-use super::output::list_scalars;
 use super::spellings::{suspect_missing_space, suspect_other_word, suspect_spelling};
 use super::suspicions::Suspicion;
 use super::vocabulary::{
-    is_gardener_field, is_list_field, list_actions, list_gardener_fields, list_mentioned_fields,
+    Subcharts, is_gardener_field, is_list_field, list_actions, list_gardener_fields,
+    list_mentioned_fields,
 };
 use crate::base::finding::Edit;
 use crate::base::model::spelling::{differs_by_one_typo, near_miss};
+use crate::base::source::Sources;
 use crate::base::source::rendering::{InputMistakeKind, Rendering};
-use crate::base::source::{Place, Sources, Span};
 use crate::base::yaml::{NodeId, NodeValue};
 
 /// In a shorter key, two different letters make another word, as in `note` and `name`.
@@ -25,7 +26,7 @@ const MIN_LENGTH_FOR_TWO_TYPOS: usize = 10;
 const MAX_COMPARED_KEYS: usize = 200;
 
 /// The key of the values that all subcharts see.
-const GLOBAL: &str = "global";
+pub(super) const GLOBAL: &str = "global";
 
 /// The uses of one key below one owner.
 #[derive(Default)]
@@ -37,19 +38,19 @@ struct KeyUses {
 
 /// The keys of all values files of a release.
 pub(super) struct Keys<'t> {
-    maps: &'t [Map<'t>],
+    pub maps: &'t [Map<'t>],
     by_owner: BTreeMap<&'t str, BTreeMap<&'t str, KeyUses>>,
-    template_words: &'t HashSet<&'t str>,
-    subcharts: &'t HashSet<String>,
+    pub template_words: &'t HashSet<&'t str>,
+    pub subcharts: &'t Subcharts,
     rendering: &'t Rendering,
-    sources: &'t Sources,
+    pub sources: &'t Sources,
 }
 
 impl<'t> Keys<'t> {
     pub(super) fn new(
         maps: &'t [Map<'t>],
         template_words: &'t HashSet<&'t str>,
-        subcharts: &'t HashSet<String>,
+        subcharts: &'t Subcharts,
         rendering: &'t Rendering,
         sources: &'t Sources,
     ) -> Self {
@@ -65,10 +66,10 @@ impl<'t> Keys<'t> {
         Self { maps, by_owner, template_words, subcharts, rendering, sources }
     }
 
-    /// `is_printed` says whether the output has a word, as it has each key that `toYaml` copies.
+    /// `is_printed` says whether the output has an entry of a map, as it has each one that `toYaml` copies.
     pub(super) fn suspect_unread(
         &self,
-        is_printed: &dyn Fn(&str) -> bool,
+        is_printed: &dyn Fn(&Map<'_>, usize) -> bool,
         suspicions: &mut Vec<Suspicion>,
     ) {
         let mentioned = LazyCell::new(|| list_mentioned_fields(self.template_words));
@@ -76,23 +77,33 @@ impl<'t> Keys<'t> {
             let moved = self.suspect_version_levels(keys, suspicions);
             for (&key, uses) in keys {
                 let is_word = self.template_words.contains(key);
+                let is_printed = || {
+                    uses.entries
+                        .iter()
+                        .any(|&(position, index)| is_printed(&self.maps[position], index))
+                };
+                let count = suspicions.len();
+                for &(position, index) in &uses.entries {
+                    suspicions.extend(self.suspect_path(position, index));
+                }
                 // The top level need not be a `spec`, so a field counts there only if something uses it.
                 let is_field = is_gardener_field(owner, key)
                     && match owner {
                         "" => {
-                            let is_nested =
-                                !self.subcharts.is_empty() || self.template_words.contains(GLOBAL);
-                            (!is_nested || uses.is_default) && is_printed(key)
+                            let is_nested = !self.subcharts.names.is_empty()
+                                || self.template_words.contains(GLOBAL);
+                            (!is_nested || uses.is_default) && is_printed()
                         }
                         "spec" => {
                             is_word
-                                || is_printed(key)
+                                || is_printed()
                                 || near_miss(key, self.template_words.iter().copied()).is_none()
                         }
                         _ => true,
                     };
                 if is_field
-                    || self.subcharts.contains(key)
+                    || suspicions.len() > count
+                    || self.subcharts.names.contains(key)
                     || moved.contains(&key)
                     || key == "<<"
                     || keys.len() > MAX_COMPARED_KEYS
@@ -100,7 +111,7 @@ impl<'t> Keys<'t> {
                 {
                     continue;
                 }
-                let is_copied = !is_word && is_printed(key);
+                let is_copied = !is_word && is_printed();
                 let similar = if is_copied { Vec::new() } else { self.list_similar(owner, key) };
                 for &(position, index) in &uses.entries {
                     let map = &self.maps[position];
@@ -124,9 +135,9 @@ impl<'t> Keys<'t> {
         }
     }
 
-    fn is_known(&self, key: &str) -> bool {
+    pub(super) fn is_known(&self, key: &str) -> bool {
         self.template_words.contains(key)
-            || self.subcharts.contains(key)
+            || self.subcharts.names.contains(key)
             || list_gardener_fields(key).next().is_some()
     }
 
@@ -154,12 +165,8 @@ impl<'t> Keys<'t> {
                 targets.extend(map.parent.map(|parent| self.maps[parent]));
                 let fits =
                     |target: &&Map<'_>| has_versions(target) == is_version(key) && !target.has(key);
-                if let Some(target) = targets.iter().find(fits)
-                    && let Some(mut suspicion) = suspect_move(map, index, target, self.sources)
-                {
-                    if is_version(key) {
-                        suspicion.values = list_scalars(map.tree, "version", map.pairs()[index].0);
-                    }
+                if let Some(target) = targets.iter().find(fits) {
+                    let mut suspicion = suspect_move(map, index, target, self.sources);
                     // A template that loops over the versions would take any key for one.
                     let (name, value) = map.pairs()[index];
                     suspicion
@@ -183,7 +190,7 @@ impl<'t> Keys<'t> {
         uses.entries.len() > 1 && (uses.entries.len() * 2 > most || uses.is_default)
     }
 
-    fn is_expected(&self, owner: &str, key: &str) -> bool {
+    pub(super) fn is_expected(&self, owner: &str, key: &str) -> bool {
         self.by_owner.get(owner).is_some_and(|keys| keys.contains_key(key))
             || is_gardener_field(owner, key)
                 && (!owner.is_empty() || self.template_words.contains(key))
@@ -193,7 +200,7 @@ impl<'t> Keys<'t> {
     /// At the top level, the name of a subchart comes first.
     fn list_similar(&self, owner: &str, key: &str) -> Vec<&'t str> {
         if owner.is_empty() {
-            let names = self.subcharts.iter().map(String::as_str);
+            let names = self.subcharts.names.iter().map(String::as_str);
             let mut subcharts: Vec<&str> =
                 names.filter(|name| differs_by_one_typo(key, name)).collect();
             if !subcharts.is_empty() {
@@ -235,52 +242,19 @@ impl<'t> Keys<'t> {
         let fits = |target: &&Map<'_>| {
             target.owner != map.owner && self.is_expected(target.owner, key) && !target.has(key)
         };
-        let Some(outermost) = targets.iter().find(fits) else {
-            return self.suspect_global(position, index);
-        };
+        let outermost = targets.iter().find(fits)?;
         // A map from versions to entries has the same owner as its entries, but not their fields.
         let target = targets.iter().filter(fits).rfind(|target| target.owner == outermost.owner)?;
         // A subchart reads its own keys as `.Values.KEY`.
-        let parent = if self.subcharts.contains(map.key) { "Values" } else { map.key };
+        let parent = if self.subcharts.names.contains(map.key) { "Values" } else { map.key };
         if self.is_referenced(parent, key) {
             return None;
         }
-        suspect_move(map, index, target, self.sources)
-    }
-
-    /// Suspects a key at the top level that the templates have only below `global`.
-    fn suspect_global(&self, position: usize, index: usize) -> Option<Suspicion> {
-        let map = &self.maps[position];
-        let (name, value) = map.pairs()[index];
-        let key = map.tree.key(name);
-        if map.parent.is_some()
-            || map.is_default
-            || !self.template_words.contains(GLOBAL)
-            || !self.is_referenced(GLOBAL, key)
-            || self.is_referenced("Values", key)
-        {
-            return None;
-        }
-        let span = map.tree.span(name);
-        let mut inner = self.maps[position..].iter().filter(|other| other.parent == Some(position));
-        let correction = match inner.find(|other| other.key == GLOBAL) {
-            Some(global) if global.has(key) => return None,
-            Some(global) => suspect_move(map, index, global, self.sources)?.correction,
-            None => {
-                let global = json!({key: map.tree.to_json(value)});
-                vec![Edit::new(span.to(map.tree.span(value)), format!("{GLOBAL}: {global}"))]
-            }
-        };
-        Some(Suspicion {
-            place: Place { file: map.file, span },
-            kind: InputMistakeKind::MisplacedKey { owner: GLOBAL.to_owned(), is_too_deep: false },
-            correction,
-            values: list_scalars(map.tree, key, value),
-        })
+        Some(suspect_move(map, index, target, self.sources))
     }
 
     /// Whether a template has `.PARENT.KEY`.
-    fn is_referenced(&self, parent: &str, key: &str) -> bool {
+    pub(super) fn is_referenced(&self, parent: &str, key: &str) -> bool {
         let reference = format!(".{parent}.{key}");
         list_actions(self.rendering, self.sources).iter().any(|action| {
             action.split(&reference).skip(1).any(|rest| !rest.starts_with(char::is_alphanumeric))
@@ -300,12 +274,13 @@ impl<'t> Keys<'t> {
                 for (map, value) in values {
                     if is_list && let NodeValue::String(text) = map.tree.value(value) {
                         let span = map.tree.span(value);
-                        suspicions.push(Suspicion {
-                            place: Place { file: map.file, span },
-                            kind: InputMistakeKind::ScalarForList,
-                            correction: vec![Edit::new(span, Value::from([text]).to_string())],
-                            values: list_scalars(map.tree, key, value),
-                        });
+                        let correction = vec![Edit::new(span, Value::from([text]).to_string())];
+                        suspicions.push(Suspicion::for_node(
+                            map,
+                            value,
+                            InputMistakeKind::ScalarForList,
+                            correction,
+                        ));
                     }
                 }
             }
@@ -335,40 +310,21 @@ pub(super) fn list_maps_above<'t>(maps: &[Map<'t>], position: usize, index: usiz
     above
 }
 
-/// The node of `target` is a map, or a key without a value. The value is copied there as JSON.
+/// The node of `target` is a map, or a key without a value.
 pub(super) fn suspect_move(
     map: &Map<'_>,
     index: usize,
     target: &Map<'_>,
     sources: &Sources,
-) -> Option<Suspicion> {
+) -> Suspicion {
     let tree = map.tree;
-    let source = sources.get(map.file);
     let (key, value) = map.pairs()[index];
-    let entry = format!("{}: {}", Value::from(tree.key(key)), tree.to_json(value));
-    let extent = tree.span(target.node);
-    let insertion = if tree.value(target.node) == NodeValue::Mapping {
-        let start = tree.span(target.pairs().first()?.0).start;
-        let indentation = " ".repeat(source.position(start).column as usize - 1);
-        let separator = if source.slice(extent).starts_with('{') {
-            ", ".to_owned()
-        } else {
-            format!("\n{indentation}")
-        };
-        Edit::new(Span { start, end: start }, entry + &separator)
-    } else {
-        let line = source.line_span(source.line_index(extent.end));
-        Edit::new(Span { start: extent.end, ..line }, format!(": {{{entry}}}"))
+    let kind = InputMistakeKind::MisplacedKey {
+        owner: target.key.to_owned(),
+        is_too_deep: tree.span(target.node).start < tree.span(map.node).start,
     };
-    let span = tree.span(key);
-    Some(Suspicion {
-        place: Place { file: map.file, span },
-        kind: InputMistakeKind::MisplacedKey {
-            owner: target.key.to_owned(),
-            is_too_deep: extent.start < tree.span(map.node).start,
-        },
-        // The key stays, in case it is right: without it, the other corrections might have no effect.
-        correction: vec![insertion],
-        values: list_scalars(tree, tree.key(key), value),
-    })
+    // The key stays, in case it is right: without it, the other corrections might have no effect.
+    let insertion =
+        insert_entry(target, &format_entry(tree.key(key), &tree.to_json(value)), sources);
+    Suspicion::for_entry(map, index, kind, vec![insertion])
 }

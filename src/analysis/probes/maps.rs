@@ -1,10 +1,9 @@
 //! Lists the maps of a values file or patch, each with the key that says what it describes.
 
-use super::output::is_object;
+use super::texts::DataText;
 use super::vocabulary::{is_gardener_field, list_gardener_fields};
 use crate::base::source::FileId;
-use crate::base::source::rendering::Rendering;
-use crate::base::yaml::{NodeId, NodeKind, Tree, YamlDocument};
+use crate::base::yaml::{NodeId, NodeKind, Tree};
 
 #[derive(Clone, Copy)]
 pub(super) struct Map<'t> {
@@ -23,6 +22,25 @@ pub(super) struct Map<'t> {
 }
 
 impl<'t> Map<'t> {
+    pub(super) fn at_root(text: &DataText<'t>) -> Self {
+        let defaults_of = text.data.defaults_of.as_deref();
+        Self {
+            file: text.data.file,
+            tree: &text.document.tree,
+            node: text.root,
+            key: "",
+            owner: defaults_of.unwrap_or_default(),
+            parent: None,
+            is_list_item: false,
+            is_default: defaults_of.is_some(),
+        }
+    }
+
+    /// Returns the index of the first entry that is written with a key.
+    pub(super) fn position(&self, key: &str) -> Option<usize> {
+        self.pairs().iter().position(|(written, _)| self.tree.key(*written) == key)
+    }
+
     pub(super) fn pairs(&self) -> &'t [(NodeId, NodeId)] {
         self.tree.written_pairs(self.node)
     }
@@ -74,18 +92,4 @@ impl<'t> Map<'t> {
             NodeKind::Scalar { .. } | NodeKind::Alias(_) => {}
         }
     }
-}
-
-/// Returns the root of a document that a probe may edit. The other inputs of Kustomize can name
-/// files and URLs, which were checked as they are written.
-pub(super) fn find_editable_root(
-    document: &YamlDocument<'_>,
-    rendering: &Rendering,
-) -> Option<NodeId> {
-    let tree = &document.tree;
-    let root = tree.root()?;
-    let is_operation =
-        |item: &NodeId| tree.get(*item, "op").is_some() && tree.get(*item, "kind").is_none();
-    let is_json_patch = !tree.items(root).is_empty() && tree.items(root).iter().all(is_operation);
-    (document.readable() && (rendering.is_helm || is_json_patch || is_object(tree))).then_some(root)
 }

@@ -3,8 +3,8 @@
 use std::collections::{HashMap, HashSet};
 use std::hash::{BuildHasher as _, RandomState};
 
-use super::maps::find_editable_root;
-use super::output::Output;
+use super::question::render_with_edits;
+use super::texts::{ParsedData, is_object};
 use super::vocabulary::list_actions;
 use crate::analysis::embedded::string_field;
 use crate::base::finding::Edit;
@@ -63,14 +63,13 @@ impl<'t> Strings<'t> {
 
 /// Booleans, numbers and keys get no marker. They are found by the strings next to them.
 pub(crate) fn render_marked(rendering: &Rendering, sources: &Sources) -> Option<MarkedOutput> {
-    let files =
-        rendering.data.iter().map(|data| (data.file, yaml::read(sources.get(data.file).text())));
+    let files = rendering.data.iter().map(|data| (data, ParsedData::new(sources.get(data.file))));
     let files: Vec<_> = files.collect();
     let mut strings = Strings::default();
-    for (file, documents) in &files {
-        for document in documents {
-            if let Some(root) = find_editable_root(document, rendering) {
-                strings.collect(*file, &document.tree, root);
+    for (data, parsed) in &files {
+        for text in parsed.list_texts(data, rendering.is_helm) {
+            if text.is_editable() {
+                strings.collect(data.file, &text.document.tree, text.root);
             }
         }
     }
@@ -91,8 +90,13 @@ pub(crate) fn render_marked(rendering: &Rendering, sources: &Sources) -> Option<
     if edits.is_empty() {
         return None;
     }
-    for text in Output::render(rendering, sources, edits)?.objects {
-        let identity = identify_object(&yaml::read(&text).first()?.tree)?;
+    for text in render_with_edits(rendering, sources, edits).ok()? {
+        let documents = yaml::read(&text);
+        let Some(object) = documents.first().filter(|document| is_object(&document.tree)) else {
+            continue;
+        };
+        let identity = identify_object(&object.tree)?;
+        drop(documents);
         let identity = identity.map(|part| remove_markers(&part, &marked).0);
         marked.objects.insert(identity, text);
     }

@@ -1,20 +1,28 @@
-//! Asks Helm and Kustomize what becomes of the text in values files and patches.
+//! Asks Helm and Kustomize what becomes of the YAML that they parse.
 //!
-//! A chart may call its keys anything, so reading a file only selects what to ask: `suspicions`
-//! proposes corrections, and `confirmation` renders them. `markers` shows where a rendered value
-//! comes from. Together they render a source at most four more times.
+//! A chart may call its keys anything, so reading the `texts` only selects what to ask. Each
+//! suspicion has a correction, `question` renders it, and `confirmation` decides by the `outcome`
+//! alone. `markers` shows where a rendered value comes from.
 
 mod confirmation;
+mod edits;
 mod keys;
 mod maps;
 pub(crate) mod markers;
 mod operations;
-mod output;
+pub(crate) mod outcome;
+mod printed;
+mod problems;
+mod question;
 mod reading;
+mod scalars;
 mod spellings;
 mod suspicions;
 mod targets;
+pub(crate) mod texts;
+mod value_paths;
 mod vocabulary;
+pub(crate) mod volatility;
 
 use std::collections::{BTreeSet, HashSet};
 use std::sync::{Arc, OnceLock};
@@ -24,6 +32,7 @@ use crate::base::source::rendering::Probes;
 use crate::base::source::{FileId, Sources};
 
 pub(crate) use confirmation::explain_failure;
+pub(crate) use question::MAX_RENDERS;
 pub(crate) use vocabulary::is_list_field;
 
 /// Finds the mistakes that the renderers lose, and lets findings ask for their origin. Call it

@@ -24,12 +24,12 @@ pub(super) fn suspect_operations(
         for (index, (key, _)) in map.pairs().iter().enumerate() {
             if !OPERATION_KEYS.contains(&map.tree.key(*key)) {
                 let misplaced = || {
-                    suspect_move(
+                    Some(suspect_move(
                         map,
                         index,
                         list_maps_above(maps, position, index).first()?,
                         sources,
-                    )
+                    ))
                 };
                 suspicions.extend(suspect_spelling(map, index, &OPERATION_KEYS).or_else(misplaced));
             }
@@ -54,12 +54,10 @@ pub(super) fn suspect_paths(maps: &[Map<'_>], sources: &Sources, suspicions: &mu
                 && let Some(intended) =
                     near_miss(part, list_gardener_fields(owner).map(|field| field.name))
             {
-                suspicions.push(Suspicion {
-                    place: Place { file: map.file, span },
-                    kind: InputMistakeKind::MisspelledPath { intended: intended.to_owned() },
-                    correction: vec![Edit::new(span, intended)],
-                    values: Vec::new(),
-                });
+                let kind = InputMistakeKind::MisspelledPath { intended: intended.to_owned() };
+                let suspicion =
+                    Suspicion::for_node(map, path.value, kind, vec![Edit::new(span, intended)]);
+                suspicions.push(Suspicion { place: Place { file: map.file, span }, ..suspicion });
             }
             owner = part;
         }

@@ -1,51 +1,57 @@
 //! Reads the inputs of each rendering for suspicions. A file that several of them use is parsed once.
 
+use std::cell::LazyCell;
 use std::collections::HashMap;
 
 use super::keys::Keys;
-use super::maps::{Map, find_editable_root};
+use super::maps::Map;
 use super::operations::{suspect_operations, suspect_paths};
-use super::output::has_word;
-use super::suspicions::{Suspicion, suspect_duplicates, suspect_numbers};
+use super::printed::PrintedEntries;
+use super::problems::{suspect_problems, suspect_syntax};
+use super::scalars::{ScalarRisks, suspect_scalars};
+use super::suspicions::Suspicion;
 use super::targets::suspect_targets;
-use super::vocabulary::{Subcharts, collect_template_words, list_gardener_fields};
-use crate::analysis::landscape::kustomize::is_kustomization;
-use crate::base::source::rendering::Rendering;
+use super::texts::ParsedData;
+use super::vocabulary::{
+    Subcharts, collect_defaulted_words, collect_template_words, list_gardener_fields,
+};
+use crate::base::source::rendering::{DataExtent, DataFile, Rendering};
 use crate::base::source::{FileChange, FileId, Place, Sources};
-use crate::base::yaml::{self, YamlDocument};
 
 pub(super) struct InputReader<'s> {
     sources: &'s Sources,
-    documents: HashMap<FileId, Vec<YamlDocument<'s>>>,
+    files: HashMap<FileId, ParsedData<'s>>,
 }
 
 impl<'s> InputReader<'s> {
     pub(super) fn new(sources: &'s Sources) -> Self {
-        Self { sources, documents: HashMap::new() }
+        Self { sources, files: HashMap::new() }
     }
 
     /// In a change, leaves out the suspicions that the base has too.
     pub(super) fn list_new_suspicions(&mut self, rendering: &Rendering) -> Vec<Suspicion> {
         let sources = self.sources;
         if !sources.has_revisions() {
-            return self.list_suspicions(rendering, &|file| file);
+            return self.list_suspicions(rendering, &rendering.data);
         }
         if rendering.data.iter().all(|data| sources.change_of(data.file).is_none()) {
             return Vec::new();
         }
-        let mut suspicions = self.list_suspicions(rendering, &|file| file);
+        let mut suspicions = self.list_suspicions(rendering, &rendering.data);
         suspicions.retain(|suspicion| sources.change_of(suspicion.place.file).is_some());
         if suspicions.is_empty() {
             return suspicions;
         }
-        let in_base = |file| match sources.change_of(file) {
-            Some(FileChange::After { old }) => old,
-            _ => file,
-        };
+        let mut in_base = rendering.data.clone();
+        for data in &mut in_base {
+            if let Some(FileChange::After { old }) = sources.change_of(data.file) {
+                data.file = old;
+            }
+        }
         for old in self.list_suspicions(rendering, &in_base) {
             let is_same = |new: &Suspicion| {
                 sources.change_of(new.place.file) == Some(FileChange::After { old: old.place.file })
-                    && new.values == old.values
+                    && new.data == old.data
                     && read_unquoted(new.place, sources) == read_unquoted(old.place, sources)
             };
             if let Some(position) = suspicions.iter().position(is_same) {
@@ -55,69 +61,57 @@ impl<'s> InputReader<'s> {
         suspicions
     }
 
-    /// `select` chooses the revision of each file.
-    fn list_suspicions(
-        &mut self,
-        rendering: &Rendering,
-        select: &dyn Fn(FileId) -> FileId,
-    ) -> Vec<Suspicion> {
+    /// `files` has the data of the rendering, in either revision.
+    fn list_suspicions(&mut self, rendering: &Rendering, files: &[DataFile]) -> Vec<Suspicion> {
         let sources = self.sources;
-        for file in rendering.data.iter().map(|data| select(data.file)) {
-            self.documents.entry(file).or_insert_with(|| yaml::read(sources.get(file).text()));
+        for data in files {
+            self.files.entry(data.file).or_insert_with(|| ParsedData::new(sources.get(data.file)));
         }
         let subcharts = Subcharts::read(rendering, sources);
         let mut words = collect_template_words(rendering, sources);
         words.extend(subcharts.switches.iter().map(String::as_str));
         let is_field =
             |key: &str| words.contains(key) || list_gardener_fields(key).next().is_some();
-        let output = || rendering.output.iter().map(|file| sources.get(*file).text());
-        let has_exponent =
-            output().any(|text| memchr::memmem::find(text.as_bytes(), b"e+0").is_some());
-        let mut maps = Vec::new();
+        let defaulted = collect_defaulted_words(rendering, sources);
+        let mut output = rendering.output.iter().map(|file| sources.get(*file).text().as_bytes());
+        let has_exponent = output.any(|text| memchr::memmem::find(text, b"e+").is_some());
+        let mut values = Vec::new();
+        let mut patches = Vec::new();
         let mut suspicions = Vec::new();
-        for data in &rendering.data {
-            let file = select(data.file);
-            let is_built = rendering.inputs.first() == Some(&data.file)
-                && is_kustomization(sources.get(data.file).path());
-            for document in &self.documents[&file] {
-                if is_built && document.readable() {
-                    suspect_targets(file, &document.tree, rendering, sources, &mut suspicions);
+        for data in files {
+            let parsed = &self.files[&data.file];
+            suspect_targets(data, parsed, rendering, sources, &mut suspicions);
+            for text in parsed.list_texts(data, rendering.is_helm) {
+                if data.extent == DataExtent::ChartData {
+                    suspicions.extend(suspect_syntax(&text));
                 }
-                let Some(node) = find_editable_root(document, rendering) else {
+                if !text.is_editable() {
                     continue;
-                };
-                let known = maps.len();
-                let root = Map {
-                    file,
-                    tree: &document.tree,
-                    node,
-                    key: "",
-                    owner: data.defaults_of.as_deref().unwrap_or_default(),
-                    parent: None,
-                    is_list_item: false,
-                    is_default: data.defaults_of.is_some(),
-                };
-                root.collect(&is_field, &mut maps);
-                for map in &maps[known..] {
-                    suspect_numbers(map, has_exponent, &mut suspicions);
-                    // With another `kind`, Kustomize could take an object for a plugin.
-                    if !document.problems.is_empty() && (rendering.is_helm || !map.has("kind")) {
-                        suspect_duplicates(map, sources, &mut suspicions);
-                    }
                 }
+                let maps = if text.is_values { &mut values } else { &mut patches };
+                let known = maps.len();
+                Map::at_root(&text).collect(&is_field, maps);
+                let risks = ScalarRisks {
+                    defaulted: &defaulted,
+                    has_exponent,
+                    reads_boolean_words: text.is_values,
+                };
+                for map in &maps[known..] {
+                    suspect_scalars(map, &risks, &mut suspicions);
+                }
+                suspect_problems(&text, &maps[known..], sources, &mut suspicions);
             }
         }
-        if rendering.is_helm {
-            let keys = Keys::new(&maps, &words, &subcharts.names, rendering, sources);
-            keys.suspect_unread(&|key| output().any(|text| has_word(text, key)), &mut suspicions);
-            if rendering.output.is_empty() {
-                keys.suspect_scalars(&mut suspicions);
-            }
-        } else {
-            suspect_operations(&maps, sources, &mut suspicions);
-            if rendering.output.is_empty() {
-                suspect_paths(&maps, sources, &mut suspicions);
-            }
+        let printed = LazyCell::new(|| PrintedEntries::read(rendering, sources));
+        let keys = Keys::new(&values, &words, &subcharts, rendering, sources);
+        keys.suspect_unread(
+            &|map, index| printed.has(map.tree, map.pairs()[index]),
+            &mut suspicions,
+        );
+        suspect_operations(&patches, sources, &mut suspicions);
+        if rendering.output.is_empty() {
+            keys.suspect_scalars(&mut suspicions);
+            suspect_paths(&patches, sources, &mut suspicions);
         }
         suspicions
     }

@@ -3,14 +3,12 @@
 use serde_json::Value;
 
 use super::maps::Map;
-use super::output::{Scalar, list_scalars};
 use super::suspicions::Suspicion;
 use super::vocabulary::is_gardener_field;
 use crate::base::finding::Edit;
 use crate::base::model::likeness::{are_similar, is_typical_value};
 use crate::base::model::schema::Field;
 use crate::base::model::spelling::near_miss;
-use crate::base::source::Place;
 use crate::base::source::rendering::InputMistakeKind;
 use crate::base::yaml::NodeValue;
 
@@ -46,26 +44,13 @@ pub(super) fn suspect_missing_space(map: &Map<'_>, index: usize) -> Option<Suspi
         return None;
     }
     let intended = format!("{name}: {text}");
-    let span = map.tree.span(key);
-    Some(Suspicion {
-        place: Place { file: map.file, span },
-        correction: vec![Edit::new(span, &intended)],
-        kind: InputMistakeKind::MisspelledKey { intended },
-        values: vec![Scalar {
-            key: name.to_owned(),
-            text: text.trim_matches(['"', '\'']).to_owned(),
-            is_string: true,
-        }],
-    })
+    let correction = vec![Edit::new(map.tree.span(key), &intended)];
+    Some(Suspicion::for_entry(map, index, InputMistakeKind::MisspelledKey { intended }, correction))
 }
 
 fn suspect_renaming(map: &Map<'_>, index: usize, intended: &str) -> Suspicion {
-    let (key, value) = map.pairs()[index];
-    let span = map.tree.span(key);
-    Suspicion {
-        place: Place { file: map.file, span },
-        kind: InputMistakeKind::MisspelledKey { intended: intended.to_owned() },
-        correction: vec![Edit::new(span, Value::from(intended).to_string())],
-        values: list_scalars(map.tree, intended, value),
-    }
+    let span = map.tree.span(map.pairs()[index].0);
+    let correction = vec![Edit::new(span, Value::from(intended).to_string())];
+    let kind = InputMistakeKind::MisspelledKey { intended: intended.to_owned() };
+    Suspicion::for_entry(map, index, kind, correction)
 }

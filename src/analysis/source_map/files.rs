@@ -76,7 +76,8 @@ impl<'s> FileCache<'s> {
         self.documents.get(file, || yaml::read(text))
     }
 
-    pub(super) fn marked_documents(&self, text: &'s str) -> Rc<Vec<YamlDocument<'s>>> {
+    /// Parses a text that is made from a source, such as one with markers.
+    pub(super) fn parse_derived(&self, text: &'s str) -> Rc<Vec<YamlDocument<'s>>> {
         self.marked.get(text.as_ptr().addr(), || yaml::read(text))
     }
 
@@ -89,6 +90,26 @@ impl<'s> FileCache<'s> {
         let documents = self.documents(place.file);
         let next = documents.partition_point(|document| document.span.start <= place.span.start);
         read(&documents.get(next.checked_sub(1)?)?.tree)
+    }
+
+    /// Like [`Self::with_tree`], but passes the YAML in a block scalar if `place` is inside one.
+    pub(super) fn with_inner_tree<T>(
+        &self,
+        place: Place,
+        read: impl FnOnce(&Tree<'s>) -> Option<T>,
+    ) -> Option<T> {
+        let source = self.sources.get(place.file);
+        if source.text().contains('|') {
+            let blocks = self.parse_derived(yaml::isolate_blocks(source));
+            let contains = |tree: &&Tree<'s>| {
+                let root = tree.root().filter(|root| tree.is_collection(*root));
+                root.is_some_and(|root| tree.span(root).range().contains(&place.span.range().start))
+            };
+            if let Some(tree) = blocks.iter().map(|block| &block.tree).find(contains) {
+                return read(tree);
+            }
+        }
+        self.with_tree(place, read)
     }
 
     pub(super) fn lines(&self, file: FileId) -> Rc<ChangedLines<'s>> {

@@ -60,7 +60,7 @@ impl SourceMap<'_> {
                 let marked = probes.marked[position]
                     .get_or_init(|| render_marked(rendering, sources))
                     .as_ref()?;
-                let documents = self.files.marked_documents(marked.objects.get(&identity)?);
+                let documents = self.files.parse_derived(marked.objects.get(&identity)?);
                 let marked_tree = &documents.first()?.tree;
                 Probe { map: self, marked, plain_tree, marked_tree }.locate(place.span, name)
             })
@@ -89,7 +89,7 @@ impl Probe<'_, '_> {
         (0..levels.len()).rev().find_map(|depth| {
             let source = self.find_source(levels[depth].node, twins[depth])?;
             let file = source.place.file;
-            let span = self.map.files.with_tree(source.place, |input| {
+            let span = self.map.files.with_inner_tree(source.place, |input| {
                 self.descend(input, source.levels, &levels[depth..], key, name)
             })?;
             Some(Place { file, span })
@@ -143,7 +143,7 @@ impl Probe<'_, '_> {
 
     /// Goes up from a marked string by as many steps as `path` leads down to it in the object.
     fn climb(&self, place: Place, path: &[TreeStep]) -> Option<(Span, SourceNode, usize)> {
-        self.map.files.with_tree(place, |input| {
+        self.map.files.with_inner_tree(place, |input| {
             let mut levels = list_levels(input, place.span.start)?;
             let mut votes = SAME_PATH_VOTES;
             for step in path.iter().rev() {

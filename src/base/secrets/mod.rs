@@ -228,3 +228,13 @@ pub(crate) fn is_secret_variable(name: &str, value: &str) -> bool {
 pub(crate) fn mask_cell(cell: &str) -> String {
     ManifestText::new(ValueContext::default(), cell.to_owned()).to_string()
 }
+
+/// Returns a key as a message may quote it. Without a space after its colon, it includes its value.
+pub(crate) fn mask_key(key: &str) -> String {
+    for (end, separator) in key.match_indices([':', '=']) {
+        if is_secret_variable(&key[..end], &key[end + 1..]) {
+            return format!("{}{separator}{HIDDEN}", &key[..end]);
+        }
+    }
+    mask_cell(key)
+}

@@ -161,6 +161,8 @@ pub struct Source {
     lines: OnceLock<Vec<u32>>,
     /// The character count before each block of bytes, for fast column lookup in very long lines.
     characters: OnceLock<Vec<u32>>,
+    /// Caches [`crate::base::yaml::isolate_blocks`].
+    pub(crate) blocks: OnceLock<String>,
     /// Caches [`Source::may_hold_secrets`].
     pub(super) has_sensitive_words: OnceLock<bool>,
 }

@@ -9,14 +9,35 @@ use super::{FileId, Place, Sources, Span};
 
 /// Repeats one render, within the limits of the first one. It never writes to the user's files.
 pub(crate) trait Rerender: Debug + Send + Sync + RefUnwindSafe {
-    /// Returns the rendered documents, or `None` if the renderer fails. `edited` replaces the texts in `sources`.
-    /// Without `validates`, Helm skips the values schema.
+    /// Returns the rendered documents. `edited` replaces the texts in `sources`. Without `validates`,
+    /// Helm skips the values schema.
     fn render(
         &self,
         sources: &Sources,
         edited: &BTreeMap<FileId, String>,
         validates: bool,
-    ) -> Option<Vec<String>>;
+    ) -> Result<Vec<String>, RenderFailure>;
+
+    /// Whether two renders of the same input may differ.
+    fn find_volatility(&self) -> Volatility;
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum RenderFailure {
+    /// The renderer rejects the input.
+    Broken,
+    /// It could not run, or reached a limit.
+    Undetermined,
+}
+
+/// Why the output of a chart may vary from run to run.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Volatility {
+    #[default]
+    None,
+    Random,
+    /// Two renders differ only once the clock has moved on.
+    Clock,
 }
 
 /// One Helm release or Kustomize build of the newer revision.
@@ -27,7 +48,7 @@ pub(crate) struct Rendering {
     pub is_helm: bool,
     /// What its manifests have as [`super::Source::rendered_from`].
     pub inputs: Arc<[FileId]>,
-    /// The inputs that the renderer parses as YAML: values, patches and bases.
+    /// The files with YAML that the renderer parses: values, patches, bases and the data of a chart.
     pub data: Vec<DataFile>,
     /// The rendered documents, before variables are substituted.
     pub output: Vec<FileId>,
@@ -37,12 +58,51 @@ pub(crate) struct Rendering {
 #[derive(Clone, Debug)]
 pub(crate) struct DataFile {
     pub file: FileId,
+    pub extent: DataExtent,
+    /// The values and patches in the objects that the file defines.
+    pub selectors: Arc<[TextSelector]>,
     /// Set for the `values.yaml` of a chart: the name of a subchart, or an empty string.
     pub defaults_of: Option<String>,
     /// The charts to which the settings pass the file, whether or not they were rendered.
     pub charts: Vec<String>,
     /// Whether another landscape may use it too.
     pub is_shared: bool,
+}
+
+/// How a renderer gets a file as a whole.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum DataExtent {
+    /// As values, or as an input of a build.
+    Input,
+    /// A template reads it, and may parse it.
+    ChartData,
+    /// A deployer passes it on as values.
+    Supplied,
+    /// It gets only the parts that the selectors name.
+    Parts,
+}
+
+/// The field of a deployer's object, ConfigMap or Secret that has values or a patch, as a map or in a string.
+#[derive(Clone, Debug)]
+pub(crate) struct TextSelector {
+    pub kind: String,
+    /// As the object is rendered. An overlay may have added a prefix or a suffix.
+    pub name: String,
+    /// The keys that lead to the field. `*` stands for each item of a list.
+    pub path: Vec<String>,
+    pub is_patch: bool,
+}
+
+impl TextSelector {
+    /// `path` has dots between its keys.
+    pub(crate) fn for_values(kind: &str, name: &str, path: &str) -> Self {
+        let path = path.split('.').map(str::to_owned).collect();
+        Self { kind: kind.to_owned(), name: name.to_owned(), path, is_patch: false }
+    }
+
+    pub(crate) fn for_patch(kind: &str, name: &str, path: &str) -> Self {
+        Self { is_patch: true, ..Self::for_values(kind, name, path) }
+    }
 }
 
 /// What further renders have shown about the inputs. Only commands that report findings ask for it.
@@ -53,6 +113,13 @@ pub(crate) struct Probes {
     pub marked: Vec<OnceLock<Option<MarkedOutput>>>,
     /// The positions of the renderings, by the first of their inputs.
     pub by_entry: HashMap<FileId, Vec<usize>>,
+}
+
+impl Probes {
+    pub(crate) fn list_confirmed(&self) -> impl Iterator<Item = &InputMistake> {
+        let mistakes = self.mistakes.iter();
+        mistakes.filter(|mistake| !matches!(mistake.kind, InputMistakeKind::Unchecked { .. }))
+    }
 }
 
 /// The Gardener objects that are rendered if each string of the inputs ends with a marker.
@@ -77,13 +144,29 @@ pub(crate) struct InputMistake {
     pub correction: Option<(String, String)>,
 }
 
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(crate) enum InputMistakeKind {
     DuplicateKey {
         first: Span,
         lacks_dash: bool,
+        /// Kustomize keeps the first value in a merge patch, and every renderer the last one elsewhere.
+        keeps_first: bool,
     },
-    ChangedNumber,
+    /// `<<` overwrites these keys, the first of which is at `first`.
+    LateMerge {
+        keys: Vec<String>,
+        first: Option<Span>,
+    },
+    /// A template gets an error in place of the file's data, and carries on.
+    SyntaxError,
+    /// `rendered` is what the object has instead, and is empty until that is known.
+    ChangedScalar {
+        rendered: String,
+    },
+    /// A template's `default` takes `false` or `0` for a missing value.
+    ReplacedScalar {
+        rendered: String,
+    },
     MisspelledKey {
         intended: String,
     },
@@ -96,9 +179,21 @@ pub(crate) enum InputMistakeKind {
         owner: String,
         is_too_deep: bool,
     },
-    /// A value in the `target` of a Kustomize patch, because of which it selects no object.
+    /// A key that has dots where it needs levels.
+    DottedKey,
+    /// The name of a subchart, which its alias replaces.
+    AliasedSubchart {
+        alias: String,
+    },
+    /// A value in the `target` of a Kustomize patch, because of which it selects no object. `intended`
+    /// is the value of the most similar object, and is empty if that has none.
     UnmatchedTarget {
+        field: &'static str,
         intended: String,
+    },
+    /// The first of `count` suspicions about which the renderer has not decided.
+    Unchecked {
+        count: usize,
     },
     /// Only reported if the renderer fails because of it.
     ScalarForList,
@@ -108,7 +203,7 @@ impl Sources {
     pub(crate) fn has_input_mistake(&self, place: Place) -> bool {
         self.probes
             .as_ref()
-            .is_some_and(|probes| probes.mistakes.iter().any(|mistake| mistake.place == place))
+            .is_some_and(|probes| probes.list_confirmed().any(|mistake| mistake.place == place))
     }
 
     /// Lists the renderings that may have produced a manifest, with their positions. There are

@@ -2,6 +2,7 @@
 //! No other module uses the parser and serializer crates.
 
 mod alias;
+mod blocks;
 mod build;
 mod comment;
 mod copy;
@@ -29,6 +30,7 @@ mod write;
 #[cfg(test)]
 mod tests;
 
+pub(crate) use blocks::isolate_blocks;
 pub use comment::{Comment, all_comments, comments};
 pub use copy::{EditStep, ValueEdit};
 pub use decode::decode_text;

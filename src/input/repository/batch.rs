@@ -1,11 +1,12 @@
 //! Long-running git processes that answer one request after another, so that the number of
 //! processes does not depend on the number of questions.
 
-use std::cell::RefCell;
 use std::io::{self, BufRead, BufReader, Read, Write};
 use std::process::{ChildStdin, ChildStdout, Command, Stdio};
+use std::sync::Mutex;
 use std::thread;
 
+use crate::base::threads::lock;
 use crate::host::process::ChildGuard;
 
 const ATTRIBUTES: [&str; 6] = ["check-attr", "--stdin", "-z", "filter", "text", "eol"];
@@ -97,7 +98,7 @@ impl BatchProcesses {
 }
 
 #[derive(Default)]
-struct ProcessSlot(RefCell<Option<BatchProcess>>);
+struct ProcessSlot(Mutex<Option<BatchProcess>>);
 
 impl ProcessSlot {
     fn ask<T>(
@@ -106,13 +107,14 @@ impl ProcessSlot {
         args: &[&str],
         exchange: impl FnOnce(&mut BatchProcess) -> io::Result<T>,
     ) -> io::Result<T> {
-        let mut process = match self.0.take() {
+        let mut slot = lock(&self.0);
+        let mut process = match slot.take() {
             Some(process) => process,
             None => BatchProcess::start(git, args)?,
         };
         // After an error the process is not put back, because a response may be half read.
         let answer = exchange(&mut process)?;
-        self.0.replace(Some(process));
+        *slot = Some(process);
         Ok(answer)
     }
 }

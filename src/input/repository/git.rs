@@ -1,9 +1,9 @@
 //! Finds repositories and resolves revisions with the `git` program.
 
-use std::cell::OnceCell;
 use std::path::{Path, PathBuf};
 use std::process::Command;
-use std::rc::Rc;
+use std::sync::Arc;
+use std::sync::OnceLock;
 use std::time::Duration;
 use std::{fmt, io};
 
@@ -70,20 +70,20 @@ pub(crate) struct Commit {
 pub(crate) struct Repository {
     pub root: PathBuf,
     is_submodule: bool,
-    shared: Rc<SharedState>,
+    shared: Arc<SharedState>,
 }
 
 #[derive(Default)]
 struct SharedState {
     processes: BatchProcesses,
-    settings: OnceCell<GitSettings>,
+    settings: OnceLock<GitSettings>,
     /// The branch that `origin/HEAD` points to, as `origin/NAME`.
-    remote_head: OnceCell<Option<String>>,
+    remote_head: OnceLock<Option<String>>,
 }
 
 impl Repository {
     pub(super) fn at(root: &Path) -> Self {
-        Self { root: root.to_owned(), is_submodule: false, shared: Rc::default() }
+        Self { root: root.to_owned(), is_submodule: false, shared: Arc::default() }
     }
 
     /// Finds the repository that contains `directory`.

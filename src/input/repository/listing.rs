@@ -2,10 +2,11 @@
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 use std::path::Path;
-use std::rc::Rc;
+use std::sync::Arc;
 
 use ignore::WalkBuilder;
 
+use crate::base::threads::lock;
 use crate::input::repository::git::{Commit, GitError, Repository};
 use crate::input::repository::tree::{FileStorage, FileTree, SkipReason, TreeEntry};
 use crate::input::repository::{Origin, is_within, join_path, split_path};
@@ -27,20 +28,20 @@ impl FileTree {
     ) -> Result<Self, GitError> {
         let mut builder = TreeBuilder::new(repository, max_file_size);
         builder.tree.label = Some(commit.label.clone());
-        builder.tree.origin = Rc::new(Origin::new(repository, Some(&commit.name)));
+        builder.tree.origin = Arc::new(Origin::new(repository, Some(&commit.name)));
         builder.add_commit(repository, &commit.id, "")?;
         Ok(builder.finish())
     }
 
     /// Lists a branch, tag or commit of the same repository, if this clone has it.
-    pub(crate) fn open_revision(&self, name: &str) -> Option<Rc<Self>> {
-        let mut revisions = self.revisions.borrow_mut();
+    pub(crate) fn open_revision(&self, name: &str) -> Option<Arc<Self>> {
+        let mut revisions = lock(&self.revisions);
         let is_allowed = revisions.len() < MAX_REVISIONS;
         let open = || {
             let mut commit = is_allowed.then(|| self.origin.resolve(name))??;
             commit.label = name.trim_start_matches("refs/tags/").to_owned();
             let tree = Self::from_commit(&self.origin.repository, &commit, self.max_file_size);
-            tree.ok().map(Rc::new)
+            tree.ok().map(Arc::new)
         };
         revisions.entry(name.to_owned()).or_insert_with(open).clone()
     }
@@ -148,8 +149,8 @@ impl TreeBuilder {
                 max_file_size,
                 nested_checkouts: Vec::new(),
                 displaced_submodules: Vec::new(),
-                origin: Rc::new(Origin::new(repository, None)),
-                revisions: Rc::default(),
+                origin: Arc::new(Origin::new(repository, None)),
+                revisions: Arc::default(),
                 entries: BTreeMap::new(),
             },
             links: Vec::new(),
@@ -172,7 +173,7 @@ impl TreeBuilder {
         commit: &str,
         prefix: &str,
     ) -> Result<(), GitError> {
-        let blobs = Rc::new(repository.clone());
+        let blobs = Arc::new(repository.clone());
         let listing = repository.text(&["ls-tree", "-r", "-z", "--full-tree", commit])?;
         repository.prefetch(commit);
         for (fields, name) in parse_records(&listing) {
@@ -189,9 +190,9 @@ impl TreeBuilder {
         self.read_attributes(repository, parse_records(&listing).map(|(_, name)| name), prefix)
     }
 
-    fn add_blob(&mut self, blobs: &Rc<Repository>, path: &str, mode: &str, id: &str) {
+    fn add_blob(&mut self, blobs: &Arc<Repository>, path: &str, mode: &str, id: &str) {
         if mode != SYMLINK_MODE {
-            self.insert(path, FileStorage::Git(Rc::clone(blobs)), Some(id));
+            self.insert(path, FileStorage::Git(Arc::clone(blobs)), Some(id));
         } else if let Ok(Some(target)) = blobs.read_blob(id, MAX_LINK_LENGTH) {
             self.links.push((path.to_owned(), String::from_utf8_lossy(&target).into_owned()));
         } else {
@@ -200,7 +201,7 @@ impl TreeBuilder {
     }
 
     fn add_work_tree(&mut self, repository: &Repository, prefix: &str) -> Result<(), GitError> {
-        let blobs = Rc::new(repository.clone());
+        let blobs = Arc::new(repository.clone());
         let args =
             ["ls-files", "-v", "--stage", "--modified", "--others", "--exclude-standard", "-z"];
         let listing = repository.text(&args)?;

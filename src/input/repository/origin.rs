@@ -1,6 +1,6 @@
 //! Tells whether a URL and a revision name this repository and the branch that a change is for.
 
-use std::cell::OnceCell;
+use std::sync::OnceLock;
 
 use crate::input::repository::git::{Commit, Repository};
 
@@ -9,9 +9,9 @@ pub(crate) struct Origin {
     pub(super) repository: Repository,
     /// The name by which the revision was selected.
     revision: Option<String>,
-    urls: OnceCell<Vec<String>>,
-    target_branch: OnceCell<Option<String>>,
-    tags: OnceCell<Vec<String>>,
+    urls: OnceLock<Vec<String>>,
+    target_branch: OnceLock<Option<String>>,
+    tags: OnceLock<Vec<String>>,
 }
 
 impl Origin {
@@ -19,9 +19,9 @@ impl Origin {
         Self {
             repository: repository.clone(),
             revision: revision.map(str::to_owned),
-            urls: OnceCell::new(),
-            target_branch: OnceCell::new(),
-            tags: OnceCell::new(),
+            urls: OnceLock::new(),
+            target_branch: OnceLock::new(),
+            tags: OnceLock::new(),
         }
     }
 

@@ -1,13 +1,12 @@
 //! A set of files whose contents are read on demand.
 
-use std::cell::RefCell;
 use std::collections::{BTreeMap, HashMap};
 use std::fmt;
 use std::fs::File;
 use std::io::{self, Read};
 use std::ops::Bound;
 use std::path::{Path, PathBuf};
-use std::rc::Rc;
+use std::sync::{Arc, Mutex};
 
 use crate::host::disk;
 use crate::host::paths::{identify_path, is_finder_metadata};
@@ -68,8 +67,8 @@ impl From<io::Error> for SkipReason {
 #[derive(Clone)]
 pub(super) enum FileStorage {
     Disk,
-    Git(Rc<Repository>),
-    Memory(Rc<[u8]>),
+    Git(Arc<Repository>),
+    Memory(Arc<[u8]>),
     Unavailable(SkipReason),
 }
 
@@ -111,9 +110,9 @@ pub(crate) struct FileTree {
     pub nested_checkouts: Vec<String>,
     /// The submodules that are checked out at another commit than the index records.
     pub displaced_submodules: Vec<String>,
-    pub origin: Rc<Origin>,
+    pub origin: Arc<Origin>,
     /// The other revisions that have been opened, by name.
-    pub(super) revisions: Rc<RefCell<HashMap<String, Option<Rc<Self>>>>>,
+    pub(super) revisions: Arc<Mutex<HashMap<String, Option<Arc<Self>>>>>,
     pub(super) entries: BTreeMap<String, TreeEntry>,
 }
 

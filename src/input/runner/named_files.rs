@@ -64,8 +64,11 @@ pub(super) fn add_own_landscapes<'a>(
     // The command would otherwise pass, or answer for the exports.
     let has_objects =
         selection.selected.iter().any(|file| may_have_objects(selection.sources.get(*file).text()));
-    let has_mistakes =
-        selection.sources.probes.as_ref().is_some_and(|probes| !probes.mistakes.is_empty());
+    let has_mistakes = selection
+        .sources
+        .probes
+        .as_ref()
+        .is_some_and(|probes| probes.list_confirmed().next().is_some());
     if must_render
         && !has_objects
         && !has_mistakes

@@ -5,18 +5,22 @@ use std::sync::Arc;
 
 use similar::ChangeTag;
 
+use super::decoding::find_syntax_errors;
 use crate::analysis::landscape::ParsedFile;
-use crate::base::finding::{Edit, Origin};
+use crate::base::finding::{Edit, Origin, Severity};
 use crate::base::line_diff::diff_lines;
 use crate::base::model::path::FieldPath;
 use crate::base::reported::{Repair, Reported};
-use crate::base::secrets::{LineSecrecy, SecretSpans};
+use crate::base::secrets::{HIDDEN, LineSecrecy, SecretSpans, mask_cell, mask_key};
 use crate::base::source::rendering::{DataFile, InputMistake, InputMistakeKind};
 use crate::base::source::{FileId, Sources, Span};
 use crate::base::yaml;
 use crate::linter::rules::FindingBuilder;
 use crate::linter::rules::schema::wrong_type;
-use crate::linter::rules::yaml::{changed_number, duplicate_key, unmatched_target, unread_key};
+use crate::linter::rules::yaml::{
+    changed_number, duplicate_key, late_merge_key, replaced_value, unchecked_input,
+    unmatched_target, unread_key,
+};
 use crate::linter::suppress::anchor_findings;
 
 /// Returns the positions of the renderings that produce any of the `files`. One that produces nothing counts too.
@@ -88,8 +92,9 @@ pub(super) fn report_input_mistakes(files: &[&ParsedFile<'_>], sources: &Sources
     let mut places = BTreeSet::new();
     for mistake in mistakes {
         if renderings.contains(&mistake.rendering) && places.insert(mistake.place) {
+            let count = findings.len();
             report_mistake(mistake, sources, &mut findings);
-            if let Some(finding) = findings.last_mut() {
+            if let Some(finding) = findings.get_mut(count) {
                 finding.repair = build_repair(mistake, files);
             }
         }
@@ -106,15 +111,48 @@ pub(super) fn report_mistake(
 ) {
     let source = sources.get(mistake.place.file);
     let span = mistake.place.span;
-    let text = source.slice(span).trim_matches(['"', '\'']);
+    let written = source.slice(span).trim_matches(['"', '\'']);
+    let is_secret =
+        SecretSpans::find(source.text(), false).classify(span.range()) == LineSecrecy::Secret;
+    // Elsewhere the text resembles a word of the templates, or of Gardener.
+    let is_arbitrary =
+        matches!(mistake.kind, InputMistakeKind::DuplicateKey { .. } | InputMistakeKind::DottedKey);
+    let text = &if is_secret && is_arbitrary { HIDDEN.to_owned() } else { mask_key(written) };
     let (rule, report) = match &mistake.kind {
-        InputMistakeKind::DuplicateKey { first, lacks_dash } => {
-            (&duplicate_key::RULE, duplicate_key::report_in_input(span, text, *first, *lacks_dash))
+        InputMistakeKind::DuplicateKey { first, lacks_dash, keeps_first } => (
+            &duplicate_key::RULE,
+            duplicate_key::report_in_input(span, text, *first, *lacks_dash, *keeps_first),
+        ),
+        InputMistakeKind::LateMerge { keys, first } => {
+            let hidden = [HIDDEN.to_owned()];
+            let keys = if is_secret { &hidden[..] } else { keys };
+            (&late_merge_key::RULE, late_merge_key::report_in_input(span, keys, *first))
         }
-        InputMistakeKind::ChangedNumber => {
-            let is_secret = SecretSpans::find(source.text(), false).classify(span.range())
-                == LineSecrecy::Secret;
-            (&changed_number::RULE, changed_number::report(span, (!is_secret).then_some(text)))
+        InputMistakeKind::SyntaxError => {
+            let files = parse_inputs(sources, std::iter::once(mistake.place.file));
+            let mut errors = find_syntax_errors(sources, files.iter()).into_iter();
+            return findings.extend(errors.find(|finding| finding.severity == Severity::Error));
+        }
+        InputMistakeKind::ChangedScalar { rendered } => {
+            let rendered = mask_cell(rendered);
+            (
+                &changed_number::RULE,
+                changed_number::report(span, (!is_secret).then_some([text, &rendered])),
+            )
+        }
+        InputMistakeKind::ReplacedScalar { rendered } => {
+            let rendered = mask_cell(rendered);
+            (
+                &replaced_value::RULE,
+                replaced_value::report(span, (!is_secret).then_some([text, &rendered])),
+            )
+        }
+        InputMistakeKind::DottedKey => (&unread_key::RULE, unread_key::report_dotted(span, text)),
+        InputMistakeKind::AliasedSubchart { alias } => {
+            (&unread_key::RULE, unread_key::report_aliased(span, text, alias))
+        }
+        InputMistakeKind::Unchecked { count } => {
+            (&unchecked_input::RULE, unchecked_input::report(span, *count))
         }
         InputMistakeKind::MisspelledKey { intended } => {
             (&unread_key::RULE, unread_key::report_misspelled(span, text, intended))
@@ -125,8 +163,8 @@ pub(super) fn report_mistake(
         InputMistakeKind::MisplacedKey { owner, is_too_deep } => {
             (&unread_key::RULE, unread_key::report_misplaced(span, text, owner, *is_too_deep))
         }
-        InputMistakeKind::UnmatchedTarget { intended } => {
-            (&unmatched_target::RULE, unmatched_target::report(span, text, intended))
+        InputMistakeKind::UnmatchedTarget { field, intended } => {
+            (&unmatched_target::RULE, unmatched_target::report(span, field, text, intended))
         }
         InputMistakeKind::ScalarForList => {
             let report = FindingBuilder::new(

@@ -105,7 +105,7 @@ fn move_findings(
     let mistaken: HashSet<FileId> = sources
         .probes
         .iter()
-        .flat_map(|probes| &probes.mistakes)
+        .flat_map(|probes| probes.list_confirmed())
         .map(|mistake| mistake.place.file)
         .collect();
     moved.stable_sort_by_key(|Moved { finding, from, .. }| {

@@ -7,6 +7,7 @@ mod config_maps;
 mod credentials_refs;
 mod domains;
 mod extensions;
+mod generated_names;
 mod subnets;
 mod unreadable_bindings;
 
@@ -55,6 +56,7 @@ pub(crate) fn check_neighbors<'a>(
     unreadable_bindings::check_unreadable_bindings(check, &mut findings);
     extensions::check_extension_types(check, &mut findings);
     config_maps::check_config_maps(check, &mut findings);
+    generated_names::check_generated_names(check, &mut findings);
     findings
 }
 

@@ -5,36 +5,23 @@ use std::path::Path;
 
 use crate::analysis::landscape::InputFile;
 use crate::analysis::landscape::kustomize::KUSTOMIZATION_FILE_NAMES;
+use crate::analysis::probes::outcome::{ChangedFields, Outcome, parse_objects, subtract};
+use crate::analysis::probes::volatility::find_volatility;
 use crate::base::config::file::LandscapeConfig;
-use crate::base::source::{FileId, Sources};
+use crate::base::source::rendering::Volatility;
+use crate::base::source::{FileId, Source, Sources};
 use crate::input::landscapes::assembly::discovery::discover;
 use crate::input::landscapes::error::RenderError;
 use crate::input::landscapes::files::content::is_documentation;
-use crate::input::landscapes::files::hunks::{CodeLines, words};
+use crate::input::landscapes::files::hunks::CodeLines;
 use crate::input::landscapes::files::markers::Markers;
-use crate::input::landscapes::files::scalars::Scalars;
 use crate::input::landscapes::loading::loader::ManifestLoader;
 use crate::input::landscapes::loading::loader::cache::LoaderCache;
-use crate::input::landscapes::loading::probe_monitor::{ProbeMonitor, ProbeOutcome};
+use crate::input::landscapes::loading::probe_monitor::{EarlyEnd, ProbeMonitor};
 use crate::input::landscapes::loading::sources::load_landscape;
-use crate::input::landscapes::rendering::archives::{Member, is_archive, list_members, pack};
+use crate::input::landscapes::rendering::archives::{Member, list_members, pack};
 use crate::input::landscapes::scanning::object_filter::ObjectFilter;
 use crate::input::repository::{FileTree, split_path};
-
-/// The prefixes of the Helm functions whose result differs between runs.
-const VOLATILE_FUNCTIONS: [&str; 11] = [
-    "rand",
-    "uuidv4",
-    "now",
-    "genCA",
-    "genPrivateKey",
-    "genSelfSignedCert",
-    "genSignedCert",
-    "htpasswd",
-    "bcrypt",
-    "encryptAES",
-    "shuffle",
-];
 
 /// Other contents for a file of the newer revision.
 pub(crate) struct ProbedFile<'p> {
@@ -79,14 +66,8 @@ pub(crate) struct Prober<'p, 'a> {
     cache: LoaderCache,
     monitor: ProbeMonitor,
     units: Vec<ProbeUnit>,
-    /// The manifests that differed in the last probe.
-    difference: ProbeDifference,
-}
-
-#[derive(Default)]
-struct ProbeDifference {
-    unmodified: Vec<FileId>,
-    probed: Vec<FileId>,
+    /// Whether the last probe has changed the text of an object, but none of its fields.
+    pub is_reformatted: bool,
 }
 
 impl<'p, 'a> Prober<'p, 'a> {
@@ -104,7 +85,7 @@ impl<'p, 'a> Prober<'p, 'a> {
             cache: original.cache.for_probes(),
             monitor: ProbeMonitor::new(filter),
             units: Vec::new(),
-            difference: ProbeDifference::default(),
+            is_reformatted: false,
         };
         let mut parts = Vec::from_iter(landscapes.is_empty().then_some(None));
         for landscape in landscapes {
@@ -121,7 +102,11 @@ impl<'p, 'a> Prober<'p, 'a> {
         for landscape in parts {
             let unmodified = prober.load(original.head, landscape.as_ref());
             let is_volatile = unmodified.paths.iter().any(|path| {
-                let is_volatile = || has_volatile_function(original.head, path);
+                let is_volatile = || {
+                    !is_documentation(path)
+                        && find_volatility(path, &original.head.read_lossy(path))
+                            != Volatility::None
+                };
                 *volatile_files.entry(path.clone()).or_insert_with(is_volatile)
             });
             if is_volatile {
@@ -139,10 +124,10 @@ impl<'p, 'a> Prober<'p, 'a> {
     }
 
     /// Compares the objects of the newer revision with those that it would have with `files`.
-    pub(crate) fn probe(&mut self, files: &[ProbedFile<'_>]) -> ProbeOutcome {
-        self.difference = ProbeDifference::default();
+    pub(crate) fn probe(&mut self, files: &[ProbedFile<'_>]) -> Outcome {
+        self.is_reformatted = false;
         if !self.monitor.admit_probe() {
-            return ProbeOutcome::Undetermined;
+            return Outcome::Undetermined;
         }
         let head = self.original.head;
         let mut tree: Option<FileTree> = None;
@@ -156,18 +141,17 @@ impl<'p, 'a> Prober<'p, 'a> {
         self.cache.forget_files(&is_probed);
         let inventories = changes_references.then(|| std::mem::take(&mut self.cache.inventories));
         let units = std::mem::take(&mut self.units);
-        let mut outcome = ProbeOutcome::Same;
+        let mut outcome = Outcome::Same;
         for unit in &units {
             // No unit reads a deleted file, but each chart may have had it.
             let is_read = |file: &ProbedFile<'_>| {
                 unit.unmodified.paths.contains(file.path) || !head.contains(file.path)
             };
-            if outcome < ProbeOutcome::Different && files.iter().any(is_read) {
+            if !outcome.is_different() && files.iter().any(is_read) {
                 let probed = self.load(tree.as_ref().unwrap_or(head), unit.landscape.as_ref());
                 let unit_outcome = self.compare(&unit.unmodified, &probed);
-                if unit_outcome > outcome {
+                if rank(&unit_outcome) > rank(&outcome) {
                     outcome = unit_outcome;
-                    self.difference = self.find_difference(&unit.unmodified, &probed);
                 }
             }
         }
@@ -191,41 +175,27 @@ impl<'p, 'a> Prober<'p, 'a> {
         self.monitor.finish_trace()
     }
 
-    /// Returns the values that the objects lost in the last probe.
-    pub(crate) fn list_lost_values(&self) -> Scalars {
-        let read = |files: &[FileId]| {
-            let mut values = Scalars::default();
-            for file in files {
-                for object in self.monitor.filter.read(self.sources.get(*file).text()) {
-                    values.add("", &object);
-                }
-            }
-            values
-        };
-        read(&self.difference.unmodified).without(&read(&self.difference.probed))
-    }
-
-    /// Returns a value that is equal for two probes with the same effect.
-    pub(crate) fn summarize_probed(&self) -> Vec<String> {
-        let texts = self.difference.probed.iter().map(|file| self.sources.get(*file).text());
-        self.monitor.filter.summarize(texts)
-    }
-
-    fn find_difference(&self, unmodified: &UnitContents, probed: &UnitContents) -> ProbeDifference {
-        let only_in = |contents: &UnitContents, other: &UnitContents| -> Vec<FileId> {
+    fn find_changed_fields(
+        &self,
+        unmodified: &UnitContents,
+        probed: &UnitContents,
+    ) -> ChangedFields {
+        let only_in = |contents: &UnitContents, other: &UnitContents| -> Vec<&Source> {
             let shared: HashSet<&FileId> = other.manifests.iter().collect();
-            let files = contents.manifests.iter().copied();
-            files.filter(|file| !shared.contains(file)).collect()
+            let files = contents.manifests.iter().filter(|file| !shared.contains(file));
+            files.map(|file| self.sources.get(*file)).collect()
         };
         let (mut unmodified, probed) = (only_in(unmodified, probed), only_in(probed, unmodified));
         // A probe ends at the first difference, so the objects of later jobs only seem to be lost.
-        let path = |file: &FileId| self.sources.get(*file).path();
-        let paths: HashSet<&str> = probed.iter().map(path).collect();
-        let is_paired = |file: &FileId| paths.contains(path(file));
+        let paths: HashSet<&str> = probed.iter().map(|source| source.path()).collect();
+        let is_paired = |source: &&Source| paths.contains(source.path());
         if unmodified.iter().any(is_paired) {
             unmodified.retain(is_paired);
         }
-        ProbeDifference { unmodified, probed }
+        let read = |source: &Source| self.monitor.filter.read(source.text());
+        let [before, after] =
+            [unmodified, probed].map(|sources| Vec::from_iter(sources.into_iter().flat_map(read)));
+        ChangedFields::between(&before, &after)
     }
 
     fn load(&mut self, head: &FileTree, landscape: Option<&LandscapeConfig>) -> UnitContents {
@@ -280,28 +250,33 @@ impl<'p, 'a> Prober<'p, 'a> {
         self.cache.outputs = outputs;
         for (first, second) in first.manifests.iter().zip(&second.manifests) {
             if first != second {
-                let [first, second] = [first, second].map(|file| self.sources.get(*file).text());
-                self.monitor.filter.ignore_differences(first, second);
+                let [first, second] =
+                    [first, second].map(|file| parse_objects(self.sources.get(*file).text()));
+                self.monitor.filter.volatile.learn(&first, &second);
             }
         }
     }
 
-    fn compare(&mut self, unmodified: &UnitContents, probed: &UnitContents) -> ProbeOutcome {
-        if let Some(outcome) = self.monitor.take_outcome() {
-            return outcome;
-        }
-        if self.monitor.is_tracing() {
-            return ProbeOutcome::Undetermined;
+    fn compare(&mut self, unmodified: &UnitContents, probed: &UnitContents) -> Outcome {
+        match (self.monitor.take_end(), self.monitor.is_tracing()) {
+            (Some(EarlyEnd::Difference), _) => {
+                return Outcome::Different(self.find_changed_fields(unmodified, probed));
+            }
+            (Some(EarlyEnd::Limit), _) | (None, true) => return Outcome::Undetermined,
+            (None, false) => {}
         }
         if probed.errors.len() > unmodified.errors.len() {
             return if probed.errors.iter().any(RenderError::is_defect) {
-                ProbeOutcome::Broken
+                Outcome::Broken
             } else {
-                ProbeOutcome::Undetermined
+                Outcome::Undetermined
             };
         }
-        let removed = self.subtract(&unmodified.manifests, &probed.manifests);
-        let added = self.subtract(&probed.manifests, &unmodified.manifests);
+        let [before, after] = [unmodified, probed].map(|contents| {
+            Vec::from_iter(contents.manifests.iter().map(|file| self.sources.get(*file).text()))
+        });
+        let removed = subtract(&before, &after);
+        let added = subtract(&after, &before);
         let filter = &self.monitor.filter;
         let code = |texts: &[&str]| {
             let mut stable = texts.to_vec();
@@ -310,36 +285,19 @@ impl<'p, 'a> Prober<'p, 'a> {
             lines.significant().collect::<Vec<_>>().join("\n")
         };
         if filter.summarize(removed.iter().copied()) != filter.summarize(added.iter().copied()) {
-            ProbeOutcome::Different
-        } else if code(&removed) != code(&added) {
-            ProbeOutcome::Reformatted
-        } else {
-            ProbeOutcome::Same
+            return Outcome::Different(self.find_changed_fields(unmodified, probed));
         }
-    }
-
-    /// Returns the texts of the `manifests` that remain if each of `others` removes one.
-    fn subtract(&self, manifests: &[FileId], others: &[FileId]) -> Vec<&str> {
-        let text = |file: &FileId| self.sources.get(*file).text();
-        let mut counts: HashMap<FileId, usize> = HashMap::new();
-        for file in others {
-            *counts.entry(*file).or_default() += 1;
-        }
-        let remaining = manifests.iter().filter(|file| match counts.get_mut(file) {
-            Some(count @ 1..) => {
-                *count -= 1;
-                false
-            }
-            _ => true,
-        });
-        remaining.map(text).collect()
+        self.is_reformatted |= code(&removed) != code(&added);
+        Outcome::Same
     }
 }
 
-/// An archive counts without a look, since that only costs one more render.
-fn has_volatile_function(tree: &FileTree, path: &str) -> bool {
-    let is_volatile = |word: &str| VOLATILE_FUNCTIONS.iter().any(|name| word.starts_with(name));
-    let text = tree.read_lossy(path);
-    is_archive(path)
-        || !is_documentation(path) && text.contains("{{") && words(&text).any(is_volatile)
+/// Of the outcomes for several sources, the highest counts.
+fn rank(outcome: &Outcome) -> u8 {
+    match outcome {
+        Outcome::Same => 0,
+        Outcome::Undetermined => 1,
+        Outcome::Broken => 2,
+        Outcome::Different(_) => 3,
+    }
 }

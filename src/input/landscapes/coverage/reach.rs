@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeSet, HashSet};
 use std::path::Path;
-use std::rc::Rc;
+use std::sync::Arc;
 
 use crate::analysis::messages::{join_truncated, join_with_and, truncate_list};
 use crate::base::config::baseline::is_baseline;
@@ -50,11 +50,11 @@ struct OpaqueSources {
 struct PathTracer<'l, 'a> {
     loader: &'l mut ManifestLoader<'a>,
     base: &'a FileTree,
-    inventories: Revisions<Rc<SourceInventory>>,
+    inventories: Revisions<Arc<SourceInventory>>,
     landscapes: &'l [LandscapeManifests],
     scope: CheckScope<'l>,
     /// Found on first use, because that reads the whole repository.
-    opaque: Option<Rc<OpaqueSources>>,
+    opaque: Option<Arc<OpaqueSources>>,
 }
 
 /// Accounts for every changed path, and adds notes for those that no gap explains yet.
@@ -182,8 +182,8 @@ impl PathTracer<'_, '_> {
         path: &str,
         texts: &Revisions<String>,
     ) -> Result<Evidence, Obstacle> {
-        let opaque = self.opaque.take().unwrap_or_else(|| Rc::new(self.find_opaque_sources()));
-        self.opaque = Some(Rc::clone(&opaque));
+        let opaque = self.opaque.take().unwrap_or_else(|| Arc::new(self.find_opaque_sources()));
+        self.opaque = Some(Arc::clone(&opaque));
         if let Some(template) = opaque.references.find_template(path) {
             return Err(Obstacle::Untraced { templates: self.loader.display_name(template) });
         }

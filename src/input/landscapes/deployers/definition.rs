@@ -1,6 +1,6 @@
 //! What a deployer's object deploys, as far as its file shows without a render.
 
-use std::rc::Rc;
+use std::sync::Arc;
 
 use serde_json::Value;
 
@@ -31,7 +31,7 @@ pub(crate) struct Definition {
     /// Whether it has the targets of another definition, which it patches.
     pub is_patch: bool,
     /// The Kubernetes object that it was read from, or null.
-    pub object: Rc<Value>,
+    pub object: Arc<Value>,
     /// Why it is unknown what it is meant to deploy. Completes a sentence that starts with its name.
     pub obstacle: Option<String>,
     /// The paths that it reads from a repository which is certainly not this one.
@@ -70,7 +70,7 @@ impl Definition {
             name: name.to_owned(),
             is_from_chart: false,
             is_patch: false,
-            object: Rc::default(),
+            object: Arc::default(),
             obstacle: None,
             foreign_targets: Vec::new(),
             targets: Vec::new(),

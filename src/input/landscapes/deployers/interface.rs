@@ -4,6 +4,7 @@ use serde_json::Value;
 
 use crate::base::config::file::ManifestSource;
 use crate::base::deployment::ApplyMode;
+use crate::base::source::rendering::TextSelector;
 use crate::base::source::units::ApplyUnit;
 use crate::input::landscapes::deployers::definition::{Definition, DeployerKind};
 use crate::input::landscapes::deployers::objects::{ObjectReference, ObjectStore};
@@ -93,6 +94,11 @@ pub(crate) trait Deployer: Sync {
     /// not implement the remaining methods.
     fn apply_mode(&self) -> Option<ApplyMode> {
         None
+    }
+
+    /// Lists the fields of an object, and of those that it refers to, which have values or patches.
+    fn list_texts(&self, _object: &Value) -> Vec<TextSelector> {
+        Vec::new()
     }
 
     /// Lists the objects that the translation reads. It waits until other units have produced them.

@@ -13,7 +13,7 @@ mod kustomize_charts;
 mod objects;
 mod unit;
 
-use std::rc::Rc;
+use std::sync::Arc;
 
 use serde_json::Value;
 
@@ -126,7 +126,7 @@ impl Definition {
     pub(crate) fn from_object(file: &str, object: &Value) -> Option<Self> {
         let kind = DeployerKind::from_object(object)?;
         let mut definition = Self::new(kind, file, string_at(object, "/metadata/name"));
-        definition.object = Rc::new(object.clone());
+        definition.object = Arc::new(object.clone());
         kind.deployer().read_object(object, &mut definition);
         Some(definition)
     }

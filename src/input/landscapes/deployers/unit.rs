@@ -1,6 +1,6 @@
 //! What a deployer translates its objects into.
 
-use std::rc::Rc;
+use std::sync::Arc;
 
 use serde_json::Value;
 
@@ -67,7 +67,7 @@ pub(crate) enum SourceRevision {
     #[default]
     Current,
     /// A tag, a commit or another branch.
-    Pinned(Rc<FileTree>),
+    Pinned(Arc<FileTree>),
     /// One that is not available. The base is read instead, and the unit needs a gap.
     Unavailable,
 }

@@ -4,28 +4,37 @@ use std::collections::BTreeMap;
 
 use serde_json::Value;
 
+use crate::analysis::probes::outcome::{ChangedFields, Field};
+
 /// How often each scalar occurs, by value and key.
 #[derive(Default)]
 pub(crate) struct Scalars(BTreeMap<String, BTreeMap<String, usize>>);
 
 impl Scalars {
+    /// Returns the values that the objects have lost, and not only moved.
+    pub(crate) fn find_lost(changed: &ChangedFields) -> Self {
+        let count = |fields: &[Field]| {
+            let mut scalars = Self::default();
+            fields.iter().for_each(|field| scalars.add_text(field.key(), field.text.clone()));
+            scalars
+        };
+        count(&changed.removed).without(&count(&changed.added))
+    }
+
     pub(crate) fn add(&mut self, key: &str, value: &Value) {
         match value {
             Value::Array(items) => items.iter().for_each(|item| self.add(key, item)),
             Value::Object(entries) => entries.iter().for_each(|(key, item)| self.add(key, item)),
-            _ => {
-                *self
-                    .0
-                    .entry(format_scalar(value))
-                    .or_default()
-                    .entry(key.to_owned())
-                    .or_default() += 1;
-            }
+            _ => self.add_text(key, format_scalar(value)),
         }
     }
 
+    fn add_text(&mut self, key: &str, text: String) {
+        *self.0.entry(text).or_default().entry(key.to_owned()).or_default() += 1;
+    }
+
     /// Subtracts the occurrences in `other`.
-    pub(crate) fn without(mut self, other: &Self) -> Self {
+    fn without(mut self, other: &Self) -> Self {
         self.0.retain(|value, keys| {
             keys.retain(|key, count| {
                 let others = other.0.get(value).and_then(|keys| keys.get(key));

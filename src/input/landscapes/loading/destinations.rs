@@ -20,7 +20,7 @@ use crate::input::repository::{is_within, split_path};
 pub(crate) fn load_applications(
     loader: &mut ManifestLoader<'_>,
     revision: Revision<'_>,
-    deployer: &dyn Deployer,
+    deployer: &'static dyn Deployer,
     path: &str,
     selected: Option<&str>,
     variables: Option<&[(String, String)]>,

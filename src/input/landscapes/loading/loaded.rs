@@ -1,7 +1,7 @@
 //! Collects the manifests and deployment units of one revision.
 
 use std::collections::{BTreeSet, HashMap};
-use std::rc::Rc;
+use std::sync::Arc;
 
 use serde_json::Value;
 
@@ -18,7 +18,7 @@ pub(crate) struct LoadedSources {
     /// The files that deployers read, or are known to pass over.
     pub deployer_paths: BTreeSet<String>,
     pub releases: Vec<ReleaseOutput>,
-    pub units: Vec<Rc<LoadedUnit>>,
+    pub units: Vec<Arc<LoadedUnit>>,
 }
 
 /// A deployment unit after its render.
@@ -44,7 +44,7 @@ impl LoadedUnit {
     }
 }
 
-pub(crate) fn index_units(units: &[Rc<LoadedUnit>]) -> HashMap<&UnitId, &LoadedUnit> {
+pub(crate) fn index_units(units: &[Arc<LoadedUnit>]) -> HashMap<&UnitId, &LoadedUnit> {
     units.iter().map(|unit| (&unit.apply.id, &**unit)).collect()
 }
 

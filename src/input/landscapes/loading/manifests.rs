@@ -92,7 +92,7 @@ impl LandscapeManifests {
 /// The first landscape has the gaps for all edits without an effect. Moves those that a mistake in
 /// values explains to a landscape that reports the mistake, where they are folded.
 pub(crate) fn move_gaps_to_mistakes(landscapes: &mut [LandscapeManifests], sources: &Sources) {
-    for mistake in sources.probes.iter().flat_map(|probes| &probes.mistakes) {
+    for mistake in sources.probes.iter().flat_map(|probes| probes.list_confirmed()) {
         let source = sources.get(mistake.place.file);
         let line = source.line_index(mistake.place.span.start) + 1;
         let uses_file = |landscape: &LandscapeManifests| {

@@ -1,15 +1,15 @@
 //! Records the jobs of a preview, and skips those that its edits cannot affect.
 
 use std::collections::HashSet;
-use std::rc::Rc;
+use std::sync::Arc;
 
 use crate::input::landscapes::rendering::render::RenderJob;
 use crate::input::repository::FileTree;
 
 pub(crate) struct PreviewMonitor {
-    pub unedited: Rc<FileTree>,
+    pub unedited: Arc<FileTree>,
     /// If set, only the jobs that read one of these real paths are run.
-    pub focus: Option<Rc<HashSet<String>>>,
+    pub focus: Option<Arc<HashSet<String>>>,
     pub jobs: Vec<RecordedJob>,
 }
 

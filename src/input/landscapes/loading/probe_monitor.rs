@@ -1,7 +1,7 @@
 //! Watches the renders of a probe, to end it at the first difference and to limit their number.
 
 use std::collections::{HashMap, HashSet};
-use std::rc::Rc;
+use std::sync::Arc;
 
 use serde_json::Value;
 
@@ -17,17 +17,11 @@ pub(crate) const MAX_RENDERS: usize = 200;
 const MAX_PROBES: usize = 2000;
 const MAX_JOBS: usize = 50_000;
 
-/// What other contents do to the rendered objects, in ascending order of precedence.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum ProbeOutcome {
-    Same,
-    /// The objects are the same, but their text is not.
-    Reformatted,
-    /// A limit was reached, or a renderer could not run.
-    Undetermined,
-    /// A source no longer renders.
-    Broken,
-    Different,
+/// Why a probe has skipped its remaining jobs.
+#[derive(Clone, Copy)]
+pub(crate) enum EarlyEnd {
+    Difference,
+    Limit,
 }
 
 #[derive(Default)]
@@ -39,7 +33,7 @@ pub(crate) struct ProbeMonitor {
     targets: HashMap<String, TargetOutputs>,
     is_probing: bool,
     trace: Option<Trace>,
-    outcome: Option<ProbeOutcome>,
+    end: Option<EarlyEnd>,
     probes: usize,
     jobs: usize,
     renders: usize,
@@ -71,7 +65,7 @@ impl Trace {
 
 #[derive(Default)]
 struct TargetOutputs {
-    texts: Vec<Rc<str>>,
+    texts: Vec<Arc<str>>,
     /// Computed on first use.
     summaries: HashSet<Vec<String>>,
     /// Parsed on first use.
@@ -111,21 +105,21 @@ impl ProbeMonitor {
 
     /// Returns whether a job should be loaded.
     pub(crate) fn admit_job(&mut self, is_cached: bool) -> bool {
-        if self.is_probing && self.outcome.is_none() {
+        if self.is_probing && self.end.is_none() {
             self.jobs += 1;
             self.renders += usize::from(!is_cached);
             let limit = self.trace.as_ref().map_or(MAX_RENDERS, |trace| trace.max_renders);
             if !is_cached && self.renders > limit {
-                self.outcome = Some(ProbeOutcome::Undetermined);
+                self.end = Some(EarlyEnd::Limit);
             }
         }
-        self.outcome.is_none()
+        self.end.is_none()
     }
 
-    pub(crate) fn observe(&mut self, target: &str, output: &Rc<str>) {
+    pub(crate) fn observe(&mut self, target: &str, output: &Arc<str>) {
         if !self.is_probing {
             let outputs = self.targets.entry(target.to_owned()).or_default();
-            return outputs.texts.push(Rc::clone(output));
+            return outputs.texts.push(Arc::clone(output));
         }
         if let Some(trace) = &mut self.trace {
             if let Some(known) =
@@ -135,7 +129,7 @@ impl ProbeMonitor {
                 trace.observe(output, known.objects.get_or_insert_with(parse));
             }
             if trace.seen.len() == trace.markers.count() {
-                self.outcome = Some(ProbeOutcome::Different);
+                self.end = Some(EarlyEnd::Difference);
             }
             return;
         }
@@ -147,17 +141,16 @@ impl ProbeMonitor {
         if known.texts.contains(output) {
             return;
         }
-        let summarize = |text: &Rc<str>| self.filter.summarize([&**text]);
+        let summarize = |text: &Arc<str>| self.filter.summarize([&**text]);
         if known.summaries.is_empty() {
             known.summaries = known.texts.iter().map(summarize).collect();
         }
         if !known.summaries.contains(&summarize(output)) {
-            self.outcome = Some(ProbeOutcome::Different);
+            self.end = Some(EarlyEnd::Difference);
         }
     }
 
-    /// Returns the outcome of a probe that ended early.
-    pub(crate) fn take_outcome(&mut self) -> Option<ProbeOutcome> {
-        self.outcome.take()
+    pub(crate) fn take_end(&mut self) -> Option<EarlyEnd> {
+        self.end.take()
     }
 }

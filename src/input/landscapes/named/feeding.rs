@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 
 use super::kustomizations::is_replacement_source;
 use crate::analysis::landscape::kustomize::is_kustomization;
-use crate::base::source::rendering::Rendering;
+use crate::base::source::rendering::{DataExtent, Rendering};
 use crate::base::source::{FileId, Source, Sources};
 use crate::input::landscapes::files::content::parse_documents;
 use crate::input::landscapes::selection::narrow_to_subchart;
@@ -25,7 +25,10 @@ pub(super) fn narrow_to_fed(manifests: &mut Vec<FileId>, path: &str, sources: &S
             |manifest: &FileId| sources.get(*manifest).rendered_from() == Some(&rendering.inputs);
         let input = rendering.inputs.iter().find(|file| sources.get(**file).path() == path);
         let Some(&input) = input.filter(|_| manifests.iter().any(is_own)) else { continue };
-        let is_data = rendering.data.iter().any(|data| data.file == input);
+        let is_data = rendering
+            .data
+            .iter()
+            .any(|data| data.file == input && data.extent == DataExtent::Input);
         let fed = if rendering.is_helm && is_data {
             list_configured(rendering, input, sources)
         } else if rendering.is_helm {
@@ -57,7 +60,7 @@ fn find_output_path(manifest: &Source) -> &str {
 /// Lists the documents that differ without a values file.
 fn list_configured(rendering: &Rendering, values: FileId, sources: &Sources) -> HashSet<FileId> {
     let edited = BTreeMap::from([(values, String::new())]);
-    let Some(without) = rendering.renderer.render(sources, &edited, false) else {
+    let Ok(without) = rendering.renderer.render(sources, &edited, false) else {
         return HashSet::new();
     };
     let without: HashSet<String> = without.into_iter().collect();

@@ -5,7 +5,7 @@ mod unrendered_users;
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 use std::path::Path;
-use std::rc::Rc;
+use std::sync::Arc;
 
 use crate::base::model::object::GROUP;
 use crate::base::source::{GapEffect, Source, Sources};
@@ -154,12 +154,12 @@ struct LoadedTree {
 
 pub(crate) struct LandscapePreview<'a> {
     reader: &'a InputReader<'a>,
-    tree: Rc<FileTree>,
+    tree: Arc<FileTree>,
     /// See [`PreviewMonitor::focus`].
-    focus: Option<Rc<HashSet<String>>>,
+    focus: Option<Arc<HashSet<String>>>,
     /// A job runs again only if one of its inputs has other contents.
-    outputs: RefCell<HashMap<OutputKey, Rc<str>>>,
-    answers: Rc<RenderAnswers>,
+    outputs: RefCell<HashMap<OutputKey, Arc<str>>>,
+    answers: Arc<RenderAnswers>,
 }
 
 impl<'a> LandscapePreview<'a> {
@@ -174,8 +174,8 @@ impl<'a> LandscapePreview<'a> {
         let elsewhere =
             directory.or(Path::new(manifest.path()).parent()).filter(|path| !path.starts_with(cwd));
         let start = config.map(|config| config.dir.as_path()).or(elsewhere).unwrap_or(cwd);
-        let tree = Rc::new(open_work_tree(start, reader.options().max_file_size)?);
-        Ok(Self { reader, tree, focus: None, outputs: RefCell::default(), answers: Rc::default() })
+        let tree = Arc::new(open_work_tree(start, reader.options().max_file_size)?);
+        Ok(Self { reader, tree, focus: None, outputs: RefCell::default(), answers: Arc::default() })
     }
 
     /// Returns the names of all landscapes, whichever the command line selects.
@@ -208,7 +208,7 @@ impl<'a> LandscapePreview<'a> {
         // With deployers, the output of one job can define another.
         if inventory.deployers.is_empty() {
             let paths = files.iter().filter_map(|file| self.real_path(file)).collect();
-            self.focus = Some(Rc::new(paths));
+            self.focus = Some(Arc::new(paths));
         }
         let mut users = FileUsers {
             landscapes: Vec::new(),
@@ -245,9 +245,9 @@ impl<'a> LandscapePreview<'a> {
         let mut sources = Sources::default();
         let mut workspace = Workspace::new(None, tree, &io.cwd, &reader, &mut sources, io);
         workspace.loader.cache.outputs = self.outputs.take();
-        workspace.loader.cache.answers = Rc::clone(&self.answers);
+        workspace.loader.cache.answers = Arc::clone(&self.answers);
         workspace.loader.cache.preview = Some(PreviewMonitor {
-            unedited: Rc::clone(&self.tree),
+            unedited: Arc::clone(&self.tree),
             focus: self.focus.clone(),
             jobs: Vec::new(),
         });

@@ -1,8 +1,8 @@
 //! Lets `helm dependency build` package the `file://` dependencies of a chart.
 
-use std::cell::RefCell;
 use std::collections::{BTreeMap, HashMap};
 use std::hash::{DefaultHasher, Hash as _, Hasher as _};
+use std::sync::Mutex;
 use std::{fs, io, mem, slice};
 
 use serde_json::{Value, json};
@@ -11,6 +11,7 @@ use super::render_input::RenderInput;
 use super::requirements::{CHART_FILE, DEPENDENCY_FILES, Dependency, LOCAL_SCHEME};
 use super::resolve_path;
 use super::sandbox::{Sandbox, SandboxOptions};
+use crate::base::threads::lock;
 use crate::host::process::ProcessError;
 use crate::input::landscapes::error::RenderError;
 use crate::input::repository::{is_within, split_path};
@@ -26,7 +27,7 @@ pub(super) type Files = BTreeMap<String, Vec<u8>>;
 type Definition = BTreeMap<String, String>;
 
 /// The result of each build, by the hash of what it reads. Releases and revisions share them.
-pub(super) type BuildCache = RefCell<HashMap<u64, BuildOutput>>;
+pub(super) type BuildCache = Mutex<HashMap<u64, BuildOutput>>;
 
 #[derive(Clone, Debug)]
 pub(super) enum BuildOutput {
@@ -108,9 +109,9 @@ impl BuiltDependencies {
             )
                 .hash(&mut hasher);
             let key = hasher.finish();
-            let cached = cache.borrow().get(&key).cloned();
+            let cached = lock(cache).get(&key).cloned();
             let output = cached.map_or_else(|| build.run(&sources, options), Ok)?;
-            cache.borrow_mut().insert(key, output.clone());
+            lock(cache).insert(key, output.clone());
             match output {
                 BuildOutput::Built { archives, rejection } => {
                     for (name, bytes) in archives {

@@ -1,18 +1,18 @@
 //! Runs a renderer to find out what a source makes, apart from loading a landscape.
 
-use std::cell::RefCell;
 use std::collections::HashMap;
 use std::hash::{DefaultHasher, Hash as _, Hasher as _};
-use std::rc::Rc;
+use std::sync::{Arc, Mutex};
 
+use crate::base::threads::lock;
 use crate::input::landscapes::error::RenderError;
 use crate::input::landscapes::rendering::render::{RenderJob, RenderOptions};
 use crate::input::repository::FileTree;
 
-pub(crate) type RenderAnswer = Rc<Result<String, RenderError>>;
+pub(crate) type RenderAnswer = Arc<Result<String, RenderError>>;
 
 /// The answers by job, and then by the hash of its inputs. Revisions and probes share them.
-pub(crate) type RenderAnswers = RefCell<HashMap<String, HashMap<u64, RenderAnswer>>>;
+pub(crate) type RenderAnswers = Mutex<HashMap<String, HashMap<u64, RenderAnswer>>>;
 
 #[derive(Clone, Copy)]
 pub(crate) struct RenderQueries<'q> {
@@ -23,18 +23,18 @@ pub(crate) struct RenderQueries<'q> {
 impl RenderQueries<'_> {
     pub(crate) fn run(self, job: &mut RenderJob, tree: &FileTree) -> RenderAnswer {
         if let Some(problem) = job.problem.take() {
-            return Rc::new(Err(problem));
+            return Arc::new(Err(problem));
         }
-        let mut answers = self.answers.borrow_mut();
+        let mut answers = lock(self.answers);
         let entry = answers.entry(job.fingerprint()).or_default().entry(hash_inputs(job, tree));
-        Rc::clone(entry.or_insert_with(|| Rc::new(job.run(tree, self.options))))
+        Arc::clone(entry.or_insert_with(|| Arc::new(job.run(tree, self.options))))
     }
 
     /// Returns the output of a job that has already succeeded as a query.
-    pub(crate) fn recall(self, job: &RenderJob, tree: &FileTree) -> Option<Rc<str>> {
-        let answers = self.answers.borrow();
+    pub(crate) fn recall(self, job: &RenderJob, tree: &FileTree) -> Option<Arc<str>> {
+        let answers = lock(self.answers);
         let answer = answers.get(&job.fingerprint())?.get(&hash_inputs(job, tree))?;
-        answer.as_deref().ok().map(Rc::from)
+        answer.as_deref().ok().map(Arc::from)
     }
 }
 

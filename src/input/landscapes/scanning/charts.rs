@@ -1,8 +1,8 @@
 //! Reads a chart with its dependencies, packaged or not.
 
-use std::cell::OnceCell;
 use std::collections::{BTreeMap, HashSet};
-use std::rc::Rc;
+use std::sync::Arc;
+use std::sync::OnceLock;
 
 use serde_json::Value;
 
@@ -19,7 +19,7 @@ use crate::input::landscapes::rendering::requirements::CHART_FILE;
 use crate::input::repository::{FileTree, join_path, split_path};
 
 /// Charts by [`Chart::directory`].
-pub(crate) type ChartIndex = BTreeMap<String, Rc<Chart>>;
+pub(crate) type ChartIndex = BTreeMap<String, Arc<Chart>>;
 
 pub(crate) struct Chart {
     /// The directory, or the archive of a packaged chart.
@@ -32,8 +32,8 @@ pub(crate) struct Chart {
     pub is_incomplete: bool,
     /// All files except documentation.
     pub files: Vec<ChartFile>,
-    keys: OnceCell<HashSet<String>>,
-    defaults: OnceCell<Value>,
+    keys: OnceLock<HashSet<String>>,
+    defaults: OnceLock<Value>,
 }
 
 impl Chart {
@@ -42,7 +42,7 @@ impl Chart {
         tree: &FileTree,
         directory: &str,
         other: Option<(&FileTree, &ChartIndex)>,
-    ) -> Rc<Self> {
+    ) -> Arc<Self> {
         let collected = ChartFiles::collect(tree, directory);
         let inputs: Vec<String> = collected.inputs.iter().map(|input| input.path.clone()).collect();
         if let Some((other_tree, charts)) = other
@@ -50,7 +50,7 @@ impl Chart {
             && chart.inputs == inputs
             && inputs.iter().all(|path| tree.is_unchanged(other_tree, path))
         {
-            return Rc::clone(chart);
+            return Arc::clone(chart);
         }
         let mut files = Vec::new();
         let mut unread = collected.missing_dependencies;
@@ -72,15 +72,15 @@ impl Chart {
             add_assumed_objects(&mut mentions, &unread, &files);
         }
         let file = if tree.contains(directory) { None } else { join_path(directory, CHART_FILE) };
-        Rc::new(Self {
+        Arc::new(Self {
             directory: directory.to_owned(),
             file: file.unwrap_or_else(|| directory.to_owned()),
             inputs,
             mentions,
             is_incomplete: !unread.is_empty(),
             files,
-            keys: OnceCell::new(),
-            defaults: OnceCell::new(),
+            keys: OnceLock::new(),
+            defaults: OnceLock::new(),
         })
     }
 

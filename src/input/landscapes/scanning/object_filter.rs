@@ -4,7 +4,8 @@ use std::collections::HashSet;
 
 use serde_json::Value;
 
-use crate::base::yaml;
+use crate::analysis::probes::outcome::parse_objects;
+use crate::analysis::probes::volatility::VolatileFields;
 use crate::input::landscapes::deployers::{
     Definition, DeployerKind, ObjectReference, ObjectStore, remove_field,
 };
@@ -19,14 +20,7 @@ pub(crate) struct ObjectFilter {
     deployers: HashSet<(DeployerKind, String)>,
     /// The ConfigMaps and Secrets that those read, by kind and name.
     value_objects: HashSet<(String, String)>,
-    volatile: Vec<VolatileField>,
-}
-
-/// A field that differs between two renders of the same input, such as a generated password.
-#[derive(Clone, PartialEq)]
-struct VolatileField {
-    kind: String,
-    pointer: String,
+    pub volatile: VolatileFields,
 }
 
 impl ObjectFilter {
@@ -50,38 +44,14 @@ impl ObjectFilter {
 
     /// Returns whether the text of a rendered object can differ between two renders.
     pub(crate) fn is_volatile(&self, text: &str) -> bool {
-        let has_field =
-            |object: &Value| self.volatile.iter().any(|field| object["kind"] == field.kind);
-        !self.volatile.is_empty() && parse_documents(text).iter().any(has_field)
-    }
-
-    /// Ignores the fields in which two renders of the same input differ.
-    pub(crate) fn ignore_differences(&mut self, first: &str, second: &str) {
-        for (first, second) in parse_documents(first).iter().zip(parse_documents(second)) {
-            let mut pointers = Vec::new();
-            find_differences(first, &second, "", &mut pointers);
-            for pointer in pointers {
-                let kind = string_at(first, "/kind").to_owned();
-                let field = VolatileField { kind, pointer };
-                if !self.volatile.contains(&field) {
-                    self.volatile.push(field);
-                }
-            }
-        }
+        !self.volatile.is_empty()
+            && parse_documents(text).iter().any(|object| self.volatile.affects(object))
     }
 
     /// Parses manifests. A document that is not valid YAML becomes a string.
     pub(crate) fn read(&self, text: &str) -> Vec<Value> {
-        let mut objects = Vec::new();
-        for document in yaml::read(text) {
-            if !document.readable() {
-                objects.push(text.get(document.span.range()).into());
-            } else if let Some(root) = document.tree.root() {
-                let mut object = document.tree.to_json(root);
-                self.reduce(&mut object);
-                objects.extend(Some(object).filter(|object| !object.is_null()));
-            }
-        }
+        let mut objects = parse_objects(text);
+        objects.iter_mut().for_each(|object| self.reduce(object));
         objects
     }
 
@@ -96,9 +66,7 @@ impl ObjectFilter {
     fn reduce(&self, object: &mut Value) {
         let kind = string_at(object, "/kind").to_owned();
         let name = string_at(object, "/metadata/name").to_owned();
-        for field in self.volatile.iter().filter(|field| field.kind == kind) {
-            remove_field(object, &field.pointer);
-        }
+        self.volatile.erase(object);
         if matches!(kind.as_str(), "ConfigMap" | "Secret") {
             // Generators append a hash of the data to the name.
             let stem = name.rsplit_once('-').map_or("", |(stem, _)| stem);
@@ -126,22 +94,4 @@ fn list_value_objects(deployer: &Definition) -> impl Iterator<Item = (String, St
         .into_iter()
         .filter(ObjectReference::is_value_object)
         .map(|reference| (reference.kind, reference.name))
-}
-
-fn find_differences(first: &Value, second: &Value, pointer: &str, found: &mut Vec<String>) {
-    match first {
-        _ if first == second => {}
-        Value::Object(entries) => {
-            for (key, value) in entries {
-                let escaped = key.replace('~', "~0").replace('/', "~1");
-                find_differences(value, &second[key], &format!("{pointer}/{escaped}"), found);
-            }
-        }
-        Value::Array(items) => {
-            for (index, item) in items.iter().enumerate() {
-                find_differences(item, &second[index], &format!("{pointer}/{index}"), found);
-            }
-        }
-        _ => found.push(pointer.to_owned()),
-    }
 }

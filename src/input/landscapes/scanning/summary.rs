@@ -1,7 +1,7 @@
 //! Summarizes what one file defines, so that each is parsed once for both revisions.
 
 use std::collections::HashMap;
-use std::rc::Rc;
+use std::sync::Arc;
 
 use serde_json::Value;
 
@@ -45,7 +45,7 @@ pub(crate) struct WrittenObject {
 }
 
 /// Summaries by path and git object ID, which the revisions share.
-pub(crate) type SummaryCache = HashMap<(String, String), Rc<FileSummary>>;
+pub(crate) type SummaryCache = HashMap<(String, String), Arc<FileSummary>>;
 
 impl FileSummary {
     pub(crate) fn read(tree: &FileTree, path: &str) -> Self {

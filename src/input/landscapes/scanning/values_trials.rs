@@ -1,7 +1,7 @@
 //! Finds out whether a file that no source lists has values for a chart, by rendering it with them.
 
 use std::cell::Cell;
-use std::rc::Rc;
+use std::sync::Arc;
 
 use serde_json::{Map, Value};
 
@@ -22,7 +22,7 @@ const MAX_RENDERS: usize = 200;
 /// A release that has been rendered.
 pub(crate) struct SampleRelease {
     pub job: RenderJob,
-    pub output: Rc<str>,
+    pub output: Arc<str>,
 }
 
 /// How a change to a file relates to the objects of a chart.

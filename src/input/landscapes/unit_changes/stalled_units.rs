@@ -3,7 +3,7 @@
 //! Each such unit has a blocking gap. Its objects must not also seem to be deleted or updated.
 
 use std::collections::HashSet;
-use std::rc::Rc;
+use std::sync::Arc;
 
 use crate::base::source::FileId;
 use crate::base::source::units::UnitId;
@@ -45,9 +45,9 @@ pub(crate) fn restore_stalled_units(
 /// Returns the units of the base that stay as they are.
 fn list_stalled(
     loader: &mut ManifestLoader<'_>,
-    old: &[Rc<LoadedUnit>],
-    new: &[Rc<LoadedUnit>],
-) -> Vec<Rc<LoadedUnit>> {
+    old: &[Arc<LoadedUnit>],
+    new: &[Arc<LoadedUnit>],
+) -> Vec<Arc<LoadedUnit>> {
     let inventory = loader.inventory(loader.head_revision(), "");
     let successors = index_units(new);
     let has_missing_path = |unit: &LoadedUnit| {
@@ -113,7 +113,7 @@ fn stops_applying(loader: &ManifestLoader<'_>, old: &LoadedUnit, new: &LoadedUni
     new.gaps.iter().any(|gap| is_cause(gap) && !loader.is_excluded(&gap.file))
 }
 
-fn list_files(units: &[Rc<LoadedUnit>]) -> HashSet<FileId> {
+fn list_files(units: &[Arc<LoadedUnit>]) -> HashSet<FileId> {
     let manifests = units.iter().flat_map(|unit| &unit.manifests);
     manifests.map(|input| input.file).collect()
 }

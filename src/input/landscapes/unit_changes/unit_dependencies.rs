@@ -2,7 +2,7 @@
 
 use std::cell::LazyCell;
 use std::collections::HashSet;
-use std::rc::Rc;
+use std::sync::Arc;
 
 use crate::base::coverage::NOT_APPLIED;
 use crate::base::source::units::{ApplyUnit, RevisionUnits, UnitId};
@@ -17,7 +17,7 @@ use crate::input::repository::{FileTree, is_manifest_name};
 /// The units of one revision.
 #[derive(Clone, Copy)]
 pub(crate) struct UnitGraph<'u> {
-    pub loaded: &'u [Rc<LoadedUnit>],
+    pub loaded: &'u [Arc<LoadedUnit>],
     pub units: &'u RevisionUnits,
 }
 

@@ -1,7 +1,7 @@
 //! Compares the deployment units of two revisions, and reports the gaps that matter for the change.
 
 use std::collections::HashSet;
-use std::rc::Rc;
+use std::sync::Arc;
 
 use serde_json::Value;
 
@@ -46,8 +46,8 @@ pub(crate) fn compare_units(
 
 fn report_unit_gaps(
     loader: &mut ManifestLoader<'_>,
-    old: &[Rc<LoadedUnit>],
-    new: &[Rc<LoadedUnit>],
+    old: &[Arc<LoadedUnit>],
+    new: &[Arc<LoadedUnit>],
 ) {
     let old_units = index_units(old);
     let new_units = index_units(new);
@@ -89,7 +89,7 @@ fn report_parent(
     loader: &mut ManifestLoader<'_>,
     old: &LoadedUnit,
     successor: Option<&LoadedUnit>,
-    new: &[Rc<LoadedUnit>],
+    new: &[Arc<LoadedUnit>],
 ) {
     let UnitId { kind, name, .. } = &old.apply.id;
     let is_kept = |child: &&ObjectReference| {
@@ -236,7 +236,7 @@ pub(crate) fn note_undeployed_edits(loader: &mut ManifestLoader<'_>) {
 }
 
 /// Two sources of a landscape can lead to the same unit.
-fn list_apply_units(units: &[Rc<LoadedUnit>]) -> Vec<ApplyUnit> {
+fn list_apply_units(units: &[Arc<LoadedUnit>]) -> Vec<ApplyUnit> {
     let mut seen = HashSet::new();
     let units = units.iter().map(|unit| &unit.apply);
     units

@@ -72,6 +72,7 @@ pub(crate) mod unchecked_extension;
 pub(super) mod unfit_image_version;
 pub(super) mod unfit_machine_type;
 pub(super) mod unfit_volume_type;
+pub(crate) mod unhashed_reference;
 pub(super) mod unknown_access_restriction;
 pub(crate) mod unknown_feature;
 pub(crate) mod unknown_image_version;
@@ -168,6 +169,7 @@ rules! {
     invalid_provider_config,
     unchecked_extension,
     unregistered_type,
+    unhashed_reference,
     domain_in_use,
     invalid_config_map,
     invalid_operation,

@@ -1,12 +1,11 @@
 //! Decided by [`crate::analysis::probes`].
 
-use crate::base::message::Message;
 use crate::base::source::Span;
 use crate::linter::rules::FindingBuilder;
 
 rule! {
     name: "yaml/changed-number",
-    summary: "An unquoted number in Helm values or a Kustomize patch is rendered with another spelling.",
+    summary: "An unquoted number or boolean in Helm values or a Kustomize patch is rendered with another spelling.",
     since: "1.7.0",
     origin: Input,
     severity: Warning,
@@ -14,19 +13,14 @@ rule! {
     check: Apply,
 }
 
-/// `written` is `None` for a secret.
-pub(crate) fn report(span: Span, written: Option<&str>) -> FindingBuilder {
-    let Some(written) = written else {
-        let message = "this value is read as a number, and is rendered with another spelling";
+/// `texts` has the scalar as it is written and as it is rendered, unless it is a secret.
+pub(crate) fn report(span: Span, texts: Option<[&str; 2]>) -> FindingBuilder {
+    let Some([written, rendered]) = texts else {
+        let message = "this value is not read as a string, and is rendered with another spelling";
         return FindingBuilder::new(Span::at(span.range().start), "", message)
             .help("put it in quotes");
     };
-    let message = Message::new(format!("`{written}` is read as a number"));
-    let message = match written.parse::<f64>() {
-        Ok(number) if written.contains('.') && number.to_string() != written => {
-            message.append(format!(", and is rendered as `{number}`"))
-        }
-        _ => message.append(", and is rendered with another spelling"),
-    };
+    let kind = if written.starts_with(char::is_alphabetic) { "boolean" } else { "number" };
+    let message = format!("`{written}` is read as a {kind}, and is rendered as `{rendered}`");
     FindingBuilder::new(span, "", message).help(format!("write `\"{written}\"`"))
 }

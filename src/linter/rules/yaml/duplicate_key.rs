@@ -61,15 +61,17 @@ fn begins_entry(text: &str, key: Span) -> bool {
         .is_some_and(|line| line.trim_end().ends_with('-') && line.ends_with(' '))
 }
 
-/// Reports a duplicate in the input of a renderer, which keeps the last value.
+/// Reports a duplicate in the input of a renderer.
 pub(crate) fn report_in_input(
     span: Span,
     key: &str,
     first: Span,
     lacks_dash: bool,
+    keeps_first: bool,
 ) -> FindingBuilder {
-    let message =
-        Message::new(format!("this map has `{key}` twice")).append(", so the first one is dropped");
+    let dropped = if keeps_first { "second" } else { "first" };
+    let message = Message::new(format!("this map has `{key}` twice"))
+        .append(format!(", so the {dropped} one is dropped"));
     FindingBuilder::new(span, "", message)
         .severity(Severity::Warning)
         .also(first, "first defined here")

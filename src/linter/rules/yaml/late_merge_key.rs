@@ -1,4 +1,7 @@
+use crate::base::finding::Severity;
 use crate::base::message::Message;
+use crate::base::secrets::mask_key;
+use crate::base::source::Span;
 use crate::base::yaml::ProblemKind;
 use crate::linter::rules::yaml::select_problems;
 use crate::linter::rules::{DocumentView, FindingBuilder, Reporter, messages};
@@ -22,17 +25,22 @@ fn check(view: &DocumentView<'_>, reporter: &mut Reporter<'_>) {
         let ProblemKind::LateMerge { keys } = &problem.kind else {
             continue;
         };
-        let key_list = messages::quoted_short_list(keys.iter().map(String::as_str), NAMED);
-        let report = FindingBuilder::new(
-            problem.span,
-            "",
-            Message::new(format!(
-                "the merge key `<<` comes after {key_list}, so kubectl overwrites your explicit \
-                 values"
-            ))
-            .explain("Other YAML parsers keep them"),
-        )
-        .help("move `<<` to the top of the map, so that the explicit keys win everywhere");
-        reporter.report(report.maybe_also(problem.related, "the merge overrides this key"));
+        reporter.report(describe(problem.span, keys, problem.related, "kubectl"));
     }
+}
+
+/// Reports a merge key in the input of a renderer.
+pub(crate) fn report_in_input(span: Span, keys: &[String], first: Option<Span>) -> FindingBuilder {
+    describe(span, keys, first, "the renderer").severity(Severity::Warning)
+}
+
+fn describe(span: Span, keys: &[String], first: Option<Span>, reader: &str) -> FindingBuilder {
+    let keys: Vec<String> = keys.iter().map(|key| mask_key(key)).collect();
+    let key_list = messages::quoted_short_list(keys.iter().map(String::as_str), NAMED);
+    let message = format!(
+        "the merge key `<<` comes after {key_list}, so {reader} overwrites your explicit values"
+    );
+    FindingBuilder::new(span, "", Message::new(message).explain("Other YAML parsers keep them"))
+        .help("move `<<` to the top of the map, so that the explicit keys win everywhere")
+        .maybe_also(first, "the merge overrides this key")
 }

@@ -10,15 +10,17 @@ mod control_character;
 mod directive;
 pub(crate) mod duplicate_key;
 pub(crate) mod ignored_content;
-mod late_merge_key;
+pub(crate) mod late_merge_key;
 mod missing_separator;
 mod not_finite_number;
 mod not_utf8;
 mod parser_messages;
+pub(crate) mod replaced_value;
 mod secret_values;
 mod self_reference;
 pub(crate) mod syntax_error;
 mod too_deep;
+pub(crate) mod unchecked_input;
 mod unclosed;
 mod unknown_anchor;
 pub(crate) mod unmatched_target;
@@ -59,6 +61,8 @@ rules! {
     changed_number,
     unread_key,
     unmatched_target,
+    replaced_value,
+    unchecked_input,
 }
 
 /// Maps a parser problem to its rule. Duplicate keys caused by a missing separator are handled

@@ -40,3 +40,13 @@ pub(crate) fn report_misplaced(
     )
     .help(format!("{action}: it is read {place}"))
 }
+
+pub(crate) fn report_dotted(span: Span, key: &str) -> FindingBuilder {
+    FindingBuilder::new(span, "", format!("nothing reads the key `{key}`, so its value is lost"))
+        .help("Helm does not split a key at its dots; give each part a level of its own")
+}
+
+pub(crate) fn report_aliased(span: Span, key: &str, alias: &str) -> FindingBuilder {
+    FindingBuilder::new(span, "", format!("nothing reads the key `{key}`, so its value is lost"))
+        .help(format!("the subchart has an alias; did you mean `{alias}`?"))
+}

@@ -3,6 +3,8 @@
 //! `--nocapture` prints the figures, and each mistake that falls short.
 
 mod edits;
+mod embedded;
+mod embedding;
 mod landscape;
 mod layout;
 mod noise;

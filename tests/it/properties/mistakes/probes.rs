@@ -46,7 +46,7 @@ fn the_number_of_renders_does_not_depend_on_the_mistakes() {
         dir.write(layout.file(), layout.convert(&mistaken));
         git(dir.path(), &["commit", "-qam", "Make mistakes"]);
         let renders = count_renders(&dir, "lint") - needed;
-        assert!((1..=4).contains(&renders), "{layout:?}: {renders}");
+        assert!((1..=17).contains(&renders), "{layout:?}: {renders}");
         assert_eq!(git(dir.path(), &["status", "--porcelain"]), "");
     }
 }

@@ -26,7 +26,7 @@ struct Outcome {
 }
 
 /// Returns whether the command succeeds, and its output.
-fn run(dir: &Dir, arguments: &[&str]) -> (bool, String) {
+pub(super) fn run(dir: &Dir, arguments: &[&str]) -> (bool, String) {
     let binary = std::env::var("CPCAP_BINARY").unwrap_or(env!("CARGO_BIN_EXE_cpcap").to_owned());
     let mut command = Command::new(binary);
     command
@@ -40,7 +40,7 @@ fn run(dir: &Dir, arguments: &[&str]) -> (bool, String) {
 }
 
 /// Returns the file and the zero-based line of the first location in a report.
-fn find_first_location(report: &str) -> Option<(&str, usize)> {
+pub(super) fn find_first_location(report: &str) -> Option<(&str, usize)> {
     static LOCATION: LazyLock<Regex> =
         LazyLock::new(|| Regex::new(r"([a-z][\w./@#-]*):(\d+):\d+").unwrap());
     let (_, [file, line]) = LOCATION.captures(report)?.extract();
@@ -48,7 +48,7 @@ fn find_first_location(report: &str) -> Option<(&str, usize)> {
 }
 
 /// Selects up to `count` mistakes of each kind that `lint` reports in a plain manifest.
-fn select_mistakes(profile: &str, count: usize) -> Vec<Mistake> {
+pub(super) fn select_mistakes(profile: &str, count: usize) -> Vec<Mistake> {
     let mut random = Rng::with_seed(3);
     let mut mistakes = list_mistakes(profile, &mut random);
     mistakes.extend(list_yaml_mistakes(profile, &mut random));

@@ -4,10 +4,10 @@ use std::collections::HashMap;
 
 use super::EditAnalysis;
 use super::edit::{Edit, Patch};
+use crate::analysis::probes::outcome::Outcome;
 use crate::analysis::template_outline::{TemplateBranch, TemplateOutline};
 use crate::input::landscapes::coverage::edited_inputs::InputChange;
 use crate::input::landscapes::files::hunks::Replacement;
-use crate::input::landscapes::loading::probe_monitor::ProbeOutcome;
 
 /// Limits the branches of one template that are tested, because each takes a render.
 const MAX_TESTED_BRANCHES: usize = 8;
@@ -60,6 +60,6 @@ impl EditAnalysis<'_, '_> {
         let mut text = lines.concat();
         text.insert_str(branch.body.start, r#"{{ fail "taken" }}"#);
         let patch = Patch::Lines(Replacement { lines: 0..lines.len(), text });
-        matches!(self.probe(&[(input, patch)]), ProbeOutcome::Same | ProbeOutcome::Reformatted)
+        self.probe(&[(input, patch)]) == Outcome::Same
     }
 }

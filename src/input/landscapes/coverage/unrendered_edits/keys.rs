@@ -4,20 +4,17 @@ use std::collections::HashSet;
 use std::rc::Rc;
 
 use super::edit::{Edit, EditScope, Patch};
-use super::{ClassifiedEdits, EditAnalysis, has_effect};
+use super::{ClassifiedEdits, EditAnalysis};
+use crate::analysis::probes::outcome::Outcome;
 use crate::input::landscapes::coverage::edited_inputs::is_object_input;
 use crate::input::landscapes::files::data_patches::{NodePatch, replace_leaf};
 use crate::input::landscapes::files::hunks::first_word;
 use crate::input::landscapes::files::key_edits::{DataChange, KeyEdit, Leaf, LeafRole};
 use crate::input::landscapes::files::scalars::Scalars;
 use crate::input::landscapes::files::value_lines::change_value;
-use crate::input::landscapes::loading::probe_monitor::ProbeOutcome;
-
-/// Up to this number, the edits to a file are only undone one by one, which is exact.
-const MAX_SEPARATE_EDITS: usize = 8;
 
 /// Keeps the leaves that have a value, once for all their aliases.
-fn select_values(mut leaves: Vec<Leaf<'_>>) -> Vec<Leaf<'_>> {
+pub(super) fn select_values(mut leaves: Vec<Leaf<'_>>) -> Vec<Leaf<'_>> {
     let mut seen = HashSet::new();
     leaves.retain(|leaf| leaf.role == LeafRole::Value && seen.insert(leaf.node.origin));
     leaves
@@ -27,50 +24,19 @@ fn has_variable(leaf: &Leaf<'_>) -> bool {
     leaf.value.as_str().is_some_and(|text| text.contains("${"))
 }
 
-fn count_values<'l>(leaves: impl IntoIterator<Item = &'l Leaf<'l>>) -> Scalars {
+pub(super) fn count_values<'l>(leaves: impl IntoIterator<Item = &'l Leaf<'l>>) -> Scalars {
     let mut scalars = Scalars::default();
     leaves.into_iter().for_each(|leaf| scalars.add(&leaf.key, &leaf.value));
     scalars
 }
 
 impl EditAnalysis<'_, '_> {
-    fn patch_nodes(&mut self, input: usize, patches: Vec<NodePatch>) -> ProbeOutcome {
+    pub(super) fn patch_nodes(&mut self, input: usize, patches: Vec<NodePatch>) -> Outcome {
         self.probe(&Vec::from_iter(patches.into_iter().map(|patch| (input, Patch::Node(patch)))))
     }
 
-    fn change_leaf(&mut self, input: usize, change: &DataChange, leaf: &Leaf<'_>) -> ProbeOutcome {
+    fn change_leaf(&mut self, input: usize, change: &DataChange, leaf: &Leaf<'_>) -> Outcome {
         self.patch_nodes(input, change.rewrite(leaf.node, Some(change_value(&leaf.value))))
-    }
-
-    /// Undoes many edits to one file at once, and moves those to `confirmed` whose values the objects
-    /// then lose. Returns the others.
-    pub(super) fn confirm_in_bulk<'i>(
-        &mut self,
-        mut edits: Vec<Edit<'i>>,
-        confirmed: &mut Vec<Edit<'i>>,
-    ) -> Vec<Edit<'i>> {
-        let settings: Vec<&Edit<'_>> = edits
-            .iter()
-            .filter(|edit| edit.key_edit().is_some_and(|edit| edit.new.is_some()))
-            .collect();
-        if settings.len() <= MAX_SEPARATE_EDITS || self.revert(&settings) != ProbeOutcome::Different
-        {
-            return edits;
-        }
-        let lost = self.prober.list_lost_values();
-        let leaves = settings.iter().filter_map(|edit| edit.key_edit());
-        let leaves: Vec<Leaf<'_>> =
-            leaves.flat_map(|edit| select_values(edit.list_new_leaves())).collect();
-        let written = count_values(&leaves);
-        confirmed.extend(edits.extract_if(.., |edit| {
-            let leaves = edit
-                .key_edit()
-                .map(|edit| select_values(edit.list_new_leaves()))
-                .unwrap_or_default();
-            !leaves.is_empty()
-                && leaves.iter().all(|leaf| lost.confirm(&leaf.key, &leaf.value, &written))
-        }));
-        edits
     }
 
     /// Returns whether an edit without effect sets the variable of another workload, or only spells
@@ -88,14 +54,12 @@ impl EditAnalysis<'_, '_> {
             || !key_edit.is_removal()
                 && !new.is_empty()
                 && !edits_variable
-                && new.iter().all(|leaf| {
-                    self.change_leaf(edit.input, change, leaf) == ProbeOutcome::Different
-                })
+                && new.iter().all(|leaf| self.change_leaf(edit.input, change, leaf).is_different())
     }
 
     /// Returns whether a leaf sets a Flux variable that only other workloads use. Those are not
     /// rendered, so no probe can show its effect.
-    fn is_foreign(&self, input: usize, leaf: &Leaf<'_>) -> bool {
+    pub(super) fn is_foreign(&self, input: usize, leaf: &Leaf<'_>) -> bool {
         let find = || {
             let tree = self.loader.head;
             let mut foreign = HashSet::new();
@@ -130,7 +94,7 @@ impl EditAnalysis<'_, '_> {
                         *node = replace_leaf(node, leaf.node, change_value(&leaf.value));
                     }
                 }
-                has_effect(self.patch_nodes(input, patches))
+                self.patch_nodes(input, patches).has_effect()
             })
     }
 
@@ -148,11 +112,10 @@ impl EditAnalysis<'_, '_> {
         if related.is_empty() {
             return false;
         }
-        let without = (self.revert(&related), self.prober.summarize_probed());
+        let without = self.revert(&related);
         related.push(removal);
         let outcome = self.revert(&related);
-        outcome != ProbeOutcome::Undetermined
-            && (outcome, self.prober.summarize_probed()) != without
+        outcome != Outcome::Undetermined && outcome != without
     }
 
     /// Tests the leaves of an edit with an effect, unless undoing it removes their values.
@@ -165,8 +128,10 @@ impl EditAnalysis<'_, '_> {
             return parts;
         };
         // The output of this probe is cached.
-        self.revert(&[edit]);
-        let lost = self.prober.list_lost_values();
+        let lost = match self.revert(&[edit]) {
+            Outcome::Different(changed) => Scalars::find_lost(&changed),
+            _ => Scalars::default(),
+        };
         let mut leaves =
             select_values(key_edit.context.list_leaves(new, &|text| lost.has_text(text)));
         let written = count_values(&leaves);
@@ -182,14 +147,14 @@ impl EditAnalysis<'_, '_> {
         for leaf in leaves {
             let removal = change.rewrite(leaf.node, None);
             let outcome = match self.patch_nodes(edit.input, removal.clone()) {
-                ProbeOutcome::Same => self.change_leaf(edit.input, change, &leaf),
+                Outcome::Same => self.change_leaf(edit.input, change, &leaf),
                 outcome => outcome,
             };
             let scope = EditScope::Key(change, Rc::new(KeyEdit::adding(leaf.node, removal)));
             let part = Edit { input: edit.input, scope };
             match outcome {
-                ProbeOutcome::Same => parts.ineffective.push(part),
-                ProbeOutcome::Undetermined => parts.undetermined.push(part),
+                Outcome::Same => parts.ineffective.push(part),
+                Outcome::Undetermined => parts.undetermined.push(part),
                 _ => {}
             }
         }

@@ -4,6 +4,7 @@
 //! and any other file by key. The renderers decide, so no knowledge of their precedence rules or
 //! template languages is needed.
 
+mod bulk;
 mod edit;
 mod guards;
 mod keys;
@@ -17,13 +18,13 @@ use std::rc::Rc;
 
 use edit::{Edit, EditScope, Patch};
 
+use crate::analysis::probes::outcome::{ChangedFields, Outcome};
 use crate::base::config::file::LandscapeConfig;
 use crate::input::landscapes::coverage::edited_inputs::{
     EditedInput, InputChange, list_edited_inputs,
 };
 use crate::input::landscapes::coverage::probe::{ProbedFile, Prober};
 use crate::input::landscapes::loading::loader::ManifestLoader;
-use crate::input::landscapes::loading::probe_monitor::ProbeOutcome;
 use crate::input::landscapes::scanning::inventory::SourceInventory;
 use crate::input::landscapes::scanning::object_filter::ObjectFilter;
 
@@ -41,6 +42,8 @@ struct ClassifiedEdits<'i> {
     undetermined: Vec<Edit<'i>>,
     /// These were not undone, because all their values were seen in an object.
     confirmed: Vec<Edit<'i>>,
+    /// These repeat a key that nothing reads, and need no further look.
+    unread: Vec<Edit<'i>>,
 }
 
 impl ClassifiedEdits<'_> {
@@ -106,16 +109,12 @@ fn list_edits(inputs: &[EditedInput]) -> Vec<Edit<'_>> {
     edits
 }
 
-fn has_effect(outcome: ProbeOutcome) -> bool {
-    matches!(outcome, ProbeOutcome::Different | ProbeOutcome::Broken)
-}
-
 impl<'p> EditAnalysis<'p, '_> {
     fn run<'i>(&mut self, all: &[Edit<'i>]) -> ClassifiedEdits<'i> {
         let mut edits = ClassifiedEdits::default();
         let remaining = self.trace_edits(all.to_vec(), &mut edits.confirmed);
         for same_input in remaining.chunk_by(|first, second| first.input == second.input) {
-            let same_input = self.confirm_in_bulk(same_input.to_vec(), &mut edits.confirmed);
+            let same_input = self.classify_in_bulk(same_input.to_vec(), &mut edits);
             self.classify(same_input, &mut edits);
         }
         self.classify_related(&mut edits);
@@ -135,6 +134,7 @@ impl<'p> EditAnalysis<'p, '_> {
                 }
             }
         }
+        edits.ineffective.append(&mut edits.unread);
         edits
     }
 
@@ -159,18 +159,19 @@ impl<'p> EditAnalysis<'p, '_> {
         files
     }
 
-    fn probe(&mut self, patches: &[(usize, Patch)]) -> ProbeOutcome {
-        match self.prober.probe(&self.apply_patches(patches)) {
-            // Only the text of a template is copied into the output.
-            ProbeOutcome::Reformatted if !matches!(patches, [(_, Patch::Lines(_))]) => {
-                ProbeOutcome::Same
-            }
-            outcome => outcome,
-        }
+    fn probe(&mut self, patches: &[(usize, Patch)]) -> Outcome {
+        self.prober.probe(&self.apply_patches(patches))
     }
 
-    fn revert(&mut self, edits: &[&Edit<'_>]) -> ProbeOutcome {
-        self.probe(&edits.iter().flat_map(|edit| edit.undo()).collect::<Vec<_>>())
+    fn revert(&mut self, edits: &[&Edit<'_>]) -> Outcome {
+        let patches: Vec<_> = edits.iter().flat_map(|edit| edit.undo()).collect();
+        match (self.probe(&patches), &patches[..]) {
+            // Only the text of a template is copied into the output.
+            (Outcome::Same, [(_, Patch::Lines(_))]) if self.prober.is_reformatted => {
+                Outcome::Different(ChangedFields::default())
+            }
+            (outcome, _) => outcome,
+        }
     }
 
     /// Undoes each of the edits to one input.
@@ -178,10 +179,10 @@ impl<'p> EditAnalysis<'p, '_> {
         let mut required = Vec::new();
         for edit in input_edits {
             match self.revert(&[&edit]) {
-                ProbeOutcome::Different | ProbeOutcome::Reformatted => edits.effective.push(edit),
-                ProbeOutcome::Broken => required.push(edit),
-                ProbeOutcome::Same => edits.ineffective.push(edit),
-                ProbeOutcome::Undetermined => edits.undetermined.push(edit),
+                Outcome::Different(_) => edits.effective.push(edit),
+                Outcome::Broken => required.push(edit),
+                Outcome::Same => edits.ineffective.push(edit),
+                Outcome::Undetermined => edits.undetermined.push(edit),
             }
         }
         match self.join_unused_block(&required) {
@@ -228,7 +229,7 @@ impl<'p> EditAnalysis<'p, '_> {
             let related: Vec<_> = ineffective.extract_if(.., is_related).collect();
             let group: Vec<&Edit<'_>> =
                 related.iter().map(|(other, _)| other).chain([edit]).collect();
-            if !related.is_empty() && self.revert(&group) == ProbeOutcome::Same {
+            if !related.is_empty() && self.revert(&group) == Outcome::Same {
                 return false;
             }
             ineffective.extend(related.into_iter().map(|(other, attempts)| (other, attempts - 1)));
@@ -240,7 +241,7 @@ impl<'p> EditAnalysis<'p, '_> {
     /// Two edits that set the same value hide each other's effect.
     fn remove_redundant(&mut self, ineffective: &mut Vec<Edit<'_>>) {
         let all = ineffective.clone();
-        if all.len() < 2 || self.revert(&Vec::from_iter(&all)) != ProbeOutcome::Different {
+        if all.len() < 2 || !self.revert(&Vec::from_iter(&all)).is_different() {
             return;
         }
         let mut index = 0;
@@ -248,7 +249,7 @@ impl<'p> EditAnalysis<'p, '_> {
             let mut others = Vec::from_iter(&all);
             others.remove(index);
             index += 1;
-            self.revert(&others) != ProbeOutcome::Same
+            self.revert(&others) != Outcome::Same
         });
     }
 }

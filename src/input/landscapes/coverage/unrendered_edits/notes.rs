@@ -7,6 +7,7 @@ use super::edit::Edit;
 use super::guards::Guard;
 use crate::analysis::messages::{join_truncated, join_with_and, quoted, quoted_unique_list};
 use crate::base::coverage::{PARTLY_RENDERED_EDIT, UNRENDERED_EDIT};
+use crate::base::secrets::mask_key;
 use crate::base::sort::StableSort as _;
 use crate::input::landscapes::coverage::edited_inputs::{EditedInput, InputChange};
 use crate::input::landscapes::files::data_tree::DataNode;
@@ -101,8 +102,10 @@ fn describe_edits(edits: &[Edit<'_>], input: usize, name: &str) -> Option<(usize
     };
     // The values may be secret.
     let keys = edits.iter().filter_map(|edit| edit.key_edit()).flat_map(list_keys);
-    let mut keys: Vec<String> =
-        keys.filter(|key| !key.is_empty() && !key.contains(' ')).map(quoted).collect();
+    let mut keys: Vec<String> = keys
+        .filter(|key| !key.is_empty() && !key.contains(' '))
+        .map(|key| quoted(&mask_key(key)))
+        .collect();
     keys.dedup();
     let keys =
         if keys.is_empty() { String::new() } else { format!(" ({})", join_truncated(&keys, 2, 3)) };

@@ -2,12 +2,12 @@
 
 use std::collections::HashSet;
 
+use super::EditAnalysis;
 use super::edit::{Edit, EditScope, Patch};
-use super::{EditAnalysis, has_effect};
+use crate::analysis::probes::outcome::Outcome;
 use crate::input::landscapes::files::hunks::{
     Hunk, Replacement, TextChange, is_control_line, words,
 };
-use crate::input::landscapes::loading::probe_monitor::ProbeOutcome;
 
 /// Limits the branches that are tested separately in a hunk that has an effect.
 const MAX_BRANCHES: usize = 20;
@@ -26,7 +26,7 @@ impl EditAnalysis<'_, '_> {
                 _ => return None,
             }
         }
-        (!others.is_empty() && self.revert(&[&block]) == ProbeOutcome::Same).then_some(block)
+        (!others.is_empty() && self.revert(&[&block]) == Outcome::Same).then_some(block)
     }
 
     /// Tests the branches that hunks add, which their other lines can hide.
@@ -47,7 +47,7 @@ impl EditAnalysis<'_, '_> {
             for branch in branches.take(MAX_BRANCHES) {
                 let added = Hunk { old: 0..0, new: branch[0]..branch[branch.len() - 1] + 1 };
                 let part = Edit { input, scope: EditScope::Lines(change, vec![added]) };
-                if self.revert(&[&part]) == ProbeOutcome::Same {
+                if self.revert(&[&part]) == Outcome::Same {
                     unused.push(part);
                 }
             }
@@ -70,7 +70,7 @@ impl EditAnalysis<'_, '_> {
         for index in change.new.indices(hunk.new.clone()) {
             let line = &change.new.code[index];
             if !is_control_line(line) {
-                if !has_effect(self.replace_line(input, index, String::new())) {
+                if !self.replace_line(input, index, String::new()).has_effect() {
                     return false;
                 }
                 has_output = true;
@@ -86,7 +86,7 @@ impl EditAnalysis<'_, '_> {
                 if before.rsplit_once('"').is_some_and(|(code, _)| code.ends_with("required ")) {
                     continue;
                 }
-                if !has_effect(self.replace_line(input, index, format!("{before}1{after}\n"))) {
+                if !self.replace_line(input, index, format!("{before}1{after}\n")).has_effect() {
                     return false;
                 }
             }
@@ -94,7 +94,7 @@ impl EditAnalysis<'_, '_> {
         has_output
     }
 
-    fn replace_line(&mut self, input: usize, line: usize, text: String) -> ProbeOutcome {
+    fn replace_line(&mut self, input: usize, line: usize, text: String) -> Outcome {
         self.probe(&[(input, Patch::Lines(Replacement { lines: line..line + 1, text }))])
     }
 }

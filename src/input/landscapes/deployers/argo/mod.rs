@@ -24,12 +24,14 @@ use serde_json::Value;
 
 use crate::base::config::file::ManifestSource;
 use crate::base::deployment::ApplyMode;
+use crate::base::source::rendering::TextSelector;
 use crate::input::landscapes::deployers::definition::{Definition, DeployerKind};
 use crate::input::landscapes::deployers::fields::remove_field;
 use crate::input::landscapes::deployers::interface::{Deployer, SourceContext, UnitContext};
 use crate::input::landscapes::deployers::objects::ObjectStore;
 use crate::input::landscapes::deployers::unit::DeploymentUnit;
 use crate::input::landscapes::files::content::kinds_in;
+use crate::input::landscapes::files::content::string_at;
 use crate::input::landscapes::rendering::render::RenderJob;
 
 use application::Application;
@@ -129,6 +131,28 @@ impl Deployer for ArgoCd {
             Some(unit)
         };
         applications.iter().filter_map(translate).collect()
+    }
+
+    fn list_texts(&self, object: &Value) -> Vec<TextSelector> {
+        let kind = string_at(object, "/kind");
+        let name = string_at(object, "/metadata/name");
+        let spec = if kind == APPLICATION_SET.name { "spec.template.spec" } else { "spec" };
+        let mut texts = Vec::new();
+        for source in ["source", "sources.*"] {
+            for field in ["values", "valuesObject"] {
+                texts.push(TextSelector::for_values(
+                    kind,
+                    name,
+                    &format!("{spec}.{source}.helm.{field}"),
+                ));
+            }
+            texts.push(TextSelector::for_patch(
+                kind,
+                name,
+                &format!("{spec}.{source}.kustomize.patches.*.patch"),
+            ));
+        }
+        texts
     }
 
     fn remove_render_inputs(&self, object: &mut Value) {

@@ -14,6 +14,7 @@ use serde_json::Value;
 
 use crate::base::config::file::ManifestSource;
 use crate::base::deployment::ApplyMode;
+use crate::base::source::rendering::TextSelector;
 use crate::base::source::units::ApplyUnit;
 use crate::input::landscapes::deployers::definition::{Definition, DeployerKind};
 use crate::input::landscapes::deployers::fields::remove_field;
@@ -108,6 +109,21 @@ impl Deployer for Flux {
 
     fn apply_mode(&self) -> Option<ApplyMode> {
         Some(ApplyMode::Flux)
+    }
+
+    fn list_texts(&self, object: &Value) -> Vec<TextSelector> {
+        let ObjectReference { kind, name, .. } = ObjectReference::to(object);
+        let mut texts = Vec::new();
+        for owner in ["spec", "spec.postRenderers.*.kustomize"] {
+            for field in ["patches.*.patch", "patchesJson6902.*.patch", "patchesStrategicMerge.*"] {
+                texts.push(TextSelector::for_patch(&kind, &name, &format!("{owner}.{field}")));
+            }
+        }
+        if kind != KUSTOMIZATION.name {
+            texts.push(TextSelector::for_values(&kind, &name, "spec.values"));
+            texts.extend(values::list_texts(object));
+        }
+        texts
     }
 
     fn list_references(&self, object: &Value, objects: &ObjectStore) -> Vec<ObjectReference> {

@@ -3,6 +3,7 @@
 use serde_json::{Value, json};
 
 use crate::base::model::version::Version;
+use crate::base::source::rendering::TextSelector;
 use crate::base::yaml;
 use crate::input::landscapes::deployers::definition::Definition;
 use crate::input::landscapes::deployers::fields::merge;
@@ -23,6 +24,25 @@ pub(super) fn list_references(object: &Value) -> impl Iterator<Item = (ObjectRef
         .iter()
         .chain(list_at(object, "/spec/valuesFrom"))
         .map(|item| (ObjectReference::read(item, object), item))
+}
+
+/// Lists the keys of ConfigMaps and Secrets that a HelmRelease parses as values.
+pub(super) fn list_texts(release: &Value) -> Vec<TextSelector> {
+    let mut texts = Vec::new();
+    for (reference, item) in
+        list_references(release).filter(|(_, item)| item["targetPath"].is_null())
+    {
+        for field in ["data", "stringData"] {
+            let mut selector = TextSelector::for_values(&reference.kind, &reference.name, field);
+            selector.path.push(read_values_key(item).to_owned());
+            texts.push(selector);
+        }
+    }
+    texts
+}
+
+fn read_values_key(item: &Value) -> &str {
+    item["valuesKey"].as_str().unwrap_or("values.yaml")
 }
 
 fn list_keys(object: &Value) -> impl Iterator<Item = &String> {
@@ -155,7 +175,7 @@ pub(super) fn add_values(
         let files = found.map_or(&[][..], |source| &source.files);
         unit.definitions.extend_from_slice(files);
         job.has_secret_values |= found.is_some() && reference.kind == "Secret";
-        let key = item["valuesKey"].as_str().unwrap_or("values.yaml");
+        let key = read_values_key(item);
         let subject = format!("the key `{key}` of the {} `{}`", reference.kind, reference.name);
         let has_key = found.map(|source| list_keys(&source.object).any(|name| name == key));
         let text = found.and_then(|source| read_key(&source.object, key));

@@ -1,7 +1,6 @@
 //! What a loader has read, rendered and reported so far.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
-use std::rc::Rc;
 use std::sync::Arc;
 
 use crate::analysis::landscape::InputFile;
@@ -14,13 +13,15 @@ use crate::input::landscapes::files::outline::DocumentOutline;
 use crate::input::landscapes::loading::job_filter::JobFilter;
 use crate::input::landscapes::loading::preview_monitor::PreviewMonitor;
 use crate::input::landscapes::loading::probe_monitor::ProbeMonitor;
+use crate::input::landscapes::loading::repetition::LoaderSnapshot;
+use crate::input::landscapes::loading::walk::trail::{JobFocus, TrailRecorder};
 use crate::input::landscapes::rendering::queries::RenderAnswers;
 use crate::input::landscapes::scanning::charts::Chart;
 use crate::input::landscapes::scanning::inventory::{FollowedReferences, SourceInventory};
 use crate::input::landscapes::scanning::mirrors::ListedReleases;
 use crate::input::landscapes::scanning::summary::SummaryCache;
 use crate::input::landscapes::scanning::values_trials::SampleRelease;
-use crate::input::repository::SkipReason;
+use crate::input::repository::{FileTree, SkipReason};
 
 /// What has been loaded so far.
 #[derive(Default)]
@@ -28,10 +29,10 @@ pub(crate) struct LoaderCache {
     /// Files by whether they belong to the newer revision, and by path.
     pub(super) files: HashMap<(bool, String), Result<InputFile, SkipReason>>,
     /// Inventories by revision and directory.
-    pub inventories: HashMap<(bool, String), Rc<SourceInventory>>,
+    pub inventories: HashMap<(bool, String), Arc<SourceInventory>>,
     pub referenced: FollowedReferences,
     pub(super) summaries: SummaryCache,
-    pub answers: Rc<RenderAnswers>,
+    pub answers: Arc<RenderAnswers>,
     /// Whether the command runs no renderer.
     pub is_plain: bool,
     /// Whether only the differences between the revisions are needed.
@@ -54,7 +55,7 @@ pub(crate) struct LoaderCache {
     pub deployer_paths: HashSet<String>,
     /// The paths that a deployer passes over, with the reason.
     pub undeployed: BTreeMap<String, String>,
-    pub outlines: HashMap<FileId, Rc<[DocumentOutline]>>,
+    pub outlines: HashMap<FileId, Arc<[DocumentOutline]>>,
     /// The ConfigMaps and Secrets that deployer objects refer to, and that were not found.
     pub missing_value_objects: HashSet<String>,
     /// For each input of a renderer, a kustomization or chart that it belongs to.
@@ -65,24 +66,30 @@ pub(crate) struct LoaderCache {
     pub destinations: BTreeMap<String, DestinationUse>,
     pub listed_releases: ListedReleases,
     /// The `helm` sources of all landscapes, with paths from the root and unexpanded patterns.
-    pub configured_releases: Rc<[HelmRelease]>,
+    pub configured_releases: Arc<[HelmRelease]>,
     /// A few of the rendered releases of each chart, by revision and directory.
     pub samples: HashMap<(bool, String), Vec<SampleRelease>>,
     /// The charts of Helm releases, by the label of their revision and by directory.
-    pub(super) installed_charts: HashMap<(Option<String>, String), Rc<Chart>>,
+    pub(super) installed_charts: HashMap<(Option<String>, String), Arc<Chart>>,
     /// The charts whose builds have been examined, and whether the deployer skips them.
     pub(super) built_charts: HashSet<(String, bool)>,
     /// The values schemas that have been reported as not enforced.
     pub(super) skipped_schemas: HashSet<String>,
     pub failures: Vec<SourceFailure>,
-    /// The inputs of recorded jobs that are no sources, such as archives, by path.
-    pub(super) other_inputs: HashMap<String, Arc<[u8]>>,
+    /// Taken when the first job is recorded.
+    pub(super) snapshot: Option<Arc<LoaderSnapshot>>,
+    /// Set while a deployer is followed through the files as the user has them.
+    pub trail: Option<TrailRecorder>,
+    /// Set while a deployer is followed to one job.
+    pub focus: Option<JobFocus>,
+    /// Set if the head has edits that are in no revision.
+    pub unedited: Option<Arc<FileTree>>,
     pub has_one_landscape: bool,
     /// Whether the base of the current landscape lacks objects because a source did not render.
     pub is_repair: bool,
     /// Rendered and substituted texts by path.
     pub(super) generated: HashMap<String, Vec<InputFile>>,
-    pub outputs: HashMap<OutputKey, Rc<str>>,
+    pub outputs: HashMap<OutputKey, Arc<str>>,
     /// The outputs that the base has, and that the change therefore does not affect.
     pub base_outputs: HashSet<OutputKey>,
     /// Set while an edit is being probed.
@@ -101,13 +108,20 @@ impl LoaderCache {
     /// Returns a cache with the parts that do not refer to [`Sources`].
     pub(crate) fn for_probes(&self) -> Self {
         Self {
-            inventories: self.inventories.clone(),
-            referenced: self.referenced.clone(),
             summaries: self.summaries.clone(),
-            configured_releases: Rc::clone(&self.configured_releases),
-            answers: Rc::clone(&self.answers),
             outputs: self.outputs.clone(),
             base_outputs: self.base_outputs.clone(),
+            ..self.with_inventories()
+        }
+    }
+
+    /// Returns a cache that needs no further scan of the repository.
+    pub(crate) fn with_inventories(&self) -> Self {
+        Self {
+            inventories: self.inventories.clone(),
+            referenced: self.referenced.clone(),
+            configured_releases: Arc::clone(&self.configured_releases),
+            answers: Arc::clone(&self.answers),
             ..Self::default()
         }
     }

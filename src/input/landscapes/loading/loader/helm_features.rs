@@ -2,7 +2,6 @@
 
 use std::collections::HashSet;
 use std::path::Path;
-use std::rc::Rc;
 use std::sync::Arc;
 
 use serde_json::Value;
@@ -36,7 +35,7 @@ impl ManifestLoader<'_> {
             return;
         }
         let chart = self.cache.installed_charts.entry((tree.label.clone(), job.target.clone()));
-        let chart = Rc::clone(chart.or_insert_with(|| Chart::read(tree, &job.target, None)));
+        let chart = Arc::clone(chart.or_insert_with(|| Chart::read(tree, &job.target, None)));
         let states = self
             .renderer()
             .map(|renderer| find_release_state(job, &chart.files, output, tree, renderer))

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, HashSet};
 use std::hash::{DefaultHasher, Hash as _, Hasher as _};
-use std::rc::Rc;
+use std::path::Path;
 use std::sync::Arc;
 
 use crate::analysis::landscape::InputFile;
@@ -10,8 +10,10 @@ use crate::base::model::object::GROUP;
 use crate::base::secrets::mentions_secrets;
 use crate::base::source::FileId;
 use crate::base::source::rendering::Rendering;
+use crate::base::yaml::{self, YamlDocument};
 use crate::host::cutoff::is_cut_off;
 use crate::host::process::ProcessError;
+use crate::input::landscapes::deployers::{Definition, DeployerKind};
 use crate::input::landscapes::error::{RenderError, SourceFailure};
 use crate::input::landscapes::files::content::{contains_gardener_objects, is_documentation};
 use crate::input::landscapes::files::mentions::Mentions;
@@ -21,6 +23,7 @@ use crate::input::landscapes::rendering::render::{RenderJob, Renderer};
 use crate::input::landscapes::rendering::rendered::{
     object_label, split_documents, with_default_namespace,
 };
+use crate::input::landscapes::scanning::inventory::SourceInventory;
 use crate::input::landscapes::scanning::values_trials::SampleRelease;
 use crate::input::repository::{FileTree, is_manifest_name, join_path, split_path};
 
@@ -40,6 +43,12 @@ impl ManifestLoader<'_> {
     /// Runs a renderer, or records why it failed. Each object becomes a source of its own, so that
     /// both revisions share the objects that did not change.
     pub(crate) fn render(&mut self, revision: Revision<'_>, mut job: RenderJob) -> Vec<InputFile> {
+        if let Some(focus) = &mut self.cache.focus {
+            let Some(admitted) = focus.admit_job(job) else { return Vec::new() };
+            job = admitted;
+        } else if let Some(recorder) = &mut self.cache.trail {
+            recorder.start_job(&job);
+        }
         let Revision { tree, is_head } = revision;
         let mut paths: Vec<String> = job.inputs.iter().map(|input| input.path.clone()).collect();
         if self.cache.filter.is_some() {
@@ -77,7 +86,7 @@ impl ManifestLoader<'_> {
         if self.cache.probe.as_mut().is_some_and(|probe| !probe.admit_job(cached.is_some())) {
             return Vec::new();
         }
-        let output = match cached.map_or_else(|| job.run(tree, &self.options).map(Rc::from), Ok) {
+        let output = match cached.map_or_else(|| job.run(tree, &self.options).map(Arc::from), Ok) {
             Ok(output) => output,
             Err(mut error) => {
                 self.name_values_file(&mut error, &job);
@@ -108,14 +117,17 @@ impl ManifestLoader<'_> {
         if !is_head {
             self.cache.base_outputs.insert(key.clone());
         }
-        self.cache.outputs.insert(key, Rc::clone(&output));
+        if let Some(recorder) = &mut self.cache.trail {
+            recorder.finish_job(&key, &output);
+        }
+        self.cache.outputs.insert(key, Arc::clone(&output));
         if job.renderer == Renderer::Helm
             && !is_pinned
             && Mentions::read_groups(&output).has_group()
         {
             let samples = self.cache.samples.entry((is_head, job.target.clone())).or_default();
             if samples.len() < MAX_SAMPLES {
-                samples.push(SampleRelease { job: job.duplicate(), output: Rc::clone(&output) });
+                samples.push(SampleRelease { job: job.duplicate(), output: Arc::clone(&output) });
             }
         }
         if let Some(probe) = self.cache.probe.as_mut() {
@@ -143,7 +155,7 @@ impl ManifestLoader<'_> {
     }
 
     /// Whether a chart contains a file only because other releases keep their values beside it.
-    fn is_values_of_others(&self, job: &RenderJob, path: &str) -> bool {
+    pub(super) fn is_values_of_others(&self, job: &RenderJob, path: &str) -> bool {
         job.renderer == Renderer::Helm
             && split_path(path).1 != "values.yaml"
             && job.values_files.iter().all(|own| own != path)
@@ -214,6 +226,50 @@ impl ManifestLoader<'_> {
         Some(self.describe_rendering(job, inputs, has_started))
     }
 
+    /// Fails for a file that does not parse, if it has a deployer's object for Gardener objects.
+    pub(crate) fn reject_damaged_deployer(
+        &mut self,
+        revision: Revision<'_>,
+        manifest: InputFile,
+        inventory: &SourceInventory,
+    ) {
+        let source = self.sources.get(manifest.file);
+        let text = source.text();
+        let Some(path) = self.head.relative_path(Path::new(source.path())) else { return };
+        if source.rendered_from().is_some()
+            || text.contains("{{")
+            || !DeployerKind::is_mentioned_in(text)
+        {
+            return;
+        }
+        let is_relevant = |document: &YamlDocument<'_>| {
+            let recovered = document.tree.root().map(|root| document.tree.to_json(root));
+            let Some(mut definition) =
+                recovered.and_then(|object| Definition::from_object(&path, &object))
+            else {
+                return false;
+            };
+            definition.resolve(&inventory.create_context(revision.tree, self.origin(), None));
+            definition.targets.iter().any(|target| inventory.is_needed(target))
+        };
+        if !yaml::read(text).iter().any(|document| !document.readable() && is_relevant(document)) {
+            return;
+        }
+        let job = RenderJob::copy(&path, "");
+        let inputs = Arc::from([manifest.file]);
+        let rendering =
+            self.is_original(revision).then(|| self.describe_rendering(&job, inputs, false));
+        self.cache.failures.push(SourceFailure {
+            changed_inputs: Vec::new(),
+            rendering,
+            fingerprint: path.clone(),
+            is_head: revision.is_head,
+            is_changed: self.is_changed(&path),
+            file: path.clone(),
+            error: RenderError::InvalidYaml(path),
+        });
+    }
+
     /// Helm names only the chart, which many releases may share.
     fn name_values_file(&self, error: &mut RenderError, job: &RenderJob) {
         if let RenderError::Renderer(_, ProcessError::Failed(message)) = error
@@ -225,13 +281,13 @@ impl ManifestLoader<'_> {
         }
     }
 
-    fn find_output(&self, key: &OutputKey, job: &RenderJob, tree: &FileTree) -> Option<Rc<str>> {
+    fn find_output(&self, key: &OutputKey, job: &RenderJob, tree: &FileTree) -> Option<Arc<str>> {
         if job.problem.is_some() {
             return None;
         }
         let cache = &self.cache;
         if let Some(output) = cache.outputs.get(key) {
-            return Some(Rc::clone(output));
+            return Some(Arc::clone(output));
         }
         // Probes and previews drop an output in order to render it again.
         if cache.probe.is_some() || cache.preview.is_some() {
@@ -243,7 +299,8 @@ impl ManifestLoader<'_> {
     fn identify_output(&self, tree: &FileTree, job: &RenderJob) -> OutputKey {
         let paths = job.inputs.iter().map(|input| &input.path);
         let unedited = self.cache.preview.as_ref().map(|preview| &*preview.unedited);
-        let reference = self.base.or(unedited).unwrap_or(self.head);
+        let reference =
+            self.base.or(unedited).or(self.cache.unedited.as_deref()).unwrap_or(self.head);
         let changed = paths
             .filter(|path| !std::ptr::eq(reference, tree) && !reference.is_unchanged(tree, path));
         let hash = |path: &String| {

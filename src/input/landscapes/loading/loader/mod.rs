@@ -10,7 +10,6 @@ mod renderings;
 
 use std::collections::{BTreeSet, HashSet};
 use std::path::Path;
-use std::rc::Rc;
 use std::sync::Arc;
 
 use ignore::gitignore::Gitignore;
@@ -152,10 +151,10 @@ impl<'a> ManifestLoader<'a> {
         &mut self,
         revision: Revision<'_>,
         directory: &str,
-    ) -> Rc<SourceInventory> {
+    ) -> Arc<SourceInventory> {
         let key = (revision.is_head, directory.to_owned());
         if let Some(inventory) = self.cache.inventories.get(&key) {
-            return Rc::clone(inventory);
+            return Arc::clone(inventory);
         }
         // Each revision is rendered where it differs from the other, so both are scanned at once.
         let revisions = self.revisions();
@@ -177,9 +176,9 @@ impl<'a> ManifestLoader<'a> {
                 inventory.add_suppliers(suppliers);
             }
             let key = (revision.is_head, directory.to_owned());
-            self.cache.inventories.insert(key, Rc::new(inventory));
+            self.cache.inventories.insert(key, Arc::new(inventory));
         }
-        Rc::clone(&self.cache.inventories[&key])
+        Arc::clone(&self.cache.inventories[&key])
     }
 
     pub(crate) fn display_name(&self, path: &str) -> String {
@@ -396,7 +395,7 @@ impl<'a> ManifestLoader<'a> {
     }
 
     /// Lists the objects of a manifest. Those that a deployer reads are complete.
-    pub(crate) fn outline(&mut self, manifest: InputFile) -> Rc<[DocumentOutline]> {
+    pub(crate) fn outline(&mut self, manifest: InputFile) -> Arc<[DocumentOutline]> {
         let is_needed = |object: &Value| {
             DeployerKind::from_object(object).is_some()
                 || ObjectReference::to(object).is_value_object()
@@ -405,6 +404,6 @@ impl<'a> ManifestLoader<'a> {
         };
         let text = self.sources.get(manifest.file).text();
         let cached = self.cache.outlines.entry(manifest.file);
-        Rc::clone(cached.or_insert_with(|| DocumentOutline::read_all(text, &is_needed).into()))
+        Arc::clone(cached.or_insert_with(|| DocumentOutline::read_all(text, &is_needed).into()))
     }
 }

@@ -1,24 +1,32 @@
 //! Records the jobs of the newer revision, so that `lint` and `check` can probe their inputs.
 
+use std::cell::LazyCell;
 use std::collections::HashMap;
+use std::path::Path;
 use std::sync::Arc;
 
 use super::{ManifestLoader, Revision};
+use crate::analysis::landscape::InputFile;
+use crate::analysis::landscape::kustomize::is_kustomization;
 use crate::base::config::file::HelmRelease;
 use crate::base::source::FileId;
-use crate::base::source::rendering::{DataFile, Rendering};
+use crate::base::source::rendering::{DataExtent, DataFile, Rendering};
+use crate::input::landscapes::loading::repetition::{LoaderSnapshot, RepeatableJob};
 use crate::input::landscapes::rendering::render::{RenderJob, Renderer};
 use crate::input::landscapes::rendering::render_input::RenderInput;
-use crate::input::repository::{is_pattern, split_path};
+use crate::input::repository::{is_manifest_name, is_pattern, split_path};
 
 impl ManifestLoader<'_> {
-    /// Whether a job renders the files as the user has them, and not an older or edited form.
-    pub(super) fn is_recorded(&self, revision: Revision<'_>, job: &RenderJob) -> bool {
+    /// Whether a revision has the files as the user has them, and not an older or edited form.
+    pub(crate) fn is_original(&self, revision: Revision<'_>) -> bool {
         revision.is_head
             && !self.is_pinned(revision)
-            && job.renderer != Renderer::Copy
             && self.cache.probe.is_none()
             && self.cache.preview.is_none()
+    }
+
+    pub(super) fn is_recorded(&self, revision: Revision<'_>, job: &RenderJob) -> bool {
+        job.renderer != Renderer::Copy && self.is_original(revision)
     }
 
     /// Records a job, unless another landscape has the same one.
@@ -46,29 +54,110 @@ impl ManifestLoader<'_> {
         inputs: Arc<[FileId]>,
         has_started: bool,
     ) -> Rendering {
-        let mut loaded = HashMap::new();
+        let mut paths = HashMap::new();
         let mut data = Vec::new();
+        let mut texts = inputs.iter().map(|file| self.sources.get(*file).text());
+        let reads_files = LazyCell::new(|| {
+            job.renderer == Renderer::Helm && texts.any(|text| text.contains(".Files"))
+        });
         for input in &job.inputs {
-            if let Some(Ok(read)) = self.cache.files.get(&(true, input.path.clone()))
-                && read.fault.is_none()
-                && loaded.insert(input.path.as_str(), read.file).is_none()
+            let Some(file) = self.find_loaded(&input.path) else { continue };
+            let described = self.describe_data_file(job, input, file).or_else(|| {
+                let is_data = job.is_chart_data(input)
+                    && !self.is_values_of_others(job, &input.path)
+                    && *reads_files
+                    && !self.sources.get(file).text().contains("{{");
+                is_data.then(|| self.describe_file(file, DataExtent::ChartData))
+            });
+            if let Some(described) = described
+                && paths.insert(file, input.path.clone()).is_none()
             {
-                data.extend(self.describe_data_file(job, input, read.file));
+                data.push(described);
             }
         }
+        for (path, file) in self.list_deployer_files(job) {
+            let selectors =
+                self.cache.trail.as_ref().map(|recorder| Arc::clone(&recorder.selectors));
+            let selectors = selectors.unwrap_or_default();
+            if let Some(known) = data.iter_mut().find(|known| known.file == file) {
+                known.selectors = selectors;
+                continue;
+            }
+            let outline = self.outline(InputFile { file, fault: None });
+            let is_values = job.renderer == Renderer::Helm
+                && job.definitions.contains(&path)
+                && !is_kustomization(&path)
+                && outline.iter().all(|document| document.identity().is_none());
+            let text = self.sources.get(file).text();
+            if is_values || selectors.iter().any(|selector| text.contains(&selector.kind)) {
+                let extent = if is_values { DataExtent::Supplied } else { DataExtent::Parts };
+                data.push(DataFile { selectors, ..self.describe_file(file, extent) });
+                paths.insert(file, path);
+            }
+        }
+        let recorder = self.cache.trail.as_ref();
+        let origin = recorder
+            .and_then(|recorder| Some((Arc::clone(&recorder.trail), recorder.job.clone()?)));
+        let repeatable = RepeatableJob {
+            loader: self.take_snapshot(),
+            options: self.options.clone(),
+            job: has_started.then(|| job.duplicate()),
+            origin,
+            paths,
+        };
         Rendering {
             target: job.target.clone(),
             is_helm: job.renderer == Renderer::Helm,
             inputs,
             data,
             output: Vec::new(),
-            renderer: job.to_repeatable(
-                self.head,
-                &self.options,
-                has_started,
-                &loaded,
-                &mut self.cache.other_inputs,
-            ),
+            renderer: repeatable.into_renderer(),
+        }
+    }
+
+    fn find_loaded(&self, path: &str) -> Option<FileId> {
+        let read = self.cache.files.get(&(true, path.to_owned()))?.as_ref().ok()?;
+        read.fault.is_none().then_some(read.file)
+    }
+
+    /// Lists the YAML files from which a deployer has made a job, with their paths.
+    fn list_deployer_files(&self, job: &RenderJob) -> Vec<(String, FileId)> {
+        let upstream = self.cache.trail.iter().flat_map(|recorder| &recorder.upstream);
+        let upstream = upstream.map(|file| Path::new(self.sources.get(*file).path()));
+        let mut paths = job.definitions.clone();
+        paths.extend(upstream.filter_map(|path| self.head.relative_path(path)));
+        // What a chart makes of its templates is not in them.
+        let is_template = |path: &str, file| {
+            path.split('/').any(|part| part == "templates")
+                && self.sources.get(file).text().contains("{{")
+        };
+        let loaded = paths.into_iter().filter_map(|path| Some((self.find_loaded(&path)?, path)));
+        let files =
+            loaded.filter(|(file, path)| is_manifest_name(path) && !is_template(path, *file));
+        files.map(|(file, path)| (path, file)).collect()
+    }
+
+    fn take_snapshot(&mut self) -> Arc<LoaderSnapshot> {
+        Arc::clone(self.cache.snapshot.get_or_insert_with(|| {
+            Arc::new(LoaderSnapshot {
+                head: Arc::new(self.head.clone()),
+                base: self.base.cloned(),
+                display_root: self.display_root.to_owned(),
+                exclude: self.exclude.clone(),
+                ignored: self.ignored.clone(),
+            })
+        }))
+    }
+
+    fn describe_file(&self, file: FileId, extent: DataExtent) -> DataFile {
+        let is_shared = !self.cache.has_one_landscape;
+        DataFile {
+            file,
+            extent,
+            is_shared,
+            selectors: Arc::default(),
+            defaults_of: None,
+            charts: Vec::new(),
         }
     }
 
@@ -90,12 +179,7 @@ impl ManifestLoader<'_> {
         input: &RenderInput,
         file: FileId,
     ) -> Option<DataFile> {
-        let mut data = DataFile {
-            file,
-            defaults_of: None,
-            charts: Vec::new(),
-            is_shared: !self.cache.has_one_landscape,
-        };
+        let mut data = self.describe_file(file, DataExtent::Input);
         if job.renderer != Renderer::Helm {
             return Some(data);
         }

@@ -1,10 +1,11 @@
 //! Renders deployment units, and follows the deployer objects in their output.
 
 mod references;
+pub(crate) mod trail;
 
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 use std::path::Path;
-use std::rc::Rc;
+use std::sync::Arc;
 
 use serde_json::Value;
 
@@ -28,6 +29,7 @@ use crate::input::landscapes::loading::naming::landscape_name;
 use crate::input::landscapes::loading::unit_loading::{
     UnitOutput, list_secret_gaps, load_parts, render_unit,
 };
+use crate::input::landscapes::loading::walk::trail::TrailRecorder;
 use crate::input::landscapes::rendering::render::RenderJob;
 use crate::input::landscapes::rendering::variables::Variables;
 use crate::input::landscapes::scanning::inventory::SourceInventory;
@@ -104,11 +106,15 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
     pub(crate) fn load(
         loader: &mut ManifestLoader<'a>,
         revision: Revision<'_>,
-        deployer: &dyn Deployer,
+        deployer: &'static dyn Deployer,
         entries: &[String],
         configured: Option<&[(String, String)]>,
     ) -> WalkResult {
         let inventory = loader.inventory(revision, "");
+        if loader.is_original(revision) {
+            loader.cache.trail =
+                Some(TrailRecorder::new(deployer, entries, configured, &loader.cache));
+        }
         let mut walk = DeployerWalk {
             loader,
             revision,
@@ -136,6 +142,9 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
         for loaded in walk.result.0.values() {
             let paths = &loaded.deployer_paths;
             walk.loader.cache.deployer_paths.extend(paths.iter().cloned());
+        }
+        if let Some(recorder) = walk.loader.cache.trail.take() {
+            recorder.finish();
         }
         walk.result
     }
@@ -202,7 +211,7 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
             );
         }
         let unit = LoadedUnit::without_output(apply, entry.to_owned());
-        self.loaded().units.push(Rc::new(unit));
+        self.loaded().units.push(Arc::new(unit));
         // The Kustomization of `flux bootstrap` applies the directory itself, with its own patches.
         let is_bootstrap = |pending: &PendingObject| {
             pending.definition.targets.iter().any(|target| target == entry)
@@ -222,6 +231,9 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
     }
 
     fn deploy(&mut self, pending: &PendingObject) {
+        if self.loader.cache.focus.as_ref().is_some_and(|focus| focus.found.is_some()) {
+            return;
+        }
         let loader = &*self.loader;
         let inventory = self.inventory;
         let tree = self.revision.tree;
@@ -245,6 +257,11 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
         let origins = self.list_origins(pending);
         if deployer.has_destinations() && units.iter().any(|unit| !unit.parts.is_empty()) {
             self.loader.cache.values_paths.extend(pending.definition.source_files.iter().cloned());
+        }
+        if let Some(recorder) = &mut self.loader.cache.trail {
+            recorder.selectors = deployer.list_texts(&pending.object).into();
+            let upstream = self.loader.sources.get(pending.place.file).rendered_from();
+            recorder.upstream = upstream.unwrap_or_default().to_vec();
         }
         for mut unit in units {
             self.landscape = unit.landscape.clone().or_else(|| pending.landscape.clone());
@@ -339,7 +356,7 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
                 }
             }
         }
-        self.loaded().units.push(Rc::new(LoadedUnit {
+        self.loaded().units.push(Arc::new(LoadedUnit {
             apply: ApplyUnit { definition: Some(pending.place), ..unit.apply },
             file: definition.file.clone(),
             gaps: unit.gaps,
@@ -356,12 +373,14 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
         for manifest in &manifests {
             let mut has_objects = false;
             let mut has_release = false;
+            let mut is_damaged = false;
             for document in self.loader.outline(*manifest).iter() {
                 let place = Place { file: manifest.file, span: document.name_span };
                 if document.gardener_key().is_some() {
                     has_objects = true;
                     continue;
                 }
+                is_damaged |= document.object.is_null();
                 let implied = list_implied_objects(&document.object).unwrap_or_default();
                 for object in std::iter::once(&document.object).chain(&implied) {
                     if let Some(is_release) = self.follow(object, place, &inputs, first_input) {
@@ -369,6 +388,9 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
                         children.push(object.clone());
                     }
                 }
+            }
+            if is_damaged && !has_objects {
+                self.loader.reject_damaged_deployer(self.revision, *manifest, self.inventory);
             }
             // Objects in the values of a release would otherwise count twice.
             if has_objects || !has_release {
@@ -422,7 +444,7 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
             let mut apply = definition.kind.deployer().translate_unrelated(object)?;
             apply.definition = Some(place);
             let unit = LoadedUnit::without_output(apply, definition.file);
-            self.loaded().units.push(Rc::new(unit));
+            self.loaded().units.push(Arc::new(unit));
             return None;
         }
         let is_chart =

@@ -8,7 +8,7 @@ mod suppliers;
 mod survey;
 
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
-use std::rc::Rc;
+use std::sync::Arc;
 
 use serde_json::json;
 
@@ -49,7 +49,7 @@ pub(crate) struct SourceInventory {
     roots: Vec<String>,
     pub all_charts: ChartIndex,
     /// The charts that may produce Gardener objects and that no other such chart includes.
-    pub charts: Vec<Rc<Chart>>,
+    pub charts: Vec<Arc<Chart>>,
     /// The directories of all charts that are not packaged.
     pub chart_directories: BTreeSet<String>,
     pub deployer_charts: DeployerCharts,
@@ -166,7 +166,7 @@ impl SourceInventory {
     /// Marks what the survey has found so far as relevant, and everything that leads to it.
     fn find_relevant(&mut self, tree: &FileTree, deployers: &[Definition]) {
         let mut relevant = std::mem::take(&mut self.relevant);
-        let find_charts = |directories: &BTreeSet<String>| -> Vec<Rc<Chart>> {
+        let find_charts = |directories: &BTreeSet<String>| -> Vec<Arc<Chart>> {
             directories.iter().filter_map(|path| self.all_charts.get(path)).cloned().collect()
         };
         let mut charts = find_charts(&self.producers.charts);
@@ -400,7 +400,7 @@ impl SourceInventory {
         let others = self.deployer_charts.all.iter().filter(|chart| self.is_relevant(chart));
         let others = others.filter(|chart| !self.producers.charts.contains(*chart));
         let others = others.filter_map(|chart| self.all_charts.get(chart));
-        self.charts.iter().chain(others).map(Rc::as_ref).collect()
+        self.charts.iter().chain(others).map(Arc::as_ref).collect()
     }
 
     /// Returns an unrelated chart that a file is named after, and that names all of its keys.
@@ -412,7 +412,7 @@ impl SourceInventory {
         let words: Vec<&str> = words
             .map(|word| word.trim_end_matches("-values").trim_start_matches("values-"))
             .collect();
-        self.all_charts.values().map(Rc::as_ref).find(|chart| {
+        self.all_charts.values().map(Arc::as_ref).find(|chart| {
             let name = split_path(&chart.directory).1;
             words.contains(&name)
                 && !self.gardener_chart_names.contains(name)

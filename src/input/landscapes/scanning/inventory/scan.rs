@@ -1,7 +1,7 @@
 //! Builds the inventories of one or two revisions.
 
 use std::collections::{BTreeMap, HashMap, HashSet};
-use std::rc::Rc;
+use std::sync::Arc;
 
 use super::survey::{Findings, Survey, survey_charts, survey_kustomizations};
 use super::{PROGRAM_EXTENSIONS, SourceInventory, is_text_template};
@@ -116,9 +116,9 @@ impl Scanner<'_> {
             {
                 continue;
             }
-            let read = || Rc::new(FileSummary::read(tree, file));
+            let read = || Arc::new(FileSummary::read(tree, file));
             let summary = match tree.object_id(file) {
-                Some(id) => Rc::clone(cache.entry((file.into(), id.into())).or_insert_with(read)),
+                Some(id) => Arc::clone(cache.entry((file.into(), id.into())).or_insert_with(read)),
                 None => read(),
             };
             let chart = inventory.find_chart(file);

@@ -1,6 +1,6 @@
 //! Renders the charts that deployers install, and follows the deployer objects in their output.
 
-use std::rc::Rc;
+use std::sync::Arc;
 
 use super::{Survey, UnrenderedSource};
 use crate::input::landscapes::deployers::Definition;
@@ -13,8 +13,8 @@ use crate::input::repository::{FileTree, is_within};
 
 /// One render of a chart that a definition asks for.
 struct Release {
-    definition: Rc<Definition>,
-    chart: Rc<Chart>,
+    definition: Arc<Definition>,
+    chart: Arc<Chart>,
     job: RenderJob,
     fingerprint: String,
     /// Of the chart and the values.
@@ -97,7 +97,7 @@ impl Survey<'_> {
             let jobs = inventory.list_chart_jobs(definition, chart, &self.context);
             let is_substitute = jobs.is_none();
             let jobs = jobs.unwrap_or_else(|| vec![create_substitute(tree, definition, chart)]);
-            let definition = Rc::new(definition.clone());
+            let definition = Arc::new(definition.clone());
             for job in jobs {
                 let mentions = if is_substitute {
                     written
@@ -105,8 +105,8 @@ impl Survey<'_> {
                     read_mentions(chart, &job.list_values(tree))
                 };
                 releases.push(Release {
-                    definition: Rc::clone(&definition),
-                    chart: Rc::clone(chart),
+                    definition: Arc::clone(&definition),
+                    chart: Arc::clone(chart),
                     fingerprint: job.fingerprint(),
                     job,
                     mentions,

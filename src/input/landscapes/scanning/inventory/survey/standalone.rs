@@ -2,7 +2,7 @@
 
 use std::cell::OnceCell;
 use std::collections::HashSet;
-use std::rc::Rc;
+use std::sync::Arc;
 
 use super::releases::follow_releases;
 use super::{Survey, UnrenderedSource};
@@ -24,7 +24,7 @@ struct LooseValues {
 
 /// The charts of one revision that are no dependency, and the files to try with them.
 struct Candidates {
-    charts: Vec<Rc<Chart>>,
+    charts: Vec<Arc<Chart>>,
     /// The files that mention an API group.
     mentioning: Vec<LooseValues>,
     /// All files, which are parsed on first use.
@@ -99,7 +99,7 @@ impl Survey<'_> {
             .values()
             .flat_map(|chart| chart.inputs.iter().filter(|path| **path != chart.file))
             .collect();
-        let is_candidate = |chart: &&Rc<Chart>| {
+        let is_candidate = |chart: &&Arc<Chart>| {
             !included.contains(&chart.file) && !self.findings.installed.contains(&chart.directory)
         };
         Candidates {

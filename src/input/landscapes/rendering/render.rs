@@ -1,10 +1,7 @@
 //! Runs `kustomize build` and `helm template` on untrusted input.
 
-mod repetition;
-
-use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
-use std::rc::Rc;
+use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use serde_json::{Value, json};
@@ -13,6 +10,7 @@ use crate::analysis::landscape::kustomize::KUSTOMIZATION_FILE_NAMES;
 use crate::base::config::file::HelmRelease;
 use crate::base::model::object::{API_VERSION, ObjectKind};
 use crate::base::secrets::mentions_secrets;
+use crate::base::threads::lock;
 use crate::base::yaml;
 use crate::host::Io;
 use crate::host::process::{ProcessError, ProcessLimits};
@@ -59,8 +57,8 @@ pub(crate) struct RenderOptions {
     /// The value of `PATH`.
     pub search_path: Option<String>,
     /// The charts and kustomizations that have timed out, each with its program. Clones share them.
-    pub timed_out: Rc<RefCell<HashMap<String, &'static str>>>,
-    builds: Rc<BuildCache>,
+    pub timed_out: Arc<Mutex<HashMap<String, &'static str>>>,
+    builds: Arc<BuildCache>,
 }
 
 impl RenderOptions {
@@ -73,8 +71,8 @@ impl RenderOptions {
                 max_output,
             },
             search_path: (io.env)("PATH"),
-            timed_out: Rc::default(),
-            builds: Rc::default(),
+            timed_out: Arc::default(),
+            builds: Arc::default(),
         }
     }
 
@@ -513,7 +511,7 @@ impl RenderJob {
     fn invoke(&self, tree: &FileTree, options: &RenderOptions) -> Result<String, RenderError> {
         // A job without files from the repository has no target of its own.
         let key = if self.inputs.is_empty() { self.fingerprint() } else { self.target.clone() };
-        if let Some(program) = options.timed_out.borrow().get(&key) {
+        if let Some(program) = lock(&options.timed_out).get(&key) {
             return Err(RenderError::Renderer(
                 program,
                 ProcessError::TimedOut(options.limits.timeout),
@@ -526,7 +524,7 @@ impl RenderJob {
             })
         });
         if let Err(RenderError::Renderer(program, ProcessError::TimedOut(_))) = &output {
-            options.timed_out.borrow_mut().insert(key, program);
+            lock(&options.timed_out).insert(key, program);
         }
         output
     }
@@ -620,6 +618,22 @@ impl RenderJob {
         } else {
             ChartRole::classify(&self.target, destination)
         }
+    }
+
+    /// Whether a template may read an input as data, with `.Files`.
+    pub(crate) fn is_chart_data(&self, input: &RenderInput) -> bool {
+        is_manifest_name(&input.path)
+            && !self.ignored.contains(&input.destination)
+            && self.classify(&input.destination) == ChartRole::Data
+            && !split_path(&input.path).1.starts_with("values.")
+    }
+
+    /// Whether the renderer gets the file at `path` as it is, and in no other way.
+    pub(crate) fn passes_on(&self, path: &str) -> bool {
+        let is_passed = |input: &RenderInput| {
+            input.path == path && !self.generated.contains_key(&input.destination)
+        };
+        self.inputs.iter().any(is_passed) && self.definitions.iter().all(|other| other != path)
     }
 
     /// Returns the paths of the inputs that are templates of the chart or of a dependency.

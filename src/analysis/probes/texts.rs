@@ -1,0 +1,187 @@
+//! Finds the YAML that a renderer parses in a file of the user: the whole file, a field of an
+//! object, or a string. Later steps need not know which it is.
+
+use std::cell::OnceCell;
+
+use crate::analysis::embedded::string_field;
+use crate::analysis::landscape::kustomize::is_kustomization;
+use crate::base::model::object::ObjectKind;
+use crate::base::source::Source;
+use crate::base::source::rendering::{DataExtent, DataFile, TextSelector};
+use crate::base::yaml::{self, NodeId, NodeKind, Style, Tree, YamlDocument};
+
+/// The fields of a kustomization that have inline patches.
+const INLINE_PATCHES: [&[&str]; 3] = [
+    &["patches", "*", "patch"],
+    &["patchesJson6902", "*", "patch"],
+    &["patchesStrategicMerge", "*"],
+];
+
+/// Values, a patch or a base. Its spans are those of the file.
+#[derive(Clone, Copy)]
+pub(crate) struct DataText<'t> {
+    pub data: &'t DataFile,
+    pub document: &'t YamlDocument<'t>,
+    pub root: NodeId,
+    /// Whether Helm reads it, and not Kustomize.
+    pub is_values: bool,
+    /// Whether it is in a string.
+    pub is_embedded: bool,
+}
+
+impl DataText<'_> {
+    /// Whether a probe may edit it. The other inputs of Kustomize can name files and URLs, which were
+    /// checked as they are written.
+    pub(super) fn is_editable(&self) -> bool {
+        let tree = &self.document.tree;
+        let is_operation =
+            |item: &NodeId| tree.get(*item, "op").is_some() && tree.get(*item, "kind").is_none();
+        let items = tree.items(self.root);
+        self.document.readable()
+            && (self.is_values
+                || !items.is_empty() && items.iter().all(is_operation)
+                || is_object_at(tree, self.root))
+    }
+
+    pub(super) fn is_merge_patch(&self) -> bool {
+        !self.is_values && self.document.tree.items(self.root).is_empty()
+    }
+}
+
+/// A file, and the strings in it, parsed as YAML.
+pub(crate) struct ParsedData<'s> {
+    source: &'s Source,
+    pub documents: Vec<YamlDocument<'s>>,
+    blocks: OnceCell<Vec<YamlDocument<'s>>>,
+}
+
+impl<'s> ParsedData<'s> {
+    pub(crate) fn new(source: &'s Source) -> Self {
+        Self { source, documents: yaml::read(source.text()), blocks: OnceCell::new() }
+    }
+
+    /// `is_helm` says which renderer gets the file.
+    pub(crate) fn list_texts<'t>(&'t self, data: &'t DataFile, is_helm: bool) -> Vec<DataText<'t>> {
+        let mut texts = Vec::new();
+        let has_patches = is_kustomization(self.source.path());
+        for document in &self.documents {
+            let Some(root) = document.tree.root() else { continue };
+            let whole = DataText { data, document, root, is_values: is_helm, is_embedded: false };
+            if data.extent != DataExtent::Parts {
+                texts.push(whole);
+            }
+            if has_patches && !is_helm {
+                for path in INLINE_PATCHES {
+                    self.collect(DataText { is_values: false, ..whole }, path, &mut texts);
+                }
+            }
+            self.collect_selected(whole, &mut texts);
+        }
+        // An inline patch can set the values of a release.
+        if !data.selectors.is_empty() && self.source.text().contains('|') {
+            for document in self.read_blocks() {
+                let Some(root) = document.tree.root() else { continue };
+                let block =
+                    DataText { data, document, root, is_values: is_helm, is_embedded: true };
+                self.collect_selected(block, &mut texts);
+            }
+        }
+        texts
+    }
+
+    /// Lists the maps that have a patch and its target, in a deployer's object or, if it `is_built`, in a kustomization.
+    pub(super) fn list_patch_entries<'t>(
+        &'t self,
+        data: &'t DataFile,
+        is_built: bool,
+    ) -> Vec<DataText<'t>> {
+        let mut entries = Vec::new();
+        for document in &self.documents {
+            let Some(root) = document.tree.root() else { continue };
+            let object = DataText { data, document, root, is_values: false, is_embedded: false };
+            let mut paths: Vec<Vec<&str>> =
+                list_selected(object).filter(|selector| selector.is_patch).map(list_keys).collect();
+            if is_built {
+                paths.extend(INLINE_PATCHES.map(Vec::from));
+            }
+            for path in paths {
+                if let Some(entry) = path.strip_suffix(&["patch"]) {
+                    self.collect(object, entry, &mut entries);
+                }
+            }
+        }
+        entries
+    }
+
+    fn collect_selected<'t>(&'t self, object: DataText<'t>, texts: &mut Vec<DataText<'t>>) {
+        for selector in list_selected(object) {
+            let path = list_keys(selector);
+            self.collect(DataText { is_values: !selector.is_patch, ..object }, &path, texts);
+        }
+    }
+
+    /// Follows a path from the root of `text`.
+    fn collect<'t>(&'t self, text: DataText<'t>, path: &[&str], texts: &mut Vec<DataText<'t>>) {
+        let tree = &text.document.tree;
+        match path {
+            ["*", rest @ ..] => {
+                for &root in tree.items(text.root) {
+                    self.collect(DataText { root, ..text }, rest, texts);
+                }
+            }
+            [key, rest @ ..] => {
+                if let Some(entry) = tree.get(text.root, key) {
+                    self.collect(DataText { root: entry.value, ..text }, rest, texts);
+                }
+            }
+            [] => match tree.node(text.root).kind {
+                NodeKind::Mapping(_) | NodeKind::Sequence(_) => texts.push(text),
+                NodeKind::Scalar { style: Style::Literal, .. } if !text.is_embedded => {
+                    let span = tree.span(text.root);
+                    let blocks = self.read_blocks();
+                    let next = blocks.partition_point(|block| block.span.end <= span.start);
+                    let document = blocks.get(next).filter(|block| block.span.start < span.end);
+                    if let Some(document) = document
+                        && let Some(root) = document.tree.root()
+                    {
+                        texts.push(DataText { document, root, is_embedded: true, ..text });
+                    }
+                }
+                NodeKind::Scalar { .. } | NodeKind::Alias(_) => {}
+            },
+        }
+    }
+
+    fn read_blocks(&self) -> &[YamlDocument<'s>] {
+        self.blocks.get_or_init(|| yaml::read(yaml::isolate_blocks(self.source)))
+    }
+}
+
+/// Lists the selectors of a file that apply to one of its objects.
+fn list_selected(object: DataText<'_>) -> impl Iterator<Item = &TextSelector> {
+    let tree = &object.document.tree;
+    object.data.selectors.iter().filter(move |selector| {
+        let metadata = tree.get(object.root, "metadata");
+        let name = metadata.and_then(|metadata| string_field(tree, metadata.value, "name"));
+        string_field(tree, object.root, "kind") == Some(&selector.kind)
+            && name.is_none_or(|name| selector.name.contains(name))
+    })
+}
+
+fn list_keys(selector: &TextSelector) -> Vec<&str> {
+    selector.path.iter().map(String::as_str).collect()
+}
+
+/// Whether a document is a profile or a Shoot, a patch of one, or a `List`.
+pub(super) fn is_object(tree: &Tree<'_>) -> bool {
+    tree.root().is_some_and(|root| is_object_at(tree, root))
+}
+
+fn is_object_at(tree: &Tree<'_>, node: NodeId) -> bool {
+    let has_kind =
+        |node| string_field(tree, node, "kind").and_then(ObjectKind::from_name).is_some();
+    match tree.get(node, "items") {
+        Some(items) => tree.items(items.value).iter().copied().all(has_kind),
+        None => has_kind(node),
+    }
+}

@@ -1,0 +1,134 @@
+//! Repeats a job with edited files, after the loader that ran it is gone.
+//!
+//! An edit to a deployer's object can reach a job in many ways, so the deployer is followed again.
+
+use std::collections::{BTreeMap, HashMap};
+use std::fmt;
+use std::panic::AssertUnwindSafe;
+use std::path::PathBuf;
+use std::sync::Arc;
+
+use ignore::gitignore::Gitignore;
+
+use crate::analysis::probes::volatility::find_volatility;
+use crate::base::source::rendering::{RenderFailure, Rerender, Volatility};
+use crate::base::source::{FileId, Sources};
+use crate::input::landscapes::error::RenderError;
+use crate::input::landscapes::files::content::is_documentation;
+use crate::input::landscapes::loading::loader::ManifestLoader;
+use crate::input::landscapes::loading::probe_monitor::ProbeMonitor;
+use crate::input::landscapes::loading::walk::DeployerWalk;
+use crate::input::landscapes::loading::walk::trail::{JobFocus, JobId, WalkTrail};
+use crate::input::landscapes::rendering::render::{RenderJob, RenderOptions, Renderer};
+use crate::input::landscapes::rendering::rendered::{split_documents, with_default_namespace};
+use crate::input::repository::FileTree;
+
+/// What a loader has borrowed.
+pub(crate) struct LoaderSnapshot {
+    pub head: Arc<FileTree>,
+    pub base: Option<FileTree>,
+    pub display_root: PathBuf,
+    pub exclude: Gitignore,
+    pub ignored: Vec<String>,
+}
+
+pub(super) struct RepeatableJob {
+    pub loader: Arc<LoaderSnapshot>,
+    pub options: RenderOptions,
+    /// `None` if the job was refused before its renderer started. It stays refused.
+    pub job: Option<RenderJob>,
+    /// The way in which a deployer has led to the job.
+    pub origin: Option<(Arc<WalkTrail>, JobId)>,
+    /// The files that can be edited.
+    pub paths: HashMap<FileId, String>,
+}
+
+impl RepeatableJob {
+    pub(super) fn into_renderer(self) -> Box<dyn Rerender> {
+        Box::new(AssertUnwindSafe(self))
+    }
+
+    /// Returns the job as the deployer makes it from `tree`.
+    fn follow_deployer(
+        &self,
+        tree: &FileTree,
+        job: &RenderJob,
+    ) -> Result<RenderJob, RenderFailure> {
+        let (trail, id) = self.origin.as_ref().ok_or(RenderFailure::Undetermined)?;
+        let mut sources = Sources::default();
+        let mut loader = ManifestLoader {
+            head: tree,
+            base: self.loader.base.as_ref(),
+            sources: &mut sources,
+            display_root: &self.loader.display_root,
+            exclude: &self.loader.exclude,
+            ignored: self.loader.ignored.clone(),
+            options: self.options.clone(),
+            cache: trail.create_cache(),
+        };
+        loader.cache.unedited = Some(Arc::clone(&self.loader.head));
+        loader.cache.probe = Some(ProbeMonitor::default());
+        loader.cache.focus = Some(JobFocus::new(Arc::clone(trail), id.clone(), job));
+        let revision = loader.head_revision();
+        DeployerWalk::load(
+            &mut loader,
+            revision,
+            trail.deployer,
+            &trail.entries,
+            trail.variables.as_deref(),
+        );
+        let mut errors = loader.cache.failures.iter().map(|failure| &failure.error);
+        let failure = errors.next().map_or(RenderFailure::Broken, classify_error);
+        loader.cache.focus.and_then(|focus| focus.found).ok_or(failure)
+    }
+}
+
+fn classify_error(error: &RenderError) -> RenderFailure {
+    if error.is_defect() { RenderFailure::Broken } else { RenderFailure::Undetermined }
+}
+
+impl fmt::Debug for RepeatableJob {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        formatter.debug_struct("RepeatableJob").field("paths", &self.paths).finish_non_exhaustive()
+    }
+}
+
+// A panic cannot leave the trees or the caches half updated: each is behind a lock.
+impl Rerender for AssertUnwindSafe<RepeatableJob> {
+    fn render(
+        &self,
+        sources: &Sources,
+        edited: &BTreeMap<FileId, String>,
+        validates: bool,
+    ) -> Result<Vec<String>, RenderFailure> {
+        let original = self.job.as_ref().ok_or(RenderFailure::Undetermined)?;
+        let mut tree = FileTree::clone(&self.loader.head);
+        let mut is_direct = true;
+        for (file, path) in &self.paths {
+            // A fix may have changed the source since it was read.
+            let text = edited.get(file).map_or(sources.get(*file).text(), String::as_str);
+            if tree.read_lossy(path) != text {
+                tree.set_contents(path, text.into());
+                is_direct &= original.passes_on(path);
+            }
+        }
+        let mut job =
+            if is_direct { original.duplicate() } else { self.follow_deployer(&tree, original)? };
+        if job.renderer == Renderer::Helm && !validates {
+            job.skip_validation();
+        }
+        let output = job.run(&tree, &self.options).map_err(|error| classify_error(&error))?;
+        let add_namespace = |text: String| match &job.namespace {
+            Some(namespace) => with_default_namespace(&text, namespace),
+            None => text,
+        };
+        Ok(split_documents(&output).map(add_namespace).collect())
+    }
+
+    fn find_volatility(&self) -> Volatility {
+        let charts = self.job.iter().filter(|job| job.renderer == Renderer::Helm);
+        let paths = charts.flat_map(|job| &job.inputs).map(|input| &input.path);
+        let read = |path: &String| find_volatility(path, &self.loader.head.read_lossy(path));
+        paths.filter(|path| !is_documentation(path)).map(read).max().unwrap_or_default()
+    }
+}

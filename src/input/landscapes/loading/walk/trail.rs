@@ -1,0 +1,141 @@
+//! Records how a deployer has led to its jobs, so that it can be followed to one of them again.
+
+use std::collections::{HashMap, HashSet};
+use std::sync::{Arc, OnceLock};
+
+use crate::base::source::FileId;
+use crate::base::source::rendering::TextSelector;
+use crate::input::landscapes::deployers::Deployer;
+use crate::input::landscapes::files::mentions::Mentions;
+use crate::input::landscapes::loading::loader::cache::{LoaderCache, OutputKey};
+use crate::input::landscapes::rendering::render::RenderJob;
+
+/// Identifies a job of a walk, whatever its values and patches are.
+#[derive(Clone, PartialEq, Eq, Hash)]
+pub(crate) struct JobId {
+    target: String,
+    entry_file: String,
+    /// The number of earlier jobs with the same target and entry file.
+    ordinal: usize,
+}
+
+#[derive(Default)]
+struct JobCounter(HashMap<(String, String), usize>);
+
+impl JobCounter {
+    fn identify(&mut self, job: &RenderJob) -> JobId {
+        let count = self.0.entry((job.target.clone(), job.entry_file.clone())).or_default();
+        *count += 1;
+        JobId {
+            target: job.target.clone(),
+            entry_file: job.entry_file.clone(),
+            ordinal: *count - 1,
+        }
+    }
+}
+
+pub(crate) struct WalkTrail {
+    pub deployer: &'static dyn Deployer,
+    pub entries: Vec<String>,
+    pub variables: Option<Vec<(String, String)>>,
+    /// Set when the walk ends.
+    result: OnceLock<WalkedJobs>,
+}
+
+struct WalkedJobs {
+    /// Has the inventories, and the outputs of the jobs.
+    cache: Box<LoaderCache>,
+    /// The jobs whose output has objects of a deployer.
+    parents: HashSet<JobId>,
+}
+
+impl WalkTrail {
+    pub(crate) fn create_cache(&self) -> LoaderCache {
+        self.result.get().map(|result| result.cache.for_probes()).unwrap_or_default()
+    }
+}
+
+/// The state of a walk through the files as the user has them.
+pub(crate) struct TrailRecorder {
+    pub trail: Arc<WalkTrail>,
+    /// The job that is being loaded.
+    pub job: Option<JobId>,
+    /// Where the deployer's object that is being followed has values and patches.
+    pub selectors: Arc<[TextSelector]>,
+    /// The files that this object is built from.
+    pub upstream: Vec<FileId>,
+    counter: JobCounter,
+    jobs: WalkedJobs,
+}
+
+impl TrailRecorder {
+    pub(super) fn new(
+        deployer: &'static dyn Deployer,
+        entries: &[String],
+        variables: Option<&[(String, String)]>,
+        cache: &LoaderCache,
+    ) -> Self {
+        let variables = variables.map(<[_]>::to_vec);
+        let trail =
+            WalkTrail { deployer, entries: entries.to_vec(), variables, result: OnceLock::new() };
+        Self {
+            trail: Arc::new(trail),
+            job: None,
+            selectors: Arc::default(),
+            upstream: Vec::new(),
+            counter: JobCounter::default(),
+            jobs: WalkedJobs { cache: Box::new(cache.with_inventories()), parents: HashSet::new() },
+        }
+    }
+
+    pub(crate) fn start_job(&mut self, job: &RenderJob) {
+        self.job = Some(self.counter.identify(job));
+    }
+
+    pub(crate) fn finish_job(&mut self, key: &OutputKey, output: &Arc<str>) {
+        self.jobs.cache.outputs.insert(key.clone(), Arc::clone(output));
+        if Mentions::read_groups(output).has_deployer_group {
+            self.jobs.parents.extend(self.job.clone());
+        }
+    }
+
+    pub(super) fn finish(self) {
+        self.trail.result.get_or_init(|| self.jobs);
+    }
+}
+
+/// The state of a walk that looks for one job in edited files.
+pub(crate) struct JobFocus {
+    trail: Arc<WalkTrail>,
+    id: JobId,
+    definitions: Vec<String>,
+    counter: JobCounter,
+    pub found: Option<RenderJob>,
+}
+
+impl JobFocus {
+    pub(crate) fn new(trail: Arc<WalkTrail>, id: JobId, job: &RenderJob) -> Self {
+        Self {
+            trail,
+            id,
+            definitions: job.definitions.clone(),
+            counter: JobCounter::default(),
+            found: None,
+        }
+    }
+
+    /// Returns the job if it has to run, because its output may define the one that is looked for.
+    pub(crate) fn admit_job(&mut self, job: RenderJob) -> Option<RenderJob> {
+        let id = self.counter.identify(&job);
+        if id == self.id {
+            self.found = Some(job);
+            return None;
+        }
+        let is_parent = self.trail.result.get().is_some_and(|result| result.parents.contains(&id));
+        let is_definition =
+            |path: &String| *path != self.id.entry_file && self.definitions.contains(path);
+        let is_supplier = is_definition(&job.entry_file)
+            || job.inputs.iter().any(|input| is_definition(&input.path));
+        (self.found.is_none() && (is_parent || is_supplier)).then_some(job)
+    }
+}

@@ -1,0 +1,29 @@
+//! Decided by [`crate::analysis::probes`].
+
+use crate::base::source::Span;
+use crate::linter::rules::FindingBuilder;
+
+rule! {
+    name: "yaml/replaced-value",
+    summary: "A chart's `default` replaces `false` or `0` in Helm values.",
+    since: "1.8.0",
+    origin: Input,
+    severity: Warning,
+    verdict: Mistake(WrongValue),
+    check: Apply,
+}
+
+/// `texts` has the scalar as it is written and as it is rendered, unless it is a secret.
+pub(crate) fn report(span: Span, texts: Option<[&str; 2]>) -> FindingBuilder {
+    let (span, message) = match texts {
+        Some([written, rendered]) => (
+            span,
+            format!("the chart takes `{written}` for a missing value, and renders `{rendered}`"),
+        ),
+        None => {
+            (Span::at(span.range().start), "the chart takes this for a missing value".to_owned())
+        }
+    };
+    FindingBuilder::new(span, "", message)
+        .help("in the template, use `hasKey` or `dig` in place of `default`")
+}
