@@ -14,7 +14,7 @@ use super::vocabulary::collect_template_words;
 use crate::analysis::messages::group_by_key;
 use crate::base::finding::Edit;
 use crate::base::sort::StableSort as _;
-use crate::base::source::rendering::{InputMistake, InputMistakeKind, Rendering};
+use crate::base::source::rendering::{DataExtent, InputMistake, InputMistakeKind, Rendering};
 use crate::base::source::{FileId, Place, Sources};
 use crate::base::yaml;
 
@@ -120,6 +120,13 @@ fn list_corrections<'a>(suspicions: impl Iterator<Item = &'a Suspicion>) -> Vec<
     edits
 }
 
+/// A key whose correction has an effect.
+struct UnreadKey {
+    suspicion: Suspicion,
+    /// Whether it is in an input of Kustomize.
+    is_built: bool,
+}
+
 pub(super) fn find_mistakes(sources: &Sources) -> Vec<InputMistake> {
     let mut reader = InputReader::new(sources);
     let mut questioners = Vec::new();
@@ -131,13 +138,14 @@ pub(super) fn find_mistakes(sources: &Sources) -> Vec<InputMistake> {
         let mut suspicions = reader.list_new_suspicions(rendering);
         suspicions.retain(|suspicion| suspicion.kind != InputMistakeKind::ScalarForList);
         let search = Search::run(&mut questioner, Trial::Correct, suspicions);
-        undecided.extend(search.undecided.iter().map(|suspicion| (suspicion.place, position)));
+        let Search { effective, undecided: open, .. } = search;
+        undecided.extend(open.iter().map(|suspicion| (suspicion.place, position)));
         // A correction that keeps the source from rendering is wrong.
-        for (group, answer) in search.effective {
+        for (group, answer) in effective {
             if !answer.outcome.is_different() {
                 continue;
             }
-            let mut correction = find_correction(&read_output(rendering, sources), &answer, &group);
+            let mut correction = find_correction(&questioner, &answer, &group);
             for suspicion in group {
                 mistakes.push(InputMistake {
                     place: suspicion.place,
@@ -146,7 +154,10 @@ pub(super) fn find_mistakes(sources: &Sources) -> Vec<InputMistake> {
                     correction: correction.take(),
                 });
                 if suspicion.is_about_unread_text() {
-                    keys.insert(suspicion.place, suspicion);
+                    let data = rendering.data.iter().find(|data| data.file == suspicion.place.file);
+                    let is_built = data
+                        .is_some_and(|data| !rendering.is_helm && data.extent == DataExtent::Input);
+                    keys.insert(suspicion.place, UnreadKey { suspicion, is_built });
                 }
             }
         }
@@ -180,7 +191,7 @@ pub(super) fn find_mistakes(sources: &Sources) -> Vec<InputMistake> {
 /// Lists the `keys` in the inputs of a source. Those that a chart may read which was not rendered count as `read`.
 fn list_own_keys(
     questioner: &Questioner<'_>,
-    keys: &BTreeMap<Place, Suspicion>,
+    keys: &BTreeMap<Place, UnreadKey>,
     read: &mut BTreeSet<Place>,
 ) -> Vec<Suspicion> {
     let renderings = &questioner.sources.renderings;
@@ -192,10 +203,14 @@ fn list_own_keys(
         else {
             continue;
         };
+        // A build copies the values and patches in a deployer's object, but does not read them.
+        if !key.is_built && !questioner.rendering.is_helm && data.extent == DataExtent::Input {
+            continue;
+        }
         if !data.charts.iter().all(is_rendered) {
             read.insert(*place);
         } else if !read.contains(place) {
-            own.push(key.clone());
+            own.push(key.suspicion.clone());
         }
     }
     own
@@ -203,17 +218,20 @@ fn list_own_keys(
 
 /// Returns the first profile or Shoot that a group changes, before and after its correction.
 fn find_correction(
-    original: &[String],
+    questioner: &Questioner<'_>,
     answer: &Answer,
     group: &Group,
 ) -> Option<(String, String)> {
+    let original = read_output(questioner.rendering, questioner.sources);
     if original.len() != answer.output.len() {
         return None;
     }
     let has_object = |text: &str| yaml::read(text).iter().any(|document| is_object(&document.tree));
-    let mut pairs = original.iter().zip(&answer.output);
-    let (before, after) = pairs.find(|(before, after)| before != after && has_object(before))?;
-    let mut after = after.clone();
+    let pairs = original.iter().zip(&answer.output);
+    let (before, mut after) = pairs
+        .filter(|(before, after)| before != after && has_object(before))
+        .map(|(before, after)| (before, questioner.volatile.restore(before, after)))
+        .find(|(before, after)| *before != after)?;
     for scalar in group.iter().filter_map(|suspicion| suspicion.scalar.as_ref()) {
         after = after.replace(&scalar.substitute, &scalar.written);
     }

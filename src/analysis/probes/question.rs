@@ -34,7 +34,7 @@ pub(super) struct Questioner<'s> {
     pub rendering: &'s Rendering,
     pub sources: &'s Sources,
     pub renders_left: usize,
-    volatile: VolatileFields,
+    pub volatile: VolatileFields,
     has_repeated: bool,
 }
 

@@ -6,8 +6,8 @@ use std::cell::OnceCell;
 use crate::analysis::embedded::string_field;
 use crate::analysis::landscape::kustomize::is_kustomization;
 use crate::base::model::object::ObjectKind;
-use crate::base::source::Source;
 use crate::base::source::rendering::{DataExtent, DataFile, TextSelector};
+use crate::base::source::{Source, Span};
 use crate::base::yaml::{self, NodeId, NodeKind, Style, Tree, YamlDocument};
 
 /// The fields of a kustomization that have inline patches.
@@ -87,6 +87,12 @@ impl<'s> ParsedData<'s> {
             }
         }
         texts
+    }
+
+    /// Lists the spans of the documents that a renderer parses from strings.
+    pub(crate) fn list_embedded(&self, data: &DataFile, is_helm: bool) -> Vec<Span> {
+        let texts = self.list_texts(data, is_helm).into_iter();
+        texts.filter(|text| text.is_embedded).map(|text| text.document.span).collect()
     }
 
     /// Lists the maps that have a patch and its target, in a deployer's object or, if it `is_built`, in a kustomization.

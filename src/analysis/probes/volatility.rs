@@ -2,6 +2,7 @@
 
 use serde_json::Value;
 
+use super::outcome::parse_objects;
 use crate::base::source::rendering::Volatility;
 
 /// The prefixes of the Helm functions whose result is random.
@@ -63,6 +64,22 @@ impl VolatileFields {
 
     pub(crate) fn affects(&self, object: &Value) -> bool {
         self.0.iter().any(|(kind, _)| object["kind"] == *kind)
+    }
+
+    /// Gives the fields in the text `after` the values that they have in the text `before`.
+    pub(super) fn restore(&self, before: &str, after: &str) -> String {
+        let mut restored = after.to_owned();
+        for (before, after) in parse_objects(before).iter().zip(parse_objects(after)) {
+            for (_, pointer) in self.0.iter().filter(|(kind, _)| before["kind"] == *kind) {
+                if let [Some(Value::String(old)), Some(Value::String(new))] =
+                    [before, &after].map(|object| object.pointer(pointer))
+                    && !new.is_empty()
+                {
+                    restored = restored.replacen(new, old, 1);
+                }
+            }
+        }
+        restored
     }
 
     pub(crate) fn erase(&self, object: &mut Value) {

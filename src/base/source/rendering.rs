@@ -200,10 +200,12 @@ pub(crate) enum InputMistakeKind {
 }
 
 impl Sources {
+    /// A finding marks only the start of a secret.
     pub(crate) fn has_input_mistake(&self, place: Place) -> bool {
-        self.probes
-            .as_ref()
-            .is_some_and(|probes| probes.list_confirmed().any(|mistake| mistake.place == place))
+        let mut mistakes = self.probes.iter().flat_map(|probes| probes.list_confirmed());
+        mistakes.any(|mistake| {
+            mistake.place.file == place.file && mistake.place.span.start == place.span.start
+        })
     }
 
     /// Lists the renderings that may have produced a manifest, with their positions. There are

@@ -13,7 +13,7 @@ use crate::base::model::path::FieldPath;
 use crate::base::reported::{Repair, Reported};
 use crate::base::secrets::{HIDDEN, LineSecrecy, SecretSpans, mask_cell, mask_key};
 use crate::base::source::rendering::{DataFile, InputMistake, InputMistakeKind};
-use crate::base::source::{FileId, Sources, Span};
+use crate::base::source::{FileId, Source, Sources, Span};
 use crate::base::yaml;
 use crate::linter::rules::FindingBuilder;
 use crate::linter::rules::schema::wrong_type;
@@ -63,22 +63,21 @@ pub(super) fn parse_inputs(
     sources: &Sources,
     files: impl Iterator<Item = FileId>,
 ) -> Vec<ParsedFile<'_>> {
-    let mut parsed = Vec::new();
-    for file in files {
-        let source = sources.get(file);
-        let text = source.text();
-        parsed.push(ParsedFile {
-            file,
-            home: file,
-            source,
-            text,
-            documents: yaml::read(text),
-            template: None,
-            strangers: BTreeSet::new(),
-            patch_of: None,
-        });
+    files.map(|file| parse_text(file, sources.get(file), sources.get(file).text())).collect()
+}
+
+/// `text` has the offsets of `source`.
+pub(super) fn parse_text<'s>(file: FileId, source: &'s Source, text: &'s str) -> ParsedFile<'s> {
+    ParsedFile {
+        file,
+        home: file,
+        source,
+        text,
+        documents: yaml::read(text),
+        template: None,
+        strangers: BTreeSet::new(),
+        patch_of: None,
     }
-    parsed
 }
 
 /// Reports the confirmed mistakes in the inputs from which `files` are rendered.

@@ -1,12 +1,15 @@
 //! Finds the mistake in values or in a patch that makes a renderer fail.
 
 use super::decoding::find_syntax_errors;
-use super::inputs::{parse_inputs, report_mistake};
+use super::inputs::{parse_inputs, parse_text, report_mistake};
+use crate::analysis::landscape::ParsedFile;
 use crate::analysis::probes::explain_failure;
+use crate::analysis::probes::texts::ParsedData;
 use crate::base::finding::{Finding, Severity};
 use crate::base::reported::Reported;
-use crate::base::source::rendering::Rendering;
+use crate::base::source::rendering::{DataFile, Rendering};
 use crate::base::source::{FileId, Sources};
+use crate::base::yaml;
 use crate::linter::rules::yaml::{duplicate_key, ignored_content};
 use crate::linter::suppress::anchor_findings;
 
@@ -18,7 +21,10 @@ pub(crate) fn explain_render_failure(rendering: &Rendering, sources: &Sources) -
             || sources.get(*file).path().ends_with("/Chart.yaml")
             || rendering.data.iter().any(|data| data.file == *file)
     };
-    let files = parse_inputs(sources, rendering.inputs.iter().copied().filter(is_parsed));
+    let mut files = parse_inputs(sources, rendering.inputs.iter().copied().filter(is_parsed));
+    files.extend(
+        rendering.data.iter().filter_map(|data| parse_embedded(data, rendering.is_helm, sources)),
+    );
     let mut findings = find_syntax_errors(sources, files.iter());
     // Helm accepts a duplicate key, and any other error is more certain to stop Kustomize.
     let is_duplicate = |finding: &Reported| finding.rule == duplicate_key::RULE.name;
@@ -41,4 +47,20 @@ pub(crate) fn explain_render_failure(rendering: &Rendering, sources: &Sources) -
         ..finding.into_finding()
     };
     findings.into_iter().map(finish).collect()
+}
+
+/// Returns a file with only the YAML that a renderer parses from its strings.
+fn parse_embedded<'s>(
+    data: &DataFile,
+    is_helm: bool,
+    sources: &'s Sources,
+) -> Option<ParsedFile<'s>> {
+    let source = sources.get(data.file);
+    let spans = ParsedData::new(source).list_embedded(data, is_helm);
+    if spans.is_empty() {
+        return None;
+    }
+    let mut file = parse_text(data.file, source, yaml::isolate_blocks(source));
+    file.documents.retain(|document| spans.contains(&document.span));
+    Some(file)
 }

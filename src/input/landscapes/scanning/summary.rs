@@ -7,6 +7,7 @@ use serde_json::Value;
 
 use crate::analysis::neighbors::object::{CONFIG_MAP, SECRET, generates_secret};
 use crate::analysis::neighbors::references::{ShootReference, find_referenced_kind};
+use crate::base::yaml;
 use crate::input::landscapes::deployers::{
     Definition, has_deployer_marker, is_source_object, parse_with_implied_objects,
 };
@@ -27,6 +28,8 @@ pub(crate) struct FileSummary {
     /// Whether it can be values for a chart, and mentions an API group of Gardener or a deployer.
     pub has_mentioning_values: bool,
     pub deployers: Vec<Definition>,
+    /// The paths that are named by objects of deployers which do not parse.
+    pub damaged_targets: Vec<String>,
     /// The names of ConfigMaps and Secrets, each with a file that supplies its data.
     pub value_objects: Vec<(String, String)>,
     /// The objects that a Shoot can refer to.
@@ -74,6 +77,11 @@ impl FileSummary {
         }
         let documents = parse_with_implied_objects(&text);
         summary.deployers = Definition::find_all(path, &text, &documents);
+        if text.matches("\nkind:").count() + usize::from(text.starts_with("kind:"))
+            > documents.len()
+        {
+            summary.damaged_targets = list_damaged_targets(&text);
+        }
         summary.has_garden = documents.iter().any(|document| document["kind"] == "Garden");
         summary.has_mentioning_values =
             mentions.has_group() && documents.iter().all(|document| document["metadata"].is_null());
@@ -121,4 +129,20 @@ impl FileSummary {
             }
         }
     }
+}
+
+/// Lists the words after `chart:` and `path:`, which the parser may not have reached.
+fn list_damaged_targets(text: &str) -> Vec<String> {
+    let is_separator = |letter: char| letter.is_whitespace() || "{}[],\"'".contains(letter);
+    let mut targets = Vec::new();
+    for document in yaml::read(text).iter().filter(|document| !document.readable()) {
+        let text = text.get(document.span.range()).unwrap_or_default();
+        if has_deployer_marker(text) && !text.contains("{{") {
+            let words: Vec<&str> =
+                text.split(is_separator).filter(|word| !word.is_empty()).collect();
+            let named = words.windows(2).filter(|pair| matches!(pair[0], "chart:" | "path:"));
+            targets.extend(named.filter_map(|pair| join_path("", pair[1])));
+        }
+    }
+    targets
 }

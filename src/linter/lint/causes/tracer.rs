@@ -122,7 +122,15 @@ impl<'a, 'o> Tracer<'a, 'o> {
         self.states[index] == State::Open && self.findings[index].cause.is_none()
     }
 
+    /// Whether a finding is a mistake in values or in a patch. Nothing that is rendered causes one.
+    fn is_in_input(&self, finding: &Reported) -> bool {
+        finding.field.is_root() && self.sources.has_input_mistake(finding.place)
+    }
+
     pub(super) fn link(&mut self, consequence: usize, cause: usize) {
+        if self.is_in_input(&self.findings[consequence]) {
+            return;
+        }
         let link = FindingCause::new(&self.findings[cause], &self.findings[consequence]);
         self.findings[consequence].cause = Some(link);
         self.states[consequence] = State::Consequence;
@@ -323,9 +331,7 @@ impl<'a, 'o> Tracer<'a, 'o> {
                 continue;
             }
             // A trial renders nothing, so it would seem to remove every mistake in the values.
-            let is_in_input =
-                finding.field.is_root() && self.sources.has_input_mistake(finding.place);
-            if is_in_input && !positions.contains_key(&index) {
+            if self.is_in_input(finding) && !positions.contains_key(&index) {
                 continue;
             }
             // If the parent lacks a `cpu`, a repair that adds it in the child removes only the

@@ -176,3 +176,23 @@ fn no_report_shows_a_secret_in_embedded_values() {
         }
     });
 }
+
+#[test]
+#[ignore = "needs helm and kustomize"]
+fn a_release_that_does_not_parse_fails_only_if_it_has_gardener_objects() {
+    let dir = Embedding::Release.create();
+    let profile = read_fixture("mistakes/aws/profile.yaml");
+    let damaged = Embedding::Release.convert(&profile.replacen("[arm64]", "[arm64", 1));
+    dir.write("live/other.yaml", damaged.replace("./chart", "./other"));
+    dir.write("unused/aws.yaml", &damaged);
+    assert!(run(&dir, &["lint"]).0);
+    dir.write("live/aws.yaml", &damaged);
+    for has_kustomization in [false, true] {
+        if has_kustomization {
+            dir.write("live/kustomization.yaml", "resources: [aws.yaml]\n");
+        }
+        let (is_clean, report) = run(&dir, &["lint"]);
+        assert!(!is_clean);
+        assert_eq!(find_first_location(&report), Some(("live/aws.yaml", 29)), "{report}");
+    }
+}

@@ -2,7 +2,6 @@
 
 use std::collections::{BTreeMap, HashSet};
 use std::hash::{DefaultHasher, Hash as _, Hasher as _};
-use std::path::Path;
 use std::sync::Arc;
 
 use crate::analysis::landscape::InputFile;
@@ -10,10 +9,8 @@ use crate::base::model::object::GROUP;
 use crate::base::secrets::mentions_secrets;
 use crate::base::source::FileId;
 use crate::base::source::rendering::Rendering;
-use crate::base::yaml::{self, YamlDocument};
 use crate::host::cutoff::is_cut_off;
 use crate::host::process::ProcessError;
-use crate::input::landscapes::deployers::{Definition, DeployerKind};
 use crate::input::landscapes::error::{RenderError, SourceFailure};
 use crate::input::landscapes::files::content::{contains_gardener_objects, is_documentation};
 use crate::input::landscapes::files::mentions::Mentions;
@@ -23,7 +20,6 @@ use crate::input::landscapes::rendering::render::{RenderJob, Renderer};
 use crate::input::landscapes::rendering::rendered::{
     object_label, split_documents, with_default_namespace,
 };
-use crate::input::landscapes::scanning::inventory::SourceInventory;
 use crate::input::landscapes::scanning::values_trials::SampleRelease;
 use crate::input::repository::{FileTree, is_manifest_name, join_path, split_path};
 
@@ -224,50 +220,6 @@ impl ManifestLoader<'_> {
         }
         let inputs = self.read_origins(revision, job);
         Some(self.describe_rendering(job, inputs, has_started))
-    }
-
-    /// Fails for a file that does not parse, if it has a deployer's object for Gardener objects.
-    pub(crate) fn reject_damaged_deployer(
-        &mut self,
-        revision: Revision<'_>,
-        manifest: InputFile,
-        inventory: &SourceInventory,
-    ) {
-        let source = self.sources.get(manifest.file);
-        let text = source.text();
-        let Some(path) = self.head.relative_path(Path::new(source.path())) else { return };
-        if source.rendered_from().is_some()
-            || text.contains("{{")
-            || !DeployerKind::is_mentioned_in(text)
-        {
-            return;
-        }
-        let is_relevant = |document: &YamlDocument<'_>| {
-            let recovered = document.tree.root().map(|root| document.tree.to_json(root));
-            let Some(mut definition) =
-                recovered.and_then(|object| Definition::from_object(&path, &object))
-            else {
-                return false;
-            };
-            definition.resolve(&inventory.create_context(revision.tree, self.origin(), None));
-            definition.targets.iter().any(|target| inventory.is_needed(target))
-        };
-        if !yaml::read(text).iter().any(|document| !document.readable() && is_relevant(document)) {
-            return;
-        }
-        let job = RenderJob::copy(&path, "");
-        let inputs = Arc::from([manifest.file]);
-        let rendering =
-            self.is_original(revision).then(|| self.describe_rendering(&job, inputs, false));
-        self.cache.failures.push(SourceFailure {
-            changed_inputs: Vec::new(),
-            rendering,
-            fingerprint: path.clone(),
-            is_head: revision.is_head,
-            is_changed: self.is_changed(&path),
-            file: path.clone(),
-            error: RenderError::InvalidYaml(path),
-        });
     }
 
     /// Helm names only the chart, which many releases may share.

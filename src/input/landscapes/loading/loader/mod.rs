@@ -1,6 +1,7 @@
 //! Reads and renders the sources of a landscape. Text that two revisions share is loaded once.
 
 pub(crate) mod cache;
+mod damaged_deployers;
 mod gaps;
 mod helm_checks;
 mod helm_features;

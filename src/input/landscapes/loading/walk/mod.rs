@@ -146,6 +146,7 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
         if let Some(recorder) = walk.loader.cache.trail.take() {
             recorder.finish();
         }
+        walk.loader.reject_damaged_deployers(revision, entries, &inventory);
         walk.result
     }
 
@@ -373,14 +374,12 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
         for manifest in &manifests {
             let mut has_objects = false;
             let mut has_release = false;
-            let mut is_damaged = false;
             for document in self.loader.outline(*manifest).iter() {
                 let place = Place { file: manifest.file, span: document.name_span };
                 if document.gardener_key().is_some() {
                     has_objects = true;
                     continue;
                 }
-                is_damaged |= document.object.is_null();
                 let implied = list_implied_objects(&document.object).unwrap_or_default();
                 for object in std::iter::once(&document.object).chain(&implied) {
                     if let Some(is_release) = self.follow(object, place, &inputs, first_input) {
@@ -388,9 +387,6 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
                         children.push(object.clone());
                     }
                 }
-            }
-            if is_damaged && !has_objects {
-                self.loader.reject_damaged_deployer(self.revision, *manifest, self.inventory);
             }
             // Objects in the values of a release would otherwise count twice.
             if has_objects || !has_release {

@@ -71,6 +71,8 @@ pub(crate) struct SourceInventory {
     pub deployers: Vec<Definition>,
     /// All other deployers.
     pub other_deployers: Vec<Definition>,
+    /// The files with an object of a deployer that does not parse, each with a path that it names.
+    pub damaged_deployers: Vec<(String, String)>,
     /// The objects outside charts that a Shoot can refer to.
     pub neighbors: Vec<WrittenObject>,
     /// Those that the survey has seen a chart render, each with the file of the chart.
@@ -111,6 +113,8 @@ impl SourceInventory {
             self.needed.insert(file.to_owned());
         }
         self.neighbors.extend_from_slice(&summary.neighbors);
+        let targets = summary.damaged_targets.iter();
+        self.damaged_deployers.extend(targets.map(|target| (file.to_owned(), target.clone())));
         for (name, file) in &summary.value_objects {
             self.value_objects.entry(name.clone()).or_default().push(file.clone());
         }

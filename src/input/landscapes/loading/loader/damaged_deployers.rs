@@ -1,0 +1,91 @@
+//! Fails for a deployer's object that does not parse, because the objects that it deploys are missing.
+
+use std::collections::HashSet;
+use std::sync::Arc;
+
+use super::{ManifestLoader, Revision};
+use crate::base::secrets::mentions_secrets;
+use crate::input::landscapes::deployers::Definition;
+use crate::input::landscapes::error::{RenderError, SourceFailure};
+use crate::input::landscapes::rendering::render::RenderJob;
+use crate::input::landscapes::scanning::inventory::SourceInventory;
+use crate::input::repository::{FileTree, split_path};
+
+impl ManifestLoader<'_> {
+    /// Examines the files that are deployed from `entries`. One matters only if it names a source
+    /// of Gardener objects.
+    pub(crate) fn reject_damaged_deployers(
+        &mut self,
+        revision: Revision<'_>,
+        entries: &[String],
+        inventory: &SourceInventory,
+    ) {
+        let mut damaged = inventory.damaged_deployers.clone();
+        damaged.retain(|(_, target)| inventory.is_needed(target));
+        damaged.dedup_by(|one, other| one.0 == other.0);
+        if damaged.is_empty() {
+            return;
+        }
+        let applied = list_applied_files(revision.tree, entries, inventory);
+        for (path, target) in &damaged {
+            // A build that has read the file has failed already.
+            if applied.contains(path.as_str()) && self.is_unrendered(path) {
+                self.reject_file(revision, path, target);
+            }
+        }
+    }
+
+    fn reject_file(&mut self, revision: Revision<'_>, path: &str, target: &str) {
+        let tree = revision.tree;
+        let Ok(input) = self.read(revision, path, false) else { return };
+        // Any of its values may feed a Secret.
+        if tree.files_in(target).iter().any(|file| mentions_secrets(&tree.read_lossy(file))) {
+            let mut source = self.sources.get(input.file).clone();
+            source.is_confidential = true;
+            self.sources.reuse(input.file, source);
+        }
+        let job = RenderJob::copy(path, "");
+        let rendering = self
+            .is_original(revision)
+            .then(|| self.describe_rendering(&job, Arc::from([input.file]), false));
+        self.cache.failures.push(SourceFailure {
+            changed_inputs: Vec::new(),
+            rendering,
+            fingerprint: path.to_owned(),
+            is_head: revision.is_head,
+            is_changed: self.is_changed(path),
+            file: path.to_owned(),
+            error: RenderError::InvalidYaml(path.to_owned()),
+        });
+    }
+}
+
+/// Follows the objects of deployers as they are written, since a walk skips those that lead to nothing.
+fn list_applied_files<'t>(
+    tree: &'t FileTree,
+    entries: &'t [String],
+    inventory: &'t SourceInventory,
+) -> HashSet<&'t str> {
+    let mut applied = HashSet::new();
+    let mut targets: Vec<(&String, bool)> = entries.iter().map(|entry| (entry, false)).collect();
+    let mut definitions: Vec<&Definition> =
+        inventory.deployers.iter().chain(&inventory.other_deployers).collect();
+    while !targets.is_empty() {
+        for (target, is_shallow) in targets.drain(..) {
+            let files = inventory.list_inputs(tree, target).into_iter();
+            applied.extend(files.filter(|file| !is_shallow || split_path(file).0 == target));
+        }
+        for definition in
+            definitions.extract_if(.., |definition| applied.contains(definition.file.as_str()))
+        {
+            let directories = definition
+                .targets
+                .iter()
+                .filter(|target| !inventory.chart_directories.contains(*target));
+            targets.extend(
+                directories.map(|target| (target, definition.shallow_targets.contains(target))),
+            );
+        }
+    }
+    applied
+}
