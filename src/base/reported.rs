@@ -41,6 +41,9 @@ pub(crate) struct Repair {
     pub edits: Vec<Edit>,
 }
 
+/// Ends the message of a finding whose position is a guess. A summary has no position.
+pub(crate) const GUESSED_LINE: &str = " (this line is cpcap's best guess)";
+
 /// The defined name that is nearest to a reference. Either of the two can be the misspelled one.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct NameCandidate {
@@ -76,7 +79,8 @@ impl Reported {
 
     /// The short form of the message, for the first line of a report.
     pub(crate) fn summary(&self) -> &str {
-        self.summary.as_deref().unwrap_or(&self.finding.message)
+        let message = &self.finding.message;
+        self.summary.as_deref().or(message.strip_suffix(GUESSED_LINE)).unwrap_or(message)
     }
 
     /// The fix, or else the one that lacks evidence.

@@ -108,7 +108,7 @@ impl<'e> Patch<'e> {
 
 /// Applies edits that may be adjacent, or overlapping deletions. Insertions at the same offset keep
 /// their order. Returns `None` if other edits overlap.
-pub(super) fn apply_edits(text: &str, mut edits: Vec<Edit>) -> Option<String> {
+pub(crate) fn apply_edits(text: &str, mut edits: Vec<Edit>) -> Option<String> {
     edits.stable_sort_by_key(|edit| edit.span);
     edits.dedup_by(|edit, previous| {
         let are_deletions = previous.text.is_empty() && edit.text.is_empty();

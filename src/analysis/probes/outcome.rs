@@ -106,7 +106,7 @@ fn visit_fields(value: &Value, path: &mut Vec<String>, visit: &mut dyn FnMut(Fie
             }
         }
         Value::String(text) => {
-            visit(Field { path: path.clone(), text: text.clone(), is_string: true })
+            visit(Field { path: path.clone(), text: text.clone(), is_string: true });
         }
         _ => visit(Field { path: path.clone(), text: value.to_string(), is_string: false }),
     }

@@ -15,6 +15,8 @@ use crate::base::yaml::{NodeId, NodeKind, NodeValue, Style};
 
 /// Go templates print a number from this size on with an exponent.
 const FIRST_WITH_EXPONENT: f64 = 1e6;
+/// A boolean in these maps was meant as a word.
+const LABEL_MAPS: [&str; 3] = ["labels", "matchLabels", "annotations"];
 /// Starts the digits of a substitute.
 const SUBSTITUTE_DIGITS: &str = "9173";
 
@@ -53,6 +55,9 @@ impl SubstitutedScalar {
     /// The spelling matters in a text, but not where Gardener reads a number or a boolean.
     fn arrives(&self, field: &Field, text: &str) -> bool {
         let is_text = field.is_string && !is_quantity(field.key()) || field.key() == "version";
+        let is_label =
+            matches!(&field.path[..], [.., map, _] if LABEL_MAPS.contains(&map.as_str()));
+        let is_text = is_text || is_label && self.written.starts_with(char::is_alphabetic);
         text == self.written || !is_text && are_equal_values(text, &self.value)
     }
 }

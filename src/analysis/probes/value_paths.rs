@@ -77,16 +77,21 @@ impl Keys<'_> {
             && !self.is_referenced("Values", key)
     }
 
-    /// Chooses a subchart that reads a key. One that the file has values for, and that lacks the key there, comes first.
+    /// Chooses a subchart that reads a key, or `global`. One that the file has values for, and that lacks the key there, comes first.
     fn find_subchart(&self, map: &Map<'_>, key: &str) -> Option<&str> {
         let mut candidates = Vec::new();
-        for name in &self.subcharts.names {
-            let chart = self.subcharts.aliases.get(name).unwrap_or(name);
+        let is_global =
+            !self.subcharts.names.is_empty() && !map.is_default && self.is_referenced(GLOBAL, key);
+        for name in
+            self.subcharts.names.iter().map(String::as_str).chain(is_global.then_some(GLOBAL))
+        {
+            let chart = self.subcharts.aliases.get(name).map_or(name, String::as_str);
             let has_default = self.maps.iter().any(|other| {
                 other.is_default && other.parent.is_none() && other.owner == chart && other.has(key)
             });
             let values = map.tree.get(map.node, name);
             if (has_default
+                || name == GLOBAL
                 || self.template_words.contains(key) && self.is_referenced("Values", key))
                 && values.is_none_or(|values| map.tree.get(values.value, key).is_none())
             {
@@ -94,7 +99,7 @@ impl Keys<'_> {
                 let start = values.map(|values| map.tree.span(values.key).start);
                 let own = map.tree.get(map.node, key).map(|entry| map.tree.span(entry.key).start);
                 let preceding = if start < own { start } else { None };
-                candidates.push((preceding, start.is_some(), has_default, name.as_str()));
+                candidates.push((preceding, start.is_some(), has_default, name));
             }
         }
         candidates.into_iter().max().map(|(.., name)| name)

@@ -67,7 +67,7 @@ impl VolatileFields {
     }
 
     /// Gives the fields in the text `after` the values that they have in the text `before`.
-    pub(super) fn restore(&self, before: &str, after: &str) -> String {
+    pub(crate) fn restore(&self, before: &str, after: &str) -> String {
         let mut restored = after.to_owned();
         for (before, after) in parse_objects(before).iter().zip(parse_objects(after)) {
             for (_, pointer) in self.0.iter().filter(|(kind, _)| before["kind"] == *kind) {

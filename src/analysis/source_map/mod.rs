@@ -6,10 +6,10 @@
 //! the diff is further evidence: `value_edits` finds what changed in the manifest, and an edited
 //! value comes from one of the `changed_lines`.
 
-mod appending;
 mod bases;
 mod causing_line;
 mod changed_lines;
+mod distortions;
 mod dropped;
 mod empty_data;
 mod files;
@@ -21,6 +21,8 @@ mod probed;
 mod quoting;
 mod relocation;
 mod rendered_value;
+mod respelled;
+mod source_fixes;
 mod value_edits;
 mod wrapper;
 
@@ -34,6 +36,7 @@ pub(crate) use index::SourceIndex;
 use origins::{Origin, OriginSearch, start_of};
 pub(crate) use rendered_value::RenderedValue;
 use rendered_value::{find_scalar_value, list_enclosures};
+pub(crate) use source_fixes::SourceFix;
 use value_edits::{EditedValue, Extent};
 
 pub(crate) struct SourceMap<'s> {
@@ -89,7 +92,13 @@ impl<'s> SourceMap<'s> {
         if !change.is_in_base() {
             return None;
         }
-        self.find_deleted_origin(old).or_else(|| {
+        // An edit elsewhere has moved the entry away from the index of a patch.
+        let shifted = || {
+            let origin = self.trace(old)?;
+            (self.sources.change_of(origin.file).is_none() && self.is_in_indexed_operation(origin))
+                .then_some(origin)
+        };
+        self.find_deleted_origin(old).or_else(shifted).or_else(|| {
             let FileChange::Before { new } = change else {
                 return self.find_dropped_overlay(old).or_else(|| self.find_dropped_resource(old));
             };
@@ -192,6 +201,10 @@ impl<'s> SourceMap<'s> {
             let is_confirmed = origin.is_some_and(|origin| origin.is_edited);
             let change = if is_edited { self.sources.change_of(place.file) } else { None };
             let edit = match change {
+                // An edit elsewhere has moved another entry to the index of this patch.
+                _ if origin.is_some_and(|origin| self.is_in_indexed_operation(origin.place)) => {
+                    None
+                }
                 Some(FileChange::After { old }) if !is_confirmed => self
                     .find_removed_override(place, old)
                     .or_else(|| search.guess_edit(path.last()?)),
@@ -256,8 +269,7 @@ impl<'s> SourceMap<'s> {
     /// Returns the template that produces a rendered object, or else the entry file of its job.
     fn find_entry_file(&self, place: Place) -> Option<FileId> {
         let entry = *self.sources.get(place.file).rendered_from()?.first()?;
-        let template = self.search(place, place.file, |search, _| search.template);
-        Some(template.unwrap_or(entry))
+        Some(self.find_template(place).unwrap_or(entry))
     }
 
     /// Maps a location in an inline manifest to the object that contains it.

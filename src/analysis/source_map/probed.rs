@@ -5,7 +5,7 @@
 
 use std::collections::VecDeque;
 
-use super::SourceMap;
+use super::{SourceMap, contains};
 use crate::analysis::embedded::string_field;
 use crate::analysis::probes::markers::{identify_object, remove_markers, render_marked};
 use crate::base::source::rendering::MarkedOutput;
@@ -49,21 +49,43 @@ struct Probe<'p, 's> {
     marked_tree: &'p Tree<'s>,
 }
 
-impl SourceMap<'_> {
+impl<'s> SourceMap<'s> {
     /// `name` is the key that a finding is about. At any other first key of a list item, it is about the item.
     pub(super) fn find_probed_origin(&self, place: Place, name: &str) -> Option<Place> {
-        let sources = self.sources;
-        let probes = sources.probes.as_deref()?;
-        self.files.with_tree(place, |plain_tree| {
-            let identity = identify_object(plain_tree)?;
-            sources.list_renderings(place.file).find_map(|(position, rendering)| {
-                let marked = probes.marked[position]
-                    .get_or_init(|| render_marked(rendering, sources))
-                    .as_ref()?;
-                let documents = self.files.parse_derived(marked.objects.get(&identity)?);
-                let marked_tree = &documents.first()?.tree;
+        self.read_marked(place, |marked, text| {
+            let documents = self.files.parse_derived(text);
+            let marked_tree = &documents.first()?.tree;
+            self.files.with_tree(place, |plain_tree| {
                 Probe { map: self, marked, plain_tree, marked_tree }.locate(place.span, name)
             })
+        })
+    }
+
+    /// Whether the render shows that the string at `candidate` does not reach the object at `place`.
+    pub(super) fn is_refuted(&self, place: Place, candidate: Place) -> bool {
+        let is_candidate =
+            |other: &Place| other.file == candidate.file && contains(other.span, candidate.span);
+        let is_absent = self.read_marked(place, |marked, text| {
+            let was_marked = marked.places.iter().any(is_candidate);
+            Some(was_marked && !remove_markers(text, marked).1.iter().any(is_candidate))
+        });
+        is_absent == Some(true)
+    }
+
+    /// Passes the text of the object at `place` to `read`, as it is rendered with markers.
+    fn read_marked<T>(
+        &self,
+        place: Place,
+        read: impl Fn(&'s MarkedOutput, &'s str) -> Option<T>,
+    ) -> Option<T> {
+        let sources = self.sources;
+        let probes = sources.probes.as_deref()?;
+        let identity = self.files.with_tree(place, identify_object)?;
+        sources.list_renderings(place.file).find_map(|(position, rendering)| {
+            let marked = probes.marked[position]
+                .get_or_init(|| render_marked(rendering, sources))
+                .as_ref()?;
+            read(marked, marked.objects.get(&identity)?)
         })
     }
 }
@@ -233,6 +255,13 @@ pub(super) fn find_scalar(tree: &Tree<'_>, offset: u32) -> Option<Span> {
     let level = list_levels(tree, offset)?.pop()?;
     let key = level.key().map(|key| tree.span(key)).filter(|key| offset < key.end);
     Some(key.unwrap_or(tree.span(level.node)))
+}
+
+/// Returns the keys that lead to an offset, and the collection that has what is there.
+pub(super) fn find_surroundings(tree: &Tree<'_>, offset: u32) -> Option<(Vec<NodeId>, NodeId)> {
+    let levels = list_levels(tree, offset)?;
+    let parent = levels[levels.len().saturating_sub(2)].node;
+    Some((levels.into_iter().filter_map(Level::key).collect(), parent))
 }
 
 fn is_blank(tree: &Tree<'_>, node: NodeId) -> bool {

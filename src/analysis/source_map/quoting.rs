@@ -1,6 +1,7 @@
 //! A Helm template decides whether a value is rendered in quotes, whatever the values file has.
 
 use crate::base::finding::Finding;
+use crate::base::model::path::{FieldPath, PathStep};
 use crate::base::source::{FileId, Place, Source, Sources, Span};
 
 pub(super) const QUOTES: [char; 2] = ['"', '\''];
@@ -24,7 +25,7 @@ pub(super) fn explain_quotes(
     }
     let file = find_template()?;
     let template = sources.get(file);
-    let expression = find_expression(template, finding.field.last_name());
+    let expression = find_expression(template, &finding.field);
     let location = match expression {
         Some(span) => sources.place_of(Place { file, span }),
         None => template.name().to_owned(),
@@ -62,18 +63,38 @@ pub(super) fn explain_quotes(
     }
 }
 
-/// Finds the expression that a template prints for `key`, if there is only one.
-fn find_expression(template: &Source, key: &str) -> Option<Span> {
-    let mut expressions = (0..template.line_starts().len()).filter_map(|line| {
-        let span = template.line_span(line);
-        let entry = template.slice(span).trim_start_matches([' ', '-']);
-        let value = entry.strip_prefix(key)?.strip_prefix(':')?.trim_start();
-        let end = span.end as usize;
-        value.contains("{{").then(|| Span::new(end - value.len(), end))
+/// Finds the expression that a template prints for a field, if there is only one.
+pub(super) fn find_expression(template: &Source, field: &FieldPath) -> Option<Span> {
+    let mut keys = field.steps().iter().rev().filter_map(|step| match step {
+        PathStep::Name(name) => Some(format!("{name}:")),
+        PathStep::Index(_) => None,
+    });
+    let (key, parent) = (keys.next()?, keys.next());
+    let lines: Vec<&str> = template.text().lines().collect();
+    let mut expressions = lines.iter().enumerate().filter_map(|(index, line)| {
+        let (before, after) = line.split_once(&key)?;
+        let value = after.trim_start();
+        let is_below_parent = |parent: &String| {
+            before.contains(parent)
+                || find_parent_line(&lines[..=index]).is_none_or(|line| line.starts_with(parent))
+        };
+        let end = template.line_span(index).range().end;
+        let is_entry = !before.ends_with(char::is_alphanumeric) && value.contains("{{");
+        (is_entry && parent.as_ref().is_none_or(is_below_parent))
+            .then(|| Span::new(end - value.len(), end))
     });
     let first = expressions.next()?;
-    if expressions.next().is_some() {
-        return None;
-    }
-    Some(first)
+    expressions.next().is_none().then_some(first)
+}
+
+/// Returns the nearest entry above the last of `lines` that is indented less.
+fn find_parent_line<'l>(lines: &[&'l str]) -> Option<&'l str> {
+    let split = |line: &&'l str| {
+        let entry = line.trim_start_matches([' ', '-']);
+        (line.len() - entry.len(), entry)
+    };
+    let mut entries =
+        lines.iter().rev().map(split).filter(|(_, entry)| entry.starts_with(char::is_alphabetic));
+    let (indentation, _) = split(lines.last()?);
+    entries.find(|(other, _)| *other < indentation).map(|(_, entry)| entry)
 }

@@ -2,18 +2,19 @@
 
 use super::empty_data::explain_empty_data;
 use super::origins::start_of;
-use super::probed::find_scalar;
-use super::quoting::{QUOTES, explain_quotes};
+use super::quoting::{explain_quotes, find_expression};
 use super::{Reach, SourceMap};
-use crate::base::finding::{Edit, Finding, Fix, Label};
+use crate::base::finding::{Finding, Fix, Label};
+use crate::base::model::path::FieldPath;
+use crate::base::reported::GUESSED_LINE;
 use crate::base::secrets::LocatedValue;
 use crate::base::source::{FileId, Place, Span};
 
 #[derive(Clone, Copy)]
-struct FindingOrigin {
-    place: Place,
+pub(super) struct FindingOrigin {
+    pub place: Place,
     /// Whether the line only resembles the rendered text.
-    is_guess: bool,
+    pub is_guess: bool,
 }
 
 impl SourceMap<'_> {
@@ -33,15 +34,22 @@ impl SourceMap<'_> {
             let origin = self.find_place_origin(cause.place, cause.field.last_name(), is_probed);
             cause.place = origin.map_or(cause.place, |origin| origin.place);
         }
-        let template = || self.search(place, place.file, |search, _| search.template);
+        let template = || self.find_template(place);
+        if let Some(origin) = found {
+            self.respell_fix(finding, origin);
+        }
         if let Some(help) = explain_quotes(finding, origin, template, self.sources)
             .or_else(|| explain_empty_data(finding, origin, template, self.sources))
+            .or_else(|| self.explain_replaced_list(finding, origin?))
         {
             finding.help = Some(help);
             finding.fix = None;
         }
         if self.sources.get(place.file).rendered_from().is_some() {
-            finding.fix = finding.fix.take().and_then(|fix| self.move_fix(fix, place, found?));
+            finding.fix = finding.fix.take().and_then(|fix| {
+                let edit = self.move_edit(&fix, place, found?)?;
+                Some(Fix { edits: vec![edit], ..fix })
+            });
         }
         let Some(origin) = found else {
             let entry = self.find_entry_file(place).map(start_of);
@@ -52,9 +60,14 @@ impl SourceMap<'_> {
         };
         finding.place = origin.place;
         self.explain_missing_index(finding);
+        self.explain_shallow_insertion(finding, place);
         if origin.is_guess && is_probed && self.sources.probes.is_some() {
-            finding.message += " (this line is cpcap's best guess)";
+            finding.message += GUESSED_LINE;
         }
+    }
+
+    pub(super) fn find_template(&self, place: Place) -> Option<FileId> {
+        self.search(place, place.file, |search, _| search.template)
     }
 
     /// Lists the places whose settings and comments apply to a finding: the line at which it is shown,
@@ -74,7 +87,7 @@ impl SourceMap<'_> {
     }
 
     /// The key that a finding is about. That of an unknown capability is its value.
-    fn name_key<'f>(&self, finding: &'f Finding) -> &'f str {
+    pub(super) fn name_key<'f>(&self, finding: &'f Finding) -> &'f str {
         let marked = self.sources.get(finding.place.file).slice(finding.place.span);
         finding
             .value
@@ -83,7 +96,7 @@ impl SourceMap<'_> {
             .unwrap_or(finding.field.last_name())
     }
 
-    fn find_place_origin(
+    pub(super) fn find_place_origin(
         &self,
         place: Place,
         name: &str,
@@ -95,7 +108,12 @@ impl SourceMap<'_> {
         let is_key =
             source.text().get(place.span.range().end..).is_some_and(|rest| rest.starts_with(':'));
         let edit = if is_key { self.find_edit(place, &[], Reach::Entry) } else { None };
-        let guess = edit.or_else(|| self.trace(place));
+        let mut guess = edit.or_else(|| self.trace(place));
+        if is_probed
+            && guess.is_some_and(|guess| !self.is_in_diff(guess) && self.is_refuted(place, guess))
+        {
+            guess = self.find_expression(place).or(guess);
+        }
         let known = if is_probed { self.find_known_origin(place, name) } else { None };
         let mut origin = match known {
             // In a change, the edited line says more than the entry in which it has its effect.
@@ -122,55 +140,36 @@ impl SourceMap<'_> {
         self.find_known_origin(finding.place, self.name_key(finding))
     }
 
-    /// Asks the renderer, unless only one value of the inputs can be the origin.
+    /// Asks the renderer. Where no marker arrives, only one value of the inputs may be possible.
     fn find_known_origin(&self, place: Place, name: &str) -> Option<Place> {
         let outer = self.unwrap_inline(place).unwrap_or(place);
         if self.sources.get(outer.file).rendered_from().is_none() {
             return Some(outer);
         }
-        let (only, is_key) = self
-            .search(outer, outer.file, |search, path| {
-                let value = path.last()?;
-                Some((search.find_only(value), value.is_key))
-            })
-            .unwrap_or_default();
-        // A template writes a key once for all entries of a list.
-        if only.is_some() && !is_key {
-            return only;
-        }
-        self.find_probed_origin(place, name).or(only).or_else(|| self.find_literal(outer))
+        let find_only = || {
+            let only =
+                self.search(outer, outer.file, |search, path| search.find_only(path.last()?));
+            only.filter(|only| !self.is_refuted(place, *only))
+        };
+        self.find_probed_origin(place, name)
+            .or_else(|| self.find_respelled_origin(place))
+            .or_else(find_only)
+            .or_else(|| self.find_literal(outer))
+    }
+
+    /// Guesses the line of a template that computes a value, by its key.
+    fn find_expression(&self, place: Place) -> Option<Place> {
+        let file = self.find_template(place)?;
+        let path =
+            self.files.with_tree(place, |tree| Some(FieldPath::at(tree, place.span.start)))?;
+        let span = find_expression(self.sources.get(file), &path).unwrap_or(Span::at(0));
+        Some(Place { file, span })
     }
 
     fn is_in_diff(&self, place: Place) -> bool {
         let lines = self.files.lines(place.file);
         self.sources.change_of(place.file).is_some()
             && (lines.touches(place.span) || lines.follows_deletion(place.span))
-    }
-
-    /// Repeats a fix of one key or value in the input that has the same text.
-    fn move_fix(&self, fix: Fix, place: Place, origin: FindingOrigin) -> Option<Fix> {
-        let [edit] = fix.edits.as_slice() else { return None };
-        // A finding can mark a part of a value, such as its unit.
-        let span = self.files.with_tree(place, |tree| find_scalar(tree, place.span.start))?;
-        let place = Place { span, ..place };
-        let rendered = self.sources.get(place.file);
-        let old = rendered.slice(place.span);
-        let written = self.sources.get(origin.place.file).slice(origin.place.span);
-        let value = written.trim_matches(QUOTES);
-        let mut inputs =
-            self.sources.list_renderings(place.file).flat_map(|(_, rendering)| &rendering.data);
-        let is_data = inputs.any(|data| data.file == origin.place.file);
-        if origin.is_guess
-            || !is_data
-            || place.span.to(edit.span) != place.span
-            || old.trim_matches(QUOTES) != value
-        {
-            return None;
-        }
-        let before = rendered.slice(Span { end: edit.span.start, ..place.span });
-        let after = rendered.slice(Span { start: edit.span.end, ..place.span });
-        let text = [before, &edit.text, after].concat();
-        Some(Fix { edits: vec![Edit::new(origin.place.span, text)], ..fix })
     }
 
     /// Returns the file under which code scanning knows a finding of `lint`, wherever it is shown.

@@ -8,6 +8,8 @@ mod preview;
 mod refusals;
 mod resolution;
 mod review;
+mod sops;
+pub(super) mod verifier;
 
 use std::collections::BTreeMap;
 use std::io;
@@ -41,6 +43,7 @@ pub(super) use patch::{PatchedFile, print_patch};
 pub(super) use refusals::Refusals;
 use resolution::LandscapeEdits;
 pub(super) use resolution::{FileEdits, SourceEditError};
+pub(super) use sops::print_refused_edit;
 
 /// The last midnight that RFC 3339 can represent, 9999-12-31.
 const LAST_MIDNIGHT: i64 = 253_402_214_400;
@@ -523,6 +526,7 @@ fn write_files(
         for (file, new) in texts.iter().filter(|(file, _)| Some(**file) != stdin) {
             let old = sources.get(*file);
             if let Err(error) = write_source(old, new, &io.cwd) {
+                print_refused_edit(old, new, io);
                 for (old, new) in written {
                     if write_source(&old.with_text(new), old.text(), &io.cwd).is_err() {
                         io.complain(&format!("changed {} and could not restore it", old.name()));
@@ -550,6 +554,11 @@ pub(super) fn write_source(source: &Source, new: &str, cwd: &Path) -> io::Result
     }
     if source.is_escaped() {
         return Err(io::Error::other("its name is not UTF-8; rename it first"));
+    }
+    if sops::has_checksum(source) {
+        return Err(io::Error::other(
+            "the checksum of SOPS covers its clear values, so it could no longer be decrypted",
+        ));
     }
     let encoding = source.encoding();
     replace_input(&cwd.join(source.name()), &encoding.encode(source.text()), &encoding.encode(new))

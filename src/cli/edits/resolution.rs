@@ -9,9 +9,8 @@ use std::fmt;
 use serde_json::Value;
 
 use super::PendingEdits;
-use super::checksums::Checksums;
+use super::verifier::{EditVerifier, EditedLandscape, Expectation, ManifestDifference};
 use crate::analysis::messages;
-use crate::base::model::object::GROUP;
 use crate::base::progress::Step;
 use crate::base::source::{Embedding, FileId, Source, Sources};
 use crate::base::yaml;
@@ -194,11 +193,8 @@ impl FileEdits {
             let manifest = source.name().to_owned();
             return Err(SourceEditError::Embedded { manifest });
         }
-        let renderer = Renderer {
-            preview: LandscapePreview::new(&loaded.reader, source, &io.cwd)?,
-            sources: &loaded.sources,
-            io,
-        };
+        let preview = LandscapePreview::new(&loaded.reader, source, &io.cwd)?;
+        let renderer = EditVerifier { preview: &preview, sources: &loaded.sources, io };
         plain.add_source_edits(&renderer, plans, &leaders)
     }
 
@@ -225,7 +221,7 @@ impl FileEdits {
     /// Returns these edits of plain manifests, with those that produce the `leaders`' rendered ones.
     fn add_source_edits(
         &self,
-        renderer: &Renderer<'_, '_>,
+        renderer: &EditVerifier<'_, '_>,
         plans: &[LandscapeEdits<'_>],
         leaders: &[&LandscapeEdits<'_>],
     ) -> Result<Self, SourceEditError> {
@@ -245,7 +241,7 @@ impl FileEdits {
     /// Makes one attempt at [`Self::add_source_edits`]. `names` are those of all landscapes.
     fn transfer_and_verify(
         &self,
-        renderer: &Renderer<'_, '_>,
+        renderer: &EditVerifier<'_, '_>,
         plans: &[LandscapeEdits<'_>],
         leaders: &[&LandscapeEdits<'_>],
         names: &[Option<String>],
@@ -277,7 +273,7 @@ impl FileEdits {
     /// Edits the source files of the rendered `file`, and records the descriptions and warnings.
     fn transfer(
         &mut self,
-        renderer: &Renderer<'_, '_>,
+        renderer: &EditVerifier<'_, '_>,
         (loaded, edits): &LandscapeEdits<'_>,
         file: FileId,
         unedited: &[UneditedLandscape<'_>],
@@ -307,7 +303,7 @@ impl FileEdits {
     /// avoids the files that another of the `unedited` landscapes reads.
     fn edit_inputs(
         &mut self,
-        renderer: &Renderer<'_, '_>,
+        renderer: &EditVerifier<'_, '_>,
         name: Option<&str>,
         intended: &Source,
         inputs: &[FileId],
@@ -367,7 +363,7 @@ impl FileEdits {
     /// Compares a landscape before and after the edit. `plain` holds the edits of plain manifests.
     fn verify(
         &mut self,
-        renderer: &Renderer<'_, '_>,
+        renderer: &EditVerifier<'_, '_>,
         name: Option<&str>,
         plans: &[LandscapeEdits<'_>],
         plain: &FileTexts,
@@ -382,19 +378,35 @@ impl FileEdits {
         }
         let mut after = renderer.render(name, &self.texts)?;
         after.restore_keys(&before);
-        let mut comparison = LandscapeComparison {
-            name,
-            before: &before,
-            after: &after,
-            intended,
-            checksums: Checksums::new(sources, &self.texts),
-            repeated: None,
-            with_checksums: Vec::new(),
+        let expect = |key: &str, old: &str, new: &str| {
+            let is_wrapped =
+                |edited: &&str| edited.strip_prefix(key).is_some_and(|rest| rest.starts_with('#'));
+            match intended.get(key) {
+                Some(text) => Expectation::Exactly(text),
+                None if intended.keys().any(is_wrapped) => Expectation::Exempt,
+                // A chart can make an object for each entry, or name one after a checksum.
+                None if (old.is_empty() || new.is_empty())
+                    && first_difference(new, old).is_none() =>
+                {
+                    Expectation::Exempt
+                }
+                None => Expectation::Unchanged,
+            }
         };
-        if let Some(difference) = comparison.find_difference(renderer)? {
-            return Err(difference.into_error(self.describe_locations(sources), name, plans));
-        }
-        for manifest in comparison.with_checksums {
+        let landscape =
+            EditedLandscape { name, before: &before, after: &after, texts: &self.texts };
+        let with_checksums = renderer.verify(landscape, &expect).map_err(|difference| {
+            let expected = intended.get(difference.key.as_str()).copied();
+            explain_difference(
+                difference,
+                expected,
+                landscape,
+                self.describe_locations(sources),
+                plans,
+            )
+        })?;
+        for key in with_checksums {
+            let manifest = name_manifest(&key, &before, &after);
             let warning = format!("the edit also changes a checksum in {manifest}");
             if !self.warnings.contains(&warning) {
                 self.warnings.push(warning);
@@ -416,118 +428,38 @@ impl FileEdits {
     }
 }
 
-/// Compares the manifests of a landscape after the edit with what they should be.
-struct LandscapeComparison<'a> {
-    name: Option<&'a str>,
-    before: &'a RenderedLandscape,
-    after: &'a RenderedLandscape,
-    /// The texts of the edited manifests, by path.
-    intended: BTreeMap<&'a str, &'a str>,
-    checksums: Checksums<'a>,
-    /// A second rendering without the edit, made on demand.
-    repeated: Option<RenderedLandscape>,
-    /// The compared manifests in which a checksum changes.
-    with_checksums: Vec<String>,
+fn name_manifest<'l>(
+    key: &str,
+    before: &'l RenderedLandscape,
+    after: &'l RenderedLandscape,
+) -> &'l str {
+    after.manifests.get(key).or(before.manifests.get(key)).map_or("", Source::name)
 }
 
-impl<'a> LandscapeComparison<'a> {
-    fn find_difference(
-        &mut self,
-        renderer: &Renderer<'_, '_>,
-    ) -> Result<Option<ManifestDifference<'a>>, CliError> {
-        let paths: BTreeSet<&String> =
-            self.before.manifests.keys().chain(self.after.manifests.keys()).collect();
-        for path in paths {
-            if let Some(difference) = self.compare_manifest(path, renderer)? {
-                return Ok(Some(difference));
-            }
-        }
-        Ok(None)
-    }
-
-    fn compare_manifest(
-        &mut self,
-        path: &str,
-        renderer: &Renderer<'_, '_>,
-    ) -> Result<Option<ManifestDifference<'a>>, CliError> {
-        let before = self.before;
-        let after = self.after;
-        let old = before.text(path);
-        let expected = self.intended.get(path).copied();
-        let manifest = after.manifests.get(path).or(before.manifests.get(path));
-        let manifest = manifest.map_or("", Source::name).to_owned();
-        let new = self.checksums.restore(after.text(path), expected.unwrap_or(old));
-        if new != after.text(path) {
-            self.with_checksums.push(manifest.clone());
-        }
-        let Some(field) = first_difference(&new, expected.unwrap_or(old)) else {
-            return Ok(None);
+/// `expected` is `None` if no edit of the manifest is planned. `location` names the edited lines.
+fn explain_difference(
+    ManifestDifference { key, field, new }: ManifestDifference,
+    expected: Option<&str>,
+    EditedLandscape { name, before, after, .. }: EditedLandscape<'_>,
+    location: String,
+    plans: &[LandscapeEdits<'_>],
+) -> SourceEditError {
+    let manifest = name_manifest(&key, before, after).to_owned();
+    let Some(expected) = expected else {
+        return SourceEditError::SideEffect {
+            location,
+            manifest,
+            field,
+            landscape: name.map(str::to_owned),
+            is_selected: plans.iter().any(|(loaded, _)| loaded.landscape() == name),
         };
-        if expected.is_none() {
-            if self.is_random(path, renderer)? || self.wraps_edited_manifest(path) {
-                return Ok(None);
-            }
-            if !old.contains(GROUP) && self.checksums.explain_difference(old, &new) {
-                self.with_checksums.push(manifest);
-                return Ok(None);
-            }
-        }
-        Ok(Some(ManifestDifference { manifest, field, old, new, expected }))
+    };
+    if before.text(&key) == new {
+        return separate_sources(plans);
     }
-
-    /// A chart may generate passwords or certificates, which differ in every run.
-    fn is_random(&mut self, path: &str, renderer: &Renderer<'_, '_>) -> Result<bool, CliError> {
-        let old = self.before.text(path);
-        let repeated: &RenderedLandscape = match &mut self.repeated {
-            Some(repeated) => repeated,
-            empty => empty.insert(renderer.preview.render_uncached(self.name, renderer.io)?),
-        };
-        Ok(repeated.text(path) != old && !old.contains(GROUP))
-    }
-
-    fn wraps_edited_manifest(&self, path: &str) -> bool {
-        self.intended
-            .keys()
-            .any(|edited| edited.strip_prefix(path).is_some_and(|rest| rest.starts_with('#')))
-    }
-}
-
-/// A manifest that is not rendered as it should be.
-struct ManifestDifference<'a> {
-    manifest: String,
-    /// The first field that differs.
-    field: String,
-    old: &'a str,
-    new: String,
-    /// `None` if no edit of the manifest is planned.
-    expected: Option<&'a str>,
-}
-
-impl ManifestDifference<'_> {
-    /// `location` names the edited lines, and `name` the manifest's landscape.
-    fn into_error(
-        self,
-        location: String,
-        name: Option<&str>,
-        plans: &[LandscapeEdits<'_>],
-    ) -> SourceEditError {
-        let Self { manifest, field, old, new, expected } = self;
-        let Some(expected) = expected else {
-            return SourceEditError::SideEffect {
-                location,
-                manifest,
-                field,
-                landscape: name.map(str::to_owned),
-                is_selected: plans.iter().any(|(loaded, _)| loaded.landscape() == name),
-            };
-        };
-        if old == new {
-            return separate_sources(plans);
-        }
-        match find_unplanned_field(&new, expected, plans) {
-            Some(field) => SourceEditError::UnplannedChange { location, manifest, field },
-            None => SourceEditError::Conflict { location, manifest, field },
-        }
+    match find_unplanned_field(&new, expected, plans) {
+        Some(field) => SourceEditError::UnplannedChange { location, manifest, field },
+        None => SourceEditError::Conflict { location, manifest, field },
     }
 }
 
@@ -536,18 +468,7 @@ struct UneditedLandscape<'a> {
     rendered: RenderedLandscape,
 }
 
-struct Renderer<'a, 'io> {
-    preview: LandscapePreview<'a>,
-    sources: &'a Sources,
-    io: &'a Io<'io>,
-}
-
-impl Renderer<'_, '_> {
-    fn render(&self, name: Option<&str>, texts: &FileTexts) -> Result<RenderedLandscape, CliError> {
-        let edited = texts.iter().map(|(file, text)| (self.sources.get(*file), text.as_str()));
-        self.preview.render(name, edited, self.io)
-    }
-
+impl EditVerifier<'_, '_> {
     /// Renders one manifest, with the checksums that the `intended` one has.
     fn render_manifest(
         &self,
@@ -557,8 +478,7 @@ impl Renderer<'_, '_> {
     ) -> Result<String, CliError> {
         let landscape = self.render(name, texts)?;
         let key = landscape.find_renamed(intended.path()).unwrap_or(intended.path());
-        let checksums = Checksums::new(self.sources, texts);
-        Ok(checksums.restore(landscape.text(key), intended.text()))
+        Ok(self.normalize(name, texts, landscape.text(key), intended.text()))
     }
 
     fn render_unedited<'n>(

@@ -5,10 +5,12 @@ use std::collections::{BTreeSet, HashSet};
 use super::plain;
 use super::rendered::{FixedManifest, TransferredFixes, transfer_fixes};
 use super::unfixed::{SideEffect, UnfixedField, print_unfixed};
-use super::verifier::Intentions;
+use super::users::{FixUsers, Intentions, RenderedUsers};
+use crate::analysis::source_map::{SourceFix, SourceMap};
 use crate::base::finding::Finding;
 use crate::base::source::FileId;
 use crate::edit::{FileTexts, find_dropped_comments, first_difference};
+use crate::host::CliError;
 use crate::host::Io;
 use crate::input::runner::LoadedInputs;
 use crate::linter::lint::{LintOutcome, SearchBudget};
@@ -20,6 +22,8 @@ pub(in crate::cli) struct LandscapeFixes<'a> {
     pub(super) result: FixResult,
     /// The plain manifests that others in the landscape build on, which are fixed with those.
     bases: BTreeSet<FileId>,
+    /// What the fixes of the first round may change in the inputs of a renderer.
+    source_fixes: Vec<(Finding, SourceFix)>,
 }
 
 impl<'a> LandscapeFixes<'a> {
@@ -30,15 +34,16 @@ impl<'a> LandscapeFixes<'a> {
         job: FixJob<'a>,
         budget: &SearchBudget,
     ) -> Self {
+        let source_fixes = trace_fixes(&outcome, loaded);
         let mut result = try_fixes(&loaded.sources, outcome, job, budget);
         result.trace_causes(job, budget);
-        Self { loaded, job, result, bases: BTreeSet::new() }
+        Self { loaded, job, result, bases: BTreeSet::new(), source_fixes }
     }
 
     /// Reverts the plain manifests whose fixes would reach other objects. Outside a landscape, that only
     /// concerns running versions: the other fixes hold for every user of a file.
     pub(super) fn revert_shared_manifests(&mut self, intentions: &Intentions<'_>, io: &mut Io<'_>) {
-        let Self { loaded, job, ref mut result, ref mut bases } = *self;
+        let Self { loaded, job, ref mut result, ref mut bases, .. } = *self;
         let before = &loaded.sources;
         let has_versions = |file: &FileId| result.fixed[file].iter().any(is_drift);
         let mut files: Vec<FileId> = result.fixed.keys().copied().collect();
@@ -90,29 +95,47 @@ impl<'a> LandscapeFixes<'a> {
         }
     }
 
-    /// Replaces the fixes of rendered output with edits of `texts`, or else reverts them. Returns whether there were any.
+    /// Lists the fixed manifests that are no files of their own.
+    pub(super) fn list_transferred(&self) -> impl Iterator<Item = FileId> {
+        self.result.fixed.keys().copied().filter(|file| self.needs_transfer(*file))
+    }
+
+    fn describe_manifest(&self, file: FileId) -> FixedManifest<'_> {
+        let fixed = &self.result.fixed[&file];
+        let is_fixed = |finding: &Finding| {
+            finding.place.file == file
+                && fixed
+                    .iter()
+                    .any(|other| other.rule == finding.rule && other.field == finding.field)
+        };
+        let fixes = self.source_fixes.iter().filter(|(finding, _)| is_fixed(finding));
+        let is_traced = self.loaded.sources.list_renderings(file).next().is_some();
+        FixedManifest {
+            file,
+            intended: self.result.sources.get(file).text(),
+            has_versions: fixed.iter().any(is_drift),
+            source_fixes: is_traced.then(|| fixes.map(|(_, fix)| fix).collect()),
+        }
+    }
+
+    /// Replaces the fixes of rendered output with edits of `texts`, or else reverts them.
     pub(super) fn move_to_source_files(
         &mut self,
         texts: &mut FileTexts,
         intentions: &Intentions<'_>,
+        users: Result<&RenderedUsers<'_>, &CliError>,
         io: &mut Io<'_>,
-    ) -> bool {
-        let mut manifests = Vec::new();
-        for (&file, findings) in
-            self.result.fixed.iter().filter(|(file, _)| self.needs_transfer(**file))
-        {
-            let intended = self.result.sources.get(file).text();
-            manifests.push(FixedManifest {
-                file,
-                intended,
-                has_versions: findings.iter().any(is_drift),
-            });
+    ) {
+        let rendered: BTreeSet<FileId> = self.list_transferred().collect();
+        if rendered.is_empty() {
+            return;
         }
-        if manifests.is_empty() {
-            return false;
-        }
-        let rendered: BTreeSet<FileId> = manifests.iter().map(|manifest| manifest.file).collect();
-        match transfer_fixes(self.loaded, intentions, &manifests, texts.clone(), io) {
+        let manifests: Vec<_> = rendered.iter().map(|file| self.describe_manifest(*file)).collect();
+        let transferred = users.map_err(CliError::to_string).and_then(|users| {
+            let users = FixUsers::new(self.loaded, intentions, users, io);
+            transfer_fixes(&users, &manifests, texts.clone()).map_err(|error| error.to_string())
+        });
+        match transferred {
             Ok(mut transferred) => {
                 print_unfixed(&transferred.failures, self.loaded, io);
                 transferred.texts.retain(|file, text| texts.get(file) != Some(text));
@@ -133,7 +156,6 @@ impl<'a> LandscapeFixes<'a> {
                 self.result.take_back(&rendered, &self.loaded.sources, self.job);
             }
         }
-        true
     }
 
     /// Attributes the fixes of rendered manifests to the edited files, except those that were not made.
@@ -206,4 +228,14 @@ impl<'a> LandscapeFixes<'a> {
         }
         self.result.take_back(&failed, before, self.job);
     }
+}
+
+fn trace_fixes(outcome: &LintOutcome, loaded: &LoadedInputs<'_>) -> Vec<(Finding, SourceFix)> {
+    let map = SourceMap::new(&loaded.sources);
+    let is_rendered =
+        |finding: &&Finding| loaded.sources.list_renderings(finding.place.file).next().is_some();
+    let fixable =
+        outcome.findings.iter().filter(|finding| finding.fix.is_some() && !is_drift(finding));
+    let trace = |mut finding: Finding| map.trace_fix(&mut finding).map(|fix| (finding, fix));
+    fixable.filter(is_rendered).cloned().filter_map(trace).collect()
 }

@@ -4,7 +4,7 @@ mod landscape;
 mod plain;
 mod rendered;
 mod unfixed;
-mod verifier;
+mod users;
 
 use std::collections::{BTreeSet, HashSet};
 use std::io;
@@ -12,14 +12,17 @@ use std::io;
 use crate::analysis::probes::probe_inputs;
 use crate::base::finding::Finding;
 use crate::base::source::{FileId, Sources};
-use crate::cli::edits::{PatchedFile, print_patch, write_source};
+use crate::cli::edits::{PatchedFile, print_patch, print_refused_edit, write_source};
 use crate::edit::FileTexts;
+use crate::edit::input_files;
+use crate::host::CliResult;
 use crate::host::Io;
 use crate::host::disk::describe_io_error;
+use crate::input::landscapes::LandscapePreview;
 use crate::linter::lint::{FixCounts, SearchBudget};
 use crate::ops::lint::fix::FixResult;
 pub(super) use landscape::LandscapeFixes;
-use verifier::Intentions;
+use users::{Intentions, RenderedUsers};
 
 /// The fixes that can be written.
 pub(super) struct VerifiedFixes<'a> {
@@ -51,8 +54,11 @@ impl<'a> VerifiedFixes<'a> {
             fixes.add_plain_texts(&mut texts);
         }
         let mut is_outdated = landscapes.len() > 1 && !texts.is_empty();
-        for fixes in &mut landscapes {
-            is_outdated |= fixes.move_to_source_files(&mut texts, &intentions, io);
+        if let Some(users) = find_rendered_users(&landscapes, io) {
+            is_outdated = true;
+            for fixes in &mut landscapes {
+                fixes.move_to_source_files(&mut texts, &intentions, users.as_ref(), io);
+            }
         }
         if is_outdated {
             share_texts(&mut landscapes, texts);
@@ -87,6 +93,7 @@ impl<'a> VerifiedFixes<'a> {
                     source.name(),
                     describe_io_error(&error)
                 ));
+                print_refused_edit(source, result.sources.get(file).text(), io);
                 failed.insert(file);
             }
         }
@@ -117,6 +124,24 @@ impl<'a> VerifiedFixes<'a> {
         });
         result
     }
+}
+
+/// Renders each landscape once for the fixes of all. Returns `None` if no rendered manifest has one.
+fn find_rendered_users<'a>(
+    landscapes: &[LandscapeFixes<'a>],
+    io: &Io<'_>,
+) -> Option<CliResult<RenderedUsers<'a>>> {
+    let loaded: Vec<_> = landscapes.iter().map(|fixes| fixes.loaded).collect();
+    let (reader, sources) = (&loaded[0].reader, &loaded[0].sources);
+    let manifests: Vec<FileId> =
+        landscapes.iter().flat_map(LandscapeFixes::list_transferred).collect();
+    let preview = LandscapePreview::new(reader, sources.get(*manifests.first()?), &io.cwd);
+    let inputs: BTreeSet<FileId> =
+        manifests.iter().flat_map(|file| input_files(sources.get(*file), sources)).collect();
+    Some(
+        preview
+            .and_then(|preview| RenderedUsers::find(preview, &loaded, &Vec::from_iter(inputs), io)),
+    )
 }
 
 /// Gives every landscape the edited `texts` and what they render as, and lints it again.

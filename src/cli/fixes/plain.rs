@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::unfixed::SideEffect;
-use super::verifier::{AllowedChanges, EditVerifier, Intentions};
+use super::users::{AllowedChanges, FixUsers, Intentions, RenderedUsers};
 use crate::base::source::{FileId, Sources};
 use crate::edit::first_difference;
 use crate::host::{CliResult, Io};
@@ -25,31 +25,32 @@ pub(super) fn find_side_effects(
         let mut batch: Vec<FileId> = files
             .extract_if(.., |file| *file == first || preview.contains(fixed.get(*file)))
             .collect();
-        let verifier = EditVerifier::new(loaded, intentions, preview, &batch, io)?;
+        let rendered = RenderedUsers::find(preview, &[loaded], &batch, io)?;
+        let users = FixUsers::new(loaded, intentions, &rendered, io);
         for &file in &batch {
-            let effect = find_other_landscape(&verifier, fixed, file)
-                .or_else(|| verifier.find_unrendered_user(file));
+            let effect = find_other_landscape(&users, fixed, file)
+                .or_else(|| users.find_unrendered_user(file));
             effects.extend(effect.map(|effect| (file, effect)));
         }
         batch.retain(|file| !effects.contains_key(file));
-        bisect(&verifier, fixed, &batch, &mut effects);
+        bisect(&users, fixed, &batch, &mut effects);
     }
     Ok(effects)
 }
 
 /// A landscape that has the same manifest changes with it, which needs no rendering.
 fn find_other_landscape(
-    verifier: &EditVerifier<'_, '_>,
+    users: &FixUsers<'_, '_>,
     fixed: &Sources,
     file: FileId,
 ) -> Option<SideEffect> {
-    let owner = verifier.find_owner(file);
-    let source = verifier.sources.get(file);
+    let owner = users.find_owner(file);
+    let source = users.sources.get(file);
     let agrees = |name| {
-        verifier.find_intended(name).and_then(|texts| texts.get(source.path()))
+        users.find_intended(name).and_then(|texts| texts.get(source.path()))
             == Some(&fixed.get(file).text())
     };
-    let other = verifier.list_landscapes(file).find(|name| *name != owner && !agrees(*name))?;
+    let other = users.list_landscapes(file).find(|name| *name != owner && !agrees(*name))?;
     Some(SideEffect::Field {
         manifest: source.name().to_owned(),
         field: first_difference(source.text(), fixed.get(file).text())?,
@@ -58,7 +59,7 @@ fn find_other_landscape(
 }
 
 fn bisect(
-    verifier: &EditVerifier<'_, '_>,
+    users: &FixUsers<'_, '_>,
     fixed: &Sources,
     files: &[FileId],
     effects: &mut BTreeMap<FileId, SideEffect>,
@@ -66,20 +67,20 @@ fn bisect(
     let texts = files.iter().map(|file| (*file, fixed.get(*file).text().to_owned())).collect();
     let allow = |name: Option<&str>| {
         let owned_files = files.iter().filter(|file| {
-            verifier.find_owner(**file) == name
-                || verifier.list_landscapes(**file).any(|other| other == name)
+            users.find_owner(**file) == name
+                || users.list_landscapes(**file).any(|other| other == name)
         });
         let exempt = owned_files.map(|file| fixed.get(*file).path()).collect();
-        Some(AllowedChanges { intended: verifier.find_intended(name), exempt })
+        Some(AllowedChanges { intended: users.find_intended(name), exempt })
     };
-    let Err(effect) = verifier.check_users(&texts, files, &allow) else {
+    let Err(effect) = users.check_users(&texts, files, &allow) else {
         return;
     };
     if let [file] = files {
         effects.insert(*file, effect);
     } else {
         let (first, second) = files.split_at(files.len() / 2);
-        bisect(verifier, fixed, first, effects);
-        bisect(verifier, fixed, second, effects);
+        bisect(users, fixed, first, effects);
+        bisect(users, fixed, second, effects);
     }
 }

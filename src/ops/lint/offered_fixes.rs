@@ -2,10 +2,11 @@
 
 use std::collections::HashSet;
 
+use crate::analysis::source_map::SourceMap;
 use crate::base::finding::Finding;
 use crate::base::source::Sources;
 use crate::linter::lint::{LintOutcome, SearchBudget};
-use crate::ops::lint::fix::{FixJob, is_draft_name, try_fixes};
+use crate::ops::lint::fix::{FixJob, is_draft_name, is_drift, try_fixes};
 
 /// The limit for the size of the input times the number of fixes. Each fix can cost a lint run.
 const MAX_TRIAL_BYTES: usize = 4 << 20;
@@ -56,7 +57,12 @@ pub(super) fn withdraw_failing_fixes(
     };
     let after_safe = list_remaining(false);
     let after_unsafe = list_remaining(true);
+    let map = SourceMap::new(sources);
     for finding in &mut outcome.findings {
+        // The report has no such fix either, but derives its help from it.
+        if !is_drift(finding) && map.lacks_source_fix(finding) {
+            continue;
+        }
         let Some(mut fix) = finding.fix.take() else {
             continue;
         };

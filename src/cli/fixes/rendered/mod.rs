@@ -4,18 +4,20 @@
 //! gets the value that its own fix intends. So one manifest that cannot be fixed does not block the
 //! others, and a shared value changes only if all of its users need that.
 
+mod origins;
 mod versions;
 
 use std::collections::btree_map::Entry;
 use std::collections::{HashMap, HashSet};
 
 use super::unfixed::{SideEffect, UnfixedField};
-use super::verifier::{AllowedChanges, EditVerifier, Intentions};
+use super::users::{AllowedChanges, FixUsers};
+use crate::analysis::source_map::SourceFix;
 use crate::base::source::FileId;
+use crate::cli::edits::verifier::EditedLandscape;
 use crate::edit::{FileTexts, Transfer, first_difference, input_files};
-use crate::host::{CliResult, Io};
-use crate::input::landscapes::{LandscapePreview, RenderedLandscape, name_manifest};
-use crate::input::runner::LoadedInputs;
+use crate::host::CliResult;
+use crate::input::landscapes::{RenderedLandscape, name_manifest};
 
 /// A rendered manifest with fixes.
 pub(super) struct FixedManifest<'a> {
@@ -23,6 +25,8 @@ pub(super) struct FixedManifest<'a> {
     pub intended: &'a str,
     /// Whether it gets running versions, each of which is useful without its other fixes.
     pub has_versions: bool,
+    /// What its other fixes may change. `None` if no renderer makes it, so that it is its own origin.
+    pub source_fixes: Option<Vec<&'a SourceFix>>,
 }
 
 /// The result of [`transfer_fixes`].
@@ -36,36 +40,40 @@ pub(super) struct TransferredFixes {
 
 /// Edits the source files of `manifests`, starting from the edits so far in `texts`.
 pub(super) fn transfer_fixes(
-    loaded: &LoadedInputs<'_>,
-    intentions: &Intentions<'_>,
+    users: &FixUsers<'_, '_>,
     manifests: &[FixedManifest<'_>],
     texts: FileTexts,
-    io: &Io<'_>,
 ) -> CliResult<TransferredFixes> {
-    let sources = &loaded.sources;
-    let first = manifests[0].file;
-    let inputs: Vec<_> =
-        manifests.iter().map(|manifest| input_files(sources.get(manifest.file), sources)).collect();
-    let preview = LandscapePreview::new(&loaded.reader, sources.get(first), &io.cwd)?;
-    let verifier = EditVerifier::new(loaded, intentions, preview, &inputs.concat(), io)?;
-    let landscape = verifier.find_owner(first);
-    let current = verifier.render(landscape, &texts)?;
+    let sources = users.sources;
+    let landscape = users.find_owner(manifests[0].file);
+    let current = users.verifier.render(landscape, &texts)?;
     let mut targets = Vec::new();
-    for (&FixedManifest { file, intended, has_versions }, inputs) in manifests.iter().zip(inputs) {
+    for manifest in manifests {
+        let FixedManifest { file, intended, has_versions, ref source_fixes } = *manifest;
         let key = current.find_key(sources.get(file));
-        targets.push(FixTarget { file, key, inputs, intended, has_versions });
+        let inputs = input_files(sources.get(file), sources);
+        targets.push(FixTarget {
+            file,
+            key,
+            inputs,
+            intended,
+            has_versions,
+            source_fixes: source_fixes.as_deref(),
+        });
     }
-    let mut users = HashMap::new();
+    let mut counts = HashMap::new();
     for file in sources.iter().filter_map(|(_, source)| source.rendered_from()).flatten() {
-        *users.entry(sources.get(*file).path()).or_default() += 1;
+        *counts.entry(sources.get(*file).path()).or_default() += 1;
     }
     let intended = targets.iter().map(|target| (target.key.clone(), target.intended)).collect();
-    let mut editor =
-        SourceEditor { verifier: &verifier, landscape, intended, users, texts, current };
+    let mut editor = SourceEditor { users, landscape, intended, counts, texts, current };
     let drifted: Vec<_> = targets.iter().filter(|target| target.has_versions).collect();
     let mut failures = versions::write_versions(&mut editor, &drifted);
-    for target in &targets {
-        // Its other fixes may rely on the version that could not be written.
+    // The other fixes of a manifest may rely on the version that could not be written.
+    let open: Vec<_> =
+        targets.iter().filter(|target| !failures.contains_key(&target.file)).collect();
+    editor.edit_origins(&open, &mut failures);
+    for target in open {
         if let Entry::Vacant(entry) = failures.entry(target.file)
             && let Err(failure) = editor.transfer_manifest(target)
         {
@@ -90,15 +98,16 @@ struct FixTarget<'a> {
     inputs: Vec<FileId>,
     intended: &'a str,
     has_versions: bool,
+    source_fixes: Option<&'a [&'a SourceFix]>,
 }
 
 struct SourceEditor<'a, 'io> {
-    verifier: &'a EditVerifier<'a, 'io>,
+    users: &'a FixUsers<'a, 'io>,
     landscape: Option<&'a str>,
     /// The fixed manifests by key.
     intended: HashMap<String, &'a str>,
     /// How many manifests are rendered from each file.
-    users: HashMap<&'a str, usize>,
+    counts: HashMap<&'a str, usize>,
     /// The edits that were kept.
     texts: FileTexts,
     /// The result of `texts`.
@@ -107,12 +116,29 @@ struct SourceEditor<'a, 'io> {
 
 impl SourceEditor<'_, '_> {
     fn render(&self, texts: &FileTexts) -> Option<RenderedLandscape> {
-        self.verifier.render(self.landscape, texts).ok()
+        let mut landscape = self.users.verifier.render(self.landscape, texts).ok()?;
+        landscape.restore_keys(&self.current);
+        Some(landscape)
+    }
+
+    /// Returns the text of a target in a landscape that `texts` render as, to compare it with the intended one.
+    fn read(
+        &self,
+        target: &FixTarget<'_>,
+        landscape: &RenderedLandscape,
+        texts: &FileTexts,
+    ) -> String {
+        self.users.verifier.normalize(
+            self.landscape,
+            texts,
+            landscape.text(&target.key),
+            target.intended,
+        )
     }
 
     fn transfer<'t>(&'t self, target: &'t FixTarget<'_>) -> Transfer<'t> {
         Transfer {
-            sources: self.verifier.sources,
+            sources: self.users.sources,
             inputs: &target.inputs,
             intended: target.intended,
             template: None,
@@ -126,20 +152,23 @@ impl SourceEditor<'_, '_> {
         after: &RenderedLandscape,
         allowed: &AllowedChanges<'_>,
     ) -> Result<(), SideEffect> {
-        self.verifier.compare(self.landscape, &self.current, after, allowed)?;
+        self.users.compare(
+            EditedLandscape { name: self.landscape, before: &self.current, after, texts },
+            allowed,
+        )?;
         let mut edited: Vec<FileId> = texts.keys().copied().collect();
         edited.retain(|file| self.texts.get(file) != texts.get(file));
         let allow = |name: Option<&str>| {
-            let intended = self.verifier.find_intended(name);
+            let intended = self.users.find_intended(name);
             (name != self.landscape)
                 .then(|| AllowedChanges { intended, ..AllowedChanges::default() })
         };
-        self.verifier.check_users(texts, &edited, &allow)
+        self.users.check_users(texts, &edited, &allow)
     }
 
     /// A file that fewer manifests use is more specific, and so more likely to take precedence.
     fn count_users(&self, file: FileId) -> usize {
-        self.users.get(self.verifier.sources.get(file).path()).copied().unwrap_or_default()
+        self.counts.get(self.users.sources.get(file).path()).copied().unwrap_or_default()
     }
 
     /// Makes all remaining changes of a manifest, or none. A source that only it uses is preferred.
@@ -169,8 +198,11 @@ impl SourceEditor<'_, '_> {
         let mut last = None;
         let mut side_effect = None;
         let mut render = |trial: &FileTexts| {
+            if !self.is_at_origins(target, trial) {
+                return None;
+            }
             let after = self.render(trial)?;
-            let text = Some(after.text(&target.key).to_owned()).filter(|text| !text.is_empty())?;
+            let text = Some(self.read(target, &after, trial)).filter(|text| !text.is_empty())?;
             if let Err(effect) = self.verify(trial, &after, &allowed) {
                 side_effect.get_or_insert(effect);
                 return None;
@@ -178,10 +210,10 @@ impl SourceEditor<'_, '_> {
             last = Some(after);
             Some(text)
         };
-        let rendered = self.current.text(&target.key).to_owned();
+        let rendered = self.read(target, &self.current, &self.texts);
         if rendered.is_empty() {
             let field =
-                first_difference(self.verifier.sources.get(target.file).text(), target.intended);
+                first_difference(self.users.sources.get(target.file).text(), target.intended);
             let failure = self.describe_failure(target, field.unwrap_or_default(), None);
             return Err(Box::new(UnfixedField { side_effect: Some(SideEffect::Base), ..failure }));
         }
@@ -203,7 +235,7 @@ impl SourceEditor<'_, '_> {
         field: String,
         origin: Option<(FileId, usize)>,
     ) -> UnfixedField {
-        let sources = self.verifier.sources;
+        let sources = self.users.sources;
         let source = sources.get(target.file);
         let specific = target.inputs.iter().copied().min_by_key(|file| self.count_users(*file));
         let location = match (origin, specific) {

@@ -9,7 +9,7 @@ use super::{FixTarget, SourceEditor};
 use crate::base::sort::StableSort as _;
 use crate::base::source::FileId;
 use crate::cli::fixes::unfixed::{SideEffect, UnfixedField};
-use crate::cli::fixes::verifier::AllowedChanges;
+use crate::cli::fixes::users::AllowedChanges;
 use crate::edit::{
     FileTexts, SourceEdit, ValueOrigin, apply_source_edits, changed_paths, replaced_paths,
 };
@@ -200,7 +200,7 @@ impl VersionPass<'_, '_, '_> {
         let editor = &*self.editor;
         let mut edits = batch.kept.clone();
         edits.extend(proposals.iter().map(|proposal| proposal.edit.clone()));
-        let texts = apply_source_edits(editor.verifier.sources, &batch.start, &edits);
+        let texts = apply_source_edits(editor.users.sources, &batch.start, &edits);
         let Some((after, texts)) = texts.and_then(|texts| Some((editor.render(&texts)?, texts)))
         else {
             return self.try_halves(proposals, batch);

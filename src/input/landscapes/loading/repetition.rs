@@ -2,7 +2,7 @@
 //!
 //! An edit to a deployer's object can reach a job in many ways, so the deployer is followed again.
 
-use std::collections::{BTreeMap, HashMap};
+use std::collections::BTreeMap;
 use std::fmt;
 use std::panic::AssertUnwindSafe;
 use std::path::PathBuf;
@@ -40,7 +40,7 @@ pub(super) struct RepeatableJob {
     /// The way in which a deployer has led to the job.
     pub origin: Option<(Arc<WalkTrail>, JobId)>,
     /// The files that can be edited.
-    pub paths: HashMap<FileId, String>,
+    pub paths: BTreeMap<FileId, String>,
 }
 
 impl RepeatableJob {

@@ -7,10 +7,13 @@ use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 use std::path::Path;
 use std::sync::Arc;
 
+use crate::analysis::probes::volatility::find_volatility;
 use crate::base::model::object::GROUP;
+use crate::base::source::rendering::Volatility;
 use crate::base::source::{GapEffect, Source, Sources};
 use crate::host::{CliResult, Io};
 use crate::input::landscapes::deployers::Definition;
+use crate::input::landscapes::files::content::is_documentation;
 use crate::input::landscapes::loading::loader::cache::{LoaderCache, OutputKey};
 use crate::input::landscapes::loading::manifests::LandscapeManifests;
 use crate::input::landscapes::loading::preview_monitor::{PreviewMonitor, RecordedJob};
@@ -160,7 +163,12 @@ pub(crate) struct LandscapePreview<'a> {
     /// A job runs again only if one of its inputs has other contents.
     outputs: RefCell<HashMap<OutputKey, Arc<str>>>,
     answers: Arc<RenderAnswers>,
+    /// By the name of the landscape.
+    random: RefCell<HashMap<Option<String>, Arc<RandomManifests>>>,
 }
+
+/// Two texts for each key.
+type RandomManifests = BTreeMap<String, [String; 2]>;
 
 impl<'a> LandscapePreview<'a> {
     /// Opens the repository that `manifest` was read or rendered from.
@@ -175,7 +183,14 @@ impl<'a> LandscapePreview<'a> {
             directory.or(Path::new(manifest.path()).parent()).filter(|path| !path.starts_with(cwd));
         let start = config.map(|config| config.dir.as_path()).or(elsewhere).unwrap_or(cwd);
         let tree = Arc::new(open_work_tree(start, reader.options().max_file_size)?);
-        Ok(Self { reader, tree, focus: None, outputs: RefCell::default(), answers: Arc::default() })
+        Ok(Self {
+            reader,
+            tree,
+            focus: None,
+            outputs: RefCell::default(),
+            answers: Arc::default(),
+            random: RefCell::default(),
+        })
     }
 
     /// Returns the names of all landscapes, whichever the command line selects.
@@ -279,16 +294,30 @@ impl<'a> LandscapePreview<'a> {
         result.map(|()| landscape)
     }
 
-    /// Runs the renderers of an unedited landscape once more, which reveals random output.
-    pub(crate) fn render_uncached(
-        &self,
-        name: Option<&str>,
-        io: &Io<'_>,
-    ) -> CliResult<RenderedLandscape> {
-        let outputs = self.outputs.take();
-        let landscape = self.render(name, std::iter::empty(), io);
-        self.outputs.replace(outputs);
-        landscape
+    /// Returns the manifests that differ between two renders of an unedited landscape, with both texts.
+    pub(crate) fn list_random(&self, name: Option<&str>, io: &Io<'_>) -> Arc<RandomManifests> {
+        let key = name.map(str::to_owned);
+        if let Some(known) = self.random.borrow().get(&key) {
+            return Arc::clone(known);
+        }
+        let mut random = RandomManifests::new();
+        let first = self.render(name, std::iter::empty(), io).unwrap_or_default();
+        let is_volatile = |path: &String| {
+            !is_documentation(path)
+                && find_volatility(path, &self.tree.read_lossy(path)) != Volatility::None
+        };
+        if first.jobs.iter().flat_map(|job| &job.inputs).any(is_volatile) {
+            let outputs = self.outputs.take();
+            let second = self.render(name, std::iter::empty(), io).unwrap_or_default();
+            self.outputs.replace(outputs);
+            for (key, source) in first.manifests {
+                if source.text() != second.text(&key) {
+                    let texts = [source.text(), second.text(&key)].map(str::to_owned);
+                    random.insert(key, texts);
+                }
+            }
+        }
+        Arc::clone(self.random.borrow_mut().entry(key).or_insert(Arc::new(random)))
     }
 
     /// A landscape that fails has no manifests, but lists the files that it has read.

@@ -475,7 +475,7 @@ impl RenderJob {
             output = self.invoke(tree, options);
         }
         for transforms in &self.post_renderers {
-            let text = output?;
+            let Ok(text) = output else { break };
             let mut kustomization = transforms.clone();
             kustomization["resources"] = json!(["rendered.yaml"]);
             let files =

@@ -4,6 +4,7 @@ use std::collections::HashSet;
 
 use crate::analysis::Snapshot;
 use crate::analysis::landscape::{DecodedObject, Landscape};
+use crate::base::model::path::{FieldPath, PathStep};
 use crate::base::model::shape::ShapeKind;
 use crate::base::yaml::{NodeId, NodeValue, Tree};
 use crate::gardener::capability::{ARCHITECTURE, ARCHITECTURES};
@@ -33,15 +34,28 @@ const NAMED_LISTS: [&str; 7] = [
     "zones",
 ];
 
+/// The fields in and below which a name is a capability, or the value of one.
+const CAPABILITY_FIELDS: [&str; 5] =
+    ["architecture", "architectures", "capabilities", "capabilityFlavors", "machineCapabilities"];
+
 pub(super) struct Definition<'a> {
     pub object: &'a DecodedObject<'a>,
     /// The CloudProfile whose users can refer to the name, or `None` for the name of a profile.
     pub root: Option<&'a DecodedObject<'a>>,
 }
 
-/// Whether Gardener or an extension, and not the user, has chosen a name.
-pub(super) fn is_built_in(name: &str) -> bool {
-    name == ARCHITECTURE || ARCHITECTURES.contains(&name) || provider::find(name).is_some()
+/// Whether Gardener or an extension, and not the user, has chosen a name in this field.
+pub(super) fn is_built_in(name: &str, field: &FieldPath) -> bool {
+    let is_field = |step: &PathStep, names: &[&str]| matches!(step, PathStep::Name(key) if names.contains(&&**key));
+    match field.steps() {
+        [.., owner, key] if is_field(owner, &["spec", "provider"]) && is_field(key, &["type"]) => {
+            provider::find(name).is_some()
+        }
+        steps if steps.iter().any(|step| is_field(step, &CAPABILITY_FIELDS)) => {
+            name == ARCHITECTURE || ARCHITECTURES.contains(&name)
+        }
+        _ => false,
+    }
 }
 
 /// Finds the definition that `item` could refer to. Returns `None` if its list is damaged: next to

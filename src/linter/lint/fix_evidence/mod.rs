@@ -14,6 +14,7 @@ use super::causes::{find_suggestion, is_structural};
 use crate::analysis::Snapshot;
 use crate::analysis::landscape::DecodedObject;
 use crate::base::finding::SubjectId;
+use crate::base::model::path::FieldPath;
 use crate::base::reported::{NameCandidate, Reported};
 
 /// Sets the fix of each finding.
@@ -32,7 +33,7 @@ pub(super) fn decide_fixes(findings: &mut [Reported], snapshot: &Snapshot<'_>) {
             continue;
         };
         if let Some(candidate) = &finding.candidate {
-            if is_fix(candidate, item, snapshot, &mut uses) {
+            if is_fix(candidate, &finding.field, item, snapshot, &mut uses) {
                 finding.fix = Some(candidate.fix.clone());
             }
         } else if is_inferred(finding) && snapshot.list_lineage(item).into_iter().any(hides_section)
@@ -45,13 +46,14 @@ pub(super) fn decide_fixes(findings: &mut [Reported], snapshot: &Snapshot<'_>) {
 /// Whether the reference in `item` is the misspelled side, and can mean only the candidate.
 fn is_fix<'a>(
     candidate: &NameCandidate,
+    field: &FieldPath,
     item: &'a DecodedObject<'a>,
     snapshot: &Snapshot<'a>,
     uses: &mut NameUses<'a>,
 ) -> bool {
     // `aws` is right and `asw` is wrong, whichever of them the profile has.
-    if is_built_in(&candidate.defined) || is_built_in(&candidate.written) {
-        return is_built_in(&candidate.defined);
+    if is_built_in(&candidate.defined, field) || is_built_in(&candidate.written, field) {
+        return is_built_in(&candidate.defined, field);
     }
     let Some(definition) = find_definition(&candidate.defined, item, snapshot) else {
         return false;

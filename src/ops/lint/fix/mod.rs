@@ -27,7 +27,7 @@ use regressions::RegressionIndex;
 use running_versions::write_running_versions;
 pub(crate) use running_versions::{is_drift, list_aliased_drifts};
 use selection::{FindingKey, FixCandidate, finding_key, select_fixes};
-use verifier::FixVerifier;
+use verifier::{FixVerifier, limit_to_origins};
 
 /// The maximum number of rounds. One fix can enable another.
 const MAX_ROUNDS: usize = 8;
@@ -176,7 +176,7 @@ pub(crate) fn try_fixes(
 
 fn apply_fixes(
     sources: &Sources,
-    outcome: LintOutcome,
+    mut outcome: LintOutcome,
     job: FixJob<'_>,
     renames_drafts: bool,
     budget: &SearchBudget,
@@ -190,6 +190,7 @@ fn apply_fixes(
         .collect();
     let job = FixJob { files: &changeable, ..job };
     let verifier = &FixVerifier::new(&outcome, budget);
+    limit_to_origins(&mut outcome, sources);
     let mut versions = write_running_versions(sources, outcome, job, verifier);
     if renames_drafts {
         draft_names::rename_draft_fields(&mut versions, job, verifier);
@@ -200,6 +201,7 @@ fn apply_fixes(
     if verifier.has_withheld_fixes() && !result.fixed.is_empty() {
         result.trace_causes(job, budget);
         let verifier = &FixVerifier::new(&result.outcome, budget);
+        limit_to_origins(&mut result.outcome, &result.sources);
         earlier.extend(result.fixed);
         result = fix_in_rounds(&result.sources, result.outcome, job, verifier);
     }

@@ -3,8 +3,9 @@
 use std::cell::Cell;
 use std::collections::{HashMap, HashSet};
 
-use super::FixJob;
 use super::selection::{FindingKey, finding_key};
+use super::{FixJob, is_drift};
+use crate::analysis::source_map::SourceMap;
 use crate::base::finding::FindingCause;
 use crate::base::source::Sources;
 use crate::linter::lint::{LintOutcome, SearchBudget};
@@ -48,6 +49,22 @@ impl<'a> FixVerifier<'a> {
                 }
             }
         }
-        run.into_outcome()
+        let mut outcome = run.into_outcome();
+        limit_to_origins(&mut outcome, sources);
+        outcome
     }
+}
+
+/// Keeps a fix of rendered text only if it can be made where its finding is shown.
+pub(super) fn limit_to_origins(outcome: &mut LintOutcome, sources: &Sources) {
+    if sources.renderings.is_empty() {
+        return;
+    }
+    let map = SourceMap::new(sources);
+    for finding in outcome.findings.iter_mut().filter(|finding| !is_drift(finding)) {
+        if map.lacks_source_fix(finding) {
+            finding.fix = None;
+        }
+    }
+    outcome.recount();
 }

@@ -155,7 +155,9 @@ impl Embedding {
             Self::ConfigMap | Self::Secret => {}
         }
         let kind = if self == Self::Secret { "Secret" } else { "ConfigMap" };
-        let reference = format!("  valuesFrom: [{{kind: {kind}, name: aws}}]\n");
+        let reference = format!(
+            "  valuesFrom: [{{kind: {kind}, name: aws}}]\n  commonMetadata: {{labels: {{stage: live}}}}\n"
+        );
         dir.write("live/release.yaml", start_release() + &reference + &refer_to_chart());
         "{flux: live}"
     }

@@ -5,6 +5,7 @@
 mod edits;
 mod embedded;
 mod embedding;
+mod fixed_sources;
 mod landscape;
 mod layout;
 mod noise;

@@ -1,7 +1,7 @@
 //! Records the jobs of the newer revision, so that `lint` and `check` can probe their inputs.
 
 use std::cell::LazyCell;
-use std::collections::HashMap;
+use std::collections::BTreeMap;
 use std::path::Path;
 use std::sync::Arc;
 
@@ -54,7 +54,7 @@ impl ManifestLoader<'_> {
         inputs: Arc<[FileId]>,
         has_started: bool,
     ) -> Rendering {
-        let mut paths = HashMap::new();
+        let mut paths = BTreeMap::new();
         let mut data = Vec::new();
         let mut texts = inputs.iter().map(|file| self.sources.get(*file).text());
         let reads_files = LazyCell::new(|| {

@@ -1,0 +1,121 @@
+//! Expresses the fix of a rendered value as an edit of what the user wrote.
+
+use super::SourceMap;
+use super::probed::{find_scalar, find_surroundings};
+use super::quoting::{QUOTES, explain_quotes};
+use super::relocation::FindingOrigin;
+use super::respelled::have_same_value;
+use crate::base::finding::{Edit, Finding, Fix};
+use crate::base::source::{FileId, Place, Span};
+use crate::base::yaml::{self, NodeValue};
+
+/// What a fix may change in the values or in a patch.
+#[derive(Clone, PartialEq, Eq)]
+pub(crate) enum SourceFix {
+    /// One key or value.
+    Text(FileId, Edit),
+    /// The entries of this map or list.
+    Entries(Place),
+}
+
+impl SourceMap<'_> {
+    /// Adapts the fix of a finding in the output of a renderer to its origin, and returns what it
+    /// changes there. A guess, a template and a computed value get no fix.
+    pub(crate) fn trace_fix(&self, finding: &mut Finding) -> Option<SourceFix> {
+        let place = finding.place;
+        finding.fix.as_ref()?;
+        let origin = self.find_place_origin(place, self.name_key(finding), true)?;
+        self.respell_fix(finding, origin);
+        let template = || self.find_template(place);
+        if !self.is_editable(place, origin)
+            || explain_quotes(finding, Some(origin.place), template, self.sources).is_some()
+        {
+            return None;
+        }
+        let fix = finding.fix.as_ref()?;
+        if self.find_edited_scalar(fix, place).is_some() {
+            return Some(SourceFix::Text(origin.place.file, self.move_edit(fix, place, origin)?));
+        }
+        let span = self.files.with_inner_tree(origin.place, |tree| {
+            find_surroundings(tree, origin.place.span.start).map(|(_, parent)| tree.span(parent))
+        })?;
+        Some(SourceFix::Entries(Place { span, ..origin.place }))
+    }
+
+    /// Whether a finding is in the output of a renderer, and its fix cannot be made at its origin.
+    pub(crate) fn lacks_source_fix(&self, finding: &mut Finding) -> bool {
+        self.sources.list_renderings(finding.place.file).next().is_some()
+            && self.trace_fix(finding).is_none()
+    }
+
+    /// A renderer prints `535.10` as `535.1`, so quotes have to go around the written text.
+    pub(super) fn respell_fix(&self, finding: &mut Finding, origin: FindingOrigin) {
+        let Some([edit]) = finding.fix.as_mut().map(|fix| fix.edits.as_mut_slice()) else { return };
+        let source = self.sources.get(finding.place.file);
+        let rendered = source.slice(edit.span);
+        if source.rendered_from().is_none() || edit.text != format!("\"{rendered}\"") {
+            return;
+        }
+        let written = self.sources.get(origin.place.file).slice(origin.place.span);
+        if written.trim_matches(QUOTES) == rendered
+            && (!origin.is_guess || self.sources.probes.is_none())
+        {
+            return;
+        }
+        if !origin.is_guess && have_same_value(written, rendered) {
+            edit.text = format!("\"{written}\"");
+            finding.help = Some(format!("write `{}`", edit.text));
+        } else {
+            finding.help = Some("put the value in quotes where it is defined".to_owned());
+        }
+    }
+
+    /// Repeats a fix of one key or value in the input that has the same text.
+    pub(super) fn move_edit(&self, fix: &Fix, place: Place, origin: FindingOrigin) -> Option<Edit> {
+        let (span, edit) = self.find_edited_scalar(fix, place)?;
+        let rendered = self.sources.get(place.file);
+        let written = self.sources.get(origin.place.file).slice(origin.place.span);
+        let value = written.trim_matches(QUOTES);
+        let before = rendered.slice(Span { end: edit.span.start, ..span });
+        let after = rendered.slice(Span { start: edit.span.end, ..span });
+        let mut text = [before, &edit.text, after].concat();
+        let is_same = rendered.slice(span).trim_matches(QUOTES) == value
+            || text.trim_matches(QUOTES) == value;
+        // A renderer chooses its own quotes, so they change only if the fix is about them.
+        if text.starts_with(QUOTES) == rendered.slice(span).starts_with(QUOTES) {
+            let plain = text.trim_matches(QUOTES);
+            if let Some(quote) = written.chars().next().filter(|first| QUOTES.contains(first)) {
+                text = format!("{quote}{plain}{quote}");
+            } else if is_plain_string(plain) {
+                text = plain.to_owned();
+            }
+        }
+        (is_same && text != written && self.is_editable(place, origin))
+            .then(|| Edit::new(origin.place.span, text))
+    }
+
+    /// Returns the key or value that a fix changes, if it changes nothing else.
+    fn find_edited_scalar<'f>(&self, fix: &'f Fix, place: Place) -> Option<(Span, &'f Edit)> {
+        let [edit] = fix.edits.as_slice() else { return None };
+        // A finding can mark a part of a value, such as its unit.
+        let span = self.files.with_tree(place, |tree| find_scalar(tree, place.span.start))?;
+        let is_word = |text: &str| !text.is_empty() && !text.contains('\n') && !text.contains(": ");
+        let old = self.sources.get(place.file).slice(span);
+        (span.to(edit.span) == span && is_word(old) && (span != edit.span || is_word(&edit.text)))
+            .then_some((span, edit))
+    }
+
+    fn is_editable(&self, place: Place, origin: FindingOrigin) -> bool {
+        let mut inputs =
+            self.sources.list_renderings(place.file).flat_map(|(_, rendering)| &rendering.data);
+        !origin.is_guess && inputs.any(|data| data.file == origin.place.file)
+    }
+}
+
+/// Whether a text needs no quotes, even in a flow collection.
+fn is_plain_string(text: &str) -> bool {
+    let documents = yaml::read(text);
+    let value =
+        documents.first().and_then(|document| Some(document.tree.value(document.tree.root()?)));
+    value == Some(NodeValue::String(text)) && !text.contains([',', '[', ']', '{', '}'])
+}

@@ -1,0 +1,168 @@
+//! Renders a landscape with edited files, and compares each manifest with what it should be.
+//!
+//! Checksums, random fields and the objects that wrap manifests change with every edit, and do not count.
+
+use std::collections::BTreeSet;
+
+use super::checksums::Checksums;
+use crate::analysis::embedded::wrappers::list_wrappers;
+use crate::analysis::probes::outcome::parse_objects;
+use crate::analysis::probes::volatility::VolatileFields;
+use crate::base::model::object::GROUP;
+use crate::base::source::Sources;
+use crate::edit::{FileTexts, changed_paths, first_difference};
+use crate::host::{CliResult, Io};
+use crate::input::landscapes::{LandscapePreview, RenderedLandscape};
+
+/// What an edit may do to a manifest.
+#[derive(Clone, Copy)]
+pub(in crate::cli) enum Expectation<'a> {
+    Unchanged,
+    Exactly(&'a str),
+    /// Any of its fields may take the value in this text.
+    Towards(&'a str),
+    /// The caller decides.
+    Exempt,
+}
+
+/// A manifest that is not rendered as it should be.
+pub(in crate::cli) struct ManifestDifference {
+    pub key: String,
+    /// The first field that differs.
+    pub field: String,
+    /// The text after the edit, without the differences that do not count.
+    pub new: String,
+}
+
+#[derive(Clone, Copy)]
+pub(in crate::cli) struct EditVerifier<'a, 'io> {
+    pub preview: &'a LandscapePreview<'a>,
+    pub sources: &'a Sources,
+    pub io: &'a Io<'io>,
+}
+
+/// A landscape before and after an edit.
+#[derive(Clone, Copy)]
+pub(in crate::cli) struct EditedLandscape<'a> {
+    pub name: Option<&'a str>,
+    pub before: &'a RenderedLandscape,
+    pub after: &'a RenderedLandscape,
+    pub texts: &'a FileTexts,
+}
+
+impl EditVerifier<'_, '_> {
+    pub(in crate::cli) fn render(
+        self,
+        name: Option<&str>,
+        texts: &FileTexts,
+    ) -> CliResult<RenderedLandscape> {
+        let edited = texts.iter().map(|(file, text)| (self.sources.get(*file), text.as_str()));
+        self.preview.render(name, edited, self.io)
+    }
+
+    /// Returns a manifest with the checksums and the random fields of the `intended` text.
+    pub(in crate::cli) fn normalize(
+        self,
+        name: Option<&str>,
+        texts: &FileTexts,
+        rendered: &str,
+        intended: &str,
+    ) -> String {
+        let text = Checksums::new(self.sources, texts).restore(rendered, intended);
+        self.restore_random(name, &text, intended)
+    }
+
+    fn restore_random(self, name: Option<&str>, rendered: &str, intended: &str) -> String {
+        if rendered == intended {
+            return rendered.to_owned();
+        }
+        let mut volatile = VolatileFields::default();
+        for (_, [first, second]) in self.preview.list_random(name, self.io).iter() {
+            volatile.learn(&parse_objects(first), &parse_objects(second));
+        }
+        volatile.restore(intended, rendered)
+    }
+
+    /// Returns the keys of the manifests in which a checksum changes. `expect` gets a key, and the
+    /// texts before and after the edit.
+    pub(in crate::cli) fn verify<'e>(
+        self,
+        landscape: EditedLandscape<'_>,
+        expect: &dyn Fn(&str, &str, &str) -> Expectation<'e>,
+    ) -> Result<Vec<String>, ManifestDifference> {
+        let EditedLandscape { name, before, after, texts } = landscape;
+        let checksums = Checksums::new(self.sources, texts);
+        let keys: BTreeSet<&String> =
+            before.manifests.keys().chain(after.manifests.keys()).collect();
+        let mut with_checksums = Vec::new();
+        for key in keys {
+            let (old, rendered) = (before.text(key), after.text(key));
+            let expectation = expect(key, old, rendered);
+            let intended = match expectation {
+                Expectation::Exempt => continue,
+                Expectation::Exactly(text) | Expectation::Towards(text) => text,
+                Expectation::Unchanged => old,
+            };
+            let find_field = |new: &str| match expectation {
+                Expectation::Exactly(_) => first_difference(new, intended),
+                Expectation::Unchanged if !old.is_empty() && !new.is_empty() => {
+                    first_difference(new, old)
+                }
+                _ => find_unintended_field(old, new, intended),
+            };
+            let new = checksums.restore(rendered, intended);
+            if new != rendered {
+                with_checksums.push(key.clone());
+            }
+            if find_field(&new).is_none() {
+                continue;
+            }
+            let new = self.restore_random(name, &new, intended);
+            let Some(field) = find_field(&new) else { continue };
+            if matches!(expectation, Expectation::Unchanged) {
+                let is_foreign = !old.contains(GROUP);
+                if differs_only_in_manifests(old, &new)
+                    || is_foreign && self.preview.list_random(name, self.io).contains_key(key)
+                {
+                    continue;
+                }
+                if is_foreign && checksums.explain_difference(old, &new) {
+                    with_checksums.push(key.clone());
+                    continue;
+                }
+            }
+            return Err(ManifestDifference { key: key.clone(), field, new });
+        }
+        Ok(with_checksums)
+    }
+}
+
+/// Finds a field that changes without getting its value in `intended`.
+fn find_unintended_field(old: &str, new: &str, intended: &str) -> Option<String> {
+    if old == new {
+        return None;
+    }
+    // A manifest that appears or disappears has no fields to compare.
+    if old.is_empty() || new.is_empty() {
+        return Some("the document".to_owned());
+    }
+    let missing = changed_paths(old, intended);
+    let wrong = changed_paths(new, intended);
+    changed_paths(old, new)
+        .into_iter()
+        .find(|field| wrong.contains(field) || !missing.contains(field))
+}
+
+/// Whether an object wraps manifests, which are compared on their own, and is otherwise unchanged.
+fn differs_only_in_manifests(old: &str, new: &str) -> bool {
+    let list_fields = |text| {
+        let fields = list_wrappers(text).into_iter().flat_map(|wrapper| wrapper.fields);
+        Vec::from_iter(fields.map(|(path, (value, _))| (path, value)))
+    };
+    // The name of a wrapper may be a checksum.
+    if old.is_empty() || new.is_empty() {
+        return !list_wrappers(old).is_empty() || !list_wrappers(new).is_empty();
+    }
+    let before = list_fields(old);
+    !before.is_empty() && before == list_fields(new)
+}

@@ -1,0 +1,157 @@
+//! Decides what a fix may change for each user of the edited files.
+
+use std::collections::{HashMap, HashSet};
+
+use super::unfixed::SideEffect;
+use crate::base::source::{FileId, Sources};
+use crate::cli::edits::verifier::{EditVerifier, EditedLandscape, Expectation};
+use crate::edit::FileTexts;
+use crate::host::{CliResult, Io};
+use crate::input::landscapes::{FileUsers, LandscapePreview, UnrenderedUser, name_manifest};
+use crate::input::runner::LoadedInputs;
+
+/// What may change in the landscape that is being fixed, by the keys of its manifests.
+#[derive(Default)]
+pub(super) struct AllowedChanges<'a> {
+    /// The manifests whose fields may take the values in these texts.
+    pub intended: Option<&'a HashMap<String, &'a str>>,
+    /// The manifests that the caller verifies.
+    pub exempt: HashSet<&'a str>,
+}
+
+/// The fixed texts of the manifests, by the name of their landscape and by their path. A shared
+/// value may change only as all landscapes intend.
+pub(super) type Intentions<'a> = HashMap<Option<&'a str>, HashMap<String, &'a str>>;
+
+/// The landscapes that read some files, as they are before any fix.
+pub(super) struct RenderedUsers<'a> {
+    preview: LandscapePreview<'a>,
+    users: FileUsers,
+}
+
+impl<'a> RenderedUsers<'a> {
+    /// `files` must include all that are edited later. `landscapes` is not empty.
+    pub(super) fn find(
+        mut preview: LandscapePreview<'a>,
+        landscapes: &[&LoadedInputs<'_>],
+        files: &[FileId],
+        io: &Io<'_>,
+    ) -> CliResult<Self> {
+        let sources = &landscapes[0].sources;
+        let files: Vec<_> = files.iter().map(|file| sources.get(*file)).collect();
+        let inputs = landscapes.iter().flat_map(|loaded| loaded.all());
+        let inputs: Vec<_> = inputs.map(|input| sources.get(input.file)).collect();
+        let users = preview.find_users(&files, &inputs, io)?;
+        Ok(Self { preview, users })
+    }
+}
+
+/// Those users, as the fixes of one landscape see them.
+pub(super) struct FixUsers<'a, 'io> {
+    intentions: &'a Intentions<'a>,
+    pub sources: &'a Sources,
+    pub verifier: EditVerifier<'a, 'io>,
+    users: &'a FileUsers,
+    /// The name of the landscape that the command has loaded.
+    selected: Option<&'a str>,
+}
+
+impl<'a, 'io> FixUsers<'a, 'io> {
+    pub(super) fn new(
+        loaded: &'a LoadedInputs<'a>,
+        intentions: &'a Intentions<'a>,
+        RenderedUsers { preview, users }: &'a RenderedUsers<'a>,
+        io: &'a Io<'io>,
+    ) -> Self {
+        let sources = &loaded.sources;
+        let verifier = EditVerifier { preview, sources, io };
+        Self { intentions, sources, verifier, users, selected: loaded.landscape() }
+    }
+
+    /// Returns what the fixes of another landscape make of its manifests, if that is being fixed too.
+    pub(super) fn find_intended(&self, name: Option<&str>) -> Option<&'a HashMap<String, &'a str>> {
+        let mut others = self.intentions.iter().filter(|(other, _)| **other != self.selected);
+        others.find(|(other, _)| **other == name).map(|(_, texts)| texts)
+    }
+
+    /// Lists the names of the landscapes that have a manifest.
+    pub(super) fn list_landscapes(&self, manifest: FileId) -> impl Iterator<Item = Option<&str>> {
+        let path = self.sources.get(manifest).path();
+        self.users
+            .landscapes
+            .iter()
+            .filter(move |(_, landscape)| landscape.manifests.contains_key(path))
+            .map(|(name, _)| name.as_deref())
+    }
+
+    /// Returns the name of the landscape in which a manifest is being fixed.
+    pub(super) fn find_owner(&self, manifest: FileId) -> Option<&str> {
+        self.selected.or_else(|| self.list_landscapes(manifest).next()?)
+    }
+
+    pub(super) fn find_unrendered_user(&self, file: FileId) -> Option<SideEffect> {
+        let user =
+            self.verifier.preview.find_unrendered_user(self.users, self.sources.get(file))?;
+        Some(SideEffect::Unknown(user.clone()))
+    }
+
+    /// Renders `texts` in the landscapes that read one of the `edited` files. `allow` returns what
+    /// may change in a landscape, or `None` if the caller has compared it.
+    pub(super) fn check_users<'c>(
+        &self,
+        texts: &FileTexts,
+        edited: &[FileId],
+        allow: &dyn Fn(Option<&str>) -> Option<AllowedChanges<'c>>,
+    ) -> Result<(), SideEffect> {
+        for (name, before) in &self.users.landscapes {
+            let name = name.as_deref();
+            let is_input =
+                |file: &FileId| self.verifier.preview.is_input(before, self.sources.get(*file));
+            if edited.iter().any(is_input)
+                && let Some(allowed) = allow(name)
+            {
+                let after = self.verifier.render(name, texts).map_err(|error| {
+                    SideEffect::Unknown(UnrenderedUser::Failed(error.to_string()))
+                })?;
+                self.compare(EditedLandscape { name, before, after: &after, texts }, &allowed)?;
+            }
+        }
+        edited.iter().find_map(|file| self.find_unrendered_user(*file)).map_or(Ok(()), Err)
+    }
+
+    /// Fails on the first difference between two renderings that is not `allowed`.
+    pub(super) fn compare(
+        &self,
+        landscape: EditedLandscape<'_>,
+        allowed: &AllowedChanges<'_>,
+    ) -> Result<(), SideEffect> {
+        let EditedLandscape { name, before, after, .. } = landscape;
+        let expect = |key: &str, old: &str, new: &str| {
+            if old == new
+                || allowed.exempt.contains(key)
+                || self.users.differs_only_in_inputs(old, new)
+            {
+                return Expectation::Exempt;
+            }
+            let intended = allowed.intended.and_then(|texts| texts.get(key));
+            intended.map_or(Expectation::Unchanged, |text| Expectation::Towards(text))
+        };
+        if let Err(difference) = self.verifier.verify(landscape, &expect) {
+            let source =
+                before.manifests.get(&difference.key).or(after.manifests.get(&difference.key));
+            return Err(SideEffect::Field {
+                manifest: source.map(name_manifest).unwrap_or_default(),
+                field: difference.field,
+                landscape: if name == self.selected { None } else { name.map(str::to_owned) },
+            });
+        }
+        for (destination, texts) in &before.other_destinations {
+            if !self.users.has_destination(destination)
+                && after.other_destinations.get(destination) != Some(texts)
+            {
+                return Err(SideEffect::Destination(destination.clone()));
+            }
+        }
+        Ok(())
+    }
+}
