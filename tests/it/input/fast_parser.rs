@@ -59,7 +59,8 @@ fn parsers_agree_on_files() {
 }
 
 #[test]
-fn nearly_all_real_documents_use_the_fast_parser() {
+#[ignore = "needs the public files in CPCAP_REAL"]
+fn nearly_all_public_files_use_the_fast_parser() {
     let mut readable = 0;
     let mut quick = 0;
     for text in texts(&real()) {
@@ -71,8 +72,12 @@ fn nearly_all_real_documents_use_the_fast_parser() {
         }
     }
     println!("{quick} of {readable} readable documents were read in one pass");
-    assert!(quick * 100 >= readable * 97, "{quick} of {readable}");
-    // The test data has a higher share of unusual files.
+    assert!(readable > 0 && quick * 100 >= readable * 97, "{quick} of {readable}");
+}
+
+/// The test data has a higher share of unusual files.
+#[test]
+fn most_documents_of_the_test_data_use_the_fast_parser() {
     let mut examples = files_below("testdata");
     examples.retain(|path| path.extension().is_some_and(|extension| extension == "yaml"));
     let examples = texts(&examples);

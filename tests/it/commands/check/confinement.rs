@@ -39,7 +39,12 @@ fn links_do_not_lead_out_of_the_repository() {
 fn a_report_cannot_overwrite_the_git_directory() {
     let dir = repository(&[]);
     symlink(".git/config", dir.path().join("note.md")).unwrap();
-    assert_eq!(dir.run(&["check", "--base", "main", "-o", "note.md"]).exit.code(), 2);
+    let read_config = || std::fs::read_to_string(dir.path().join(".git/config")).unwrap();
+    let config = read_config();
+    let ran = dir.run(&["check", "--base", "main", "-o", "note.md"]);
+    assert_eq!(ran.exit.code(), 2);
+    assert!(ran.stderr.contains("symbolic link"), "{}", ran.stderr);
+    assert_eq!(read_config(), config);
 }
 
 #[test]
