@@ -200,7 +200,7 @@ pub(crate) struct ProfileArgs {
 /// Files that are only used to resolve references.
 #[derive(Clone, Debug, Default, Args)]
 pub(crate) struct ContextArgs {
-    /// Read related manifests; for an export, use `--stored`.
+    /// Read related manifests without reporting on them.
     ///
     /// These manifests are used to resolve references, such as the parent of a
     /// NamespacedCloudProfile. Takes a file, a directory or a glob. Can be repeated.

@@ -94,8 +94,13 @@ impl Grid {
         for cells in self.cells() {
             for (column, cell) in cells.iter().enumerate() {
                 widths[column] = widths[column].max(display_width(&cell.text));
-                minimums[column] =
-                    minimums[column].max(min_wrap_width(&cell.text, column == self.names));
+                // An identifier that can move to a line of its own is not split.
+                let minimum = if self.folds && column == self.names {
+                    cell.text.split(' ').map(display_width).max().unwrap_or_default()
+                } else {
+                    min_wrap_width(&cell.text, column == self.names)
+                };
+                minimums[column] = minimums[column].max(minimum);
             }
         }
         for (width, shown) in widths.iter_mut().zip(shown) {

@@ -86,12 +86,19 @@ impl fmt::Display for ShootCounts {
         if self.exports.is_empty() {
             return f.write_str(" in manifests, and no export of the live Shoots");
         }
-        write!(f, ": {} in manifests", self.shoots_in_manifests)?;
+        let mut sources = Vec::new();
+        if self.shoots_in_manifests > 0 {
+            sources.push(format!("{} in manifests", self.shoots_in_manifests));
+        }
         for export in &self.exports {
-            write!(f, ", {} in {}", export.shoots, export.name)?;
-            if export.shoots + export.profiles == 0 {
-                f.write_str(" (an empty List)")?;
+            if export.shoots > 0 {
+                sources.push(format!("{} in {}", export.shoots, export.name));
+            } else if export.profiles == 0 {
+                sources.push(format!("0 in {} (an empty List)", export.name));
             }
+        }
+        if !sources.is_empty() {
+            write!(f, ": {}", sources.join(", "))?;
         }
         let stored: usize =
             self.exports.iter().map(|export| export.shoots - export.repeated_shoots).sum();

@@ -58,6 +58,7 @@ pub enum Behavior {
     PreservedMachinesWarning,
     AddableSeedSelector,
     MutableExposureClass,
+    MutableEncryptionProvider,
 }
 
 /// The newest release whose responses were recorded.
@@ -158,6 +159,8 @@ pub const CHANGES: &[ReleaseChange] = &[
         "The rules for the pools of self-hosted Shoots change.")),
     row(143, AddsField(SHOOT, "spec.kubernetes.kubelet.singleProcessOOMKill")),
     row(143, AddsField(SHOOT, "spec.provider.workers[].kubernetes.kubelet.singleProcessOOMKill")),
+    row(144, Introduces(MutableEncryptionProvider,
+        "The encryption provider of an existing Shoot may change.")),
     row(145, SupportsKubernetes(32, 36)),
     row(145, Introduces(MachineTypeOverride,
         "A NamespacedCloudProfile may replace a machine type of its parent.")),

@@ -2,6 +2,8 @@
 
 use std::borrow::Cow;
 
+use crate::base::hardware_words::{HOST_TYPE, METAL, split_keywords};
+
 const SEPARATORS: [char; 3] = ['.', '-', '_'];
 
 /// From this version on, Azure's sizes boot only images of the second generation.
@@ -151,6 +153,14 @@ impl<'t> MachineName<'t> {
             {
                 Some(NamedGpus::AtLeastOne)
             }
+            Scheme::Alicloud
+                if matches!(
+                    letters.strip_prefix("ecs.")?,
+                    "gn" | "ebmgn" | "sccgn" | "sgn" | "vgn"
+                ) =>
+            {
+                Some(NamedGpus::AtLeastOne)
+            }
             Scheme::Gcp if matches!(self.series, "g2" | "g4") => Some(NamedGpus::AtLeastOne),
             Scheme::Gcp => {
                 let count = self.size.split_once("gpu-")?.1.split_once('g')?.0;
@@ -175,7 +185,8 @@ impl<'t> MachineName<'t> {
     }
 
     pub(crate) fn is_bare_metal(self) -> bool {
-        self.scheme.is_some() && self.size.split(SEPARATORS).any(|word| word == "metal")
+        let mut words = split_keywords(self.series).chain(split_keywords(self.size));
+        words.any(|word| HOST_TYPE.read_keyword(word) == Some(METAL))
     }
 
     pub(crate) fn is_gen2_only(self) -> bool {

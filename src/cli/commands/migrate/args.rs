@@ -56,10 +56,10 @@ pub(in crate::cli) struct MigrateArgs {
     /// exact name replaces values that are already restricted.
     #[arg(long, value_name = "NAME=VALUE:GLOB", value_parser = CapabilityAssignment::parse, help_heading = "Migration")]
     pub set: Vec<CapabilityAssignment>,
-    /// Assign a capability value to image flavors.
+    /// Assign a value to flavors; GLOB is IMAGE or IMAGE:VERSION.
     ///
-    /// GLOB is `IMAGE`, `IMAGE:VERSION` or `IMAGE:VERSION:ARCHITECTURE`. The values replace those that
-    /// the flavors have. Can be repeated; the first matching pattern applies.
+    /// GLOB can also be `IMAGE:VERSION:ARCHITECTURE`. The values replace those that the flavors have.
+    /// Can be repeated; the first matching pattern applies.
     #[arg(long, value_name = "NAME=VALUE:GLOB", value_parser = ImageAssignment::parse, help_heading = "Migration")]
     pub set_image: Vec<ImageAssignment>,
     /// Fill in capabilities from the cloud's list.

@@ -7,6 +7,7 @@ use crate::base::revisions::Revisions;
 use crate::base::secrets::{ManifestValue, ValueContext};
 use crate::base::source::Place;
 use crate::compare::impact::ImpactEntryKind;
+use crate::gardener::capability::ARCHITECTURE;
 
 /// A changed value.
 #[derive(Clone, Debug)]
@@ -55,6 +56,20 @@ impl FieldEdit {
         let (version, field) = in_image.split_entry("versions")?;
         let is_selection = field.is_within("capabilityFlavors") || field.is_within("architectures");
         is_selection.then(|| (ImpactEntryKind::ImageVersion, format!("{image} {version}")))
+    }
+
+    /// Whether it gives a machine type its first values of a capability. A migration only moves the architecture.
+    pub(crate) fn restricts_machine_type(&self) -> bool {
+        let Some((_, field)) = self.path.split_entry("spec.machineTypes") else { return false };
+        match &self.values {
+            Revisions { old: None, new: Some(Value::Object(capabilities)) } => {
+                capabilities.keys().any(|name| name != ARCHITECTURE)
+            }
+            Revisions { old: None, new: Some(Value::Array(_)) } => {
+                !field.is_within("capabilities.architecture")
+            }
+            _ => false,
+        }
     }
 
     /// Whether only the order of a list changes.

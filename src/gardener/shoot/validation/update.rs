@@ -38,7 +38,9 @@ pub(super) fn validate_update(
     for check in [validate_bindings, validate_control_plane_zones] {
         context.collector.isolate(|| check(new, old));
     }
-    for check in [validate_exposure_class, validate_added_seed_selector] {
+    for check in
+        [validate_exposure_class, validate_encryption_provider, validate_added_seed_selector]
+    {
         context.collector.isolate(|| check(context, old));
     }
     context.run(&[validate_dns_update, validate_mask_size_update]);
@@ -52,6 +54,19 @@ pub(super) fn validate_update(
         }
     }
     false
+}
+
+fn validate_encryption_provider(context: &ValidationContext<'_, '_>, old: &ShootSections<'_>) {
+    const FIELD: &str = "encryptionConfig.provider.type";
+    let behavior = Behavior::MutableEncryptionProvider;
+    if !context.has_behavior(behavior)
+        && context.new.encryption_provider() != old.encryption_provider()
+    {
+        let provider = context.new.api_server.get(FIELD);
+        provider
+            .immutable(old.api_server.get(FIELD))
+            .help(format!("changing it {}", behavior.requirement()));
+    }
 }
 
 fn validate_exposure_class(context: &ValidationContext<'_, '_>, old: &ShootSections<'_>) {

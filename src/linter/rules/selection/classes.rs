@@ -5,7 +5,9 @@ use crate::base::model::cloudprofile::Capability;
 use crate::base::model::lifecycle::{Classification, CurrentClassification};
 use crate::base::model::path::PathStep;
 use crate::base::sort::StableSort as _;
-use crate::gardener::capability::{ARCHITECTURE, ARCHITECTURES, CapabilityRow, SelectionOutcome};
+use crate::gardener::capability::{
+    ARCHITECTURE, ARCHITECTURES, CapabilityRow, SelectionOutcome, declared_values,
+};
 use crate::gardener::matching::{self, IndexedImageVersion, IndexedMachineType, Matcher};
 use crate::linter::rules::{FindingBuilder, ProfileView};
 
@@ -43,8 +45,11 @@ impl<'a> ProfileClasses<'a> {
         let machines = matcher.list_usable_classes();
         let unusable = matcher.list_machine_classes(|machine| !machine.is_usable());
         let all = matcher.versions();
-        let current = (0..all.len())
-            .filter(|index| classify_version(view, &all[*index]) != Classification::Expired);
+        let mut current: Vec<usize> = (0..all.len()).collect();
+        current.retain(|index| classify_version(view, &all[*index]) != Classification::Expired);
+        // The API server rejects such a flavor, so it says nothing about the others.
+        let invalid =
+            current.extract_if(.., |index| has_several_architectures(&all[*index])).count();
         let mut versions = matcher.classify_versions(current, |index| all[index].class);
         versions.stable_sort_by_key(|class| class.id);
         let mut comparisons = 0usize;
@@ -56,7 +61,7 @@ impl<'a> ProfileClasses<'a> {
                 .saturating_add(per_flavor.saturating_mul(class.first.flavors.len() + 1));
             comparisons <= MAX_COMPARISONS
         });
-        let complete = versions.len() == count;
+        let complete = versions.len() == count && invalid == 0;
         Some(Self {
             matcher,
             machines,
@@ -217,6 +222,11 @@ pub(super) fn classify_version<'t>(
 ) -> CurrentClassification<'t> {
     let version = &version.version.expirable;
     version.classification_at(view.settings.now)
+}
+
+fn has_several_architectures(version: &IndexedImageVersion<'_, '_>) -> bool {
+    let mut flavors = version.version.capability_flavors.iter();
+    flavors.any(|flavor| declared_values(&flavor.capabilities, ARCHITECTURE).len() > 1)
 }
 
 /// Whether all architectures are supported, and the capability definitions, if any, include some.

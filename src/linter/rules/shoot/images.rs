@@ -146,6 +146,8 @@ pub(super) fn describe_compatible_versions(
             "only other variants are compatible, which are built for other hardware: {}",
             list(other_variants)
         )
+    } else if let Some(others) = list_running_images(view, image) {
+        format!("no version of the image runs in this pool; these images do: {others}")
     } else if !failing.is_empty() {
         "no compatible version of the image runs (see `cpcap match`): choose a different image or \
          machine type"
@@ -153,4 +155,17 @@ pub(super) fn describe_compatible_versions(
     } else {
         fallback.to_owned()
     }
+}
+
+/// Lists the images other than `rejected` of which a version runs in the pool.
+fn list_running_images(view: &ErrorView<'_>, rejected: usize) -> Option<String> {
+    const MAX_LISTED: usize = 3;
+    let worker = view.pool()?;
+    let images = view.catalog()?.profile().machine_images.iter().enumerate();
+    let running = images.filter(|(index, _)| *index != rejected).filter_map(|(index, image)| {
+        let version = *list_alternatives(view, worker, index).running.first()?;
+        Some(messages::quoted(&format!("{} {version}", *image.name)))
+    });
+    let running: Vec<String> = running.take(MAX_LISTED).collect();
+    (!running.is_empty()).then(|| running.join(", "))
 }

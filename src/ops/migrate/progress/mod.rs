@@ -65,6 +65,8 @@ pub(crate) struct CapabilityProgress {
     pub restricted_types: usize,
     pub flavors: usize,
     pub labeled_flavors: usize,
+    /// The value that all Arm images have, if a flavor states it.
+    pub arm_value: Option<String>,
 }
 
 /// A profile after the migration.
@@ -206,6 +208,7 @@ impl MigratedProfile<'_> {
                     .filter(|machine| restricts(&machine.capabilities, definition))
                     .count(),
                 flavors: flavors.clone().count(),
+                arm_value: find_arm_value(self.own, meaning),
                 labeled_flavors: flavors
                     .filter(|flavor| !declared_values(flavor.capabilities, name).is_empty())
                     .count(),
@@ -329,6 +332,16 @@ fn list_flavors<'p>(
             })
         })
     })
+}
+
+fn find_arm_value(profile: &CloudProfile<'_>, meaning: &CapabilityMeaning) -> Option<String> {
+    let value = meaning.list_values(&[meaning.find_row()?.of_arm?.to_owned()]).pop()?;
+    let has = |capabilities, name, value: &str| matches!(declared_values(capabilities, name), [only] if only.value == value);
+    let is_labeled = list_flavors(profile).any(|flavor| {
+        has(flavor.capabilities, ARCHITECTURE, "arm64")
+            && has(flavor.capabilities, &meaning.capability, &value)
+    });
+    is_labeled.then_some(value)
 }
 
 /// Returns patterns for `--set-image` that match the flavors without a capability, and change no others.

@@ -26,6 +26,7 @@ pub(super) fn list_entries(context: ReportContext<'_>) -> Vec<ReportEntry> {
         if !context.expand
             && item.category == Category::Routine
             && field.find_selection_entry().is_some()
+            && !field.restricts_machine_type()
             && object.details.redefines_capabilities()
         {
             return None;

@@ -2,6 +2,7 @@
 
 use super::{MAX_LISTED, describe_omitted, suggestions};
 use crate::analysis::messages::{pluralize, quoted_short_list};
+use crate::base::sanitize::escape_line;
 use crate::base::sort::StableSort as _;
 use crate::gardener::flavor_map::comparison::PairEffect;
 use crate::ops::migrate::{
@@ -98,7 +99,15 @@ fn describe_progress(progress: &CapabilityProgress) -> Option<String> {
     }
     if progress.flavors > 0 {
         let total = pluralize(progress.flavors, "flavor");
-        parts.push(format!("is set on {} of {total}", progress.labeled_flavors));
+        let reason = progress
+            .arm_value
+            .iter()
+            .map(|value| format!(" (every arm64 image is {})", escape_line(value)));
+        parts.push(format!(
+            "is set on {} of {total}{}",
+            progress.labeled_flavors,
+            String::from_iter(reason)
+        ));
     }
     (!parts.is_empty()).then(|| format!("{}: {}", progress.name, parts.join(", and ")))
 }
@@ -200,7 +209,7 @@ fn describe_effect(effect: PairEffect) -> Option<&'static str> {
         PairEffect::Change => "changed to another image or other networking",
         PairEffect::Unfinished => "admitted, but cannot boot",
         PairEffect::Repaired => "repaired with an image that boots",
-        PairEffect::Rejected => "rejected now, and did not boot before",
+        PairEffect::Rejected => "that could not boot, and that Gardener now rejects",
         PairEffect::Gain => "gained an image",
         PairEffect::Neutral => "still running",
         PairEffect::Unavailable => return None,

@@ -162,24 +162,22 @@ fn describe_timed_risk(kind: RiskKind, scope: &FailureScope, shoots: &[String]) 
     Wordings::from(explained).with_fallbacks(effects)
 }
 
-/// Words a risk without a verb, to leave room for its cause.
+/// Words a risk briefly, to leave room for its cause.
 fn abbreviate_risk(kind: RiskKind, scope: &FailureScope, shoots: &str) -> Option<String> {
     let effect = match kind {
-        RiskKind::UpdatesBlocked => "blocked updates of",
-        RiskKind::NoArtifact => "no image for",
-        RiskKind::WrongArchitecture => "wrong architecture for",
-        RiskKind::MaintenanceFails => "failing maintenance of",
-        RiskKind::NoUpgradePath => "no upgrade path for",
-        RiskKind::ForcedUpgrade => "forced upgrade of",
-        RiskKind::FlavorChanged => "another flavor for",
-        RiskKind::ArtifactChanged if scope.is_networking => "other networking for",
-        RiskKind::ArtifactChanged => "another image for",
-        RiskKind::ImageRollback => "image rollback in",
-        RiskKind::ShootRenamed => "possible deletion of",
-        RiskKind::ProfileRollout => "unscheduled rollout in",
+        RiskKind::UpdatesBlocked => "cannot be updated",
+        RiskKind::NoArtifact => "would have no image",
+        RiskKind::WrongArchitecture => "would get the wrong architecture",
+        RiskKind::MaintenanceFails => "would fail maintenance",
+        RiskKind::ForcedUpgrade => "must upgrade",
+        RiskKind::FlavorChanged => "would swap flavors",
+        RiskKind::ArtifactChanged if !scope.is_networking => "would switch images",
+        RiskKind::ImageRollback => "would get an older image",
+        RiskKind::ShootRenamed => "may be deleted",
+        RiskKind::ProfileRollout => "would replace nodes",
         _ => return None,
     };
-    Some(format!("{effect} {shoots}"))
+    Some(format!("{shoots} {effect}"))
 }
 
 fn describe_risk(kind: RiskKind, scope: &FailureScope, shoots: &str) -> String {
