@@ -47,7 +47,8 @@ impl SourceMap<'_> {
     pub(super) fn explain_replaced_list(&self, finding: &Finding, origin: Place) -> Option<String> {
         let steps = finding.field.steps();
         let index = steps.iter().position(|step| matches!(step, PathStep::Index(_)))?;
-        let (list, field) = (FieldPath::of(&steps[..index]), FieldPath::of(&steps[index + 1..]));
+        let list = FieldPath::of(&steps[..index]);
+        let field = FieldPath::of(&steps[index + 1..]);
         let has = |place: Place, path: &FieldPath| {
             self.files.with_tree(place, |tree| path.find_node(tree, tree.root()?)).is_some()
         };

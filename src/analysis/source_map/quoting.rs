@@ -69,7 +69,8 @@ pub(super) fn find_expression(template: &Source, field: &FieldPath) -> Option<Sp
         PathStep::Name(name) => Some(format!("{name}:")),
         PathStep::Index(_) => None,
     });
-    let (key, parent) = (keys.next()?, keys.next());
+    let key = keys.next()?;
+    let parent = keys.next();
     let lines: Vec<&str> = template.text().lines().collect();
     let mut expressions = lines.iter().enumerate().filter_map(|(index, line)| {
         let (before, after) = line.split_once(&key)?;

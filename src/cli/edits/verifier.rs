@@ -96,7 +96,8 @@ impl EditVerifier<'_, '_> {
             before.manifests.keys().chain(after.manifests.keys()).collect();
         let mut with_checksums = Vec::new();
         for key in keys {
-            let (old, rendered) = (before.text(key), after.text(key));
+            let old = before.text(key);
+            let rendered = after.text(key);
             let expectation = expect(key, old, rendered);
             let intended = match expectation {
                 Expectation::Exempt => continue,

@@ -19,6 +19,7 @@ use crate::host::CliResult;
 use crate::host::Io;
 use crate::host::disk::describe_io_error;
 use crate::input::landscapes::LandscapePreview;
+use crate::input::runner::LoadedInputs;
 use crate::linter::lint::{FixCounts, SearchBudget};
 use crate::ops::lint::fix::FixResult;
 pub(super) use landscape::LandscapeFixes;
@@ -132,7 +133,7 @@ fn find_rendered_users<'a>(
     io: &Io<'_>,
 ) -> Option<CliResult<RenderedUsers<'a>>> {
     let loaded: Vec<_> = landscapes.iter().map(|fixes| fixes.loaded).collect();
-    let (reader, sources) = (&loaded[0].reader, &loaded[0].sources);
+    let LoadedInputs { reader, sources, .. } = loaded[0];
     let manifests: Vec<FileId> =
         landscapes.iter().flat_map(LandscapeFixes::list_transferred).collect();
     let preview = LandscapePreview::new(reader, sources.get(*manifests.first()?), &io.cwd);

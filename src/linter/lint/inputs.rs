@@ -136,14 +136,14 @@ pub(super) fn report_mistake(
             let rendered = mask_cell(rendered);
             (
                 &changed_number::RULE,
-                changed_number::report(span, (!is_secret).then_some([text, &rendered])),
+                changed_number::report(span, (!is_secret).then_some(text), &rendered),
             )
         }
         InputMistakeKind::ReplacedScalar { rendered } => {
             let rendered = mask_cell(rendered);
             (
                 &replaced_value::RULE,
-                replaced_value::report(span, (!is_secret).then_some([text, &rendered])),
+                replaced_value::report(span, (!is_secret).then_some(text), &rendered),
             )
         }
         InputMistakeKind::DottedKey => (&unread_key::RULE, unread_key::report_dotted(span, text)),

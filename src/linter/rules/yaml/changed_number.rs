@@ -13,9 +13,9 @@ rule! {
     check: Apply,
 }
 
-/// `texts` has the scalar as it is written and as it is rendered, unless it is a secret.
-pub(crate) fn report(span: Span, texts: Option<[&str; 2]>) -> FindingBuilder {
-    let Some([written, rendered]) = texts else {
+/// `written` is `None` for a secret.
+pub(crate) fn report(span: Span, written: Option<&str>, rendered: &str) -> FindingBuilder {
+    let Some(written) = written else {
         let message = "this value is not read as a string, and is rendered with another spelling";
         return FindingBuilder::new(Span::at(span.range().start), "", message)
             .help("put it in quotes");

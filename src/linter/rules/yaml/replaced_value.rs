@@ -13,10 +13,10 @@ rule! {
     check: Apply,
 }
 
-/// `texts` has the scalar as it is written and as it is rendered, unless it is a secret.
-pub(crate) fn report(span: Span, texts: Option<[&str; 2]>) -> FindingBuilder {
-    let (span, message) = match texts {
-        Some([written, rendered]) => (
+/// `written` is `None` for a secret.
+pub(crate) fn report(span: Span, written: Option<&str>, rendered: &str) -> FindingBuilder {
+    let (span, message) = match written {
+        Some(written) => (
             span,
             format!("the chart takes `{written}` for a missing value, and renders `{rendered}`"),
         ),
