@@ -15,6 +15,10 @@ use crate::input::settings::args::SettingsArgs;
 /// Fails if the API server would reject the change, if it adds an error, if it harms an existing
 /// Shoot, or if the result is unknown. An error that the base already has fails the check only if
 /// the change edits that object.
+///
+/// The report starts with one of four marks. ✓ means that everything was checked, and that nothing
+/// needs attention. ? means that no problem was found, but that something was not checked. ! means
+/// that the change has a notable effect, such as replacing nodes. ✗ means that the check fails.
 #[derive(Debug, Args)]
 #[command(disable_version_flag = true, after_help = EXAMPLES)]
 #[command(mut_arg("quiet", |arg| arg.help("Omit the verdict and the summary")))]

@@ -85,7 +85,7 @@ pub(in crate::cli) struct LintArgs {
     ///
     /// By default, profiles are validated as updates. A Shoot is validated as an update if it
     /// appears in `--old` or was exported from a cluster. Other Shoots get most of the checks for a
-    /// new Shoot. To run the rest, such as the name length limit, pass `--operation create`.
+    /// new Shoot. To run the rest, pass `--operation create`.
     #[arg(long, value_enum, help_heading = "Server")]
     pub operation: Option<OperationArg>,
     /// Report what blocks an upgrade to this version.
