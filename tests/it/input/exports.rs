@@ -89,7 +89,7 @@ fn repository(manifests: &[Value], export: Option<&Value>) -> Dir {
 fn answer(dir: &Dir, command: &str) -> (Exit, String) {
     let ran = dir.run(&command.split(' ').collect::<Vec<_>>());
     let origin = Regex::new(
-        r"(s\d\.yaml|live\.json)[:\d]*|(?m:^.*(in manifests|objects? checked).*$)|Shoot \S+: spec|spec|─",
+        r"(s\d\.yaml|live\.json)[:\d]*|(?m:^.*(Considered|in manifests|objects? checked).*$)|Shoot \S+: spec|spec|─",
     );
     let text = origin.unwrap().replace_all(&ran.stdout, "");
     (ran.exit, text.split_whitespace().collect::<Vec<_>>().join(" "))
@@ -347,7 +347,7 @@ fn a_typed_list_may_be_too_large_to_parse_at_once() {
         [format!(r#"{{{kind}, "items": {items}}}"#), format!(r#"{{"items": {items}, {kind}}}"#)]
     {
         let ran = dir.run_with(&["uses", "--stored=-"], &text, &[]);
-        assert_eq!(ran.stderr, "cpcap: read 4 Shoots: 0 in manifests, 4 in <stdin>\n");
+        assert_eq!(ran.stderr, "cpcap: read 4 Shoots: 4 in <stdin>\n");
     }
 }
 
@@ -362,7 +362,7 @@ fn a_compressed_export_needs_no_flag() {
     ] {
         assert_eq!(
             dir.run(&[&["uses"], route].concat()).stderr,
-            "cpcap: read 4 Shoots: 0 in manifests, 4 in all/live.json.gz\n"
+            "cpcap: read 4 Shoots: 4 in all/live.json.gz\n"
         );
     }
 }
@@ -376,6 +376,6 @@ fn the_file_size_limit_does_not_apply_to_exports() {
     {
         let ran = dir.run(&[&["uses", "--max-file-size=4KiB"], route].concat());
         assert_eq!(ran.exit, Exit::Success, "{route:?}: {}", ran.stderr);
-        assert_eq!(ran.stderr, "cpcap: read 4 Shoots: 0 in manifests, 4 in live.json\n");
+        assert_eq!(ran.stderr, "cpcap: read 4 Shoots: 4 in live.json\n");
     }
 }

@@ -82,7 +82,7 @@ fn the_garden_supplies_its_version_unless_the_user_does() {
         assert_eq!(ran.exit, Exit::Success, "{}", ran.stderr);
         (ran.stderr, calls.contains("gardener-info"))
     };
-    let counts = "cpcap: read 1 Shoot: 0 in manifests, 1 in the cluster";
+    let counts = "cpcap: read 1 Shoot: 1 in the cluster";
     let answer = format!("echo '{info}'");
     let version = "Gardener 1.149.3, according to gardener-info";
     assert_eq!(run(&answer, &[]), (format!("{counts}; {version}\n"), true));
@@ -157,7 +157,7 @@ fn a_project_member_reads_the_namespace_of_the_context() {
     assert_eq!(ran.exit, Exit::Success);
     assert_eq!(
         ran.stderr,
-        "cpcap: read 1 Shoot: 0 in manifests, 1 in the cluster; the fleet is incomplete, because \
+        "cpcap: read 1 Shoot: 1 in the cluster; the fleet is incomplete, because \
          only garden-shop could be read\n"
     );
 }
@@ -349,11 +349,7 @@ fn reads_a_real_api_server() {
         "{}",
         ran.stdout
     );
-    assert!(
-        ran.stderr.ends_with("cpcap: read 511 Shoots: 0 in manifests, 511 in the cluster\n"),
-        "{}",
-        ran.stderr
-    );
+    assert!(ran.stderr.ends_with("cpcap: read 511 Shoots: 511 in the cluster\n"), "{}", ran.stderr);
 
     // The profile and the running version come from the cluster.
     let owner = Dir::with(&[
@@ -384,7 +380,7 @@ fn reads_a_real_api_server() {
     let ran = cluster.run(&Dir::new(), &["uses", "--live", "--context=owner"]);
     assert_eq!(
         ran.stderr,
-        "cpcap: read 1 Shoot: 0 in manifests, 1 in cluster owner; the fleet is incomplete, because \
+        "cpcap: read 1 Shoot: 1 in cluster owner; the fleet is incomplete, because \
          only garden-shop could be read\n"
     );
 
