@@ -17,6 +17,7 @@ mod question;
 mod reading;
 mod scalars;
 mod spellings;
+mod substitutes;
 mod suspicions;
 mod targets;
 pub(crate) mod texts;

@@ -6,65 +6,16 @@
 use std::collections::HashSet;
 
 use super::maps::Map;
-use super::outcome::{ChangedFields, Field};
+use super::substitutes::SubstitutedScalar;
 use super::suspicions::Suspicion;
-use super::vocabulary::is_quantity;
 use crate::base::finding::Edit;
 use crate::base::source::rendering::InputMistakeKind;
 use crate::base::yaml::{NodeId, NodeKind, NodeValue, Style};
 
 /// Go templates print a number from this size on with an exponent.
 const FIRST_WITH_EXPONENT: f64 = 1e6;
-/// A boolean in these maps was meant as a word.
-const LABEL_MAPS: [&str; 3] = ["labels", "matchLabels", "annotations"];
 /// Starts the digits of a substitute.
 const SUBSTITUTE_DIGITS: &str = "9173";
-
-#[derive(Clone)]
-pub(super) struct SubstitutedScalar {
-    pub written: String,
-    pub substitute: String,
-    /// How JSON writes its value.
-    value: String,
-}
-
-impl SubstitutedScalar {
-    /// Returns what a field that the substitute reaches has today, unless that is what the user wrote.
-    pub(super) fn find_rendered(&self, changed: &ChangedFields) -> Option<String> {
-        for field in &changed.added {
-            let Some((before, after)) = field.text.split_once(&self.substitute) else { continue };
-            let former = changed.removed.iter().filter(|former| former.path == field.path);
-            let candidates: Vec<(&Field, &str)> = former
-                .filter_map(|former| {
-                    Some((former, former.text.strip_prefix(before)?.strip_suffix(after)?))
-                })
-                .collect();
-            if candidates.iter().any(|(former, text)| self.arrives(former, text)) {
-                continue;
-            }
-            // One render can change this field in several entries.
-            let same_value =
-                candidates.iter().find(|(_, text)| are_equal_values(text, &self.value));
-            if let Some((_, text)) = same_value.or(candidates.first()) {
-                return Some((*text).to_owned());
-            }
-        }
-        None
-    }
-
-    /// The spelling matters in a text, but not where Gardener reads a number or a boolean.
-    fn arrives(&self, field: &Field, text: &str) -> bool {
-        let is_text = field.is_string && !is_quantity(field.key()) || field.key() == "version";
-        let is_label =
-            matches!(&field.path[..], [.., map, _] if LABEL_MAPS.contains(&map.as_str()));
-        let is_text = is_text || is_label && self.written.starts_with(char::is_alphabetic);
-        text == self.written || !is_text && are_equal_values(text, &self.value)
-    }
-}
-
-fn are_equal_values(one: &str, other: &str) -> bool {
-    one == other || one.parse::<f64>().is_ok_and(|number| other.parse() == Ok(number))
-}
 
 /// What the source can do to a scalar.
 pub(super) struct ScalarRisks<'t> {

@@ -2,7 +2,7 @@
 
 use super::maps::Map;
 use super::outcome::ChangedFields;
-use super::scalars::SubstitutedScalar;
+use super::substitutes::SubstitutedScalar;
 use crate::base::finding::Edit;
 use crate::base::source::rendering::InputMistakeKind;
 use crate::base::source::{Place, Span};

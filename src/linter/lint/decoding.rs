@@ -1,7 +1,7 @@
 //! Runs the rules for YAML syntax and strict decoding.
 
 use std::collections::BTreeSet;
-use std::sync::{Arc, LazyLock};
+use std::sync::Arc;
 
 use crate::analysis::landscape::{DecodedObject, Landscape, OtherDocument, OtherKind, ParsedFile};
 use crate::analysis::resolution::parents::ParentIndex;
@@ -12,9 +12,9 @@ use crate::base::reported::Reported;
 use crate::base::reported::to_released;
 use crate::base::source::{FileId, Sources};
 use crate::base::yaml::YamlDocument;
-use crate::linter::rules::yaml::hide_secret_values;
-use crate::linter::rules::{self, DocumentView, ObjectView, Rule, RuleCheck};
+use crate::linter::rules::{self, ObjectView, RuleCheck};
 
+use super::document_rules::run_document_rules;
 use super::indentation::explain_indentation;
 use super::{SearchBudget, postprocess, relative_path};
 
@@ -148,31 +148,6 @@ pub(super) fn is_in_provider_config(finding: &Reported, item: &DecodedObject<'_>
         && relative_path(&finding.field, item)
             .after(["spec", "providerConfig"])
             .is_some_and(|below| !below.is_empty())
-}
-
-static DOCUMENT_RULES: LazyLock<Vec<&'static Rule>> =
-    LazyLock::new(|| rules::by_check(|check| matches!(check, RuleCheck::Document(_))));
-
-pub(super) fn run_document_rules(file: &ParsedFile<'_>, out: &mut Vec<Reported>) {
-    let start = out.len();
-    for document in
-        file.documents.iter().filter(|document| !file.strangers.contains(&document.index))
-    {
-        let template = file.template.filter(|template| template.document == document.index);
-        let view = DocumentView {
-            document,
-            text: file.text,
-            template,
-            templated: file.is_broken_template(document),
-        };
-        let subject = Arc::new(Subject { document: document.index, ..Subject::default() });
-        for rule in DOCUMENT_RULES.iter() {
-            if let RuleCheck::Document(check) = rule.check {
-                check(&view, &mut rule.text_reporter(file.file, &subject, &FieldPath::ROOT, out));
-            }
-        }
-    }
-    hide_secret_values(&mut out[start..], file.source);
 }
 
 pub(super) fn run_other_kind_rules(other: &OtherDocument<'_>, out: &mut Vec<Reported>) {

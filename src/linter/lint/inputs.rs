@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use similar::ChangeTag;
 
-use super::decoding::find_syntax_errors;
+use super::document_rules::run_document_rules;
 use crate::analysis::landscape::ParsedFile;
 use crate::base::finding::{Edit, Origin, Severity};
 use crate::base::line_diff::diff_lines;
@@ -128,9 +128,13 @@ pub(super) fn report_mistake(
             (&late_merge_key::RULE, late_merge_key::report_in_input(span, keys, *first))
         }
         InputMistakeKind::SyntaxError => {
-            let files = parse_inputs(sources, std::iter::once(mistake.place.file));
-            let mut errors = find_syntax_errors(sources, files.iter()).into_iter();
-            return findings.extend(errors.find(|finding| finding.severity == Severity::Error));
+            let mut problems = Vec::new();
+            run_document_rules(
+                &parse_text(mistake.place.file, source, source.text()),
+                &mut problems,
+            );
+            let error = problems.into_iter().find(|finding| finding.severity == Severity::Error);
+            return findings.extend(error);
         }
         InputMistakeKind::ChangedScalar { rendered } => {
             let rendered = mask_cell(rendered);

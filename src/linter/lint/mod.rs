@@ -9,6 +9,7 @@ mod conflicts;
 mod cross_object;
 pub(crate) mod decisions;
 mod decoding;
+mod document_rules;
 mod fix_evidence;
 pub(crate) mod hidden_profiles;
 mod implications;

@@ -3,6 +3,7 @@
 use std::cell::LazyCell;
 
 use super::decisions::Purpose;
+use super::document_rules::run_document_rules;
 use super::object::{lint_object, lint_patch};
 use super::{
     BatchResult, Condition, Conditions, DecisionLookup, FleetContext, LintContext, ObjectDecision,
@@ -21,9 +22,7 @@ use crate::base::source::FileId;
 use crate::base::threads;
 use crate::base::yaml::YamlDocument;
 use crate::linter::lint::conflicts::UpdateConflicts;
-use crate::linter::lint::decoding::{
-    find_broken_templates, run_document_rules, run_other_kind_rules,
-};
+use crate::linter::lint::decoding::{find_broken_templates, run_other_kind_rules};
 use crate::linter::lint::patched_fields::ShootPatches;
 use crate::linter::rules::shoot::name_too_long::assumes_new_shoot;
 use crate::linter::rules::{self};

@@ -101,7 +101,7 @@ fn write_file(rng: &mut Rng, objects: &[Value]) -> String {
 
 /// The exit code and output of each command, without the locations in the export.
 fn run_commands(dir: &Dir, export: &str) -> Vec<String> {
-    let location = Regex::new(r"(, \d+ in live[\w/.]+)+|live\d[\w/.]*(:\d+)*").unwrap();
+    let location = Regex::new(r"([:,] \d+ in live[\w/.]+)+|live\d[\w/.]*(:\d+)*").unwrap();
     let outputs = COMMANDS.iter().map(|command| {
         let args: Vec<_> = command.split(' ').chain(["--stored", export]).collect();
         let ran = dir.run(&args);

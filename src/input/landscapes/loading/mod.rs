@@ -14,7 +14,6 @@ pub(super) mod overlaps;
 pub(super) mod placeholders;
 pub(super) mod preview_monitor;
 pub(super) mod probe_monitor;
-mod repetition;
 pub(super) mod roots;
 pub(super) mod search;
 pub(super) mod sources;

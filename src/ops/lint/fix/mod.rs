@@ -24,8 +24,9 @@ pub use crate::edit::verify::is_kept;
 use dependencies::FileDependencies;
 pub(crate) use draft_names::is_draft_name;
 use regressions::RegressionIndex;
+pub(crate) use running_versions::list_aliased_drifts;
 use running_versions::write_running_versions;
-pub(crate) use running_versions::{is_drift, list_aliased_drifts};
+pub(crate) use selection::is_drift;
 use selection::{FindingKey, FixCandidate, finding_key, select_fixes};
 use verifier::{FixVerifier, limit_to_origins};
 

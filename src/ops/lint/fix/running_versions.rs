@@ -5,17 +5,12 @@
 
 use std::collections::{BTreeSet, HashMap, HashSet};
 
-use super::selection::{find_aliased_values, finding_key};
+use super::selection::{find_aliased_values, finding_key, is_drift};
 use super::verifier::FixVerifier;
 use super::{FixJob, FixResult, FixRound, group_by_file};
 use crate::base::finding::Finding;
 use crate::base::source::{FileId, Place, Sources};
 use crate::linter::lint::LintOutcome;
-use crate::linter::rules::change::version_drift;
-
-pub(crate) fn is_drift(finding: &Finding) -> bool {
-    finding.rule == version_drift::RULE.name
-}
 
 /// Lists the running versions that remain unfixed because an alias shares them.
 pub(crate) fn list_aliased_drifts<'r>(result: &'r FixResult, job: FixJob<'_>) -> Vec<&'r Finding> {

@@ -8,6 +8,7 @@ use crate::base::model::path::FieldPath;
 use crate::base::source::{FileId, Sources, Span};
 use crate::base::yaml::{self, NodeKind};
 use crate::edit::patch::{Patch, spans_conflict};
+use crate::linter::rules::change::version_drift;
 
 /// A fix and the findings that it resolves.
 #[derive(Clone, Debug)]
@@ -23,6 +24,10 @@ pub(super) type FindingKey = (FileId, &'static str, FieldPath, String);
 
 pub(super) fn finding_key(finding: &Finding) -> FindingKey {
     (finding.place.file, finding.rule, finding.field.clone(), finding.message.clone())
+}
+
+pub(crate) fn is_drift(finding: &Finding) -> bool {
+    finding.rule == version_drift::RULE.name
 }
 
 /// Selects fixes in the order of their findings, safe ones first.

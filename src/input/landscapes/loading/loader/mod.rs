@@ -8,6 +8,7 @@ mod helm_features;
 mod jobs;
 mod references;
 mod renderings;
+mod repetition;
 
 use std::collections::{BTreeSet, HashSet};
 use std::path::Path;

@@ -1,7 +1,6 @@
 //! Renders deployment units, and follows the deployer objects in their output.
 
 mod references;
-pub(crate) mod trail;
 
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 use std::path::Path;
@@ -24,12 +23,12 @@ use crate::input::landscapes::files::content::{
 };
 use crate::input::landscapes::files::outline::DocumentOutline;
 use crate::input::landscapes::loading::loaded::{LoadedSources, LoadedUnit};
+use crate::input::landscapes::loading::loader::cache::trail::{TrailRecorder, WalkTrail};
 use crate::input::landscapes::loading::loader::{ManifestLoader, Revision};
 use crate::input::landscapes::loading::naming::landscape_name;
 use crate::input::landscapes::loading::unit_loading::{
     UnitOutput, list_secret_gaps, load_parts, render_unit,
 };
-use crate::input::landscapes::loading::walk::trail::TrailRecorder;
 use crate::input::landscapes::rendering::render::RenderJob;
 use crate::input::landscapes::rendering::variables::Variables;
 use crate::input::landscapes::scanning::inventory::SourceInventory;
@@ -112,8 +111,13 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
     ) -> WalkResult {
         let inventory = loader.inventory(revision, "");
         if loader.is_original(revision) {
-            loader.cache.trail =
-                Some(TrailRecorder::new(deployer, entries, configured, &loader.cache));
+            loader.cache.trail = Some(TrailRecorder::new(
+                deployer,
+                entries,
+                configured,
+                Self::follow_trail,
+                &loader.cache,
+            ));
         }
         let mut walk = DeployerWalk {
             loader,
@@ -148,6 +152,17 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
         }
         walk.loader.reject_damaged_deployers(revision, entries, &inventory);
         walk.result
+    }
+
+    fn follow_trail(loader: &mut ManifestLoader<'_>, trail: &WalkTrail) {
+        let revision = loader.head_revision();
+        DeployerWalk::load(
+            loader,
+            revision,
+            trail.deployer,
+            &trail.entries,
+            trail.variables.as_deref(),
+        );
     }
 
     fn loaded(&mut self) -> &mut LoadedSources {

@@ -167,7 +167,7 @@ fn abbreviate_risk(kind: RiskKind, scope: &FailureScope, shoots: &str) -> Option
     let effect = match kind {
         RiskKind::UpdatesBlocked => "cannot be updated",
         RiskKind::NoArtifact => "would have no image",
-        RiskKind::WrongArchitecture => "would get the wrong architecture",
+        RiskKind::WrongArchitecture => "would not boot",
         RiskKind::MaintenanceFails => "would fail maintenance",
         RiskKind::ForcedUpgrade => "must upgrade",
         RiskKind::FlavorChanged => "would swap flavors",

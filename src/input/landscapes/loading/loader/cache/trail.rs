@@ -7,6 +7,7 @@ use crate::base::source::FileId;
 use crate::base::source::rendering::TextSelector;
 use crate::input::landscapes::deployers::Deployer;
 use crate::input::landscapes::files::mentions::Mentions;
+use crate::input::landscapes::loading::loader::ManifestLoader;
 use crate::input::landscapes::loading::loader::cache::{LoaderCache, OutputKey};
 use crate::input::landscapes::rendering::render::RenderJob;
 
@@ -34,10 +35,14 @@ impl JobCounter {
     }
 }
 
+type FollowTrail = fn(&mut ManifestLoader<'_>, &WalkTrail);
+
 pub(crate) struct WalkTrail {
     pub deployer: &'static dyn Deployer,
     pub entries: Vec<String>,
     pub variables: Option<Vec<(String, String)>>,
+    /// Walks again, with another loader.
+    pub follow: FollowTrail,
     /// Set when the walk ends.
     result: OnceLock<WalkedJobs>,
 }
@@ -69,15 +74,21 @@ pub(crate) struct TrailRecorder {
 }
 
 impl TrailRecorder {
-    pub(super) fn new(
+    pub(crate) fn new(
         deployer: &'static dyn Deployer,
         entries: &[String],
         variables: Option<&[(String, String)]>,
+        follow: FollowTrail,
         cache: &LoaderCache,
     ) -> Self {
         let variables = variables.map(<[_]>::to_vec);
-        let trail =
-            WalkTrail { deployer, entries: entries.to_vec(), variables, result: OnceLock::new() };
+        let trail = WalkTrail {
+            deployer,
+            entries: entries.to_vec(),
+            variables,
+            follow,
+            result: OnceLock::new(),
+        };
         Self {
             trail: Arc::new(trail),
             job: None,
@@ -99,7 +110,7 @@ impl TrailRecorder {
         }
     }
 
-    pub(super) fn finish(self) {
+    pub(crate) fn finish(self) {
         self.trail.result.get_or_init(|| self.jobs);
     }
 }

@@ -5,10 +5,7 @@
 use std::collections::BTreeMap;
 use std::fmt;
 use std::panic::AssertUnwindSafe;
-use std::path::PathBuf;
 use std::sync::Arc;
-
-use ignore::gitignore::Gitignore;
 
 use crate::analysis::probes::volatility::find_volatility;
 use crate::base::source::rendering::{RenderFailure, Rerender, Volatility};
@@ -16,21 +13,12 @@ use crate::base::source::{FileId, Sources};
 use crate::input::landscapes::error::RenderError;
 use crate::input::landscapes::files::content::is_documentation;
 use crate::input::landscapes::loading::loader::ManifestLoader;
+use crate::input::landscapes::loading::loader::cache::LoaderSnapshot;
+use crate::input::landscapes::loading::loader::cache::trail::{JobFocus, JobId, WalkTrail};
 use crate::input::landscapes::loading::probe_monitor::ProbeMonitor;
-use crate::input::landscapes::loading::walk::DeployerWalk;
-use crate::input::landscapes::loading::walk::trail::{JobFocus, JobId, WalkTrail};
 use crate::input::landscapes::rendering::render::{RenderJob, RenderOptions, Renderer};
 use crate::input::landscapes::rendering::rendered::{split_documents, with_default_namespace};
 use crate::input::repository::FileTree;
-
-/// What a loader has borrowed.
-pub(crate) struct LoaderSnapshot {
-    pub head: Arc<FileTree>,
-    pub base: Option<FileTree>,
-    pub display_root: PathBuf,
-    pub exclude: Gitignore,
-    pub ignored: Vec<String>,
-}
 
 pub(super) struct RepeatableJob {
     pub loader: Arc<LoaderSnapshot>,
@@ -69,14 +57,7 @@ impl RepeatableJob {
         loader.cache.unedited = Some(Arc::clone(&self.loader.head));
         loader.cache.probe = Some(ProbeMonitor::default());
         loader.cache.focus = Some(JobFocus::new(Arc::clone(trail), id.clone(), job));
-        let revision = loader.head_revision();
-        DeployerWalk::load(
-            &mut loader,
-            revision,
-            trail.deployer,
-            &trail.entries,
-            trail.variables.as_deref(),
-        );
+        (trail.follow)(&mut loader, trail);
         let mut errors = loader.cache.failures.iter().map(|failure| &failure.error);
         let failure = errors.next().map_or(RenderFailure::Broken, classify_error);
         loader.cache.focus.and_then(|focus| focus.found).ok_or(failure)

@@ -1,7 +1,13 @@
 //! What a loader has read, rendered and reported so far.
 
+pub(crate) mod trail;
+
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
+use std::path::PathBuf;
 use std::sync::Arc;
+
+use ignore::gitignore::Gitignore;
+use trail::{JobFocus, TrailRecorder};
 
 use crate::analysis::landscape::InputFile;
 use crate::base::config::file::HelmRelease;
@@ -13,8 +19,6 @@ use crate::input::landscapes::files::outline::DocumentOutline;
 use crate::input::landscapes::loading::job_filter::JobFilter;
 use crate::input::landscapes::loading::preview_monitor::PreviewMonitor;
 use crate::input::landscapes::loading::probe_monitor::ProbeMonitor;
-use crate::input::landscapes::loading::repetition::LoaderSnapshot;
-use crate::input::landscapes::loading::walk::trail::{JobFocus, TrailRecorder};
 use crate::input::landscapes::rendering::queries::RenderAnswers;
 use crate::input::landscapes::scanning::charts::Chart;
 use crate::input::landscapes::scanning::inventory::{FollowedReferences, SourceInventory};
@@ -180,4 +184,13 @@ pub(crate) struct OutputKey {
     pub(super) fingerprint: String,
     /// The inputs that differ from those of the base, each with a hash of its contents.
     pub(super) changed_inputs: Vec<(String, u64)>,
+}
+
+/// What a loader has borrowed.
+pub(crate) struct LoaderSnapshot {
+    pub head: Arc<FileTree>,
+    pub base: Option<FileTree>,
+    pub display_root: PathBuf,
+    pub exclude: Gitignore,
+    pub ignored: Vec<String>,
 }
