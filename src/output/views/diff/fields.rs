@@ -11,6 +11,7 @@ use super::value_diff::{ValueDiffLine, diff_values};
 use crate::analysis::messages::{group_by_key, join_truncated, pluralize};
 use crate::base::revisions::Revisions;
 use crate::base::secrets::ManifestValue;
+use crate::compare::plan::ComparedObject;
 use crate::compare::plan::FieldEdit;
 use crate::compare::verdict::{Category, EditKey, EditedNeighbor, ItemContent};
 
@@ -26,7 +27,7 @@ pub(super) fn list_entries(context: ReportContext<'_>) -> Vec<ReportEntry> {
         if !context.expand
             && item.category == Category::Routine
             && field.find_selection_entry().is_some()
-            && !field.restricts_machine_type()
+            && !is_new_restriction(object, field)
             && object.details.redefines_capabilities()
         {
             return None;
@@ -164,4 +165,13 @@ fn count_lines(field: &FieldEdit) -> Option<Revisions<String>> {
         Some(value) => Some(pluralize(value.count_lines()?, "line")),
     });
     lengths.transpose()
+}
+
+/// A renamed capability restricts nothing that was not restricted before.
+fn is_new_restriction(object: ComparedObject<'_>, field: &FieldEdit) -> bool {
+    let is_removal = |other: &FieldEdit| {
+        other.report_values().new.is_none()
+            && other.find_selection_entry() == field.find_selection_entry()
+    };
+    field.restricts_machine_type() && !object.details.other_edits.iter().any(is_removal)
 }
