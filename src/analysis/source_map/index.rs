@@ -1,6 +1,4 @@
 //! The keys and values of a values file, template or patch, and how well each fits a rendered one.
-//!
-//! Reports and edits share this rating, so a finding points at the line that a fix would change.
 
 use std::collections::HashMap;
 use std::ops::Range;
@@ -63,6 +61,8 @@ struct Scope {
 #[derive(Clone, Copy, Default)]
 pub(super) struct ContextFit {
     pub score: i32,
+    /// It is in an object of a different kind, from which Kustomize can copy a value.
+    pub is_in_other_kind: bool,
     /// It is in a list item that does not enclose the rendered value.
     pub is_in_other_item: bool,
     /// It is in an object of a different name, which an overlay may have changed.
@@ -70,13 +70,11 @@ pub(super) struct ContextFit {
 }
 
 #[derive(Default)]
-pub(crate) struct SourceIndex {
+pub(super) struct SourceIndex {
     scalars: Vec<SourceScalar>,
     scopes: Vec<Scope>,
     by_text: HashMap<Word, Vec<usize>>,
     scopes_by_label: HashMap<Word, Vec<usize>>,
-    /// The innermost scope around each value, including collections.
-    scopes_by_span: HashMap<Span, usize>,
     edited: Vec<usize>,
     /// The names of the objects that the file defines or patches.
     pub(super) object_names: Vec<Word>,
@@ -85,11 +83,6 @@ pub(crate) struct SourceIndex {
 }
 
 impl SourceIndex {
-    /// Indexes a file without regard to its other revision.
-    pub(crate) fn without_changes(text: &str) -> Self {
-        Self::new(text, None)
-    }
-
     pub(super) fn new(text: &str, lines: Option<&ChangedLines<'_>>) -> Self {
         let mut builder = IndexBuilder {
             index: Self::default(),
@@ -152,32 +145,15 @@ impl SourceIndex {
         selected.into_iter().map(|index| &self.scalars[index])
     }
 
-    /// Returns `None` if the scalar belongs to an object of a different kind.
-    pub(super) fn rate(
-        &self,
-        scalar: &SourceScalar,
-        value: &RenderedValue<'_>,
-    ) -> Option<ContextFit> {
-        self.rate_scope(scalar.scope, value)
-    }
-
-    /// Rates the surroundings of the scalar or collection at `span`. Higher is better. Kustomize can
-    /// copy a value from an object of another kind, so that is unlikely, but not ruled out.
-    pub(crate) fn rate_value_at(&self, span: Span, value: &RenderedValue<'_>) -> i32 {
-        let scope = self.scopes_by_span.get(&span).copied();
-        self.rate_scope(scope, value).map_or(OTHER_KIND_SCORE, |fit| fit.score)
-    }
-
-    fn rate_scope(
-        &self,
-        innermost: Option<usize>,
-        value: &RenderedValue<'_>,
-    ) -> Option<ContextFit> {
+    pub(super) fn rate(&self, scalar: &SourceScalar, value: &RenderedValue<'_>) -> ContextFit {
         let mut fit = ContextFit::default();
-        let scopes = std::iter::successors(innermost, |scope| self.scopes[*scope].parent);
+        let scopes = std::iter::successors(scalar.scope, |scope| self.scopes[*scope].parent);
         for Scope { kind, label, .. } in scopes.map(|scope| &self.scopes[scope]) {
             fit.score += match kind {
-                ScopeKind::Kind if *label != value.kind => return None,
+                ScopeKind::Kind if *label != value.kind => {
+ fit.is_in_other_kind = true;
+ OTHER_KIND_SCORE
+}
                 ScopeKind::Kind => 0,
                 ScopeKind::Key if value.keys.contains(label) => 1,
                 _ if *label == value.object_name => 4,
@@ -199,7 +175,7 @@ impl SourceIndex {
                 }
             };
         }
-        Some(fit)
+        fit
     }
 }
 
@@ -279,9 +255,6 @@ impl IndexBuilder<'_> {
     }
 
     fn add_node(&mut self, tree: &Tree<'_>, node: NodeId) {
-        if let Some(scope) = self.scope {
-            self.index.scopes_by_span.insert(self.locate(tree, node), scope);
-        }
         match tree.node(node).kind {
             NodeKind::Mapping(pairs) => {
                 for &(key, value) in pairs {

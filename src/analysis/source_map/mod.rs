@@ -13,6 +13,7 @@ mod distortions;
 mod dropped;
 mod empty_data;
 mod files;
+mod guesses;
 mod index;
 mod literals;
 mod origins;
@@ -32,8 +33,8 @@ use crate::base::finding::Finding;
 use crate::base::source::{Embedding, FileChange, FileId, Place, Sources, Span};
 
 use files::FileCache;
-pub(crate) use index::SourceIndex;
-use origins::{Origin, OriginSearch, start_of};
+pub(crate) use guesses::{EditedInputs, Guess};
+use origins::{OriginSearch, start_of};
 pub(crate) use rendered_value::RenderedValue;
 use rendered_value::{find_scalar_value, list_enclosures};
 pub(crate) use source_fixes::SourceFix;
@@ -209,7 +210,7 @@ impl<'s> SourceMap<'s> {
                     .find_removed_override(place, old)
                     .or_else(|| search.guess_edit(path.last()?)),
                 // The change may give another object the value that this one now gets by default.
-                Some(FileChange::After { old }) if origin.is_some_and(Origin::is_foreign) => self
+                Some(FileChange::After { old }) if origin.is_some_and(Guess::is_foreign) => self
                     .find_removed_override(place, old)
                     .filter(|line| !self.files.lines(line.file).touches(line.span)),
                 Some(FileChange::Added) if origin.is_none() => search.guess_edit(path.last()?),

@@ -3,13 +3,13 @@
 use std::path::Path;
 
 use super::files::FileCache;
-use super::index::{ContextFit, SourceScalar};
+use super::guesses::{Guess, SAME_KEY_SCORE, list_in_file};
+use super::index::SourceScalar;
 use super::rendered_value::{RenderedValue, Word};
 use crate::base::source::{FileChange, FileId, Place, Source, Span};
 
 /// Shorter values are too common to be recognized under a different key, or as part of another.
 pub(super) const MIN_DISTINCTIVE_LENGTH: usize = 5;
-const SAME_KEY_SCORE: i32 = 4;
 const SAME_TEXT_SCORE: i32 = 6;
 /// How many changed lines of a file that cannot be parsed are searched for a value.
 const MAX_SEARCHED_LINES: usize = 1000;
@@ -21,26 +21,6 @@ pub(super) struct OriginSearch<'c, 's> {
     inputs: Vec<FileId>,
     /// The Helm template that produces the object.
     pub template: Option<FileId>,
-}
-
-/// A source scalar that has the text of a rendered one.
-#[derive(Clone, Copy)]
-pub(super) struct Origin {
-    pub place: Place,
-    pub is_edited: bool,
-    has_same_key: bool,
-    fit: ContextFit,
-}
-
-impl Origin {
-    /// Whether most names around it have nothing to do with the rendered value.
-    pub(super) fn is_foreign(self) -> bool {
-        self.fit.score < 0
-    }
-
-    fn score(self) -> i32 {
-        self.fit.score + SAME_KEY_SCORE * i32::from(self.has_same_key)
-    }
 }
 
 impl<'c, 's> OriginSearch<'c, 's> {
@@ -84,29 +64,18 @@ impl<'c, 's> OriginSearch<'c, 's> {
         Self { files, inputs, template }
     }
 
-    fn list_origins(&self, value: &RenderedValue<'_>) -> Vec<Origin> {
-        // A JSON patch has its payload under `value`.
-        let keys = [value.key, "value"].map(|key| Some(Word::new(key)));
+    fn list_origins(&self, value: &RenderedValue<'_>) -> Vec<Guess> {
         let mut origins = Vec::new();
         let mut has_manifest = false;
         for &file in &self.inputs {
             let index = self.files.index(file);
             has_manifest |= index.object_names.contains(&value.object_name);
-            let is_metadata = self.is_chart_metadata(file);
-            origins.extend(index.find_equal(value).filter_map(|scalar| {
-                // Helm values may hold a list as a map from names to items.
-                let is_name = scalar.is_key && matches!(value.key, "name" | "version");
-                if scalar.is_key != value.is_key && !is_name {
-                    return None;
-                }
-                Some(Origin {
-                    place: Place { file, span: scalar.span },
-                    is_edited: scalar.is_edited,
-                    has_same_key: !is_metadata && (is_name || keys.contains(&scalar.key)),
-                    fit: index.rate(scalar, value)?,
-                })
-            }));
+            for mut origin in list_in_file(file, &index, value) {
+                origin.has_same_key &= !self.is_chart_metadata(file);
+                origins.push(origin);
+            }
         }
+        origins.retain(|origin| !origin.fit.is_in_other_kind);
         origins
             .retain(|origin| origin.is_edited || !(has_manifest && origin.fit.is_in_other_object));
         origins
@@ -141,17 +110,14 @@ impl<'c, 's> OriginSearch<'c, 's> {
     }
 
     /// Returns the most likely origin. If the change edits the value, that is on a changed line.
-    pub(super) fn find_likely(&self, value: &RenderedValue<'_>, is_edited: bool) -> Option<Origin> {
+    pub(super) fn find_likely(&self, value: &RenderedValue<'_>, is_edited: bool) -> Option<Guess> {
         let is_distinctive = value.text.len() >= MIN_DISTINCTIVE_LENGTH;
         let origins = self.list_origins(value).into_iter().filter(|origin| {
             is_edited && origin.is_edited
                 || !origin.fit.is_in_other_item
                     && (origin.has_same_key || is_distinctive || origin.fit.score > 0)
         });
-        origins.rev().max_by_key(|origin| {
-            let is_confirmed = is_edited && origin.is_edited;
-            (!origin.fit.is_in_other_item, is_confirmed, origin.score())
-        })
+        origins.rev().max_by_key(|origin| origin.rank(is_edited))
     }
 
     /// Returns the changed line that most likely causes an edit of `value`, which a template
@@ -182,7 +148,10 @@ impl<'c, 's> OriginSearch<'c, 's> {
             for revision in std::iter::once(file).chain(old) {
                 let index = self.files.index(revision);
                 let rated = index.find_edited(value).filter_map(|scalar| {
-                    let fit = index.rate(scalar, value).filter(|fit| !fit.is_in_other_item)?;
+                    let fit = index.rate(scalar, value);
+                    if fit.is_in_other_kind || fit.is_in_other_item {
+                        return None;
+                    }
                     let text = sources.get(revision).slice(scalar.span);
                     Some((fit.score + rate_resemblance(scalar, text, value), scalar.span))
                 });

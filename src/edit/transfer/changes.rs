@@ -1,5 +1,7 @@
 //! Compares two revisions of a manifest, and lists the changed entries and list items.
 
+use std::collections::BTreeMap;
+
 use crate::base::pairing::{PairedMember, Pairing, number_repeats, pair_by_key};
 use crate::base::yaml::{NodeId, NodeValue, Tree, YamlDocument};
 use crate::edit::layout::SourceLayout;
@@ -79,6 +81,21 @@ pub(super) fn identify_items<'t>(tree: &'t Tree<'t>, list: NodeId) -> Vec<(Ident
         .enumerate()
         .filter_map(|(index, item)| Some((tree.key(identity_node(tree, *item)?), index)));
     number_repeats(named_items)
+}
+
+/// Returns the source's counterparts of list items, with their indices. Helm values may hold a list
+/// as a map from names to items.
+pub(super) fn index_members<'t>(
+    tree: &'t Tree<'t>,
+    collection: NodeId,
+) -> BTreeMap<Identity<'t>, (usize, NodeId)> {
+    let items = tree.items(collection);
+    let listed = identify_items(tree, collection).into_iter();
+    let keyed = tree.entries(collection).enumerate();
+    listed
+        .map(|(name, index)| (name, (index, items[index])))
+        .chain(keyed.map(|(index, entry)| ((tree.key(entry.key), 0), (index, entry.value))))
+        .collect()
 }
 
 pub(super) fn find_changes<'t>(

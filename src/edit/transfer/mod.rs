@@ -1,12 +1,13 @@
 //! Transfers an edit of rendered output to the files that it was rendered from.
 //!
 //! Helm and Kustomize do not record where a value came from. `changes` lists how the rendered text
-//! differs from the intended one, `origins` ranks the source collections that resemble the changed
-//! ones, and `rewrite` makes a change in one of them. Rendering again shows whether the guess was
+//! differs from the intended one, `origins` lists the source collections that have the guessed
+//! origins of the changed ones, and `rewrite` makes a change in one of them. Rendering again shows whether the guess was
 //! right. A new list item starts as a copy of its neighbour in the source, and later rounds correct
 //! its fields, so the source may have a different shape than the output.
 
 mod changes;
+mod documents;
 mod operations;
 mod origins;
 mod rewrite;
@@ -17,13 +18,15 @@ use std::collections::{BTreeMap, HashMap, HashSet};
 use std::fmt;
 
 use super::patch::{apply_edits, spans_conflict};
+use crate::analysis::source_map::EditedInputs;
 use crate::base::finding::Edit;
 use crate::base::limit::Limit;
 use crate::base::source::{FileId, Source, Sources, Span};
 use crate::base::yaml::{self, NodeId};
 
 use changes::{Change, Operation, find_changes};
-use origins::{OriginIndex, SourceDocument};
+use documents::SourceDocument;
+use origins::OriginFinder;
 use templates::find_template;
 pub(crate) use templates::is_template;
 pub(crate) use values::{SourceEdit, ValueOrigin, apply_source_edits, replaced_paths};
@@ -174,6 +177,11 @@ impl Transfer<'_> {
         documents
     }
 
+    fn create_finder<'t>(&self, texts: &FileTexts, documents: &'t [SourceDocument<'t>]) -> OriginFinder<'t> {
+        let inputs = self.inputs.iter().map(|file| (*file, self.text(texts, *file)));
+        OriginFinder::new(documents, EditedInputs::new(inputs))
+    }
+
     /// Makes up to `limit` of the outermost changes to one list, each in its best untried origin.
     /// Returns the new texts and the attempted paths, or else a change that has no origin left.
     fn attempt(
@@ -189,7 +197,7 @@ impl Transfer<'_> {
         let changes = skip_blocked(find_changes(&current, (self.intended, &intended)), blocked);
         let masked = self.mask(texts);
         let documents = self.parse(texts, &masked);
-        let mut index = OriginIndex::new(&documents);
+        let mut finder = self.create_finder(texts, &documents);
         let mut edits: BTreeMap<FileId, Vec<Edit>> = BTreeMap::new();
         let mut paths = HashSet::new();
         let mut targets = HashSet::new();
@@ -204,8 +212,8 @@ impl Transfer<'_> {
             section().filter(|change| Some(order(change)) == first).take(limit.apply(changes.len()))
         {
             let rank = failures.get(&change.path).copied().unwrap_or_default();
-            let origins = index.origins(change);
-            let mut preferred = values::list_renamed_references(change, &documents, &origins);
+            let origins = finder.list_origins(change);
+            let mut preferred = values::list_renamed_references(change, &finder, &origins);
             preferred.extend(operations::list_removals(change, &documents));
             let candidates =
                 preferred.into_iter().chain(origins.into_iter().filter_map(|origin| {
@@ -216,7 +224,7 @@ impl Transfer<'_> {
                     Some((origin, rewrite::build_edit(change, document, origin.node)?))
                 }));
             let inserted =
-                std::iter::once_with(|| values::list_inserted_strings(change, &documents));
+                std::iter::once_with(|| values::list_inserted_strings(change, &finder));
             let mut candidates = candidates.chain(inserted.flatten());
             let candidate = if rank < MAX_ATTEMPTS { candidates.nth(rank) } else { None };
             let (origin, edit) = candidate.ok_or_else(|| UnresolvedChange::new(&change.path))?;
@@ -259,7 +267,7 @@ impl Transfer<'_> {
         }
         let origin = change
             .or(changes.first())
-            .and_then(|change| OriginIndex::new(&documents).best_location(change))
+            .and_then(|change| self.create_finder(&unedited, &documents).best_location(change))
             .map(find_line);
         UnresolvedChange { path, origin, obstacle: TransferObstacle::Unknown }
     }

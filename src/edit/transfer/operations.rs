@@ -1,7 +1,8 @@
 //! Finds the operations of JSON patches that add a list item, or that depend on its position.
 
 use super::changes::{Change, Operation, Step, identify_items, identity_node};
-use super::origins::{Origin, SourceDocument};
+use super::documents::SourceDocument;
+use super::origins::Origin;
 use crate::analysis::embedded::string_field;
 use crate::base::finding::Edit;
 use crate::base::source::FileId;
@@ -36,7 +37,7 @@ pub(super) fn list_removals(
                     .map(|span| Edit::deletion(document.to_file_span(span)))
             };
             removals
-                .extend(edit.map(|edit| (Origin { document: position, node, score: 1.0 }, edit)));
+                .extend(edit.map(|edit| (Origin { document: position, node }, edit)));
         }
     }
     removals

@@ -1,7 +1,7 @@
 //! Makes a change in a source collection, in the style of that file.
 
-use super::changes::{Change, Identity, Operation, identify_items, identity_node};
-use super::origins::{SourceDocument, compute_similarity, index_members};
+use super::changes::{Change, Identity, Operation, identify_items, identity_node, index_members};
+use super::documents::SourceDocument;
 use crate::base::finding::Edit;
 use crate::base::source::Span;
 use crate::base::yaml::{NodeId, NodeValue, Tree, TreeStep};
@@ -246,4 +246,41 @@ fn insert_item(
     let copy =
         ItemCopy { item: template, edits: vec![layout.replace_string(old_name, name)], expected };
     layout.copy_items(origin, position, &[copy])
+}
+
+/// Returns the share of a node's content that `other` has in the same place, from 0 to 1.
+fn compute_similarity(
+    (tree, node): (&Tree<'_>, NodeId),
+    (other_tree, other): (&Tree<'_>, NodeId),
+) -> f64 {
+    let pairs: Vec<(NodeId, Option<NodeId>)> = match tree.value(node) {
+        NodeValue::Mapping => tree
+            .entries(node)
+            .map(|entry| {
+                let counterpart = other_tree.get(other, tree.key(entry.key));
+                (entry.value, counterpart.map(|entry| entry.value))
+            })
+            .collect(),
+        NodeValue::Sequence => {
+            let items = tree.items(node);
+            let named = index_members(other_tree, other);
+            let mut counterparts: Vec<_> =
+                (0..items.len()).map(|index| other_tree.items(other).get(index).copied()).collect();
+            for (name, index) in identify_items(tree, node) {
+                counterparts[index] = named.get(&name).map(|(_, item)| *item);
+            }
+            items.iter().copied().zip(counterparts).collect()
+        }
+        _ => return f64::from(u8::from(tree.key(node) == other_tree.key(other))),
+    };
+    let mut sum = 0.0;
+    let mut count = 0.0_f64;
+    for (child, counterpart) in pairs {
+        // A counterpart with different content is better than none.
+        sum += counterpart.map_or(0.0, |counterpart| {
+            0.25 + 0.75 * compute_similarity((tree, child), (other_tree, counterpart))
+        });
+        count += 1.0;
+    }
+    sum / count.max(1.0)
 }

@@ -1,19 +1,17 @@
 //! Finds the source of a single rendered string by its value, whatever its key is there.
 
-use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
 use crate::analysis::embedded::string_field;
-use crate::analysis::source_map::RenderedValue;
 use crate::base::finding::Edit;
-use crate::base::sort::StableSort as _;
 use crate::base::source::{FileId, Sources};
 use crate::base::yaml::{self, NodeId, NodeValue, Tree, TreeStep};
 use crate::edit::fragment::{Fragment, FragmentEntry};
 use crate::edit::patch::apply_edits;
 use crate::edit::scalar::quote_like;
 use crate::edit::transfer::changes::{Change, Operation, find_changes};
-use crate::edit::transfer::origins::{Origin, SourceDocument};
+use crate::edit::transfer::documents::SourceDocument;
+use crate::edit::transfer::origins::{Origin, OriginFinder};
 use crate::edit::transfer::{FileTexts, Transfer};
 
 /// An edit of one source file.
@@ -126,34 +124,24 @@ impl Transfer<'_> {
         };
         let masked = self.mask(texts);
         let documents = self.parse(texts, &masked);
-        let context = RenderedValue::for_node(change.current, value.node);
+        let finder = self.create_finder(texts, &documents);
         let mut origins = Vec::new();
-        for document in &documents {
-            let tree = document.tree();
-            let is_equal = |node: &NodeId| {
-                tree.target(*node) == *node && read_string(tree, *node) == Some(value.old)
-            };
-            for node in tree.ids().filter(is_equal) {
-                let replacement =
-                    locate(document, document.layout().replace_string(node, value.new));
-                let others = documents.iter().filter(|other| other.file != document.file);
-                let overrides = others.filter_map(|other| {
-                    let edit = append_operation(other, &value)
-                        .or_else(|| override_entry(other, tree, node, value.new))?;
-                    Some(locate(other, edit))
-                });
-                let before = self.text(texts, document.file);
-                let before = before.get(..replacement.edit.span.range().start);
-                let origin = ValueOrigin {
-                    line: before.unwrap_or_default().split('\n').count(),
-                    replacement,
-                    overrides: overrides.collect(),
-                };
-                origins.push((document.rate_context(node, context.as_ref()), origin));
-            }
+        for (origin, edit) in list_equal_strings(change, &finder, &value) {
+            let document = &documents[origin.document];
+            let others = documents.iter().filter(|other| other.file != document.file);
+            let overrides = others.filter_map(|other| {
+                let edit = append_operation(other, &value)
+                    .or_else(|| override_entry(other, document.tree(), origin.node, value.new))?;
+                Some(locate(other, edit))
+            });
+            let before = self.text(texts, document.file).get(..edit.span.range().start);
+            origins.push(ValueOrigin {
+                line: before.unwrap_or_default().split('\n').count(),
+                replacement: SourceEdit { file: document.file, edit },
+                overrides: overrides.collect(),
+            });
         }
-        origins.stable_sort_by_key(|(score, _)| Reverse(*score));
-        origins.into_iter().map(|(_, origin)| origin).collect()
+        origins
     }
 }
 
@@ -161,7 +149,7 @@ impl Transfer<'_> {
 /// `aws: {eu-west-1: ami-1}`, most likely first. `origins` are those of the rendered map.
 pub(super) fn list_renamed_references(
     change: &Change<'_>,
-    documents: &[SourceDocument<'_>],
+    finder: &OriginFinder<'_>,
     origins: &[Origin],
 ) -> Vec<(Origin, Edit)> {
     let value = ReplacedValue::from_change(change)
@@ -170,48 +158,41 @@ pub(super) fn list_renamed_references(
         return Vec::new();
     };
     let has_same_key = |origin: &Origin| {
-        string_field(documents[origin.document].tree(), origin.node, key) == Some(value.old)
+        string_field(finder.documents[origin.document].tree(), origin.node, key) == Some(value.old)
     };
     if origins.iter().any(has_same_key) {
         return Vec::new();
     }
-    list_equal_strings(change, documents, &value)
+    list_equal_strings(change, finder, &value)
 }
 
 /// Returns the edits for a string that a template takes from anywhere in the values, as in
 /// `{{ .Values.strategy }}`. If the object has it twice, the other field may come from there too.
 pub(super) fn list_inserted_strings(
     change: &Change<'_>,
-    documents: &[SourceDocument<'_>],
+    finder: &OriginFinder<'_>,
 ) -> Vec<(Origin, Edit)> {
     let tree = change.current;
     let is_unique = |value: &ReplacedValue<'_>| {
         tree.ids().all(|node| node == value.node || read_string(tree, node) != Some(value.old))
     };
     let value = ReplacedValue::from_change(change).filter(is_unique);
-    value.map(|value| list_equal_strings(change, documents, &value)).unwrap_or_default()
+    value.map(|value| list_equal_strings(change, finder, &value)).unwrap_or_default()
 }
 
 fn list_equal_strings(
     change: &Change<'_>,
-    documents: &[SourceDocument<'_>],
+    finder: &OriginFinder<'_>,
     value: &ReplacedValue<'_>,
 ) -> Vec<(Origin, Edit)> {
-    let context = RenderedValue::for_node(change.current, value.node);
     let mut edits = Vec::new();
-    for (index, document) in documents.iter().enumerate() {
-        let tree = document.tree();
-        for node in tree.ids().filter(|node| {
-            tree.target(*node) == *node && read_string(tree, *node) == Some(value.old)
-        }) {
-            let score = f64::from(document.rate_context(node, context.as_ref()));
-            edits.push((
-                Origin { document: index, node, score },
-                locate(document, document.layout().replace_string(node, value.new)).edit,
-            ));
+    for origin in finder.list_scalars(change.current, value.node) {
+        let document = &finder.documents[origin.document];
+        if read_string(document.tree(), origin.node) == Some(value.old) {
+            let edit = document.layout().replace_string(origin.node, value.new);
+            edits.push((origin, locate(document, edit).edit));
         }
     }
-    edits.stable_sort_by(|left, right| right.0.score.total_cmp(&left.0.score));
     edits
 }
 

@@ -1,0 +1,88 @@
+//! Guesses which scalars in a renderer's inputs a rendered one comes from.
+//!
+//! A report shows the best guess if no marker confirms an origin. An edit tries one after the other,
+//! and a render verifies it.
+
+use std::cmp::Reverse;
+
+use super::index::{ContextFit, SourceIndex};
+use super::rendered_value::{RenderedValue, Word};
+use crate::base::sort::StableSort as _;
+use crate::base::source::{FileId, Place};
+
+pub(super) const SAME_KEY_SCORE: i32 = 4;
+
+/// A source scalar that has the text of a rendered one.
+#[derive(Clone, Copy)]
+pub(crate) struct Guess {
+    pub place: Place,
+    pub(super) is_edited: bool,
+    pub(super) has_same_key: bool,
+    pub(super) fit: ContextFit,
+}
+
+impl Guess {
+    /// Whether most names around it have nothing to do with the rendered value.
+    pub(super) fn is_foreign(self) -> bool {
+        self.fit.score < 0
+    }
+
+    /// Whether the object and the list items around it can be those around the rendered value.
+    pub(crate) fn is_plausible(self) -> bool {
+        !self.fit.is_in_other_kind && !self.fit.is_in_other_item
+    }
+
+    pub(super) fn score(self) -> i32 {
+        self.fit.score + SAME_KEY_SCORE * i32::from(self.has_same_key)
+    }
+
+    /// Higher is more likely. If a change edits the value, its origin is on a changed line.
+    pub(crate) fn rank(self, is_edited: bool) -> impl Ord + Copy {
+        (self.is_plausible(), is_edited && self.is_edited, self.score())
+    }
+}
+
+/// Lists the scalars of one input that have the text of `value`.
+pub(super) fn list_in_file(
+    file: FileId,
+    index: &SourceIndex,
+    value: &RenderedValue<'_>,
+) -> Vec<Guess> {
+    // A JSON patch has its payload under `value`.
+    let keys = [value.key, "value"].map(|key| Some(Word::new(key)));
+    let mut guesses = Vec::new();
+    for scalar in index.find_equal(value) {
+        // Helm values may hold a list as a map from names to items.
+        let is_name = scalar.is_key && matches!(value.key, "name" | "version");
+        if scalar.is_key == value.is_key || is_name {
+            guesses.push(Guess {
+                place: Place { file, span: scalar.span },
+                is_edited: scalar.is_edited,
+                has_same_key: is_name || keys.contains(&scalar.key),
+                fit: index.rate(scalar, value),
+            });
+        }
+    }
+    guesses
+}
+
+/// The inputs of a renderer, with the edits made so far.
+pub(crate) struct EditedInputs {
+    indexes: Vec<(FileId, SourceIndex)>,
+}
+
+impl EditedInputs {
+    pub(crate) fn new<'t>(texts: impl Iterator<Item = (FileId, &'t str)>) -> Self {
+        Self { indexes: texts.map(|(file, text)| (file, SourceIndex::new(text, None))).collect() }
+    }
+
+    /// Lists the possible origins of a key or value, most likely first.
+    pub(crate) fn list_guesses(&self, value: &RenderedValue<'_>) -> Vec<Guess> {
+        let mut guesses = Vec::new();
+        for (file, index) in &self.indexes {
+            guesses.extend(list_in_file(*file, index, value));
+        }
+        guesses.stable_sort_by_key(|guess| Reverse(guess.rank(false)));
+        guesses
+    }
+}
