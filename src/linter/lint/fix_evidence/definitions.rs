@@ -2,28 +2,13 @@
 
 use std::collections::HashSet;
 
+use super::kinds::NameKind;
 use crate::analysis::Snapshot;
 use crate::analysis::landscape::{DecodedObject, Landscape};
-use crate::base::model::path::{FieldPath, PathStep};
 use crate::base::model::shape::ShapeKind;
 use crate::base::yaml::{NodeId, NodeValue, Tree};
-use crate::gardener::capability::{ARCHITECTURE, ARCHITECTURES};
-use crate::gardener::provider;
 
-/// The fields of `spec` that define names. Those that also repeat names come last.
-const SECTIONS: [&str; 9] = [
-    "machineCapabilities",
-    "volumeTypes",
-    "machineTypes",
-    "machineImages",
-    "kubernetes",
-    "regions",
-    "type",
-    "providerConfig",
-    "provider",
-];
-
-/// The lists in those fields whose entries need a name or a version.
+/// The lists whose entries need a name or a version.
 const NAMED_LISTS: [&str; 7] = [
     "machineCapabilities",
     "volumeTypes",
@@ -34,34 +19,17 @@ const NAMED_LISTS: [&str; 7] = [
     "zones",
 ];
 
-/// The fields in and below which a name is a capability, or the value of one.
-const CAPABILITY_FIELDS: [&str; 5] =
-    ["architecture", "architectures", "capabilities", "capabilityFlavors", "machineCapabilities"];
-
 pub(super) struct Definition<'a> {
     pub object: &'a DecodedObject<'a>,
     /// The CloudProfile whose users can refer to the name, or `None` for the name of a profile.
     pub root: Option<&'a DecodedObject<'a>>,
 }
 
-/// Whether Gardener or an extension, and not the user, has chosen a name in this field.
-pub(super) fn is_built_in(name: &str, field: &FieldPath) -> bool {
-    let is_field = |step: &PathStep, names: &[&str]| matches!(step, PathStep::Name(key) if names.contains(&&**key));
-    match field.steps() {
-        [.., owner, key] if is_field(owner, &["spec", "provider"]) && is_field(key, &["type"]) => {
-            provider::find(name).is_some()
-        }
-        steps if steps.iter().any(|step| is_field(step, &CAPABILITY_FIELDS)) => {
-            name == ARCHITECTURE || ARCHITECTURES.contains(&name)
-        }
-        _ => false,
-    }
-}
-
 /// Finds the definition that `item` could refer to. Returns `None` if its list is damaged: next to
 /// `nmae: n2-standard`, the name `n2d-standard` only seems to be the nearest one.
 pub(super) fn find_definition<'a>(
     name: &str,
+    kind: NameKind,
     item: &'a DecodedObject<'a>,
     snapshot: &Snapshot<'a>,
 ) -> Option<Definition<'a>> {
@@ -69,13 +37,12 @@ pub(super) fn find_definition<'a>(
     if lineage.iter().any(|object| !object.document.readable()) {
         return None;
     }
-    if snapshot.locate_profile(item).is_err()
-        && let Some(object) = find_profile(name, snapshot)
-    {
+    if kind == NameKind::Profile {
+        let object = find_profile(name, snapshot)?;
         let is_complete = !may_hide_profile(snapshot.input) && !may_hide_profile(snapshot.context);
         return is_complete.then_some(Definition { object, root: None });
     }
-    for section in SECTIONS {
+    for section in kind.sections() {
         if let Some(object) = lineage.iter().find(|object| has_name(object, section, name)) {
             let mut profiles = lineage.iter().filter(|object| !object.is_shoot());
             if profiles.any(|profile| is_damaged(profile, section)) {

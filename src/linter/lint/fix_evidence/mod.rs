@@ -4,17 +4,18 @@
 //! trial and reads no other finding, so no limit and no unrelated mistake can change it.
 
 mod definitions;
+mod kinds;
 mod sides;
 
 use std::collections::HashMap;
 
-use self::definitions::{find_definition, hides_section, is_built_in};
+use self::definitions::{find_definition, hides_section};
+use self::kinds::NameKind;
 use self::sides::NameUses;
 use super::causes::{find_suggestion, is_structural};
 use crate::analysis::Snapshot;
 use crate::analysis::landscape::DecodedObject;
 use crate::base::finding::SubjectId;
-use crate::base::model::path::FieldPath;
 use crate::base::reported::{NameCandidate, Reported};
 
 /// Sets the fix of each finding.
@@ -33,7 +34,7 @@ pub(super) fn decide_fixes(findings: &mut [Reported], snapshot: &Snapshot<'_>) {
             continue;
         };
         if let Some(candidate) = &finding.candidate {
-            if is_fix(candidate, &finding.field, item, snapshot, &mut uses) {
+            if is_fix(candidate, NameKind::for_field(&finding.field), item, snapshot, &mut uses) {
                 finding.fix = Some(candidate.fix.clone());
             }
         } else if is_inferred(finding) && snapshot.list_lineage(item).into_iter().any(hides_section)
@@ -46,16 +47,16 @@ pub(super) fn decide_fixes(findings: &mut [Reported], snapshot: &Snapshot<'_>) {
 /// Whether the reference in `item` is the misspelled side, and can mean only the candidate.
 fn is_fix<'a>(
     candidate: &NameCandidate,
-    field: &FieldPath,
+    kind: NameKind,
     item: &'a DecodedObject<'a>,
     snapshot: &Snapshot<'a>,
     uses: &mut NameUses<'a>,
 ) -> bool {
     // `aws` is right and `asw` is wrong, whichever of them the profile has.
-    if is_built_in(&candidate.defined, field) || is_built_in(&candidate.written, field) {
-        return is_built_in(&candidate.defined, field);
+    if kind.is_built_in(&candidate.defined) || kind.is_built_in(&candidate.written) {
+        return kind.is_built_in(&candidate.defined);
     }
-    let Some(definition) = find_definition(&candidate.defined, item, snapshot) else {
+    let Some(definition) = find_definition(&candidate.defined, kind, item, snapshot) else {
         return false;
     };
     // A Shoot has to use the name that the server has stored, however it is spelled.
