@@ -1,4 +1,4 @@
-# Hooks for https://pre-commit.com. See docs/ci.md.
+# Hooks for https://pre-commit.com. See docs/reference/ci.md.
 - id: cpcap-lint
   name: cpcap lint
   description: Validate Gardener CloudProfiles, NamespacedCloudProfiles and Shoots.

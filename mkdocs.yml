@@ -14,12 +14,24 @@ validation:
 exclude_docs: |
   /man/
   /images/pages.txt
-not_in_nav: /rules/
+# Besides the rule pages, these are the pages that forward a path which a release prints.
+not_in_nav: |
+  /rules/
+  /commands/
+  /guide/
+  /cluster-access.md
+  /codes.md
+  /deployment.md
+  /fixes.md
+  /gardener-releases.md
+  /machine-catalogs.md
+  /risks.md
+  /templates.md
 
 theme:
   name: material
   font: false
-  features: [content.code.copy, navigation.footer, navigation.sections, search.highlight]
+  features: [content.code.copy, navigation.footer, navigation.indexes, search.highlight]
   palette:
     - media: "(prefers-color-scheme: light)"
       scheme: default
@@ -48,70 +60,75 @@ markdown_extensions:
 
 nav:
   - Overview: README.md
-  - Start:
-      - installation.md
-      - getting-started.md
-      - troubleshooting.md
-      - glossary.md
-      - changelog.md
-  - Validate:
-      - linting.md
-      - fixes.md
-      - machine-catalogs.md
-  - Inspect:
-      - flavors.md
-      - defaults.md
-  - Pull requests:
-      - check.md
-      - risks.md
-      - nodes.md
-      - deployment.md
-  - Repositories:
-      - repositories.md
-      - flux.md
-      - argo-cd.md
-      - templates.md
-  - Running Shoots:
-      - cluster-access.md
-      - maintenance.md
-  - Edit profiles:
-      - versions.md
-      - migration.md
-  - Integrations:
-      - ci.md
-      - editors.md
-      - html-reports.md
+  - installation.md
+  - getting-started.md
+  - linting.md
+  - flavors.md
+  - check.md
+  - repositories.md
+  - versions.md
+  - migration.md
+  - maintenance.md
+  - ci.md
   - Reference:
-      - settings.md
-      - cli.md
-      - edit-reference.md
-      - rules.md
-      - codes.md
-      - output-formats.md
-      - gardener-releases.md
-      - guarantees.md
-      - performance.md
-  - Appendix:
-      - Heuristics:
-          - heuristics/sources.md
-          - heuristics/changed-files.md
-          - heuristics/live-objects.md
-          - heuristics/edits.md
-          - heuristics/hardware.md
-          - heuristics/fields-and-references.md
-      - Gardener behavior:
-          - gardener/README.md
-          - gardener/reading.md
-          - gardener/versions.md
-          - gardener/cloudprofile.md
-          - gardener/capabilities.md
-          - gardener/namespacedcloudprofile.md
-          - gardener/shoot.md
-          - gardener/shoot-validation.md
-          - gardener/addons.md
-          - gardener/maintenance.md
-          - gardener/changes.md
-          - gardener/releases.md
+      - reference/README.md
+      - Help:
+          - reference/troubleshooting.md
+          - reference/glossary.md
+          - changelog.md
+      - Setup:
+          - reference/installation.md
+          - reference/settings.md
+          - reference/cli.md
+          - reference/input.md
+          - reference/gardener-releases.md
+      - Validation:
+          - reference/linting.md
+          - rules.md
+          - reference/fixes.md
+          - reference/machine-catalogs.md
+      - Images:
+          - reference/flavors.md
+          - reference/defaults.md
+      - Changes:
+          - reference/verdicts.md
+          - reference/check.md
+          - reference/risks.md
+          - reference/codes.md
+          - reference/nodes.md
+          - reference/deployment.md
+      - Sources:
+          - reference/repositories.md
+          - reference/flux.md
+          - reference/argo-cd.md
+          - reference/templates.md
+      - Running Shoots:
+          - reference/cluster-access.md
+          - reference/maintenance.md
+      - Editing profiles:
+          - reference/edits.md
+          - reference/migration.md
+      - Integrations:
+          - reference/ci.md
+          - reference/editors.md
+          - reference/html-reports.md
+          - reference/output-formats.md
+      - Expectations:
+          - reference/guarantees.md
+          - reference/performance.md
+  - Gardener specification:
+      - gardener/README.md
+      - gardener/reading.md
+      - gardener/versions.md
+      - gardener/cloudprofile.md
+      - gardener/capabilities.md
+      - gardener/namespacedcloudprofile.md
+      - gardener/shoot.md
+      - gardener/shoot-validation.md
+      - gardener/addons.md
+      - gardener/maintenance.md
+      - gardener/changes.md
+      - gardener/releases.md
       - Providers:
           - gardener/providers/README.md
           - gardener/providers/alicloud.md
@@ -126,11 +143,12 @@ nav:
           - gardener/providers/stackit.md
           - gardener/providers/vsphere.md
           - gardener/providers/others.md
-      - Development:
-          - development/architecture.md
-          - development/decisions.md
-          - development/testing.md
-          - development/benchmarks.md
-          - development/manual.md
-          - development/dependencies.md
-          - development/releasing.md
+  - Development:
+      - development/README.md
+      - development/architecture.md
+      - development/decisions.md
+      - development/testing.md
+      - development/benchmarks.md
+      - development/manual.md
+      - development/dependencies.md
+      - development/releasing.md

@@ -1,5 +1,5 @@
 //! `cargo bench --locked`: separate benchmarks for scanning, parsing, decoding, linting and
-//! printing a large profile, and one for each goal in `docs/performance.md`.
+//! printing a large profile, and one for each goal in `docs/reference/performance.md`.
 #![allow(clippy::unwrap_used)]
 
 use cpcap::analysis::landscape::{InputFile, Landscape, parse_files};

@@ -1,5 +1,13 @@
 //! Brings exports that are older than the base up to date, so that a change is not charged with the
 //! edits that were merged before it.
+//!
+//! A lower version in a Shoot is outdated. A higher one is drift, and so is a value that another
+//! field manager wrote. An entry that the base lacks is outdated if the deployer created it, and is
+//! kept otherwise. Any other difference counts as outdated.
+//!
+//! `managedFields`, or the annotation of client-side apply, shows who wrote a value. Without
+//! either, the fields that the change sets back to their live values are checked against the
+//! unmodified export.
 
 use std::collections::HashMap;
 

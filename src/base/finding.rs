@@ -1,5 +1,5 @@
 //! Findings as plain data. `linter::rules` produces them and `output::findings` prints them. Their
-//! fields are described in `docs/output-formats.md`.
+//! fields are described in `docs/reference/output-formats.md`.
 
 use std::borrow::Cow;
 use std::fmt;
@@ -23,7 +23,7 @@ pub enum Severity {
     Error,
 }
 
-/// The component that reports a problem (`docs/output-formats.md`).
+/// The component that reports a problem (`docs/reference/output-formats.md`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Origin {
     /// The API server's strict decoding.

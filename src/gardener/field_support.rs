@@ -1,5 +1,20 @@
 //! Decides whether a garden has a field that cpcap's tables lack
-//! (`docs/gardener-releases.md#unknown-fields`).
+//! (`docs/reference/gardener-releases.md#unknown-fields`).
+//!
+//! For a field that cpcap does not know, the first of these that matches applies:
+//!
+//! - It is declared in `extra-fields`, or is in a live object of the same kind and extension:
+//!   accepted.
+//! - It is a near miss of a known field, or is renamed, removed or too new for the release: an
+//!   error.
+//! - It may be new, because the release is newer than cpcap's tables, and is not misplaced: a
+//!   warning. The tables of an extension without a known version are those of Gardener 1.150.
+//! - It is in the same object in the old revision: a warning. If there are live objects and none
+//!   has it, an edit of that object is not checked.
+//! - Anything else is an error.
+//!
+//! A field is misplaced if an enclosing or adjacent object has a field of that name which accepts
+//! the value. In an extension's configuration, and after 1.156, a misplaced field may be new too.
 
 use crate::base::field_evidence::{FieldEvidence, FieldKey, ObjectField};
 use crate::base::model::cursor::Cursor;

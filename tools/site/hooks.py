@@ -64,12 +64,15 @@ def on_files(files: Any, config: Any) -> None:
 
 def on_page_markdown(markdown: str, page: Any, **_: object) -> str:
     # Hundreds of rule pages would otherwise crowd the topics out of the search results.
-    if "/" not in page.file.src_uri:
+    if "/" not in page.file.src_uri.removeprefix("reference/"):
         page.meta["search"] = {"boost": 2}
     # The rule table matches almost every query, and only repeats those pages.
     if page.file.src_uri == "rules.md":
         page.meta["search"] = {"exclude": True}
-    if page.file.src_uri == "settings.md":
+    # A page without a title only forwards a path that a release prints.
+    if not markdown.startswith("# "):
+        page.meta["search"] = {"exclude": True}
+    if page.file.src_uri == "reference/settings.md":
         markdown = SETTINGS_TABLE.sub(rewrite_settings, markdown)
 
     def rewrite(token: re.Match[str]) -> str:

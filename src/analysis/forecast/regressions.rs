@@ -1,6 +1,15 @@
 //! Compares two forecasts of a Shoot. Every risk of a change is a way in which the second is worse.
 //!
 //! An event is a regression unless the old forecast has an event like it no later.
+//!
+//! - `wrongArchitecture`: a provider image is also mapped to another architecture, or its name has
+//!   another one.
+//! - `maintenanceFails`: a window is rejected, or the next one cannot update a version.
+//! - `consecutiveUpgrades`: two forced minor upgrades of Kubernetes happen within a day.
+//! - `forcedUpgrade`: an update is forced. A different target in the same minor version is not new.
+//! - `variantChanged`: an update changes the hardware features in the version suffix.
+//! - `flavorChanged`, `artifactChanged`: the version that a pool runs gets a different provider
+//!   image. For the version that it will be updated to, only swapped provider images count.
 
 use super::harm::{Harm, Regression, VersionMove, describe_step};
 use super::image_regressions::PoolComparison;

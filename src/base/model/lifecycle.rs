@@ -5,7 +5,7 @@ use std::fmt;
 
 use super::time::Time;
 
-/// A classification of a version, in the order of `docs/glossary.md`.
+/// A classification of a version, in the order of `docs/reference/glossary.md`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Classification {
     /// Not to be used yet. It cannot be written in a profile.

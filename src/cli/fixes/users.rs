@@ -1,4 +1,7 @@
 //! Decides what a fix may change for each user of the edited files.
+//!
+//! Every overlay and release that reads an edited file is rendered, in all landscapes. The file is
+//! left alone if something that cannot be rendered, or that is in no landscape, may read it.
 
 use std::collections::{HashMap, HashSet};
 

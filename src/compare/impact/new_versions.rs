@@ -1,5 +1,8 @@
 //! Compares each new image version with the one that it follows, whatever its classification and
 //! whichever Shoots exist.
+//!
+//! The predecessor is the next lower version of the image, from the base if that has one. For a
+//! version that becomes supported, it is the next lower one that was no preview.
 
 use std::cell::LazyCell;
 use std::collections::{HashMap, HashSet};

@@ -1,4 +1,19 @@
 //! What the hardware of each machine type needs in order to boot, and its conflicts with an image.
+//!
+//! A pair does not boot only if there is evidence for both sides of a conflict. A catalog is
+//! evidence about every property of a machine type. Its name shows the architecture (`m6g.large`),
+//! the host type (`metal`) and, from `_v6` on, Azure's generation. If neither says anything about
+//! the architecture, generation, boot mode, disk controller or host type, the type's own
+//! `capabilities` count.
+//!
+//! These conflicts depend on the provider:
+//!
+//! - Azure: the pool sets `diskControllerType`, to any value, and the image is gen1.
+//! - Azure: the profile turns on accelerated networking, but the catalog says that the type has
+//!   none.
+//! - Azure: a root or data disk is premium, but the type lacks `PremiumIO`.
+//! - OpenStack: the type has no `Disk`, and neither the pool's `volume` nor the type's `storage`
+//!   gives one.
 
 use std::collections::HashMap;
 

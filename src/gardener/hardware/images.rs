@@ -2,6 +2,14 @@
 //!
 //! A name says what an image has, not what it lacks. So it restricts only a property of which an image
 //! has exactly one value.
+//!
+//! Those properties are the architecture and the generation. `gen1` or `gen2` in a name states the
+//! generation, and on Azure so does `bios` or `uefi`. An Arm image is gen2 and UEFI. `2.1.0` is
+//! gen1 if there is a `2.1.0-gen2`, and gen2 if there is a `2.1.0-gen1`. The generation belongs to
+//! the provider image, so versions with the same reference have the same one.
+//!
+//! Garden Linux's `gardenlinux-nvme` also boots with SCSI. In a community gallery it is gen1, and a
+//! name such as `gardenlinux-nvme-gardener_prod-amd64` is gen2.
 
 use std::collections::HashMap;
 

@@ -1,4 +1,4 @@
-//! Predicts what an update of a Shoot or its profile does to the nodes (`docs/nodes.md`).
+//! Predicts what an update of a Shoot or its profile does to the nodes (`docs/reference/nodes.md`).
 //!
 //! `state` describes a Shoot at one time, `triggers` is the table of the fields that matter, and
 //! `compare` turns two states into one [`PoolChange`] per affected pool.

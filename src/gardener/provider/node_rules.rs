@@ -1,5 +1,5 @@
 //! What a provider extension adds to the hash of a worker pool, and whether it updates nodes in place
-//! (`docs/nodes.md`).
+//! (`docs/reference/nodes.md`).
 
 use serde_json::{Map, Value as Json, json};
 

@@ -1,5 +1,5 @@
 //! cpcap must terminate with the expected findings on pathological input. Time and memory
-//! measurements are in `docs/performance.md`.
+//! measurements are in `docs/reference/performance.md`.
 
 use crate::common::Dir;
 

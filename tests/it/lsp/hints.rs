@@ -106,7 +106,7 @@ fn every_kind_of_hint_can_be_disabled() {
         client.open(&dir.path().join("profile.yaml"), PROFILE);
         client.open(&dir.path().join("web.yaml"), &shoot);
     };
-    let docs = std::fs::read_to_string(root().join("docs/editors.md")).unwrap();
+    let docs = std::fs::read_to_string(root().join("docs/reference/editors.md")).unwrap();
     for ([group, name], removed) in kinds {
         assert!(docs.contains(&format!("| `{group}.{name}` |")), "{group}.{name}");
         let off = json!({group: {name: false}});

@@ -1,4 +1,4 @@
-//! The editor configurations in `docs/editors.md` are valid and run the right command.
+//! The editor configurations in `docs/reference/editors.md` are valid and run the right command.
 
 use serde_json::Value;
 
@@ -7,7 +7,7 @@ use crate::common::{Dir, root};
 
 /// The code blocks of a language in the language server section.
 fn blocks(language: &str) -> Vec<String> {
-    let page = std::fs::read_to_string(root().join("docs/editors.md")).unwrap();
+    let page = std::fs::read_to_string(root().join("docs/reference/editors.md")).unwrap();
     let (part, _) = page.split_once("\n## Schemas\n").unwrap();
     let start = format!("\n```{language}\n");
     let all = part.split(&start).skip(1);

@@ -34,8 +34,8 @@ fn every_printed_name_has_an_explanation() {
 fn the_generated_page_has_every_risk_and_code() {
     let dir = Dir::new();
     let explain = |name: &str| dir.run(&["explain", name]).stdout;
-    let mut page = "# Codes and risks\n\nGenerated from `cpcap explain`. Lint rules have [their own list](rules.md). \
-                    You can [accept a risk](risks.md#accept-a-risk) that is intended.\n".to_owned();
+    let mut page = "# Codes and risks\n\nGenerated from `cpcap explain`. Lint rules have [their own list](../rules.md). \
+                    You can [accept a risk](../check.md#accept-a-risk) that is intended.\n".to_owned();
     for line in format!("{}\n{}", explain("risks"), explain("codes"))
         .lines()
         .filter(|line| !line.is_empty())
@@ -50,5 +50,5 @@ fn the_generated_page_has_every_risk_and_code() {
         let advice = text.split("\n\n").nth(3).unwrap_or("See the [list of risks](#risks).");
         page += &format!("\n### {name}\n\n{summary} {}\n", advice.trim());
     }
-    golden("docs/codes.md", &page);
+    golden("docs/reference/codes.md", &page);
 }

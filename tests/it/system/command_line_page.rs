@@ -1,4 +1,5 @@
-//! Builds `docs/cli.md` from the `--help` of every command, with each shared option listed once.
+//! Builds `docs/reference/cli.md` from the `--help` of every command, with each shared option
+//! listed once.
 
 use std::collections::BTreeMap;
 use std::fmt::Write as _;

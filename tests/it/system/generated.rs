@@ -44,14 +44,14 @@ fn first_page_picture() {
 
 #[test]
 fn the_settings_page_has_every_key() {
-    let page = read("docs/settings.md");
+    let page = read("docs/reference/settings.md");
     let schema: Value = serde_json::from_str(&read("docs/schemas/config.schema.json")).unwrap();
     let documented: Vec<_> =
         page.split('`').skip(1).step_by(2).flat_map(|code| code.split(['.', '['])).collect();
     let mut pending = vec![&schema];
     while let Some(value) = pending.pop() {
         for (key, _) in value["properties"].as_object().into_iter().flatten() {
-            assert!(documented.contains(&key.as_str()), "docs/settings.md lacks `{key}`");
+            assert!(documented.contains(&key.as_str()), "docs/reference/settings.md lacks `{key}`");
         }
         match value {
             Value::Object(map) => pending.extend(map.values()),
@@ -215,6 +215,6 @@ fn help() {
         let args: Vec<&str> = if command.is_empty() { vec!["-h"] } else { vec![command, "-h"] };
         write!(short, "\n# {title}\n\n{}", trimmed(&dir.run(&args).stdout)).unwrap();
     }
-    golden("docs/cli.md", &command_line_page::render(&helps));
+    golden("docs/reference/cli.md", &command_line_page::render(&helps));
     golden("testdata/golden/help.txt", &short);
 }

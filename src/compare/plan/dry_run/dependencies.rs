@@ -1,6 +1,13 @@
 //! Finds the other part of a change that resolves a rejection. A dry run sees only what is stored.
 //!
 //! The reason must name the object, value or field that the other part adds or frees.
+//!
+//! A rejection is set aside if each of its reasons refers to one of these:
+//!
+//! - a missing object that the change adds, such as a binding, Secret, Project or profile;
+//! - a profile entry, extension type or toleration that the change adds, or a quota that it raises;
+//! - a Secret or ConfigMap whose content the change edits;
+//! - a user of a removed profile entry, if the change moves that user to another entry.
 
 use super::edits::{ObjectEdit, list_strings};
 use super::location::{is_about_field, resolve_path};

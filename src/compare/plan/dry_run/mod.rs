@@ -3,6 +3,9 @@
 //!
 //! The server wins where the two disagree about one object. It does not see the other objects of
 //! the change, so the simulation wins where the answer depends on one of those.
+//!
+//! An object of another kind counts as part of a Flux unit if it is rendered with one of the unit's
+//! profiles or Shoots, or is in the same directory.
 
 mod dependencies;
 mod edits;

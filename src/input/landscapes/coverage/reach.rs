@@ -1,4 +1,13 @@
 //! Decides for each changed path whether it was reached, was not reached, or is unrelated.
+//!
+//! A file is unrelated if it is documentation, matches `exclude`, is an untracked report of cpcap,
+//! changes only in comments, or has only Kubernetes objects of other kinds. So is anything else
+//! that no source reads, unless a template could read it. If `--landscape` selects one of several
+//! landscapes, templates and syntax errors outside it do not count.
+//!
+//! An unchecked file fails the check if it is relevant in either revision: it contains a Gardener
+//! object, is part of something that includes or deploys one, or has keys that affect the Gardener
+//! objects of a chart.
 
 use std::collections::{BTreeSet, HashSet};
 use std::path::Path;

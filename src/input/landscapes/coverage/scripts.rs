@@ -1,4 +1,8 @@
 //! Finds the files that a deploy script reads, directly or through other scripts.
+//!
+//! A script that names a plain manifest or a chart may change it with `yq` or `--set`. An edit to
+//! that script is therefore not checked, and neither is one to a file that it reads, unless that
+//! file has only Kubernetes objects.
 
 use std::collections::BTreeMap;
 

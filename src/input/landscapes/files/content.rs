@@ -1,4 +1,8 @@
 //! Recognizes Gardener objects in the text of a file.
+//!
+//! A remote chart or base cannot be read. It counts as relevant if its name or the keys of its
+//! values suggest Gardener objects, if a local chart with Gardener objects has the same name, or if
+//! a patch targets a Gardener kind.
 
 use jsonc_parser::{JsonValue, ParseOptions};
 use serde_json::Value;

@@ -1,4 +1,8 @@
 //! Combines the sources that `init` finds into landscapes, and abbreviates them with patterns.
+//!
+//! Sources that define different objects become one landscape, named `garden`. Those that define
+//! the same object are named after their directory or values file. Each Argo CD destination is a
+//! landscape of its own.
 
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 

@@ -1,4 +1,10 @@
 //! Proposes a `landscapes` section from the sources in a directory, after rendering each of them.
+//!
+//! A chart that no deployer installs is paired with the values files that helmfile passes to it,
+//! with those in its own directory, and with other files that change its Gardener objects. A file
+//! that sets only common keys such as `name` counts if the chart reads all of its keys. The files
+//! of other charts are never used. A file that has the chart's keys but changes no Gardener object
+//! is left out with a note.
 
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 use std::path::Path;

@@ -1,4 +1,7 @@
 //! Finds the directories of plain manifests that `init` proposes as landscapes.
+//!
+//! Besides the directories that define the same object, a directory beside them becomes a landscape
+//! if it has its own CloudProfile and Shoots.
 
 use std::collections::{BTreeMap, BTreeSet};
 

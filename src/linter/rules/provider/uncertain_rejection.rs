@@ -1,4 +1,14 @@
 //! Decided by [`crate::gardener::shoot::decision::decide_admission`].
+//!
+//! An unknown field may lift a restriction, but these stay errors:
+//!
+//! - A known field of the wrong type.
+//! - A value in a Shoot that the profile's `providerConfig` does not allow, such as a floating
+//!   pool.
+//! - A malformed value in a Shoot, such as an invalid CIDR, if an update introduces it, or if the
+//!   unknown field is declared or is in a live object.
+//! - A forbidden update of a value in a Shoot, if the unknown field does not change.
+//! - An error that a change introduces, if the field is tolerated only because the base has it.
 
 use crate::analysis::landscape::DecodedObject;
 use crate::base::config::Preview;

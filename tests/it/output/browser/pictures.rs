@@ -12,7 +12,6 @@ type Picture = (&'static str, &'static str, u32, fn(&mut Tab<'_>));
 
 const WIDTH: u32 = 900;
 const PICTURES: &[Picture] = &[
-    ("table", "table --format html testdata/fixtures/maintain/profile.yaml", 620, |_| {}),
     ("reasons", "table --format html testdata/fixtures/maintain/profile.yaml", 560, |tab| {
         tab.click("table[data-sheet] tbody tr:nth-child(2) td:nth-child(4)");
     }),

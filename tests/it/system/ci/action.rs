@@ -8,14 +8,14 @@ use std::process::{Command, Output};
 use serde_json::Value;
 
 use super::{
-    bash, directory, example_files, file, misspelled_profile, mock_installers, publish_release,
-    pull_request, run, text, yaml,
+    bash, ci_pages, directory, example_files, file, misspelled_profile, mock_installers,
+    publish_release, pull_request, run, text, yaml,
 };
 use crate::common::{Dir, golden};
 
 #[test]
 fn the_reference_lists_the_action_inputs() {
-    golden("docs/ci.md", &with_inputs(&file("docs/ci.md")));
+    golden("docs/reference/ci.md", &with_inputs(&file("docs/reference/ci.md")));
 }
 
 #[test]
@@ -46,7 +46,7 @@ fn the_github_workflow_checks_a_pull_request_and_writes_the_report() {
             "{comment}"
         );
     }
-    let workflow = yaml(&example_files(&file("docs/ci.md"))[".github/workflows/change.yaml"]);
+    let workflow = yaml(&example_files(&ci_pages())[".github/workflows/change.yaml"]);
     let steps = &workflow["jobs"]["cpcap"]["steps"];
     assert_eq!(steps[0]["with"]["fetch-depth"], 0);
 
@@ -59,7 +59,7 @@ fn the_github_workflow_checks_a_pull_request_and_writes_the_report() {
 #[test]
 fn the_documented_workflow_checks_rendered_output() {
     let (dir, mut env) = pull_request();
-    let workflow = &example_files(&file("docs/ci.md"))[".github/workflows/rendered.yaml"];
+    let workflow = &example_files(&ci_pages())[".github/workflows/rendered.yaml"];
     let temp = Dir::new();
     let temp = temp.path().display().to_string();
     let jobs = &yaml(&workflow.replace("${{ runner.temp }}", &temp))["jobs"];
@@ -225,7 +225,7 @@ fn the_action_is_well_formed() {
 #[test]
 fn the_action_runs() {
     let action = yaml(&file("action.yml"));
-    let dir = directory(&file("docs/ci.md"));
+    let dir = directory(&ci_pages());
     let binary = env!("CARGO_BIN_EXE_cpcap").to_owned();
     let with = |pairs: &[(&str, &str)]| {
         let pairs = pairs.iter().map(|(name, value)| ((*name).to_owned(), (*value).to_owned()));
@@ -291,7 +291,7 @@ fn the_action_runs() {
 /// The guide's workflow uses existing inputs and produces a SARIF file.
 #[test]
 fn the_documented_lint_workflow_runs() {
-    let page = file("docs/ci.md");
+    let page = ci_pages();
     let workflow = yaml(&example_files(&page)[".github/workflows/landscape.yaml"]);
     let steps = workflow["jobs"]["cpcap-lint"]["steps"].as_array().unwrap();
     let used =
@@ -312,7 +312,7 @@ fn the_documented_lint_workflow_runs() {
 
 #[test]
 fn the_documented_drift_workflow_fails_until_the_versions_are_recorded() {
-    let workflow = &example_files(&file("docs/ci.md"))[".github/workflows/drift.yaml"];
+    let workflow = &example_files(&ci_pages())[".github/workflows/drift.yaml"];
     let workflow = yaml(&workflow.replace("--live", "--stored=live.yaml"));
     let steps = &workflow["jobs"]["cpcap-drift"]["steps"];
     let fix = &steps[2];
@@ -413,7 +413,7 @@ fn the_action_installs_a_release_only_if_its_checksum_matches() {
 
 #[test]
 fn the_action_builds_without_a_release_and_caches_by_source() {
-    let dir = directory(&file("docs/ci.md"));
+    let dir = directory(&ci_pages());
     mock_installers(&dir);
     for name in ["Cargo.toml", "Cargo.lock", "src/main.rs", "docs/rule.md"] {
         dir.write(&format!("the action/{name}"), name);

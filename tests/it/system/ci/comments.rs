@@ -4,7 +4,7 @@ use std::fs;
 
 use serde_json::{Value, json};
 
-use super::{bash, example_files, file, text, yaml};
+use super::{bash, ci_pages, example_files, text, yaml};
 use crate::common::Dir;
 
 const COMMENT: &str = "<!-- cpcap check -->\n\nreport\n";
@@ -57,7 +57,7 @@ fn post(script: &Value, first_page: &Value, second_page: &Value) -> String {
 #[test]
 #[ignore = "requires jq"]
 fn the_github_workflow_updates_only_its_own_comment() {
-    let workflow = yaml(&example_files(&file("docs/ci.md"))[".github/workflows/change.yaml"]);
+    let workflow = yaml(&example_files(&ci_pages())[".github/workflows/change.yaml"]);
     let script = &workflow["jobs"]["cpcap"]["steps"][3]["run"];
     let others = json!([
         {"id": 1, "user": {"login": "github-actions[bot]"}, "body": "Coverage"},
@@ -72,7 +72,7 @@ fn the_github_workflow_updates_only_its_own_comment() {
 #[test]
 #[ignore = "requires jq"]
 fn the_gitlab_job_updates_only_its_own_note() {
-    let pipeline = yaml(&example_files(&file("docs/ci.md"))[".gitlab-ci.yml"]);
+    let pipeline = yaml(&example_files(&ci_pages())[".gitlab-ci.yml"]);
     // The job would install jq if it were missing.
     assert!(bash(Dir::new().path(), "command -v jq", &[]).status.success());
     let script = &pipeline["cpcap"]["after_script"][0];

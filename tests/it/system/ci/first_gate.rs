@@ -6,7 +6,7 @@ use std::fs;
 use serde_json::Value;
 
 use super::runner::Runner;
-use super::{example_files, file, pull_request, yaml};
+use super::{ci_pages, example_files, file, pull_request, yaml};
 use crate::common::Dir;
 
 /// Serves only the artifacts that the default branch saved in `~/artifacts/JOB`.
@@ -65,7 +65,7 @@ fn count_builds(temp: &Dir) -> usize {
 }
 
 fn short_gitlab_pipeline() -> Value {
-    let page = file("docs/ci.md");
+    let page = ci_pages();
     let section = page.split_once("For GitLab CI, add this job").unwrap().1;
     yaml(section.split("```").nth(1).unwrap().strip_prefix("yaml").unwrap())
 }
@@ -153,7 +153,7 @@ fn getting_started_can_be_typed_and_its_gate_fails() {
 
 #[test]
 fn the_github_gate_builds_once_per_version() {
-    let text = &example_files(&file("docs/ci.md"))[".github/workflows/gate.yaml"];
+    let text = &example_files(&ci_pages())[".github/workflows/gate.yaml"];
     // YAML 1.1 reads `on` as a boolean.
     let workflow = yaml(&text.replace("\non:", "\nevents:"));
     let branch = workflow["events"]["push"]["branches"][0].as_str().unwrap();
@@ -176,7 +176,7 @@ fn the_github_gate_builds_once_per_version() {
 
 #[test]
 fn the_gitlab_pipelines_build_once_per_version() {
-    let long = yaml(&example_files(&file("docs/ci.md"))[".gitlab-ci.yml"]);
+    let long = yaml(&example_files(&ci_pages())[".gitlab-ci.yml"]);
     for (pipeline, build, check) in
         [(short_gitlab_pipeline(), "cpcap-check", "cpcap-check"), (long, "cpcap-build", "cpcap")]
     {
@@ -205,7 +205,7 @@ fn the_gitlab_pipelines_build_once_per_version() {
 
 #[test]
 fn the_gitlab_workflows_skip_only_the_duplicate_pipeline_of_an_unprotected_branch() {
-    let long = yaml(&example_files(&file("docs/ci.md"))[".gitlab-ci.yml"]);
+    let long = yaml(&example_files(&ci_pages())[".gitlab-ci.yml"]);
     assert_eq!(long["workflow"], short_gitlab_pipeline()["workflow"]);
     let rules = long["workflow"]["rules"].as_array().unwrap();
     let temp = Dir::new();

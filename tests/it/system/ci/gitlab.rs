@@ -5,11 +5,13 @@ use std::process::Output;
 
 use serde_json::Value;
 
-use super::{example_files, file, mock_installers, publish_release, pull_request, run, text, yaml};
+use super::{
+    ci_pages, example_files, mock_installers, publish_release, pull_request, run, text, yaml,
+};
 use crate::common::Dir;
 
 fn job() -> Value {
-    yaml(&example_files(&file("docs/ci.md"))[".gitlab-ci.yml"])["cpcap"].clone()
+    yaml(&example_files(&ci_pages())[".gitlab-ci.yml"])["cpcap"].clone()
 }
 
 /// Runs sections of the job in one shell, as the runner does.

@@ -1,4 +1,5 @@
-//! Runs the pre-commit hooks, the GitHub action and the recipes in `docs/ci.md`.
+//! Runs the pre-commit hooks, the GitHub action and the recipes in `docs/ci.md` and
+//! `docs/reference/ci.md`.
 
 pub(crate) mod action;
 mod comments;
@@ -28,6 +29,11 @@ pub(crate) fn yaml(text: &str) -> Value {
 
 fn file(path: &str) -> String {
     std::fs::read_to_string(root().join(path)).unwrap()
+}
+
+/// Returns the pages of the guide and the reference that have the recipes.
+fn ci_pages() -> String {
+    file("docs/ci.md") + &file("docs/reference/ci.md")
 }
 
 /// Returns the code blocks of a page by file name. The name ends the line before the block.
@@ -97,7 +103,7 @@ fn text(output: &Output) -> String {
 
 #[test]
 fn inline_examples_run() {
-    let page = file("docs/ci.md");
+    let page = ci_pages();
     let dir = directory(&page);
     assert!(example_files(&page).len() >= 5, "{:?}", example_files(&page).keys());
     // Commands in inline code.
@@ -114,16 +120,17 @@ fn inline_examples_run() {
     }
     assert!(ran > 0);
     // The editor settings are valid JSON.
-    let settings: Value =
-        serde_json::from_str(&example_files(&file("docs/editors.md"))[".vscode/settings.json"])
-            .unwrap();
+    let settings: Value = serde_json::from_str(
+        &example_files(&file("docs/reference/editors.md"))[".vscode/settings.json"],
+    )
+    .unwrap();
     assert!(settings["yaml.schemas"].is_object());
 }
 
 /// The hook rejects the invalid example, and allows a commit without manifests.
 #[test]
 fn the_git_hook_prevents_a_commit() {
-    let page = file("docs/ci.md");
+    let page = ci_pages();
     let dir = Dir::new();
     let git = |line: &str| {
         bash(
@@ -224,7 +231,7 @@ fn run(dir: &Dir, line: &str, env: &[(&str, String)]) -> Output {
 #[test]
 fn documented_shell_commands_fail_on_a_bad_branch() {
     let (dir, env) = pull_request();
-    let page = file("docs/ci.md");
+    let page = ci_pages();
     let shell = page
         .split("```sh\n")
         .find_map(|block| block.strip_prefix("git fetch origin +main:refs/remotes/origin/main\n"))
@@ -239,7 +246,7 @@ fn documented_shell_commands_fail_on_a_bad_branch() {
 #[test]
 #[ignore = "requires jq"]
 fn the_documented_jq_rule_fails_only_the_changes_that_break_it() {
-    let page = file("docs/ci.md");
+    let page = ci_pages();
     let section = page.split_once("## Your own rules").unwrap().1;
     let block = section.split_once("```sh\n").unwrap().1;
     let script = block.split_once("```").unwrap().0;
@@ -290,7 +297,7 @@ fn hooks_have_what_pre_commit_needs() {
         assert!(hook["require_serial"].as_bool().unwrap());
     }
     // As pre-commit calls it: the entry, the arguments, the files.
-    let page = file("docs/ci.md");
+    let page = ci_pages();
     let dir = directory(&page);
     let config = yaml(&example_files(&page)[".pre-commit-config.yaml"]);
     for used in config["repos"][0]["hooks"].as_array().unwrap() {

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 
 use super::runner::Runner;
-use super::{example_files, file, yaml};
+use super::{ci_pages, example_files, file, yaml};
 use crate::common::Dir;
 
 const GITLAB: &str = ".gitlab-ci.yml";
@@ -105,7 +105,7 @@ fn assert_outcome(recipe: &str, scenario: Scenario, should_pass: bool, reason: &
         env!("CARGO_BIN_EXE_cpcap")
     );
     assert!(runner.run_script(&setup, &BTreeMap::new()), "{}", runner.log);
-    let page = file("docs/ci.md");
+    let page = ci_pages();
     let is_passed = match example_files(&page).get(recipe) {
         Some(text) if recipe == GITLAB => runner.run_gitlab(&yaml(text), "cpcap"),
         Some(text) => runner.run_github(&yaml(text)),
@@ -194,7 +194,7 @@ fn every_landscape_is_checked() {
 #[test]
 fn jobs_have_distinct_names() {
     let mut names = BTreeSet::new();
-    for (path, text) in example_files(&file("docs/ci.md")) {
+    for (path, text) in example_files(&ci_pages()) {
         if path.starts_with(".github") {
             for name in yaml(&text)["jobs"].as_object().unwrap().keys() {
                 assert!(names.insert(name.clone()), "{name}");

@@ -1,4 +1,4 @@
-//! Process limits on memory, stack and threads, as documented in `docs/guarantees.md`.
+//! Process limits on memory, stack and threads, as documented in `docs/reference/guarantees.md`.
 
 use clap::CommandFactory as _;
 

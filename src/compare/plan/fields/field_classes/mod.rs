@@ -1,4 +1,9 @@
 //! Decides whether an edit to a Shoot's `spec` is routine, or is shown for review.
+//!
+//! Labels, the user's own annotations, schedules, the sizes and machines of pools, and ordinary
+//! tuning are routine. Hibernation hours may move by up to three hours. Removals, feature gates,
+//! authentication, networks, credentials, most of `providerConfig` and the annotations of Gardener
+//! or a deployer are shown for review.
 
 mod conditions;
 mod table;

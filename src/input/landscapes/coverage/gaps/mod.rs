@@ -1,4 +1,13 @@
 //! Finds files that could affect a Gardener object but were not rendered or read.
+//!
+//! An unchanged one makes the result unknown only if a profile changes in a way that could affect a
+//! Shoot in it. Otherwise it gets a note. A source that belongs to no landscape is not reported if
+//! `--landscape` selects one of several.
+//!
+//! A file that is too large or encoded stops a chart only if Helm may read it, which excludes
+//! documentation, images and what `.helmignore` lists. An encoded file that only a
+//! `secretGenerator` reads is rendered as an empty file, unless a replacement or a deployer may
+//! read the Secret.
 
 mod packaged_charts;
 pub(crate) mod unlisted_patches;

@@ -1,5 +1,9 @@
 //! Finds the changed files that no source lists, although they have values for Gardener objects.
 //! A script can pass any file to Helm.
+//!
+//! If a chart with Gardener objects has one of the file's keys, it is rendered with both revisions
+//! of the file. If the objects are equal, the file is unrelated. Otherwise it is not checked, or
+//! fails the check if its location and keys show that it has the chart's values.
 
 use std::collections::HashSet;
 

@@ -3,6 +3,15 @@
 //! An edit has reached an object if undoing it changes that object. A template is undone by line,
 //! and any other file by key. The renderers decide, so no knowledge of their precedence rules or
 //! template languages is needed.
+//!
+//! These edits are not reported:
+//!
+//! - Comments, formatting, `Chart.yaml`, a switch between YAML and JSON, or a moved file or key.
+//! - A refactoring: rewriting lines that a template renders, moving a value between a template and
+//!   its values, or renaming a key in both. Renaming a default that every landscape overrides is
+//!   reported.
+//! - Adding or removing a key that repeats a default.
+//! - An edit that affects only other objects, or that takes effect in at least one landscape.
 
 mod bulk;
 mod edit;

@@ -1,4 +1,8 @@
 //! Finds out which repository and revision a Flux source stands for.
+//!
+//! A source is this repository if it has the URL of one of its git remotes, or of `flux-system`. A
+//! source that the repository does not define is assumed to have the files of the change, if the
+//! path exists here.
 
 use serde_json::{Value, json};
 

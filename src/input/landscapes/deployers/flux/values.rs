@@ -1,4 +1,8 @@
 //! Reads the variables of a Kustomization and the values of a HelmRelease.
+//!
+//! `substituteFrom` and `valuesFrom` look for a ConfigMap among the objects that Flux deploys, then
+//! in a file beside the Flux object, and then elsewhere in the repository if only one file defines
+//! it.
 
 use serde_json::{Value, json};
 

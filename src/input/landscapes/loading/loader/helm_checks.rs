@@ -1,4 +1,9 @@
 //! Reports where the deployment runs a check of Helm that the render of a chart does not.
+//!
+//! Flux does not run Helm's build. For a HelmRelease, a rejected `Chart.yaml` or lock file
+//! therefore counts only if the change edits the dependencies or the lock file, and an archive that
+//! the build ignores or deletes does not count. A rejected dependency that is unpacked in `charts/`
+//! affects neither a HelmRelease, nor an Application whose chart has all its dependencies in git.
 
 use crate::base::coverage::{DEPENDENCY_BUILD, GapCode, SKIPPED_SCHEMA, UNVERIFIED_LOCK};
 use crate::input::landscapes::files::content::is_documentation;

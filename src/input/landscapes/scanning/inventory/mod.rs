@@ -2,6 +2,15 @@
 //!
 //! Manifests are parsed, and charts and kustomizations are rendered by the `survey`. Everything else
 //! is relevant if it includes or deploys something that is.
+//!
+//! A source with a changed input is rendered in both revisions. An unchanged one is skipped unless
+//! one of its files, archives or values has an API group of Shoots, profiles or bindings or, for a
+//! chart, of Flux or Argo CD.
+//!
+//! A source that cannot be rendered is unrelated if it has no such API group, or only with a
+//! literal kind that deploys nothing, such as an Argo Rollout. Otherwise an edit to it is not
+//! checked, or fails if the source also spells out the API version and the kind of a Shoot or
+//! profile. Those two also make a chart relevant if they are in a branch that no values take.
 
 mod scan;
 mod suppliers;

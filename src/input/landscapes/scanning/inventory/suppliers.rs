@@ -1,4 +1,7 @@
 //! Finds the sources that supply the objects which Shoots refer to.
+//!
+//! A source is found by the object's kind and name, which may get a prefix or suffix. Its unit then
+//! belongs to the landscape, even if it has no profile or Shoot.
 
 use std::collections::BTreeSet;
 
