@@ -5,6 +5,7 @@ use std::collections::HashSet;
 use crate::base::coverage::UNRENDERED_EDIT;
 use crate::input::landscapes::error::{FailureCauses, RenderError, SourceError, SourceFailure};
 use crate::input::landscapes::loading::loader::{ManifestLoader, UNRENDERED};
+use crate::input::landscapes::loading::patch_errors::report_patch_line;
 use crate::input::landscapes::loading::template_errors::report_template_line;
 use crate::linter::lint::explain_render_failure;
 
@@ -84,6 +85,7 @@ pub(in crate::input::landscapes) fn describe_fatal(
         findings = explain_render_failure(rendering, sources);
         if findings.is_empty() {
             findings.extend(report_template_line(&failure.error, rendering, sources));
+            findings.extend(report_patch_line(&failure.error, rendering, sources));
         }
     }
     let (file, line) = if let Some(first) = findings.first() {

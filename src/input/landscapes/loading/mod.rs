@@ -11,6 +11,7 @@ pub(super) mod loader;
 pub(super) mod manifests;
 pub(super) mod naming;
 pub(super) mod overlaps;
+mod patch_errors;
 pub(super) mod placeholders;
 pub(super) mod preview_monitor;
 pub(super) mod probe_monitor;
