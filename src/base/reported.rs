@@ -41,13 +41,12 @@ pub(crate) struct Repair {
     pub edits: Vec<Edit>,
 }
 
-/// Ends the message of a finding whose position is a guess. A summary has no position.
-pub(crate) const GUESSED_LINE: &str = " (this line is cpcap's best guess)";
-
 /// The defined name that is nearest to a reference. Either of the two can be the misspelled one.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct NameCandidate {
     pub written: String,
+    /// The position of the reference.
+    pub offset: u32,
     pub defined: String,
     /// Changes the reference to the defined name.
     pub fix: Fix,
@@ -79,8 +78,7 @@ impl Reported {
 
     /// The short form of the message, for the first line of a report.
     pub(crate) fn summary(&self) -> &str {
-        let message = &self.finding.message;
-        self.summary.as_deref().or(message.strip_suffix(GUESSED_LINE)).unwrap_or(message)
+        self.summary.as_deref().unwrap_or(&self.finding.message)
     }
 
     /// The fix, or else the one that lacks evidence.

@@ -37,10 +37,7 @@ pub(crate) fn describe_cause(
         UpdateCause::Automatic => "automatic updates are on".to_owned(),
         UpdateCause::Expired => since.map_or_else(
             || format!("{is}expired"),
-            |since| match is {
-                "" => format!("expired since {}", format_date(since)),
-                _ => format!("it has been expired since {}", format_date(since)),
-            },
+            |since| format!("{it}expired on {}", since.date()),
         ),
         UpdateCause::Missing(Absence::Unlisted) => format!("{is}not listed in {profile}"),
         UpdateCause::Missing(Absence::OtherCase(name)) => {

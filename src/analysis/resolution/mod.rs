@@ -13,6 +13,7 @@ pub mod prepared;
 pub(crate) mod projects;
 pub mod references;
 pub mod rendered;
+pub(crate) mod replaced_flavors;
 pub mod shoot_profiles;
 
 // Names from earlier releases.

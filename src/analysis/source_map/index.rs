@@ -151,9 +151,9 @@ impl SourceIndex {
         for Scope { kind, label, .. } in scopes.map(|scope| &self.scopes[scope]) {
             fit.score += match kind {
                 ScopeKind::Kind if *label != value.kind => {
- fit.is_in_other_kind = true;
- OTHER_KIND_SCORE
-}
+                    fit.is_in_other_kind = true;
+                    OTHER_KIND_SCORE
+                }
                 ScopeKind::Kind => 0,
                 ScopeKind::Key if value.keys.contains(label) => 1,
                 _ if *label == value.object_name => 4,

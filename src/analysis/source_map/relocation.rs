@@ -6,9 +6,12 @@ use super::quoting::{explain_quotes, find_expression};
 use super::{Reach, SourceMap};
 use crate::base::finding::{Finding, Fix, Label};
 use crate::base::model::path::FieldPath;
-use crate::base::reported::GUESSED_LINE;
+use crate::base::reported::Reported;
 use crate::base::secrets::LocatedValue;
 use crate::base::source::{FileId, Place, Span};
+
+/// Ends the message of a finding whose position is a guess.
+const GUESSED_LINE: &str = " (this line is cpcap's best guess)";
 
 #[derive(Clone, Copy)]
 pub(super) struct FindingOrigin {
@@ -18,9 +21,23 @@ pub(super) struct FindingOrigin {
 }
 
 impl SourceMap<'_> {
+    /// Like [`Self::relocate_finding`]. The summary has no position, and so says nothing about a guess.
+    pub(crate) fn relocate(&self, finding: &mut Reported) {
+        if self.move_to_origin(finding) {
+            finding.set_message(finding.to_message().append(GUESSED_LINE));
+        }
+    }
+
     /// Moves a finding in rendered text to its origin, or else adds the source as a related
     /// location. A finding about a removed entry moves to the place of the removal.
-    pub(crate) fn relocate(&self, finding: &mut Finding) {
+    pub(crate) fn relocate_finding(&self, finding: &mut Finding) {
+        if self.move_to_origin(finding) {
+            finding.message += GUESSED_LINE;
+        }
+    }
+
+    /// Returns whether the new position is a guess.
+    fn move_to_origin(&self, finding: &mut Finding) -> bool {
         let place = finding.place;
         let found = self.find_origin(finding);
         let origin = found.map(|origin| origin.place);
@@ -56,14 +73,12 @@ impl SourceMap<'_> {
             finding.related.extend(
                 entry.map(|place| Label { place, text: "rendered from this file".to_owned() }),
             );
-            return;
+            return false;
         };
         finding.place = origin.place;
         self.explain_missing_index(finding);
         self.explain_shallow_insertion(finding, place);
-        if origin.is_guess && is_probed && self.sources.probes.is_some() {
-            finding.message += GUESSED_LINE;
-        }
+        origin.is_guess && is_probed && self.sources.probes.is_some()
     }
 
     pub(super) fn find_template(&self, place: Place) -> Option<FileId> {

@@ -160,7 +160,7 @@ impl ReleaseEffect {
                 format!("{version} moves {users} to a less preferred flavor ({transition})")
             }
             ReleaseEffectKind::OtherFlavor(transition) => {
-                format!("{version} moves {users} to another flavor ({transition})")
+                format!("{version} moves {users} to a different flavor ({transition})")
             }
             ReleaseEffectKind::Unavailable => {
                 format!("maintenance selects {version} for {users} while it is still unavailable")

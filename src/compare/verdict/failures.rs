@@ -24,6 +24,8 @@ pub(crate) struct Failures {
     failing: Consequences,
     /// The risks that the policy accepts, unless the timeline or the node plan states them.
     accepted: Consequences,
+    /// The risks that are neither accepted nor a reason to fail, as in `diff`.
+    open: Consequences,
     /// The risks to Shoots that are not in the input.
     potential: Consequences,
 }
@@ -161,6 +163,11 @@ impl Failures {
             let consequences = match &item.content {
                 _ if item.fails => &mut failures.failing,
                 ItemContent::Risk(risk) if risk.pools.is_empty() => &mut failures.potential,
+                ItemContent::Risk(_) | ItemContent::NodeRisk(_)
+                    if item.category == Category::Risk =>
+                {
+                    &mut failures.open
+                }
                 _ if item.category != Category::Accepted => continue,
                 ItemContent::Risk(risk) if !risk.is_scheduled() => &mut failures.accepted,
                 ItemContent::NodeRisk(node) if !node.risk.kind().is_opt_in() => {
@@ -199,6 +206,7 @@ impl Failures {
         for (consequences, added) in [
             (&mut self.failing, other.failing),
             (&mut self.accepted, other.accepted),
+            (&mut self.open, other.open),
             (&mut self.potential, other.potential),
         ] {
             for (kind, scope) in added {
@@ -213,6 +221,10 @@ impl Failures {
 
     pub(crate) fn most_important_accepted(&self) -> Option<(&FailureKind, &FailureScope)> {
         find_earliest(&self.accepted)
+    }
+
+    pub(crate) fn most_important_open(&self) -> Option<(&FailureKind, &FailureScope)> {
+        find_earliest(&self.open)
     }
 
     pub(crate) fn most_important_potential(&self) -> Option<(&FailureKind, &FailureScope)> {

@@ -54,7 +54,8 @@ pub(crate) struct Summary {
     /// Whether a risk concerns Shoots that are not in the input.
     pub may_harm_others: bool,
     pub hazards: HazardTotals,
-    pub side_effect: Option<SideEffect>,
+    /// The most certain one, with the name of its object.
+    pub side_effect: Option<(SideEffect, String)>,
     /// Of two mistakes of one kind, the first line names the earlier one.
     pub mistakes: Vec<LikelyMistake>,
     /// Whether the objects must be applied in a particular order.
@@ -175,7 +176,8 @@ impl Summary {
         self.blocked_shoots += other.blocked_shoots;
         self.may_harm_others |= other.may_harm_others;
         self.hazards.merge(&other.hazards);
-        self.side_effect = self.side_effect.into_iter().chain(other.side_effect).min();
+        self.side_effect =
+            self.side_effect.take().into_iter().chain(other.side_effect.clone()).min();
         self.mistakes.extend(other.mistakes.iter().cloned());
         self.needs_order |= other.needs_order;
         self.changed_objects += other.changed_objects;

@@ -18,12 +18,7 @@ impl<'t> SourceDocument<'t> {
     pub(crate) fn parse_all(file: FileId, text: &'t str, masked: &'t str) -> Vec<Self> {
         let parse = |text: &'t str, masked: &'t str, offset: u32| {
             let documents = yaml::read(masked).into_iter().filter(YamlDocument::readable);
-            documents.map(move |document| Self {
-                file,
-                offset,
-                text,
-                document,
-            })
+            documents.map(move |document| Self { file, offset, text, document })
         };
         let mut documents: Vec<Self> = parse(text, masked, 0).collect();
         let mut blocks = Vec::new();
@@ -66,7 +61,6 @@ impl<'t> SourceDocument<'t> {
         &self.document.tree
     }
 }
-
 
 /// A key or value in a [`SourceDocument`].
 pub(super) struct SourceScalar {

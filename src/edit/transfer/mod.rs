@@ -177,7 +177,11 @@ impl Transfer<'_> {
         documents
     }
 
-    fn create_finder<'t>(&self, texts: &FileTexts, documents: &'t [SourceDocument<'t>]) -> OriginFinder<'t> {
+    fn create_finder<'t>(
+        &self,
+        texts: &FileTexts,
+        documents: &'t [SourceDocument<'t>],
+    ) -> OriginFinder<'t> {
         let inputs = self.inputs.iter().map(|file| (*file, self.text(texts, *file)));
         OriginFinder::new(documents, EditedInputs::new(inputs))
     }
@@ -223,8 +227,7 @@ impl Transfer<'_> {
                     }
                     Some((origin, rewrite::build_edit(change, document, origin.node)?))
                 }));
-            let inserted =
-                std::iter::once_with(|| values::list_inserted_strings(change, &finder));
+            let inserted = std::iter::once_with(|| values::list_inserted_strings(change, &finder));
             let mut candidates = candidates.chain(inserted.flatten());
             let candidate = if rank < MAX_ATTEMPTS { candidates.nth(rank) } else { None };
             let (origin, edit) = candidate.ok_or_else(|| UnresolvedChange::new(&change.path))?;

@@ -36,8 +36,7 @@ pub(super) fn list_removals(
                     .item_removal_span(root, node)
                     .map(|span| Edit::deletion(document.to_file_span(span)))
             };
-            removals
-                .extend(edit.map(|edit| (Origin { document: position, node }, edit)));
+            removals.extend(edit.map(|edit| (Origin { document: position, node }, edit)));
         }
     }
     removals

@@ -54,8 +54,9 @@ impl<'t> OriginFinder<'t> {
             ancestors.push((Step::Item(*name), item));
         }
         let mut depths = (1..=ancestors.len()).rev();
-        let origin = depths
-            .find_map(|depth| self.list_collections(change.current, &ancestors[..depth]).first().copied())?;
+        let origin = depths.find_map(|depth| {
+            self.list_collections(change.current, &ancestors[..depth]).first().copied()
+        })?;
         let document = &self.documents[origin.document];
         let start = document.tree().span(origin.node).start;
         Some((document.file, document.offset + start))
@@ -64,7 +65,9 @@ impl<'t> OriginFinder<'t> {
     fn look_up(&self, tree: &Tree<'_>, node: NodeId) -> Vec<(Guess, SourceScalar)> {
         let Some(value) = RenderedValue::for_node(tree, node) else { return Vec::new() };
         let guesses = self.inputs.list_guesses(&value).into_iter();
-        guesses.filter_map(|guess| Some((guess, find_scalar(self.documents, guess.place)?))).collect()
+        guesses
+            .filter_map(|guess| Some((guess, find_scalar(self.documents, guess.place)?)))
+            .collect()
     }
 
     /// The more of the rendered keys and values a candidate has, the earlier it comes.
@@ -112,7 +115,8 @@ impl<'t> OriginFinder<'t> {
             let items = tree.items(node).iter().filter_map(|item| identity_node(tree, *item));
             tree.entries(node).map(|entry| entry.key).chain(items).take(MAX_SAMPLES).collect()
         };
-        let mut found: Vec<_> = names.into_iter().flat_map(|name| self.look_up(tree, name)).collect();
+        let mut found: Vec<_> =
+            names.into_iter().flat_map(|name| self.look_up(tree, name)).collect();
         found.stable_sort_by_key(|(guess, _)| Reverse(guess.rank(false)));
         let mut origins = Vec::new();
         for (_, scalar) in found {

@@ -299,6 +299,7 @@ fn validate_child<'t>(child: &NamespacedProfileConfig<'_, 't>, errors: &mut Webh
     child.entries(errors, |entry, is_listed, errors| {
         let is_legacy = !mapping.has_vocabulary()
             || !with_flavors.contains_key(&entry.of().key())
+                && entry.version.flavors.is_empty()
                 && !entry.version.references.is_empty();
         if is_listed && is_legacy {
             architectures.forbid_excess(child, entry.of(), entry.version, errors);

@@ -38,6 +38,7 @@ pub(super) fn apply_profile_defaults<'a>(
             } else {
                 None
             };
+            let inferred = inferred.filter(|architecture| !architecture.is_empty());
             worker.architecture.value = Some(inferred.unwrap_or(DEFAULT_ARCHITECTURE));
         }
     }

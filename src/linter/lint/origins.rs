@@ -89,7 +89,7 @@ fn move_findings(
     let mut moved = Vec::new();
     for mut finding in findings {
         let from = finding.place;
-        map.relocate(&mut finding);
+        map.relocate_finding(&mut finding);
         if seen.insert((
             finding.rule,
             finding.place,

@@ -225,6 +225,7 @@ impl FindingBuilder {
         if let Some(edit) = replace_name(text, written.span, written.value, defined) {
             self.candidate = Some(Box::new(NameCandidate {
                 written: written.value.to_owned(),
+                offset: written.span.start,
                 defined: defined.to_owned(),
                 fix: Fix { title, safe: false, edits: vec![edit] },
             }));

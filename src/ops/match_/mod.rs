@@ -15,10 +15,14 @@ mod unknown_names;
 mod unreadable;
 
 use crate::analysis::Snapshot;
+use crate::analysis::messages::image_version;
 use crate::analysis::profile_errors::ProfileErrors;
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
+use crate::analysis::resolution::replaced_flavors::has_replaced_flavors;
 use crate::base::model::cloudprofile::CloudProfile;
+use crate::base::model::cloudprofile::MachineImage;
 use crate::base::model::time::Time;
+use crate::gardener::capability::BitLayout;
 use crate::gardener::capability::WorkerRequirements;
 use crate::gardener::matching::{Matcher, Query, ResolvedQuery};
 use crate::gardener::provider::lookup::Catalog;
@@ -90,5 +94,32 @@ impl<'p, 't> ProfileMatch<'p, 't> {
     ) -> MatchResult<'m> {
         let result = QueryResult::from_match(self, options, now);
         MatchResult::new(result, errors, self.profile.index_hardware(&self.matcher), options.split)
+    }
+
+    /// Names the requested versions whose written flavors the provider's webhook replaces.
+    pub(crate) fn list_overwritten_versions(&self) -> Vec<String> {
+        let root = self.profile.parent.unwrap_or(self.profile.item);
+        let Some(manifest) = root.body.profile() else { return Vec::new() };
+        let layout = BitLayout::new(self.matcher.vocabulary());
+        let mut overwritten = Vec::new();
+        for entry in self.entries.versions.iter().map(|index| &self.matcher.versions()[*index]) {
+            let name = entry.version.version();
+            let find = |images: &'_ [MachineImage<'t>]| {
+                images.get(entry.image_index).and_then(|image| {
+                    image.versions.iter().position(|version| version.version().span == name.span)
+                })
+            };
+            if let Some(before) = find(&manifest.machine_images)
+                && let Some(after) = find(&self.written.machine_images)
+                && has_replaced_flavors(
+                    &layout,
+                    &manifest.machine_images[entry.image_index].versions[before],
+                    &self.written.machine_images[entry.image_index].versions[after],
+                )
+            {
+                overwritten.push(image_version(*entry.image.name, *name));
+            }
+        }
+        overwritten
     }
 }

@@ -39,7 +39,9 @@ pub use plan::plan_migration;
 pub(crate) use plan::plan_with_details;
 pub(crate) use pools::VariantSwitch;
 pub use pools::{PoolChange, PoolImageResult, PoolVerification};
-pub(crate) use progress::{CapabilityProgress, ProfileProgress, Remark, review_progress};
+pub(crate) use progress::{
+    CapabilityProgress, ProfileProgress, Remark, ValueReason, review_progress,
+};
 pub use stages::MigrationStage;
 pub use suggest::{CapabilitySuggestion, SuggestionSelection, VersionMerge};
 pub(crate) use types::{DetailedPlan, MigrationOptions};

@@ -7,7 +7,8 @@ use super::families::list_families;
 use super::{ProfileTable, TableRow};
 use crate::analysis::messages::answers::describe_limit;
 use crate::gardener::capability::{ARCHITECTURE, traits};
-use crate::gardener::flavor_map::Answer;
+use crate::gardener::flavor_map::{Answer, HardwareConflict};
+use crate::gardener::hardware::Property;
 use crate::gardener::matching::{Matcher, NameFormatter};
 
 /// A row is labelled by its names if it has at most this many, or this many patterns.
@@ -93,17 +94,32 @@ pub(super) fn describe_rows<'t>(table: &mut ProfileTable<'t>, matcher: &Matcher<
                 row_values[capability].iter().flatten().all(|value| formatter.is_clear(value));
             words.push(if is_clear { text } else { format!("{}={text}", layout.name(capability)) });
         }
-        words.extend(describe_conflict(table, row));
+        match find_conflict(table, row) {
+            Some(HardwareConflict::Image(conflict))
+                if conflict.machine.property == Property::Architecture =>
+            {
+                words[0] = format!(
+                    "{}, declared as {}",
+                    conflict.machine.supported.join(" or "),
+                    words[0]
+                );
+            }
+            Some(conflict) => words.push(format!("that {}", describe_limit(conflict))),
+            None => {}
+        }
         let families = list_families(&row.names, &all);
         table.rows[index].hardware = Some(RowHardware { label: words.join(" "), families });
     }
 }
 
-/// Says how the real hardware sets a row apart from those with the same capabilities.
-fn describe_conflict(table: &ProfileTable<'_>, row: &TableRow<'_>) -> Option<String> {
+/// Returns how the real hardware sets a row apart from those with the same capabilities.
+fn find_conflict<'t>(
+    table: &'t ProfileTable<'_>,
+    row: &TableRow<'_>,
+) -> Option<&'t HardwareConflict> {
     table.columns.iter().find_map(|column| {
         match &table.details[table.cell_index(row, column)].reason {
-            Some(Answer::Doubtful(conflict)) => Some(format!("but {}", describe_limit(conflict))),
+            Some(Answer::Doubtful(conflict)) => Some(conflict),
             _ => None,
         }
     })

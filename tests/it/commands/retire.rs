@@ -773,7 +773,7 @@ fn dates_omit_end_of_day_times() {
     for output in [
         "expires on 2027-02-28T00:00:00Z.",
         "After 2027-02-28T00:00:00Z, maintenance",
-        "expired since 2027-02-28T00:00:00Z",
+        "expired on 2027-02-28",
     ] {
         assert!(text.contains(output), "{output}: {text}");
     }

@@ -180,7 +180,7 @@ fn an_expired_default_image_is_selected_and_then_rejected() {
     assert!(
         text.contains("`7.1.0`")
             && text.contains("which is the default")
-            && text.contains("expired since 2026-01-31"),
+            && text.contains("expired on 2026-01-31"),
         "{text}"
     );
 }

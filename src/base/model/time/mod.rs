@@ -83,6 +83,12 @@ impl serde::Serialize for Time {
     }
 }
 
+impl Time {
+    pub(crate) fn is_midnight(self) -> bool {
+        self.seconds.rem_euclid(SECONDS_PER_DAY) == 0
+    }
+}
+
 /// The canonical text, in UTC: `2024-06-06T01:02:03Z`.
 impl fmt::Display for Time {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {

@@ -1,6 +1,7 @@
 //! `cpcap lint`: validates manifests, and prints, fixes or baselines the findings.
 
 pub(in crate::cli) mod args;
+mod sizes;
 mod upgrade;
 
 use std::io::{self, Write};
@@ -479,6 +480,7 @@ fn write_findings(
         write(FindingFormat::Github, plain, out)?;
     }
     if args.verbose {
+        sizes::print_sizes(&outcome.files, sources, io);
         drop(findings::write_details(outcome, sources, io.stderr));
     }
     // Only the human format includes the summary on stdout.

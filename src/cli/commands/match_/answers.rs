@@ -52,6 +52,8 @@ pub(super) struct QueriedProfile<'a> {
 pub(super) struct ProfileAnswer {
     pub verdict: MatchVerdict,
     pub unknown: Vec<UnknownAnswer>,
+    /// The requested versions whose written flavors have no effect.
+    pub overwritten: Vec<String>,
     /// Empty for another format.
     pub text: Document,
     /// Replaces `text` for a child whose parent is shown.
@@ -160,6 +162,7 @@ impl<'r, 'a> MatchRun<'r, 'a> {
         let mut answer = ProfileAnswer {
             verdict: result.verdict,
             unknown: result.unknown.clone(),
+            overwritten: matched.list_overwritten_versions(),
             text: Document::default(),
             project: None,
             quiet: None,

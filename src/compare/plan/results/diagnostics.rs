@@ -51,12 +51,14 @@ impl Diagnostics {
         self.notes.iter().filter(move |note| note.is_gap(gap)).map(|note| &note.finding)
     }
 
-    /// Returns the most certain one.
-    pub(crate) fn find_side_effect(&self) -> Option<SideEffect> {
+    /// Returns the most certain one, with the name of its object.
+    pub(crate) fn find_side_effect(&self) -> Option<(SideEffect, String)> {
         self.notes
             .iter()
             .filter_map(|note| match note.kind {
-                DiagnosticKind::SideEffect(effect) => Some(effect),
+                DiagnosticKind::SideEffect(effect) => {
+                    Some((effect, note.finding.subject.qualified()))
+                }
                 _ => None,
             })
             .min()

@@ -244,7 +244,9 @@ fn validate_node_limit<'a>(
 ) {
     let limit = context.catalog.profile().max_nodes_total;
     let minimum = minimum_node_count(shoot);
-    if let Some(most) = limit.value.filter(|most| minimum > *most) {
+    // Gardener adds with 32 bits, so a sum that overflows can pass.
+    let wrapped = i64::from((minimum as u32).cast_signed());
+    if let Some(most) = limit.value.filter(|most| wrapped > *most) {
         errors.add_at(
             Forbidden,
             &WORKERS,

@@ -16,6 +16,7 @@ use super::causes::{find_suggestion, is_structural};
 use crate::analysis::Snapshot;
 use crate::analysis::landscape::DecodedObject;
 use crate::base::finding::SubjectId;
+use crate::base::model::path::FieldPath;
 use crate::base::reported::{NameCandidate, Reported};
 
 /// Sets the fix of each finding.
@@ -34,7 +35,9 @@ pub(super) fn decide_fixes(findings: &mut [Reported], snapshot: &Snapshot<'_>) {
             continue;
         };
         if let Some(candidate) = &finding.candidate {
-            if is_fix(candidate, NameKind::for_field(&finding.field), item, snapshot, &mut uses) {
+            // Gardener reports some references at their worker pool.
+            let written = FieldPath::at(&item.document.tree, candidate.offset);
+            if is_fix(candidate, NameKind::for_field(&written), item, snapshot, &mut uses) {
                 finding.fix = Some(candidate.fix.clone());
             }
         } else if is_inferred(finding) && snapshot.list_lineage(item).into_iter().any(hides_section)

@@ -69,10 +69,6 @@ fn report_name(
         FindingBuilder::new(name.span, path, message).error(ErrorType::NotSupported).value(*name);
     if let Some(misspelling) = misspellings.find(None, *name) {
         let report = misspelling.explain(report);
-        if !misspelling.is_renamed {
-            return report;
-        }
-        // The new name may be intended.
         let defined = messages::quoted_list(view.vocabulary.names());
         return report
             .help(format!("{}; the defined capabilities are {defined}", misspelling.advise()));

@@ -33,7 +33,7 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         let when = if end == Time::MIN {
             format!("every version of image {name} is expired")
         } else if end < now {
-            format!("every version of image {name} has been expired since {end}")
+            format!("every version of image {name} has expired, the last one on {}", end.date())
         } else {
             format!("every version of image {name} will have expired after {end}")
         };

@@ -1,10 +1,11 @@
+use crate::analysis::resolution::replaced_flavors::has_replaced_flavors;
 use crate::base::message::Message;
 use crate::base::model::cloudprofile::{Flavor, MachineImageVersion};
 use crate::base::model::cursor::Spanned;
 use crate::base::model::path::Path;
 use crate::base::sort::StableSort as _;
 use crate::base::source::Span;
-use crate::gardener::capability::{BitLayout, CapabilityRow, Vocabulary};
+use crate::gardener::capability::{BitLayout, Vocabulary};
 use crate::linter::rules::{FindingBuilder, ProviderConfigView, Reporter, messages};
 
 rule! {
@@ -50,9 +51,7 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
             let Some(first) = before.capability_flavors.first() else {
                 continue;
             };
-            if !is_replaced(before, after)
-                || sorted_rows(&layout, before) == sorted_rows(&layout, after)
-            {
+            if !has_replaced_flavors(&layout, before, after) {
                 continue;
             }
             let path = versions.index(index);
@@ -202,21 +201,4 @@ fn describe_missing<'n>(
     let quoted = messages::quoted(*name);
     let text = format!("`providerConfig` does not {verb} {quoted} here{suggestion}");
     Difference::new(name.span, text)
-}
-
-/// Whether the effective flavors come from a different source location than the written ones.
-fn is_replaced<'t>(before: &MachineImageVersion<'t>, after: &MachineImageVersion<'t>) -> bool {
-    let [before, after] = [&before.capability_flavors, &after.capability_flavors]
-        .map(|flavors| flavors.iter().map(|flavor| flavor.at));
-    before.ne(after)
-}
-
-fn sorted_rows<'t>(
-    layout: &BitLayout<'t>,
-    version: &MachineImageVersion<'t>,
-) -> Vec<CapabilityRow<'t>> {
-    let mut rows: Vec<CapabilityRow<'t>> =
-        version.capability_flavors.iter().map(|flavor| layout.row(&flavor.capabilities)).collect();
-    rows.sort_unstable();
-    rows
 }

@@ -38,7 +38,7 @@ pub(crate) fn report(
                 };
                 clauses.push(format!(
                     "it {}{like}",
-                    versions::describe_state(state, Some(expirable), view.settings.now)
+                    versions::describe_state(*state, Some(expirable), view.settings.now)
                 ));
                 places.push((expirable.because(), "this makes the version unusable"));
             }

@@ -1,9 +1,7 @@
 //! Message fragments about version states and available versions.
 
-use std::fmt::Display;
-
 use crate::base::model::cloudprofile::ExpirableVersion;
-use crate::base::model::lifecycle::Classification;
+use crate::base::model::lifecycle::{Classification, CurrentClassification};
 use crate::base::model::time::Time;
 use crate::base::model::version::Version;
 use crate::gardener::apply::field_at;
@@ -12,18 +10,19 @@ use crate::linter::rules::shoot::view::ErrorView;
 use crate::linter::rules::walk::VersionOwner;
 use crate::linter::rules::{FindingBuilder, messages};
 
-/// Formats a state as `has been expired since 2026-01-31`, or as `is expired` if it has no start
-/// date.
+/// Formats a state as `expired on 2026-01-31` or `has been deprecated since 2026-01-31`, or as
+/// `is expired` if it has no start date.
 pub(in crate::linter::rules) fn describe_state(
-    state: impl Display,
+    state: CurrentClassification<'_>,
     version: Option<&ExpirableVersion<'_>>,
     now: Time,
 ) -> String {
     let since = version.and_then(|version| messages::maintenance::last_transition(version, now));
-    since.map_or_else(
-        || format!("is {state}"),
-        |time| format!("has been {state} since {}", messages::format_date(time)),
-    )
+    match since {
+        None => format!("is {state}"),
+        Some(time) if state == Classification::Expired => format!("expired on {}", time.date()),
+        Some(time) => format!("has been {state} since {}", messages::format_date(time)),
+    }
 }
 
 /// Reports a version that the API server drops. `condition` explains when that happens.
@@ -36,7 +35,7 @@ pub(in crate::linter::rules) fn report_dropped(
     let name = *entry.version.version;
     let owner =
         entry.image.map_or(VersionOwner::Kubernetes, |(_, image)| VersionOwner::Image(image));
-    let current = version.classification_at(now).as_str();
+    let current = version.classification_at(now);
     let message = format!(
         "{} {}: {condition}",
         owner.version(name),
@@ -83,10 +82,25 @@ pub(super) fn describe_choices(view: &ErrorView<'_>, supported: &[&str]) -> Stri
         [(unreachable, "Not reachable from the current version"), (inactive, INACTIVE_VERSIONS)]
     {
         if !versions.is_empty() {
-            parts.push(format!("{reason}: {}", messages::quoted_list(versions)));
+            let names: Vec<String> =
+                versions.into_iter().map(|version| mark_preview(view, version)).collect();
+            parts.push(format!(
+                "{reason}: {}",
+                messages::quoted_list(names.iter().map(String::as_str))
+            ));
         }
     }
     parts.join(". ")
+}
+
+/// Like the API server, goes by the written classification, even if the version has expired.
+fn mark_preview(view: &ErrorView<'_>, version: &str) -> String {
+    let entry = view.catalog().and_then(|catalog| catalog.kubernetes(version));
+    if entry.is_some_and(|entry| *entry.classification == Some(Classification::Preview.as_str())) {
+        format!("{version} (preview)")
+    } else {
+        version.to_owned()
+    }
 }
 
 /// Introduces versions that the API server accepts in an update, but maintenance would replace.

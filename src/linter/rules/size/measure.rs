@@ -3,6 +3,7 @@
 use std::fmt;
 
 use crate::analysis::landscape::DecodedObject;
+use crate::base::deployment::ApplyMode;
 use crate::base::message::Message;
 use crate::base::model::cloudprofile::Capability;
 use crate::base::model::cursor::Cursor;
@@ -28,22 +29,33 @@ pub(super) fn is_small(item: &DecodedObject<'_>, limit: u64) -> bool {
 
 /// Estimates the size in etcd, and says what it includes. Returns `None` for small objects.
 pub(super) fn stored_size(view: &ObjectView<'_>) -> Option<(u64, &'static str)> {
-    let item = view.item;
     // Defaults and `managedFields` can be several times the size of terse list entries.
-    if is_small(item, LIMIT / 10) {
-        return None;
-    }
+    (!is_small(view.item, LIMIT / 10)).then(|| estimate_size(view.item, view.apply_mode))
+}
+
+/// Returns `about 12 KiB including defaults, which is 1% of the etcd limit of 1.50 MiB`.
+pub(crate) fn describe_size(item: &DecodedObject<'_>, apply_mode: ApplyMode) -> String {
+    let (size, included) = estimate_size(item, apply_mode);
+    format!(
+        "about {} including {included}, which is {}% of the etcd limit of {}",
+        ByteSize(size),
+        size * 100 / LIMIT,
+        ByteSize(LIMIT)
+    )
+}
+
+fn estimate_size(item: &DecodedObject<'_>, apply_mode: ApplyMode) -> (u64, &'static str) {
     let defaults = item
         .body
         .profile()
         .map_or(0, |profile| defaults_size(profile, item.object.kind.namespaced()));
     let size = item.size().saturating_add(defaults);
     let has_managers = item.cursor().field("metadata").field("managedFields").is_set();
-    Some(if view.apply_mode.is_server_side() && !has_managers && item.is_decoded() {
+    if apply_mode.is_server_side() && !has_managers && item.is_decoded() {
         (size + managed_fields_size(item.cursor().field("spec")), "defaults and `managedFields`")
     } else {
         (size, "defaults")
-    })
+    }
 }
 
 /// The compact JSON size of all flavors in `spec.machineImages`.

@@ -1,6 +1,6 @@
 use crate::linter::rules::{ObjectView, Reporter};
 
-use super::measure::{ByteSize, HELP, LIMIT, report_size, stored_size};
+use super::measure::{HELP, LIMIT, describe_size, report_size, stored_size};
 
 rule! {
     name: "size/near-limit",
@@ -13,17 +13,12 @@ rule! {
 }
 
 fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
-    let Some((size, included)) = stored_size(view) else {
+    let Some((size, _)) = stored_size(view) else {
         return;
     };
     if size > LIMIT || size * 5 < LIMIT * 4 {
         return;
     }
-    let message = format!(
-        "the object is about {} including {included}, which is {}% of the etcd limit of {}",
-        ByteSize(size),
-        size * 100 / LIMIT,
-        ByteSize(LIMIT)
-    );
+    let message = format!("the object is {}", describe_size(view.item, view.apply_mode));
     reporter.report(report_size(view.item, size, message).help(HELP));
 }

@@ -1,11 +1,14 @@
 //! Finds out how far the migrated profiles have come: which machine types and flavors state each
 //! capability, and which are left to do.
 
+mod reasons;
 mod remarks;
 mod unknown_types;
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 
+pub(crate) use self::reasons::ValueReason;
+use self::reasons::{FlavorReferences, collect_references};
 pub(crate) use self::remarks::Remark;
 use self::remarks::list_remarks;
 use super::capability_options::CapabilityOptions;
@@ -14,9 +17,10 @@ use super::suggest::CapabilitySuggestion;
 use super::types::MigrationOptions;
 use super::verification::collect_advice;
 use super::{MigrationInputs, MigrationPlan, MigrationStep, PairSummary, ProfileMigration};
-use crate::analysis::landscape::{DecodedObject, parse_files};
+use crate::analysis::landscape::{DecodedObject, Landscape, parse_files};
 use crate::analysis::machine_catalog::coverage::{CoverageRecorder, index_hardware};
 use crate::analysis::messages::{image_version, join_with_and, pluralize, quoted};
+use crate::analysis::resolution::extension::ProfileExtension;
 use crate::analysis::resolution::parents::as_namespaced;
 use crate::analysis::{Manifests, Snapshot};
 use crate::base::config::{Operation, Settings};
@@ -65,13 +69,16 @@ pub(crate) struct CapabilityProgress {
     pub restricted_types: usize,
     pub flavors: usize,
     pub labeled_flavors: usize,
-    /// The value that all Arm images have, if a flavor states it.
-    pub arm_value: Option<String>,
+    /// The machine types and image versions whose values nobody stated.
+    pub reasons: Vec<(ValueReason, Vec<String>)>,
 }
 
 /// A profile after the migration.
 pub(super) struct MigratedProfile<'p> {
     pub own: &'p CloudProfile<'p>,
+    /// The profile before the migration. `None` if it has only capabilities that Gardener derives.
+    pub original: Option<&'p CloudProfile<'p>>,
+    pub references: FlavorReferences<'p>,
     /// The profile that defines the capabilities.
     pub root: &'p CloudProfile<'p>,
     /// Whether the same run migrates the parent of this profile.
@@ -116,7 +123,15 @@ pub(crate) fn review_progress(
             revise_parent_advice(&mut proof.advice, item, &snapshot, settings);
         }
     }
-    let mut progress = measure_profiles(plan, &items, &snapshot, options);
+    let has_own_capability = items.iter().flatten().any(|item| {
+        let root = snapshot.list_lineage(item)[0].body.profile();
+        root.is_some_and(|root| {
+            root.machine_capabilities.iter().any(|definition| !is_built_in(*definition.name))
+        })
+    });
+    let files = parse_files(inputs.sources, if has_own_capability { inputs.inputs } else { &[] });
+    let originals = Landscape::new(&files);
+    let mut progress = measure_profiles(plan, &items, &originals, &snapshot, options);
     progress.resize_with(plan.profiles.len(), ProfileProgress::default);
     for (profile, progress) in plan.profiles.iter_mut().zip(&mut progress) {
         if let Some(proof) = &mut profile.proof {
@@ -155,6 +170,7 @@ fn revise_parent_advice<'a>(
 fn measure_profiles<'a>(
     plan: &MigrationPlan,
     items: &[Option<&'a DecodedObject<'a>>],
+    originals: &Landscape<'_>,
     snapshot: &'a Snapshot<'a>,
     options: MigrationOptions<'_>,
 ) -> Vec<ProfileProgress> {
@@ -162,10 +178,18 @@ fn measure_profiles<'a>(
         return Vec::new();
     }
     let capability_options = options.request.capability_options();
+    let originals: HashMap<_, _> =
+        originals.items.iter().map(|item| ((item.file, item.key()), item)).collect();
     let measure = |migration: &ProfileMigration, item: &'a DecodedObject<'a>| {
         let (root, hardware) = index_hardware(item, snapshot)?;
+        let original = originals.get(&(item.file, item.key())).and_then(|item| item.body.profile());
+        let extension = original.and_then(|_| {
+            ProfileExtension::new(item, *root.provider_type, &snapshot.parents().rules)
+        });
         let profile = MigratedProfile {
             own: item.body.profile()?,
+            original,
+            references: extension.as_ref().map(collect_references).unwrap_or_default(),
             root,
             is_parent_migrated: snapshot.parent_of(item).is_ok_and(|parent| {
                 items.iter().flatten().any(|other| other.is_same_object(parent.item))
@@ -188,14 +212,15 @@ fn measure_profiles<'a>(
 impl MigratedProfile<'_> {
     fn measure(&self) -> ProfileProgress {
         let mut progress = ProfileProgress::default();
-        let meanings = self.hardware.index_images(self.root, self.own).meanings;
+        let index = self.hardware.index_images(self.root, self.own);
         for definition in self.root.machine_capabilities.iter() {
             let name = *definition.name;
             // The migration and the API server derive the values of these.
             if is_built_in(name) || name.starts_with(RESERVED_PREFIX) {
                 continue;
             }
-            let Some(meaning) = meanings.iter().find(|meaning| meaning.capability == name) else {
+            let Some(meaning) = index.meanings.iter().find(|meaning| meaning.capability == name)
+            else {
                 continue;
             };
             let machine_types = self.own.machine_types.iter();
@@ -208,7 +233,7 @@ impl MigratedProfile<'_> {
                     .filter(|machine| restricts(&machine.capabilities, definition))
                     .count(),
                 flavors: flavors.clone().count(),
-                arm_value: find_arm_value(self.own, meaning),
+                reasons: self.list_reasons(&index, meaning),
                 labeled_flavors: flavors
                     .filter(|flavor| !declared_values(flavor.capabilities, name).is_empty())
                     .count(),
@@ -332,16 +357,6 @@ fn list_flavors<'p>(
             })
         })
     })
-}
-
-fn find_arm_value(profile: &CloudProfile<'_>, meaning: &CapabilityMeaning) -> Option<String> {
-    let value = meaning.list_values(&[meaning.find_row()?.of_arm?.to_owned()]).pop()?;
-    let has = |capabilities, name, value: &str| matches!(declared_values(capabilities, name), [only] if only.value == value);
-    let is_labeled = list_flavors(profile).any(|flavor| {
-        has(flavor.capabilities, ARCHITECTURE, "arm64")
-            && has(flavor.capabilities, &meaning.capability, &value)
-    });
-    is_labeled.then_some(value)
 }
 
 /// Returns patterns for `--set-image` that match the flavors without a capability, and change no others.

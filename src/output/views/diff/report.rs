@@ -216,6 +216,12 @@ impl<'a> ReportContext<'a> {
                 if category == Category::Warning && self.assessment.explains_failure(group.first) {
                     entries.insert(causes, ReportEntry { section: Category::Error, ..entry });
                     causes += 1;
+                } else if category == Category::Warning && group.first.severity == Severity::Note {
+                    entries.push(ReportEntry {
+                        section: Category::Note,
+                        marker: EntryMarker::Note,
+                        ..entry
+                    });
                 } else {
                     entries.push(entry);
                 }

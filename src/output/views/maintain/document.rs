@@ -76,7 +76,16 @@ impl ShootForecast<'_> {
         let several = self.windows.len() > 1;
         let mut rows = Vec::new();
         let mut last = None;
+        // A timeline in which nothing happens shows why.
+        let shows_idle =
+            explain || !several || changed.iter().all(|(_, version)| version.is_idle());
         for (window, version) in &changed {
+            // A later one of consecutive windows has such a row only to list the settings that it changes.
+            let is_cleanup =
+                self.windows_are == SimulationMode::Settled && window.at != self.windows[0].at;
+            if version.is_idle() && !shows_idle && !is_cleanup {
+                continue;
+            }
             if several && last.replace(window.at) != Some(window.at) {
                 rows.push(GridRow::Between(DocumentBlock::Heading(window.describe_time())));
             }
@@ -186,17 +195,17 @@ impl ShootForecast<'_> {
             self.profile,
             messages::format_document(self.profile_place.file, self.profile_place.document)
         );
-        let Some(first) = self.windows.first().map(|window| window.at) else {
+        let Some(first) = self.windows.first().map(|window| format_start(window.at)) else {
             let text = "The Shoot is being deleted, so it is not maintained.";
             return [title, text.to_owned()];
         };
         let windows = match self.windows_are {
-            SimulationMode::Next => format!("Maintenance window at {first}:"),
+            SimulationMode::Next => format!("Maintenance window of {first}:"),
             SimulationMode::Timeline => format!(
                 "Timeline from {first}. Each date starts from the versions in the manifest:"
             ),
             SimulationMode::Settled => {
-                format!("Consecutive maintenance windows starting at {first}:")
+                format!("Consecutive maintenance windows from {first}:")
             }
         };
         [title, format!("{}; {updates}. {windows}", escape_name(&profile))]
@@ -233,11 +242,23 @@ impl ShootForecast<'_> {
 
 impl WindowForecast<'_> {
     fn describe_time(&self) -> String {
-        self.date.map_or_else(|| self.at.to_string(), |date| format!("after {date}"))
+        self.date.map_or_else(
+            || format_start(self.at),
+            |date| format!("after {}", messages::format_date(date)),
+        )
     }
 }
 
+/// Formats the start of a period, without the time if that is midnight.
+fn format_start(time: Time) -> String {
+    if time.is_midnight() { time.date() } else { time.to_string() }
+}
+
 impl VersionForecast<'_> {
+    fn is_idle(&self) -> bool {
+        self.outcome == UpdateOutcome::Stays && !self.moves_to_nothing
+    }
+
     /// Labels the outcome. An update without an image reference counts as a failure.
     fn outcome_label(&self) -> &'static str {
         if self.moves_to_nothing {

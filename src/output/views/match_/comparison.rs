@@ -126,7 +126,7 @@ pub(super) fn write(
         };
         out.paragraph(INDENT, format!("{reason}: {}", join_with_and(&names)));
     }
-    write_legend(table, out);
+    write_legend(table, &labels, out);
 }
 
 /// A capability as a column.
@@ -268,7 +268,14 @@ fn status_style(status: MatchStatus) -> TextStyle {
 }
 
 /// Explains the symbols that appear in the table.
-fn write_legend(table: &ComparisonTable<'_, '_>, out: &mut Document) {
+fn write_legend(
+    table: &ComparisonTable<'_, '_>,
+    labels: &[(String, Option<MatchStatus>)],
+    out: &mut Document,
+) {
+    if labels.iter().rev().take(table.flavors.len()).any(|(_, status)| status.is_none()) {
+        out.paragraph(INDENT, StyledText::new("o compatible, but not selected", TextStyle::DIMMED));
+    }
     let flavors = table.sides().flat_map(|flavor| &flavor.values);
     let origins: HashSet<ValuesOrigin> =
         table.comparison.machine.iter().chain(flavors).map(|side| side.origin).collect();

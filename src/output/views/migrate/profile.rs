@@ -1,15 +1,19 @@
 //! Describes what a migration does to one profile.
 
 use super::{MAX_LISTED, describe_omitted, suggestions};
-use crate::analysis::messages::{pluralize, quoted_short_list};
+use crate::analysis::messages::{join_truncated, pluralize, quoted_short_list};
 use crate::base::sanitize::escape_line;
 use crate::base::sort::StableSort as _;
 use crate::gardener::flavor_map::comparison::PairEffect;
+use crate::gardener::hardware::{Authority, ImageEvidence};
 use crate::ops::migrate::{
     ArtifactDifference, CapabilityProgress, DifferenceCause, MigrationStep, MigrationVerification,
-    PairSummary, ProfileMigration, ProfileProgress,
+    PairSummary, ProfileMigration, ProfileProgress, ValueReason,
 };
 use crate::output::findings::format_counts;
+
+/// How many machine types or versions a reason names without `--expand`.
+const MAX_NAMED: usize = 3;
 
 /// What the released [`ProfileMigration`] has no field for.
 #[derive(Clone, Copy)]
@@ -75,7 +79,14 @@ pub(super) fn describe_profile(
     if !changed.is_empty() {
         lines.push(format!("changed: {}", changed.join(", ")));
     }
-    lines.extend(details.progress.capabilities.iter().filter_map(describe_progress));
+    for capability in &details.progress.capabilities {
+        lines.extend(describe_progress(capability));
+        for (reason, names) in &capability.reasons {
+            let limit = if details.expand { names.len() } else { MAX_NAMED };
+            let names = join_truncated(names, limit, limit);
+            lines.push(format!("  {}: {}", describe_reason(*reason), escape_line(&names)));
+        }
+    }
     suggestions::describe_suggestions(&migration.suggestions, details.expand, &mut lines);
     let shown = if details.expand { changes.lost.len() } else { MAX_LISTED };
     lines.extend(changes.lost.iter().take(shown).map(|lost| format!("dropped: {lost}")));
@@ -91,6 +102,19 @@ pub(super) fn describe_profile(
     lines
 }
 
+fn describe_reason(reason: ValueReason) -> &'static str {
+    match reason {
+        ValueReason::MachineType(Authority::Catalog) => "from the machine catalog",
+        ValueReason::MachineType(Authority::Name) => "from the name of the machine type",
+        ValueReason::Image(ImageEvidence::Reference) => "from the image reference",
+        ValueReason::Image(ImageEvidence::Arm) => "because every arm64 image has this value",
+        ValueReason::Image(ImageEvidence::Variant(_)) => {
+            "because another version is the image for the other generation"
+        }
+        ValueReason::Image(_) => "from the name of the image or version",
+    }
+}
+
 fn describe_progress(progress: &CapabilityProgress) -> Option<String> {
     let mut parts = Vec::new();
     if progress.machine_types > 0 {
@@ -99,15 +123,7 @@ fn describe_progress(progress: &CapabilityProgress) -> Option<String> {
     }
     if progress.flavors > 0 {
         let total = pluralize(progress.flavors, "flavor");
-        let reason = progress
-            .arm_value
-            .iter()
-            .map(|value| format!(" (every arm64 image is {})", escape_line(value)));
-        parts.push(format!(
-            "is set on {} of {total}{}",
-            progress.labeled_flavors,
-            String::from_iter(reason)
-        ));
+        parts.push(format!("is set on {} of {total}", progress.labeled_flavors));
     }
     (!parts.is_empty()).then(|| format!("{}: {}", progress.name, parts.join(", and ")))
 }

@@ -57,13 +57,18 @@ pub(super) fn describe_unfinished(
     let describe = |(property, groups): (Option<&Property>, Vec<&PairGroup>)| {
         let count: usize = groups.iter().map(|group| group.machine_types.len()).sum();
         let first = groups[0];
+        let others = match count - 1 {
+            0 => String::new(),
+            count => format!(", and {} like it", pluralize(count, "more pair")),
+        };
         Remark {
             is_open: true,
-            summary: format!("Gardener admits {} that cannot boot", pluralize(count, "pair")),
+            summary: format!(
+                "Gardener admits {} with {}, which does not boot{others}",
+                first.machine_types[0], first.version
+            ),
             details: format!(
-                ", such as {} with {}: {}",
-                first.machine_types[0],
-                first.version,
+                ": {}",
                 first.conflict.as_ref().map(describe_conflict).unwrap_or_default()
             ),
             names: Vec::new(),

@@ -243,15 +243,13 @@ fn denied_impacts_are_listed_in_the_heading() {
     assert_eq!(markdown.exit.code(), 1);
     assert!(
         markdown.stdout.starts_with("### ❌")
-            && markdown.stdout.contains("matches --deny-impact flavor**"),
+            && markdown.stdout.contains("amd64 uefi → amd64 bios (--deny-impact flavor)**"),
         "{}",
         markdown.stdout
     );
-    assert!(
-        diff(PROFILE, &new, &[], &denied)
-            .stdout
-            .starts_with("✗ Denied: the change matches --deny-impact flavor\n")
-    );
+    assert!(diff(PROFILE, &new, &[], &denied).stdout.starts_with(
+        "✗ Denied: in CloudProfile aws, flavor changed for m5.large with gardenlinux 1877.2.0"
+    ));
     let findings =
         report(&diff(PROFILE, &new, &[], &[&denied[..], &["-f", "json"]].concat()).stdout);
     assert_eq!((&findings["denied"], &findings["exitCode"]), (&json!(["flavor"]), &json!(1)));

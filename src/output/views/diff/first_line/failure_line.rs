@@ -43,6 +43,15 @@ pub(super) fn describe_failure(outcome: CheckOutcome<'_>) -> String {
         wordings =
             wordings.with_optional_suffix(&format!(" ({})", first.unwrap_or(error).location));
     }
+    if matches!(kind, FailureKind::NotApplied | FailureKind::Risk(RiskKind::StageSkipped))
+        && let Some(first) = outcome
+            .entries
+            .iter()
+            .find(|entry| matches!(entry.section, Category::NotApplied | Category::Risk))
+        && !first.location.is_empty()
+    {
+        wordings = wordings.with_optional_suffix(&format!(" ({})", first.location));
+    }
     if let FailureKind::Unknown(kind) = kind {
         let gaps = describe_gaps(outcome.summary, |gap| gap.fails && gap.kind == *kind);
         let reasons = gaps.iter().map(|gap| format!("{UNKNOWN}: {gap}"));

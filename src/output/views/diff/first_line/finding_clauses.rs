@@ -11,14 +11,16 @@ use crate::analysis::messages::{join_with_and, pluralize};
 use crate::base::limit::Limit;
 use crate::compare::impact::ReleaseEffect;
 use crate::compare::plan::{NodeTotals, SideEffect};
-use crate::compare::verdict::{FailureKind, LikelyMistake, ReleaseScope, Statement, Summary};
+use crate::compare::verdict::{
+    Category, FailureKind, LikelyMistake, ReleaseScope, Statement, Summary,
+};
 use crate::gardener::flavor_map::losses::Loss;
 use crate::output::views::diff::{
     describe_harm, describe_node_counts, describe_release, describe_totals, describe_updates,
-    list_release_effects, list_shoot_names,
+    list_release_effects, list_shoot_names, shorten_path,
 };
 
-/// A longer summary quotes a long value, and is left to its entry.
+/// A longer summary quotes a long value, and is cut short.
 const MAX_MISTAKE_CHARS: usize = 170;
 
 /// Words each statement about the change.
@@ -55,7 +57,14 @@ fn add_statement(outcome: CheckOutcome<'_>, statement: Statement, clauses: &mut 
             clauses.add(Topic::RemovedShoot, [wordings.to_vec()]);
         }
         Statement::Blocker => {
-            clauses.add(Topic::Blocker, ["an existing error blocks the deployment".to_owned()]);
+            let first = outcome.entries.iter().find(|entry| entry.section == Category::Blocker);
+            let place = first
+                .filter(|entry| !entry.location.is_empty())
+                .map(|entry| format!(" at {}", shorten_path(&entry.location)));
+            clauses.add(
+                Topic::Blocker,
+                [format!("an existing error{} blocks the deployment", place.unwrap_or_default())],
+            );
         }
         Statement::Risks => add_risks(outcome, clauses),
         Statement::Moves => clauses.add(Topic::Move, describe_moves(summary)),
@@ -82,8 +91,11 @@ fn add_statement(outcome: CheckOutcome<'_>, statement: Statement, clauses: &mut 
         // The other events are stated with their causes.
         Statement::Events => {}
         Statement::SideEffect => {
-            let effect = summary.side_effect.map(describe_side_effect);
-            clauses.add(Topic::Drift, effect.map(|effect| format!("the change {effect}")));
+            let effect = summary.side_effect.as_ref();
+            clauses.add(
+                Topic::Drift,
+                effect.map(|(effect, object)| describe_side_effect(*effect, object)),
+            );
         }
     }
 }
@@ -96,18 +108,28 @@ fn add_risks(outcome: CheckOutcome<'_>, clauses: &mut Clauses) {
         clauses.add(topic, [describe_consequence(kind, scope, outcome.entries)]);
     }
     if let count @ 1.. = outcome.summary.shoots_at_risk {
-        let shoots = pluralize(count, "Shoot");
-        clauses.add(Topic::Effect, [format!("the change puts {shoots} at risk")]);
+        let wordings = match outcome.failures.most_important_open() {
+            Some((kind, scope)) => describe_consequence(kind, scope, outcome.entries),
+            None => {
+                Wordings::from(format!("the change puts {} at risk", pluralize(count, "Shoot")))
+            }
+        };
+        clauses.add(Topic::Effect, [wordings]);
     }
 }
 
-/// Continues `the change …`.
-fn describe_side_effect(effect: SideEffect) -> &'static str {
+fn describe_side_effect(effect: SideEffect, object: &str) -> String {
     match effect {
-        SideEffect::ImplicitUpdate => "updates a Shoot outside its maintenance window",
-        SideEffect::RejectedOnReapply => "would be rejected if you applied it again",
-        SideEffect::VersionDrift => "would overwrite the version that a Shoot is running",
-        SideEffect::LikelyDrift => "includes a Shoot manifest that is probably out of date",
+        SideEffect::ImplicitUpdate => {
+            format!("the change updates {object} outside its maintenance window")
+        }
+        SideEffect::RejectedOnReapply => {
+            format!("{object} would be rejected if you applied it again")
+        }
+        SideEffect::VersionDrift => {
+            format!("the change would overwrite the version that {object} is running")
+        }
+        SideEffect::LikelyDrift => format!("the manifest of {object} is probably out of date"),
     }
 }
 
@@ -127,7 +149,8 @@ fn describe_mistake(mistake: &LikelyMistake) -> Wordings {
     if summary.chars().count() <= MAX_MISTAKE_CHARS {
         return wordings;
     }
-    wordings.with_fallbacks(vec!["the change has a likely mistake".to_owned()])
+    let beginning: String = summary.chars().take(MAX_MISTAKE_CHARS / 2).collect();
+    wordings.with_fallbacks(vec![format!("{}…", beginning.trim_end())])
 }
 
 fn word_release(effect: &ReleaseEffect, scope: &ReleaseScope) -> Wordings {

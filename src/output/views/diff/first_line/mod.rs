@@ -27,6 +27,14 @@ impl CheckOutcome<'_> {
         }
     }
 
+    fn describe_denied_edit(self) -> String {
+        match self.entries.iter().find(|entry| entry.section == Category::Denied) {
+            Some(entry) if entry.object.is_empty() => entry.text.clone(),
+            Some(entry) => format!("in {}, {}", entry.object, entry.text),
+            None => "the policy does not permit the change".to_owned(),
+        }
+    }
+
     /// Returns the mark and the first line of `diff`. They begin with the answer of the API server, so
     /// a gap that leaves it unknown precedes the findings.
     pub(super) fn describe_diff(self, assessment: &Assessment<'_>) -> (ReportStatus, String) {
@@ -35,7 +43,11 @@ impl CheckOutcome<'_> {
         let line = match summary.verdict() {
             Verdict::Rejected => format!("Rejected{}", describe_failure(self)),
             Verdict::Denied => {
-                format!("Denied: the change matches --deny-impact {}", assessment.denied.join(","))
+                let reason = match self.failures.most_important() {
+                    Some(_) => describe_failure(self),
+                    None => format!(": {}", self.describe_denied_edit()),
+                };
+                format!("Denied{reason} (--deny-impact {})", assessment.denied.join(","))
             }
             Verdict::Incomplete => format!("Unknown{}", describe_gap(self)),
             _ if summary.count(Category::Unknown) > 0 => {
