@@ -34,6 +34,9 @@ const MIN_SHARING_COMMANDS: usize = 3;
 const INDENTS: [&str; 2] = ["  ", "      "];
 const LINE_CONTINUATION: &str = " \\";
 
+const COMMAND_TEMPLATE: &str =
+    "{about-with-newline}\n{usage-heading} {usage}\n\n{before-help}{all-args}{after-help}";
+
 /// The headings of `cpcap --help`. Commands that are not listed here appear under "Set up".
 const COMMAND_GROUPS: [(&str, &[&str]); 6] = [
     ("Validate and match", &["lint", "match", "table"]),
@@ -51,7 +54,7 @@ pub(super) fn lay_out(cli: Command, columns: usize, short: bool) -> Command {
     let commands = list_commands(&cli, columns);
     let template = format!(
         "{{about-with-newline}}\n{{usage-heading}} {{usage}}\n\n\
-         {commands}{header}Options:{header:#}\n{{options}}{{after-help}}"
+         {{before-help}}{commands}{header}Options:{header:#}\n{{options}}{{after-help}}"
     );
     let mut uses: HashMap<String, usize> = HashMap::new();
     for option in cli.get_subcommands().flat_map(Command::get_arguments) {
@@ -60,14 +63,25 @@ pub(super) fn lay_out(cli: Command, columns: usize, short: bool) -> Command {
     let is_shared = |option: &Arg| {
         !option.is_positional() && uses[&identify_option(option)] >= MIN_SHARING_COMMANDS
     };
-    wrap_footer(cli.term_width(columns).help_template(template), columns).mut_subcommands(
-        |command| {
-            let command = list_common_options_first(command);
-            let command =
-                if short { shorten_help(command) } else { summarize_options(command, &is_shared) };
-            wrap_footer(command, columns)
-        },
-    )
+    let cli = wrap_footer(cli.term_width(columns).help_template(template), columns);
+    move_examples_up(cli).mut_subcommands(|command| {
+        let command = list_common_options_first(command);
+        let command =
+            if short { shorten_help(command) } else { summarize_options(command, &is_shared) };
+        move_examples_up(wrap_footer(command, columns)).help_template(COMMAND_TEMPLATE)
+    })
+}
+
+/// Moves the examples from the end of the footer to `{before-help}`. The manual pages keep them last.
+fn move_examples_up(command: Command) -> Command {
+    let footer = command.get_after_help().map(ToString::to_string).unwrap_or_default();
+    let Some(start) = footer.find("Examples:\n") else { return command };
+    let (others, examples) = footer.split_at(start);
+    let command = command.before_help(examples.to_owned());
+    match others.trim_end() {
+        "" => command.after_help(None::<&str>),
+        others => command.after_help(others.to_owned()),
+    }
 }
 
 fn list_common_options_first(command: Command) -> Command {

@@ -44,7 +44,7 @@ pub(crate) struct InputArgs {
 /// Selects the objects that exist in the garden cluster.
 #[derive(Clone, Debug, Default, Args)]
 pub(crate) struct StoredArgs {
-    /// Read a kubectl export; for manifests, use `--with`.
+    /// Read the deployed objects from a kubectl export.
     ///
     /// Takes the output of `kubectl get cloudprofiles,namespacedcloudprofiles,shoots -A -o yaml`,
     /// ideally with `--show-managed-fields`, or `-` for stdin. Project members use `-n NAMESPACE`

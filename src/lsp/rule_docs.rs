@@ -6,6 +6,7 @@ use lsp_types::Uri;
 use crate::host::disk;
 use crate::lsp::features;
 use crate::lsp::uris;
+use crate::output::views::rule_page::adapt_page;
 
 /// A temporary directory that is created on first use and removed on exit.
 #[derive(Default)]
@@ -20,7 +21,7 @@ impl RuleDocFiles {
         if let Some(url) = crate::docs_url(rule) {
             return url.parse().ok();
         }
-        let page = features::page(rule)?;
+        let page = adapt_page(&features::page(rule)?);
         if self.dir.is_none() {
             self.dir = disk::create_private_directory().ok();
         }

@@ -1,7 +1,7 @@
 //! Describes maintenance updates and their causes. Shared by rules and command output.
 
 use crate::analysis::messages::answers::describe_requirements;
-use crate::analysis::messages::{QuoteStyle, format_date, group_by_key};
+use crate::analysis::messages::{QuoteStyle, group_by_key};
 use crate::base::model::cloudprofile::ExpirableVersion;
 use crate::base::model::lifecycle::{Classification, CurrentClassification};
 use crate::base::model::time::Time;

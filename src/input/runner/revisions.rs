@@ -11,7 +11,7 @@ use super::{LoadedInputs, Loader, RevisionManifests};
 use crate::analysis::landscape::InputFile;
 use crate::base::source::{Source, Sources};
 use crate::host::paths::{identify_path, normalize_path};
-use crate::host::{CliResult, Io};
+use crate::host::{CliError, CliResult, Io};
 use crate::input::inputs::UnreadablePath;
 use crate::input::landscapes::{
     LandscapeManifests, PathRole, is_partial_object, parse_documents, select_landscapes,
@@ -75,6 +75,19 @@ impl<'a> Loader<'a> {
             Some(_) => None,
             None => self.render_sides(&written, old_paths, new_paths, io)?,
         };
+        if rendered.is_none()
+            && let ([old], [new]) = (&written.old[..], &written.primary[..])
+            && let Some(patch) = find_patch(&[*old, *new], &written.sources, &|_| true)
+            && [*old, *new]
+                .iter()
+                .all(|side| find_partial_object(&[*side], &written.sources).is_some())
+        {
+            return Err(CliError::usage(format!(
+                "{} is a Kustomize patch, and the other file is not a complete manifest either; to \
+                 see what an edit of a patch does, run `cpcap check`",
+                patch.name()
+            )));
+        }
         let is_rendered = rendered.as_ref().is_some_and(|rendered| {
             rendered.old != written.old
                 || !written.primary.iter().all(|input| rendered.primary.contains(input))

@@ -111,12 +111,12 @@ pub(crate) const CODES: &[CodeDescription] = &[
     row(
         "check/target-missing",
         "The clone lacks the target branch.",
-        "Its newer commits are unknown, which gives `?` if this change edits a Gardener object. Fetch the branch, or set `GIT_DEPTH` to 0 in GitLab.",
+        "Its newer commits are unknown, so a change that edits a Gardener object passes, but is not fully checked. Fetch the branch, or set `GIT_DEPTH` to 0 in GitLab.",
     ),
     row(
         "check/target-moved",
         "The target branch has newer commits.",
-        "They were not checked together with this change, which gives `?` if both edit a Gardener object. Merge or rebase to include them.",
+        "They were not checked together with this change. If both edit a Gardener object, the change passes, but is not fully checked. Merge or rebase to include them.",
     ),
     row(
         "check/unchanged-placeholder",

@@ -16,6 +16,7 @@ pub mod render;
 pub mod resolve;
 pub mod retire;
 pub(crate) mod risks;
+pub(crate) mod rule_page;
 pub mod rules;
 pub mod table;
 pub(crate) mod unknown;

@@ -236,7 +236,7 @@ fn every_flag_is_in_help_completions_and_manual_pages() {
         let word = |line: &str| {
             line.split_whitespace().find_map(|word| word.strip_prefix("--")).map(str::to_owned)
         };
-        let lines = help.lines().take_while(|line| *line != "Examples:").filter(|line| {
+        let lines = help.lines().skip_while(|line| *line != "Options:").filter(|line| {
             line.trim_start().starts_with('-') && !line.trim_start().starts_with("- ")
         });
         let shown: BTreeSet<String> = lines

@@ -36,6 +36,7 @@ fn examples(help: &str) -> Vec<String> {
     let Some((_, examples)) = help.split_once("Examples:\n") else {
         return Vec::new();
     };
+    let examples = examples.split("\n\n").next().unwrap();
     let joined = Regex::new(r" \\\n +").unwrap().replace_all(examples, " ");
     let commands = joined.lines().filter_map(|line| line.strip_prefix("  "));
     commands
@@ -90,7 +91,10 @@ fn short_help_has_one_line_per_option_and_at_most_60_lines() {
 #[test]
 fn the_overview_lists_every_command_once_with_those_for_everybody_first() {
     let help = printed(&["--help"], 100);
-    let lines = help.lines().take_while(|line| *line != "Options:");
+    let lines = help
+        .lines()
+        .skip_while(|line| *line != "Validate and match:")
+        .take_while(|line| *line != "Options:");
     let mut listed: Vec<&str> =
         lines.filter_map(|line| line.strip_prefix("  ")?.split(' ').next()).collect();
     assert_eq!(listed[..3], ["lint", "match", "table"]);
@@ -99,4 +103,29 @@ fn the_overview_lists_every_command_once_with_those_for_everybody_first() {
     listed.sort_unstable();
     defined.sort_unstable();
     assert_eq!(listed, defined);
+}
+
+#[test]
+fn examples_come_before_the_options() {
+    let cli = cpcap::cli::Cli::command();
+    let names = cli.get_subcommands().map(|command| vec![command.get_name()]);
+    for command in names.chain([Vec::new()]) {
+        for flag in ["-h", "--help"] {
+            let help = printed(&[&command[..], &[flag]].concat(), 100);
+            let examples = help.find("\nExamples:\n").expect(&help);
+            assert!(examples < help.find("\nOptions:\n").expect(&help), "{help}");
+        }
+    }
+}
+
+#[test]
+fn a_piped_rule_page_has_no_relative_link_and_one_whole_example() {
+    let link = Regex::new(r"\]\([^)]*(\.md|#)").unwrap();
+    for rule in cpcap::check::rules::all() {
+        let page = run_at(&root(), &["explain", rule.name], "", &[], None).stdout;
+        assert!(!link.is_match(&page), "{page}");
+    }
+    let page = printed(&["explain", "cloudprofile/missing-type"], 100);
+    let (_, good) = page.split_once("## Good").unwrap();
+    assert!(good.contains("\n+  type: ") && !good.contains("apiVersion"), "{page}");
 }

@@ -50,7 +50,7 @@ fn profiles_and_rules_are_linked() {
                 let target = resolved["result"]["target"].as_str().unwrap();
                 let path = target.strip_prefix("file://").unwrap();
                 let rule = link["data"].as_str().unwrap();
-                let expected = cpcap::rules::find(rule).unwrap().docs;
+                let expected = dir.run(&["explain", rule]).stdout;
                 assert_eq!(std::fs::read_to_string(path).unwrap(), expected);
             }
         }

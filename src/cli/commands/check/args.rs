@@ -8,7 +8,7 @@ use crate::cli::destination::{Destination, DestinationParser};
 use crate::input::flags::{ApplyModeArgs, ClockArgs, DisplayArgs, InputArgs};
 use crate::input::settings::args::SettingsArgs;
 
-/// Check a branch before it is merged; to compare two files, use `diff`.
+/// Show what a branch does to running Shoots, before it is merged.
 ///
 /// Lints and compares the manifests in the merge base and the work tree. Helm charts, Kustomize
 /// overlays, and Flux and Argo CD objects are rendered first; run `cpcap init` once to set that up.
@@ -19,6 +19,10 @@ use crate::input::settings::args::SettingsArgs;
 /// The report starts with one of four marks. ✓ means that everything was checked, and that nothing
 /// needs attention. ? means that no problem was found, but that something was not checked. ! means
 /// that the change has a notable effect, such as replacing nodes. ✗ means that the check fails.
+///
+/// Below it, + marks an addition, - a removal, ~ another edit, ↻ a rollout of nodes and • a note.
+///
+/// To compare two files, use `cpcap diff`.
 #[derive(Debug, Args)]
 #[command(disable_version_flag = true, after_help = EXAMPLES)]
 #[command(mut_arg("quiet", |arg| arg.help("Omit the verdict and the summary")))]

@@ -16,7 +16,7 @@ use crate::output::views::diff::ReportExtent;
 /// The default for `--max-impacts`.
 const MAX_IMPACTS: usize = 100;
 
-/// Compare any two revisions; to gate a pull request, use `check`.
+/// Compare two files, directories or revisions.
 ///
 /// Validates the new objects as updates of the old ones, and lists the affected worker pools. The
 /// report covers compatibility, flavors, image references, defaults, classifications and

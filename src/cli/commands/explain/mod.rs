@@ -11,6 +11,7 @@ use crate::linter::rules::suggestions::did_you_mean;
 use crate::output::findings::codes::CODES;
 use crate::output::views::codes::{code_index, code_page, select_codes};
 use crate::output::views::risks::{risk_index, risk_page};
+use crate::output::views::rule_page::adapt_page;
 use crate::output::wrap::{LongWordPolicy, wrap_text};
 use crate::output::{Color, Document, StyledText, TerminalOptions, TextStyle};
 
@@ -66,6 +67,7 @@ fn print_page(args: &ExplainArgs, summary: &str, page: &str, io: &mut Io<'_>) ->
         io.stdout.write_all(summary.as_bytes())?;
         return Ok(Exit::Success);
     }
+    let page = &adapt_page(page);
     if !color && io.width.is_none() {
         io.stdout.write_all(page.as_bytes())?;
         return Ok(Exit::Success);
@@ -77,12 +79,10 @@ fn print_page(args: &ExplainArgs, summary: &str, page: &str, io: &mut Io<'_>) ->
             MarkdownBlock::Fence(line) if !color => io.stdout.write_all(line.as_bytes())?,
             MarkdownBlock::Fence(_) => {}
             MarkdownBlock::Text(text) if color => {
-                let text = strip_link_targets(&text);
                 let options = TerminalOptions { width, color };
                 io.stdout.write_all(format_block(&text).text(options).as_bytes())?;
             }
             MarkdownBlock::Text(text) => {
-                let text = strip_link_targets(&text);
                 let item = text.starts_with("- ");
                 let rest = width - if item { LIST_INDENT.len() } else { 0 };
                 for (index, line) in
@@ -122,20 +122,6 @@ fn format_block(text: &str) -> Document {
         document.flow(parse_inline(text));
     }
     document
-}
-
-/// Replaces links with their text. Relative links are useless in a terminal.
-fn strip_link_targets(text: &str) -> String {
-    let mut out = String::new();
-    let mut rest = text;
-    while let Some((before, after)) = rest.split_once("](") {
-        let (Some(opening), Some(close)) = (before.rfind('['), after.find(')')) else {
-            break;
-        };
-        out.extend([&before[..opening], &before[opening + 1..]]);
-        rest = &after[close + 1..];
-    }
-    out + rest
 }
 
 /// Converts code spans and bold text into styled spans.

@@ -58,7 +58,7 @@ pub(in crate::cli) struct LintArgs {
     pub statistics: bool,
     #[command(flatten)]
     pub display: DisplayArgs,
-    /// List the size of each profile, skipped documents and parser statistics.
+    /// List profile sizes, skipped documents and parser statistics.
     #[arg(long, short = 'v', overrides_with = "quiet", help_heading = "Output")]
     pub verbose: bool,
 

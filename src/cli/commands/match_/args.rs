@@ -99,13 +99,13 @@ pub(in crate::cli) struct MatchArgs {
     /// Output format.
     #[arg(long, short = 'f', value_enum, default_value_t, help_heading = "Output")]
     pub format: MatchFormat,
-    /// Show why a flavor wins; for full lists, use `--expand`.
+    /// Show why each flavor is selected or rejected.
     ///
     /// Lists the capability values of each flavor, and shows why the other flavors were not
     /// selected.
     #[arg(long, help_heading = "Output")]
     pub explain: bool,
-    /// List every result; for the reasons, use `--explain`.
+    /// List every machine type and version, without grouping.
     #[arg(long, help_heading = "Output")]
     pub expand: bool,
     #[command(flatten)]

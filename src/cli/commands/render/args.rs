@@ -9,7 +9,7 @@ use crate::input::flags::{ClockArgs, ContextArgs, DisplayArgs, OperationArg, Pro
 use crate::input::flags::{InputArgs, ProviderArgs};
 use crate::input::settings::args::GateArgs;
 
-/// Merge NamespacedCloudProfiles with their parents; for Kustomize, use `--render`.
+/// Merge NamespacedCloudProfiles with their parents.
 ///
 /// Prints each object with the `status.cloudProfileSpec` that the Gardener controller computes.
 /// Parent entries come first, architectures are defaulted, and quantities and timestamps are

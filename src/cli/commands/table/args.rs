@@ -46,7 +46,7 @@ pub(in crate::cli) struct TableArgs {
         help_heading = "Table"
     )]
     pub availability: Option<AvailabilityArg>,
-    /// Show image versions by region; to filter, use `--region`.
+    /// Show which regions have each image version.
     ///
     /// Based on the flavors or architectures in `providerConfig`.
     #[arg(long, conflicts_with_all = ["by", "availability"], help_heading = "Table")]
@@ -77,7 +77,7 @@ pub(in crate::cli) struct TableArgs {
     /// Takes a comma-separated list of unavailable, preview, supported, deprecated and expired.
     #[arg(long, value_name = "LIST", value_delimiter = ',', value_parser = values::parse_classification, help_heading = "Filters")]
     pub classification: Vec<Classification>,
-    /// Filter by region; for images by region, use `--regions`.
+    /// Show only what is available in this region.
     ///
     /// Prints one compatibility table per region, with the machine types and provider images that it
     /// has. Takes a comma-separated list. Can be repeated.

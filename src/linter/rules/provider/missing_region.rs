@@ -45,17 +45,17 @@ pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
         if several { "s" } else { "" }
     ))
     .explain(format!(
-        "All variants of a version must cover the same regions, or {} rejects the profile",
+        "All flavors of a version must cover the same regions, or {} rejects the profile",
         context.extension()
     ));
     let help = if several {
         "add the missing provider images for these regions to `providerConfig`, or remove the \
-         regions from the other variants"
+         regions from the other flavors"
             .to_owned()
     } else {
         format!(
             "add the missing provider image for {} to `providerConfig`, or remove the region from \
-             the other variants",
+             the other flavors",
             messages::quoted(region)
         )
     };
@@ -70,5 +70,5 @@ pub(super) fn report(context: &ErrorContext<'_, '_>) -> Option<FindingBuilder> {
     let mut mappings = legacy.chain(flavors.flat_map(|flavor| flavor.regions.iter()));
     let other = mappings.find(|mapping| *mapping.name == *region);
     let span = other.map(|mapping| mapping.name.span);
-    Some(report.maybe_also(span, "another variant is available in this region"))
+    Some(report.maybe_also(span, "another flavor is available in this region"))
 }
