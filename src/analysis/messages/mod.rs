@@ -158,10 +158,10 @@ pub(crate) fn describe_shadowed_profile(profile: &DecodedObject<'_>) -> String {
 }
 
 /// The summary of a warning about a provider image that may belong elsewhere.
-pub(crate) fn describe_doubtful_image(reference: &str) -> String {
+pub(crate) fn describe_doubtful_image(reference: &str, reason: &str) -> String {
     // The last segment of a path names the image, unless it is only a version.
     let name = reference.rsplit('/').next().filter(|name| name.contains(char::is_alphabetic));
-    format!("provider image {} may be the wrong one", name.unwrap_or(reference))
+    format!("provider image {} may be wrong, because {reason}", name.unwrap_or(reference))
 }
 
 /// Explains why objects with the same name cannot be paired across revisions.

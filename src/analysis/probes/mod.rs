@@ -6,6 +6,7 @@
 
 mod confirmation;
 mod edits;
+mod insertions;
 mod keys;
 mod maps;
 pub(crate) mod markers;
@@ -33,6 +34,7 @@ use crate::base::source::rendering::Probes;
 use crate::base::source::{FileId, Sources};
 
 pub(crate) use confirmation::explain_failure;
+pub(crate) use insertions::{InsertionMistake, find_broken_insertion};
 pub(crate) use question::MAX_RENDERS;
 pub(crate) use vocabulary::is_list_field;
 

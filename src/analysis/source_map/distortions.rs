@@ -25,7 +25,7 @@ impl SourceMap<'_> {
                 && is_list_field(owner, list)
                 && tree.value(tree.get(operation, "value")?.value) != NodeValue::Sequence;
             let span = tree.span(tree.get(operation, "path")?.value);
-            lacks_index.then(|| (span, format!("to append an entry, write `{path}/-`")))
+            lacks_index.then(|| (span, format!("to append an entry, write `{path}/-`; if the object has no such list yet, make `value` a list instead")))
         });
         if let Some((span, help)) = found {
             finding.place = Place { span, ..place };

@@ -438,7 +438,7 @@ impl EditCommand {
                 "compare the plans of the landscapes above"
             }
             SourceEditError::Conflict { .. } => {
-                "run the command without --write to compare the plans of the landscapes"
+                "run the command without --write and --diff to compare the plans of the landscapes"
             }
             SourceEditError::Embedded { .. } => "--diff shows the edit",
             SourceEditError::Untraceable { obstacle: TransferObstacle::ShiftedPatch, .. } => {

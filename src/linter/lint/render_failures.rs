@@ -1,11 +1,12 @@
-//! Finds the mistake in values or in a patch that makes a renderer fail.
+//! Finds the mistake in values, a patch or a template that makes a renderer fail.
 
 use super::decoding::find_syntax_errors;
 use super::inputs::{parse_inputs, parse_text, report_mistake};
 use crate::analysis::landscape::ParsedFile;
-use crate::analysis::probes::explain_failure;
 use crate::analysis::probes::texts::ParsedData;
-use crate::base::finding::{Finding, Severity};
+use crate::analysis::probes::{InsertionMistake, explain_failure, find_broken_insertion};
+use crate::base::coverage::UNRENDERED;
+use crate::base::finding::{Finding, Origin, Severity};
 use crate::base::reported::Reported;
 use crate::base::source::rendering::{DataFile, Rendering};
 use crate::base::source::{FileId, Sources};
@@ -14,7 +15,7 @@ use crate::linter::rules::yaml::{duplicate_key, ignored_content};
 use crate::linter::suppress::anchor_findings;
 
 /// Returns the mistakes that explain why a renderer fails: the first syntax error of each input,
-/// or else a key without which it succeeds.
+/// or else an insertion or a key without which it succeeds.
 pub(crate) fn explain_render_failure(rendering: &Rendering, sources: &Sources) -> Vec<Finding> {
     let is_parsed = |file: &FileId| {
         !rendering.is_helm
@@ -35,6 +36,9 @@ pub(crate) fn explain_render_failure(rendering: &Rendering, sources: &Sources) -
         findings.retain(|finding| !is_duplicate(finding));
     }
     findings.dedup_by_key(|finding| finding.place.file);
+    if findings.is_empty() {
+        findings.extend(report_insertion(rendering, sources));
+    }
     if findings.is_empty()
         && let Some(mistake) = explain_failure(rendering, sources)
     {
@@ -47,6 +51,23 @@ pub(crate) fn explain_render_failure(rendering: &Rendering, sources: &Sources) -
         ..finding.into_finding()
     };
     findings.into_iter().map(finish).collect()
+}
+
+fn report_insertion(rendering: &Rendering, sources: &Sources) -> Option<Reported> {
+    let (place, mistake) = find_broken_insertion(rendering, sources)?;
+    let (message, help) = match mistake {
+        InsertionMistake::TooShallow(width) => (
+            "the template indents these entries less than their key, so its output is not valid YAML",
+            format!("change the width to {width}"),
+        ),
+        InsertionMistake::Unconverted(function) => (
+            "the template prints a list or map without converting it, so its output is not valid YAML",
+            format!("add `| {function}` after this value"),
+        ),
+    };
+    let finding =
+        Finding::without_rule(UNRENDERED.name, Severity::Error, Origin::Input, place, message);
+    Some(Finding { help: Some(help), ..finding }.into())
 }
 
 /// Returns a file with only the YAML that a renderer parses from its strings.

@@ -18,6 +18,8 @@ use crate::input::settings::args::SettingsArgs;
 ///
 /// Reads YAML and JSON, including multi-document files and Lists. Other kinds are skipped and
 /// counted. An unreadable file does not prevent the other files from being validated.
+///
+/// To suppress a finding, put `# cpcap: ignore[RULE] REASON` on its line, or on the line before.
 #[derive(Debug, Args)]
 #[command(after_help = EXAMPLES, group = ArgGroup::new("fixing").args(["fix", "diff"]).multiple(true))]
 #[command(mut_arg("quiet", |arg| arg.help("Print only findings, without summary or progress")))]
@@ -88,11 +90,12 @@ pub(in crate::cli) struct LintArgs {
     /// new Shoot. To run the rest, pass `--operation create`.
     #[arg(long, value_enum, help_heading = "Server")]
     pub operation: Option<OperationArg>,
-    /// Report what blocks an upgrade to this version.
+    /// Report the settings that this Kubernetes version forbids.
     ///
     /// Takes a Kubernetes minor version such as 1.35. Reports an error for each Shoot setting that
     /// must change before the upgrade. Without this option, settings that block the next minor
-    /// version are reported as notes.
+    /// version are reported as notes. Gardener upgrades one minor version at a time, so the upgrade
+    /// may take several steps.
     #[arg(long, value_name = "VERSION", value_parser = crate::input::values::parse_kubernetes_target, help_heading = "Rules")]
     pub target_kubernetes: Option<u64>,
     /// Report what a Gardener upgrade would break.

@@ -4,6 +4,7 @@ use std::collections::HashSet;
 
 use crate::base::coverage::UNRENDERED_EDIT;
 use crate::input::landscapes::error::{FailureCauses, RenderError, SourceError, SourceFailure};
+use crate::input::landscapes::loading::kustomization_errors::report_kustomization_line;
 use crate::input::landscapes::loading::loader::{ManifestLoader, UNRENDERED};
 use crate::input::landscapes::loading::patch_errors::report_patch_line;
 use crate::input::landscapes::loading::template_errors::report_template_line;
@@ -82,7 +83,10 @@ pub(in crate::input::landscapes) fn describe_fatal(
     let sources = &*loader.sources;
     let mut findings = Vec::new();
     if let Some(rendering) = &failure.rendering {
-        findings = explain_render_failure(rendering, sources);
+        findings.extend(report_kustomization_line(&failure.error, rendering, sources));
+        if findings.is_empty() && !matches!(failure.error, RenderError::Missing(_)) {
+            findings = explain_render_failure(rendering, sources);
+        }
         if findings.is_empty() {
             findings.extend(report_template_line(&failure.error, rendering, sources));
             findings.extend(report_patch_line(&failure.error, rendering, sources));

@@ -6,6 +6,7 @@ pub(super) mod globs;
 pub(super) mod inline_objects;
 pub(super) mod installations;
 pub(super) mod job_filter;
+mod kustomization_errors;
 pub(super) mod loaded;
 pub(super) mod loader;
 pub(super) mod manifests;

@@ -86,7 +86,10 @@ fn check(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_>) {
         );
         reporter.report(
             FindingBuilder::new(name.span, entry_path(position), message)
-                .summary(messages::describe_doubtful_image(*name))
+                .summary(messages::describe_doubtful_image(
+                    *name,
+                    "its name has a different version",
+                ))
                 .value(*name)
                 .also(neighbor, "this name states the version of its entry")
                 .help("use the image built for this version"),

@@ -56,7 +56,10 @@ pub(super) fn report_contradictions(view: &ProviderConfigView<'_>, reporter: &mu
                 );
                 reporter.report(
                     FindingBuilder::new(name.span, entry_path(position), message)
-                        .summary(messages::describe_doubtful_image(*name))
+                        .summary(messages::describe_doubtful_image(
+                            *name,
+                            "its name contradicts its flavor",
+                        ))
                         .value(*name)
                         .also(capability.name.span, "the flavor sets the capability here")
                         .help("use the image built for this flavor, or correct the capability"),

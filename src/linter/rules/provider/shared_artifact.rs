@@ -123,7 +123,7 @@ fn check_architectures(view: &ProviderConfigView<'_>, reporter: &mut Reporter<'_
             );
             let label = format!("the same image is used for {other} machines here");
             let report = FindingBuilder::new(artifact.span, entry_path(position), message)
-                .summary(messages::describe_doubtful_image(*artifact))
+                .summary(messages::describe_doubtful_image(*artifact, "two architectures share it"))
                 .value(*artifact)
                 .also(first.artifact.span, label)
                 .help("use the image built for each architecture");
@@ -224,7 +224,7 @@ impl Reuse<'_> {
         }
         let label = format!("the same image is used for {other} here");
         FindingBuilder::new(artifact.span, entry_path(position), message)
-            .summary(messages::describe_doubtful_image(*artifact))
+            .summary(messages::describe_doubtful_image(*artifact, "another entry has it too"))
             .value(*artifact)
             .also(self.first.usage.artifact.span, label)
     }

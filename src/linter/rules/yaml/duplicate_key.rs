@@ -82,6 +82,6 @@ fn advise(key: &str, may_lack_dash: bool) -> String {
     if may_lack_dash {
         format!("if this starts a new list entry, write `- {key}`; otherwise keep one of the two")
     } else {
-        "keep one of the two, or merge their values by hand".to_owned()
+        "correct the name if you meant another key; otherwise keep one of the two, or merge their values".to_owned()
     }
 }

@@ -250,7 +250,7 @@ impl Mismatch<'_> {
         let path = FieldPath::from("spec.providerConfig.machineImages").index(image);
         let place = self.profile.new.place(self.other.usage.artifact.span);
         FindingBuilder::new(artifact.span, path.field("versions").index(version), message)
-            .summary(messages::describe_doubtful_image(*artifact))
+            .summary(messages::describe_doubtful_image(*artifact, "another entry has it too"))
             .value(*artifact)
             .also_in(place, format!("the entry in landscape {landscape}"))
             .help("compare the image references of the version in both landscapes")

@@ -155,7 +155,7 @@ fn describe_gap(kind: CoverageGap, subject: &str) -> String {
         CoverageGap::ReleaseState => {
             format!("the output of {subject} depends on the cluster or the installed release")
         }
-        CoverageGap::NotApplied => format!("a change to {subject} is not applied"),
+        CoverageGap::NotApplied => format!("the deployer does not apply a change to {subject}"),
         CoverageGap::PartlyRemoved => format!("a removal from {subject} is applied only in part"),
         CoverageGap::ChangedUnit => format!("the deployer may delete or update {subject}"),
         CoverageGap::MissingProfile => format!("the profile of {subject} is not in the input"),

@@ -252,17 +252,17 @@ fn write_section(title: &str, lines: Vec<String>, out: &mut Document) {
 /// A pair is repaired only if it now runs.
 fn describe_repairs(pairs: &[PairSummary]) -> Option<String> {
     let count = |effect| pairs.iter().map(|pairs| pairs.count(effect)).sum::<usize>();
-    let describe = |count: usize, result: &str| {
-        let verb = if count == 1 { "is" } else { "are" };
-        format!("{} that did not boot {verb} {result}", pluralize(count, "pair"))
-    };
+    let describe = |count: usize| format!("{} of machine type and image", pluralize(count, "pair"));
     match (count(PairEffect::Repaired), count(PairEffect::Rejected)) {
         (0, 0) => None,
-        (repaired, 0) => Some(describe(repaired, "repaired")),
-        (0, rejected) => Some(describe(rejected, "now rejected")),
-        (repaired, rejected) => {
-            Some(format!("{} and {rejected} more rejected", describe(repaired, "repaired")))
+        (repaired, 0) => Some(format!("{} can now boot", describe(repaired))),
+        (0, rejected) => {
+            Some(format!("Gardener now rejects {} that could not boot", describe(rejected)))
         }
+        (repaired, rejected) => Some(format!(
+            "{} can now boot, Gardener rejects {rejected} that cannot",
+            describe(repaired)
+        )),
     }
 }
 

@@ -7,6 +7,7 @@ use super::{ManifestLoader, Revision};
 use crate::base::secrets::mentions_secrets;
 use crate::input::landscapes::deployers::Definition;
 use crate::input::landscapes::error::{RenderError, SourceFailure};
+use crate::input::landscapes::loading::loader::renderings::JobResult;
 use crate::input::landscapes::rendering::render::RenderJob;
 use crate::input::landscapes::scanning::inventory::SourceInventory;
 use crate::input::repository::{FileTree, split_path};
@@ -47,7 +48,7 @@ impl ManifestLoader<'_> {
         let job = RenderJob::copy(path, "");
         let rendering = self
             .is_original(revision)
-            .then(|| self.describe_rendering(&job, Arc::from([input.file]), false));
+            .then(|| self.describe_rendering(&job, Arc::from([input.file]), JobResult::Refused));
         self.cache.failures.push(SourceFailure {
             changed_inputs: Vec::new(),
             rendering,

@@ -15,6 +15,7 @@ use crate::input::landscapes::error::{RenderError, SourceFailure};
 use crate::input::landscapes::files::content::{contains_gardener_objects, is_documentation};
 use crate::input::landscapes::files::mentions::Mentions;
 use crate::input::landscapes::loading::loader::cache::OutputKey;
+use crate::input::landscapes::loading::loader::renderings::JobResult;
 use crate::input::landscapes::loading::loader::{ManifestLoader, Revision};
 use crate::input::landscapes::rendering::render::{RenderJob, Renderer};
 use crate::input::landscapes::rendering::rendered::{
@@ -210,16 +211,18 @@ impl ManifestLoader<'_> {
         job: &RenderJob,
         error: &RenderError,
     ) -> Option<Rendering> {
-        let has_started = match error {
-            RenderError::Renderer(_, ProcessError::Failed(_)) => true,
-            RenderError::InvalidYaml(_) | RenderError::InvalidDependency { .. } => false,
+        let result = match error {
+            RenderError::Renderer(_, ProcessError::Failed(_)) => JobResult::Failed,
+            RenderError::InvalidYaml(_)
+            | RenderError::InvalidDependency { .. }
+            | RenderError::Missing(_) => JobResult::Refused,
             _ => return None,
         };
         if !self.is_recorded(revision, job) {
             return None;
         }
         let inputs = self.read_origins(revision, job);
-        Some(self.describe_rendering(job, inputs, has_started))
+        Some(self.describe_rendering(job, inputs, result))
     }
 
     /// Helm names only the chart, which many releases may share.

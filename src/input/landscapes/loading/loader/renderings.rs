@@ -17,6 +17,14 @@ use crate::input::landscapes::rendering::render::{RenderJob, Renderer};
 use crate::input::landscapes::rendering::render_input::RenderInput;
 use crate::input::repository::{is_manifest_name, is_pattern, split_path};
 
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum JobResult {
+    Rendered,
+    Failed,
+    /// The renderer was not started.
+    Refused,
+}
+
 impl ManifestLoader<'_> {
     /// Whether a revision has the files as the user has them, and not an older or edited form.
     pub(crate) fn is_original(&self, revision: Revision<'_>) -> bool {
@@ -43,7 +51,8 @@ impl ManifestLoader<'_> {
             .iter()
             .any(|known| known.output == output && known.inputs == inputs)
         {
-            let rendering = Rendering { output, ..self.describe_rendering(job, inputs, true) };
+            let rendering =
+                Rendering { output, ..self.describe_rendering(job, inputs, JobResult::Rendered) };
             Arc::make_mut(&mut self.sources.renderings).push(Arc::new(rendering));
         }
     }
@@ -53,7 +62,7 @@ impl ManifestLoader<'_> {
         &mut self,
         job: &RenderJob,
         inputs: Arc<[FileId]>,
-        has_started: bool,
+        result: JobResult,
     ) -> Rendering {
         let mut paths = BTreeMap::new();
         let mut data = Vec::new();
@@ -74,6 +83,10 @@ impl ManifestLoader<'_> {
                 && paths.insert(file, input.path.clone()).is_none()
             {
                 data.push(described);
+            }
+            // The mistake that stops a chart can also be in a template.
+            if result == JobResult::Failed && job.renderer == Renderer::Helm {
+                paths.entry(file).or_insert_with(|| input.path.clone());
             }
         }
         for (path, file) in self.list_deployer_files(job) {
@@ -102,7 +115,7 @@ impl ManifestLoader<'_> {
         let repeatable = RepeatableJob {
             loader: self.take_snapshot(),
             options: self.options.clone(),
-            job: has_started.then(|| job.duplicate()),
+            job: (result != JobResult::Refused).then(|| job.duplicate()),
             origin,
             paths,
         };

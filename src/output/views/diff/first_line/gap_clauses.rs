@@ -93,7 +93,10 @@ fn name_unchecked_edit(outcome: CheckOutcome<'_>, gaps: &[&RecordedGap]) -> Opti
         CoverageGap::NoShoots if summary.lacks_shoots => {
             let risk = || outcome.failures.most_important_potential();
             let edit = describe_removal(&summary.profiles)
-                .or_else(|| risk().map(|(_, scope)| scope.cause.clone().into()))
+                .or_else(|| {
+                    let cause = Wordings::from(risk()?.1.cause.clone());
+                    Some(cause.or_any(profile_edit().unwrap_or_default()))
+                })
                 .or_else(profile_edit);
             return name_missing_shoots(summary, edit);
         }

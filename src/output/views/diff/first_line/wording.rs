@@ -47,6 +47,11 @@ impl Wordings {
         self
     }
 
+    pub(super) fn or_any(mut self, others: Self) -> Self {
+        self.texts.extend(others.texts);
+        self
+    }
+
     pub(super) fn with_fallbacks(self, fallbacks: Vec<String>) -> Self {
         Self { fallbacks, ..self }
     }
