@@ -12,6 +12,7 @@ mod maps;
 pub(crate) mod markers;
 mod operations;
 pub(crate) mod outcome;
+mod parameters;
 mod printed;
 mod problems;
 mod question;

@@ -6,6 +6,7 @@ use std::collections::HashMap;
 use super::keys::Keys;
 use super::maps::Map;
 use super::operations::{suspect_operations, suspect_paths};
+use super::parameters::suspect_parameters;
 use super::printed::PrintedEntries;
 use super::problems::{suspect_problems, suspect_syntax};
 use super::scalars::{ScalarRisks, suspect_scalars};
@@ -81,6 +82,7 @@ impl<'s> InputReader<'s> {
         for data in files {
             let parsed = &self.files[&data.file];
             suspect_targets(data, parsed, rendering, sources, &mut suspicions);
+            suspect_parameters(data, parsed, &words, &mut suspicions);
             for text in parsed.list_texts(data, rendering.is_helm) {
                 if data.extent == DataExtent::ChartData {
                     suspicions.extend(suspect_syntax(&text));

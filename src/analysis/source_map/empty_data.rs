@@ -1,13 +1,14 @@
-//! Names the Helm value behind a ConfigMap entry that renders empty.
+//! Names the Helm value behind a ConfigMap entry or a required field that renders empty.
 
 use std::ops::Range;
 
 use crate::analysis::messages::quoted_unique_list;
 use crate::analysis::neighbors::object::CONFIG_MAP;
 use crate::analysis::template_outline::TemplateOutline;
-use crate::base::finding::Finding;
+use crate::base::finding::{ErrorType, Finding};
+use crate::base::model::path::FieldPath;
 use crate::base::source::{FileId, Place, Source, Sources};
-use crate::base::yaml;
+use crate::base::yaml::{self, NodeValue};
 
 /// Returns the help for a finding about such an entry. `origin` is the source of the rendered value.
 pub(super) fn explain_empty_data(
@@ -16,19 +17,25 @@ pub(super) fn explain_empty_data(
     find_template: impl FnOnce() -> Option<FileId>,
     sources: &Sources,
 ) -> Option<String> {
-    if finding.field.after(["data"]).is_none() || finding.subject.kind() != CONFIG_MAP {
+    let is_data = finding.field.after(["data"]).is_some() && finding.subject.kind() == CONFIG_MAP;
+    if !is_data && finding.error_type != Some(ErrorType::Required) {
         return None;
     }
     let file = find_template()?;
     let key = finding.field.last_name();
-    if !is_empty(sources.get(finding.place.file).text(), key) {
+    let rendered = sources.get(finding.place.file).text();
+    let advice = if is_data && is_empty(rendered, key) {
+        "add a values file with the configuration to this source"
+    } else if !is_data && is_null(rendered, &finding.field) {
+        "set that value, or correct its name in the template"
+    } else {
         return None;
-    }
+    };
     let template = sources.get(file);
     let origin =
         origin.filter(|origin| origin.file == file).map(|origin| origin.span.range().start);
     let mut entries = find_entries(template, key);
-    if entries.is_empty() {
+    if entries.is_empty() && is_data {
         entries = find_entries(template, "data");
     }
     if entries.len() > 1 {
@@ -37,15 +44,23 @@ pub(super) fn explain_empty_data(
     let entry = entries.first()?;
     let outline = TemplateOutline::read(template.text());
     let actions = outline.actions.iter().filter(|action| entry.contains(&action.offset));
+    // The later actions of a field are usually conditions around the next one.
+    let actions = actions.take(if is_data { usize::MAX } else { 1 });
     let paths = actions.flat_map(|action| &action.values).map(String::as_str);
     let values: Vec<&str> = paths.filter(|path| path.starts_with(".Values.")).collect();
     if values.is_empty() {
         return None;
     }
-    Some(format!(
-        "the template renders it from {}; add a values file with the configuration to this source",
-        quoted_unique_list(values)
-    ))
+    Some(format!("the template renders it from {}; {advice}", quoted_unique_list(values)))
+}
+
+/// Whether a rendered object has the key of a field, but no value for it.
+fn is_null(object: &str, field: &FieldPath) -> bool {
+    yaml::read(object).iter().any(|document| {
+        let tree = &document.tree;
+        let node = tree.root().and_then(|root| field.find_node(tree, root));
+        node.is_some_and(|node| tree.value(node) == NodeValue::Null)
+    })
 }
 
 /// Whether a rendered ConfigMap has no data, or no content in its entry `key`.

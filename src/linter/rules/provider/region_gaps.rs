@@ -77,7 +77,10 @@ pub(super) fn label_misspelling(
     };
     match find_misspelling(view, version, region) {
         Some(name) => {
-            report.also(name.span, format!("this probably means {}", messages::quoted(region)))
+            let intended = messages::quoted(region);
+            let help =
+                format!("correct {} to {intended} in `providerConfig`", messages::quoted(*name));
+            report.also(name.span, format!("this probably means {intended}")).help(help)
         }
         None => report,
     }

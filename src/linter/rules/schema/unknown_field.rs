@@ -227,7 +227,15 @@ fn report(
         return report.help(help);
     }
     let mut help = String::new();
-    if (1..=MAX_SUGGESTED_PATHS).contains(&places.len()) {
+    let mut longer = fields().filter(|field| field.starts_with(name));
+    let suggests_places = (1..=MAX_SUGGESTED_PATHS).contains(&places.len());
+    if !suggests_places
+        && let Some(field) = longer.next()
+        && longer.next().is_none()
+    {
+        return report.help(with_workaround(format!("did you mean `{field}`?")));
+    }
+    if suggests_places {
         let places = messages::quoted_list(places.iter().map(String::as_str));
         help = format!("a field with this name exists at {places}; ");
     }

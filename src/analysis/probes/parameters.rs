@@ -1,0 +1,64 @@
+//! Suspects the names in the Helm `parameters` of an Argo CD Application, which are paths of values.
+
+use std::collections::HashSet;
+
+use serde_json::Value;
+
+use super::suspicions::Suspicion;
+use super::texts::ParsedData;
+use crate::base::finding::Edit;
+use crate::base::model::spelling::{differs_by_one_typo, near_miss};
+use crate::base::source::Place;
+use crate::base::source::rendering::{DataExtent, DataFile, InputMistakeKind};
+use crate::base::yaml::{NodeId, Tree};
+
+pub(super) fn suspect_parameters(
+    data: &DataFile,
+    parsed: &ParsedData<'_>,
+    template_words: &HashSet<&str>,
+    suspicions: &mut Vec<Suspicion>,
+) {
+    if data.extent != DataExtent::Parts {
+        return;
+    }
+    for document in parsed.documents.iter().filter(|document| document.readable()) {
+        let tree = &document.tree;
+        for name in list_names(tree) {
+            let written = tree.key(name);
+            let parts = written.split('.').map(|part| correct_part(part, template_words));
+            let intended = Vec::from_iter(parts).join(".");
+            if intended == written {
+                continue;
+            }
+            let span = tree.span(name);
+            suspicions.push(Suspicion {
+                place: Place { file: data.file, span },
+                correction: vec![Edit::new(span, Value::from(intended.as_str()).to_string())],
+                kind: InputMistakeKind::MisspelledKey { intended },
+                identity: format!("parameter {written}"),
+                data: String::new(),
+                scalar: None,
+            });
+        }
+    }
+}
+
+/// Lists the values of `helm.parameters[].name`, wherever a source is in the document.
+fn list_names(tree: &Tree<'_>) -> Vec<NodeId> {
+    let lists = tree.ids().filter_map(|map| tree.get(tree.get(map, "helm")?.value, "parameters"));
+    let parameters = lists.flat_map(|list| tree.items(list.value));
+    let mut names: Vec<NodeId> =
+        parameters.filter_map(|parameter| Some(tree.get(*parameter, "name")?.value)).collect();
+    names.retain(|name| tree.target(*name) == *name);
+    names
+}
+
+fn correct_part<'w>(part: &'w str, template_words: &HashSet<&'w str>) -> &'w str {
+    if template_words.contains(part) {
+        return part;
+    }
+    let mut similar: Vec<&str> =
+        template_words.iter().copied().filter(|word| differs_by_one_typo(part, word)).collect();
+    similar.sort_unstable();
+    near_miss(part, similar).unwrap_or(part)
+}
