@@ -21,7 +21,7 @@ impl RuleDocFiles {
         if let Some(url) = crate::docs_url(rule) {
             return url.parse().ok();
         }
-        let page = adapt_page(&features::page(rule)?);
+        let page = adapt_page(features::page(rule)?);
         if self.dir.is_none() {
             self.dir = disk::create_private_directory().ok();
         }

@@ -2,7 +2,7 @@
 //! keys and values.
 
 use std::cmp::Reverse;
-use std::collections::{HashMap, HashSet, VecDeque};
+use std::collections::{BTreeSet, HashMap, VecDeque};
 
 use super::changes::{Change, Operation, Step, identity_node, index_members};
 use super::documents::{SourceDocument, SourceScalar, find_scalar};
@@ -17,7 +17,7 @@ const MAX_ORIGINS: usize = 32;
 const MAX_SAMPLES: usize = 32;
 
 /// A node of a source document that may be the origin of a rendered one.
-#[derive(Clone, Copy, PartialEq, Eq, Hash)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(super) struct Origin {
     pub document: usize,
     pub node: NodeId,
@@ -135,8 +135,8 @@ impl<'t> OriginFinder<'t> {
     }
 
     /// Lists the source collections that have a plausible origin of a rendered scalar, each once.
-    fn list_holders(&self, tree: &Tree<'_>, scalar: NodeId) -> HashSet<Origin> {
-        let mut holders = HashSet::new();
+    fn list_holders(&self, tree: &Tree<'_>, scalar: NodeId) -> BTreeSet<Origin> {
+        let mut holders = BTreeSet::new();
         for (guess, SourceScalar { document, collections, .. }) in self.look_up(tree, scalar) {
             if guess.is_plausible() {
                 holders.extend(collections.into_iter().map(|node| Origin { document, node }));

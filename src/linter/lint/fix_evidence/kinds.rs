@@ -24,11 +24,7 @@ pub(super) enum NameKind {
 impl NameKind {
     /// The innermost key decides: in `machineImages[0].regions[0].name`, the name is that of a region.
     pub(super) fn for_field(field: &FieldPath) -> Self {
-        let keys = field.steps().iter().filter_map(|step| match step {
-            PathStep::Name(key) => Some(&**key),
-            _ => None,
-        });
-        let keys = Vec::from_iter(keys);
+        let keys: Vec<&str> = field.steps().iter().filter_map(PathStep::name).collect();
         if let [.., "spec" | "provider", "type"] = keys[..] {
             return Self::Provider;
         }
