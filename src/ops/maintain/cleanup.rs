@@ -85,7 +85,7 @@ pub(crate) struct WindowCleanup {
     /// Whether the API server rejects the window, so that nothing changes until that is resolved.
     pub is_blocked: bool,
     /// Whether the controller also asks for a new version.
-    has_update: bool,
+    pub has_update: bool,
     pub changes: Vec<SettingChange>,
 }
 

@@ -10,9 +10,7 @@ use crate::base::model::time::Time;
 use crate::base::sanitize::escape_name;
 use crate::base::sort::StableSort as _;
 use crate::base::source::Sources;
-use crate::ops::maintain::{
-    FlavorNames, ShootForecast, SimulatedShoot, UpdateOutcome, VersionCalendar,
-};
+use crate::ops::maintain::{ShootForecast, SimulatedShoot, UpdateOutcome, VersionCalendar};
 use crate::output::pages::{PageSection, calendar, fleet_chart, render_page};
 use crate::output::profile_order::order_parents_first;
 use crate::output::views::maintain::{MaintainJson, MaintenanceSummary, list_updates};
@@ -103,25 +101,24 @@ pub(crate) fn render_maintain_page(
 /// Lists the Shoots with failing maintenance first, then forced updates, each sorted by name.
 fn render_shoots(forecasts: &[ShootForecast<'_>], options: MaintainPageOptions<'_>) -> Markup {
     let shoots = forecasts.iter().zip(options.shoots);
-    let mut sorted: Vec<_> = shoots
-        .map(|(shoot, simulated)| (shoot.worst_outcome(), shoot, &*simulated.flavor_names))
-        .collect();
+    let mut sorted: Vec<_> =
+        shoots.map(|(shoot, simulated)| (shoot.worst_outcome(), shoot, simulated)).collect();
     sorted.stable_sort_by(|(a, left, _), (b, right, _)| {
         let [left, right] =
             [left, right].map(|shoot| [shoot.namespace.unwrap_or_default(), shoot.name]);
         b.cmp(a).then_with(|| natural_all(left, right))
     });
-    let text = |shoot: &ShootForecast<'_>, names: &FlavorNames<'_>| {
+    let text = |shoot: &ShootForecast<'_>, simulated: &SimulatedShoot<'_>| {
         let mut out = Document::default();
-        shoot.text(names, options.explain, &mut out);
+        shoot.text(simulated, options.explain, &mut out);
         out.quiet(options.quiet).html()
     };
     html! {
         div.shoots {
-            @for (worst, shoot, names) in &sorted {
+            @for (worst, shoot, simulated) in &sorted {
                 details.shoot open[forecasts.len() == 1] {
                     summary { (describe_shoot(shoot, *worst)) }
-                    (text(shoot, names))
+                    (text(shoot, simulated))
                 }
             }
         }

@@ -5,7 +5,7 @@ use crate::base::model::lifecycle::Classification;
 use crate::base::model::time::Time;
 use crate::base::sanitize::{escape_line, escape_name};
 use crate::gardener::maintenance::Transition;
-use crate::ops::maintain::{FlavorNames, SimulatedShoot};
+use crate::ops::maintain::{FlavorNames, SimulatedShoot, list_cleanups};
 use crate::ops::maintain::{
     MaintainReport, MissingUpgradePath, ProfileForecast, ShootForecast, SimulationMode,
     UPDATE_REJECTED, UpdateOutcome, VersionDetails, VersionForecast, WindowForecast,
@@ -37,7 +37,7 @@ impl MaintainReport<'_> {
             if index > 0 {
                 out.blank();
             }
-            shoot.text(&simulated.flavor_names, explain, &mut out);
+            shoot.text(simulated, explain, &mut out);
         }
         for (index, profile) in self.ordered_profiles().into_iter().enumerate() {
             if index > 0 {
@@ -64,7 +64,7 @@ impl MaintainReport<'_> {
 }
 
 impl ShootForecast<'_> {
-    pub(crate) fn text(&self, names: &FlavorNames<'_>, explain: bool, out: &mut Document) {
+    pub(crate) fn text(&self, simulated: &SimulatedShoot<'_>, explain: bool, out: &mut Document) {
         let [title, introduction] = self.describe_heading();
         out.heading(title);
         out.wrapped(0, introduction);
@@ -76,20 +76,11 @@ impl ShootForecast<'_> {
         let several = self.windows.len() > 1;
         let mut rows = Vec::new();
         let mut last = None;
-        // A timeline in which nothing happens shows why.
-        let shows_idle =
-            explain || !several || changed.iter().all(|(_, version)| version.is_idle());
-        for (window, version) in &changed {
-            // A later one of consecutive windows has such a row only to list the settings that it changes.
-            let is_cleanup =
-                self.windows_are == SimulationMode::Settled && window.at != self.windows[0].at;
-            if version.is_idle() && !shows_idle && !is_cleanup {
-                continue;
-            }
+        for (window, version) in self.select_rows(&changed, simulated, explain) {
             if several && last.replace(window.at) != Some(window.at) {
                 rows.push(GridRow::Between(DocumentBlock::Heading(window.describe_time())));
             }
-            rows.push(GridRow::Cells(version.cells(names)));
+            rows.push(GridRow::Cells(version.cells(&simulated.flavor_names)));
             let text = version.reason.as_str().into();
             let remark = Paragraph {
                 text,
@@ -127,6 +118,30 @@ impl ShootForecast<'_> {
             let when = if several { window.describe_time() + ": " } else { String::new() };
             out.remark(|out| version.list_candidates(&when, explain, out));
         }
+    }
+
+    /// Drops the rows of a timeline in which nothing happens, unless that leaves none.
+    fn select_rows<'r>(
+        &self,
+        rows: &[WindowRow<'r>],
+        simulated: &SimulatedShoot<'_>,
+        explain: bool,
+    ) -> Vec<WindowRow<'r>> {
+        let mut selected = rows.to_vec();
+        if explain || self.windows.iter().all(|window| window.date.is_none()) {
+            return selected;
+        }
+        // The row of the control plane lists the settings that a window without updates changes.
+        let cleanups = list_cleanups(self, simulated.item);
+        let has_cleanup = |window: &WindowForecast<'_>| {
+            cleanups
+                .iter()
+                .any(|cleanup| !cleanup.has_update && self.windows[cleanup.window].at == window.at)
+        };
+        selected.retain(|(window, version)| {
+            !version.is_idle() || version.pool.is_none() && has_cleanup(window)
+        });
+        if selected.is_empty() { rows.to_vec() } else { selected }
     }
 
     fn markdown(&self, names: &FlavorNames<'_>, out: &mut Document) {
