@@ -4,6 +4,8 @@
 
 use std::sync::Mutex;
 
+use similar::{ChangeTag, TextDiff};
+
 use super::embedding::Embedding;
 use super::layout::{Layout, read_fixture};
 use super::probes::count_renders;
@@ -40,8 +42,11 @@ fn a_fix_restores_the_original_or_changes_only_the_mistaken_lines() {
             run(&dir, &["lint", "--fix", "--unsafe-fixes"]);
             let fixed = std::fs::read_to_string(dir.path().join(embedding.file())).unwrap();
             assert_eq!(git(dir.path(), &["diff", "--name-only"]).trim(), embedding.file());
-            let lines = Vec::from_iter(original.lines());
-            let mut correct = mistaken.lines().filter(|line| lines.contains(line));
+            // A mistaken line can equal a correct one, as when it repeats a zone.
+            let diff = TextDiff::from_lines(&original, &mistaken);
+            let unchanged =
+                diff.iter_all_changes().filter(|change| change.tag() == ChangeTag::Equal);
+            let mut correct = unchanged.map(|change| change.value().trim_end_matches('\n'));
             let mut remaining = fixed.lines();
             let is_kept = correct.all(|line| remaining.any(|other| other == line));
             assert!(
