@@ -76,11 +76,7 @@ impl<'a> Loader<'a> {
             None => self.render_sides(&written, old_paths, new_paths, io)?,
         };
         if rendered.is_none()
-            && let ([old], [new]) = (&written.old[..], &written.primary[..])
-            && let Some(patch) = find_patch(&[*old, *new], &written.sources, &|_| true)
-            && [*old, *new]
-                .iter()
-                .all(|side| find_partial_object(&[*side], &written.sources).is_some())
+            && let Some(patch) = find_compared_patch(&written)
         {
             return Err(CliError::usage(format!(
                 "{} is a Kustomize patch, and the other file is not a complete manifest either; to \
@@ -205,6 +201,16 @@ fn is_complete(inputs: &[InputFile], sources: &Sources) -> bool {
     let is_empty = || texts().flat_map(parse_documents).all(|document| document.is_null());
     (texts().any(may_have_objects) || is_empty())
         && find_patch(inputs, sources, &|_| true).is_none()
+}
+
+/// Returns the patch if one side is a Kustomize patch, and the other one is no whole object either.
+fn find_compared_patch<'l>(loaded: &'l LoadedInputs<'_>) -> Option<&'l Source> {
+    for side in [&loaded.old, &loaded.primary] {
+        if side.len() != 1 || find_partial_object(side, &loaded.sources).is_none() {
+            return None;
+        }
+    }
+    find_patch(&[loaded.old[0], loaded.primary[0]], &loaded.sources, &|_| true)
 }
 
 /// Finds a patch that no kustomization lists, such as an earlier copy of one.

@@ -24,7 +24,8 @@ pub(crate) fn adapt_page(page: &str) -> String {
         }
         out += &strip_relative_links(&std::mem::take(&mut prose));
         let code: String = lines.by_ref().take_while(|line| line.trim_end() != "```").collect();
-        match bad_examples.get(line).filter(|_| heading == "## Good") {
+        let counterpart = if heading == "## Good" { bad_examples.get(line) } else { None };
+        match counterpart {
             Some(bad) if *bad == code => drop(lines.next()),
             Some(bad) => out += &format_diff(line, bad, &code),
             None => out += &format!("{line}{code}```\n"),

@@ -150,6 +150,11 @@ fn lint_and_report(
             Exit::Failure
         }
     };
+    if args.verbose {
+        for landscape in landscapes {
+            sizes::print_sizes(landscape, io);
+        }
+    }
     Ok(if is_ambiguous { Exit::Failure } else { exit })
 }
 
@@ -480,7 +485,6 @@ fn write_findings(
         write(FindingFormat::Github, plain, out)?;
     }
     if args.verbose {
-        sizes::print_sizes(&outcome.files, sources, io);
         drop(findings::write_details(outcome, sources, io.stderr));
     }
     // Only the human format includes the summary on stdout.

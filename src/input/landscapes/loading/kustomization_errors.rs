@@ -76,5 +76,5 @@ fn find_node(
             places.extend(nodes.map(|node| Place { file, span: tree.span(node) }));
         }
     }
-    places.pop().filter(|_| places.is_empty())
+    if places.len() == 1 { places.pop() } else { None }
 }

@@ -41,7 +41,7 @@ pub(super) fn report_patch_line(
             findings.extend(report_identity(text, &texts));
         }
     }
-    findings.pop().filter(|_| findings.is_empty())
+    if findings.len() == 1 { findings.pop() } else { None }
 }
 
 fn report_operation(text: &DataText<'_>, operation: NodeId, words: &[&str]) -> Option<Finding> {
