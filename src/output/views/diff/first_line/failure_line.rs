@@ -43,11 +43,9 @@ pub(super) fn describe_failure(outcome: CheckOutcome<'_>) -> String {
         wordings =
             wordings.with_optional_suffix(&format!(" ({})", first.unwrap_or(error).location));
     }
-    if matches!(kind, FailureKind::NotApplied | FailureKind::Risk(RiskKind::StageSkipped))
-        && let Some(first) = outcome
-            .entries
-            .iter()
-            .find(|entry| matches!(entry.section, Category::NotApplied | Category::Risk))
+    if *kind == FailureKind::NotApplied
+        && let Some(first) =
+            outcome.entries.iter().find(|entry| entry.section == Category::NotApplied)
         && !first.location.is_empty()
     {
         wordings = wordings.with_optional_suffix(&format!(" ({})", first.location));
@@ -164,6 +162,8 @@ fn describe_timed_risk(kind: RiskKind, scope: &FailureScope, shoots: &[String]) 
             let brief = effects.iter().map(|harm| format!("{harm}: {cause}"));
             linked.chain(brief).chain([cause.clone()]).collect()
         }
+        // This cause names the version and the stage.
+        _ if kind == RiskKind::StageSkipped => vec![scope.cause.clone()],
         // The effect names the edit already.
         _ if scope.moves_hibernation => effects.clone(),
         _ => effects.iter().map(|harm| explain(harm, scope)).collect(),

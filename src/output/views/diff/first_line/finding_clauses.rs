@@ -129,7 +129,9 @@ fn describe_side_effect(effect: SideEffect, object: &str) -> String {
         SideEffect::VersionDrift => {
             format!("the change would overwrite the version that {object} is running")
         }
-        SideEffect::LikelyDrift => format!("the manifest of {object} is probably out of date"),
+        SideEffect::LikelyDrift => {
+            format!("maintenance has probably updated {object}, so its manifest is out of date")
+        }
     }
 }
 
