@@ -10,9 +10,9 @@ use crate::base::source::{FileId, Place, Sources, Span};
 const MAX_TRIALS: usize = 3;
 
 pub(crate) enum InsertionMistake {
-    /// The entries are left of their key. Has the width that they need.
+    /// The entries are indented less than their key. Contains the correct width.
     TooShallow(usize),
-    /// A list or map is printed in the syntax of Go. Has the function that converts it.
+    /// A list or map is printed in Go syntax. Contains the function that converts it.
     Unconverted(&'static str),
 }
 

@@ -5,7 +5,7 @@ use std::collections::HashMap;
 use std::ops::Range;
 
 use super::documents::EditedProfile;
-use super::flavor_values::{FlavorLabeler, LabelSources, WrittenFlavor};
+use super::flavor_values::{FlavorLabeler, LabelSources, WrittenFlavor, list_references};
 use super::images::{DeclaredCapabilities, capability_entries, keep_entries};
 use super::merge_versions::ImageSection;
 use super::steps::describe_lost_comments;
@@ -62,13 +62,9 @@ fn write_labels(
     let labeler = FlavorLabeler::new(item, root, own, sources, shared_names);
     let mut provided = SectionFlavors::new(ImageSection::Provider);
     for ((i, j), image, entry) in part.iter().flat_map(|part| part.config.entries()) {
-        let flavors = entry.flavors.iter().map(|flavor| {
-            let global = flavor.references.iter().map(|reference| *reference.value);
-            let regional = flavor.regions.iter().map(|region| *region.reference);
-            WrittenFlavor {
-                references: global.chain(regional).collect(),
-                ..labeler.read_flavor(*image.name, *entry.version, &flavor.capabilities)
-            }
+        let flavors = entry.flavors.iter().map(|flavor| WrittenFlavor {
+            references: list_references(flavor),
+            ..labeler.read_flavor(*image.name, *entry.version, &flavor.capabilities)
         });
         provided.add_version(i, j, flavors.collect());
     }

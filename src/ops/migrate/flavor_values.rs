@@ -15,6 +15,7 @@ use crate::gardener::hardware::{
     CapabilityMeaning, ImageDescription, ImageEvidence, ImageFact, ImageIndex, Property,
 };
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
+use crate::gardener::provider::config::ProviderFlavor;
 use crate::gardener::provider::is_built_in;
 use crate::gardener::provider::lookup::shared_names::SharedNames;
 
@@ -33,6 +34,13 @@ pub(super) struct WrittenFlavor<'f> {
     pub build: ImageBuild<'f>,
     pub capabilities: &'f Capabilities<'f>,
     pub references: Vec<&'f str>,
+}
+
+/// Lists the global and the regional image references of a flavor in `providerConfig`.
+pub(super) fn list_references<'f>(flavor: &ProviderFlavor<'f>) -> Vec<&'f str> {
+    let global = flavor.references.iter().map(|reference| *reference.value);
+    let regional = flavor.regions.iter().map(|region| *region.reference);
+    global.chain(regional).collect()
 }
 
 /// Identifies a flavor in both sections.

@@ -6,8 +6,9 @@ use crate::input::flags::DisplayArgs;
 
 /// Show the documentation of a lint rule, a risk or a code.
 ///
-/// Explains what the rule reports and why, with an incorrect example and the lines that correct it. For a group,
-/// lists its rules. For a risk that `cpcap check` reports, explains how to avoid or accept it.
+/// Explains what the rule reports and why, with an incorrect example and the lines that correct
+/// it. For a group, lists its rules. For a risk that `cpcap check` reports, explains how to avoid
+/// or accept it.
 #[derive(Debug, Args)]
 #[command(after_help = "Examples:\n  cpcap explain lifecycle/dropped-on-create\n  cpcap explain \
         yaml/duplicate-key | less\n  cpcap explain forcedUpgrade")]

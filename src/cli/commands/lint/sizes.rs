@@ -5,7 +5,7 @@ use crate::analysis::messages::describe_object;
 use crate::base::sanitize::escape_line;
 use crate::host::Io;
 use crate::input::runner::LoadedInputs;
-use crate::linter::rules::size::describe_size;
+use crate::linter::rules::size::{describe_size, estimate_size};
 use crate::output::runner_commands::escape_runner_commands;
 
 pub(super) fn print_sizes(loaded: &LoadedInputs<'_>, io: &mut Io<'_>) {
@@ -14,7 +14,8 @@ pub(super) fn print_sizes(loaded: &LoadedInputs<'_>, io: &mut Io<'_>) {
     let parsed = parse_files(sources, &loaded.primary);
     let landscape = Landscape::new(&parsed);
     for item in landscape.items.iter().filter(|item| item.body.profile().is_some()) {
-        let size = describe_size(item, item.apply_mode(sources));
+        let (bytes, included) = estimate_size(item, item.apply_mode(sources));
+        let size = describe_size(bytes, included);
         let line = format!("size: {}{scope} is {size}", describe_object(item));
         drop(writeln!(io.stderr, "{}", escape_runner_commands(escape_line(&line).into_owned())));
     }

@@ -34,8 +34,7 @@ pub(super) fn stored_size(view: &ObjectView<'_>) -> Option<(u64, &'static str)> 
 }
 
 /// Returns `about 12 KiB including defaults, which is 1% of the etcd limit of 1.50 MiB`.
-pub(crate) fn describe_size(item: &DecodedObject<'_>, apply_mode: ApplyMode) -> String {
-    let (size, included) = estimate_size(item, apply_mode);
+pub(crate) fn describe_size(size: u64, included: &str) -> String {
     format!(
         "about {} including {included}, which is {}% of the etcd limit of {}",
         ByteSize(size),
@@ -44,7 +43,10 @@ pub(crate) fn describe_size(item: &DecodedObject<'_>, apply_mode: ApplyMode) -> 
     )
 }
 
-fn estimate_size(item: &DecodedObject<'_>, apply_mode: ApplyMode) -> (u64, &'static str) {
+pub(crate) fn estimate_size(
+    item: &DecodedObject<'_>,
+    apply_mode: ApplyMode,
+) -> (u64, &'static str) {
     let defaults = item
         .body
         .profile()

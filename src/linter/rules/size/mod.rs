@@ -8,7 +8,7 @@ pub(crate) mod near_limit;
 mod too_large;
 
 pub(crate) use budget::add_size_budgets;
-pub(crate) use measure::describe_size;
+pub(crate) use measure::{describe_size, estimate_size};
 
 use crate::linter::rules::FieldDependencies;
 

@@ -13,12 +13,12 @@ rule! {
 }
 
 fn check(view: &ObjectView<'_>, reporter: &mut Reporter<'_>) {
-    let Some((size, _)) = stored_size(view) else {
+    let Some((size, included)) = stored_size(view) else {
         return;
     };
     if size > LIMIT || size * 5 < LIMIT * 4 {
         return;
     }
-    let message = format!("the object is {}", describe_size(view.item, view.apply_mode));
+    let message = format!("the object is {}", describe_size(size, included));
     reporter.report(report_size(view.item, size, message).help(HELP));
 }

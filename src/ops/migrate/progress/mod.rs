@@ -69,7 +69,7 @@ pub(crate) struct CapabilityProgress {
     pub restricted_types: usize,
     pub flavors: usize,
     pub labeled_flavors: usize,
-    /// The machine types and image versions whose values nobody stated.
+    /// The machine types and image versions that got an inferred value.
     pub reasons: Vec<(ValueReason, Vec<String>)>,
 }
 

@@ -11,6 +11,7 @@ use crate::gardener::capability::declared_values;
 use crate::gardener::hardware::{
     Authority, CapabilityMeaning, ImageDescription, ImageEvidence, ImageIndex,
 };
+use crate::ops::migrate::flavor_values::list_references;
 use crate::ops::migrate::image_options::find_image_assignment;
 
 /// What a migration reads a value from.
@@ -104,11 +105,7 @@ pub(super) fn collect_references<'p>(extension: &ProfileExtension<'p>) -> Flavor
     let mut references = FlavorReferences::new();
     for (_, image, entry) in extension.part.iter().flat_map(|part| part.config.entries()) {
         let flavors = references.entry((*image.name, *entry.version)).or_default();
-        for flavor in entry.flavors.iter() {
-            let global = flavor.references.iter().map(|reference| *reference.value);
-            let regional = flavor.regions.iter().map(|region| *region.reference);
-            flavors.push(global.chain(regional).collect());
-        }
+        flavors.extend(entry.flavors.iter().map(list_references));
     }
     references
 }
