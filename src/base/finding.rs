@@ -8,6 +8,7 @@ use std::sync::Arc;
 use schemars::JsonSchema;
 use serde::{Serialize, Serializer};
 
+use crate::base::coverage::UNRENDERED;
 use crate::base::model::object::{list_item_path, qualified_name};
 use crate::base::model::path::FieldPath;
 use crate::base::source::{Place, Sources, Span};
@@ -266,6 +267,13 @@ impl Finding {
 
     pub(crate) fn key(&self) -> CauseKey<'_> {
         (self.rule, &self.field, self.place)
+    }
+
+    /// Creates the error at the line because of which a renderer fails.
+    pub(crate) fn for_failed_render(place: Place, message: &str, help: String) -> Self {
+        let finding =
+            Self::without_rule(UNRENDERED.name, Severity::Error, Origin::Input, place, message);
+        Self { help: Some(help), ..finding }
     }
 
     /// Creates a finding that a command reports itself. `code` takes the place of a rule name.

@@ -71,7 +71,7 @@ fn suspect_scalar(
     let kind = if is_empty && risks.defaulted.contains(key) {
         InputMistakeKind::ReplacedScalar { rendered }
     } else if is_changed {
-        InputMistakeKind::ChangedScalar { rendered }
+        InputMistakeKind::ChangedScalar { rendered, loses_quotes: false }
     } else {
         return;
     };

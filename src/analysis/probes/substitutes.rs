@@ -38,14 +38,29 @@ impl SubstitutedScalar {
         None
     }
 
+    /// Whether the substitute, which is a string, reaches a field for text as a number.
+    pub(super) fn loses_quotes(&self, changed: &ChangedFields) -> bool {
+        changed.added.iter().any(|field| {
+            !field.is_string
+                && field.text == self.substitute
+                && (is_version(field) || is_label(field))
+        })
+    }
+
     /// The spelling matters in a text, but not where Gardener reads a number or a boolean.
     fn arrives(&self, field: &Field, text: &str) -> bool {
-        let is_text = field.is_string && !is_quantity(field.key()) || field.key() == "version";
-        let is_label =
-            matches!(&field.path[..], [.., map, _] if LABEL_MAPS.contains(&map.as_str()));
-        let is_text = is_text || is_label && self.written.starts_with(char::is_alphabetic);
+        let is_text = field.is_string && !is_quantity(field.key()) || is_version(field);
+        let is_text = is_text || is_label(field) && self.written.starts_with(char::is_alphabetic);
         text == self.written || !is_text && are_equal_values(text, &self.value)
     }
+}
+
+fn is_version(field: &Field) -> bool {
+    field.key() == "version"
+}
+
+fn is_label(field: &Field) -> bool {
+    matches!(&field.path[..], [.., map, _] if LABEL_MAPS.contains(&map.as_str()))
 }
 
 fn are_equal_values(one: &str, other: &str) -> bool {

@@ -83,10 +83,13 @@ impl Suspicion {
     pub(super) fn may_explain(&mut self, changed: &ChangedFields) -> bool {
         let Some(scalar) = &self.scalar else { return true };
         let Some(found) = scalar.find_rendered(changed) else { return false };
-        if let InputMistakeKind::ChangedScalar { rendered }
-        | InputMistakeKind::ReplacedScalar { rendered } = &mut self.kind
-        {
-            *rendered = found;
+        match &mut self.kind {
+            InputMistakeKind::ChangedScalar { rendered, loses_quotes } => {
+                *rendered = found;
+                *loses_quotes = scalar.loses_quotes(changed);
+            }
+            InputMistakeKind::ReplacedScalar { rendered } => *rendered = found,
+            _ => {}
         }
         true
     }

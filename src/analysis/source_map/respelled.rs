@@ -26,7 +26,7 @@ impl SourceMap<'_> {
         let mistakes = self.sources.probes.iter().flat_map(|probes| probes.list_confirmed());
         let changed = mistakes.filter(|mistake| {
             positions.contains(&mistake.rendering)
-                && matches!(&mistake.kind, InputMistakeKind::ChangedScalar { rendered } if rendered == text)
+                && matches!(&mistake.kind, InputMistakeKind::ChangedScalar { rendered, .. } if rendered == text)
         });
         changed.map(|mistake| mistake.place).collect()
     }

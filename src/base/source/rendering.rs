@@ -162,6 +162,8 @@ pub(crate) enum InputMistakeKind {
     /// `rendered` is what the object has instead, and is empty until that is known.
     ChangedScalar {
         rendered: String,
+        /// Whether a template prints it without quotes, even if the values have them.
+        loses_quotes: bool,
     },
     /// A template's `default` takes `false` or `0` for a missing value.
     ReplacedScalar {

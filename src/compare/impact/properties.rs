@@ -2,11 +2,12 @@
 //! and limits.
 
 use std::collections::{BTreeSet, HashSet};
-use std::fmt::Display;
+use std::fmt::{self, Display};
 
 use crate::analysis::forecast::ProfileEdits;
 use crate::base::model::cloudprofile::{MachineType, VolumeType, Zone};
 use crate::base::model::cursor::Spanned;
+use crate::base::model::quantity::Quantity;
 use crate::base::revisions::Revisions;
 use crate::base::source::Span;
 use crate::compare::impact::{
@@ -203,6 +204,34 @@ fn if_set<T>(field: &Spanned<Option<T>>) -> Option<Spanned<&T>> {
     Some(Spanned::new(field.value.as_ref()?, field.span))
 }
 
+#[derive(Clone, Copy, PartialEq)]
+enum WrittenQuantity<'q> {
+    Valid(&'q Quantity),
+    Invalid,
+}
+
+impl Display for WrittenQuantity<'_> {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Valid(quantity) => quantity.fmt(out),
+            Self::Invalid => out.write_str("(invalid)"),
+        }
+    }
+}
+
+/// Returns `None` if the field is absent, which gives it the span of its machine type.
+fn read_quantity<'q>(
+    machine: &MachineType<'_>,
+    field: &'q Spanned<Option<Quantity>>,
+) -> Option<Spanned<WrittenQuantity<'q>>> {
+    let quantity = match &field.value {
+        Some(quantity) => WrittenQuantity::Valid(quantity),
+        None if field.span == machine.at => return None,
+        None => WrittenQuantity::Invalid,
+    };
+    Some(Spanned::new(quantity, field.span))
+}
+
 fn compare_machine_types(machines: Revisions<&MachineType<'_>>) -> Vec<ChangedProperty> {
     let mut properties = PropertyChanges::new(machines.map(|machine| machine.name.span));
     properties.compare_usable(machines.map(|machine| machine.usable));
@@ -210,13 +239,14 @@ fn compare_machine_types(machines: Revisions<&MachineType<'_>>) -> Vec<ChangedPr
     let min_sizes = storage.map(|storage| if_set(&storage?.min_size));
     properties.compare(ImpactCause::MinimumVolumeSize, "minSize", min_sizes);
     for (field, quantities) in [
-        ("cpu", machines.map(|machine| if_set(&machine.cpu))),
-        ("gpu", machines.map(|machine| if_set(&machine.gpu))),
-        ("memory", machines.map(|machine| if_set(&machine.memory))),
-        ("storage size", storage.map(|storage| if_set(&storage?.size))),
+        ("cpu", machines.map(|machine| read_quantity(machine, &machine.cpu))),
+        ("gpu", machines.map(|machine| read_quantity(machine, &machine.gpu))),
+        ("memory", machines.map(|machine| read_quantity(machine, &machine.memory))),
     ] {
         properties.compare(ImpactCause::ChangedEntry, field, quantities);
     }
+    let sizes = storage.map(|storage| if_set(&storage?.size));
+    properties.compare(ImpactCause::ChangedEntry, "storage size", sizes);
     let types = storage.map(|storage| Some(storage?.storage_type).filter(|name| !name.is_empty()));
     properties.compare(ImpactCause::ChangedEntry, "storage type", types);
     properties.changed

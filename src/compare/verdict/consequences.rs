@@ -54,7 +54,7 @@ impl AssessedItem<'_> {
         }
     }
 
-    fn subject(&self) -> Option<&Arc<Subject>> {
+    pub(super) fn subject(&self) -> Option<&Arc<Subject>> {
         match &self.content {
             ItemContent::Finding(finding) => Some(&finding.subject),
             ItemContent::Risk(risk) => Some(risk.object.item.subject()),

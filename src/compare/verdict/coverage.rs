@@ -152,8 +152,24 @@ impl Assessment<'_> {
         }
     }
 
+    pub(super) fn list_unanalyzed_fields(
+        &self,
+        sources: &Sources,
+    ) -> BTreeSet<(GapSubject, GapSubject)> {
+        let items = self.items.iter().filter(|item| item.category == Category::Unanalyzed);
+        let fields = items.filter_map(|item| {
+            let (_, field) = find_gap(item, sources)?;
+            Some((field, GapSubject::from(&**item.subject()?)))
+        });
+        fields.collect()
+    }
+
     /// Adds a finding that rules out a green verdict. `subject` names it in the headline.
     pub(crate) fn add_gap(&mut self, kind: CoverageGap, subject: GapSubject, finding: Reported) {
+        if kind == CoverageGap::UnanalyzedField {
+            let owner = GapSubject::from(&*finding.subject);
+            self.summary.unanalyzed_fields.insert((subject.clone(), owner));
+        }
         self.summary.record_gap(kind, subject);
         self.add_findings(Category::Gap, [finding]);
     }

@@ -1,11 +1,11 @@
 //! Likely mistakes that the API server accepts, and that no forecast shows.
 
-use super::{Assessment, Category, ItemContent, RiskDecision, name_subject};
+use super::{Assessment, Category, GapSubject, ItemContent, RiskDecision};
 use crate::base::config::risk::RiskKind;
 use crate::base::diagnostic::{DiagnosticKind, MistakeKind};
 use crate::base::finding::{Origin, Severity};
-use crate::base::model::object::ObjectKind;
 use crate::base::reported::Reported;
+use crate::base::source::Sources;
 use crate::linter::rules::find_diagnostic_kind;
 use crate::linter::rules::provider::misnamed_artifact;
 use crate::linter::rules::selection::omitted_capability;
@@ -16,29 +16,29 @@ pub(crate) struct LikelyMistake {
     pub kind: MistakeKind,
     /// A clause for the first line of the report. It names its subject.
     pub summary: String,
-    /// The object that has it, unless that is a CloudProfile.
-    pub object: Option<String>,
+    /// The object that has it, or else the file.
+    pub owner: GapSubject,
     /// Whether it follows from the selection of flavors, rather than naming its cause.
     pub follows_from_selection: bool,
 }
 
 impl LikelyMistake {
     /// Returns the mistake that a new finding stands for, if its rule declares one.
-    pub(crate) fn from_finding(finding: &Reported) -> Option<Self> {
+    pub(crate) fn from_finding(finding: &Reported, sources: &Sources) -> Option<Self> {
         let DiagnosticKind::Mistake(kind) = find_diagnostic_kind(finding.rule) else {
             return None;
         };
-        let subject = &finding.subject;
-        // An edit to CloudProfiles usually has the same mistake in all of them.
-        let is_named =
-            subject.name.is_some() && subject.kind() != ObjectKind::CloudProfile.as_str();
+        let owner = match finding.subject.name {
+            Some(_) => GapSubject::from(&*finding.subject),
+            None => GapSubject::File(sources.get(finding.place.file).name().to_owned()),
+        };
         let follows_from_selection = finding.origin == Origin::Selection
             && finding.rule != omitted_capability::RULE.name
             || finding.rule == misnamed_artifact::RULE.name;
         (finding.severity > Severity::Note).then(|| Self {
             kind,
             summary: finding.summary().to_owned(),
-            object: is_named.then(|| name_subject(subject)),
+            owner,
             follows_from_selection,
         })
     }

@@ -255,6 +255,7 @@ impl<'a> Assessment<'a> {
         assessment.add_risks_and_changes(sources);
         assessment.add_releases();
         assessment.summary.coverage = Some(Coverage::new(&assessment, sources));
+        assessment.summary.unanalyzed_fields = assessment.list_unanalyzed_fields(sources);
         assessment.summary.shoots = ShootEdits::new(&assessment);
         assessment.summary.profiles = EditedProfiles::new(&assessment);
         assessment

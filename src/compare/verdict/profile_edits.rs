@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{Assessment, Category, ItemContent, name_subject};
+use super::{Assessment, Category, GapSubject, ItemContent, name_subject};
 use crate::analysis::messages::image_version;
 use crate::analysis::messages::machine_types::MachineTypeList;
 use crate::base::grouping::group_by_key;
@@ -32,6 +32,7 @@ pub(crate) struct EditScope {
     /// Versions, other entries of a profile, objects or fields, depending on the edit.
     pub names: Vec<String>,
     pub machine_types: MachineTypeList,
+    pub profiles: BTreeSet<GapSubject>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -69,6 +70,7 @@ impl EditScope {
         let mut known: BTreeSet<String> = self.names.iter().cloned().collect();
         self.names.extend(other.names.into_iter().filter(|name| known.insert(name.clone())));
         self.machine_types.merge(other.machine_types);
+        self.profiles.extend(other.profiles);
     }
 }
 
@@ -99,6 +101,7 @@ impl EditedProfiles {
                     machine_types: lost
                         .profile
                         .list_machine_types(lost.machine_types.iter().copied()),
+                    profiles: BTreeSet::from([GapSubject::from(&**object.item.subject())]),
                 };
                 result
                     .moves
@@ -182,6 +185,7 @@ impl EditedProfiles {
             machine_types: profile
                 .map(|profile| profile.list_machine_types(machine_types))
                 .unwrap_or_default(),
+            profiles: BTreeSet::from([GapSubject::from(&**object.item.subject())]),
         };
         for (effect, scope) in moves {
             self.moves.entry(effect).or_default().merge(build(scope));

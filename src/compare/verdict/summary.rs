@@ -1,6 +1,6 @@
 //! The counts of one or more assessments, and the verdict that follows from them.
 
-use std::collections::{BTreeMap, HashSet};
+use std::collections::{BTreeMap, BTreeSet, HashSet};
 
 use super::{
     AssessedRisk, Category, CompleteCoverage, Coverage, EditedProfiles, ExitPolicy, GapSubject,
@@ -63,6 +63,8 @@ pub(crate) struct Summary {
     pub changed_objects: usize,
     pub shoots: ShootEdits,
     pub profiles: EditedProfiles,
+    /// Each edited field that was not analyzed, with an object that has it.
+    pub unanalyzed_fields: BTreeSet<(GapSubject, GapSubject)>,
     /// Whether the input is known to have no Shoots, which makes an all-clear meaningless.
     pub lacks_shoots: bool,
     /// The names of the merged landscapes to which that applies.
@@ -183,6 +185,7 @@ impl Summary {
         self.changed_objects += other.changed_objects;
         self.shoots.merge(&other.shoots);
         self.profiles.merge(&other.profiles);
+        self.unanalyzed_fields.extend(other.unanalyzed_fields.iter().cloned());
         if other.lacks_shoots && other.changed_objects > 0 {
             self.lacks_shoots = true;
             self.landscapes_without_shoots.extend(landscape.map(str::to_owned));

@@ -136,11 +136,16 @@ pub(super) fn report_mistake(
             let error = problems.into_iter().find(|finding| finding.severity == Severity::Error);
             return findings.extend(error);
         }
-        InputMistakeKind::ChangedScalar { rendered } => {
+        InputMistakeKind::ChangedScalar { rendered, loses_quotes } => {
             let rendered = mask_cell(rendered);
             (
                 &changed_number::RULE,
-                changed_number::report(span, (!is_secret).then_some(text), &rendered),
+                changed_number::report(
+                    span,
+                    (!is_secret).then_some(text),
+                    &rendered,
+                    *loses_quotes,
+                ),
             )
         }
         InputMistakeKind::ReplacedScalar { rendered } => {

@@ -69,7 +69,7 @@ impl Pipeline<'_, '_> {
         if let Some((relint, unfiltered)) = trials {
             link_consequences(&mut run.findings, &unfiltered, snapshot, relint, budget);
         }
-        drop_fixes_of_consequences(&mut run.findings);
+        drop_fixes_of_consequences(&mut run.findings, snapshot.sources);
         // The verdicts refer to the findings by position, so those must be in their final order.
         run.outcome.answers = tracker.finish(&run.findings);
 

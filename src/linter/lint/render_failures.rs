@@ -5,8 +5,7 @@ use super::inputs::{parse_inputs, parse_text, report_mistake};
 use crate::analysis::landscape::ParsedFile;
 use crate::analysis::probes::texts::ParsedData;
 use crate::analysis::probes::{InsertionMistake, explain_failure, find_broken_insertion};
-use crate::base::coverage::UNRENDERED;
-use crate::base::finding::{Finding, Origin, Severity};
+use crate::base::finding::{Finding, Severity};
 use crate::base::reported::Reported;
 use crate::base::source::rendering::{DataFile, Rendering};
 use crate::base::source::{FileId, Sources};
@@ -65,9 +64,7 @@ fn report_insertion(rendering: &Rendering, sources: &Sources) -> Option<Reported
             format!("add `| {function}` after this value"),
         ),
     };
-    let finding =
-        Finding::without_rule(UNRENDERED.name, Severity::Error, Origin::Input, place, message);
-    Some(Finding { help: Some(help), ..finding }.into())
+    Some(Finding::for_failed_render(place, message, help).into())
 }
 
 /// Returns a file with only the YAML that a renderer parses from its strings.

@@ -93,7 +93,7 @@ impl LintComparison {
                         .as_ref()
                         .is_some_and(|cause| request.sources.has_input_mistake(cause.place))
                 {
-                    result.mistakes.extend(LikelyMistake::from_finding(&finding));
+                    result.mistakes.extend(LikelyMistake::from_finding(&finding, request.sources));
                 }
                 if !reported.has_note(&finding) {
                     result.warnings.push(finding);
@@ -167,7 +167,7 @@ fn apply_condition(mut error: Reported, condition: Option<Condition>) -> Reporte
                     .to_owned(),
             );
             Message::new(error.message.clone())
-                .summarize("the parent adds an entry that the project already has")
+                .summarize("an entry collides with one that its parent adds")
                 .explain("The webhook rejects the object when it is next applied")
         }
         Some(Condition::Simulated | Condition::ParentKept | Condition::NewShoot) | None => {

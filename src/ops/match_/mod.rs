@@ -14,16 +14,13 @@ mod result;
 mod unknown_names;
 mod unreadable;
 
-use std::collections::HashMap;
-
 use crate::analysis::Snapshot;
-use crate::analysis::messages::image_version;
 use crate::analysis::profile_errors::ProfileErrors;
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
-use crate::analysis::resolution::replaced_flavors::has_replaced_flavors;
+use crate::analysis::resolution::replaced_flavors::describe_replaced_flavors;
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::time::Time;
-use crate::gardener::capability::{BitLayout, WorkerRequirements};
+use crate::gardener::capability::WorkerRequirements;
 use crate::gardener::matching::{Matcher, Query, ResolvedQuery};
 use crate::gardener::provider::lookup::Catalog;
 
@@ -97,28 +94,11 @@ impl<'p, 't> ProfileMatch<'p, 't> {
     }
 
     /// Names the requested versions whose written flavors the provider's webhook replaces.
-    pub(crate) fn list_overwritten_versions(&self) -> Vec<String> {
-        let root = self.profile.parent.unwrap_or(self.profile.item);
-        let Some(manifest) = root.body.profile() else { return Vec::new() };
-        let layout = BitLayout::new(self.matcher.vocabulary());
-        let mut written = HashMap::new();
-        for image in manifest.machine_images.iter() {
-            for version in
-                image.versions.iter().filter(|version| !version.capability_flavors.is_empty())
-            {
-                written.insert((*image.name, *version.version()), version);
-            }
-        }
-        let mut overwritten = Vec::new();
-        for entry in self.entries.versions.iter().map(|index| &self.matcher.versions()[*index]) {
-            let image = *entry.image.name;
-            let version = *entry.version.version();
-            if let Some(before) = written.get(&(image, version))
-                && has_replaced_flavors(&layout, before, entry.version)
-            {
-                overwritten.push(image_version(image, version));
-            }
-        }
-        overwritten
+    pub(crate) fn describe_replaced_flavors(&self) -> Option<String> {
+        let versions = self.entries.versions.iter().map(|index| &self.matcher.versions()[*index]);
+        describe_replaced_flavors(
+            self.profile,
+            versions.map(|entry| (*entry.image.name, entry.version)),
+        )
     }
 }

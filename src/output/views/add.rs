@@ -291,14 +291,15 @@ impl<'a> AddReport<'a> {
         related: &RelatedChanges,
     ) -> Document {
         let mut out = Document::default();
-        let origin = match related.action {
-            VersionAction::Add => format!(", copied from {}", self.like),
-            VersionAction::Promote { .. } | VersionAction::Keep => String::new(),
+        let profile = describe_unquoted(addition.profile);
+        let predicate = match related.action {
+            VersionAction::Add => format!("would be added to {profile}, copied from {}", self.like),
+            VersionAction::Promote { .. } => format!("would become supported in {profile}"),
+            VersionAction::Keep => format!("stays supported in {profile}"),
         };
         out.heading(format!(
-            "{} in {}{origin} ({}:{})",
+            "{} {predicate} ({}:{})",
             format_entry_heading(addition.entry),
-            describe_unquoted(addition.profile),
             self.profile.place.file,
             self.line
         ));

@@ -53,7 +53,7 @@ pub(super) struct ProfileAnswer {
     pub verdict: MatchVerdict,
     pub unknown: Vec<UnknownAnswer>,
     /// The requested versions whose written flavors have no effect.
-    pub overwritten: Vec<String>,
+    pub replaced_flavors: Option<String>,
     /// Empty for another format.
     pub text: Document,
     /// Replaces `text` for a child whose parent is shown.
@@ -162,7 +162,7 @@ impl<'r, 'a> MatchRun<'r, 'a> {
         let mut answer = ProfileAnswer {
             verdict: result.verdict,
             unknown: result.unknown.clone(),
-            overwritten: matched.list_overwritten_versions(),
+            replaced_flavors: matched.describe_replaced_flavors(),
             text: Document::default(),
             project: None,
             quiet: None,

@@ -10,7 +10,6 @@ mod output_options;
 mod profiles;
 
 use crate::analysis::Snapshot;
-use crate::analysis::messages::{describe_object, join_truncated};
 use crate::cli::problems::{AnalysisCommand, ProblemReporter, run_analysis};
 use crate::gardener::capability::WorkerRequirements;
 use crate::host::{CliError, CliResult, Exit, Io};
@@ -111,14 +110,8 @@ impl<'c> MatchCommand<'c> {
                 problems.warn_about_unknown(&answer.unknown);
             }
         }
-        for (profile, answer) in answers.iter().filter(|(_, answer)| !answer.overwritten.is_empty())
-        {
-            io.complain(&format!(
-                "note: in {}, the provider's webhook replaces the flavors of {} with those from \
-                 `providerConfig`, and the answer uses these; `cpcap lint` shows the difference",
-                describe_object(profile.item),
-                join_truncated(&answer.overwritten, 3, 3)
-            ));
+        for note in answers.iter().filter_map(|(_, answer)| answer.replaced_flavors.as_ref()) {
+            io.complain(&format!("note: {note}"));
         }
         if answers.is_empty() {
             io.complain(

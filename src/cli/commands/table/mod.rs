@@ -2,6 +2,7 @@
 
 pub(crate) mod args;
 
+use std::collections::HashSet;
 use std::io;
 
 use crate::analysis::Snapshot;
@@ -9,6 +10,7 @@ use crate::analysis::messages::suggestion::format_suggestion;
 use crate::analysis::messages::variants::suggest_migration;
 use crate::analysis::profile_errors::UnknownAnswer;
 use crate::analysis::resolution::effective_profile::{ProfileName, ProfileObjects};
+use crate::analysis::resolution::replaced_flavors::describe_replaced_flavors;
 use crate::base::config::Preview;
 use crate::base::model::time::Time;
 use crate::base::source::Sources;
@@ -151,14 +153,24 @@ fn tabulate_landscape<'a>(
             .and_then(|parent| filters.summarize_project(parent, profile, &args.region, options));
         if let Some(project) = project {
             let content = TableContent::Project(project);
-            let shown = ShownTable { name: subject.name, unknown: Vec::new(), note: None, content };
+            let shown =
+                ShownTable { name: subject.name, unknown: Vec::new(), notes: Vec::new(), content };
             return (FilterableNames::new(&written), (subject, vec![Ok(shown)]));
         }
         let request = TableRequest { subject, filters: &filters, options, style, errors };
+        // A project would repeat the note about its parent.
+        let replaced = if profile.parent.is_none() && args.kind().is_compatibility() {
+            let images = profile.profile.machine_images.iter();
+            let versions = images
+                .flat_map(|image| image.versions.iter().map(|version| (*image.name, version)));
+            describe_replaced_flavors(profile, versions)
+        } else {
+            None
+        };
         let present = |table: ProfileTable<'a>| ShownTable {
             name: subject.name,
             unknown: table.unknown.clone(),
-            note: describe_unchecked_images(&table),
+            notes: describe_unchecked_images(&table).into_iter().chain(replaced.clone()).collect(),
             content: if args.format == MatrixFormat::Html {
                 let page =
                     ProfilePage::new(profile, &written, errors, subject, Ok(table), page_options);
@@ -249,8 +261,8 @@ fn select_layout(args: &TableArgs, now: Time) -> (table::TableOptions, TableStyl
 struct ShownTable<'t> {
     name: ProfileName<'t>,
     unknown: Vec<UnknownAnswer>,
-    /// What the table does not consider.
-    note: Option<String>,
+    /// What the table does not consider, or does not take from the manifest.
+    notes: Vec<String>,
     content: TableContent<'t>,
 }
 
@@ -293,9 +305,8 @@ fn print_tables(
     sources: &Sources,
     io: &mut Io<'_>,
 ) -> io::Result<()> {
-    let mut notes: Vec<_> = shown.iter().filter_map(|table| table.note.as_ref()).collect();
-    notes.dedup();
-    for note in notes {
+    let mut printed = HashSet::new();
+    for note in shown.iter().flat_map(|table| &table.notes).filter(|note| printed.insert(*note)) {
         io.complain(&format!("note: {note}"));
     }
     let shown = match args.format {

@@ -124,7 +124,7 @@ pub(super) fn warn_about_name_length(context: &ValidationContext<'_, '_>) {
         && let Some(project) = metadata.get("namespace").text().strip_prefix("garden-")
         && name.len() + project.len() > MAX_NAME_LENGTH
     {
-        format!(" if the project is called `{project}`")
+        format!(" in a project called `{project}`")
     } else {
         return;
     };

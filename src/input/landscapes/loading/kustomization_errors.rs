@@ -1,8 +1,7 @@
 //! Finds the unknown key or the missing file because of which a kustomization cannot be built.
 
 use crate::analysis::landscape::kustomize::{is_kustomization, normalize_path};
-use crate::base::coverage::UNRENDERED;
-use crate::base::finding::{Finding, Origin, Severity};
+use crate::base::finding::Finding;
 use crate::base::model::spelling::near_miss;
 use crate::base::source::rendering::Rendering;
 use crate::base::source::{Place, Sources};
@@ -54,9 +53,7 @@ pub(super) fn report_kustomization_line(
         }
         _ => return None,
     };
-    let finding =
-        Finding::without_rule(UNRENDERED.name, Severity::Error, Origin::Input, place, message);
-    Some(Finding { help: Some(help), ..finding })
+    Some(Finding::for_failed_render(place, message, help))
 }
 
 /// Returns the only node of all kustomizations that `select` returns. It gets the file's directory.

@@ -2,8 +2,7 @@
 
 use crate::analysis::embedded::string_field;
 use crate::analysis::probes::texts::{DataText, ParsedData};
-use crate::base::coverage::UNRENDERED;
-use crate::base::finding::{Finding, Origin, Severity};
+use crate::base::finding::Finding;
 use crate::base::model::spelling::near_miss;
 use crate::base::source::rendering::Rendering;
 use crate::base::source::{Place, Sources};
@@ -110,7 +109,5 @@ fn read_field<'t>(text: &DataText<'t>, path: &[&str]) -> Option<&'t str> {
 
 fn create_finding(text: &DataText<'_>, node: NodeId, message: &str, help: String) -> Finding {
     let place = Place { file: text.data.file, span: text.document.tree.span(node) };
-    let finding =
-        Finding::without_rule(UNRENDERED.name, Severity::Error, Origin::Input, place, message);
-    Finding { help: Some(help), ..finding }
+    Finding::for_failed_render(place, message, help)
 }

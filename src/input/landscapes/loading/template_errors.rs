@@ -1,7 +1,6 @@
 //! Finds the line of a template that an error of Helm names.
 
-use crate::base::coverage::UNRENDERED;
-use crate::base::finding::{Finding, Origin, Severity};
+use crate::base::finding::Finding;
 use crate::base::source::rendering::Rendering;
 use crate::base::source::{FileId, Place, Sources, Span};
 use crate::host::process::ProcessError;
@@ -19,11 +18,9 @@ pub(super) fn report_template_line(
     let mut words = output.rsplit([' ', '\n', '(', ')']);
     let place = words.find_map(|word| find_place(word, output, rendering, sources))?;
     let message = "Helm fails in this line of the template";
-    let finding =
-        Finding::without_rule(UNRENDERED.name, Severity::Error, Origin::Input, place, message);
     let help =
         "see Helm's error; if the template is correct, a value that it reads is missing or wrong";
-    Some(Finding { help: Some(help.to_owned()), ..finding })
+    Some(Finding::for_failed_render(place, message, help.to_owned()))
 }
 
 /// Reads `CHART/templates/FILE:LINE`, or the position in a text for `tpl`. An error in the rendered

@@ -39,6 +39,7 @@ use crate::base::finding::{FindingCause, Severity, SubjectId};
 use crate::base::model::object::ObjectKind;
 use crate::base::reported::Reported;
 use crate::base::sort::StableSort as _;
+use crate::base::source::Sources;
 use crate::linter::rules::schema::wrong_type;
 use crate::linter::rules::shoot::invalid_provider_config;
 
@@ -106,15 +107,20 @@ pub(super) fn link_consequences<'a>(
 
 /// Removes the fix of each consequence, so that its cause is fixed first. A typo in an anchor is
 /// reported for each alias with the same fix, which they keep.
-pub(super) fn drop_fixes_of_consequences(findings: &mut [Reported]) {
+pub(super) fn drop_fixes_of_consequences(findings: &mut [Reported], sources: &Sources) {
     for finding in findings {
         let is_other_mistake = |cause: &FindingCause| {
             cause.rule != finding.rule
                 || cause.place != finding.place
                 || cause.field == finding.field
         };
-        if finding.cause.as_ref().is_some_and(is_other_mistake) {
-            finding.fix = None;
+        let Some(cause) = finding.cause.as_ref().filter(|cause| is_other_mistake(cause)) else {
+            continue;
+        };
+        let is_distorted = sources.has_input_mistake(cause.place);
+        // The help describes the same edit, which would keep what the renderer made of the value.
+        if finding.fix.take().is_some() && is_distorted {
+            finding.help = None;
         }
     }
 }

@@ -52,6 +52,11 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
              architectures ({})",
             listed.join(","),
             by_flavors.join(",")
+        ))
+        .summarize(format!(
+            "{} lists {}, but has no such flavor",
+            messages::image_version(image, *version.version()),
+            messages::quoted(conflicting.value)
         ));
         let flavors = if version.capability_flavors.is_empty() {
             view.profile.machine_capabilities.span

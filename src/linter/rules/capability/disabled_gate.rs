@@ -27,7 +27,10 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 "machineCapabilities are not allowed with disabled CloudProfileCapabilities \
                  feature gate",
             )
-            .explain("The API server supports capabilities only if the gate is enabled"),
+            .explain("The API server supports capabilities only if the gate is enabled")
+            .summarize(
+                "it has capabilities, but the feature gate CloudProfileCapabilities is disabled",
+            ),
         )
         .error(ErrorType::Forbidden)
         .help(

@@ -33,7 +33,11 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                 ))
                 .explain(
                     "API server message: must not provide capabilities without global definition",
-                ),
+                )
+                .summarize(format!(
+                    "{} has flavors, but `machineCapabilities` is not defined",
+                    messages::image_version(image, *version.version())
+                )),
             )
             .error(ErrorType::Forbidden)
             .needs("spec.machineCapabilities")

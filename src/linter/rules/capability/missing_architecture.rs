@@ -26,7 +26,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
         Message::new("architecture capability is required").explain(
             "Without this capability, images of any architecture would be compatible with every \
              machine type",
-        ),
+        )
+        .summarize("the capability `architecture` is required"),
     )
     .error(ErrorType::Required);
     report = match near.and_then(|near| vocabulary.get(near)) {

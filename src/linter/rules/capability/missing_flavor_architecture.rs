@@ -34,7 +34,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                     "must specify one architecture explicitly as multiple architectures are \
                      defined in spec.machineCapabilities",
                 )
-                .explain("This flavor has no architecture"),
+                .explain("This flavor has no architecture")
+                .summarize("an image flavor has no architecture"),
             )
             .error(ErrorType::Required)
             .also(definition.values_at, "several architectures are defined here")

@@ -54,6 +54,10 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                     "Version {} of image {} has no flavors",
                     messages::quoted(*version.version()),
                     messages::quoted(image)
+                ))
+                .summarize(format!(
+                    "{} has no flavor, and needs one",
+                    messages::image_version(image, *version.version())
                 )),
             )
             .error(ErrorType::Required)

@@ -31,7 +31,8 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
                     .explain(format!(
                         "This flavor lists {}, but a provider image is built for one architecture",
                         messages::quoted_list(names())
-                    )),
+                    ))
+                    .summarize("an image flavor lists more than one architecture"),
             )
             .error(ErrorType::Invalid)
             .value(names().collect::<Vec<_>>().join(", "))

@@ -1,4 +1,5 @@
 use crate::base::finding::ErrorType;
+use crate::base::message::Message;
 use crate::base::model::cloudprofile::Capability;
 use crate::base::model::cursor::Spanned;
 use crate::base::model::path::Path;
@@ -61,10 +62,11 @@ fn report_name(
     capabilities: &[Capability<'_>],
     misspellings: &Misspellings<'_>,
 ) -> FindingBuilder {
-    let message = format!(
+    let message = Message::new(format!(
         "Unsupported value: {}: `spec.machineCapabilities` does not define this capability",
         *name
-    );
+    ))
+    .summarize(format!("the capability {} is not defined", messages::quoted(*name)));
     let report =
         FindingBuilder::new(name.span, path, message).error(ErrorType::NotSupported).value(*name);
     if let Some(misspelling) = misspellings.find(None, *name) {

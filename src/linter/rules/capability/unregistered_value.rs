@@ -1,3 +1,4 @@
+use crate::base::message::Message;
 use std::collections::BTreeSet;
 
 use crate::base::finding::ErrorType;
@@ -73,10 +74,11 @@ fn check_worker_values(
                 capability.values.iter().any(|value| value.value == near)
             });
         let name = messages::quoted(known.name);
-        let message = format!(
+        let message = Message::new(format!(
             "Unsupported value: {}: worker capability {name} does not have this value",
             value.value
-        );
+        ))
+        .summarize(format!("capability {name} has no value {}", messages::quoted(value.value)));
         let help = format!(
             "{}the values of {name} are {}",
             messages::did_you_mean(near),
@@ -107,8 +109,11 @@ fn report(
     let near = alias.or_else(|| {
         messages::closest_unused_match(value.value, known(), |near| listed.contains(near))
     });
-    let message =
-        format!("Unsupported value: {}: capability {name} does not define this value", value.value);
+    let message = Message::new(format!(
+        "Unsupported value: {}: capability {name} does not define this value",
+        value.value
+    ))
+    .summarize(format!("capability {name} has no value {}", messages::quoted(value.value)));
     let report = FindingBuilder::new(value.span, path, message)
         .error(ErrorType::NotSupported)
         .value(value.value);

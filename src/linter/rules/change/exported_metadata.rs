@@ -45,8 +45,7 @@ pub(crate) fn report(
     if !version.is_empty() {
         let is_stale = !stored.is_empty() && stored != version;
         let message = if is_stale {
-            "the apply fails with a conflict, because the stored object has a different \
-             `resourceVersion`"
+            "the apply fails with a conflict, because `resourceVersion` is out of date"
         } else {
             "the apply fails with a conflict if the object has been modified since this \
              `resourceVersion` was exported"

@@ -3,6 +3,7 @@
 use crate::analysis::landscape::DecodedObject;
 use crate::analysis::messages::quoted;
 use crate::base::finding::ErrorType;
+use crate::base::message::Message;
 use crate::base::reported::Reported;
 use crate::base::secrets::{ManifestText, ValueContext};
 use crate::gardener::apply::{PopulatedField, Populator};
@@ -45,10 +46,11 @@ pub(crate) fn report_replacement(
     field: &PopulatedField,
     out: &mut Vec<Reported>,
 ) {
-    let message = format!(
+    let message = Message::new(format!(
         "the Shoot was created without this field, so it has {}, which is immutable",
         field.describe_default()
-    );
+    ))
+    .summarize(format!("`{}` cannot be set after creation", field.path));
     let report = FindingBuilder::new(field.value_in(shoot.cursor()).at(), field.path, message)
         .error(ErrorType::Invalid)
         .help(

@@ -1,3 +1,4 @@
+use crate::base::message::Message;
 use std::collections::BTreeSet;
 
 use crate::analysis::uses::in_use::{ConflictingChange, UsageConflict};
@@ -33,7 +34,8 @@ fn check(view: &ReferencesView<'_>, reporter: &mut Reporter<'_>) {
         let report = FindingBuilder::new(
             span,
             field,
-            format!("{entry} cannot be removed, because {user_list} still {verb} it"),
+            Message::new(format!("{entry} cannot be removed, because {user_list} still {verb} it"))
+                .summarize(format!("{entry} is removed, but still in use")),
         )
         .also_in_object(view.stored, first.at, "defined here before the change");
         let mut help = help_for(&first.what, &users).to_owned();

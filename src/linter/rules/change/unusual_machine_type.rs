@@ -368,13 +368,15 @@ impl<'c, 't> FamilyComparison<'c, 't> {
         };
         let suffix = machine_types.verb_suffix();
         let actual = name(self.result(machine, version));
-        let summary =
-            format!("the new {} get{suffix} {actual}, unlike {example}", machine_types.format());
+        let expected = name(expected);
+        let summary = format!(
+            "the new {} get{suffix} {actual}, while the similar {example} gets {expected}",
+            machine_types.format(),
+        );
         Message::new(format!(
-            "the new {} get{suffix} {actual} in {}, but {others} {}",
+            "the new {} get{suffix} {actual} in {}, but {others} {expected}",
             machine_types.describe(),
             image_version(*version.image.name, *version.version.version()),
-            name(expected),
         ))
         .summarize(summary)
     }

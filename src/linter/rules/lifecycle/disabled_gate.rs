@@ -1,4 +1,5 @@
 use crate::base::finding::ErrorType;
+use crate::base::message::Message;
 use crate::linter::rules::{FindingBuilder, ProfileView, Reporter, walk};
 
 rule! {
@@ -25,11 +26,12 @@ fn check(view: &ProfileView<'_>, reporter: &mut Reporter<'_>) {
             FindingBuilder::new(
                 version.lifecycle.span,
                 path.field("lifecycle"),
-                format!(
+                Message::new(format!(
                     "{} has a `lifecycle`, but the feature gate VersionClassificationLifecycle \
                      is disabled",
                     owner.version(*version.version)
-                ),
+                ))
+                .summarize("`lifecycle` needs the feature gate VersionClassificationLifecycle"),
             )
             .error(ErrorType::Forbidden)
             .help(

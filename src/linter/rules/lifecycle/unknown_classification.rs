@@ -1,4 +1,5 @@
 use crate::base::finding::ErrorType;
+use crate::base::message::Message;
 use crate::base::model::cursor::Spanned;
 use crate::base::model::lifecycle::Classification;
 use crate::base::model::path::Path;
@@ -62,6 +63,8 @@ fn check_classification(
     } else {
         format!("{subject} has the classification `{}`, which does not exist", *word)
     };
+    let message =
+        Message::new(message).summarize(format!("`{}` is not a valid classification", *word));
     let near =
         if *word == unavailable { None } else { messages::unique_closest_match(*word, WRITABLE) };
     let report = FindingBuilder::new(word.span, path, message)

@@ -89,6 +89,10 @@ fn report_architecture(
         "`providerConfig` has no provider image of {} for architecture {}",
         names::describe_version(key),
         messages::quoted(architecture)
+    ))
+    .summarize(format!(
+        "`providerConfig` has no {architecture} image of {}",
+        messages::image_version(key.image, key.version)
     ));
     let report = context.report(message).value(architecture);
     let entries = context.index().entries(key);

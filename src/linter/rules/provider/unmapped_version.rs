@@ -95,19 +95,15 @@ fn report_version(context: &ErrorContext<'_, '_>, key: ImageVersionName<'_>) -> 
         let other = ImageVersionName { version, ..key };
         context.index().core(other).is_none() && context.index().parent(other).is_none()
     };
-    // A valid version may be left over from a removal, and its images must not be reused.
-    let is_malformed = |version: &Spanned<&str>| {
-        Version::parse(version.value).is_none()
-            && differs_by_one_typo(version.value, key.version)
-            && is_unlisted(version.value)
+    let is_similar = |version: &Spanned<&str>| {
+        differs_by_one_typo(version.value, key.version) && is_unlisted(version.value)
     };
-    if context.index().spend_explanation()
-        && let Some(malformed) = image.versions.iter().map(|entry| entry.version).find(is_malformed)
-    {
-        return report.also(malformed.span, "this is not a valid version").help(format!(
-            "`providerConfig` has {}: correct it if it stands for this version, or else add an entry",
-            messages::quoted(malformed.value)
-        ));
+    if context.index().spend_explanation() {
+        let similar = image.versions.iter().map(|entry| entry.version).filter(is_similar);
+        if let Some(similar) = similar.min_by_key(|version| Version::parse(version.value).is_some())
+        {
+            return explain_similar_version(report, similar);
+        }
     }
     let versions = image.versions.iter().map(|entry| *entry.version);
     let versions = messages::quoted_short_list(versions.filter(|name| !name.is_empty()), 5);
@@ -115,5 +111,20 @@ fn report_version(context: &ErrorContext<'_, '_>, key: ImageVersionName<'_>) -> 
     report.also(image.name.span, "the image is mapped here").help(format!(
         "add the version, with its own provider images, to the image {} of `providerConfig`{known}",
         messages::quoted(key.image)
+    ))
+}
+
+/// `similar` is mapped in `providerConfig`, and is not a version of the profile.
+fn explain_similar_version(report: FindingBuilder, similar: Spanned<&str>) -> FindingBuilder {
+    let written = messages::quoted(similar.value);
+    if Version::parse(similar.value).is_none() {
+        return report.also(similar.span, "this is not a valid version").help(format!(
+            "`providerConfig` has {written}: correct it if it stands for this version, or else add an entry"
+        ));
+    }
+    // It may be left over from a removal, and its images must then not be reused.
+    report.also(similar.span, "the profile does not list this version").help(format!(
+        "add the version to `providerConfig`, with its own provider images. If {written} there \
+         is the same release, one of the two is mistyped: correct that one instead"
     ))
 }

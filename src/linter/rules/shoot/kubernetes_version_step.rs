@@ -1,5 +1,7 @@
 //! Decided by [`crate::gardener::shoot::statics::update::KubernetesVersionChange::validate`].
 
+use crate::base::message::Message;
+use crate::base::model::version::Version;
 use crate::linter::rules::shoot::view::ErrorView;
 use crate::linter::rules::{FindingBuilder, messages};
 
@@ -22,25 +24,28 @@ pub(crate) fn report(view: &ErrorView<'_>, old: &str, down: bool, follows: bool)
         "the control plane".to_owned()
     };
     let new = view.quoted_value();
+    let next_minor =
+        Version::parse(old).map(|old| format!("{}.{}", old.major, old.minor.saturating_add(1)));
     let old = messages::quoted(old);
-    let (message, help) = if down {
+    if down {
         let with = if follows { " (the pool inherits the control plane's version)" } else { "" };
-        (
-            format!("{subject} cannot be downgraded from Kubernetes {old} to {new}{with}"),
-            if follows {
-                "correct `spec.kubernetes.version`"
-            } else {
-                "keep the current version: Kubernetes does not support downgrades"
-            },
-        )
-    } else {
-        (
-            format!(
-                "{subject} cannot be upgraded from Kubernetes {old} to {new}: that skips a minor \
-                 version"
-            ),
-            "upgrade one minor version at a time",
-        )
+        let help = if follows {
+            "correct `spec.kubernetes.version`"
+        } else {
+            "keep the current version: Kubernetes does not support downgrades"
+        };
+        let message =
+            format!("{subject} cannot be downgraded from Kubernetes {old} to {new}{with}");
+        let summary = format!("Kubernetes cannot be downgraded from {old} to {new}");
+        return view.report(Message::new(message).summarize(summary)).help(help);
+    }
+    let message = format!(
+        "{subject} cannot be upgraded from Kubernetes {old} to {new}: that skips a minor version"
+    );
+    let summary = format!("Kubernetes {old} to {new} skips a minor version");
+    let help = match next_minor {
+        Some(minor) => format!("upgrade one minor version at a time, first to {minor}"),
+        None => "upgrade one minor version at a time".to_owned(),
     };
-    view.report(message).help(help)
+    view.report(Message::new(message).summarize(summary)).help(help)
 }

@@ -1,5 +1,6 @@
 //! Decided by [`crate::gardener::shoot::admission::machine::PoolAdmission::validate_machine_type`].
 
+use crate::base::message::Message;
 use crate::gardener::shoot::MachineTypeCause;
 use crate::linter::rules::shoot::view::ErrorView;
 use crate::linter::rules::{FindingBuilder, messages};
@@ -69,7 +70,15 @@ pub(crate) fn report(view: &ErrorView<'_>, causes: &[MachineTypeCause<'_>]) -> F
         view.quoted_value(),
         clauses.join("; ")
     );
-    let mut report = view.report(message).help(advice.join("; "));
+    let summary = match causes.first() {
+        Some(MachineTypeCause::Architecture { pool, machine_type: Some(other), .. }) => format!(
+            "{} requires {pool}, but machine type {} is {other}",
+            view.describe_pool(),
+            view.quoted_value()
+        ),
+        _ => format!("{} cannot use machine type {}", view.describe_pool(), view.quoted_value()),
+    };
+    let mut report = view.report(Message::new(message).summarize(summary)).help(advice.join("; "));
     for (span, text) in places {
         report = view.label_in_profile(report, span, text);
     }

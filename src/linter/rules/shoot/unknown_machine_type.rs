@@ -38,12 +38,9 @@ pub(crate) fn report(view: &ErrorView<'_>, compatible: &[&str]) -> Option<Findin
         _ => None,
     };
     let near = messages::did_you_mean(nearest);
-    let message = format!(
-        "{} uses machine type {}, which is not in {}",
-        view.describe_pool(),
-        view.quoted_value(),
-        view.profile_name(),
-    );
+    let uses = format!("{} uses machine type {}", view.describe_pool(), view.quoted_value());
+    let message = Message::new(format!("{uses}, which is not in {}", view.profile_name()))
+        .summarize(format!("{uses}, which the profile lacks"));
     let help = if !has_architecture
         && !view.catalog()?.matcher.vocabulary().is_empty()
         && !all_names.is_empty()

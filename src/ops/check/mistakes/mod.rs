@@ -35,9 +35,10 @@ impl LandscapeMistakes {
     /// Adds these mistakes, and those that the base or the simulation reveals.
     pub(crate) fn add_to(self, assessment: &mut Assessment<'_>, request: CheckRequest<'_>) {
         profiles::point_at_changed_architectures(assessment);
-        let identify = |finding: &Reported| {
-            (finding.place, LikelyMistake::from_finding(finding).map(|mistake| mistake.kind))
-        };
+        let find_mistake =
+            |finding: &Reported| LikelyMistake::from_finding(finding, request.sources);
+        let identify =
+            |finding: &Reported| (finding.place, find_mistake(finding).map(|mistake| mistake.kind));
         let linted = list_findings(assessment, [Category::Error, Category::Warning]);
         let reported: HashSet<_> = linted.map(identify).collect();
         let mut mistakes = Vec::new();
@@ -63,12 +64,12 @@ impl LandscapeMistakes {
             if reported.contains(&identify(&finding)) {
                 continue;
             }
-            mistakes.extend(LikelyMistake::from_finding(&finding));
+            mistakes.extend(find_mistake(&finding));
             let category =
                 if finding.severity >= request.deny { Category::Error } else { Category::Warning };
             assessment.add_findings(category, [finding]);
         }
-        mistakes.extend(simulated.iter().filter_map(LikelyMistake::from_finding));
+        mistakes.extend(simulated.iter().filter_map(find_mistake));
         // These say more about the change than the warnings of `lint`.
         assessment.summary.mistakes.splice(..0, mistakes);
         for mut stage in self.skipped_stages {

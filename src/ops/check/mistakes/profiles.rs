@@ -16,7 +16,7 @@ use crate::compare::impact::{ImpactEntryKind, ImpactKind};
 use crate::compare::plan::LossOwner;
 use crate::compare::plan::MergedProfiles;
 use crate::compare::plan::{ChangeState, ComparedObject, Comparison};
-use crate::compare::verdict::{Assessment, ItemContent, LikelyMistake};
+use crate::compare::verdict::{Assessment, GapSubject, ItemContent, LikelyMistake};
 use crate::gardener::capability::{ARCHITECTURE, declared_values};
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
 use crate::gardener::provider::config::ProviderVersion;
@@ -303,7 +303,7 @@ pub(super) fn find_empty_regions(
                 let mistake = LikelyMistake {
                     kind: MistakeKind::Unusable,
                     summary,
-                    object: None,
+                    owner: GapSubject::from(&**object.item.subject()),
                     follows_from_selection: false,
                 };
                 mistakes.extend((severity > Severity::Note).then_some(mistake));

@@ -30,6 +30,7 @@ use crate::gardener::capability::{ARCHITECTURE, RESERVED_PREFIX, declared_values
 use crate::gardener::hardware::{CapabilityMeaning, HardwareIndex, Property};
 use crate::gardener::merge::DEFAULT_ARCHITECTURE;
 use crate::gardener::provider::is_built_in;
+use crate::gardener::provider::lookup::shared_names::SharedNames;
 use crate::linter::lint::LintRequest;
 use crate::linter::rules::design::catalog_mismatch;
 
@@ -79,6 +80,7 @@ pub(super) struct MigratedProfile<'p> {
     /// The profile before the migration. `None` if it has only capabilities that Gardener derives.
     pub original: Option<&'p CloudProfile<'p>>,
     pub references: FlavorReferences<'p>,
+    pub shared_names: SharedNames,
     /// The profile that defines the capabilities.
     pub root: &'p CloudProfile<'p>,
     /// Whether the same run migrates the parent of this profile.
@@ -186,10 +188,12 @@ fn measure_profiles<'a>(
         let extension = original.and_then(|_| {
             ProfileExtension::new(item, *root.provider_type, &snapshot.parents().rules)
         });
+        let part = extension.as_ref().and_then(|extension| extension.part.as_ref());
         let profile = MigratedProfile {
             own: item.body.profile()?,
             original,
             references: extension.as_ref().map(collect_references).unwrap_or_default(),
+            shared_names: part.map(|part| SharedNames::new(&part.config)).unwrap_or_default(),
             root,
             is_parent_migrated: snapshot.parent_of(item).is_ok_and(|parent| {
                 items.iter().flatten().any(|other| other.is_same_object(parent.item))
@@ -281,7 +285,7 @@ impl MigratedProfile<'_> {
             is_open: restricts_types && row.is_some_and(|row| row.is_advised || restricts_flavors),
             details: ", so Gardener admits every machine type there".to_owned(),
             summary: format!(
-                "{} of {} is unknown",
+                "the capability {} of {} is unknown",
                 quoted(name),
                 pluralize(versions.len(), "image version")
             ),

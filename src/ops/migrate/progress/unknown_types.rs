@@ -106,7 +106,11 @@ fn describe_inherited_types(names: Vec<String>, definition: &CapabilityDefinitio
 fn describe_types(names: Vec<String>, noun: &str, capability: &str) -> Remark {
     Remark {
         is_open: true,
-        summary: format!("{} of {} is unknown", quoted(capability), pluralize(names.len(), noun)),
+        summary: format!(
+            "the capability {} of {} is unknown",
+            quoted(capability),
+            pluralize(names.len(), noun)
+        ),
         details: ", so Gardener admits every flavor there".to_owned(),
         names,
         help: None,

@@ -1,11 +1,13 @@
 //! Describes what was not checked, for the first line and for JSON.
 
+use std::collections::BTreeSet;
+
 use schemars::JsonSchema;
 use serde::Serialize;
 
 use crate::analysis::messages::pluralize;
 use crate::base::coverage::{CoverageGap, CoverageQuestion};
-use crate::compare::verdict::{RecordedGap, Summary};
+use crate::compare::verdict::{GapSubject, RecordedGap, Summary};
 
 /// A longer name is shortened in the first line. The entries below it have every name.
 const MAX_SUBJECT_CHARS: usize = 60;
@@ -67,6 +69,21 @@ pub(crate) fn list_gap_wordings(gaps: &[&RecordedGap]) -> Vec<String> {
     subjects.map(|subject| describe_gap(kind, &subject)).collect()
 }
 
+/// Returns `CloudProfile aws`, `3 CloudProfiles` or the name of a file.
+pub(crate) fn name_owners(owners: &BTreeSet<GapSubject>) -> String {
+    let noun = match (owners.first(), owners.last()) {
+        (Some(only), _) if owners.len() == 1 => return shorten_path(&only.to_string()),
+        (Some(GapSubject::Object(first, _)), Some(GapSubject::Object(last, _)))
+            if first == last =>
+        {
+            first
+        }
+        (Some(GapSubject::Object(..)), Some(GapSubject::Object(..))) => "object",
+        _ => "place",
+    };
+    pluralize(owners.len(), noun)
+}
+
 /// Drops the beginning of a long path, up to a directory or field if possible.
 pub(crate) fn shorten_path(path: &str) -> String {
     let Some((start, _)) = path.char_indices().nth_back(MAX_SUBJECT_CHARS) else {
@@ -116,7 +133,7 @@ fn name_kind(kind: CoverageGap) -> &'static str {
         }
         CoverageGap::OtherLandscape => "other landscape",
         CoverageGap::UncheckedPromotion => "version",
-        CoverageGap::UnanalyzedField => "changed field",
+        CoverageGap::UnanalyzedField => "field",
     }
 }
 
@@ -139,7 +156,7 @@ fn describe_gap(kind: CoverageGap, subject: &str) -> String {
             "the target branch has newer changes, and the merge was not checked".to_owned()
         }
         CoverageGap::UntracedEdit => {
-            format!("the edit to {subject} may change what is deployed")
+            format!("the edit to {subject} was not checked, and may change what is deployed")
         }
         CoverageGap::DisplacedSubmodule => {
             format!("the submodule in {subject} is not at its recorded commit")
@@ -175,7 +192,7 @@ fn describe_gap(kind: CoverageGap, subject: &str) -> String {
         CoverageGap::NoDryRun => format!("the API server has not confirmed {subject}"),
         CoverageGap::OverruledError => format!("the API server overruled an error in {subject}"),
         CoverageGap::UncheckedPromotion => format!("the promotion of {subject} was not checked"),
-        CoverageGap::UnanalyzedField => format!("the effect of {subject} was not analyzed"),
+        CoverageGap::UnanalyzedField => format!("the edit to {subject} was not analyzed"),
         CoverageGap::OtherLandscape => format!("the changes in {subject} were not checked"),
         CoverageGap::ChangedPolicy => format!("the edit to {subject} modifies the check itself"),
         CoverageGap::UnusedBinding => format!("the input has no Shoots that use {subject}"),

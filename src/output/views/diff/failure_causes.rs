@@ -1,18 +1,21 @@
 //! Names the cause of an error, a risk or an unknown result, for the first line of a report.
 
 use super::coverage::shorten_path;
-use super::impacts::{ChangeDescription, describe_cause};
+use super::impacts::{ChangeDescription, describe_cause, describe_stages};
 use super::messages::object_name;
 use super::siblings::{CombinedChange, collect_distinct};
 use super::{hazards, nodes};
+use crate::analysis::messages::rejections::format_version;
 use crate::analysis::messages::{describe_ambiguous_pairing, join_truncated};
 use crate::base::config::risk::RiskKind;
 use crate::base::coverage::UNRENDERED;
 use crate::base::finding::Finding;
+use crate::base::model::lifecycle::Classification;
 use crate::base::reported::Reported;
+use crate::base::revisions::Revisions;
 use crate::base::source::Sources;
 use crate::compare::changed_files::DELETED_IN_USE;
-use crate::compare::impact::{Change, ImpactCause, ImpactKind};
+use crate::compare::impact::{Change, ChangeValue, ImpactCause, ImpactKind, Lifecycle};
 use crate::compare::plan::{ComparedObject, OpenQuestion, OpenReason};
 use crate::compare::verdict::{
     AssessedItem, AssessedRisk, Category, ItemContent, RiskEffect, name_subject,
@@ -128,6 +131,18 @@ fn summarize_risk<'a>(assessed: &AssessedRisk<'a>, effect: &RiskEffect<'a>) -> S
 }
 
 fn describe_edit<'a>(object: ComparedObject<'a>, edit: &Change<'a>) -> String {
+    if let (Some(ChangeValue::Lifecycle(old)), Some(ChangeValue::Lifecycle(new))) =
+        (&edit.before, &edit.after)
+        && let (ImpactKind::Classification, Some(entry)) = (edit.kind(), &edit.entry)
+    {
+        let version = format_version((entry.of, &entry.name));
+        return match edit.past_expiration {
+            Some(date) => format!("{version} gets an expiration date in the past, {}", date.date()),
+            None => {
+                format!("{version} {}", describe_reclassification(Revisions::new(old, new), false))
+            }
+        };
+    }
     let text = ChangeDescription::new(object, &CombinedChange::new(&[edit]), false).text();
     match edit.kind() {
         ImpactKind::Added => format!("the change {text}"),
@@ -135,6 +150,26 @@ fn describe_edit<'a>(object: ComparedObject<'a>, edit: &Change<'a>) -> String {
             format!("the change {text}")
         }
         _ => text,
+    }
+}
+
+/// Continues the names of one or more versions.
+pub(crate) fn describe_reclassification(
+    Revisions { old, new }: Revisions<&Lifecycle>,
+    is_plural: bool,
+) -> String {
+    let (is, suffix) = if is_plural { ("are", "") } else { ("is", "s") };
+    let becomes = format!("become{suffix} {}", new.current);
+    let is_same = old.current == new.current;
+    match &new.later[..] {
+        [] if is_same => format!("{is} no longer scheduled to change"),
+        [] => becomes,
+        [(date, stage)] if stage == Classification::Expired.as_str() => {
+            let expires = format!("expire{suffix} on {}", date.date());
+            if is_same { format!("now {expires}") } else { format!("{becomes} and {expires}") }
+        }
+        later if is_same => format!("get{suffix} new dates ({})", describe_stages(later)),
+        later => format!("{becomes} ({})", describe_stages(later)),
     }
 }
 

@@ -37,14 +37,16 @@ mod timeline;
 mod value_diff;
 
 pub use changes::EditEffects;
-pub(crate) use coverage::{CoverageJson, describe_gaps, list_gap_wordings, shorten_path};
+pub(crate) use coverage::{
+    CoverageJson, describe_gaps, list_gap_wordings, name_owners, shorten_path,
+};
 pub(crate) use entry::{EntryDetail, ReportEntry};
-pub(crate) use failure_causes::summarize_cause;
+pub(crate) use failure_causes::{describe_reclassification, summarize_cause};
 pub(crate) use findings::{FindingJson, ReportFinding, build_annotations};
 pub(crate) use first_line::CheckOutcome;
 pub(crate) use flavors::describe_flavor_effect;
 pub(crate) use hazards::describe_harm;
-pub(crate) use impacts::{describe_entry, describe_stages};
+pub(crate) use impacts::describe_entry;
 pub use json::{DiffReport, SCHEMA_VERSION};
 pub use markdown::LIMIT;
 pub(crate) use matrix::{CellChange, ChangeMatrix};

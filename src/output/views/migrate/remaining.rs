@@ -41,7 +41,10 @@ pub(super) fn summarize_losses(pairs: &PairSummary) -> Option<String> {
         0 => String::new(),
         count => format!(", and so on for {}", pluralize(count, "more pair")),
     };
-    Some(format!("{} would no longer run {}{others}", first.machine_types[0], first.version))
+    Some(format!(
+        "machine type {} would no longer run {}{others}",
+        first.machine_types[0], first.version
+    ))
 }
 
 /// Returns one remark for each property in which pairs still conflict.
@@ -98,7 +101,7 @@ pub(super) fn summarize_types_without_image(pairs: &[PairSummary]) -> Option<Str
     let names: Vec<_> = pairs.iter().flat_map(|pairs| &pairs.without_image).collect();
     match names[..] {
         [] => None,
-        [only] => Some(format!("{only} has no image left")),
+        [only] => Some(format!("machine type {only} has no image left")),
         [first, ..] => {
             Some(format!("{} machine types have no image left, such as {first}", names.len()))
         }

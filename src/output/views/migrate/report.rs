@@ -7,7 +7,7 @@ use super::remaining::{
     summarize_unverified_switches,
 };
 use super::{pool_lines, unjudged_line};
-use crate::analysis::messages::pluralize;
+use crate::analysis::messages::{capitalize, pluralize};
 use crate::gardener::flavor_map::comparison::PairEffect;
 use crate::ops::migrate::{
     DetailedPlan, MigrationPlan, PairSummary, ProfileMigration, ProfileProgress,
@@ -18,8 +18,9 @@ use crate::output::{Color, Document, StyledText, TextStyle};
 
 /// The result of verifying a migration, which the review of its edits completes.
 pub(crate) struct MigrationReport {
-    /// What was verified.
-    success: String,
+    /// The profiles that change, or else all of them.
+    subject: String,
+    has_changes: bool,
     failure: Option<String>,
     /// What could not be verified, or is left to do.
     caveat: Option<String>,
@@ -136,7 +137,8 @@ impl MigrationReport {
             repairs: describe_repairs(pairs),
             without_image: summarize_types_without_image(pairs),
             unverified_switches: summarize_unverified_switches(pairs, progress),
-            success: describe_success(plan),
+            subject: name_profiles(plan),
+            has_changes: plan.profiles.iter().any(|profile| profile.migrated.text.is_some()),
             failure,
             remaining,
             errors: verifications.flat_map(|proof| proof.update.iter().cloned()).collect(),
@@ -151,9 +153,9 @@ impl MigrationReport {
     pub(crate) fn refuse(&mut self, obstacle: WriteObstacle, fails: bool) {
         self.is_forced = false;
         self.refusal = Some(if fails {
-            (Color::Red, obstacle.describe("✗ Failed: the migration"))
+            (Color::Red, obstacle.describe(&format!("✗ Failed: the migration of {}", self.subject)))
         } else {
-            (Color::Yellow, obstacle.describe("! The migration"))
+            (Color::Yellow, obstacle.describe(&format!("! The migration of {}", self.subject)))
         });
     }
 
@@ -162,53 +164,12 @@ impl MigrationReport {
         let mut out = Document::default();
         let review = review.filter(|review| review.is_notable() || review.is_unsafe);
         let needs_server_side = review.as_ref().is_some_and(|review| review.needs_server_side);
-        let repairs =
-            self.repairs.as_ref().map(|repairs| format!(": {repairs}")).unwrap_or_default();
-        let switches = self.unverified_switches.as_deref();
-        let passed_but = |text: &str| {
-            let switches = switches.map(|text| format!("{text}, and ")).unwrap_or_default();
-            (Color::Yellow, format!("! Passed{repairs}, but {switches}{text}"))
-        };
-        let append_switches = |verdict: &str| match switches {
-            Some(switches) => format!("{verdict}; {switches}"),
-            None => verdict.to_owned(),
-        };
-        let failed = if self.is_forced { "✗ Forced, although" } else { "✗ Failed:" };
-        let failure = match (&self.failure, &review) {
-            (Some(reason), _) => Some((Color::Red, format!("{failed} {reason}"))),
-            (_, Some(review)) if review.is_unsafe && review.fails && !self.is_forced => {
-                Some((Color::Red, review.verdict.clone()))
-            }
-            (_, Some(review)) if review.is_unsafe => {
-                Some((Color::Red, format!("{failed} the migration causes the problems below")))
-            }
-            // There is no verdict to replace, and the command prints its own error.
-            (_, None) if self.quiet && self.caveat.is_none() && self.without_image.is_none() => {
-                None
-            }
-            _ => self.refusal,
-        };
-        let (color, verdict) = match (failure, &review, &self.caveat) {
-            (Some(failure), ..) => failure,
-            _ if self.without_image.is_some() => {
-                let verdict = format!("! Passed, but {}", self.without_image.unwrap_or_default());
-                (Color::Yellow, append_switches(&verdict))
-            }
-            _ if needs_server_side => passed_but("the profile now needs server-side apply"),
-            (_, Some(review), _) if review.fails => passed_but(&review.headline),
-            (_, Some(review), Some(caveat)) if review.status != ReportStatus::Risky => {
-                passed_but(caveat)
-            }
-            (_, Some(review), _) => (review.status.color(), append_switches(&review.verdict)),
-            (.., Some(caveat)) => passed_but(caveat),
-            _ if self.quiet => return out,
-            _ if self.repairs.is_some() => (
-                Color::Green,
-                format!("✓ Passed{repairs}, and no machine type loses an image that it ran"),
-            ),
-            _ => (Color::Green, format!("✓ Passed: {}", self.success)),
-        };
-        out.line([StyledText::new(verdict, TextStyle::new(color).bold())]);
+        let failure = self.find_failure(review.as_ref());
+        if let Some((color, verdict)) = failure {
+            out.line([StyledText::new(verdict, TextStyle::new(color).bold())]);
+        } else if !self.write_pass(review.as_ref(), &mut out) {
+            return out;
+        }
         out.append(self.details);
         // A review that fails names the missing Shoots itself.
         if review.as_ref().is_none_or(|review| !review.fails) {
@@ -236,6 +197,72 @@ impl MigrationReport {
         }
         out
     }
+
+    fn find_failure(&self, review: Option<&EditReview>) -> Option<(Color, String)> {
+        let failed = if self.is_forced { "✗ Forced, although" } else { "✗ Failed:" };
+        let subject = &self.subject;
+        match (&self.failure, review) {
+            (Some(reason), _) => Some((Color::Red, format!("{failed} {reason}"))),
+            (_, Some(review)) if review.is_unsafe && review.fails && !self.is_forced => {
+                Some((Color::Red, review.verdict.clone()))
+            }
+            (_, Some(review)) if review.is_unsafe => Some((
+                Color::Red,
+                format!("{failed} the migration of {subject} causes the problems below"),
+            )),
+            // There is no verdict to replace, and the command prints its own error.
+            (_, None) if self.quiet && self.caveat.is_none() && self.without_image.is_none() => {
+                None
+            }
+            _ => self.refusal.clone(),
+        }
+    }
+
+    /// Returns what speaks against a migration that passes, most important first.
+    fn list_reservations(&self, review: Option<&EditReview>) -> Vec<String> {
+        let open = match review {
+            Some(review) if review.needs_server_side => {
+                Some("the profile now needs server-side apply".to_owned())
+            }
+            Some(review) if review.fails => Some(review.headline.clone()),
+            Some(review) if review.status == ReportStatus::Risky => None,
+            _ => self.caveat.clone(),
+        };
+        let reservations = [self.without_image.clone(), self.unverified_switches.clone(), open];
+        reservations.into_iter().flatten().collect()
+    }
+
+    /// Writes one clause as the verdict, and the others below it. Returns `false` if there is
+    /// nothing to report.
+    fn write_pass(&self, review: Option<&EditReview>, out: &mut Document) -> bool {
+        let subject = &self.subject;
+        let mut others = self.list_reservations(review);
+        let is_risky = |review: &&EditReview| review.status == ReportStatus::Risky;
+        let (color, verdict) = match review {
+            Some(review)
+                if self.without_image.is_none() && (others.is_empty() || is_risky(&review)) =>
+            {
+                (review.status.color(), review.verdict.clone())
+            }
+            _ if !others.is_empty() => {
+                let first = others.remove(0);
+                (Color::Yellow, format!("! Passed, but after the migration of {subject}, {first}"))
+            }
+            _ if self.quiet => return false,
+            _ if self.has_changes => (
+                Color::Green,
+                format!(
+                    "✓ Passed: the migration of {subject} is valid, and no machine type loses an image that it ran"
+                ),
+            ),
+            _ => (Color::Green, format!("✓ Passed: there is nothing to change in {subject}")),
+        };
+        out.line([StyledText::new(verdict, TextStyle::new(color).bold())]);
+        for sentence in others.iter().chain(&self.repairs) {
+            out.line([format!("{}.", capitalize(sentence))]);
+        }
+        true
+    }
 }
 
 fn write_section(title: &str, lines: Vec<String>, out: &mut Document) {
@@ -260,21 +287,22 @@ fn describe_repairs(pairs: &[PairSummary]) -> Option<String> {
             Some(format!("Gardener now rejects {} that could not boot", describe(rejected)))
         }
         (repaired, rejected) => Some(format!(
-            "{} can now boot, Gardener rejects {rejected} that cannot",
+            "{} can now boot, and Gardener rejects {rejected} that cannot",
             describe(repaired)
         )),
     }
 }
 
-fn describe_success(plan: &MigrationPlan) -> String {
-    let changed: Vec<_> =
+fn name_profiles(plan: &MigrationPlan) -> String {
+    let mut profiles: Vec<_> =
         plan.profiles.iter().filter(|profile| profile.migrated.text.is_some()).collect();
-    let subject = match changed[..] {
-        [] => return "nothing to change".to_owned(),
+    if profiles.is_empty() {
+        profiles = plan.profiles.iter().collect();
+    }
+    match profiles[..] {
         [only] => only.title.clone(),
-        _ => pluralize(changed.len(), "profile"),
-    };
-    format!("the migration of {subject} is valid, and no machine type loses an image")
+        _ => pluralize(profiles.len(), "profile"),
+    }
 }
 
 fn describe_failure(profile: &ProfileMigration) -> Option<String> {

@@ -5,7 +5,7 @@ use std::collections::HashSet;
 use super::shoots::{ShootListing, ShootRow, write_shoots};
 use super::steps::StepSubject;
 use super::{RetireReport, write_step};
-use crate::analysis::messages::{group_by_key, join_with_and};
+use crate::analysis::messages::{group_by_key, join_with_and, pluralize};
 use crate::analysis::uses::EntryKind;
 use crate::ops::retire::Retirement;
 use crate::output::{ColumnWidths, Document, DocumentBlock, DocumentTable, ListMarker};
@@ -92,7 +92,16 @@ impl PlanGroups {
 fn render_group(steps: &[String], plans: Vec<PlanOutline>, listing: ShootListing) -> Document {
     let mut out = Document::default();
     let names = list_distinct(plans.iter().map(|plan| &plan.name));
-    out.heading(format!("{} {}", plans[0].subject, join_with_and(&names)));
+    let profiles = match &list_distinct(plans.iter().map(|plan| &plan.profile))[..] {
+        [only] => format!("the profile {only}"),
+        profiles => pluralize(profiles.len(), "profile"),
+    };
+    out.heading(format!(
+        "{} {} would be retired from {profiles} in {}",
+        plans[0].subject,
+        join_with_and(&names),
+        pluralize(steps.len(), "step")
+    ));
     let mut table = DocumentTable::new(["Entry", "Profile", "Status"], ColumnWidths::Within);
     for plan in &plans {
         table.row([

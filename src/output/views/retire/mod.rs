@@ -348,9 +348,10 @@ impl<'a> RetireReport<'a> {
     pub(crate) fn document(&self, plan: &Retirement<'_>, listing: ShootListing) -> Document {
         let mut out = Document::default();
         out.heading(format!(
-            "{} of {} ({}:{})",
+            "{} of {} {} ({}:{})",
             format_entry_heading(plan.entry),
             describe_unquoted(plan.profile),
+            self.describe_next_step(),
             self.profile.place.file,
             self.line
         ));

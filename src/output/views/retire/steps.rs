@@ -82,6 +82,25 @@ impl RetireReport<'_> {
         steps
     }
 
+    /// Continues the name of the entry, for the first line.
+    pub(super) fn describe_next_step(&self) -> String {
+        match (self.state, self.date) {
+            (RetirementState::Announce, Some(date)) => {
+                format!("would be set to expire on {}", date.date())
+            }
+            (RetirementState::Announce, None) => "would become unusable for new pools".to_owned(),
+            (RetirementState::Wait(date), _) => {
+                format!("is kept until it expires on {}", date.date())
+            }
+            (RetirementState::Removable, _) if self.removal_blocker().is_none() => {
+                "would be removed".to_owned()
+            }
+            (RetirementState::InUse | RetirementState::Removable, _) => {
+                "cannot be removed yet".to_owned()
+            }
+        }
+    }
+
     fn describe_deprecation(&self, plan: &Retirement<'_>, subject: &StepSubject) -> String {
         let StepSubject { title, profile } = subject;
         let write = self.mention_write(RetirementAction::Announce);

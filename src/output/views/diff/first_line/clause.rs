@@ -59,16 +59,30 @@ impl Topic {
         }
     }
 
-    /// The text between `Passed` and the clause.
-    pub(super) fn link(self) -> &'static str {
+    /// The text between the first word of the line and the clause.
+    pub(super) fn link(self, lead: Lead) -> &'static str {
         match self {
             Self::Hazard => ", with a hazard: ",
             Self::AcceptedRisk => ", with an accepted risk: ",
             Self::Review => ", review by hand: ",
-            Self::Deployment | Self::Policy | Self::UnseenEdit | Self::Gap => ", but ",
-            _ => ": ",
+            _ if lead == Lead::Risky => ": ",
+            Self::RemovedShoot
+            | Self::Effect
+            | Self::Draining
+            | Self::Maintenance
+            | Self::Routine
+            | Self::AllClear => ": ",
+            _ => ", but ",
         }
     }
+}
+
+/// What the first word of the line says about a change that does not fail.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Lead {
+    /// `Passed` or `Accepted`, with which a likely mistake is in contrast.
+    Passed,
+    Risky,
 }
 
 pub(super) struct Clause {

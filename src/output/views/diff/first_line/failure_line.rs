@@ -4,10 +4,11 @@ use super::CheckOutcome;
 use super::wording::Wordings;
 use crate::analysis::messages::pluralize;
 use crate::base::config::risk::RiskKind;
+use crate::base::coverage::CoverageGap;
 use crate::base::limit::Limit;
 use crate::base::model::object::ObjectKind;
 use crate::compare::impact::name_machine_types;
-use crate::compare::verdict::{Category, FailureKind, FailureScope};
+use crate::compare::verdict::{Category, FailureKind, FailureScope, RecordedGap};
 use crate::output::views::diff::{
     EntryMarker, ReportEntry, describe_entry, describe_gaps, describe_harm, describe_release,
     list_shoot_names, shorten_path,
@@ -43,17 +44,21 @@ pub(super) fn describe_failure(outcome: CheckOutcome<'_>) -> String {
         wordings =
             wordings.with_optional_suffix(&format!(" ({})", first.unwrap_or(error).location));
     }
-    if *kind == FailureKind::NotApplied
-        && let Some(first) =
-            outcome.entries.iter().find(|entry| entry.section == Category::NotApplied)
-        && !first.location.is_empty()
-    {
-        wordings = wordings.with_optional_suffix(&format!(" ({})", first.location));
-    }
-    if let FailureKind::Unknown(kind) = kind {
-        let gaps = describe_gaps(outcome.summary, |gap| gap.fails && gap.kind == *kind);
-        let reasons = gaps.iter().map(|gap| format!("{UNKNOWN}: {gap}"));
-        wordings = wordings.with_fallbacks(reasons.chain([UNKNOWN.to_owned()]).collect());
+    match kind {
+        FailureKind::NotApplied => {
+            let is_cause = |gap: &RecordedGap| gap.fails && gap.kind == CoverageGap::NotApplied;
+            wordings = wordings.prefer_fallbacks(describe_gaps(outcome.summary, is_cause));
+            let first = outcome.entries.iter().find(|entry| entry.section == Category::NotApplied);
+            if let Some(first) = first.filter(|first| !first.location.is_empty()) {
+                wordings = wordings.with_optional_suffix(&format!(" ({})", first.location));
+            }
+        }
+        FailureKind::Unknown(kind) => {
+            let gaps = describe_gaps(outcome.summary, |gap| gap.fails && gap.kind == *kind);
+            wordings =
+                wordings.prefer_fallbacks(gaps.iter().map(|gap| format!("{UNKNOWN}: {gap}")));
+        }
+        _ => {}
     }
     wordings.select(": ", &endings, outcome.room())
 }
@@ -70,7 +75,7 @@ pub(super) fn describe_consequence(
         shoots.push(pluralize(names.len(), "Shoot"));
     }
     let [objects, short_name] = name_objects(scope, entries);
-    let effects = match kind {
+    let effect = match kind {
         FailureKind::RemovedInUse(name) => {
             let entry = describe_entry(&name.entry(), 1);
             let describe = |shoots| format!("{entry} is removed, but still used by {shoots}");
@@ -79,30 +84,37 @@ pub(super) fn describe_consequence(
         FailureKind::Risk(kind) => return describe_timed_risk(*kind, scope, &shoots),
         FailureKind::Rejected => {
             let is = if scope.objects.len() > 1 { "are" } else { "is" };
-            vec![
+            let effects = [
                 format!("the API server would reject {objects}"),
                 format!("{short_name} {is} rejected"),
-            ]
+            ];
+            return describe_error(&effects, &short_name, scope);
         }
         FailureKind::NewError => {
-            vec![format!("the change adds an error to {objects}"), format!("error in {short_name}")]
+            let effects = [format!("the change adds an error to {objects}")];
+            return describe_error(&effects, &short_name, scope);
         }
-        FailureKind::DeletedInUse => vec!["the change deletes something in use".to_owned()],
-        FailureKind::NotApplied => {
-            vec!["the deployer would not apply the change".to_owned(), "not applied".to_owned()]
-        }
-        FailureKind::Unknown(_) => vec![UNKNOWN.to_owned()],
+        FailureKind::DeletedInUse => "the change deletes something in use",
+        FailureKind::NotApplied => "the deployer would not apply the change",
+        FailureKind::Unknown(_) => UNKNOWN,
     };
-    let mut explained: Vec<String> = effects.iter().map(|effect| explain(effect, scope)).collect();
-    if matches!(kind, FailureKind::Rejected | FailureKind::NewError) && !scope.is_partly_explained {
-        explained.push(explain(&short_name, scope));
-    }
-    explained.push(match kind {
+    // These causes name their object.
+    let brief = match kind {
         // On its own, this cause could read like a certain error.
-        FailureKind::Unknown(_) => explain("unknown", scope),
+        FailureKind::Unknown(_) => explain("cannot check", scope),
         _ => scope.cause.clone(),
-    });
-    Wordings::from(explained).with_fallbacks(effects)
+    };
+    Wordings::from(vec![explain(effect, scope), brief]).with_fallbacks(vec![effect.to_owned()])
+}
+
+/// An error's message need not name its object, so each wording starts with that.
+fn describe_error(effects: &[String], name: &str, scope: &FailureScope) -> Wordings {
+    let mut wordings =
+        Wordings::from(Vec::from_iter(effects.iter().map(|effect| explain(effect, scope))));
+    if !scope.is_partly_explained {
+        wordings = wordings.or(explain(name, scope));
+    }
+    wordings.with_fallbacks(effects.to_vec())
 }
 
 /// Returns the objects with an error, and the same without a kind that the name implies.
@@ -163,7 +175,7 @@ fn describe_timed_risk(kind: RiskKind, scope: &FailureScope, shoots: &[String]) 
             linked.chain(brief).chain([cause.clone()]).collect()
         }
         // This cause names the version and the stage.
-        _ if kind == RiskKind::StageSkipped => vec![scope.cause.clone()],
+        _ if kind == RiskKind::StageSkipped => return scope.cause.clone().into(),
         // The effect names the edit already.
         _ if scope.moves_hibernation => effects.clone(),
         _ => effects.iter().map(|harm| explain(harm, scope)).collect(),

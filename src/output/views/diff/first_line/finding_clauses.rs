@@ -17,7 +17,7 @@ use crate::compare::verdict::{
 use crate::gardener::flavor_map::losses::Loss;
 use crate::output::views::diff::{
     describe_harm, describe_node_counts, describe_release, describe_totals, describe_updates,
-    list_release_effects, list_shoot_names, shorten_path,
+    list_release_effects, list_shoot_names, name_owners, shorten_path,
 };
 
 /// A longer summary quotes a long value, and is cut short.
@@ -69,7 +69,8 @@ fn add_statement(outcome: CheckOutcome<'_>, statement: Statement, clauses: &mut 
         Statement::Risks => add_risks(outcome, clauses),
         Statement::Moves => clauses.add(Topic::Move, describe_moves(summary)),
         Statement::Mistakes => {
-            clauses.add(Topic::Mistake, select_mistake(summary).map(describe_mistake));
+            let mistake = select_mistake(summary);
+            clauses.add(Topic::Mistake, mistake.map(|first| describe_mistake(first, summary)));
         }
         Statement::Releases => {
             for (effect, scope) in list_release_effects(&summary.timeline) {
@@ -144,10 +145,11 @@ fn select_mistake(summary: &Summary) -> Option<&LikelyMistake> {
     mistakes.min_by_key(|mistake| mistake.kind)
 }
 
-fn describe_mistake(mistake: &LikelyMistake) -> Wordings {
+fn describe_mistake(mistake: &LikelyMistake, change: &Summary) -> Wordings {
     let summary = &mistake.summary;
-    let located = mistake.object.iter().map(|object| format!("in {object}, {summary}"));
-    let wordings = Wordings::from(Vec::from_iter(located)).or(summary.clone());
+    let alike = change.mistakes.iter().filter(|other| other.summary == *summary);
+    let owners = name_owners(&alike.map(|other| other.owner.clone()).collect());
+    let wordings = Wordings::from(summary.clone()).with_optional_prefix(&format!("in {owners}, "));
     if summary.chars().count() <= MAX_MISTAKE_CHARS {
         return wordings;
     }

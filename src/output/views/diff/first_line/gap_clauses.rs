@@ -1,6 +1,6 @@
 //! The clauses of the first line that say what was not checked.
 
-use std::collections::HashSet;
+use std::collections::{BTreeSet, HashSet};
 
 use super::CheckOutcome;
 use super::clause::{Clause, Clauses, Topic};
@@ -13,7 +13,7 @@ use super::wording::Wordings;
 use crate::base::coverage::CoverageGap;
 use crate::base::model::object::ObjectKind;
 use crate::compare::verdict::{GapSubject, RecordedGap, ShootEdit, Statement, Summary};
-use crate::output::views::diff::list_gap_wordings;
+use crate::output::views::diff::{list_gap_wordings, name_owners};
 
 /// Adds one clause for each kind of gap, and for each edit to review.
 pub(super) fn add_gaps(outcome: CheckOutcome<'_>, statement: Statement, clauses: &mut Clauses) {
@@ -32,12 +32,22 @@ pub(super) fn add_gaps(outcome: CheckOutcome<'_>, statement: Statement, clauses:
         if let Some(text) = name_landscape_gap(summary, gaps[0].kind) {
             wordings = wordings.or(text);
         } else {
-            for text in list_gap_wordings(gaps) {
-                wordings = wordings.or(text);
-            }
+            wordings = wordings.or_any(word_gaps(summary, gaps));
         }
         clauses.insert(Clause { topic: select_topic(gaps[0].kind), wordings, names_edit });
     }
+}
+
+/// The path of a field does not show which object has it. `gaps` are of one kind.
+fn word_gaps(summary: &Summary, gaps: &[&RecordedGap]) -> Wordings {
+    let wordings = Wordings::from(list_gap_wordings(gaps));
+    let subjects: HashSet<_> = gaps.iter().map(|gap| &gap.subject).collect();
+    let fields = summary.unanalyzed_fields.iter().filter(|(field, _)| subjects.contains(field));
+    let owners: BTreeSet<_> = fields.map(|(_, owner)| owner.clone()).collect();
+    if owners.is_empty() {
+        return wordings;
+    }
+    wordings.map(|text| format!("in {}, {text}", name_owners(&owners)))
 }
 
 fn select_topic(kind: CoverageGap) -> Topic {

@@ -13,6 +13,7 @@ mod wording;
 
 use super::ReportStatus;
 use crate::compare::verdict::{Assessment, Category, Verdict};
+use clause::Lead;
 use failure_line::describe_failure;
 use passing_line::{describe_gap, describe_pass};
 
@@ -23,7 +24,7 @@ impl CheckOutcome<'_> {
     pub(crate) fn describe(self, passed: &str, failed: &str) -> String {
         match self.status() {
             ReportStatus::Failed => format!("{failed}{}", describe_failure(self)),
-            _ => format!("{passed}{}", describe_pass(self)),
+            _ => format!("{passed}{}", describe_pass(self, Lead::Passed)),
         }
     }
 
@@ -56,9 +57,9 @@ impl CheckOutcome<'_> {
             Verdict::Passed(_) if assessment.comparison.diff.objects.is_empty() => {
                 "No changes".to_owned()
             }
-            Verdict::Risky => format!("Risky{order}{}", describe_pass(self)),
+            Verdict::Risky => format!("Risky{order}{}", describe_pass(self, Lead::Risky)),
             Verdict::Passed(_) | Verdict::Unchecked => {
-                format!("Accepted{order}{}", describe_pass(self))
+                format!("Accepted{order}{}", describe_pass(self, Lead::Passed))
             }
         };
         (summary.verdict().into(), line)

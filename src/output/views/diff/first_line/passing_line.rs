@@ -1,7 +1,7 @@
 //! The first line of a check that passes: its most important clause, and a count of the others.
 
 use super::CheckOutcome;
-use super::clause::{Clause, ClauseKind, Topic};
+use super::clause::{Clause, ClauseKind, Lead, Topic};
 use super::finding_clauses::list_clauses;
 use super::routine_clauses::{add_routine_edits, describe_routine_edits};
 use crate::analysis::messages::pluralize;
@@ -11,8 +11,8 @@ use crate::compare::verdict::{Category, EditKey};
 use crate::linter::rules::find_diagnostic_kind;
 use crate::output::views::diff::{ReportEntry, ReportStatus, describe_gaps};
 
-/// Continues `Passed`.
-pub(super) fn describe_pass(outcome: CheckOutcome<'_>) -> String {
+/// Continues `Passed`, `Accepted` or `Risky`.
+pub(super) fn describe_pass(outcome: CheckOutcome<'_>, lead: Lead) -> String {
     let mut clauses = list_clauses(outcome);
     if outcome.status() == ReportStatus::Passed {
         add_routine_edits(outcome, &mut clauses);
@@ -20,7 +20,11 @@ pub(super) fn describe_pass(outcome: CheckOutcome<'_>) -> String {
     let Some((first, others)) = clauses.split_first() else {
         return String::new();
     };
-    first.wordings.select(first.topic.link(), &count_others(outcome, first, others), outcome.room())
+    first.wordings.select(
+        first.topic.link(lead),
+        &count_others(outcome, first, others),
+        outcome.room(),
+    )
 }
 
 /// Continues `Unknown` with the most important thing that was not checked.

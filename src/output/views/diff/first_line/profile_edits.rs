@@ -6,11 +6,12 @@ use crate::analysis::messages::{join_truncated, join_with_and, pluralize, quoted
 use crate::base::grouping::group_by_key;
 use crate::base::model::lifecycle::Classification;
 use crate::base::revisions::Revisions;
-use crate::compare::impact::{FlavorEffect, ImpactEntryKind, Lifecycle};
+use crate::compare::impact::{FlavorEffect, ImpactEntryKind};
 use crate::compare::plan::ChangeState;
 use crate::compare::verdict::{EditScope, EditedProfiles, ProfileEdit, Summary};
 use crate::output::views::diff::{
-    collect_distinct, describe_flavor_effect, describe_stages, entry_noun, format_transition,
+    collect_distinct, describe_flavor_effect, describe_reclassification, entry_noun,
+    format_transition, name_owners, shorten_path,
 };
 
 /// More added flavors than this are listed without their machine types.
@@ -29,6 +30,9 @@ enum Naming {
 pub(super) fn list_type_wordings(types: &MachineTypeList) -> Vec<String> {
     if types.names.is_empty() {
         return Vec::new();
+    }
+    if types.names.len() == 1 {
+        return vec![types.describe()];
     }
     vec![types.describe(), types.format(), name_types(types, Naming::Counted)]
 }
@@ -50,7 +54,7 @@ pub(super) fn describe_moves(summary: &Summary) -> Vec<Wordings> {
         })
     };
     let moves = summary.profiles.moves.iter().filter(|(_, scope)| !is_stated(scope));
-    let clauses = moves.map(|(effect, EditScope { names, machine_types })| {
+    let clauses = moves.map(|(effect, EditScope { names, machine_types, .. })| {
         let versions = match &names[..] {
             [version] => version.clone(),
             _ => pluralize(names.len(), "image version"),
@@ -66,7 +70,8 @@ pub(super) fn describe_moves(summary: &Summary) -> Vec<Wordings> {
 pub(super) fn describe_removal(profiles: &EditedProfiles) -> Option<Wordings> {
     let mut edits = profiles.routine.iter();
     let (edit, scope) = edits.find(|(edit, _)| matches!(edit, ProfileEdit::RemovedEntry(_)))?;
-    Some(word_edit(edit, scope)?.map(|removal| format!("{removal}, and may be in use")))
+    let wordings = name_profiles(word_edit(edit, scope)?, &[(edit, scope)]);
+    Some(wordings.map(|removal| format!("{removal}, and may be in use")))
 }
 
 /// Returns clauses such as `gardenlinux 1877.10.0 is added as a preview, with the flavors of 1877.9.0`.
@@ -81,11 +86,12 @@ pub(super) fn describe_profiles(profiles: &EditedProfiles) -> Vec<Wordings> {
     };
     let mut clauses = Vec::new();
     for edits in edits.chunk_by(is_same_clause) {
-        match edits[0] {
-            (ProfileEdit::AddedMachineType(_), _) => clauses.push(describe_added_types(edits)),
-            (ProfileEdit::Property(..), _) => clauses.extend(describe_properties(edits)),
-            (edit, scope) => clauses.extend(word_edit(edit, scope)),
-        }
+        let wordings = match edits[0] {
+            (ProfileEdit::AddedMachineType(_), _) => vec![describe_added_types(edits)],
+            (ProfileEdit::Property(..), _) => describe_properties(edits),
+            (edit, scope) => Vec::from_iter(word_edit(edit, scope)),
+        };
+        clauses.extend(wordings.into_iter().map(|wordings| name_profiles(wordings, edits)));
     }
     // Of several profiles, the one about which the least is known decides.
     let effect = edits.iter().filter_map(|(edit, _)| find_selection_effect(edit)).min().flatten();
@@ -96,6 +102,20 @@ pub(super) fn describe_profiles(profiles: &EditedProfiles) -> Vec<Wordings> {
         clauses[0] = with_effect.or(format!("the capabilities are edited; {effect}"));
     }
     clauses
+}
+
+/// Says in which profiles the `edits` are, unless their clause does.
+fn name_profiles(wordings: Wordings, edits: &[(&ProfileEdit, &EditScope)]) -> Wordings {
+    let profiles = edits.iter().flat_map(|(_, scope)| &scope.profiles).cloned().collect();
+    let prefix = format!("in {}, ", name_owners(&profiles));
+    match edits[0].0 {
+        ProfileEdit::Object(_) | ProfileEdit::Format(_) => wordings,
+        // The path of a field does not show what kind of object has it.
+        ProfileEdit::Field(_) | ProfileEdit::ReorderedList(_) => {
+            wordings.map(|text| format!("{prefix}{text}"))
+        }
+        _ => wordings.with_optional_prefix(&prefix),
+    }
 }
 
 /// Returns `None` if the edit has no part in the selection of flavors.
@@ -163,12 +183,16 @@ fn describe_edit(edit: &ProfileEdit, scope: &EditScope, naming: Naming) -> Optio
             return None;
         }
         ProfileEdit::Capabilities(edit, _) => edit.to_string(),
-        ProfileEdit::Format(true) => "the profile is migrated to capabilities".to_owned(),
+        ProfileEdit::Format(has_capabilities) => {
+            let is = if scope.profiles.len() > 1 { "are" } else { "is" };
+            let format =
+                if *has_capabilities { "to capabilities" } else { "back to the legacy format" };
+            format!("{} {is} migrated {format}", name_owners(&scope.profiles))
+        }
         ProfileEdit::Repair => format!(
             "{names} {is} repaired for machine types that could not boot {}",
             if is_plural { "them" } else { "it" }
         ),
-        ProfileEdit::Format(false) => "the profile returns to the legacy format".to_owned(),
         ProfileEdit::AddedVersion(classification, flavors) => {
             let state = match classification.as_str() {
                 name if name != Classification::Preview.as_str() => name,
@@ -184,7 +208,7 @@ fn describe_edit(edit: &ProfileEdit, scope: &EditScope, naming: Naming) -> Optio
             format!("{names} {is} added as {state}{flavors}")
         }
         ProfileEdit::Reclassified(lifecycles) => {
-            format!("{names} {}", describe_reclassification(lifecycles, is, suffix))
+            format!("{names} {}", describe_reclassification(lifecycles.as_ref(), is_plural))
         }
         ProfileEdit::AddedEntry(kind) => format!("{} {is} added", with_noun(*kind)),
         ProfileEdit::RemovedEntry(kind) => format!("{} {is} removed", with_noun(*kind)),
@@ -198,9 +222,9 @@ fn describe_edit(edit: &ProfileEdit, scope: &EditScope, naming: Naming) -> Optio
             format!("{names} get{suffix} another provider image for {types}")
         }
         ProfileEdit::ReorderedList(_) if is_plural => {
-            format!("{} of a profile are reordered", pluralize(scope.names.len(), "list"))
+            format!("{} are reordered", pluralize(scope.names.len(), "list"))
         }
-        ProfileEdit::ReorderedList(_) => format!("{names} is reordered"),
+        ProfileEdit::ReorderedList(_) => format!("{} is reordered", name_field(&names, naming)),
         ProfileEdit::Availability(is_available) => {
             let state = if *is_available { "available" } else { "unavailable" };
             let zones = with_noun(ImpactEntryKind::Zone);
@@ -223,12 +247,19 @@ fn describe_edit(edit: &ProfileEdit, scope: &EditScope, naming: Naming) -> Optio
                 _ => "edited",
             };
             if is_plural {
-                format!("{} of a profile are {verb}", pluralize(scope.names.len(), "field"))
+                format!("{} are {verb}", pluralize(scope.names.len(), "field"))
             } else {
-                format!("{names} is {verb}")
+                format!("{} is {verb}", name_field(&names, naming))
             }
         }
     })
+}
+
+fn name_field(path: &str, naming: Naming) -> String {
+    match naming {
+        Naming::Listed => path.to_owned(),
+        Naming::Counted => shorten_path(path),
+    }
 }
 
 /// Returns `machine types a and b`. The name of a version needs no noun.
@@ -249,21 +280,6 @@ fn list_names(names: &[impl AsRef<str>], limit: usize) -> String {
         join_with_and(names)
     } else {
         join_truncated(names, limit - 1, limit)
-    }
-}
-
-/// Continues the name of a version.
-fn describe_reclassification(
-    Revisions { old, new }: &Revisions<Lifecycle>,
-    is: &str,
-    suffix: &str,
-) -> String {
-    let stages = describe_stages(&new.later);
-    match (old.current == new.current, stages.is_empty()) {
-        (false, true) => format!("become{suffix} {}", new.current),
-        (false, false) => format!("become{suffix} {} ({stages})", new.current),
-        (true, true) => format!("{is} no longer scheduled to change"),
-        (true, false) => format!("get{suffix} new dates ({stages})"),
     }
 }
 

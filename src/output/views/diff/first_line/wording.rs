@@ -56,6 +56,19 @@ impl Wordings {
         Self { fallbacks, ..self }
     }
 
+    /// Puts `fallbacks` before the present ones.
+    pub(super) fn prefer_fallbacks(mut self, fallbacks: impl IntoIterator<Item = String>) -> Self {
+        self.fallbacks.splice(..0, fallbacks);
+        self
+    }
+
+    /// Prefers to start each wording with `prefix`.
+    pub(super) fn with_optional_prefix(mut self, prefix: &str) -> Self {
+        let texts = self.texts.into_iter().flat_map(|text| [format!("{prefix}{text}"), text]);
+        self.texts = texts.collect();
+        self
+    }
+
     /// Prefers to add `suffix` to the best wording and the best fallback.
     pub(super) fn with_optional_suffix(mut self, suffix: &str) -> Self {
         for texts in [&mut self.texts, &mut self.fallbacks] {
