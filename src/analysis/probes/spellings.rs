@@ -45,12 +45,15 @@ pub(super) fn suspect_missing_space(map: &Map<'_>, index: usize) -> Option<Suspi
     }
     let intended = format!("{name}: {text}");
     let correction = vec![Edit::new(map.tree.span(key), &intended)];
-    Some(Suspicion::for_entry(map, index, InputMistakeKind::MisspelledKey { intended }, correction))
+    let kind = InputMistakeKind::MisspelledKey { intended, is_gardener_name: false };
+    Some(Suspicion::for_entry(map, index, kind, correction))
 }
 
 fn suspect_renaming(map: &Map<'_>, index: usize, intended: &str) -> Suspicion {
-    let span = map.tree.span(map.pairs()[index].0);
-    let correction = vec![Edit::new(span, Value::from(intended).to_string())];
-    let kind = InputMistakeKind::MisspelledKey { intended: intended.to_owned() };
+    let (key, _) = map.pairs()[index];
+    let is_gardener_name =
+        is_gardener_field(map.owner, map.tree.key(key)) && !is_gardener_field(map.owner, intended);
+    let correction = vec![Edit::new(map.tree.span(key), Value::from(intended).to_string())];
+    let kind = InputMistakeKind::MisspelledKey { intended: intended.to_owned(), is_gardener_name };
     Suspicion::for_entry(map, index, kind, correction)
 }

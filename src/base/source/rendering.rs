@@ -153,10 +153,7 @@ pub(crate) enum InputMistakeKind {
         keeps_first: bool,
     },
     /// `<<` overwrites these keys, the first of which is at `first`.
-    LateMerge {
-        keys: Vec<String>,
-        first: Option<Span>,
-    },
+    LateMerge { keys: Vec<String>, first: Option<Span> },
     /// A template gets an error in place of the file's data, and carries on.
     SyntaxError,
     /// `rendered` is what the object has instead, and is empty until that is known.
@@ -166,37 +163,25 @@ pub(crate) enum InputMistakeKind {
         loses_quotes: bool,
     },
     /// A template's `default` takes `false` or `0` for a missing value.
-    ReplacedScalar {
-        rendered: String,
-    },
+    ReplacedScalar { rendered: String },
     MisspelledKey {
         intended: String,
+        /// Whether Gardener has a field with the written name, and none with the `intended` one.
+        is_gardener_name: bool,
     },
     /// A part of the `path` of a JSON patch, because of which Kustomize fails.
-    MisspelledPath {
-        intended: String,
-    },
+    MisspelledPath { intended: String },
     /// `owner` is the key of the map or list in which it is read, and empty for the top level.
-    MisplacedKey {
-        owner: String,
-        is_too_deep: bool,
-    },
+    MisplacedKey { owner: String, is_too_deep: bool },
     /// A key that has dots where it needs levels.
     DottedKey,
     /// The name of a subchart, which its alias replaces.
-    AliasedSubchart {
-        alias: String,
-    },
+    AliasedSubchart { alias: String },
     /// A value in the `target` of a Kustomize patch, because of which it selects no object. `intended`
     /// is the value of the most similar object, and is empty if that has none.
-    UnmatchedTarget {
-        field: &'static str,
-        intended: String,
-    },
+    UnmatchedTarget { field: &'static str, intended: String },
     /// The first of `count` suspicions about which the renderer has not decided.
-    Unchecked {
-        count: usize,
-    },
+    Unchecked { count: usize },
     /// Only reported if the renderer fails because of it.
     ScalarForList,
 }

@@ -49,6 +49,16 @@ pub(crate) enum GapSubject {
     Version(String),
 }
 
+impl GapSubject {
+    /// Returns the object that has a finding, or else its file.
+    pub(super) fn find_owner(finding: &Reported, sources: &Sources) -> Self {
+        match finding.subject.name {
+            Some(_) => Self::from(&*finding.subject),
+            None => Self::File(sources.get(finding.place.file).name().to_owned()),
+        }
+    }
+}
+
 impl From<&Subject> for GapSubject {
     fn from(subject: &Subject) -> Self {
         Self::Object(subject.kind().to_owned(), subject.name.as_ref().map(|_| subject.qualified()))
@@ -164,12 +174,21 @@ impl Assessment<'_> {
         fields.collect()
     }
 
+    pub(crate) fn add_unanalyzed_field(
+        &mut self,
+        field: String,
+        finding: Reported,
+        sources: &Sources,
+    ) {
+        let field = GapSubject::Field(field);
+        self.summary
+            .unanalyzed_fields
+            .insert((field.clone(), GapSubject::find_owner(&finding, sources)));
+        self.add_gap(CoverageGap::UnanalyzedField, field, finding);
+    }
+
     /// Adds a finding that rules out a green verdict. `subject` names it in the headline.
     pub(crate) fn add_gap(&mut self, kind: CoverageGap, subject: GapSubject, finding: Reported) {
-        if kind == CoverageGap::UnanalyzedField {
-            let owner = GapSubject::from(&*finding.subject);
-            self.summary.unanalyzed_fields.insert((subject.clone(), owner));
-        }
         self.summary.record_gap(kind, subject);
         self.add_findings(Category::Gap, [finding]);
     }

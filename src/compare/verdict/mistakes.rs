@@ -28,17 +28,13 @@ impl LikelyMistake {
         let DiagnosticKind::Mistake(kind) = find_diagnostic_kind(finding.rule) else {
             return None;
         };
-        let owner = match finding.subject.name {
-            Some(_) => GapSubject::from(&*finding.subject),
-            None => GapSubject::File(sources.get(finding.place.file).name().to_owned()),
-        };
         let follows_from_selection = finding.origin == Origin::Selection
             && finding.rule != omitted_capability::RULE.name
             || finding.rule == misnamed_artifact::RULE.name;
         (finding.severity > Severity::Note).then(|| Self {
             kind,
             summary: finding.summary().to_owned(),
-            owner,
+            owner: GapSubject::find_owner(finding, sources),
             follows_from_selection,
         })
     }

@@ -162,9 +162,10 @@ pub(super) fn report_mistake(
         InputMistakeKind::Unchecked { count } => {
             (&unchecked_input::RULE, unchecked_input::report(span, *count))
         }
-        InputMistakeKind::MisspelledKey { intended } => {
-            (&unread_key::RULE, unread_key::report_misspelled(span, text, intended))
-        }
+        InputMistakeKind::MisspelledKey { intended, is_gardener_name } => (
+            &unread_key::RULE,
+            unread_key::report_misspelled(span, text, intended, *is_gardener_name),
+        ),
         InputMistakeKind::MisspelledPath { intended } => {
             (&unread_key::RULE, unread_key::report_misspelled_path(span, text, intended))
         }

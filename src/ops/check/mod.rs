@@ -122,7 +122,7 @@ impl ChangeFindings {
         }
         for (field, mut finding) in self.wrapper_edits {
             SourceMap::new(sources).relocate(&mut finding);
-            assessment.add_gap(CoverageGap::UnanalyzedField, GapSubject::Field(field), finding);
+            assessment.add_unanalyzed_field(field, finding, sources);
         }
         for result in self.dry_run.iter().flatten() {
             dry_run::add_disagreement(&mut assessment, result, sources);

@@ -149,7 +149,9 @@ fn retire_uses_the_explicitly_selected_profile() {
         let line = ["retire", "kubernetes", "1.33.1", "-p", "d/a.yaml", "--with", "d"];
         let ran = dir.run(&line);
         assert_ne!(ran.exit, Exit::Failure, "{}{}", ran.stdout, ran.stderr);
-        assert!(ran.stdout.contains("of CloudProfile example (d/a.yaml:8)"), "{}", ran.stdout);
+        let heading = ran.stdout.lines().next().unwrap();
+        assert!(heading.contains("of CloudProfile example "), "{}", ran.stdout);
+        assert!(heading.ends_with("(d/a.yaml:8)"), "{}", ran.stdout);
     });
 }
 

@@ -261,7 +261,8 @@ impl<'r, 'a> ObjectReview<'r, 'a> {
             None
         };
         let help = help.map(str::to_owned);
-        let message = format!("the API server rejected the dry run: {reason}");
+        let message = Message::new(format!("the API server rejected the dry run: {reason}"))
+            .summarize(reason);
         self.add_error(REJECTED, self.locate(reason), message, help);
     }
 

@@ -354,9 +354,9 @@ impl<'c, 't> FamilyComparison<'c, 't> {
             }
             _ => format!("{example} and {} get", pluralize(alike - 1, "other relative")),
         };
-        let noun = if matcher.vocabulary().is_empty() { "the image for" } else { "the flavor" };
+        let noun = if matcher.vocabulary().is_empty() { "the image for " } else { "the flavor " };
         let field = self.result(machine, version).find_deviation(&expected);
-        let name = |result: MachineResult<'t>| match field {
+        let name = |result: &MachineResult<'t>, prefix: &str| match field {
             Some(NodeField::AcceleratedNetworking) if result.accelerated_networking => {
                 ACCELERATED_NETWORKING.to_owned()
             }
@@ -364,15 +364,19 @@ impl<'c, 't> FamilyComparison<'c, 't> {
             Some(NodeField::BootDisk) => format!("{} as the root disk", result.boot_disk),
             Some(NodeField::Image) | None => result
                 .name(matcher, version)
-                .map_or_else(|| "no image".to_owned(), |name| format!("{noun} {name}")),
+                .map_or_else(|| "no image".to_owned(), |name| format!("{prefix}{name}")),
         };
         let suffix = machine_types.verb_suffix();
-        let actual = name(self.result(machine, version));
-        let expected = name(expected);
+        let actual = name(&self.result(machine, version), noun);
+        let subject = match machine_types.names.len() {
+            1 => format!("the new {}", machine_types.format()),
+            count => pluralize(count, "new machine type"),
+        };
         let summary = format!(
-            "the new {} get{suffix} {actual}, while the similar {example} gets {expected}",
-            machine_types.format(),
+            "{subject} get{suffix} {actual}, while the similar {example} gets {}",
+            name(&expected, "")
         );
+        let expected = name(&expected, noun);
         Message::new(format!(
             "the new {} get{suffix} {actual} in {}, but {others} {expected}",
             machine_types.describe(),

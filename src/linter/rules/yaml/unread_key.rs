@@ -13,9 +13,21 @@ rule! {
     check: Apply,
 }
 
-pub(crate) fn report_misspelled(span: Span, key: &str, intended: &str) -> FindingBuilder {
+pub(crate) fn report_misspelled(
+    span: Span,
+    key: &str,
+    intended: &str,
+    is_gardener_name: bool,
+) -> FindingBuilder {
+    let help = if is_gardener_name {
+        format!(
+            "`{intended}` is read instead; if that is a typo in the template, correct it there, or else rename this key"
+        )
+    } else {
+        format!("did you mean `{intended}`?")
+    };
     FindingBuilder::new(span, "", format!("nothing reads the key `{key}`, so its value is lost"))
-        .help(format!("did you mean `{intended}`?"))
+        .help(help)
 }
 
 pub(crate) fn report_misspelled_path(span: Span, key: &str, intended: &str) -> FindingBuilder {

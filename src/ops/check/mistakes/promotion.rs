@@ -220,7 +220,8 @@ impl<'a> Promotion<'a> {
                 "{}, although the earlier stage {stage} {state}",
                 self.describe()
             ))
-            .explain("Maintenance can update Shoots to it from then on");
+            .explain("Maintenance can update Shoots to it from then on")
+            .summarize(format!("{}, ahead of the earlier stage {stage}", self.describe()));
             return mistakes
                 .skipped_stages
                 .push(SkippedStage { finding: self.build_finding("check/risk", message) });

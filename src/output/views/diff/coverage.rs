@@ -64,9 +64,16 @@ pub(crate) fn describe_gaps(
 /// Words gaps of one kind, first with the name of a single subject. There is at least one.
 pub(crate) fn list_gap_wordings(gaps: &[&RecordedGap]) -> Vec<String> {
     let kind = gaps[0].kind;
-    let name = (gaps.len() == 1).then(|| shorten_path(&gaps[0].subject.to_string()));
-    let subjects = name.into_iter().chain([pluralize(gaps.len(), name_kind(kind))]);
-    subjects.map(|subject| describe_gap(kind, &subject)).collect()
+    let mut subjects = Vec::new();
+    if let [only] = gaps {
+        let name = only.subject.to_string();
+        subjects.push(shorten_path(&name));
+        if matches!(only.subject, GapSubject::Field(_)) {
+            subjects.push(keep_end(&name, MAX_SUBJECT_CHARS / 2));
+        }
+    }
+    subjects.push(pluralize(gaps.len(), name_kind(kind)));
+    subjects.iter().map(|subject| describe_gap(kind, subject)).collect()
 }
 
 /// Returns `CloudProfile aws`, `3 CloudProfiles` or the name of a file.
@@ -86,7 +93,11 @@ pub(crate) fn name_owners(owners: &BTreeSet<GapSubject>) -> String {
 
 /// Drops the beginning of a long path, up to a directory or field if possible.
 pub(crate) fn shorten_path(path: &str) -> String {
-    let Some((start, _)) = path.char_indices().nth_back(MAX_SUBJECT_CHARS) else {
+    keep_end(path, MAX_SUBJECT_CHARS)
+}
+
+fn keep_end(path: &str, chars: usize) -> String {
+    let Some((start, _)) = path.char_indices().nth_back(chars) else {
         return path.to_owned();
     };
     let end = &path[start..];

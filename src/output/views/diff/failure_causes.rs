@@ -72,7 +72,7 @@ fn summarize_question(question: &OpenQuestion, sources: &Sources) -> String {
             format!("the users of {subject} must be deleted before its entries are removed")
         }
         OpenReason::NoShoots { .. } => {
-            format!("the input has no Shoots for {subject}, which loses entries")
+            format!("the change removes entries from {subject}, but no Shoots were given")
         }
         OpenReason::MissingProfiles(profiles) => format!(
             "Shoots may use {subject} through {}, which the input lacks",

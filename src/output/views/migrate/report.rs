@@ -342,8 +342,8 @@ fn describe_caveat(plan: &MigrationPlan) -> Option<String> {
         .any(|suggestion| suggestion.is_taken && !suggestion.united.is_empty());
     let changes = plan.profiles.iter().any(|profile| profile.migrated.text.is_some());
     (merges && changes).then(|| {
-        "the input has no Shoots, so suffixed versions are removed even if they are in use; pass \
-         an export with --stored"
+        "suffixed versions are removed even if they are in use, because the input has no Shoots; \
+         pass an export with --stored"
             .to_owned()
     })
 }

@@ -3,7 +3,7 @@
 use crate::common::Dir;
 
 const ROUTINE: &str = "✓ Passed";
-const UNANALYZED: &str = "? Passed, but the effect of";
+const UNANALYZED: &str = "? Passed, but in CloudProfile demo, the edit to";
 
 /// A profile with the regions `eu` and `us`, and a Shoot on the machine type `small` in `eu`.
 #[derive(Clone, Copy)]
@@ -151,8 +151,8 @@ fn only_a_regional_floating_pool_supplies_classes() {
     let settings = OPENSTACK.settings.replace("name: ext,", "name: ext, region: eu,").leak();
     Garden { settings, ..OPENSTACK }.assert_edits(&[
         ("name: ext,", "name: ex*,", ROUTINE),
-        ("name: ext,", "name: '*',", "the effect of"),
-        (" region: eu,", "", "the effect of"),
+        ("name: ext,", "name: '*',", UNANALYZED),
+        (" region: eu,", "", UNANALYZED),
     ]);
 }
 
@@ -281,7 +281,7 @@ fn only_a_removal_needs_the_shoots() {
     let removal = IRONCORE_METAL.check("", LARGE, "");
     assert_eq!(
         removal,
-        "? Passed, but no Shoots were given: spec.providerConfig.machineTypes[large] is removed"
+        "? Passed, but no Shoots were given: in CloudProfile demo, spec.providerConfig.machineTypes[large] is removed"
     );
     let addition = OPENSTACK.check("", "{name: spare}", "{name: spare}, {name: new}");
     assert!(addition.starts_with(ROUTINE), "{addition}");

@@ -126,7 +126,7 @@ fn reports_unverified_shoots() {
     let ran = dir.run(&["migrate", "-q", "p.yaml", "--with", "s.yaml", "--diff"]);
     let unverified = "\n  1 Shoot could not be verified: Shoot `garden-a/s`\n";
     assert!(ran.stderr.contains(unverified), "{}", ran.stderr);
-    let start = "! Passed, but `cpcap check` would fail: ";
+    let start = "! Passed, but after the migration of CloudProfile `p`, `cpcap check` would fail: ";
     assert!(ran.stderr.starts_with(start), "{}", ran.stderr);
 }
 
