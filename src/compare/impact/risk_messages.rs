@@ -195,7 +195,8 @@ fn summarize_reason<'a>(
     match &located.regression.harm {
         Harm::Blocked(cause) | Harm::Unavailable(cause) => Some(describe_rejection(cause)),
         Harm::WrongArchitecture(_, fields, ImageArchitecture::Shared(other)) => {
-            Some(format!("`{}` is mapped for {other} too", format_fields(fields)))
+            let references: Vec<_> = fields.iter().map(|(_, value)| *value).collect();
+            Some(format!("`{}` is mapped for {other} too", references.join(" ")))
         }
         Harm::FlavorChanged(_, flavors) => describe_reason(located, profile)
             .or_else(|| Some(describe_flavor_change(flavors, profiles))),

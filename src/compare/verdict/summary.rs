@@ -54,7 +54,7 @@ pub(crate) struct Summary {
     /// Whether a risk concerns Shoots that are not in the input.
     pub may_harm_others: bool,
     pub hazards: HazardTotals,
-    /// The most certain one, with the name of its object.
+    /// The most certain one, with the kind and name of its object.
     pub side_effect: Option<(SideEffect, String)>,
     /// Of two mistakes of one kind, the first line names the earlier one.
     pub mistakes: Vec<LikelyMistake>,

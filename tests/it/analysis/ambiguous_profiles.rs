@@ -150,7 +150,7 @@ fn retire_uses_the_explicitly_selected_profile() {
         let ran = dir.run(&line);
         assert_ne!(ran.exit, Exit::Failure, "{}{}", ran.stdout, ran.stderr);
         let heading = ran.stdout.lines().next().unwrap();
-        assert!(heading.contains("of CloudProfile example "), "{}", ran.stdout);
+        assert!(heading.contains("in CloudProfile example "), "{}", ran.stdout);
         assert!(heading.ends_with("(d/a.yaml:8)"), "{}", ran.stdout);
     });
 }

@@ -57,7 +57,8 @@ impl Diagnostics {
             .iter()
             .filter_map(|note| match note.kind {
                 DiagnosticKind::SideEffect(effect) => {
-                    Some((effect, note.finding.subject.qualified()))
+                    let subject = &note.finding.subject;
+                    Some((effect, format!("{} {}", subject.kind(), subject.qualified())))
                 }
                 _ => None,
             })

@@ -183,9 +183,9 @@ fn describe_gap(kind: CoverageGap, subject: &str) -> String {
         CoverageGap::ReleaseState => {
             format!("the output of {subject} depends on the cluster or the installed release")
         }
-        CoverageGap::NotApplied => format!("the deployer does not apply a change to {subject}"),
+        CoverageGap::NotApplied => format!("the edit to {subject} would not reach the cluster"),
         CoverageGap::PartlyRemoved => format!("a removal from {subject} is applied only in part"),
-        CoverageGap::ChangedUnit => format!("the deployer may delete or update {subject}"),
+        CoverageGap::ChangedUnit => format!("deploying the change may delete or update {subject}"),
         CoverageGap::MissingProfile => format!("the profile of {subject} is not in the input"),
         CoverageGap::UndeterminedValue => {
             format!("the result for {subject} depends on values that cannot be determined")
@@ -193,7 +193,7 @@ fn describe_gap(kind: CoverageGap, subject: &str) -> String {
         CoverageGap::Placeholder => format!("the result for {subject} depends on placeholders"),
         CoverageGap::ShootNotStored => format!("the live objects do not include {subject}"),
         CoverageGap::UnknownStoredState => {
-            format!("the result for {subject} depends on the live objects")
+            format!("the result for {subject} depends on live objects that were not given")
         }
         CoverageGap::NoShoots => format!("the input has no Shoots for {subject}"),
         CoverageGap::PartialFleet => format!("not all Shoots of {subject} could be checked"),
@@ -202,7 +202,9 @@ fn describe_gap(kind: CoverageGap, subject: &str) -> String {
         }
         CoverageGap::NoDryRun => format!("the API server has not confirmed {subject}"),
         CoverageGap::OverruledError => format!("the API server overruled an error in {subject}"),
-        CoverageGap::UncheckedPromotion => format!("the promotion of {subject} was not checked"),
+        CoverageGap::UncheckedPromotion => {
+            format!("the promotion of {subject} was not checked against the earlier stage")
+        }
         CoverageGap::UnanalyzedField => format!("the edit to {subject} was not analyzed"),
         CoverageGap::OtherLandscape => format!("the changes in {subject} were not checked"),
         CoverageGap::ChangedPolicy => format!("the edit to {subject} modifies the check itself"),

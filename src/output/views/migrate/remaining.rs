@@ -122,7 +122,9 @@ pub(super) fn summarize_unverified_switches(
     let first = versions.first()?;
     let images = match versions.len() {
         1 => format!("the image that replaces {first}"),
-        count => format!("the images that replace {count} suffixed versions"),
+        count => {
+            format!("the images that replace {first} and {}", pluralize(count - 1, "more version"))
+        }
     };
     Some(format!("{} may not boot {images}", pluralize(machine_types.len(), "machine type")))
 }

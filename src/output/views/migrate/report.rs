@@ -342,7 +342,7 @@ fn describe_caveat(plan: &MigrationPlan) -> Option<String> {
         .any(|suggestion| suggestion.is_taken && !suggestion.united.is_empty());
     let changes = plan.profiles.iter().any(|profile| profile.migrated.text.is_some());
     (merges && changes).then(|| {
-        "suffixed versions are removed even if they are in use, because the input has no Shoots; \
+        "image versions with a suffix are removed even if they are in use, because the input has no Shoots; \
          pass an export with --stored"
             .to_owned()
     })

@@ -15,10 +15,10 @@ impl RetireReport<'_> {
         match (self.state, self.date) {
             (RetirementState::Announce, Some(date)) => {
                 let expiration = self.describe_new_expiration(date);
-                format!("deprecated {title} in {profile} (expires {expiration})")
+                format!("marked {title} in {profile} as deprecated (expires {expiration})")
             }
             (RetirementState::Announce, None) => {
-                format!("set `usable: false` for {title} in {profile}")
+                format!("marked {title} in {profile} as unusable (`usable: false`)")
             }
             (RetirementState::Removable, _) => format!("removed {title} from {profile}"),
             (RetirementState::InUse | RetirementState::Wait(_), _) => {

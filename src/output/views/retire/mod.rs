@@ -348,7 +348,7 @@ impl<'a> RetireReport<'a> {
     pub(crate) fn document(&self, plan: &Retirement<'_>, listing: ShootListing) -> Document {
         let mut out = Document::default();
         out.heading(format!(
-            "{} of {} {} ({}:{})",
+            "{} in {} {} ({}:{})",
             format_entry_heading(plan.entry),
             describe_unquoted(plan.profile),
             self.describe_next_step(),

@@ -281,7 +281,7 @@ fn only_a_removal_needs_the_shoots() {
     let removal = IRONCORE_METAL.check("", LARGE, "");
     assert_eq!(
         removal,
-        "? Passed, but no Shoots were given: in CloudProfile demo, spec.providerConfig.machineTypes[large] is removed"
+        "? Passed, but no Shoots were given; in CloudProfile demo, spec.providerConfig.machineTypes[large] is removed"
     );
     let addition = OPENSTACK.check("", "{name: spare}", "{name: spare}, {name: new}");
     assert!(addition.starts_with(ROUTINE), "{addition}");

@@ -151,6 +151,19 @@ fn getting_started_can_be_typed_and_its_gate_fails() {
     shell(&mut runner, "cpcap check --base main");
 }
 
+/// The page fences these examples with tildes, so that its own transcript test does not need Helm.
+#[test]
+fn getting_started_repeats_the_transcript_of_its_chart() {
+    let page = file("docs/getting-started.md");
+    let transcript = file("testdata/cases/rendered/check/first-chart.md");
+    let examples: Vec<&str> =
+        page.split("~~~").filter_map(|block| block.strip_prefix("console\n")).collect();
+    assert!(!examples.is_empty());
+    for example in examples {
+        assert!(transcript.contains(&format!("```console\n{example}```")), "{example}");
+    }
+}
+
 #[test]
 fn the_github_gate_builds_once_per_version() {
     let text = &example_files(&ci_pages())[".github/workflows/gate.yaml"];

@@ -117,13 +117,17 @@ fn describe_error(effects: &[String], name: &str, scope: &FailureScope) -> Wordi
     wordings.with_fallbacks(effects.to_vec())
 }
 
-/// Returns the objects with an error, and the same without a kind that the name implies.
+/// Returns the objects with an error, and a shorter wording of the same.
 fn name_objects(scope: &FailureScope, entries: &[ReportEntry]) -> [String; 2] {
     let objects = match (scope.objects.first(), scope.objects.last()) {
         (Some((kind, name)), _) if scope.objects.len() == 1 => {
             let full = format!("{kind} {name}");
-            let is_implied = ObjectKind::from_name(kind).is_some() && name.contains('/');
-            return [full.clone(), if is_implied { name.clone() } else { full }];
+            let short = match ObjectKind::from_name(kind) {
+                Some(ObjectKind::Shoot) if name.contains('/') => name.clone(),
+                Some(ObjectKind::NamespacedCloudProfile) => format!("profile {name}"),
+                _ => full.clone(),
+            };
+            return [full, short];
         }
         (Some((kind, _)), Some((last, _))) => {
             pluralize(scope.objects.len(), if kind == last { kind } else { "object" })
@@ -187,6 +191,7 @@ fn describe_timed_risk(kind: RiskKind, scope: &FailureScope, shoots: &[String]) 
 fn abbreviate_risk(kind: RiskKind, scope: &FailureScope, shoots: &str) -> Option<String> {
     let effect = match kind {
         RiskKind::UpdatesBlocked => "cannot be updated",
+        RiskKind::Unavailable => "could not be created again",
         RiskKind::NoArtifact => "would have no image",
         RiskKind::WrongArchitecture => "would not boot",
         RiskKind::MaintenanceFails => "would fail maintenance",
@@ -204,7 +209,9 @@ fn abbreviate_risk(kind: RiskKind, scope: &FailureScope, shoots: &str) -> Option
 fn describe_risk(kind: RiskKind, scope: &FailureScope, shoots: &str) -> String {
     match kind {
         RiskKind::UpdatesBlocked => format!("{shoots} can no longer be updated"),
-        RiskKind::Unavailable => format!("{shoots} could not be created again"),
+        RiskKind::Unavailable => {
+            format!("{shoots} would keep running, but could not be created again")
+        }
         RiskKind::NoArtifact => format!("{shoots} would have no provider image"),
         RiskKind::WrongArchitecture => {
             format!("{shoots} would get an image for another architecture")

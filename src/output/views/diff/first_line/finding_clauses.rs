@@ -63,7 +63,10 @@ fn add_statement(outcome: CheckOutcome<'_>, statement: Statement, clauses: &mut 
                 .map(|entry| format!(" at {}", shorten_path(&entry.location)));
             clauses.add(
                 Topic::Blocker,
-                [format!("an existing error{} blocks the deployment", place.unwrap_or_default())],
+                [format!(
+                    "the change cannot be deployed until an existing error{} is fixed",
+                    place.unwrap_or_default()
+                )],
             );
         }
         Statement::Risks => add_risks(outcome, clauses),
@@ -125,7 +128,7 @@ fn describe_side_effect(effect: SideEffect, object: &str) -> String {
             format!("the change updates {object} outside its maintenance window")
         }
         SideEffect::RejectedOnReapply => {
-            format!("{object} would be rejected if you applied it again")
+            format!("the next update of {object} would be rejected")
         }
         SideEffect::VersionDrift => {
             format!("the change would overwrite the version that {object} is running")

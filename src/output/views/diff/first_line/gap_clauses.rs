@@ -98,7 +98,7 @@ fn name_unchecked_edit(outcome: CheckOutcome<'_>, gaps: &[&RecordedGap]) -> Opti
         describe_shoot_edits(summary, &shoots).into_iter().next()
     };
     let (gap, edit) = match gaps[0].kind {
-        CoverageGap::MissingProfile => ("the profile is missing", shoot_edit()),
+        CoverageGap::MissingProfile => ("the profile was not given", shoot_edit()),
         CoverageGap::Placeholder => ("placeholders were not checked", shoot_edit()),
         CoverageGap::NoShoots if summary.lacks_shoots => {
             let risk = || outcome.failures.most_important_potential();
@@ -116,12 +116,12 @@ fn name_unchecked_edit(outcome: CheckOutcome<'_>, gaps: &[&RecordedGap]) -> Opti
         CoverageGap::PartialFleet => ("not all Shoots were checked", profile_edit()),
         _ => return None,
     };
-    Some(edit?.map(|edit| format!("{gap}: {edit}")))
+    Some(edit?.map(|edit| format!("{gap}; {edit}")))
 }
 
 fn name_missing_shoots(summary: &Summary, edit: Option<Wordings>) -> Option<Wordings> {
     let gap = describe_missing_shoots(summary);
-    Some(edit?.map(|edit| format!("{gap}: {edit}")))
+    Some(edit?.map(|edit| format!("{gap}; {edit}")))
 }
 
 /// Landscapes often share the name of a profile, so that name does not say where Shoots are missing.

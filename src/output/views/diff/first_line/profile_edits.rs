@@ -189,10 +189,9 @@ fn describe_edit(edit: &ProfileEdit, scope: &EditScope, naming: Naming) -> Optio
                 if *has_capabilities { "to capabilities" } else { "back to the legacy format" };
             format!("{} {is} migrated {format}", name_owners(&scope.profiles))
         }
-        ProfileEdit::Repair => format!(
-            "{names} {is} repaired for machine types that could not boot {}",
-            if is_plural { "them" } else { "it" }
-        ),
+        ProfileEdit::Repair => {
+            format!("{names} no longer give{suffix} machine types an image that they cannot boot")
+        }
         ProfileEdit::AddedVersion(classification, flavors) => {
             let state = match classification.as_str() {
                 name if name != Classification::Preview.as_str() => name,
