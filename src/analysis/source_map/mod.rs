@@ -18,6 +18,7 @@ mod index;
 mod literals;
 mod origins;
 mod overlays;
+mod planned;
 mod probed;
 mod quoting;
 mod relocation;
@@ -197,6 +198,12 @@ impl<'s> SourceMap<'s> {
         let value = self.files.with_tree(place, |tree| find_scalar_value(tree, place.span));
         let place = value.map_or(place, |span| Place { span, ..place });
         let is_edited = self.is_edited(place);
+        if is_edited
+            && self.sources.has_planned_edits
+            && let Some(FileChange::After { old }) = self.sources.change_of(place.file)
+        {
+            return self.find_planned_origin(place, old);
+        }
         self.search(place, place.file, |search, path| {
             let origin = search.find_likely(path.last()?, is_edited);
             let is_confirmed = origin.is_some_and(|origin| origin.is_edited);

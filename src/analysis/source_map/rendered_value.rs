@@ -25,6 +25,7 @@ impl Word {
 #[derive(Clone)]
 pub(crate) struct RenderedValue<'t> {
     pub(super) text: &'t str,
+    pub(super) span: Span,
     pub(super) is_key: bool,
     /// The key of a value, or a key itself.
     pub(super) key: &'t str,
@@ -57,7 +58,7 @@ impl<'t> RenderedValue<'t> {
             match step {
                 TreeStep::Key(key) => {
                     value.key = tree.key(key);
-                    path.push(value.with_text(value.key, true));
+                    path.push(value.with_scalar(tree, key, true));
                     let Some(entry) = tree.get(node, value.key) else {
                         return path;
                     };
@@ -74,14 +75,14 @@ impl<'t> RenderedValue<'t> {
                     if let Some(identity) = find_identity(tree, item) {
                         value.names.push(Word::new(tree.key(identity)));
                         let key = tree.get(item, "name").map_or("version", |_| "name");
-                        let name = value.with_text(tree.key(identity), false);
+                        let name = value.with_scalar(tree, identity, false);
                         path.push(Self { key, ..name });
                     }
                 }
             }
         }
         if !tree.is_collection(node) {
-            path.push(value.with_text(tree.key(node), false));
+            path.push(value.with_scalar(tree, node, false));
         }
         path
     }
@@ -99,6 +100,7 @@ impl<'t> RenderedValue<'t> {
         ];
         Self {
             text: "",
+            span: tree.span(root),
             is_key: false,
             key: "",
             kind: Word::new(field(&["kind"]).unwrap_or_default()),
@@ -111,8 +113,8 @@ impl<'t> RenderedValue<'t> {
         }
     }
 
-    fn with_text(&self, text: &'t str, is_key: bool) -> Self {
-        Self { text, is_key, ..self.clone() }
+    fn with_scalar(&self, tree: &'t Tree<'_>, node: NodeId, is_key: bool) -> Self {
+        Self { text: tree.key(node), span: tree.span(node), is_key, ..self.clone() }
     }
 
     /// The words that can name an enclosing map in a source file.

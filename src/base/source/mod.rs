@@ -617,6 +617,8 @@ pub struct Sources {
     pub(crate) probes: Option<Arc<rendering::Probes>>,
     /// The files that differ, if these are two revisions of a repository.
     changes: Option<Arc<BTreeMap<FileId, FileChange>>>,
+    /// Whether the new revision is an edit in memory, which was not rendered.
+    pub(crate) has_planned_edits: bool,
 }
 
 impl Sources {

@@ -47,6 +47,7 @@ impl EditedFiles {
         texts: impl IntoIterator<Item = (FileId, &'t str)>,
     ) -> Self {
         let mut sources = original.clone();
+        sources.has_planned_edits = true;
         let mut copies = BTreeMap::new();
         for (id, text) in texts {
             let file = sources.add(original.get(id).with_text(text));
