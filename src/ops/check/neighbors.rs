@@ -359,7 +359,7 @@ fn describe_edit(
         NeighborEdit::Moved => (
             Category::Error,
             CHANGED_OBJECT,
-            format!("`spec.namespace` changes, but the old namespace still has {shoots}"),
+            format!("`spec.namespace` cannot be changed, and the old namespace still has {shoots}"),
         ),
         NeighborEdit::Orphaned => {
             gap = NOT_APPLIED.gap;

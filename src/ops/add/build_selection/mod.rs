@@ -285,7 +285,7 @@ impl BuildSelector<'_> {
                 };
                 let names: Vec<_> = rivals.into_iter().map(name_build).collect();
                 format!(
-                    "{} builds fit the same {} flavor: {}; {help}",
+                    "{} image builds fit the same {} flavor of the new version: {}; {help}",
                     names.len(),
                     build.facts.architecture,
                     join_with_and(&names)

@@ -39,7 +39,7 @@ pub(crate) fn summarize_cause<'a>(
         ItemContent::Change(object, _) if object.is_removed_in_use() => {
             let users: Vec<_> = object.lost.all().map(|user| user.object.qualified()).collect();
             let users = join_truncated(&users, 1, 2);
-            format!("{} is still the profile of {users}", object_name(object.item))
+            format!("{} is removed, but is still the profile of {users}", object_name(object.item))
         }
         ItemContent::Finding(finding) => finding.summary().to_owned(),
         ItemContent::Risk(risk) => summarize_risk(risk, effect.unwrap_or(&risk.effects[0])),

@@ -28,7 +28,7 @@ pub(crate) fn describe_release(effect: &ReleaseEffect, scope: &ReleaseScope) -> 
     if effect.kind == ReleaseEffectKind::Unavailable {
         effect.describe(&shoots)
     } else if effect.lacks_flavor() {
-        format!("{}, which leaves {pools} of {shoots} behind", effect.describe(&machines))
+        format!("{}, so {pools} of {shoots} cannot update to it", effect.describe(&machines))
     } else {
         let mut clause = effect.describe(&format!("{pools} of {shoots}"));
         if let Some(capability) = scope.omitted_by_machines.first() {

@@ -9,7 +9,7 @@ use super::shoot_edits::describe_draining;
 use super::wording::Wordings;
 use crate::analysis::messages::{join_with_and, pluralize};
 use crate::base::limit::Limit;
-use crate::compare::impact::ReleaseEffect;
+use crate::compare::impact::{ReleaseEffect, ReleaseEffectKind};
 use crate::compare::plan::{NodeTotals, SideEffect};
 use crate::compare::verdict::{
     Category, FailureKind, LikelyMistake, ReleaseScope, Statement, Summary,
@@ -161,7 +161,12 @@ fn describe_mistake(mistake: &LikelyMistake, change: &Summary) -> Wordings {
 }
 
 fn word_release(effect: &ReleaseEffect, scope: &ReleaseScope) -> Wordings {
-    let mut wordings = Wordings::from(describe_release(effect, scope));
+    let clause = describe_release(effect, scope);
+    if let ReleaseEffectKind::LostProperty(property) = &effect.kind {
+        return Wordings::from(format!("{clause}, so {}", property.describe_consequence()))
+            .or(clause);
+    }
+    let mut wordings = Wordings::from(clause);
     let shoots = pluralize(scope.shoots.len(), "Shoot");
     if !scope.shoots.is_empty() && !effect.lacks_flavor() {
         let names: Vec<_> = scope.shoots.keys().map(|(_, name)| name.clone()).collect();
@@ -173,7 +178,7 @@ fn word_release(effect: &ReleaseEffect, scope: &ReleaseScope) -> Wordings {
     if !scope.shoots.is_empty() {
         for types in &types {
             wordings =
-                wordings.or(format!("{}, which leaves {shoots} behind", effect.describe(types)));
+                wordings.or(format!("{}, so {shoots} cannot update to it", effect.describe(types)));
         }
     }
     types.iter().fold(wordings, |wordings, types| wordings.or(effect.describe(types)))
