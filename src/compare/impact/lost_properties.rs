@@ -24,7 +24,7 @@ impl LostProperty {
             Self::InPlaceUpdates | Self::InPlaceMinimum => {
                 "pools with in-place updates stay on an older version"
             }
-            Self::KubeletConstraint(_) => "any pool can be updated to it",
+            Self::KubeletConstraint(_) => "any kubelet version may use it",
         }
     }
 }

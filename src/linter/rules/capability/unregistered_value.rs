@@ -1,7 +1,7 @@
-use crate::base::message::Message;
 use std::collections::BTreeSet;
 
 use crate::base::finding::ErrorType;
+use crate::base::message::Message;
 use crate::base::model::cloudprofile::Capability;
 use crate::base::model::cursor::Spanned;
 use crate::base::model::path::Path;

@@ -1,7 +1,7 @@
-use crate::base::message::Message;
 use std::collections::BTreeSet;
 
 use crate::analysis::uses::in_use::{ConflictingChange, UsageConflict};
+use crate::base::message::Message;
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::object::ObjectKind;
 use crate::base::model::path::FieldPath;
