@@ -236,8 +236,9 @@ fn fix_in_rounds(
         let scoped_job = scope.job(job, &pending_files);
         // The evidence for a fix includes the other users of a profile, so only a run of the whole
         // job may propose fixes. The scope is enough to verify them.
-        if round > 0 && cached_outcome.is_none() {
-            cached_outcome = Some(verifier.lint(&fixed.sources, job));
+        if round > 0 {
+            let outcome = cached_outcome.unwrap_or_else(|| verifier.lint(&fixed.sources, job));
+            cached_outcome = Some(verifier.trace_revealed(outcome, &fixed.sources, job));
         }
         let before = cached_outcome.as_ref().unwrap_or(&fixed.outcome);
         let (fixed_files, after) =
