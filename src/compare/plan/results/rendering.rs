@@ -37,16 +37,17 @@ fn doubt_helm_rejection(finding: &Reported, sources: &Sources) -> Option<Diagnos
     let feature = source.helm_feature.as_ref()?.feature;
     let is_missing = finding.error_type == Some(ErrorType::Required)
         || source.slice(finding.place.span).trim_matches(['"', '\'']).is_empty();
-    let doubt = match feature {
-        HelmFeature::Hook => {
-            "The object is a Helm hook, so Helm may not send this update".to_owned()
-        }
-        HelmFeature::ReleaseState(name) if is_missing => {
-            format!("The value may depend on `{name}`")
-        }
+    let message = finding.to_message();
+    let message = match feature {
+        HelmFeature::Hook => message
+            .explain("The object is a Helm hook, so Helm may not send this update")
+            .summarize("the update is invalid, but Helm may not update a hook"),
+        HelmFeature::ReleaseState(name) if is_missing => message
+            .explain(format!("The value may depend on `{name}`"))
+            .summarize(format!("a required value may depend on `{name}`")),
         HelmFeature::ReleaseState(_) => return None,
     };
-    let finding = finding.clone().with_message(finding.to_message().explain(doubt));
+    let finding = finding.clone().with_message(message);
     let code = feature.code();
     Some(Diagnostic::with_code(
         code,

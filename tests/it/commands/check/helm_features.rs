@@ -88,7 +88,7 @@ fn a_hook_is_named_when_it_changes() {
     assert_report(
         &dir,
         &STORED,
-        "✗ Failed: the result is unknown: Helm does not update a hook in Shoot garden-shop/web",
+        "✗ Failed: the result is unknown: for Shoot garden-shop/web, the update is invalid, but Helm may not update a hook",
         "may not send this update",
     );
     commit(&dir);
