@@ -10,6 +10,7 @@ pub(crate) mod losses;
 pub(crate) mod machine_types;
 pub(crate) mod maintenance;
 pub(crate) mod rejections;
+pub(crate) mod replaced_flavors;
 pub(crate) mod suggestion;
 pub(crate) mod variants;
 

@@ -15,9 +15,9 @@ mod unknown_names;
 mod unreadable;
 
 use crate::analysis::Snapshot;
+use crate::analysis::messages::replaced_flavors::describe_replaced_flavors;
 use crate::analysis::profile_errors::ProfileErrors;
 use crate::analysis::resolution::effective_profile::EffectiveProfile;
-use crate::analysis::resolution::replaced_flavors::describe_replaced_flavors;
 use crate::base::model::cloudprofile::CloudProfile;
 use crate::base::model::time::Time;
 use crate::gardener::capability::WorkerRequirements;

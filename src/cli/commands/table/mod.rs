@@ -6,11 +6,13 @@ use std::collections::HashSet;
 use std::io;
 
 use crate::analysis::Snapshot;
+use crate::analysis::messages::replaced_flavors::describe_replaced_flavors;
 use crate::analysis::messages::suggestion::format_suggestion;
 use crate::analysis::messages::variants::suggest_migration;
 use crate::analysis::profile_errors::UnknownAnswer;
-use crate::analysis::resolution::effective_profile::{ProfileName, ProfileObjects};
-use crate::analysis::resolution::replaced_flavors::describe_replaced_flavors;
+use crate::analysis::resolution::effective_profile::{
+    EffectiveProfile, ProfileName, ProfileObjects,
+};
 use crate::base::config::Preview;
 use crate::base::model::time::Time;
 use crate::base::source::Sources;
@@ -158,15 +160,7 @@ fn tabulate_landscape<'a>(
             return (FilterableNames::new(&written), (subject, vec![Ok(shown)]));
         }
         let request = TableRequest { subject, filters: &filters, options, style, errors };
-        // A project would repeat the note about its parent.
-        let replaced = if profile.parent.is_none() && args.kind().is_compatibility() {
-            let images = profile.profile.machine_images.iter();
-            let versions = images
-                .flat_map(|image| image.versions.iter().map(|version| (*image.name, version)));
-            describe_replaced_flavors(profile, versions)
-        } else {
-            None
-        };
+        let replaced = note_replaced_flavors(profile, args);
         let present = |table: ProfileTable<'a>| ShownTable {
             name: subject.name,
             unknown: table.unknown.clone(),
@@ -236,6 +230,17 @@ fn print_migration_note(
         io.complain(&format!("note: {advice}"));
     }
     Ok(())
+}
+
+fn note_replaced_flavors(profile: &EffectiveProfile<'_>, args: &TableArgs) -> Option<String> {
+    // A project would repeat the note about its parent.
+    if profile.parent.is_some() || !args.kind().is_compatibility() {
+        return None;
+    }
+    let images = profile.profile.machine_images.iter();
+    let versions =
+        images.flat_map(|image| image.versions.iter().map(|version| (*image.name, version)));
+    describe_replaced_flavors(profile, versions)
 }
 
 fn select_layout(args: &TableArgs, now: Time) -> (table::TableOptions, TableStyle) {
