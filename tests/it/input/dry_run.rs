@@ -152,7 +152,7 @@ fn many_objects_share_a_run_of_kubectl() {
     let (runs, report) =
         run(&fail_with(r#"The Shoot "s150" is invalid: spec.region: Forbidden: closed"#));
     assert!(runs == 30 && report.contains("199 accepted, 1 rejected"), "{runs}: {report}");
-    assert!(report.contains("garden-shop/s150 is rejected"), "{report}");
+    assert!(report.contains("would reject Shoot garden-shop/s150"), "{report}");
 
     let (runs, report) = run("echo 'Warning: outdated' >&2");
     assert!(runs == 30 && report.matches("outdated").count() == 1, "{runs}: {report}");

@@ -72,7 +72,7 @@ fn a_removed_pool_loses_the_fields_that_only_the_applier_owns() {
         let report = dir.run(&Vec::from_iter(command.split(' '))).stdout;
         let report = Vec::from_iter(report.split_whitespace()).join(" ");
         assert!(report.starts_with(start) && report.contains(part), "{report}");
-        assert_eq!(report.contains("does not apply a change"), edits.is_empty(), "{report}");
+        assert_eq!(report.contains("would not reach the cluster"), edits.is_empty(), "{report}");
         assert!(!report.contains("help: raise"), "{report}");
     }
 }

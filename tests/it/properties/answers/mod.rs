@@ -39,7 +39,8 @@ fn run(dir: &Dir, command: &str) -> (String, bool) {
 
 fn read_cell(dir: &Dir, machine: &str, version: &str) -> Cell {
     let command = format!("table profile.json -q --region eu -m {machine} -i linux:{version}");
-    let (text, _) = run(dir, &command);
+    let table = dir.run(&command.split(' ').collect::<Vec<_>>()).stdout.replace('│', "");
+    let text = table.split_whitespace().collect::<Vec<_>>().join(" ");
     // The first symbol is in the cell, and the second one starts its note.
     let symbols: Vec<_> = text.match_indices(['✓', '✗', '?', '!']).collect();
     let (start, symbol) = *symbols.last().unwrap_or_else(|| panic!("{command}: {text}"));
