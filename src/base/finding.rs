@@ -172,6 +172,11 @@ impl Subject {
             self.name.as_deref().unwrap_or_default(),
         )
     }
+
+    /// `Shoot garden-x/name`.
+    pub(crate) fn kind_and_name(&self) -> String {
+        format!("{} {}", self.kind(), self.qualified())
+    }
 }
 
 /// The finding that probably causes another finding.

@@ -5,14 +5,9 @@ use std::collections::{HashMap, HashSet};
 use crate::analysis::landscape::{Landscape, ParsedFile};
 use crate::analysis::messages::group_by_key;
 use crate::base::config::Preview;
-use crate::base::finding::Subject;
 use crate::base::reported::Reported;
 use crate::base::source::{FileId, Sources};
 use crate::linter::base_findings::{ManifestState, find_in_base};
-
-fn name_object(subject: &Subject) -> String {
-    format!("{} {}", subject.kind(), subject.qualified())
-}
 
 /// Tells for each of `findings` whether it is among those of the `base`. `changed` and `unchanged`
 /// are the files of the new revision.
@@ -32,17 +27,17 @@ pub(super) fn mark_existing(
     let objects: HashSet<_> = landscape
         .items
         .iter()
-        .map(|item| (item.source.path(), name_object(item.subject())))
+        .map(|item| (item.source.path(), item.subject().kind_and_name()))
         .collect();
     // Landscapes share names, so only an object that has left its file can be in another one.
     let has_left = |finding: &Reported| {
         !unchanged.contains(&finding.place.file)
-            && !objects.contains(&(path(finding), name_object(&finding.subject)))
+            && !objects.contains(&(path(finding), finding.subject.kind_and_name()))
     };
     let mut is_matched = vec![false; base.len()];
     for is_moved in [false, true] {
         let key = |finding: &Reported| {
-            (name_object(&finding.subject), (!is_moved).then(|| path(finding)))
+            (finding.subject.kind_and_name(), (!is_moved).then(|| path(finding)))
         };
         let mut candidates: HashMap<_, Vec<usize>> = HashMap::new();
         for (index, finding) in base.iter().enumerate() {

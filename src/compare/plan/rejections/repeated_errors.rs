@@ -122,7 +122,7 @@ impl MistakeKey {
         };
         Some(Self {
             rule: error.rule,
-            object: format!("{} {}", error.subject.kind(), error.subject.qualified()),
+            object: error.subject.kind_and_name(),
             file: error.place.file,
             scope,
         })

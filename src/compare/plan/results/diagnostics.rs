@@ -57,8 +57,7 @@ impl Diagnostics {
             .iter()
             .filter_map(|note| match note.kind {
                 DiagnosticKind::SideEffect(effect) => {
-                    let subject = &note.finding.subject;
-                    Some((effect, format!("{} {}", subject.kind(), subject.qualified())))
+                    Some((effect, note.finding.subject.kind_and_name()))
                 }
                 _ => None,
             })

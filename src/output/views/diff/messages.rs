@@ -22,7 +22,7 @@ pub(super) const MAX_NAMES: usize = 4;
 
 /// Explains why the verdict is unknown, and how to resolve that.
 pub(super) fn describe_question(question: &OpenQuestion, sources: &Sources) -> String {
-    let subject = format!("{} {}", question.subject.kind(), question.subject.qualified());
+    let subject = question.subject.kind_and_name();
     let places = format_locations(&question.places, sources);
     let users = format_locations(&question.users, sources);
     let count_users = |noun| pluralize(question.users.len(), noun);

@@ -298,7 +298,7 @@ impl<'a> ReportContext<'a> {
         entry.is_about_file = is_about_repository(finding);
         if !entry.is_about_file {
             let subject = &finding.subject;
-            let object = format!("{} {}", subject.kind(), subject.qualified());
+            let object = subject.kind_and_name();
             object.trim().clone_into(&mut entry.object);
             entry.subject =
                 subject.kind.clone().map(|kind| EntrySubject { kind, name: subject.qualified() });
