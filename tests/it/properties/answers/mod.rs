@@ -33,14 +33,16 @@ struct Cell {
 /// Returns the output as one line, and whether the command succeeds.
 fn run(dir: &Dir, command: &str) -> (String, bool) {
     let ran = dir.run(&command.split(' ').collect::<Vec<_>>());
-    let text = ran.stdout.replace('│', "") + &ran.stderr;
-    (text.split_whitespace().collect::<Vec<_>>().join(" "), ran.exit == cpcap::cli::Exit::Success)
+    (join_lines(&(ran.stdout + &ran.stderr)), ran.exit == cpcap::cli::Exit::Success)
+}
+
+fn join_lines(output: &str) -> String {
+    output.replace('│', "").split_whitespace().collect::<Vec<_>>().join(" ")
 }
 
 fn read_cell(dir: &Dir, machine: &str, version: &str) -> Cell {
     let command = format!("table profile.json -q --region eu -m {machine} -i linux:{version}");
-    let table = dir.run(&command.split(' ').collect::<Vec<_>>()).stdout.replace('│', "");
-    let text = table.split_whitespace().collect::<Vec<_>>().join(" ");
+    let text = join_lines(&dir.run(&command.split(' ').collect::<Vec<_>>()).stdout);
     // The first symbol is in the cell, and the second one starts its note.
     let symbols: Vec<_> = text.match_indices(['✓', '✗', '?', '!']).collect();
     let (start, symbol) = *symbols.last().unwrap_or_else(|| panic!("{command}: {text}"));
