@@ -44,7 +44,7 @@ fn doubt_helm_rejection(finding: &Reported, sources: &Sources) -> Option<Diagnos
             .summarize("the update is invalid, but Helm may not update a hook"),
         HelmFeature::ReleaseState(name) if is_missing => message
             .explain(format!("The value may depend on `{name}`"))
-            .summarize(format!("a required value may depend on `{name}`")),
+            .summarize(format!("a missing value may depend on `{name}`")),
         HelmFeature::ReleaseState(_) => return None,
     };
     let finding = finding.clone().with_message(message);

@@ -128,7 +128,7 @@ fn describe_side_effect(effect: SideEffect, object: &str) -> String {
             format!("the change updates {object} outside its maintenance window")
         }
         SideEffect::RejectedOnReapply => {
-            format!("the next update of {object} would be rejected")
+            format!("{object} can be applied once, but a second apply would fail")
         }
         SideEffect::VersionDrift => {
             format!("the change would overwrite the version that {object} is running")
