@@ -353,9 +353,7 @@ impl Finding {
         if !self.is_in_export(sources) {
             return self.lead();
         }
-        let kind = self.subject.kind();
-        let name = self.subject.qualified();
-        format!("{kind} {name}: {}", self.relative_prefix())
+        format!("{}: {}", self.subject.kind_and_name(), self.relative_prefix())
     }
 
     /// The message, with a suffix if [`Finding::afterwards`] is set.

@@ -282,12 +282,7 @@ impl Duplicates {
     fn add(&mut self, duplicate: &Duplicate<'_>, sources: &Sources) {
         let severity = if duplicate.fails { Severity::Error } else { Severity::Warning };
         let subject = duplicate.item.subject();
-        let message = format!(
-            "{} {} is defined twice, {}",
-            subject.kind(),
-            subject.qualified(),
-            duplicate.detail
-        );
+        let message = format!("{} is defined twice, {}", subject.kind_and_name(), duplicate.detail);
         let mut finding = Reported::without_rule(
             DUPLICATE_OBJECT,
             severity,
