@@ -48,6 +48,7 @@ pub use results::outcome::{ChangeVerdict, Diff};
 pub use results::question::{OpenQuestion, OpenReason};
 pub(crate) use results::released::ParsedRevisions;
 pub use results::released::{Revisions, diff};
+pub(in crate::compare) use results::rendering::find_unapplied_patch;
 
 use analysis::{AnalysisStorage, analyze_pairs};
 use pairing::{PairingStorage, pair_revisions};

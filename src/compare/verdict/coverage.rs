@@ -13,7 +13,7 @@ use crate::base::sort::StableSort as _;
 use crate::base::source::Sources;
 use crate::compare::changed_files::{ChangedFile, Obstacle, Reach};
 use crate::compare::duplicates::Duplicates;
-use crate::compare::plan::{ChangeState, OpenReason};
+use crate::compare::plan::{ChangeState, OpenReason, find_unapplied_patch};
 use crate::linter::rules::schema::unknown_field;
 
 /// The answers to the coverage questions. There is no default: it is derived from an assessment.
@@ -288,7 +288,8 @@ fn name_gap(kind: CoverageGap, finding: &Reported, sources: &Sources) -> GapSubj
             | CoverageGap::PartlyRenderedEdit
     );
     if is_about_file || finding.subject.kind.is_none() {
-        return GapSubject::File(sources.get(finding.place.file).name().to_owned());
+        let file = find_unapplied_patch(finding, sources).unwrap_or(finding.place.file);
+        return GapSubject::File(sources.get(file).name().to_owned());
     }
     GapSubject::from(&*finding.subject)
 }

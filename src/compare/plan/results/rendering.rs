@@ -1,14 +1,12 @@
 //! Accounts for Helm and Kustomize in the result of a comparison.
 
-use std::collections::HashSet;
-
 use crate::analysis::messages::join_truncated;
 use crate::analysis::source_map::SourceMap;
 use crate::base::coverage::{CoverageGap, UNRENDERED};
 use crate::base::finding::{ErrorType, Finding, Origin, Severity};
 use crate::base::message::Message;
 use crate::base::reported::Reported;
-use crate::base::source::{GapEffect, HelmFeature, Place, Sources};
+use crate::base::source::{FileId, GapEffect, HelmFeature, Place, Sources};
 use crate::compare::impact::ImpactKind;
 use crate::compare::plan::ObjectDetails;
 use crate::compare::plan::results::diagnostics::{Diagnostic, Diagnostics};
@@ -29,6 +27,20 @@ fn summarize_gaps(mut notes: Vec<Diagnostic>, sources: &Sources) -> Vec<Diagnost
         notes[0].finding.set_message(message);
     }
     notes
+}
+
+/// Returns the unrendered patch that may add the entry for which a Shoot is rejected.
+pub(in crate::compare) fn find_unapplied_patch(
+    rejection: &Reported,
+    sources: &Sources,
+) -> Option<FileId> {
+    if rejection.origin != Origin::Admission || rejection.subject.kind() != "Shoot" {
+        return None;
+    }
+    let path = sources.get(rejection.place.file).path();
+    let gap =
+        sources.gaps.iter().find(|gap| gap.unreliable_paths.iter().any(|other| other == path))?;
+    Some(gap.file)
 }
 
 /// Helm never sends a hook as an update, and a value may be missing only because `lookup` found nothing.
@@ -105,14 +117,8 @@ pub(in crate::compare::plan) fn account_for_rendering(
         }
     }
     diagnostics.notes.extend(summarize_gaps(ignored, sources));
-    // An unrendered patch may add the very entry that a Shoot was rejected for.
-    let unreliable: HashSet<&str> =
-        sources.gaps.iter().flat_map(|gap| &gap.unreliable_paths).map(String::as_str).collect();
-    let doubtful = rejections.extract_if(.., |finding| {
-        finding.origin == Origin::Admission
-            && finding.subject.kind() == "Shoot"
-            && unreliable.contains(sources.get(finding.place.file).path())
-    });
+    let doubtful =
+        rejections.extract_if(.., |finding| find_unapplied_patch(finding, sources).is_some());
     let doubtful = doubtful.map(|finding| {
         let message = finding
             .to_message()
