@@ -4,7 +4,6 @@
 mod analysis;
 mod commands;
 mod common;
-mod compatibility;
 mod conformance;
 mod gardener_server;
 mod input;
