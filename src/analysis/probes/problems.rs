@@ -1,5 +1,7 @@
 //! Suspects the problems that the parser finds in a text, as the rules for plain files report them.
 
+use serde_json::Value;
+
 use super::edits::{format_entry, insert_entry, span_entry};
 use super::maps::Map;
 use super::suspicions::Suspicion;
@@ -9,9 +11,42 @@ use crate::base::source::rendering::InputMistakeKind;
 use crate::base::source::{Place, Sources, Span};
 use crate::base::yaml::ProblemKind;
 
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum TextRole {
+    /// Kustomize keeps the first of two values.
+    MergePatch,
+    Data,
+    Settings,
+}
+
 /// Suspects the repeated keys and late merge keys in the `maps` of a text.
 pub(super) fn suspect_problems(
     text: &DataText<'_>,
+    maps: &[Map<'_>],
+    sources: &Sources,
+    suspicions: &mut Vec<Suspicion>,
+) {
+    let role = if text.is_merge_patch() { TextRole::MergePatch } else { TextRole::Data };
+    suspect_keys(text, role, maps, sources, suspicions);
+}
+
+/// Suspects those keys in a kustomization or a deployer's object, unless they are in its data texts.
+pub(super) fn suspect_settings(
+    text: &DataText<'_>,
+    sources: &Sources,
+    suspicions: &mut Vec<Suspicion>,
+) {
+    let mut maps = Vec::new();
+    Map::at_root(text).collect(&|_| true, &mut maps);
+    let mut found = Vec::new();
+    suspect_keys(text, TextRole::Settings, &maps, sources, &mut found);
+    found.retain(|new| suspicions.iter().all(|known| known.place != new.place));
+    suspicions.append(&mut found);
+}
+
+fn suspect_keys(
+    text: &DataText<'_>,
+    role: TextRole,
     maps: &[Map<'_>],
     sources: &Sources,
     suspicions: &mut Vec<Suspicion>,
@@ -42,7 +77,7 @@ pub(super) fn suspect_problems(
                 _ => {}
             }
         }
-        suspect_duplicates(map, &duplicates, text, sources, suspicions);
+        suspect_duplicates(map, &duplicates, text, role, sources, suspicions);
     }
 }
 
@@ -58,11 +93,12 @@ fn suspect_duplicates(
     map: &Map<'_>,
     duplicates: &[usize],
     text: &DataText<'_>,
+    role: TextRole,
     sources: &Sources,
     suspicions: &mut Vec<Suspicion>,
 ) {
     let tree = map.tree;
-    let keeps_first = text.is_merge_patch();
+    let keeps_first = role == TextRole::MergePatch;
     let mut found = Vec::new();
     for &index in duplicates {
         let (key, value) = map.pairs()[index];
@@ -74,6 +110,7 @@ fn suspect_duplicates(
         if old == new || !text.is_values && matches!(name, "apiVersion" | "kind") {
             continue;
         }
+        let old = if role == TextRole::Settings { combine(old, &new) } else { old };
         let correction = vec![
             Edit::new(span_entry(map, first, sources), format_entry(name, &new)),
             Edit::new(span_entry(map, index, sources), format_entry(name, &old)),
@@ -93,6 +130,26 @@ fn suspect_duplicates(
     } else {
         suspicions.append(&mut found);
     }
+}
+
+/// Adds what only the `last` value has, since a build may fail without those resources or fields.
+fn combine(mut first: Value, last: &Value) -> Value {
+    match (&mut first, last) {
+        (Value::Array(items), Value::Array(others)) => {
+            for other in others {
+                if !items.contains(other) {
+                    items.push(other.clone());
+                }
+            }
+        }
+        (Value::Object(entries), Value::Object(others)) => {
+            for (key, other) in others {
+                entries.entry(key).or_insert_with(|| other.clone());
+            }
+        }
+        _ => {}
+    }
+    first
 }
 
 fn suspect_dash(

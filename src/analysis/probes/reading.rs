@@ -8,7 +8,7 @@ use super::maps::Map;
 use super::operations::{suspect_operations, suspect_paths};
 use super::parameters::suspect_parameters;
 use super::printed::PrintedEntries;
-use super::problems::{suspect_problems, suspect_syntax};
+use super::problems::{suspect_problems, suspect_settings, suspect_syntax};
 use super::scalars::{ScalarRisks, suspect_scalars};
 use super::suspicions::Suspicion;
 use super::targets::suspect_targets;
@@ -102,6 +102,9 @@ impl<'s> InputReader<'s> {
                     suspect_scalars(map, &risks, &mut suspicions);
                 }
                 suspect_problems(&text, &maps[known..], sources, &mut suspicions);
+            }
+            for settings in parsed.list_faulty_settings(data) {
+                suspect_settings(&settings, sources, &mut suspicions);
             }
         }
         let printed = LazyCell::new(|| PrintedEntries::read(rendering, sources));

@@ -89,6 +89,23 @@ impl<'s> ParsedData<'s> {
         texts
     }
 
+    /// Lists the kustomizations and deployer objects that the parser has found a problem in. They
+    /// configure the render, and are no data themselves.
+    pub(super) fn list_faulty_settings<'t>(&'t self, data: &'t DataFile) -> Vec<DataText<'t>> {
+        let mut settings = Vec::new();
+        for document in &self.documents {
+            let Some(root) = document.tree.root() else { continue };
+            let text = DataText { data, document, root, is_values: false, is_embedded: false };
+            if !document.problems.is_empty()
+                && document.readable()
+                && (is_kustomization(self.source.path()) || list_selected(text).next().is_some())
+            {
+                settings.push(text);
+            }
+        }
+        settings
+    }
+
     /// Lists the spans of the documents that a renderer parses from strings.
     pub(crate) fn list_embedded(&self, data: &DataFile, is_helm: bool) -> Vec<Span> {
         let texts = self.list_texts(data, is_helm).into_iter();

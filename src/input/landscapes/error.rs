@@ -8,6 +8,8 @@ use crate::base::source::Sources;
 use crate::base::source::rendering::Rendering;
 use crate::host::CliError;
 use crate::host::process::ProcessError;
+use crate::input::landscapes::files::ciphertext::CLEAR_TEXT_HELP;
+use crate::input::landscapes::files::limits::Limit;
 use crate::input::repository::{FileTree, SkipReason, is_pattern, is_within, split_path};
 
 #[derive(Debug)]
@@ -38,6 +40,15 @@ pub(crate) enum RenderError {
     NotDeployed(String, &'static str),
     /// Why a deployer rejects a unit whose objects were loaded nonetheless.
     Undeployable(String),
+    /// A deployer's object has a mistake in this line.
+    InvalidObject {
+        line: usize,
+        message: String,
+    },
+    /// An input that the renderer did not get, and the limit that it exceeds.
+    ExceededLimit(String, Limit),
+    /// A failure that encrypted values may have caused.
+    WithCiphertext(Box<RenderError>),
     Unavailable(String, SkipReason),
     Renderer(&'static str, ProcessError),
     Export(io::Error),
@@ -65,6 +76,8 @@ impl RenderError {
                 | Self::InvalidYaml(_)
                 | Self::NotDeployed(..)
                 | Self::Undeployable(_)
+                | Self::InvalidObject { .. }
+                | Self::ExceededLimit(..)
                 | Self::StaleLock(..)
                 | Self::InvalidDependency { .. }
                 | Self::SeveralKustomizations(_)
@@ -121,7 +134,18 @@ impl fmt::Display for RenderError {
                 write!(f, "the {name} objects are circular or too numerous")
             }
             Self::NotDeployed(path, reason) => write!(f, "{path} is needed, but {reason}"),
-            Self::Undeployable(message) => f.write_str(message),
+            Self::Undeployable(message) | Self::InvalidObject { message, .. } => {
+                f.write_str(message)
+            }
+            Self::ExceededLimit(input, Limit::Aliases) => {
+                write!(f, "the aliases in {input} expand too far; write the values without them")
+            }
+            Self::ExceededLimit(input, Limit::Depth) => {
+                write!(f, "the YAML in {input} is nested too deeply; remove some levels")
+            }
+            Self::WithCiphertext(error) => {
+                write!(f, "{error}; if encrypted values are the cause, {CLEAR_TEXT_HELP}")
+            }
             Self::Unavailable(path, reason) => {
                 write!(f, "cannot read {path}: {reason}; {}", reason.help())
             }
@@ -202,6 +226,7 @@ impl SourceFailure {
     /// Returns the file and line to annotate. A changed input counts more than an unchanged one.
     pub(super) fn locate(&self) -> (&str, usize) {
         let (output, directory) = match &self.error {
+            RenderError::InvalidObject { line, .. } => return (&self.file, *line),
             RenderError::Renderer(_, ProcessError::Failed(output))
             | RenderError::InvalidYaml(output) => (output.as_str(), ""),
             RenderError::InvalidDependency { source, message } => {

@@ -34,7 +34,9 @@ impl SkipReason {
                 "run `git submodule update --init --recursive` with full history"
             }
             Self::UnresolvedLink => "link to a file in the repository",
-            Self::Filtered => "unlock the repository or install the filter",
+            Self::Filtered => {
+                "unlock the repository, or install the filter and check the file out again"
+            }
             Self::Unreadable(_) => "make the file readable",
         }
     }

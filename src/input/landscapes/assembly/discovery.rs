@@ -64,6 +64,11 @@ pub(crate) fn discover(
             }
         }
     }
+    for &revision in &revisions {
+        for directory in directories {
+            loader.reject_damaged_roots(revision, directory);
+        }
+    }
     loader.cache.landscape.clear();
     let separate = find_separate_roots(&outputs);
     for RootOutput { root, destination, is_head, loaded } in outputs {

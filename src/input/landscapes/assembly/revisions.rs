@@ -31,6 +31,7 @@ pub(crate) fn assemble(
         classify_markers(loader, &old, &new);
     }
     loader.report_helm_features(Revisions::new(&old, &new));
+    loader.report_encrypted_objects(&new);
     LandscapeManifests {
         name,
         deployed_together: new.iter().map(|input| input.file).collect(),

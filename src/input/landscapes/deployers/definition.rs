@@ -30,6 +30,8 @@ pub(crate) struct Definition {
     pub is_from_chart: bool,
     /// Whether it has the targets of another definition, which it patches.
     pub is_patch: bool,
+    /// Whether it has a target only from a field that does not decode.
+    pub is_malformed: bool,
     /// The Kubernetes object that it was read from, or null.
     pub object: Arc<Value>,
     /// Why it is unknown what it is meant to deploy. Completes a sentence that starts with its name.
@@ -70,6 +72,7 @@ impl Definition {
             name: name.to_owned(),
             is_from_chart: false,
             is_patch: false,
+            is_malformed: false,
             object: Arc::default(),
             obstacle: None,
             foreign_targets: Vec::new(),

@@ -8,6 +8,7 @@ use crate::base::source::rendering::TextSelector;
 use crate::base::source::units::ApplyUnit;
 use crate::input::landscapes::deployers::definition::{Definition, DeployerKind};
 use crate::input::landscapes::deployers::objects::{ObjectReference, ObjectStore};
+use crate::input::landscapes::deployers::schema::ObjectSchema;
 use crate::input::landscapes::deployers::unit::{DeploymentUnit, SourceRevision};
 use crate::input::landscapes::rendering::queries::RenderQueries;
 use crate::input::landscapes::rendering::render::{RenderJob, RenderOptions};
@@ -25,6 +26,11 @@ pub(crate) trait Deployer: Sync {
 
     /// The kinds of objects that deploy something.
     fn kinds(&self) -> &'static [DeployerKind];
+
+    /// The types of its objects, including the source objects.
+    fn schemas(&self) -> &'static [ObjectSchema] {
+        &[]
+    }
 
     /// A file that contains none of these words is not parsed.
     fn markers(&self) -> &'static [&'static str];

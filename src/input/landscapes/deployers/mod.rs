@@ -4,13 +4,16 @@
 //! deployer objects in it.
 
 mod argo;
+mod decoding;
 mod definition;
+mod field_gaps;
 mod fields;
 mod flux;
 mod helmfile;
 mod interface;
 mod kustomize_charts;
 mod objects;
+mod schema;
 mod unit;
 
 use std::sync::Arc;
@@ -19,7 +22,7 @@ use serde_json::Value;
 
 use crate::base::config::file::ManifestSource;
 use crate::input::landscapes::files::content::{kinds_in, list_at, parse_documents, string_at};
-use crate::input::repository::split_path;
+use crate::input::repository::{FileTree, join_path, split_path};
 
 pub(crate) use argo::normalize_destination;
 pub(crate) use definition::{Definition, DeployerKind};
@@ -153,5 +156,38 @@ impl Definition {
     pub(crate) fn resolve(&mut self, context: &SourceContext<'_>) {
         self.kind.deployer().resolve(self, context);
         self.separate_remotes(|target| !context.tree.has_files_in(target));
+        self.add_misplaced_targets(context.tree);
+    }
+
+    /// An object that does not show what it deploys still names its path, in a field that does not
+    /// decode. That path decides whether the mistake concerns Gardener objects.
+    fn add_misplaced_targets(&mut self, tree: &FileTree) {
+        let deployer = self.kind.deployer();
+        if deployer.find_missing_field(self.kind, &self.object).is_none() {
+            return;
+        }
+        for problem in decoding::decode(&self.object, deployer.schemas()) {
+            if matches!(problem.kind, decoding::ProblemKind::Unmodeled) {
+                continue;
+            }
+            for path in list_paths(problem.value).into_iter().filter_map(|path| join_path("", path))
+            {
+                if !path.is_empty() && tree.has_files_in(&path) {
+                    self.targets.push(path);
+                    self.is_malformed = true;
+                }
+            }
+        }
+    }
+}
+
+/// Lists a string, the strings of a list, and those in the fields of a map that can lead to a path.
+fn list_paths(value: &Value) -> Vec<&str> {
+    const KEYS: [&str; 5] = ["chart", "path", "source", "sources", "spec"];
+    match value {
+        Value::String(text) => vec![text],
+        Value::Array(items) => items.iter().flat_map(list_paths).collect(),
+        Value::Object(_) => KEYS.iter().flat_map(|key| list_paths(&value[key])).collect(),
+        _ => Vec::new(),
     }
 }

@@ -132,6 +132,11 @@ pub(crate) struct UnitGap {
 pub(crate) enum GapScope {
     /// When the change edits the cause, or an object of the unit.
     Objects,
+    /// Like `Objects`, for a field or an API version that is misspelled, or newer than cpcap.
+    UnknownField,
+    /// The API server rejects the object. That fails the change that adds the cause or edits the
+    /// file. Other edits to the objects of the unit get a note.
+    Invalid,
     /// When the change adds the cause, or edits this object.
     Member(OwnedObjectKey),
     /// When the change edits the cause. The objects are read by other means.

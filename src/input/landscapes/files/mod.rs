@@ -1,5 +1,6 @@
 //! Reads one file: which objects it has, and which of its keys or lines a change edits.
 
+pub(super) mod ciphertext;
 pub(super) mod config_entries;
 pub(super) mod content;
 pub(super) mod data_patches;
@@ -8,6 +9,7 @@ pub(super) mod here_documents;
 pub(super) mod hunks;
 pub(super) mod inline_files;
 pub(super) mod key_edits;
+pub(super) mod limits;
 pub(super) mod markers;
 pub(super) mod mentions;
 pub(super) mod outline;

@@ -33,6 +33,7 @@ pub(crate) fn load_applications(
         entries.push(path.to_owned());
     }
     let WalkResult(parts) = DeployerWalk::load(loader, revision, deployer, &entries, variables);
+    loader.reject_damaged_roots(revision, path);
     let mut result = LoadedSources::default();
     let mut names = Vec::new();
     let selected = selected.map(normalize_destination);

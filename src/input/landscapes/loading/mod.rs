@@ -5,6 +5,7 @@ pub(super) mod failures;
 pub(super) mod globs;
 pub(super) mod inline_objects;
 pub(super) mod installations;
+mod invalid_units;
 pub(super) mod job_filter;
 mod kustomization_errors;
 pub(super) mod loaded;

@@ -12,8 +12,9 @@ use crate::input::landscapes::deployers::{
 };
 use crate::input::landscapes::error::{RenderError, SourceFailure};
 use crate::input::landscapes::files::content::{contains_gardener_objects, parse_documents};
+use crate::input::landscapes::loading::invalid_units::{reject_mistakes, stop_invalid_unit};
 use crate::input::landscapes::loading::loaded::LoadedSources;
-use crate::input::landscapes::loading::loader::{ManifestLoader, Revision, UNRENDERED};
+use crate::input::landscapes::loading::loader::{ManifestLoader, Revision};
 use crate::input::landscapes::loading::placeholders::mark_deployed;
 use crate::input::landscapes::rendering::render::{RenderJob, Renderer};
 use crate::input::landscapes::rendering::variables::Variables;
@@ -38,6 +39,8 @@ pub(crate) fn render_unit(
     definition: &Definition,
     loaded: &mut LoadedSources,
 ) -> UnitOutput {
+    stop_invalid_unit(loader, unit, definition);
+    reject_mistakes(loader, &unit.gaps);
     let definitions = [std::slice::from_ref(&definition.file), &unit.definitions].concat();
     loaded.deployer_paths.extend(definitions.iter().cloned());
     unit.undeployed.extend(list_unfetched(loader, revision, unit, definition));
@@ -205,9 +208,6 @@ fn add_defect(
     is_changed: bool,
 ) {
     let message = format!("{} fails, because {defect}", definition.describe());
-    if loader.base.is_none() {
-        return loader.add_note(&definition.file, UNRENDERED, message, "");
-    }
     loader.cache.failures.push(SourceFailure {
         rendering: None,
         fingerprint: defect.to_owned(),

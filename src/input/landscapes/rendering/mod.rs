@@ -3,6 +3,7 @@
 pub(super) mod archives;
 mod chart_roles;
 pub(super) mod dependency_build;
+mod encrypted_release;
 pub(super) mod expressions;
 pub(super) mod helm;
 mod helmignore;
@@ -17,6 +18,7 @@ pub(super) mod secrets;
 mod unpacked_dependencies;
 mod values_schema;
 pub(super) mod variables;
+pub(super) mod varying_objects;
 
 use crate::input::landscapes::error::RenderError;
 use crate::input::repository::join_path;

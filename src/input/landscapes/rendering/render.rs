@@ -15,9 +15,11 @@ use crate::base::yaml;
 use crate::host::Io;
 use crate::host::process::{ProcessError, ProcessLimits};
 use crate::input::landscapes::error::RenderError;
+use crate::input::landscapes::files::ciphertext::{EncryptedValues, has_ciphertext};
 use crate::input::landscapes::files::content::{
     has_gardener_name, parse_documents, refers_to_gardener_kind,
 };
+use crate::input::landscapes::files::limits::find_exceeded_limit;
 use crate::input::landscapes::files::mentions::Mentions;
 use crate::input::landscapes::rendering::archives::{
     ARCHIVE_EXTENSION, ChartFile, is_archive, unpack,
@@ -26,6 +28,7 @@ use crate::input::landscapes::rendering::chart_roles::ChartRole;
 use crate::input::landscapes::rendering::dependency_build::{
     BuildCache, BuiltDependencies, DependencyBuild, Files,
 };
+use crate::input::landscapes::rendering::encrypted_release::EncryptedRelease;
 use crate::input::landscapes::rendering::helm::{
     ChartFiles, may_read_file, supported_kube_version,
 };
@@ -363,9 +366,13 @@ impl RenderJob {
 
     /// Makes Helm accept values that the schemas of the chart reject.
     pub(crate) fn skip_validation(&mut self) {
-        if !self.flags.iter().any(|flag| flag == SKIP_SCHEMA) {
+        if self.validates_values() {
             self.flags.push(SKIP_SCHEMA.to_owned());
         }
+    }
+
+    fn validates_values(&self) -> bool {
+        self.flags.iter().all(|flag| flag != SKIP_SCHEMA)
     }
 
     /// Returns the texts of the values that the job passes to Helm from outside the chart.
@@ -464,6 +471,39 @@ impl RenderJob {
         if self.renderer == Renderer::Copy {
             return Ok(tree.read_lossy(&self.target));
         }
+        let values = self.read_encrypted_values(tree);
+        let output = if values.is_empty() {
+            self.run_renderers(tree, options)
+        } else {
+            self.run_with_stand_ins(&values, tree, options)
+        };
+        output.map_err(|error| self.explain_error(error, tree))
+    }
+
+    fn run_with_stand_ins(
+        &self,
+        values: &EncryptedValues,
+        tree: &FileTree,
+        options: &RenderOptions,
+    ) -> Result<String, RenderError> {
+        let run_helm = |files: BTreeMap<String, String>, validates: bool| {
+            let mut job = self.duplicate();
+            job.generated.extend(files);
+            if !validates {
+                job.skip_validation();
+            }
+            job.run_renderers(tree, options)
+        };
+        EncryptedRelease { values, has_schema: self.validates_values(), run_helm: &run_helm }
+            .render()
+    }
+
+    /// Runs the renderer and the post-renderers. An error may quote secrets.
+    fn run_renderers(
+        &mut self,
+        tree: &FileTree,
+        options: &RenderOptions,
+    ) -> Result<String, RenderError> {
         let mut output = self.invoke(tree, options);
         // The cluster meets the chart's `kubeVersion`, even if the default of this Helm does not.
         if let Err(RenderError::Renderer(_, ProcessError::Failed(message))) = &output
@@ -485,7 +525,24 @@ impl RenderJob {
             output = Self::kustomize(tree, ".cpcap-post-renderer", generated.into(), options)
                 .run(tree, options);
         }
-        output.map_err(|error| match (error, self.missing_dependency.take()) {
+        match output {
+            Err(RenderError::Renderer(program, ProcessError::Failed(message)))
+                if self.renderer == Renderer::Kustomize && has_ciphertext(&message) =>
+            {
+                let error = RenderError::Renderer(program, ProcessError::Failed(message));
+                Err(RenderError::WithCiphertext(Box::new(error)))
+            }
+            output => output,
+        }
+    }
+
+    /// Replaces the names of temporary files in an error, and masks its secrets.
+    fn explain_error(&self, error: RenderError, tree: &FileTree) -> RenderError {
+        match (error, self.missing_dependency.clone()) {
+            (RenderError::WithCiphertext(error), _) => match self.explain_error(*error, tree) {
+                error @ RenderError::Renderer(..) => RenderError::WithCiphertext(Box::new(error)),
+                error => error,
+            },
             (RenderError::Renderer(_, ProcessError::Failed(message)), Some(dependency))
                 if message.contains("missing in charts/") =>
             {
@@ -505,7 +562,69 @@ impl RenderJob {
                 RenderError::InvalidDependency { source, message }
             }
             (error, _) => error,
-        })
+        }
+    }
+
+    /// Collects the values of a release that have ciphertext. Kustomize only passes it on.
+    fn read_encrypted_values(&self, tree: &FileTree) -> EncryptedValues {
+        let mut values = EncryptedValues::default();
+        if self.renderer != Renderer::Helm {
+            return values;
+        }
+        for input in self.inputs.iter().filter(|input| !self.is_packaged(input)) {
+            let is_values = self.is_values(&input.destination);
+            if self.generated.contains_key(&input.destination)
+                || !is_values && !self.is_chart_data(input)
+            {
+                continue;
+            }
+            let text = tree.read_lossy(&input.path);
+            if has_ciphertext(&text) && (is_values || self.may_read(tree, input)) {
+                values.add_file(&input.destination, &text);
+            }
+        }
+        for (path, text) in &self.generated {
+            if self.is_values(path) && has_ciphertext(text) {
+                values.add_file(path, text);
+            }
+        }
+        values
+    }
+
+    /// Whether Helm parses the file that it gets at `destination` as values.
+    fn is_values(&self, destination: &str) -> bool {
+        let is_flag = |flag: &String| flag.strip_prefix(VALUES_FLAG) == Some(destination);
+        let (directory, name) = split_path(destination);
+        let is_chart =
+            directory == self.target || split_path(split_path(directory).0).1 == "charts";
+        self.flags.iter().any(is_flag) || name == "values.yaml" && is_chart
+    }
+
+    /// Fails for YAML that exceeds a limit. `input` is `None` for a generated file.
+    fn enforce_limits(
+        &self,
+        tree: &FileTree,
+        destination: &str,
+        input: Option<&RenderInput>,
+        text: &str,
+    ) -> Result<(), RenderError> {
+        let is_helm = self.renderer == Renderer::Helm;
+        let is_values = is_helm && self.is_values(destination);
+        let is_chart_data = is_helm && input.is_some_and(|input| self.is_chart_data(input));
+        if is_helm && !is_values && !is_chart_data {
+            return Ok(());
+        }
+        let has_inline_texts = !is_helm
+            && (KUSTOMIZATION_FILE_NAMES.contains(&split_path(destination).1)
+                || text.contains("builtin"));
+        let Some(limit) = find_exceeded_limit(text, has_inline_texts) else { return Ok(()) };
+        let name = match input {
+            Some(input) if is_values || self.may_read(tree, input) => input.path.as_str(),
+            Some(_) => return Ok(()),
+            None if is_helm => "the deployer's values",
+            None => "the kustomization or the deployer's patches",
+        };
+        Err(RenderError::ExceededLimit(name.to_owned(), limit))
     }
 
     fn invoke(&self, tree: &FileTree, options: &RenderOptions) -> Result<String, RenderError> {
@@ -713,7 +832,11 @@ impl RenderJob {
             return bytes.map(Some).ok_or_else(|| RenderError::OutsideRepository(path.clone()));
         }
         match tree.read_normalized(path) {
-            Ok(bytes) => Ok(Some(bytes)),
+            Ok(bytes) => {
+                let text = String::from_utf8_lossy(&bytes);
+                self.enforce_limits(tree, destination, Some(input), &text)?;
+                Ok(Some(bytes))
+            }
             Err(_) if self.locked_secrets.contains(path) => Ok(Some(Vec::new())),
             Err(SkipReason::Filtered | SkipReason::TooLarge(_)) if !self.may_read(tree, input) => {
                 Ok(None)
@@ -734,7 +857,11 @@ impl RenderJob {
             }
         }
         archives.iter().try_for_each(|(path, bytes)| sandbox.write(path, bytes))?;
-        self.generated.iter().try_for_each(|(path, text)| sandbox.write(path, text.as_bytes()))
+        for (path, text) in &self.generated {
+            self.enforce_limits(tree, path, None, text)?;
+            sandbox.write(path, text.as_bytes())?;
+        }
+        Ok(())
     }
 }
 

@@ -12,8 +12,8 @@ use crate::input::landscapes::deployers::{
     Definition, has_deployer_marker, is_source_object, parse_with_implied_objects,
 };
 use crate::input::landscapes::files::content::{
-    contains_gardener_objects, is_spiff_template, list_at, names_gardener_kind, string_at,
-    strings_in,
+    contains_gardener_objects, find_syntax_error, is_spiff_template, kinds_in, list_at,
+    names_gardener_kind, string_at, strings_in,
 };
 use crate::input::landscapes::files::mentions::Mentions;
 use crate::input::repository::{FileTree, is_manifest_name, join_path, split_path};
@@ -137,12 +137,28 @@ fn list_damaged_targets(text: &str) -> Vec<String> {
     let mut targets = Vec::new();
     for document in yaml::read(text).iter().filter(|document| !document.readable()) {
         let text = text.get(document.span.range()).unwrap_or_default();
-        if has_deployer_marker(text) && !text.contains("{{") {
+        if has_deployer_marker(text) && !is_template(text) {
             let words: Vec<&str> =
                 text.split(is_separator).filter(|word| !word.is_empty()).collect();
             let named = words.windows(2).filter(|pair| matches!(pair[0], "chart:" | "path:"));
-            targets.extend(named.filter_map(|pair| join_path("", pair[1])));
+            targets.extend(named.filter_map(|pair| join_path("", strip_wildcard(pair[1]))));
         }
     }
     targets
+}
+
+/// Whether expressions are the reason why a document does not parse. Those of an ApplicationSet are
+/// evaluated in the cluster, and so have to be in strings.
+fn is_template(text: &str) -> bool {
+    let has_control_lines = text.lines().any(|line| line.trim_start().starts_with("{{"));
+    let is_set = kinds_in(text).any(|kind| kind == "ApplicationSet");
+    has_control_lines || !is_set && text.contains("{{") && find_syntax_error(text).is_none()
+}
+
+/// Returns the directory that has all matches of a pattern.
+fn strip_wildcard(path: &str) -> &str {
+    match path.split_once('*').map(|(start, _)| split_path(start).0) {
+        Some(directory) if !directory.is_empty() => directory,
+        _ => path,
+    }
 }

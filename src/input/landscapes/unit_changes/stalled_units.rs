@@ -65,7 +65,7 @@ fn list_stalled(
     // The units of a generator that no longer runs lose their names.
     let previous = index_units(old);
     let is_failure = |gap: &UnitGap| {
-        matches!(gap.scope, GapScope::Stopped(_) | GapScope::Unrendered(_))
+        matches!(gap.scope, GapScope::Invalid | GapScope::Stopped(_) | GapScope::Unrendered(_))
             && !loader.is_excluded(&gap.file)
     };
     let failed_generators: HashSet<&UnitId> = new
@@ -103,6 +103,7 @@ fn stops_applying(loader: &ManifestLoader<'_>, old: &LoadedUnit, new: &LoadedUni
         GapScope::Cause | GapScope::Stopped(_) | GapScope::Unrendered(_) => {
             new.manifests.is_empty() && !has_gap(old, gap)
         }
+        GapScope::Invalid => new.manifests.is_empty(),
         GapScope::Cached(paths) => {
             has_gap(old, gap)
                 && find_edit(loader, paths).is_some()

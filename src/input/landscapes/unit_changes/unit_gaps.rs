@@ -57,14 +57,9 @@ fn report_unit_gaps(
         for gap in &unit.gaps {
             // Without a change to compare, the user still needs to know what was not evaluated.
             if loader.base.is_some()
-                || !matches!(
-                    gap.scope,
-                    GapScope::Objects
-                        | GapScope::Cause
-                        | GapScope::Stopped(_)
-                        | GapScope::Defect { has_rule: false }
-                )
+                || !matches!(gap.scope, GapScope::Objects | GapScope::Cause | GapScope::Stopped(_))
             {
+                noted.insert((&gap.file, &gap.problem));
                 report_unit_gap(loader, gap, unit, previous, true);
             } else if !loader.is_excluded(&gap.file) && noted.insert((&gap.file, &gap.problem)) {
                 let message = format!("{} {}", loader.display_name(&gap.file), gap.problem);
@@ -136,7 +131,29 @@ fn report_unit_gap(
         None => has_objects(unit),
     };
     let is_blocking = match &gap.scope {
-        GapScope::Objects => is_edited && has_objects(unit) || changes_objects(),
+        GapScope::Objects | GapScope::UnknownField => {
+            is_edited && has_objects(unit) || changes_objects()
+        }
+        GapScope::Invalid if !is_head => {
+            if other.is_some() && unit.manifests.is_empty() {
+                note_repair(loader, gap);
+            }
+            return;
+        }
+        GapScope::Invalid => {
+            let is_blamed = is_edited || other.is_none() || loader.has_changed_data(&gap.file);
+            if !is_blamed && changes_objects() {
+                let message = format!("{} {}", loader.display_name(&gap.file), gap.problem);
+                loader.add_note_at(
+                    &gap.file,
+                    gap.line.unwrap_or(1),
+                    NOT_APPLIED,
+                    message,
+                    &gap.help,
+                );
+            }
+            is_blamed
+        }
         GapScope::Member(key) => {
             is_head
                 && loader.base.is_some()
@@ -202,6 +219,16 @@ fn report_unit_gap(
     if is_blocking || matches!(gap.scope, GapScope::Unrendered(_)) {
         loader.add_unit_gap(gap, is_blocking);
     }
+}
+
+/// The base had an invalid object, so what the cluster has is unknown.
+fn note_repair(loader: &mut ManifestLoader<'_>, gap: &UnitGap) {
+    loader.cache.is_repair = true;
+    let message = format!(
+        "{} is invalid in the base, so it is unknown what it had deployed",
+        loader.display_name(&gap.file)
+    );
+    loader.add_note(&gap.file, UNRENDERED, message, "");
 }
 
 fn find_member(

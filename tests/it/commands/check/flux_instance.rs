@@ -43,7 +43,12 @@ fn the_synced_path_is_one_unit() {
 fn a_patch_for_the_root_is_applied_or_reported() {
     for (kind, patch, start, part) in [
         ("Deployment", "[{op: remove, path: /spec/template/x}]", "✓", "resizes"),
-        ("Kustomization", "[{op: add, path: /spec/decryption, value: {}}]", "✓", "resizes"),
+        (
+            "Kustomization",
+            "[{op: add, path: /spec/decryption, value: {provider: sops}}]",
+            "✓",
+            "resizes",
+        ),
         ("Kustomization", "spec: {suspend: true}", "!", "is suspended"),
         ("Kustomization", "[{op: remove, path: /spec/path}]", "✗", "kustomize"),
     ] {

@@ -5,13 +5,12 @@ use std::collections::HashMap;
 use serde_json::{Value, json};
 
 use crate::input::landscapes::deployers::argo::budget::digest;
-use crate::input::landscapes::deployers::argo::fields;
 use crate::input::landscapes::deployers::argo::generators::{GeneratorRunner, ParameterSet};
+use crate::input::landscapes::deployers::argo::schema::{API_VERSION, SCHEMAS};
 use crate::input::landscapes::deployers::argo::template::{TemplateFiller, TemplateSyntax};
 use crate::input::landscapes::deployers::argo::unknown::Unknown;
-use crate::input::landscapes::deployers::fields::{
-    find_unknown_field, remove_field, select_fields,
-};
+use crate::input::landscapes::deployers::decoding::{FieldProblem, decode};
+use crate::input::landscapes::deployers::fields::{remove_field, select_fields};
 use crate::input::landscapes::deployers::interface::SourceContext;
 use crate::input::landscapes::files::content::{list_at, string_at};
 
@@ -96,9 +95,23 @@ pub(crate) fn normalize_destination(name: &str) -> &str {
     }
 }
 
-/// Fails only if the result is too large.
+/// The generators and the template report their own fields.
+fn find_unsupported_setting(set: &Value) -> Option<String> {
+    let is_unsupported = |problem: &FieldProblem<'_>| {
+        problem.is_unsupported()
+            && !problem.is_within("spec.generators")
+            && !problem.is_within("spec.template")
+    };
+    let problem = decode(set, SCHEMAS).into_iter().rfind(is_unsupported)?;
+    Some(problem.join_keys().strip_prefix("spec.")?.to_owned())
+}
+
+/// Fails only if there is no list of generators, or the result is too large.
 fn generate(set: &Value, context: &SourceContext<'_>) -> Result<Vec<Application>, Unknown> {
     let spec = &set["spec"];
+    if !spec["generators"].is_array() {
+        return Err(Unknown::Invalid("has no list of generators"));
+    }
     let mut template = select_fields(&spec["template"], &["metadata", "spec"]);
     // An expression in these matters only if it lacks a parameter.
     for pointer in ["/metadata/labels", "/metadata/annotations", "/spec/info"] {
@@ -107,7 +120,7 @@ fn generate(set: &Value, context: &SourceContext<'_>) -> Result<Vec<Application>
     let template = json!([template, spec["templatePatch"]]);
     let syntax = TemplateSyntax::from_spec(spec);
     let mut applications = Vec::new();
-    let unknown_field = find_unknown_field(spec, fields::APPLICATION_SET);
+    let unknown_field = find_unsupported_setting(set);
     let mut runner = GeneratorRunner::new(context, syntax);
     for generator in list_at(spec, "/generators") {
         let sets = runner.run(generator)?;
@@ -162,6 +175,7 @@ fn complete(filled: &Value, set: &Value) -> Value {
         finalizers.push(RESOURCES_FINALIZER.into());
     }
     json!({
+        "apiVersion": API_VERSION,
         "kind": "Application",
         "metadata": {
             "name": filled["metadata"]["name"],

@@ -1,6 +1,6 @@
 //! Finds the mistakes that keep Argo CD from syncing an Application whose objects can be rendered.
 
-use serde_json::{Value, json};
+use serde_json::json;
 
 use crate::base::model::name::subdomain_faults;
 use crate::input::landscapes::deployers::argo::application::Application;
@@ -80,15 +80,6 @@ pub(super) fn check_source(
         return Some(Defect::new(
             format!("one source has both `{first}` and `{second}`"),
             "remove one of them",
-        ));
-    }
-    let is_mistyped =
-        |parameter: &&Value| parameter["value"].is_number() || parameter["value"].is_boolean();
-    if let Some(parameter) = list_at(spec, "/helm/parameters").iter().find(is_mistyped) {
-        let name = string_at(parameter, "/name").escape_debug();
-        return Some(Defect::new(
-            format!("the Helm parameter `{name}` is not a string"),
-            "quote its value",
         ));
     }
     let location = source.location();

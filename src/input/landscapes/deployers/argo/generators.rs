@@ -6,14 +6,15 @@ use serde_json::{Value, json};
 
 use crate::base::yaml::{self, YamlDocument};
 use crate::input::landscapes::deployers::argo::budget::{MemoryBudget, measure_map};
-use crate::input::landscapes::deployers::argo::fields;
 use crate::input::landscapes::deployers::argo::patterns::PathPattern;
 use crate::input::landscapes::deployers::argo::repository::GitLocation;
+use crate::input::landscapes::deployers::argo::schema::GENERATOR;
 use crate::input::landscapes::deployers::argo::template::{
     FilledTemplate, Parameters, TemplateFiller, TemplateSyntax, fill_all, format_scalar,
 };
 use crate::input::landscapes::deployers::argo::unknown::Unknown;
-use crate::input::landscapes::deployers::fields::{find_unknown_field, merge};
+use crate::input::landscapes::deployers::decoding::decode_part;
+use crate::input::landscapes::deployers::fields::merge;
 use crate::input::landscapes::deployers::interface::SourceContext;
 use crate::input::landscapes::deployers::unit::SourceRevision;
 use crate::input::landscapes::files::content::{list_at, parse_documents, string_at};
@@ -57,8 +58,12 @@ impl<'r> GeneratorRunner<'r> {
     /// A generator that cannot run yields one empty set, so that the rest of the template still
     /// shows which paths are concerned. Fails only if the result is too large.
     pub(crate) fn run(&mut self, generator: &Value) -> Result<Vec<ParameterSet>, Unknown> {
-        if let Some(field) = find_unknown_field(generator, fields::GENERATOR) {
-            self.unknown.get_or_insert(Unknown::Generator(field));
+        let mut problems = decode_part(generator, GENERATOR);
+        // The generators of a matrix are run one by one.
+        problems
+            .retain(|problem| problem.is_unsupported() && !problem.is_within("matrix.generators"));
+        if let Some(problem) = problems.last() {
+            self.unknown.get_or_insert(Unknown::Generator(problem.join_keys()));
         }
         let merged = list_at(generator, "/merge/generators");
         let sets = match (&generator["list"], &generator["git"], &generator["matrix"]) {

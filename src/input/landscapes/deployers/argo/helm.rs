@@ -5,7 +5,6 @@ use serde_json::Value;
 use crate::base::config::file::HelmRelease;
 use crate::input::landscapes::deployers::argo::patterns::PathPattern;
 use crate::input::landscapes::deployers::argo::source::{ApplicationSource, is_zero, locate};
-use crate::input::landscapes::deployers::argo::template::format_scalar;
 use crate::input::landscapes::deployers::argo::unknown::Unknown;
 use crate::input::landscapes::deployers::interface::SourceContext;
 use crate::input::landscapes::error::RenderError;
@@ -177,10 +176,9 @@ impl HelmJobBuilder<'_> {
     fn add_parameters(&mut self, job: &mut RenderJob) -> Result<(), Unknown> {
         let helm = &self.source.spec["helm"];
         for parameter in list_at(helm, "/parameters") {
-            let value = Some(&parameter["value"]).filter(|value| !value.is_null());
-            let value = value.and_then(format_scalar).unwrap_or_default();
             let name = string_at(parameter, "/name");
-            let value = escape_commas(&self.source.expand_variables(&value));
+            let value =
+                escape_commas(&self.source.expand_variables(string_at(parameter, "/value")));
             if parameter["forceString"] == true {
                 job.set_string(name, &value);
             } else {

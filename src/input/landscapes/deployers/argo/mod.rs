@@ -5,7 +5,6 @@ mod budget;
 mod defects;
 mod definition;
 mod directory;
-mod fields;
 mod generators;
 mod go_template;
 mod helm;
@@ -13,6 +12,7 @@ mod ignored_fields;
 mod kustomize;
 mod patterns;
 mod repository;
+mod schema;
 mod set_policy;
 mod source;
 mod sync;
@@ -25,10 +25,13 @@ use serde_json::Value;
 use crate::base::config::file::ManifestSource;
 use crate::base::deployment::ApplyMode;
 use crate::base::source::rendering::TextSelector;
+use crate::input::landscapes::deployers::decoding::{ProblemKind, decode};
 use crate::input::landscapes::deployers::definition::{Definition, DeployerKind};
+use crate::input::landscapes::deployers::field_gaps::describe_problems;
 use crate::input::landscapes::deployers::fields::remove_field;
 use crate::input::landscapes::deployers::interface::{Deployer, SourceContext, UnitContext};
 use crate::input::landscapes::deployers::objects::ObjectStore;
+use crate::input::landscapes::deployers::schema::ObjectSchema;
 use crate::input::landscapes::deployers::unit::DeploymentUnit;
 use crate::input::landscapes::files::content::kinds_in;
 use crate::input::landscapes::files::content::string_at;
@@ -61,6 +64,10 @@ impl Deployer for ArgoCd {
 
     fn kinds(&self) -> &'static [DeployerKind] {
         &[APPLICATION, APPLICATION_SET]
+    }
+
+    fn schemas(&self) -> &'static [ObjectSchema] {
+        schema::SCHEMAS
     }
 
     fn markers(&self) -> &'static [&'static str] {
@@ -125,8 +132,13 @@ impl Deployer for ArgoCd {
         context: &UnitContext<'_>,
     ) -> Vec<DeploymentUnit> {
         let applications = Application::list(object, &context.source);
+        // What is valid but not modeled matters only for some Applications, which report it.
+        let mut problems = decode(object, schema::SCHEMAS);
+        problems.retain(|problem| !matches!(problem.kind, ProblemKind::Unmodeled));
+        let mistakes = describe_problems(&problems, object, &definition.file, context.source.tree);
         let translate = |application| {
             let mut unit = translate::translate(application, definition, context)?;
+            unit.gaps.splice(0..0, mistakes.iter().cloned());
             set_policy::apply(&object["spec"], application, definition, &mut unit);
             Some(unit)
         };

@@ -4,7 +4,6 @@ use serde_json::{Value, json};
 
 use crate::input::landscapes::deployers::argo::application::Application;
 use crate::input::landscapes::deployers::argo::budget::digest;
-use crate::input::landscapes::deployers::argo::defects::Defect;
 use crate::input::landscapes::deployers::argo::ignored_fields::convert_jq_path;
 use crate::input::landscapes::deployers::definition::Definition;
 use crate::input::landscapes::deployers::unit::{DeploymentUnit, GapScope, UnitGap};
@@ -20,16 +19,8 @@ pub(super) fn apply(
     let policy = string_at(spec, "/syncPolicy/applicationsSync");
     unit.apply.generator_keeps_units = matches!(policy, "create-only" | "create-update");
     let (setting, pointers) = match policy {
-        "" | "sync" | "create-update" => {
-            ("ignoreApplicationDifferences", list_ignored(spec, application.name()))
-        }
         "create-only" | "create-delete" => ("applicationsSync", vec![String::new()]),
-        _ => {
-            let reason =
-                format!("`{}` is not a value of `applicationsSync`", policy.escape_debug());
-            let help = "use `sync`, `create-only`, `create-update` or `create-delete`";
-            return unit.gaps.push(Defect::new(reason, help).into_gap(application, owner));
-        }
+        _ => ("ignoreApplicationDifferences", list_ignored(spec, application.name())),
     };
     if pointers.is_empty() {
         return;

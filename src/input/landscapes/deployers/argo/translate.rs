@@ -6,14 +6,16 @@ use crate::base::source::units::{Destination, UnitId};
 use crate::input::landscapes::deployers::argo::application::Application;
 use crate::input::landscapes::deployers::argo::defects::Defect;
 use crate::input::landscapes::deployers::argo::directory::DirectoryFiles;
+use crate::input::landscapes::deployers::argo::schema::{API_VERSION, SCHEMAS};
 use crate::input::landscapes::deployers::argo::source::{ApplicationSource, SourceType};
 use crate::input::landscapes::deployers::argo::sync::SyncPolicy;
 use crate::input::landscapes::deployers::argo::unknown::Unknown;
 use crate::input::landscapes::deployers::argo::{
-    APPLICATION_SET, defects, definition, fields, helm, kustomize,
+    APPLICATION_SET, defects, definition, helm, kustomize,
 };
+use crate::input::landscapes::deployers::decoding::{ProblemKind, decode};
 use crate::input::landscapes::deployers::definition::Definition;
-use crate::input::landscapes::deployers::fields::find_unknown_fields;
+use crate::input::landscapes::deployers::field_gaps::describe_problems;
 use crate::input::landscapes::deployers::interface::UnitContext;
 use crate::input::landscapes::deployers::unit::{
     DeploymentUnit, GapScope, PartContent, SourceRevision, UnitGap, UnitPart,
@@ -45,7 +47,7 @@ pub(super) fn translate(
         defects: Vec::new(),
         has_unrendered_source: false,
     };
-    let mut is_relevant = false;
+    let mut is_relevant = owner.is_malformed;
     for spec in application.sources() {
         let mut deployed = Definition::new(owner.kind, &owner.file, application.name());
         definition::add_source(&mut deployed, application, spec, &context.source);
@@ -113,15 +115,22 @@ impl UnitBuilder<'_> {
         let parts =
             contents.into_iter().map(|content| UnitPart { revision: revision.clone(), content });
         self.unit.parts.extend(parts);
-        let object = &self.application.object;
+        self.decode_source(source);
+        Ok(())
+    }
+
+    /// Only a source that is rendered needs to be modeled. Its directory can override its fields.
+    fn decode_source(&mut self, source: &ApplicationSource<'_>) {
         let object = json!({
-            "kind": object["kind"],
-            "metadata": object["metadata"],
+            "apiVersion": API_VERSION,
+            "kind": "Application",
+            "metadata": self.application.object["metadata"],
             "spec": {"source": source.spec},
         });
-        let gaps = find_unknown_fields(&object, &self.owner.file, fields::SOURCE);
-        self.unit.gaps.extend(gaps);
-        Ok(())
+        let mut problems = decode(&object, SCHEMAS);
+        problems.retain(|problem| problem.is_within("spec.source"));
+        let tree = self.context.source.tree;
+        self.unit.gaps.extend(describe_problems(&problems, &object, &self.owner.file, tree));
     }
 
     /// `deployed` has what this source deploys.
@@ -206,8 +215,14 @@ impl UnitBuilder<'_> {
         }
         // The objects of an Application that was not rendered must not seem to be deleted.
         unit.apply.prunes &= !self.has_unrendered_source;
-        let unknown_fields = find_unknown_fields(&application.object, file, fields::APPLICATION);
-        unit.gaps.extend(unknown_fields);
+        let mut problems = decode(&application.object, SCHEMAS);
+        problems.retain(|problem| {
+            matches!(problem.kind, ProblemKind::Unmodeled)
+                && !problem.is_within("spec.source")
+                && !problem.is_within("spec.sources")
+        });
+        let tree = self.context.source.tree;
+        unit.gaps.extend(describe_problems(&problems, &application.object, file, tree));
         unit.gaps.push(UnitGap {
             file: file.clone(), line: None,
             problem: format!(

@@ -13,6 +13,8 @@ use crate::input::landscapes::deployers::unit::UnitPolicy;
 use crate::input::landscapes::files::content::{list_at, string_at, strings_in};
 use crate::input::landscapes::files::outline::DocumentOutline;
 
+const DECRYPT_KEY: &str = "kustomize.toolkit.fluxcd.io/decrypt";
+
 fn describe(kind: &'static str, object: &Value, mode: ApplyMode) -> ApplyUnit {
     let identify = |reference: &Value| {
         let ObjectReference { namespace, name, .. } = ObjectReference::read(reference, object);
@@ -97,7 +99,10 @@ impl UnitPolicy for KustomizationPolicy {
                 defects.push(format!("the {kind} `{name}` is in both {first} and {file}"));
             }
             let is_encrypted = kind == "Secret" && document.object["sops"].is_object();
-            if is_encrypted && self.0["decryption"].is_null() {
+            let annotations = &document.object["metadata"]["annotations"];
+            let is_exempt =
+                string_at(&annotations[DECRYPT_KEY], "").eq_ignore_ascii_case("Disabled");
+            if is_encrypted && !is_exempt && self.0["decryption"].is_null() {
                 defects.push(format!(
                     "the Secret `{name}` is encrypted with SOPS, but `decryption` is not set"
                 ));

@@ -50,7 +50,7 @@ pub(super) fn list_sync_objects(instance: &Value) -> Option<Vec<Value>> {
                         object["spec"][name] = value.clone();
                     }
                 }
-                // No deployer knows this field, which makes it a gap.
+                // This field is not modeled, which makes it a gap.
                 _ => object["spec"]["kustomize"] = instance["spec"]["kustomize"].clone(),
             }
         }

@@ -6,9 +6,8 @@ use serde_json::{Value, json};
 
 use crate::analysis::landscape::kustomize::KUSTOMIZATION_FILE_NAMES;
 use crate::input::landscapes::deployers::definition::Definition;
-use crate::input::landscapes::deployers::fields::{
-    append, find_unknown_fields, select_fields, unsupported_field,
-};
+use crate::input::landscapes::deployers::field_gaps::{list_field_gaps, unsupported_field};
+use crate::input::landscapes::deployers::fields::{append, select_fields};
 use crate::input::landscapes::deployers::flux::apply::{
     KustomizationPolicy, describe_kustomization,
 };
@@ -16,6 +15,7 @@ use crate::input::landscapes::deployers::flux::artifact::{Artifact, LINK, artifa
 use crate::input::landscapes::deployers::flux::patches::{
     add_common_metadata, inline_patch, list_patches, may_patch_gardener, selects,
 };
+use crate::input::landscapes::deployers::flux::schema::SCHEMAS;
 use crate::input::landscapes::deployers::flux::source::{FluxSource, find_unknown_path};
 use crate::input::landscapes::deployers::flux::values::add_variables;
 use crate::input::landscapes::deployers::interface::UnitContext;
@@ -31,21 +31,6 @@ use crate::input::landscapes::rendering::kustomize::is_remote_reference;
 use crate::input::landscapes::rendering::render::RenderJob;
 use crate::input::landscapes::rendering::requirements::CHART_FILE;
 use crate::input::repository::{is_manifest_name, join_path, list_parents, split_path};
-
-const FIELDS: &[&str] = &[
-    "path|components|ignoreMissingComponents|targetNamespace|namePrefix|nameSuffix",
-    "patches|patchesStrategicMerge|patchesJson6902",
-    "sourceRef.apiVersion|kind|name|namespace",
-    "commonMetadata.labels|annotations",
-    "postBuild.substitute|substituteStrategy",
-    "postBuild.substituteFrom.kind|name|optional",
-    "prune|deletionPolicy|suspend|decryption|kubeConfig",
-    "dependsOn.name|namespace",
-    "ignore.paths|target",
-    // These do not change a Gardener object.
-    "images|buildMetadata|force|serviceAccountName|validation",
-    "interval|retryInterval|timeout|wait|healthChecks|healthCheckExprs",
-];
 
 pub(super) fn read(object: &Value, definition: &mut Definition) {
     let spec = &object["spec"];
@@ -75,10 +60,10 @@ pub(super) fn translate(
     let spec = &object["spec"];
     let policy = KustomizationPolicy(spec.clone());
     let mut unit = DeploymentUnit::new(describe_kustomization(object), policy);
-    unit.gaps = find_unknown_fields(object, &definition.file, FIELDS);
+    unit.gaps = list_field_gaps(object, SCHEMAS, &definition.file, context.source.tree);
     for rule in list_at(spec, "/ignore") {
         if selects(&rule["target"], &Value::Null).is_none() {
-            unit.gaps.push(unsupported_field(object, &definition.file, "ignore.target", rule));
+            unit.gaps.push(unsupported_field(object, &definition.file, "spec.ignore.target", rule));
         }
     }
     let path = string_at(spec, "/path");

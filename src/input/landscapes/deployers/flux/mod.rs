@@ -6,6 +6,7 @@ mod instance;
 mod kustomization;
 mod patches;
 mod release;
+mod schema;
 mod source;
 mod target_path;
 mod values;
@@ -20,6 +21,7 @@ use crate::input::landscapes::deployers::definition::{Definition, DeployerKind};
 use crate::input::landscapes::deployers::fields::remove_field;
 use crate::input::landscapes::deployers::interface::{Deployer, SourceContext, UnitContext};
 use crate::input::landscapes::deployers::objects::{ObjectReference, ObjectStore};
+use crate::input::landscapes::deployers::schema::ObjectSchema;
 use crate::input::landscapes::deployers::unit::{DeploymentUnit, GapScope, UnitGap};
 use crate::input::landscapes::files::content::{kinds_in, string_at};
 use crate::input::landscapes::rendering::render::RenderJob;
@@ -44,6 +46,10 @@ impl Deployer for Flux {
 
     fn kinds(&self) -> &'static [DeployerKind] {
         &[KUSTOMIZATION, HELM_RELEASE]
+    }
+
+    fn schemas(&self) -> &'static [ObjectSchema] {
+        schema::SCHEMAS
     }
 
     fn markers(&self) -> &'static [&'static str] {

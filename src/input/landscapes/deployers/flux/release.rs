@@ -5,16 +5,16 @@ use sha2::{Digest, Sha256};
 
 use crate::base::config::file::HelmRelease;
 use crate::input::landscapes::deployers::definition::Definition;
-use crate::input::landscapes::deployers::fields::{
-    append, find_unknown_fields, select_fields, unsupported_field,
-};
+use crate::input::landscapes::deployers::field_gaps::{list_field_gaps, unsupported_field};
+use crate::input::landscapes::deployers::fields::{append, select_fields};
 use crate::input::landscapes::deployers::flux::apply::{ReleasePolicy, describe_release};
 use crate::input::landscapes::deployers::flux::artifact::{Artifact, artifact_path};
 use crate::input::landscapes::deployers::flux::patches::{
     add_common_metadata, inline_patch, list_patches,
 };
+use crate::input::landscapes::deployers::flux::schema::SCHEMAS;
 use crate::input::landscapes::deployers::flux::source::{FluxSource, find_unknown_path};
-use crate::input::landscapes::deployers::flux::values::add_values;
+use crate::input::landscapes::deployers::flux::values::{add_values, decode_references};
 use crate::input::landscapes::deployers::interface::{SourceContext, UnitContext};
 use crate::input::landscapes::deployers::objects::{ObjectReference, ObjectStore};
 use crate::input::landscapes::deployers::unit::{
@@ -26,29 +26,6 @@ use crate::input::landscapes::rendering::requirements::CHART_FILE;
 use crate::input::repository::join_path;
 
 const MAX_RELEASE_NAME: usize = 53;
-
-const FIELDS: &[&str] = &[
-    "values|releaseName|targetNamespace|storageNamespace|suspend|driftDetection|kubeConfig",
-    "chart.metadata",
-    "chart.spec.chart|version|sourceRef|reconcileStrategy|interval|verify",
-    "chart.spec.valuesFiles|ignoreMissingValuesFiles",
-    "chartRef.apiVersion|kind|name|namespace",
-    "valuesFrom.kind|name|valuesKey|targetPath|optional|literal",
-    "postRenderers.kustomize.patches|patchesStrategicMerge|patchesJson6902|images",
-    "commonMetadata.labels|annotations",
-    "dependsOn.name|namespace",
-    "upgrade.force|preserveValues",
-    // These do not change a Gardener object.
-    "upgrade.timeout|remediation|strategy|crds|cleanupOnFail|serverSideApply|chartNameChangeStrategy",
-    "upgrade.disableWait|disableWaitForJobs|disableHooks|disableTakeOwnership",
-    "upgrade.disableOpenAPIValidation|disableSchemaValidation",
-    "install|test|rollback|uninstall|maxHistory|serviceAccountName|persistentClient",
-    "interval|timeout|waitStrategy|healthCheckExprs",
-];
-const CHART_FIELDS: &[&str] = &[
-    "chart|version|sourceRef|reconcileStrategy|valuesFiles|ignoreMissingValuesFiles",
-    "interval|verify|accessFrom|suspend",
-];
 
 pub(super) fn read(object: &Value, definition: &mut Definition) {
     let spec = &object["spec"];
@@ -101,10 +78,10 @@ pub(super) fn translate(
     let spec = &object["spec"];
     let file = &definition.file;
     let mut unit = DeploymentUnit::new(describe_release(object), ReleasePolicy);
-    unit.gaps = find_unknown_fields(object, file, FIELDS);
+    unit.gaps = list_field_gaps(object, SCHEMAS, file, context.source.tree);
     for key in ["force", "preserveValues"] {
         if spec["upgrade"][key] == true {
-            let path = format!("upgrade.{key}");
+            let path = format!("spec.upgrade.{key}");
             unit.gaps.push(unsupported_field(object, file, &path, &true.into()));
         }
     }
@@ -115,9 +92,9 @@ pub(super) fn translate(
         chart = &found.object["spec"];
         owner = &found.object;
         let file = found.files.first().unwrap_or(file);
-        unit.gaps.extend(find_unknown_fields(owner, file, CHART_FIELDS));
+        unit.gaps.extend(list_field_gaps(owner, SCHEMAS, file, context.source.tree));
         if chart["suspend"] == true {
-            unit.gaps.push(unsupported_field(owner, file, "suspend", &true.into()));
+            unit.gaps.push(unsupported_field(owner, file, "spec.suspend", &true.into()));
         }
         unit.definitions.extend_from_slice(&found.files);
     }
@@ -147,6 +124,7 @@ pub(super) fn translate(
     });
     job.entry_file.clone_from(file);
     job.is_installed = true;
+    unit.gaps.extend(decode_references(object, definition, &context.source));
     let is_complete = add_values(object, definition, context.source.objects, &mut job, &mut unit);
     if is_complete && enforces_schema(spec) {
         job.validate_values(context.tree_at(&source.revision));

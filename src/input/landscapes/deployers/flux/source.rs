@@ -9,8 +9,9 @@ use serde_json::{Value, json};
 use crate::base::model::constraint::Constraint;
 use crate::base::model::version::Version;
 use crate::input::landscapes::deployers::definition::Definition;
-use crate::input::landscapes::deployers::fields::{find_unknown_fields, unsupported_field};
+use crate::input::landscapes::deployers::field_gaps::{list_field_gaps, unsupported_field};
 use crate::input::landscapes::deployers::flux::artifact::{Artifact, artifact_path};
+use crate::input::landscapes::deployers::flux::schema::SCHEMAS;
 use crate::input::landscapes::deployers::interface::{SourceContext, UnitContext};
 use crate::input::landscapes::deployers::objects::{ClusterObject, ObjectReference, ObjectStore};
 use crate::input::landscapes::deployers::unit::{GapScope, SourceRevision, UnitGap};
@@ -21,20 +22,6 @@ use crate::input::repository::{is_within, normalize_url, split_path};
 /// The name that `flux bootstrap` gives to the repository itself.
 const OWN_SOURCE: &str = "flux-system";
 const GIT_REPOSITORY: &str = "GitRepository";
-
-const GIT_FIELDS: &[&str] = &[
-    "url|ignore|sparseCheckout|recurseSubmodules",
-    "ref.branch|tag|semver|name|commit",
-    "include.repository|fromPath|toPath",
-    "interval|timeout|suspend|verify|accessFrom|gitImplementation",
-    "secretRef|proxySecretRef|provider|serviceAccountName",
-];
-/// The fields of an OCIRepository or Bucket, which is assumed to be published from this repository.
-const PUBLISHED_FIELDS: &[&str] = &[
-    "url|ref|layerSelector|endpoint|bucketName|prefix|region|ignore",
-    "interval|timeout|suspend|verify|accessFrom|insecure|sts",
-    "secretRef|certSecretRef|proxySecretRef|provider|serviceAccountName",
-];
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Identity {
@@ -275,13 +262,12 @@ impl<'c> FluxSource<'c> {
         let object = self.object;
         let spec = &self.object["spec"];
         let ObjectReference { kind, name, .. } = ObjectReference::to(object);
-        let known = if kind == GIT_REPOSITORY { GIT_FIELDS } else { PUBLISHED_FIELDS };
-        self.gaps = find_unknown_fields(object, file, known);
+        self.gaps = list_field_gaps(object, SCHEMAS, file, self.finder.context.tree);
         if spec["suspend"] == true {
             self.gaps.push(UnitGap {
                 problem: format!("suspends the {kind} `{name}`, so Flux does not fetch the change"),
                 help: "resume it".to_owned(),
-                ..unsupported_field(object, file, "suspend", &spec["suspend"])
+                ..unsupported_field(object, file, "spec.suspend", &spec["suspend"])
             });
         }
         let url = normalize_url(string_at(spec, "/url"));

@@ -66,6 +66,35 @@ impl Assignment {
         shared.iter().for_each(|assignment| assignment.set(inline));
     }
 
+    /// Lists the integers of this assignment that the final `values` still have, with paths for `--set`.
+    pub(crate) fn list_integers(&self, mut values: &Value) -> Vec<(String, i64)> {
+        let mut path = String::new();
+        for segment in &self.path {
+            match segment {
+                Segment::Key(key) => {
+                    values = &values[key];
+                    if !path.is_empty() {
+                        path.push('.');
+                    }
+                    path += &escape(key);
+                }
+                Segment::Index(index) => {
+                    values = &values[index];
+                    path += &format!("[{index}]");
+                }
+            }
+        }
+        if *values != self.value {
+            return Vec::new();
+        }
+        let mut integers = Vec::new();
+        for (index, item) in values.as_array().into_iter().flatten().enumerate() {
+            integers.extend(item.as_i64().map(|number| (format!("{path}[{index}]"), number)));
+        }
+        integers.extend(values.as_i64().map(|number| (path, number)));
+        integers
+    }
+
     fn is_shared(&self, mut values: &Value, mut inline: &Value) -> bool {
         for segment in &self.path[..self.path.len() - 1] {
             let Segment::Key(key) = segment else { break };
@@ -145,6 +174,17 @@ fn list_unescaped(mut text: &str, delimiter: char) -> Vec<&str> {
     items
 }
 
+fn escape(key: &str) -> String {
+    let mut escaped = String::new();
+    for character in key.chars() {
+        if "\\.,=[".contains(character) {
+            escaped.push('\\');
+        }
+        escaped.push(character);
+    }
+    escaped
+}
+
 fn unescape(text: &str) -> String {
     let mut is_escaped = false;
     let is_kept = |character: &char| {
@@ -185,6 +225,15 @@ mod tests {
             assert_eq!(assign(path, text, false, json!({})), expected, "{path}={text}");
         }
         assert_eq!(assign("a", "x,y", true, json!({})), Some(json!({"a": "x,y"})));
+    }
+
+    #[test]
+    fn an_integer_is_listed_unless_it_is_overridden() {
+        let assignments = Assignment::parse(r"a\.b[0]", "{1,x},c=2,d=3", false).unwrap();
+        let values = json!({"a.b": [[1, "x"]], "c": 2, "d": 4});
+        let integers = assignments.iter().flat_map(|assignment| assignment.list_integers(&values));
+        let expected = [(r"a\.b[0][0]".to_owned(), 1), ("c".to_owned(), 2)];
+        assert_eq!(integers.collect::<Vec<_>>(), expected);
     }
 
     #[test]

@@ -10,11 +10,16 @@ use crate::base::model::version::Version;
 use crate::base::source::rendering::TextSelector;
 use crate::base::yaml;
 use crate::input::landscapes::deployers::definition::Definition;
+use crate::input::landscapes::deployers::field_gaps::list_field_gaps;
 use crate::input::landscapes::deployers::fields::merge;
 use crate::input::landscapes::deployers::flux::target_path::Assignment;
-use crate::input::landscapes::deployers::interface::UnitContext;
+use crate::input::landscapes::deployers::interface::{SourceContext, UnitContext};
 use crate::input::landscapes::deployers::objects::{ObjectReference, ObjectStore};
+use crate::input::landscapes::deployers::schema::CORE_SCHEMAS;
 use crate::input::landscapes::deployers::unit::{DeploymentUnit, GapScope, UnitGap};
+use crate::input::landscapes::files::ciphertext::{
+    ValueType, has_ciphertext, remove_sops_metadata,
+};
 use crate::input::landscapes::files::content::{list_at, string_at};
 use crate::input::landscapes::rendering::expressions::is_variable_name;
 use crate::input::landscapes::rendering::render::RenderJob;
@@ -28,6 +33,22 @@ pub(super) fn list_references(object: &Value) -> impl Iterator<Item = (ObjectRef
         .iter()
         .chain(list_at(object, "/spec/valuesFrom"))
         .map(|item| (ObjectReference::read(item, object), item))
+}
+
+/// Returns the gaps for the ConfigMaps and Secrets of `object` that the API server rejects.
+pub(super) fn decode_references(
+    object: &Value,
+    definition: &Definition,
+    context: &SourceContext<'_>,
+) -> Vec<UnitGap> {
+    let mut gaps = Vec::new();
+    for (reference, _) in list_references(object) {
+        if let Some(found) = context.objects.find(&reference) {
+            let file = found.files.first().unwrap_or(&definition.file);
+            gaps.extend(list_field_gaps(&found.object, CORE_SCHEMAS, file, context.tree));
+        }
+    }
+    gaps
 }
 
 /// Lists the keys of ConfigMaps and Secrets that a HelmRelease parses as values.
@@ -56,13 +77,12 @@ fn list_keys(object: &Value) -> impl Iterator<Item = &String> {
         .flat_map(|data| data.keys())
 }
 
-/// Reads a key of a ConfigMap or Secret. Returns `None` if it is missing or encrypted.
+/// Reads a key of a ConfigMap or Secret. The text may be ciphertext.
 fn read_key(object: &Value, key: &str) -> Option<String> {
     let data = object["data"][key].as_str();
     match object["stringData"][key].as_str() {
-        _ if object["sops"].is_object() => None,
         Some(text) => Some(text.to_owned()),
-        None if object["kind"] == "Secret" => {
+        None if object["kind"] == "Secret" && !data.is_some_and(has_ciphertext) => {
             let encoded = data?.bytes().filter(|byte| !byte.is_ascii_whitespace());
             String::from_utf8(yaml::base64(encoded)?).ok()
         }
@@ -98,6 +118,7 @@ pub(super) fn add_variables(
 ) {
     let mut variables = Variables { follows_build: true, ..Variables::default() };
     let objects = context.source.objects;
+    unit.gaps.extend(decode_references(object, definition, &context.source));
     let mut is_unknown = false;
     let mut is_complete = true;
     for (reference, item) in list_references(object) {
@@ -125,6 +146,7 @@ pub(super) fn add_variables(
         for key in list_keys(&found.object) {
             let value =
                 if reference.kind == "Secret" { None } else { read_key(&found.object, key) };
+            let value = value.filter(|value| !has_ciphertext(value));
             if value.is_none() {
                 let secret = SecretVariable {
                     file: found.files.first().unwrap_or(&definition.file).clone(),
@@ -138,8 +160,10 @@ pub(super) fn add_variables(
     }
     let post_build = &object["spec"]["postBuild"];
     for (name, value) in post_build["substitute"].as_object().into_iter().flatten() {
-        let text = value.as_str().map_or_else(|| value.to_string(), |text| text.replace('\n', ""));
-        variables.values.insert(name.clone(), Some(text));
+        if !value.is_null() {
+            let text = value.as_str().map(|text| text.replace('\n', ""));
+            variables.values.insert(name.clone(), text);
+        }
     }
     let invalid = variables.values.keys().filter(|name| !is_variable_name(name));
     unit.defects.extend(invalid.map(|name| format!("`{name}` is not a valid variable name")));
@@ -172,6 +196,7 @@ pub(super) fn add_values(
 ) -> bool {
     let mut values = json!({});
     let mut is_complete = true;
+    let mut assigned = Vec::new();
     let inline = object["spec"].get("values").filter(|inline| !inline.is_null());
     let mut inline = inline.cloned().unwrap_or_else(|| json!({}));
     for (reference, item) in list_references(object) {
@@ -184,13 +209,20 @@ pub(super) fn add_values(
         let has_key = found.map(|source| list_keys(&source.object).any(|name| name == key));
         let text = found.and_then(|source| read_key(&source.object, key));
         match (text, string_at(item, "/targetPath")) {
+            (Some(text), "") if is_opaque(&text) => {
+                is_complete = false;
+                unit.gaps.extend(describe_opaque_values(item, &subject, files, definition));
+            }
             (Some(text), "") => match parse_values(&text) {
                 Some(parsed) => merge(&mut values, &parsed),
                 // Helm explains what is wrong.
                 None => job.add_values(text),
             },
-            (Some(text), path) => match Assignment::parse(path, &text, item["literal"] == true) {
-                Some(assignments) => Assignment::apply_all(&assignments, &mut values, &mut inline),
+            (Some(text), path) => match parse_assignments(path, &text, item["literal"] == true) {
+                Some(mut assignments) => {
+                    Assignment::apply_all(&assignments, &mut values, &mut inline);
+                    assigned.append(&mut assignments);
+                }
                 None => unit.defects.push(format!(
                     "{subject} cannot be assigned to `{path}`; to keep commas and braces, set `literal: true`"
                 )),
@@ -204,7 +236,7 @@ pub(super) fn add_values(
                 unit.gaps.push(UnitGap {
                     file: files.first().unwrap_or(&definition.file).clone(), line: None,
                     problem: format!(
-                        "was used without the values that HelmRelease `{}` reads from {} `{}`, which are encrypted or not in the repository",
+                        "was used without the values that HelmRelease `{}` reads from {} `{}`, which is not in the repository",
                         definition.name, reference.kind, reference.name
                     ),
                     help: "keep the values of Gardener objects in the HelmRelease or in a ConfigMap"
@@ -221,7 +253,56 @@ pub(super) fn add_values(
     if values != json!({}) {
         job.add_values(text);
     }
+    // Helm reads every number in a file as a float.
+    for (path, number) in assigned.iter().flat_map(|assignment| assignment.list_integers(&values)) {
+        job.set_value(&path, &number.to_string());
+    }
     is_complete
+}
+
+fn parse_assignments(path: &str, text: &str, is_literal: bool) -> Option<Vec<Assignment>> {
+    if !has_ciphertext(text) {
+        return Assignment::parse(path, text, is_literal);
+    }
+    let value_type = if is_literal { ValueType::Text } else { ValueType::Any };
+    Assignment::parse(path, &value_type.create_placeholder(&text), true)
+}
+
+/// Whether SOPS has encrypted a text as a whole, so that not even its keys are known. It stores a
+/// file of an unknown format in `data`.
+fn is_opaque(text: &str) -> bool {
+    if !has_ciphertext(text) {
+        return false;
+    }
+    match parse_values(text) {
+        Some(Value::Object(entries)) => {
+            entries.len() == 1 && entries.get("data").is_some_and(Value::is_string)
+        }
+        _ => true,
+    }
+}
+
+/// Such values can set any field of the release's objects, and add others.
+fn describe_opaque_values(
+    item: &Value,
+    subject: &str,
+    files: &[String],
+    definition: &Definition,
+) -> [UnitGap; 2] {
+    let gap = UnitGap {
+        file: files.first().unwrap_or(&definition.file).clone(),
+        line: None,
+        problem: format!(
+            "encrypts {subject} as a whole, so the values of {} are unknown",
+            definition.describe()
+        ),
+        help: "encrypt a values file for a `secretGenerator`, or single values with `targetPath`, \
+               or render the decrypted files and use `cpcap check --rendered`"
+            .to_owned(),
+        cause: json!(["valuesFrom", item]),
+        scope: GapScope::Objects,
+    };
+    [UnitGap { scope: GapScope::Unrendered(files.to_vec()), ..gap.clone() }, gap]
 }
 
 fn parse_values(text: &str) -> Option<Value> {
@@ -232,6 +313,9 @@ fn parse_values(text: &str) -> Option<Value> {
     });
     match first? {
         Value::Null => Some(json!({})),
-        values => Some(values).filter(Value::is_object),
+        mut values => {
+            remove_sops_metadata(&mut values);
+            Some(values).filter(Value::is_object)
+        }
     }
 }

@@ -10,7 +10,7 @@ use crate::input::landscapes::error::{RenderError, SourceFailure};
 use crate::input::landscapes::loading::loader::renderings::JobResult;
 use crate::input::landscapes::rendering::render::RenderJob;
 use crate::input::landscapes::scanning::inventory::SourceInventory;
-use crate::input::repository::{FileTree, split_path};
+use crate::input::repository::{FileTree, is_within, split_path};
 
 impl ManifestLoader<'_> {
     /// Examines the files that are deployed from `entries`. One matters only if it names a source
@@ -31,6 +31,26 @@ impl ManifestLoader<'_> {
         for (path, target) in &damaged {
             // A build that has read the file has failed already.
             if applied.contains(path.as_str()) && self.is_unrendered(path) {
+                self.reject_file(revision, path, target);
+            }
+        }
+    }
+
+    /// Examines the files in `directory`, any of which may be a deployer's starting point. A
+    /// comparison reports those that the change edits as gaps.
+    pub(crate) fn reject_damaged_roots(&mut self, revision: Revision<'_>, directory: &str) {
+        let inventory = self.inventory(revision, "");
+        for (path, target) in &inventory.damaged_deployers {
+            let is_reported = |failure: &SourceFailure| {
+                failure.file == *path && failure.is_head == revision.is_head
+            };
+            if is_within(path, directory)
+                && inventory.is_needed(target)
+                && !inventory.fragments.contains(path)
+                && self.is_unrendered(path)
+                && (self.base.is_none() || !self.is_changed(path))
+                && !self.cache.failures.iter().any(is_reported)
+            {
                 self.reject_file(revision, path, target);
             }
         }

@@ -3,7 +3,7 @@
 use crate::base::config::file::NAME;
 use crate::base::coverage::{GapCode, NOT_APPLIED, UNREAD_EDIT};
 use crate::base::source::{GapEffect, InputGap};
-use crate::input::landscapes::deployers::UnitGap;
+use crate::input::landscapes::deployers::{GapScope, UnitGap};
 use crate::input::landscapes::error::{RenderError, SourceFailure};
 use crate::input::landscapes::loading::loader::{ManifestLoader, Revision, UNRENDERED};
 use crate::input::landscapes::rendering::render::RenderJob;
@@ -55,7 +55,8 @@ impl ManifestLoader<'_> {
     /// Records the gap of a deployment unit, at its line.
     pub(crate) fn add_unit_gap(&mut self, gap: &UnitGap, is_blocking: bool) {
         self.place_gap(&gap.file, gap.line.unwrap_or(1));
-        self.add_gap(&gap.file, &gap.problem, &gap.help, is_blocking);
+        let code = if gap.scope == GapScope::Invalid { NOT_APPLIED } else { UNRENDERED };
+        self.add_gap_with_code(&gap.file, code, &gap.problem, &gap.help, is_blocking);
     }
 
     /// Returns the position of the gap of `path`. A new one is empty, and points at `line`.

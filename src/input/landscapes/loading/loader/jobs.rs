@@ -214,6 +214,7 @@ impl ManifestLoader<'_> {
         let result = match error {
             RenderError::Renderer(_, ProcessError::Failed(_)) => JobResult::Failed,
             RenderError::InvalidYaml(_)
+            | RenderError::ExceededLimit(..)
             | RenderError::InvalidDependency { .. }
             | RenderError::Missing(_) => JobResult::Refused,
             _ => return None,

@@ -2,6 +2,7 @@
 
 pub(crate) mod cache;
 mod damaged_deployers;
+mod encrypted_objects;
 mod gaps;
 mod helm_checks;
 mod helm_features;
@@ -276,7 +277,10 @@ impl<'a> ManifestLoader<'a> {
                 let problem = format!("was skipped: {reason}");
                 let is_changed = self.is_changed(path);
                 self.add_gap_with_code(path, SKIPPED, &problem, reason.help(), is_changed);
-                None
+                // The objects of a file that cannot be read are not removed.
+                let is_head = revision.is_head && !self.is_pinned(revision);
+                let base = self.base_revision().filter(|_| is_head && is_changed)?;
+                self.read(base, path, false).ok()
             }
         }
     }

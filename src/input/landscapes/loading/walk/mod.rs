@@ -1,5 +1,6 @@
 //! Renders deployment units, and follows the deployer objects in their output.
 
+mod encrypted_variables;
 mod references;
 
 use std::collections::{BTreeMap, BTreeSet, HashSet};
@@ -29,6 +30,7 @@ use crate::input::landscapes::loading::naming::landscape_name;
 use crate::input::landscapes::loading::unit_loading::{
     UnitOutput, list_secret_gaps, load_parts, render_unit,
 };
+use crate::input::landscapes::loading::walk::encrypted_variables::mark_encrypted_variables;
 use crate::input::landscapes::rendering::render::RenderJob;
 use crate::input::landscapes::rendering::variables::Variables;
 use crate::input::landscapes::scanning::inventory::SourceInventory;
@@ -53,6 +55,8 @@ struct PendingObject {
     definition: Definition,
     place: Place,
     landscape: Option<String>,
+    /// The files with the encrypted variables in its values.
+    encrypted_files: Vec<String>,
 }
 
 #[derive(PartialEq, Eq, Hash)]
@@ -287,6 +291,7 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
                 self.loader.cache.landscape = landscape_name(name);
             }
             unit.definitions.extend_from_slice(&origins);
+            unit.definitions.extend_from_slice(&pending.encrypted_files);
             self.load_unit(unit, pending);
             self.loader.cache.landscape.clone_from(&root);
         }
@@ -344,7 +349,15 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
         } else {
             output.inputs.iter().map(String::as_str).collect()
         };
+        let start = self.pending.len();
         let Batch { manifests, children } = self.collect(output.manifests, &inputs);
+        if let Some(variables) = &unit.variables {
+            for child in &mut self.pending[start..] {
+                if let Some(values) = child.object.pointer_mut("/spec/values") {
+                    mark_encrypted_variables(values, variables, &mut child.encrypted_files);
+                }
+            }
+        }
         let mut outlines = manifests.iter().map(|manifest| self.loader.outline(*manifest));
         unit.apply.prunes &=
             unit.policy.prunes_everything() || outlines.any(|outline| !outline.is_empty());
@@ -462,7 +475,13 @@ impl<'w, 'a> DeployerWalk<'w, 'a> {
             |target: &String| inventory.chart_directories.contains(target) || tree.contains(target);
         let is_release = targets.iter().any(is_chart);
         let landscape = self.landscape.clone();
-        let pending = PendingObject { object: object.clone(), definition, place, landscape };
+        let pending = PendingObject {
+            object: object.clone(),
+            definition,
+            place,
+            landscape,
+            encrypted_files: Vec::new(),
+        };
         if has_destinations {
             self.report_namesake(&pending);
         }
